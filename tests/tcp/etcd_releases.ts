@@ -17,8 +17,12 @@ export interface EtcdRelease {
 const UNPACKER = fileURLToPath(new URL("../../../shared/tools/todays-etcd.sh", import.meta.url));
 
 /** A test for each release. @param name has RELEASE where its number stands. */
-export function releaseTests(name: string, run: (etcd: EtcdRelease) => Promise<void>): void {
-  for (const release of ["3.4", "3.5", "3.6", "3.7"]) {
+export function releaseTests(
+  name: string,
+  run: (etcd: EtcdRelease) => Promise<void>,
+  releases = ["3.4", "3.5", "3.6", "3.7"],
+): void {
+  for (const release of releases) {
     const find = has("etcdctl") ? finderOf(release) : null;
     const named = name.replace("RELEASE", release);
     if (find === null) console.log(`skipped, for lack of etcd ${release} or etcdctl: ${named}`);
