@@ -130,6 +130,7 @@ const ROWS = {
     command: (a) => `etcdctl member promote ${idOf(a)}`,
   },
   transfer: { hint: "move-leader", command: (a) => `etcdctl move-leader ${idOf(a)}` },
+  voters: {},
   add: { hint: "member add", command: (a) => `etcdctl member add ${a} --peer-urls=http://…:2380` },
   "add learner": {
     hint: "member add --learner",

@@ -70,6 +70,8 @@ function requestWords(
       return ["remove", nameOf(request.member)];
     case "memberPromote":
       return ["promote", nameOf(request.member)];
+    case "voters":
+      return ["voters", request.voters.map(nameOf).join(", ")];
     case "range":
       return ["get", keyText(request.key)];
     default:

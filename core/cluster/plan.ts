@@ -11,7 +11,7 @@ import { isLearnerCode, type LearnerCode } from "./learner_code.ts";
 export type ProfileName = "teaching" | "etcd";
 /**
  * "paper": textbook Raft without any entry that no client wrote, so that logs look as in the figures of the Raft paper. Its
- * members never change.
+ * members never change. In all else they behave like etcd, unless the plan is `literal`.
  */
 export type RulesName = "etcd" | "textbook" | "paper";
 const RULES_NAMES: readonly unknown[] = ["etcd", "textbook", "paper"] satisfies readonly RulesName[];
@@ -27,6 +27,11 @@ export interface ClusterPlan {
   readonly seed: number;
   /** Settings of a staged run that differ from those of a cluster in a tab; default: none. */
   readonly limits?: ClusterLimits;
+  /**
+   * With the rules "paper": the members follow the paper to the letter (`Rules.literal`). The first `voterCount` of them vote at
+   * the beginning.
+   */
+  readonly literal?: { readonly voterCount: number };
   /** The rule of Raft that all members lack; default: none. */
   readonly broken?: BrokenRuleKey;
   /** Code of a learner that all members run in the place of built-in code; default: none. */
@@ -90,12 +95,15 @@ const LIMIT_RANGES: Readonly<Record<keyof ClusterLimits, readonly [number, numbe
 };
 
 export function isClusterPlan(value: unknown): value is ClusterPlan {
-  const { size, profile, rules, seed, limits, broken, learner, addresses } = (value ?? {}) as Partial<
-    ClusterPlan
-  >;
+  const { size, profile, rules, seed, limits, literal, broken, learner, addresses } =
+    (value ?? {}) as Partial<
+      ClusterPlan
+    >;
   return Number.isInteger(size) && size! >= 1 && size! <= MEMBER_COUNT_MAX &&
     (profile === "teaching" || profile === "etcd") && RULES_NAMES.includes(rules) &&
     Number.isSafeInteger(seed) && seed! >= 0 && (limits === undefined || areLimits(limits)) &&
+    (literal === undefined ||
+      (Number.isInteger(literal?.voterCount) && literal.voterCount >= 1 && literal.voterCount <= size!)) &&
     (broken === undefined || (typeof broken === "string" && brokenRuleOf(broken) !== null)) &&
     (learner === undefined || isLearnerCode(learner)) &&
     (addresses === undefined || addresses === "loopback" || addresses === "oneHost");

@@ -28,8 +28,10 @@ export type QuorumLoss =
 export interface Quorum {
   /** Voters of the newest configuration that a member has applied. */
   readonly voterCount: number;
-  /** Votes needed to be elected, and disks needed to commit. */
+  /** Votes needed to be elected, and disks needed to commit. Under joint consensus, so many are enough whichever they are. */
   readonly needed: number;
+  /** Joint consensus: a majority of the old voters is needed, and one of the new. */
+  readonly isJoint: boolean;
   /** Running voters. */
   readonly upCount: number;
   /** Places of the leader, or of a member that can become leader, and of the voters in contact with it; empty without a quorum. */
@@ -55,17 +57,30 @@ export function isUp(member: HostedMember): boolean {
  * The voters in the newest applied configuration of a running member or, when none is running, of a stopped one.
  * Before any member has a configuration, all members.
  */
-export function votersOf({ members }: Pick<ClusterFrame, "members">): readonly MemberId[] {
+export function votersOf(frame: Pick<ClusterFrame, "members">): readonly MemberId[] {
+  const lists = newestLists(frame);
+  return lists.length === 1 ? lists[0]! : [...new Set(lists.flat())];
+}
+
+/** One list of voters, or the old and the new one of a joint configuration. */
+export function listsOf({ config }: MemberView): readonly (readonly MemberId[])[] {
+  return config.votersOutgoing.length > 0 ? [config.votersOutgoing, config.voters] : [config.voters];
+}
+
+function newestLists({ members }: Pick<ClusterFrame, "members">): readonly (readonly MemberId[])[] {
   let newest: MemberView | null = null;
   for (const running of [true, false]) {
     for (const member of members) {
       const { view } = member;
       if (view === null || isUp(member) !== running || view.config.voters.length === 0) continue;
-      if (newest === null || view.applied > newest.applied) newest = view;
+      // Under the paper's rules, entries that are not applied count, too.
+      if (newest === null || (view.applied - newest.applied || view.lastIndex - newest.lastIndex) > 0) {
+        newest = view;
+      }
     }
-    if (newest !== null) return newest.config.voters;
+    if (newest !== null) return listsOf(newest);
   }
-  return members.map(({ id }) => id);
+  return [members.map(({ id }) => id)];
 }
 
 /** Whether the member's vote counts. Learners, removed members and members that are not added yet have no vote. */
@@ -75,7 +90,8 @@ export function isVoter(frame: Pick<ClusterFrame, "members">, member: Pick<Hoste
 
 export function quorumIn(frame: ClusterFrame): Quorum {
   const voters = votersOf(frame);
-  const needed = majorityOf(voters.length);
+  const lists = newestLists(frame);
+  const needed = voters.length - Math.min(...lists.map(({ length }) => length - majorityOf(length)));
   const places = placesOf(frame);
   const counted = frame.members.flatMap(({ id }, index) => (voters.includes(id) ? [index] : []));
   const upCount = counted.filter((index) => places[index] !== null).length;
@@ -84,11 +100,11 @@ export function quorumIn(frame: ClusterFrame): Quorum {
     ? []
     : frame.members.flatMap((_, index) => has(best.mates, index) ? [index] : []);
   const leader = best?.leads === true ? best.index : null;
-  const known = { voterCount: voters.length, needed, upCount, holders, leader };
+  const known = { voterCount: voters.length, needed, isJoint: lists.length > 1, upCount, holders, leader };
   if (best !== null) return { ...known, lostBecause: null };
   const startingCount = counted.filter((index) => isStarting(frame.members[index]!)).length;
   const soundCount = counted.filter((index) => places[index]?.canWrite).length;
-  const reach = places.some((place) => place !== null && countOf(place.mates) >= place.needed);
+  const reach = places.some((place) => place !== null && isEnough(place, place.mates));
   const lostBecause = upCount < needed
     ? upCount + startingCount >= needed ? "starting" : "stopped"
     : soundCount < needed
@@ -107,7 +123,8 @@ export function spareOf(frame: ClusterFrame): Spare {
   // Of members that all reach each other and can write, any majority has one with the newest log, which all others elect.
   const isSound = places.every((place) =>
     place === null || !place.isVoter ||
-    (place.checksQuorum && place.voterCount === up.length && countOf(place.mates) === up.length)
+    (place.checksQuorum && place.lists.length === 1 && place.voterCount === up.length &&
+      countOf(place.mates) === up.length)
   );
   if (isSound && up.length > 0) return soundSpare(up);
   const isLostWithout = (stopped: number) => bestLeader(places, ALL & ~stopped) === null;
@@ -150,7 +167,7 @@ export function answersTo(frame: ClusterFrame, leader: HostedMember): Answers {
   if (place === null) return { count: 0, peerCount: votersOf(frame).length, enough: false };
   const own = place.isVoter ? 1 : 0;
   const count = countOf(place.contacts & place.voters);
-  return { count: count - own, peerCount: place.voterCount - own, enough: count >= place.needed };
+  return { count: count - own, peerCount: place.voterCount - own, enough: isEnough(place, place.contacts) };
 }
 
 /** Its process runs or is about to start, and it has reported no view yet. */
@@ -172,7 +189,8 @@ interface Place {
   /** The voters of the member's own configuration, which determines how many votes it needs. */
   readonly voters: number;
   readonly voterCount: number;
-  readonly needed: number;
+  /** The same as one list, or as two under joint consensus, each with its majority. */
+  readonly lists: readonly { readonly voters: number; readonly needed: number }[];
   /** Members that run and exchange messages with it in both directions, itself included. */
   readonly contacts: number;
   /** The voters that it can use, itself included: in direct contact, and able to store votes and entries. */
@@ -215,13 +233,16 @@ function findPlaces(frame: ClusterFrame): readonly (Place | null)[] {
   return members.map((member, index): Place | null => {
     const { view } = member;
     if (view === null || !isUp(member)) return null;
-    const voterIds = view.config.voters.length > 0 ? view.config.voters : members.map(({ id }) => id);
+    const idLists = view.config.voters.length > 0 ? listsOf(view) : [members.map(({ id }) => id)];
+    const voterIds = [...new Set(idLists.flat())];
     const contacts = sendsTo.reduce(
       (set, reached, other) => has(reached, index) && has(sendsTo[index]!, other) ? set | (1 << other) : set,
       1 << index,
     );
-    const voters = voterIds.reduce((set, id) => set | (indexOf.has(id) ? 1 << indexOf.get(id)! : 0), 0);
+    const voters = membersWhere(({ id }) => voterIds.includes(id));
     const isVoter = voterIds.includes(member.id);
+    // Under the paper's rules, a leader commits the list that takes its own vote.
+    const takesPart = isVoter || (view.role === "leader" && frame.plan.literal !== undefined);
     const canWrite = has(writers, index);
     const logEnd = logEnds.get(member)!;
     return {
@@ -232,9 +253,12 @@ function findPlaces(frame: ClusterFrame): readonly (Place | null)[] {
       canWrite,
       voters,
       voterCount: voterIds.length,
-      needed: majorityOf(voterIds.length),
+      lists: idLists.map((ids) => ({
+        voters: membersWhere(({ id }) => ids.includes(id)),
+        needed: majorityOf(ids.length),
+      })),
       contacts: contacts & up,
-      mates: isVoter && canWrite ? contacts & up & voters & writers : 0,
+      mates: takesPart && canWrite ? contacts & up & voters & writers : 0,
       admirers: membersWhere((other) => !isAhead(logEnds.get(other)!, logEnd)),
       subjects: membersWhere((other) => (other.view?.term ?? 0) <= view.term),
       sendsTo: sendsTo[index]!,
@@ -256,7 +280,7 @@ function bestLeader(
   for (const place of places) {
     if (place === null || !has(alive, place.index)) continue;
     const mates = place.mates & alive;
-    const leads = place.leads && countOf(mates & place.subjects) >= place.needed;
+    const leads = place.leads && isEnough(place, mates & place.subjects);
     if (!leads && !(has(free, place.index) && hasVotes(place, alive))) continue;
     const rank = leads ? 100 + place.term : countOf(mates);
     if (best === null || rank > best.rank) best = { index: place.index, mates, leads, rank };
@@ -265,7 +289,11 @@ function bestLeader(
 }
 
 function hasVotes(place: Place, alive: number): boolean {
-  return countOf(place.mates & place.admirers & alive) >= place.needed;
+  return isEnough(place, place.mates & place.admirers & alive);
+}
+
+function isEnough({ lists }: Place, members: number): boolean {
+  return lists.every(({ voters, needed }) => countOf(members & voters) >= needed);
 }
 
 interface LogEnd {

@@ -144,6 +144,8 @@ export type ClientRequest =
   | { readonly kind: "hashKv"; readonly revision: Revision }
   /** Only the leader accepts it; other members answer "etcdserver: not leader". */
   | { readonly kind: "moveLeader"; readonly target: MemberId }
+  /** Makes these members the voters, and all others learners. Not part of etcd's API: only for `literal` rules. */
+  | { readonly kind: "voters"; readonly voters: readonly MemberId[] }
   /** Starts a campaign now, without waiting for the election timer. Not part of etcd's API. */
   | { readonly kind: "campaign" }
   /** Sets the running election timer to end `deadlineTicks` after its last reset, instead of at random. For lessons. */
@@ -229,7 +231,7 @@ export type ClientResult =
     /** 0 when the release has no such field. */
     readonly hashRevision: Revision;
   }
-  /** The result of moveLeader, defragment, campaign and pinElection, and of changes of users and roles. */
+  /** The result of moveLeader, defragment, voters, campaign and pinElection, and of changes of users and roles. */
   | { readonly kind: "done" };
 
 export type ClientResponse =

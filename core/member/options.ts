@@ -25,6 +25,11 @@ export interface Rules {
   readonly checkQuorum: boolean;
   /** Whether a new leader begins its term with an empty entry. Default: yes. In the Raft paper it writes only for clients. */
   readonly emptyFirstEntry?: boolean;
+  /**
+   * The member follows the Raft paper to the letter: only a leader serves clients, a crash takes the commit index, and a list of
+   * voters counts as soon as it is in the log. Only for members that are `settled`.
+   */
+  readonly literal?: true;
 }
 
 /** etcd 3.4's timers: heartbeat 100 ms, election 1000 ms. */
@@ -46,6 +51,7 @@ export const ETCD_RULES: Rules = { preVote: true, checkQuorum: true };
 export const TEXTBOOK_RULES: Rules = { preVote: false, checkQuorum: false };
 /** Every entry in the log is a client's, as in the figures of the Raft paper. */
 export const PAPER_RULES: Rules = { ...TEXTBOOK_RULES, emptyFirstEntry: false };
+export const LITERAL_RULES: Rules = { ...PAPER_RULES, literal: true };
 
 /** The first entries for an empty disk. Ignored when the disk holds a log. */
 export type Bootstrap =

@@ -37,6 +37,7 @@ export function situation(now: Situation): Rich {
     noQuorum: ({ needed, size }) => [
       `No quorum: no member can get ${needed} of ${size} votes. Nothing can commit.`,
     ],
+    noJointQuorum: () => ["No leader reaches a majority of both lists. Nothing can commit."],
     starting: () => ["The members open their disks."],
     elsewhere: () => ["Another tab runs this cluster. Close that tab to run it here."],
   }, now);
@@ -50,6 +51,7 @@ export function wait(awaited: Wait["for"], seconds: number): string {
 }
 
 export function quorum(fact: QuorumFact): Rich {
+  if (fact.isJoint) return [bold("A majority of each list.")];
   const head = bold(`Quorum is ${fact.needed} of ${fact.size}.`);
   if (fact.lostBecause === "starting") return [head, " The members are starting."];
   if (fact.lostBecause !== null) {

@@ -27,6 +27,7 @@ export function situation(now: Situation): Rich {
     noQuorum: ({ needed, size }) => [
       `当选需要 ${needed} 票（共 ${size} 票），${B}目前没有成员能得到。${B}什么都无法提交。`,
     ],
+    noJointQuorum: () => [`没有领导者能同时连通${B}两份列表的多数。${B}什么都无法提交。`],
     starting: () => ["成员正在打开各自的磁盘。"],
     elsewhere: () => [`另一个标签页正在运行这个集群。${B}关闭那个标签页，${B}就能在这里运行。`],
   }, now);
@@ -44,6 +45,7 @@ export function wait(awaited: Wait["for"], seconds: number): string {
 }
 
 export function quorum(fact: QuorumFact): Rich {
+  if (fact.isJoint) return [bold("两份列表都要过半。")];
   const head = bold(`${fact.size} 个成员，法定人数（quorum）为 ${fact.needed}。`);
   if (fact.lostBecause === "starting") return [head, "成员正在启动。"];
   if (fact.lostBecause !== null) return [head, bold("目前达不到。"), quorumLoss(fact, fact.lostBecause)];

@@ -79,7 +79,7 @@ export async function runQuery(file: RunFile): Promise<URLSearchParams> {
   const query = openQuery(plan, plan.rules === "paper" ? PAPER_RUN_VERSION : RUN_FILE_VERSION);
   if (
     file.actions.length > 0 || file.from !== null || plan.limits !== undefined ||
-    plan.addresses !== undefined ||
+    plan.addresses !== undefined || plan.literal !== undefined ||
     plan.learner !== undefined
   ) {
     query.set("j", await deflate(utf8(runFileToText({ ...file, at: null }))));

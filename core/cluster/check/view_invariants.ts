@@ -184,7 +184,7 @@ export class ViewInvariants {
 
 /** Labels of membership changes contain member names, which may be published later. */
 function isMembership(label: string): boolean {
-  return /^[+−~]/u.test(label) || label === "leave joint";
+  return /^[+−~]/u.test(label);
 }
 
 function dropOldest<V>(map: Map<number, V>, countMax: number): void {

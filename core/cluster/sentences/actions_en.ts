@@ -61,6 +61,7 @@ const SAYS: Readonly<Record<ActionVerb, Says>> = {
   add: (a) => [`${a} is being added.`, " The quorum counts it from now on."],
   "add learner": (a) => [`${a} is being added as a learner.`, " It gets the log and has no vote."],
   join: (a) => [`${a} starts on an empty disk`, " and receives the log from the leader."],
+  voters: (a) => `The leader is asked to make ${a} the voters.`,
   promote: (a) => `The learner ${a} is being given a vote.`,
   remove: (a) => [`${a} is being removed.`, " The change is an entry in the log."],
   cut: (a, b) => [`The link between ${a} and ${b} is cut.`, " No message passes."],

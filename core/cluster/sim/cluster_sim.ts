@@ -58,7 +58,7 @@ export class ClusterSim {
   constructor(plan: SimSettings, observers: readonly SimObserver[] = [], from?: ClusterSimState) {
     this.plan = plan;
     this.#audience = new Audience(observers);
-    const members = initialMembers(plan.size, plan.addresses);
+    const members = firstMembersOf(plan);
     this.clusterId = clusterIdOf(members);
     if (from) {
       this.#queue = EventQueue.restore(from.queue);
@@ -433,4 +433,11 @@ export class ClusterSim {
       onStep: this.#audience.hearsSteps ? (step) => this.#audience.onStep(step) : null,
     };
   }
+}
+
+function firstMembersOf({ size, addresses, literal }: SimSettings): readonly MemberInfo[] {
+  const members = initialMembers(size, addresses);
+  return literal
+    ? members.map((info, place) => ({ ...info, isLearner: place >= literal.voterCount }))
+    : members;
 }

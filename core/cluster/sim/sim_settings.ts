@@ -5,6 +5,7 @@ import { type ClusterLimits, type ClusterPlan, linkDelaysOf, type RulesName } fr
 import {
   ETCD_RULES,
   ETCD_TIMING,
+  LITERAL_RULES,
   PAPER_RULES,
   type Rules,
   TEACHING_TIMING,
@@ -16,7 +17,7 @@ import type { RaftRules } from "../../member/raft/rules.ts";
 /** A plan with every limit that it leaves open. */
 export interface SimSettings
   extends
-    Pick<ClusterPlan, "seed" | "size" | "broken" | "learner" | "addresses">,
+    Pick<ClusterPlan, "seed" | "size" | "literal" | "broken" | "learner" | "addresses">,
     Pick<ClusterLimits, "appendBytesMax">,
     Required<
       Pick<
@@ -49,7 +50,7 @@ export function rulesNameOf({ preVote, checkQuorum, emptyFirstEntry = true }: Ru
 
 /** The simulator's settings for a plan: the same clocks, links and limits as a live cluster in a tab has. */
 export function settingsOf(
-  { size, profile, rules, seed, limits = {}, broken, learner, addresses }: ClusterPlan,
+  { size, profile, rules, seed, limits = {}, literal, broken, learner, addresses }: ClusterPlan,
 ): SimSettings {
   const isTeaching = profile === "teaching";
   const timing = isTeaching ? TEACHING_TIMING : ETCD_TIMING;
@@ -58,6 +59,7 @@ export function settingsOf(
     size,
     timing: { ...timing, electionTicks: limits.electionTicks ?? timing.electionTicks },
     rules: RULES[rules],
+    ...(literal !== undefined && rules === "paper" && { literal, rules: LITERAL_RULES }),
     link: {
       ...linkDelaysOf({ profile, limits }),
       lossPerMille: limits.lossPerMille ?? 0,
@@ -101,6 +103,7 @@ export function planOf(plan: SimSettings): ClusterPlan {
       ...(segmentBytesMax !== usual.segmentBytesMax && { segmentBytesMax }),
       ...(appendBytesMax !== undefined && { appendBytesMax }),
     },
+    ...(plan.literal !== undefined && { literal: plan.literal }),
     ...(broken !== undefined && { broken }),
     ...(learner !== undefined && { learner }),
     ...(addresses !== undefined && { addresses }),

@@ -25,6 +25,7 @@ import type { Consensus } from "../replication/consensus.ts";
 import { type DowngradeRequest, refusalOfDowngrade } from "../replication/downgrade.ts";
 import type { Authenticator } from "./authenticator.ts";
 import type { LeaseKeeper } from "./lease_keeper.ts";
+import { answerByPaper } from "./paper_requests.ts";
 import { isRead, type LeaderRequest, type LeaseQuery, membershipChangeOf } from "./request_kinds.ts";
 
 interface Sources {
@@ -90,7 +91,11 @@ export class LocalRequests {
     if (lacking !== null) return otherError(lacking, "unimplemented");
     const unguarded = this.#refusalOfGuard(request, credentials);
     if (unguarded !== null) return unguarded;
+    const byPaper = this.#options.rules.literal && answerByPaper(request, this.#consensus, this.#options);
+    if (byPaper) return byPaper;
     switch (request.kind) {
+      case "voters":
+        return otherError("etcd changes one member at a time", "unimplemented");
       case "range":
         return refusalOfRange(request) ?? (request.serializable ? this.read(request, credentials) : null);
       case "put":

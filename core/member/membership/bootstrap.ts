@@ -46,7 +46,9 @@ function firstLogOf(unsorted: readonly MemberInfo[]): FirstLog {
 /** Raft's configuration before the first entry. */
 export function firstConfig(bootstrap: Bootstrap): ConfState {
   if (bootstrap.kind !== "settled") return EMPTY_CONFIG;
-  return { ...EMPTY_CONFIG, voters: bootstrap.members.map(({ id }) => id).sort() };
+  const ids = (areLearners: boolean) =>
+    bootstrap.members.filter(({ isLearner }) => isLearner === areLearners).map(({ id }) => id).sort();
+  return { ...EMPTY_CONFIG, voters: ids(false), learners: ids(true) };
 }
 
 /** The state before the first entry is applied. */

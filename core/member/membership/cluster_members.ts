@@ -114,6 +114,11 @@ export class ClusterMembers {
     }
   }
 
+  /** All other members are voters. */
+  setLearners(learners: readonly MemberId[]): void {
+    for (const member of this.list()) this.#set({ ...member, isLearner: learners.includes(member.id) });
+  }
+
   /** Sets the name and client URLs of a started member. An id that is not in the list is ignored. */
   publish(id: MemberId, name: string, clientUrls: readonly string[]): void {
     const member = this.#members.get(id);

@@ -47,7 +47,7 @@ export function countVote(
     from: vote.from,
     granted: vote.granted,
     granteds: tally.granted,
-    needed: core.rules.quorumOf(core.tracker.voters().length),
+    needed: tally.needed,
   });
   if (tally.result === "won") {
     if (vote.pre) {

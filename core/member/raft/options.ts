@@ -26,6 +26,8 @@ export interface RaftOptions {
    * those wait for the next proposal. (§5.4.2, §8)
    */
   readonly emptyFirstEntry?: boolean;
+  /** A configuration counts as soon as it is in the log, as in the paper (§6). Default: when it is applied, as in etcd. */
+  readonly configFromLog?: boolean;
   readonly readOnly: "safe" | "leaseBased";
   /** Largest total of entry bytes in one append. One entry is always sent, whatever its size. */
   readonly messageBytesMax: number;

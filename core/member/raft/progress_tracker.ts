@@ -93,9 +93,16 @@ export class ProgressTracker {
     if (!this.votes.has(name)) this.votes.set(name, granted);
   }
 
-  tally(): { readonly granted: number; readonly result: VoteResult } {
-    const granted = this.voters().filter((id) => this.votes.get(id) === true).length;
-    return { granted, result: quorumVotes(this.config, this.votes, this.#rules.quorumOf) };
+  /** In a joint configuration, `needed` is the votes so far and the fewest that are still missing. */
+  tally(): { readonly granted: number; readonly needed: number; readonly result: VoteResult } {
+    const grantedOf = (ids: readonly MemberId[]) => ids.filter((id) => this.votes.get(id) === true).length;
+    const missingOf = (ids: readonly MemberId[]) => this.#rules.quorumOf(ids.length) - grantedOf(ids);
+    const { voters, votersOutgoing } = this.config;
+    const granted = grantedOf(this.voters());
+    const needed = isJoint(this.config)
+      ? granted + Math.max(0, missingOf(voters), missingOf(votersOutgoing))
+      : this.#rules.quorumOf(voters.length);
+    return { granted, needed, result: quorumVotes(this.config, this.votes, this.#rules.quorumOf) };
   }
 
   capture(): ProgressTrackerCapture {

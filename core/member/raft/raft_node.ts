@@ -7,7 +7,7 @@ import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
 import { stepMessage } from "./step.ts";
 import { countVote } from "./candidate.ts";
-import { type ConfChangeEntryKind, type Proposal, unplaced } from "./conf_change_codec.ts";
+import { type ConfChangeEntryKind, confChangeOf, type Proposal, unplaced } from "./conf_change_codec.ts";
 import { startCampaign } from "./election.ts";
 import {
   handleAcknowledgement,
@@ -124,6 +124,7 @@ export class RaftNode {
     this.#handedHardState = core.hardState();
     this.#handedSoftState = core.softState();
     this.#appliedConfig = config;
+    this.#followLog();
   }
 
   // ── what happens to a member ───────────────────────────────────────────────────────────────────────────────
@@ -173,6 +174,7 @@ export class RaftNode {
    */
   step(message: Message): void {
     stepMessage(this.#core, message);
+    this.#followLog();
   }
 
   // ── wishes ─────────────────────────────────────────────────────────────────────────────────────────────────
@@ -201,6 +203,7 @@ export class RaftNode {
     if (core.role === "leader") {
       const first = core.log.lastIndex + 1;
       const why = proposeAsLeader(core, proposals);
+      this.#followLog();
       return why === null ? { kind: "accepted", first, last: core.log.lastIndex } : { kind: "dropped", why };
     }
     if (core.role !== "follower" || core.leader === null) return { kind: "dropped", why: "no leader" };
@@ -372,6 +375,30 @@ export class RaftNode {
     const payloadBytes = core.log.appliedTo(Math.max(index, core.log.applied));
     maybeLeaveJoint(core);
     core.uncommittedBytes = Math.max(0, core.uncommittedBytes - payloadBytes);
+    this.#followLog();
+  }
+
+  /** With `configFromLog`, puts the newest configuration of the log into force. That of a replaced entry ends with it. */
+  #followLog(): void {
+    const core = this.#core, { log } = core;
+    if (!core.options.configFromLog || log.hasPendingSnapshot()) return;
+    let config = this.#appliedConfig;
+    for (const entry of log.applied < log.lastIndex ? log.slice(log.applied + 1, log.lastIndex) : []) {
+      const change = confChangeOf(core.host.codec, entry);
+      const result = change && changeConfig(config, change);
+      if (result?.kind === "changed") config = result.config;
+    }
+    if (JSON.stringify(config) !== JSON.stringify(core.config)) this.#switchTo(config, new Set());
+    // A leader without a vote leads until the configuration is committed. (Paper §6)
+    const hasNoVote = [config, this.#appliedConfig].every(({ learners }) => learners.includes(core.id));
+    if (hasNoVote && core.role !== "follower") core.becomeFollower(core.term, null);
+  }
+
+  #switchTo(config: ConfState, dropped: ReadonlySet<MemberId>): void {
+    const core = this.#core;
+    core.tracker.switchTo(config, dropped, core.log.lastIndex);
+    core.emit({ kind: "config", config });
+    if (core.role === "leader") reconfigured(core);
   }
 
   /**
@@ -384,12 +411,10 @@ export class RaftNode {
     const result = changeConfig(this.#appliedConfig, change);
     if (result.kind === "impossible") assert(false, `a committed change cannot be applied: ${result.why}`);
     this.#appliedConfig = result.config;
-    if (core.log.hasPendingSnapshot()) return result.config;
+    if (core.log.hasPendingSnapshot() || core.options.configFromLog) return result.config;
 
     core.note("ApplyConfChange", { change, next: result.config });
-    core.tracker.switchTo(result.config, result.dropped, core.log.lastIndex);
-    core.emit({ kind: "config", config: result.config });
-    if (core.role === "leader") reconfigured(core);
+    this.#switchTo(result.config, result.dropped);
     return result.config;
   }
 

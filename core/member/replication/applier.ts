@@ -29,6 +29,8 @@ export interface ApplyTarget {
   readonly listener: ConsensusListener;
   /** Counts the keys that the step has changed or read. */
   readonly pace: Pace;
+  /** Under the paper's literal rules, a conf change only gives or takes votes. */
+  readonly changesOnlyVotes?: boolean;
   /** Only for learners' stores: whether a client's numbered command takes effect. */
   readonly serves?: RaftRules["servesCommand"];
   /** Called after each conf change entry, before its client gets a response. */
@@ -101,9 +103,14 @@ function* applyInSteps(
   listener.onApplied({ index, entryId: id, request, answer, changes });
 }
 
-function applyConfChange(entry: Entry, { machine, raft, listener, onMembersChanged }: ApplyTarget): void {
+function applyConfChange(entry: Entry, target: ApplyTarget): void {
+  const { machine, raft, listener, onMembersChanged } = target;
   assert(entry.kind !== "normal", `entry ${entry.index} holds no membership change`);
   const confChange = confChangeCodec.decode(entry.kind, entry.data);
+  if (target.changesOnlyVotes) {
+    machine.applyNothing(entry.index);
+    return machine.members.setLearners(raft.applyConfChange(confChange).learners);
+  }
   const change = changeOf(confChange);
   const answer = change
     ? machine.applyMembership(entry.index, change)

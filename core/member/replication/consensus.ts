@@ -388,7 +388,9 @@ export class Consensus {
       if (ready.receipt) this.#raft.written(ready.receipt);
       return this.#release(ready);
     }
-    const ops = this.#wal.append({ hardState: current, entries, snapshot });
+    // In the paper, the commit index is volatile. (Figure 2)
+    const written = current && this.#options.rules.literal ? { ...current, commit: 0 } : current;
+    const ops = this.#wal.append({ hardState: written, entries, snapshot });
     if (current) this.#state.savedHardState = current;
     this.#state.hardStateToSave = null;
     // Committed entries that are on disk already do not wait for this write.
@@ -456,6 +458,7 @@ export class Consensus {
       listener: this.#listener!,
       pace: this.#pace,
       onMembersChanged: () => this.#onMembersChanged(),
+      changesOnlyVotes: this.#options.rules.literal ?? false,
       serves: this.#options.raft?.rules?.servesCommand,
     };
   }

@@ -22,6 +22,7 @@ export function raftOptionsOf(
     preVote: rules.preVote,
     checkQuorum: rules.checkQuorum,
     emptyFirstEntry: rules.emptyFirstEntry ?? true,
+    configFromLog: rules.literal ?? false,
     readOnly: "safe",
     messageBytesMax: APPEND_BYTES_MAX,
     inflightMessagesMax: INFLIGHT_MESSAGES_MAX,

@@ -12,8 +12,8 @@ const LABEL_LENGTH_MAX = 24;
 
 /** "x=7", "del x", "txn", "read", "no-op", "+infra4"; no longer than a log cell can show. */
 export function entryLabel(entry: Entry, members: readonly MemberInfo[]): string {
-  if (entry.data.length === 0) return "no-op";
   if (entry.kind !== "normal") return confChangeLabel(entry, members);
+  if (entry.data.length === 0) return "no-op";
   if (isLongTxnEntry(entry.data)) return "txn";
   const command = decodeLogCommand(entry.data);
   if (command.kind === "malformed") {
@@ -43,11 +43,12 @@ function confChangeLabel(entry: Entry, members: readonly MemberInfo[]): string {
   if (entry.kind === "normal") return "";
   let change = confChanges.get(entry);
   if (change === undefined) confChanges.set(entry, change = confChangeCodec.decode(entry.kind, entry.data));
-  const words = change.changes.map(({ kind, member }) => {
-    const name = members.find((known) => known.id === member)?.name || member.slice(0, 4);
-    return (kind === "remove" ? "−" : kind === "update" ? "~" : kind === "addLearner" ? "+L " : "+") + name;
-  });
-  return clip(words.join(" ") || "leave joint");
+  // The two entries of joint consensus have the paper's names.
+  if (change.changes.length !== 1) return change.changes.length === 0 ? "new" : "old+new";
+  const { kind, member } = change.changes[0]!;
+  const name = members.find((known) => known.id === member)?.name || member.slice(0, 4);
+  const learner = entry.kind === "confChangeV2" ? "−" : "+L ";
+  return clip({ remove: "−", update: "~", addLearner: learner, addVoter: "+" }[kind] + name);
 }
 
 function shown(bytes: Uint8Array): string {

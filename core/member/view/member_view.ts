@@ -26,7 +26,9 @@ export interface ViewParts {
 export function viewOf(parts: ViewParts): MemberView {
   const { options, raft, machine } = parts;
   const status = raft.status();
-  const isLearner = machine.members.get(options.id)?.isLearner ?? false;
+  const isLearner = options.rules.literal
+    ? status.config.learners.includes(options.id)
+    : machine.members.get(options.id)?.isLearner ?? false;
   const role: ShownRole = status.role === "follower" && isLearner ? "learner" : status.role;
   return {
     id: options.id,

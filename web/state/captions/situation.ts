@@ -20,14 +20,17 @@ export type Situation =
   | { readonly kind: "waiting"; readonly next: string }
   | { readonly kind: "campaign" }
   | { readonly kind: "noQuorum"; readonly needed: number; readonly size: number }
+  /** Under joint consensus. */
+  | { readonly kind: "noJointQuorum" }
   | { readonly kind: "starting" }
   | { readonly kind: "elsewhere" };
 
 export function situationOf(frame: ClusterFrame): Situation {
   const { members } = frame;
   if (members.some((member) => member.state === "elsewhere")) return { kind: "elsewhere" };
-  const { lostBecause, needed, voterCount } = quorumIn(frame);
+  const { lostBecause, needed, voterCount, isJoint } = quorumIn(frame);
   if (lostBecause === "starting") return { kind: "starting" };
+  if (lostBecause !== null && isJoint) return { kind: "noJointQuorum" };
   const stale = members.find((member) => isStale(frame, member));
   if (stale?.view) {
     const { count, peerCount, enough } = answersTo(frame, stale);
@@ -49,6 +52,7 @@ export function situationOf(frame: ClusterFrame): Situation {
 /** The state of the quorum, for the top bar. */
 export interface QuorumFact {
   readonly needed: number;
+  readonly isJoint: boolean;
   /** Number of voters. */
   readonly size: number;
   /** The voters that form the quorum, in member order; empty when it is lost. */
@@ -66,11 +70,12 @@ export interface QuorumFact {
 }
 
 export function quorumFact(frame: ClusterFrame): QuorumFact {
-  const { needed, voterCount, upCount, holders, lostBecause } = quorumIn(frame);
+  const { needed, isJoint, voterCount, upCount, holders, lostBecause } = quorumIn(frame);
   const { count, vital } = spareOf(frame);
   const namesOf = (places: readonly number[]) => places.map((place) => frame.members[place]!.name);
   return {
     needed,
+    isJoint,
     size: voterCount,
     holders: namesOf(holders),
     lostBecause,

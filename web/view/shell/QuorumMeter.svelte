@@ -56,7 +56,7 @@ const width = $derived((pips[pips.length - 1]?.x ?? 0) + 6);
       {#if pip.kind === "stopped"}<path class="cross" d="M{pip.x - 1.9} 8.1l3.8 3.8m0-3.8l-3.8 3.8" />{/if}
     {/each}
   </svg>
-  {#if short}
+  {#if short && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
   {:else}
     {#if isAtRisk}<span class="brief" aria-hidden="true"><RichText rich={page.text.quorumHolders(fact)} /></span>{/if}

@@ -24,12 +24,15 @@ export const CODE_RUN_VERSION = 4;
 export const PAPER_RUN_VERSION = 5;
 /** The version of runs that hold the answers of a program in any language. Older releases cannot play them. */
 export const PROGRAM_RUN_VERSION = 6;
+/** The version of runs whose members follow the paper to the letter. Older releases would play them in etcd's ways. */
+export const LITERAL_RUN_VERSION = 7;
 const VERSIONS: readonly number[] = [
   1,
   RUN_FILE_VERSION,
   CODE_RUN_VERSION,
   PAPER_RUN_VERSION,
   PROGRAM_RUN_VERSION,
+  LITERAL_RUN_VERSION,
 ];
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds its keys
@@ -106,8 +109,8 @@ export function runFileToText({ plan, actions, from, eventsBefore, at, verdict =
 }
 
 /** The lowest version that can describe such a run. */
-export function versionFor({ learner, rules }: ClusterPlan): number {
-  if (rules === "paper") return PAPER_RUN_VERSION;
+export function versionFor({ learner, rules, literal }: ClusterPlan): number {
+  if (rules === "paper") return literal === undefined ? PAPER_RUN_VERSION : LITERAL_RUN_VERSION;
   if (learner?.kind === "program") return PROGRAM_RUN_VERSION;
   return learner === undefined ? RUN_FILE_VERSION : CODE_RUN_VERSION;
 }
@@ -198,7 +201,7 @@ export function planOfVersion(plan: ClusterPlan, version: number): ClusterPlan {
 
 /** The plan without any unknown fields of the text. */
 function knownPlan(
-  { size, profile, rules, seed, limits, broken, learner, addresses }: ClusterPlan,
+  { size, profile, rules, seed, limits, literal, broken, learner, addresses }: ClusterPlan,
 ): ClusterPlan {
   return {
     size,
@@ -206,6 +209,7 @@ function knownPlan(
     rules,
     seed,
     ...(limits === undefined ? {} : { limits }),
+    ...(literal === undefined ? {} : { literal: { voterCount: literal.voterCount } }),
     ...(broken === undefined ? {} : { broken }),
     ...(learner === undefined ? {} : { learner: knownCode(learner) }),
     ...(addresses === undefined ? {} : { addresses }),
