@@ -20,8 +20,12 @@ const { lessons } = readCourse();
 const GROUP_COUNT = 3;
 const TAB_COUNT = 3;
 
-/** The others have no members of their own in the tab; lessons_test.ts and learn_real_test.ts play them. */
+/**
+ * The others have no members of their own in the tab, or members that follow the paper to the letter, which only the simulator
+ * has. lessons_test.ts and learn_real_test.ts play them.
+ */
 const LIVE_LESSONS = lessons.filter(({ steps }) =>
+  !steps.some(({ setUp }) => setUp.includes("rules=literal")) &&
   steps.some(({ setUp }) => parseScenario(setUp).some(({ command }) => command.name === "cluster"))
 );
 
@@ -155,6 +159,19 @@ const OTHERWISE: Readonly<Record<string, { readonly on: string; readonly command
       "heal",
       "elect n5",
       "run for=100ms",
+    ],
+  },
+  "03-commit repair": {
+    on: "rules=paper",
+    commands: [
+      ...THREE_MEMBERS,
+      "transfer n1",
+      "run until=converged",
+      "partition n1 | n2,n3",
+      "put y 1 nowait at=n1",
+      "run until=new-leader",
+      "heal",
+      "run until=converged",
     ],
   },
   "09-crash snapshot": {

@@ -51,6 +51,14 @@ export const boardsEn = {
       `In each of the ${splitCount} splits, a side that wins has a member that the other side would need.`,
     show: "Show a split",
   },
+  voters: {
+    title: "The list of voters that each member counts by. A filled circle is a voter that it reaches.",
+    countsBy: (names: string) => `${names}:`,
+    lists: { old: "old", next: "new" },
+    count: (count: number, needed: number) => `reaches ${count}, needs ${needed}`,
+    has: "majority",
+    lacks: "no majority",
+  },
   guessFirst: "First your guess.",
 };
 

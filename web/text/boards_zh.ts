@@ -46,5 +46,13 @@ export const boardsZh: BoardStrings = {
     noneNote: (splitCount) => `在全部 ${splitCount} 种分法里，获胜的一边总占着另一边必需的成员。`,
     show: "给出一种分法",
   },
+  voters: {
+    title: "各成员按哪份列表计票。实心圆是它能连通的、有投票权的成员。",
+    countsBy: (names) => `${names}：`,
+    lists: { old: "旧", next: "新" },
+    count: (count, needed) => `连通 ${count} 个，需要 ${needed} 个`,
+    has: "过半",
+    lacks: "未过半",
+  },
   guessFirst: "先说出你的猜测。",
 };

@@ -63,6 +63,15 @@ export const examEn = {
           hasTable ? "includes" : "does not include"
         } that table, and applies all later entries.`,
       question: "Does the command take effect twice on infra3?",
+      steps: {
+        snapshot: (index: number) => `Snapshot up to ${index}`,
+        carriedOut: (index: number) => `→ Entry ${index} is carried out`,
+        skipped: (index: number) => `→ Entry ${index} is skipped`,
+        effect: (count: number) =>
+          ["No effect yet", "Has taken effect once", "Has taken effect twice"][count]!,
+        known: "Its number is in the table",
+        unknown: "Its number is not in the table",
+      },
       forgotten: ({ copies }: Of<"exactlyOnce">) =>
         `The snapshot has the effect of entry ${copies[0]}, but not its number. So entry ${
           copies[1]
@@ -117,7 +126,6 @@ export const examEn = {
   said: (answer: string) => `You said ${answer}.`,
   show: "Show the run",
   rule: "Show the rule",
-  similar: "See a case like it",
   another: "Another exam",
   seed: (seed: number) => `Exam ${seed}. The same number gives the same questions.`,
   toExam: "Back to the exam",

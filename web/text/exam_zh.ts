@@ -54,6 +54,14 @@ export const examZh: ExamStrings = {
           hasTable ? "包含" : "不含"
         }去重表），再应用之后的所有条目。`,
       question: "这条命令在 infra3 上会生效两次吗？",
+      steps: {
+        snapshot: (index) => `快照，到第 ${index} 条为止`,
+        carriedOut: (index) => `→ 执行第 ${index} 条`,
+        skipped: (index) => `→ 跳过第 ${index} 条`,
+        effect: (count) => ["还没有生效", "已生效一次", "已生效两次"][count]!,
+        known: "表里有它的编号",
+        unknown: "表里没有它的编号",
+      },
       forgotten: ({ copies }) =>
         `快照里有第 ${copies[0]} 条的效果，却没有它的编号，所以第 ${copies[1]} 条看起来是新命令。`,
       inTable: ({ copies }) => `快照的去重表里有第 ${copies[0]} 条的编号，所以第 ${copies[1]} 条会被跳过。`,
@@ -97,7 +105,6 @@ export const examZh: ExamStrings = {
   said: (answer) => `你答的是“${answer}”。`,
   show: "看看会怎样",
   rule: "看看是哪条规则",
-  similar: "看一个类似的例子",
   another: "换一套题",
   seed: (seed) => `第 ${seed} 套。同一个编号，题目相同。`,
   toExam: "回到测验",

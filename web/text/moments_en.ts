@@ -1,7 +1,7 @@
 // The texts of the famous moments in English, loaded with their room. `moments_zh.ts` has the same shape. Moments have
 // the same names as in core/cluster/timeline/moments.
 
-import type { RulesName } from "../../core/cluster/plan.ts";
+import type { ClusterPlan } from "../../core/cluster/plan.ts";
 
 export interface MomentWords {
   readonly title: string;
@@ -19,13 +19,24 @@ export const momentsEn = {
   unknown: (slug: string) => `There is no moment called “${slug}”. These are all moments.`,
   failed: (why: string) => `This moment could not be staged: ${why}.`,
   all: "All moments",
-  facts: (members: number, rules: RulesName) =>
-    `${members} members · ${rules === "etcd" ? "etcd rules" : "textbook rules"}`,
+  facts: ({ size, rules, broken }: ClusterPlan) =>
+    `${size} members · ${
+      broken
+        ? "reads by lease"
+        : { etcd: "etcd rules", textbook: "textbook rules", paper: "the paper's rules" }[rules]
+    }`,
+  exam: {
+    title: "From your exam",
+    sentence: "This is the cluster of the question.",
+    watch: "Let it run, and see the answer.",
+    back: "Back to the exam",
+  },
   still: (title: string) => `${title}: the members, their links, and the ends of their logs`,
   groups: {
     elections: "Elections",
     logs: "Logs",
     disks: "Disks and members",
+    paper: "The paper, and etcd",
   },
   moments: {
     "split-vote": {
@@ -120,6 +131,79 @@ export const momentsEn = {
       sentence: "All members receive from infra1, and infra1 receives nothing. It has just stepped down.",
       watch:
         "Without CheckQuorum it would lead for ever and commit nothing: its heartbeats would reset every election timer.",
+    },
+    "commit-index-forgotten": {
+      title: "The paper: a crash takes the commit index",
+      sentence:
+        "infra3 has restarted with its term, its vote and four entries. Its commit index is 0, and it has no keys.",
+      watch:
+        "Let it run: the next heartbeat tells how far the log is committed, and infra3 applies all four again.",
+    },
+    "commit-index-kept": {
+      title: "etcd: the commit index is on disk",
+      sentence:
+        "infra3 has restarted with the commit index on its disk, and has its keys before any message arrives.",
+      watch: "That index may be behind: here it lacks the last entry. The next heartbeat brings the rest.",
+    },
+    "follower-refuses": {
+      title: "The paper: a follower refuses",
+      sentence: "A client has sent x=2 to infra2. The answer is an error that names the leader, infra1.",
+      watch: "No log has the write. The client must send it to infra1 itself.",
+    },
+    "follower-forwards": {
+      title: "etcd: a follower passes it on",
+      sentence: "A client has sent x=2 to infra2. The write is on its way to the leader, infra1.",
+      watch: "Let it run: infra2 answers the client when it has applied the entry.",
+    },
+    "list-counts-at-once": {
+      title: "The paper: a list counts at once",
+      sentence: "The entry that takes infra4's vote is not committed yet. The quorum is already 2 of 3.",
+      watch:
+        "The entry is committed by a majority of the new list. If it were replaced, the old list would count again.",
+    },
+    "list-counts-when-applied": {
+      title: "etcd: a list counts when it is applied",
+      sentence:
+        "The entry that removes infra4 is on all disks, and not committed yet. The quorum is still 3 of 4.",
+      watch: "Let it run: a majority of the old list commits the entry. Then the quorum is 2 of 3.",
+    },
+    "joint-consensus": {
+      title: "Joint consensus",
+      sentence:
+        "The entry with both lists is on all disks of the old list, and on one of the new. It is not committed.",
+      watch:
+        "Let it run: the cut heals, and the entry is committed. Only then does infra1 write the new list alone. When that is committed, it steps down.",
+    },
+    "empty-entry-commits": {
+      title: "etcd: the empty entry",
+      sentence:
+        "infra2 has just become the leader. It cannot count x=2, which is of an earlier term, and has written an empty entry.",
+      watch: "Let it run: the empty entry is committed, and x=2 with it.",
+    },
+    "read-waits-for-an-entry": {
+      title: "A new leader cannot read yet",
+      sentence:
+        "infra1 confirmed x=2 and crashed. infra2 leads, and does not know that x=2 is committed. A read of x waits.",
+      watch:
+        "Let it run: an entry of infra2's own term is committed. Then the read returns 2. Before, it would have returned 1.",
+    },
+    "read-asks-a-majority": {
+      title: "A read asks a majority",
+      sentence: "infra1 has a read of x. It has noted its commit index, and heartbeats are on their way.",
+      watch:
+        "Let it run: the first answer makes a majority, and the client gets its value. No entry is written.",
+    },
+    "read-by-lease": {
+      title: "A read by lease",
+      sentence:
+        "infra1 is cut off, and has just answered a read without asking: by its clock, no other member can lead yet.",
+      watch: "Let it run: now its clock is slow. infra2 leads and commits x=2, and infra1 still answers x=1.",
+    },
+    "pre-vote-refused": {
+      title: "A pre-vote that fails",
+      sentence:
+        "infra3 does not reach the leader, and has asked infra2 for a pre-vote. infra2 hears from the leader, and gives none.",
+      watch: "infra3 asks again and again. No term rises, and infra1 stays the leader.",
     },
   } as Readonly<Record<string, MomentWords>>,
 };

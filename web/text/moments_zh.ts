@@ -10,12 +10,22 @@ export const momentsZh: MomentsStrings = {
   unknown: (slug) => `没有叫“${slug}”的场景。现有的都在这里。`,
   failed: (why) => `这个场景没能准备好：${why}。`,
   all: "全部场景",
-  facts: (members, rules) => `${members} 个成员 · ${rules === "etcd" ? "etcd 规则" : "教科书规则"}`,
+  facts: ({ size, rules, broken }) =>
+    `${size} 个成员 · ${
+      broken ? "靠租约读" : { etcd: "etcd 规则", textbook: "教科书规则", paper: "论文规则" }[rules]
+    }`,
+  exam: {
+    title: "考试里的这道题",
+    sentence: "这就是题目里的集群。",
+    watch: "让它继续运行，就能看到答案。",
+    back: "回到考试",
+  },
   still: (title) => `${title}：各成员、它们的连接，以及各日志的末尾`,
   groups: {
     elections: "选举",
     logs: "日志",
     disks: "磁盘与成员",
+    paper: "论文与 etcd",
   },
   moments: {
     "split-vote": {
@@ -98,6 +108,66 @@ export const momentsZh: MomentsStrings = {
       title: "坏了一半的交换机",
       sentence: "所有成员都能收到 infra1 的消息，infra1 却收不到消息。它刚刚退位。",
       watch: "若没有 CheckQuorum，它会一直是领导者，却什么也无法提交：它的心跳会重置每个选举计时器。",
+    },
+    "commit-index-forgotten": {
+      title: "论文：崩溃会丢掉提交索引",
+      sentence: "infra3 重启了，任期、投票和四个条目都在。它的提交索引是 0，也没有任何键。",
+      watch: "让它继续运行：下一次心跳告诉它日志提交到了哪里，infra3 把四个条目重新应用一遍。",
+    },
+    "commit-index-kept": {
+      title: "etcd：提交索引在磁盘上",
+      sentence: "infra3 重启了，提交索引来自磁盘。还没收到任何消息，它就已经有了键。",
+      watch: "这个索引可能落后：这里少了最后一个条目。下一次心跳会补上。",
+    },
+    "follower-refuses": {
+      title: "论文：跟随者拒绝请求",
+      sentence: "客户端把 x=2 发给了 infra2。响应是一个错误，指出领导者是 infra1。",
+      watch: "没有哪份日志里有这次写入。客户端必须自己把它发给 infra1。",
+    },
+    "follower-forwards": {
+      title: "etcd：跟随者转发请求",
+      sentence: "客户端把 x=2 发给了 infra2。这次写入正在转给领导者 infra1。",
+      watch: "让它继续运行：infra2 应用这个条目之后才响应客户端。",
+    },
+    "list-counts-at-once": {
+      title: "论文：新列表立即生效",
+      sentence: "取消 infra4 投票权的条目还没有提交，法定人数却已经是 3 个里的 2 个。",
+      watch: "这个条目由新列表的多数成员提交。它如果被覆盖，旧列表会重新生效。",
+    },
+    "list-counts-when-applied": {
+      title: "etcd：新列表应用后才生效",
+      sentence: "移除 infra4 的条目已写上所有磁盘，但还没有提交。法定人数仍是 4 个里的 3 个。",
+      watch: "让它继续运行：旧列表的多数成员提交这个条目，之后法定人数才是 3 个里的 2 个。",
+    },
+    "joint-consensus": {
+      title: "联合共识",
+      sentence: "写着两份列表的条目，旧列表的成员都有，新列表里只有一个有。它还没有提交。",
+      watch: "让它继续运行：网络恢复，条目提交。这之后 infra1 才写入只有新列表的条目，等它提交后退位。",
+    },
+    "empty-entry-commits": {
+      title: "etcd：空条目",
+      sentence: "infra2 刚成为领导者。x=2 属于更早的任期，它不能靠计数提交，于是写了一个空条目。",
+      watch: "让它继续运行：空条目提交，x=2 也随之提交。",
+    },
+    "read-waits-for-an-entry": {
+      title: "新领导者还不能响应读",
+      sentence: "infra1 确认了 x=2 之后崩溃。infra2 成为领导者，却不知道 x=2 已提交。对 x 的读在等待。",
+      watch: "让它继续运行：infra2 自己任期的一个条目提交后，读到的是 2。如果提前响应，读到的会是 1。",
+    },
+    "read-asks-a-majority": {
+      title: "读要先问多数成员",
+      sentence: "infra1 收到对 x 的读。它记下了提交索引，心跳正在路上。",
+      watch: "让它继续运行：收到第一个响应就过半了，客户端得到结果。日志里不写任何条目。",
+    },
+    "read-by-lease": {
+      title: "靠租约响应读",
+      sentence: "infra1 被隔离了，却没问任何成员就响应了读：按它的时钟，还不可能有别的领导者。",
+      watch: "让它继续运行：这时它的时钟变慢了。infra2 当选并提交 x=2，infra1 却仍然返回 x=1。",
+    },
+    "pre-vote-refused": {
+      title: "没有通过的预投票",
+      sentence: "infra3 连不上领导者，于是向 infra2 请求预投票。infra2 还能收到领导者的消息，没有同意。",
+      watch: "infra3 会一再请求。任期不会增大，infra1 仍是领导者。",
     },
   },
 };

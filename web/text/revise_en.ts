@@ -112,7 +112,7 @@ export const reviseEn = {
     see: "See it",
     print: "Print this sheet",
     sources:
-      "Sections are those of the extended paper by Ongaro and Ousterhout; the thesis is Ongaro's dissertation (both 2014). A side without a link has no run here.",
+      "Sections are those of the extended paper by Ongaro and Ousterhout; the thesis is Ongaro's dissertation (both 2014).",
     rows: {
       crash: {
         what: "What survives a crash",

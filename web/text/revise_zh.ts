@@ -109,8 +109,7 @@ export const reviseZh: ReviseStrings = {
     sides: { paper: "论文", etcd: "etcd" },
     see: "看演示",
     print: "打印这张表",
-    sources:
-      "章节号指 Ongaro 与 Ousterhout 论文的扩展版，“博士论文”指 Ongaro 的博士论文，均发表于 2014 年。没有链接的一侧，这里没有演示。",
+    sources: "章节号指 Ongaro 与 Ousterhout 论文的扩展版，“博士论文”指 Ongaro 的博士论文，均发表于 2014 年。",
     rows: {
       crash: {
         what: "崩溃后还剩什么",

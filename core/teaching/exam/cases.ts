@@ -34,6 +34,41 @@ export type ExamCase =
     readonly timeouts: number;
   };
 
+/** A case with a cluster of its own. A history has its board, and a repeated command the steps of one member. */
+export type StagedCase = Exclude<ExamCase, { readonly topic: "linearizable" | "exactlyOnce" }>;
+
+export function isStaged(one: ExamCase): one is StagedCase {
+  return one.topic !== "linearizable" && one.topic !== "exactlyOnce";
+}
+
+export interface RepeatStep {
+  readonly kind: "snapshot" | "carriedOut" | "skipped";
+  readonly index: number;
+  /** After the step: how often the command has taken effect, and whether the table has its number. */
+  readonly effectCount: number;
+  readonly isKnown: boolean;
+}
+
+/** What the member of such a case does, from its snapshot on. */
+export function repeatSteps(
+  { copies, snapshotIndex, hasTable }: Extract<ExamCase, { readonly topic: "exactlyOnce" }>,
+): readonly RepeatStep[] {
+  const isIn = copies[0] <= snapshotIndex;
+  const steps: RepeatStep[] = [
+    { kind: "snapshot", index: snapshotIndex, effectCount: isIn ? 1 : 0, isKnown: isIn && hasTable },
+  ];
+  for (const index of copies.filter((copy) => copy > snapshotIndex)) {
+    const { effectCount, isKnown } = steps.at(-1)!;
+    steps.push({
+      kind: isKnown ? "skipped" : "carriedOut",
+      index,
+      effectCount: effectCount + Number(!isKnown),
+      isKnown: true,
+    });
+  }
+  return steps;
+}
+
 export function isYes(one: ExamCase): boolean {
   switch (one.topic) {
     case "linearizable":
@@ -43,7 +78,7 @@ export function isYes(one: ExamCase): boolean {
     case "joint":
       return elects([one.old, one.next], one.votes);
     case "exactlyOnce":
-      return !one.hasTable && one.copies[0] <= one.snapshotIndex && one.snapshotIndex < one.copies[1];
+      return repeatSteps(one).at(-1)!.effectCount > 1;
     case "snapshot":
       return one.lastIndex + 1 < one.firstIndex;
     case "preVote":

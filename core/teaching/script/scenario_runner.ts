@@ -15,6 +15,7 @@ import { EXPECT_USAGE, expectation } from "./words/expect_words.ts";
 import {
   type Announced,
   changeMembers,
+  changeVoters,
   MEMBERSHIP_USAGES,
   MEMBERSHIP_VERBS,
   startMember,
@@ -187,6 +188,7 @@ export class ScenarioRunner {
     if (name in SHOW_WORDS) return SHOW_WORDS[name as keyof typeof SHOW_WORDS](args, stage);
     if (name === "run") return yield* this.#letTimePass(args, stage);
     if (name === "start") return startMember(args, stage, this.#announced);
+    if (name === "voters") return yield* changeVoters(args, stage);
     if (name === "ask") {
       const { kind, answer, text } = askWords(args, stage);
       this.reportPageAction(["ask", kind, answer]);

@@ -11,7 +11,7 @@ import { Journal } from "./journal.ts";
 import { MemberNames } from "./member_names.ts";
 import { ScriptProxy } from "./proxy.ts";
 import type { StageRun } from "./stage_port.ts";
-import { DirectRun } from "./stage_run.ts";
+import { DirectRun, RecordedRun } from "./stage_run.ts";
 
 /** Added to the client's own timeout before an answer counts as missing. */
 const ANSWER_GRACE_MS = 2_000;
@@ -39,12 +39,13 @@ export class Stage {
 
   /**
    * @param listener receives everything that happens here, from the moment the cluster exists.
-   * @param carry creates its run; by default a simulator of its own.
+   * @param carry creates its run; by default a simulator of its own. A cluster without a rule is meant to break, and its run
+   * stops there.
    */
   constructor(
     plan: SimSettings,
     listener: ((event: LessonEvent, stage: Stage) => void) | null = null,
-    carry: RunFactory = (plan, journal) => new DirectRun(plan, journal),
+    carry: RunFactory = plan.broken ? RecordedRun.carry : (plan, journal) => new DirectRun(plan, journal),
   ) {
     this.journal = new Journal(listener && ((event) => listener(event, this)));
     this.run = carry(plan, this.journal);

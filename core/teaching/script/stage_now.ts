@@ -37,6 +37,7 @@ function memberNow(stage: Stage, id: MemberId): MemberNow {
     firstIndex: view?.firstIndex ?? 1,
     revision: view?.revision ?? 0,
     voters: view?.config.voters ?? [],
+    oldVoters: view?.config.votersOutgoing ?? [],
     termAt: (index) => view?.log.find((cell) => cell.index === index)?.term ?? null,
   };
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
 // All lessons by part, the reader's progress, and links to related rooms.
-import type { GlossaryTerm, Lesson } from "../../../core/teaching/script/mod.ts";
+import { type GlossaryTerm, type Lesson, stepPlaceIn } from "../../../core/teaching/script/mod.ts";
 import { hashOf, type RoomName } from "../../router.ts";
 import { ROOM_PAGES } from "../../rooms.ts";
 import { saveFile } from "../../state/save_file.ts";
@@ -94,7 +94,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
                     </span>{/if}
                   {#if state === "begun"}<small>
                       {text.stepsDone(
-                        progress.records.get(lesson.slug)?.progress.step ?? 0,
+                        stepPlaceIn(lesson, progress.records.get(lesson.slug)!.progress) ?? 0,
                         lesson.steps.length,
                       )}
                     </small>{/if}

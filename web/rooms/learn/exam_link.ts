@@ -5,3 +5,7 @@ import { hashOf } from "../../router.ts";
 export const EXAM_SLUG = "exam";
 
 export const EXAM_HASH: string = hashOf("learn", undefined, [EXAM_SLUG]);
+
+export function examHash(seed: number | string): string {
+  return hashOf("learn", new URLSearchParams({ seed: `${seed}` }), [EXAM_SLUG]);
+}

@@ -2,7 +2,13 @@
 // is outside. A term is on the map from the step on that explains it.
 
 import { byKind } from "../../../core/base/by_kind.ts";
-import type { Block, Inline, Lesson, StepText } from "../../../core/teaching/script/mod.ts";
+import {
+  type Block,
+  type Inline,
+  type Lesson,
+  stepPlaceIn,
+  type StepText,
+} from "../../../core/teaching/script/mod.ts";
 import type { LessonRecord } from "./progress.svelte.ts";
 import { LANGUAGES } from "../../../core/base/language.ts";
 
@@ -74,10 +80,11 @@ export function metTerms(
   records: ReadonlyMap<string, LessonRecord>,
 ): ReadonlySet<string> {
   const met = new Set<string>();
-  for (const { slug, steps } of lessons) {
+  for (const lesson of lessons) {
+    const { slug, steps } = lesson;
     const record = records.get(slug);
     if (record === undefined) continue;
-    const { step, revealed } = record.progress;
+    const [step, { revealed }] = [stepPlaceIn(lesson, record.progress) ?? 0, record.progress];
     const count = record.done ? steps.length : step + (revealed ? 1 : 0);
     for (const { texts } of steps.slice(0, count)) {
       for (const language of LANGUAGES) termsOf(texts[language]).forEach((term) => met.add(term));

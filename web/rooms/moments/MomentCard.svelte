@@ -21,7 +21,7 @@ let { moment, words, still, text }: Props = $props();
   </div>
   <h3><a href={hashOf("moments", undefined, [moment.slug])}>{words.title}</a></h3>
   <p>{words.sentence}</p>
-  <p class="facts">{text.facts(moment.plan.size, moment.plan.rules)}</p>
+  <p class="facts">{text.facts(moment.plan)}</p>
 </article>
 
 <style>

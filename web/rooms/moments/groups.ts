@@ -1,5 +1,6 @@
 // The order of the moments on the page. A test checks that each moment is in one group.
 
+import { PAPER_MOMENTS } from "../../../core/cluster/timeline/moments/paper.ts";
 import type { MomentsStrings } from "../../text/moments_en.ts";
 
 export interface MomentGroup {
@@ -26,4 +27,5 @@ export const MOMENT_GROUPS: readonly MomentGroup[] = [
     slugs: ["an-entry-given-up", "figure-7", "figure-8", "stale-read", "snapshot-catch-up"],
   },
   { name: "disks", slugs: ["torn-write", "disk-rot", "removed-leader"] },
+  { name: "paper", slugs: PAPER_MOMENTS.map(({ slug }) => slug) },
 ];

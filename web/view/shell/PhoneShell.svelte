@@ -88,7 +88,7 @@ const primary = $derived.by(() => {
     </button>
   </header>
   <div class="under">
-    {#if session.runWithCode}{#await import("../../rooms/write/RunWithCode.svelte") then { default: RunWithCode }}<RunWithCode />{/await}{/if}<RunWords />{#if session.rule && session.time.machine.lane === session.rule.out}{#await import("../../rooms/gallery/RuleBand.svelte") then { default: RuleBand }}<RuleBand />{/await}{/if}<StartOverAsk />
+    {#if session.runWithCode}{#await import("../../rooms/write/RunWithCode.svelte") then { default: RunWithCode }}<RunWithCode />{/await}{/if}<RunWords />{#if session.rule && session.time.machine.lane === session.rule.out}{#await import("../../rooms/gallery/RuleBand.svelte") then { default: RuleBand }}<RuleBand />{/await}{/if}{#if session.frame.plan.literal}{#await import("../../boards/VoterLists.svelte") then { default: VoterLists }}<VoterLists />{/await}{/if}<StartOverAsk />
   </div>
   <Later>
     <Stage form={tab === "stage" ? "phone" : "strip"}>

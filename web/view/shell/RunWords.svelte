@@ -1,8 +1,9 @@
 <script lang="ts">
-// The title of a run that was opened from a famous moment, and what to look at. It is shown for as long as the run is
+// The title of a run that was opened from a famous moment or an exam, and what to look at. It is shown for as long as the run is
 // open.
 import type { MomentsStrings } from "../../text/moments_en.ts";
 import { hashOf } from "../../router.ts";
+import { examHash } from "../../rooms/learn/exam_link.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { rootOf } from "../../state/time/time_machine.svelte.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -10,7 +11,10 @@ import { getPage } from "../../state/page.svelte.ts";
 const page = getPage();
 const session = getSession();
 const { router } = page;
-const slug = $derived(router.place.room === "run" ? router.place.query.get("m") : null);
+const query = $derived(router.place.room === "run" ? router.place.query : null);
+/** The seed of the exam. */
+const exam = $derived(query?.get("exam") ?? null);
+const slug = $derived(query?.get("m") ?? exam);
 let text = $state.raw<MomentsStrings | null>(null);
 let closed = $state<string | null>(null);
 $effect(() => {
@@ -27,14 +31,14 @@ $effect(() => {
 const words = $derived(
   slug === null || closed === slug || rootOf(session.time.lane) !== session.linked
     ? null
-    : (text?.moments[slug] ?? null),
+    : ((exam === null ? text?.moments[slug] : text?.exam) ?? null),
 );
 </script>
 
 {#if words && text}
   <aside class="run-words" aria-label={words.title} data-words={slug}>
   <p><b>{words.title}</b> {words.sentence} <span class="watch">{words.watch}</span></p>
-  <a href={hashOf("moments")}>{text.all}</a>
+  {#if exam === null}<a href={hashOf("moments")}>{text.all}</a>{:else}<a class="back" href={examHash(exam)}>{text.exam.back}</a>{/if}
   <button type="button" class="ibtn" aria-label={page.text.runs.close} onclick={() => (closed = slug)}>
       ×
     </button>
@@ -88,8 +92,12 @@ a {
     height: 40px;
     justify-self: end;
   }
-  a {
+  a:not(.back) {
     display: none;
+  }
+  .back {
+    grid-area: 3 / 1;
+    line-height: 28px;
   }
 }
 </style>

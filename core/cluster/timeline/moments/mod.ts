@@ -5,6 +5,7 @@ import { diskRot, halfSwitch, removedLeader, tornWrite } from "./disks.ts";
 import { chained, cleanCut, lostTerms, preVote, splitVote, staleLeader, transfer } from "./elections.ts";
 import { figure7, figure8, overwritten, snapshotCatchUp, staleRead } from "./logs.ts";
 import type { Moment } from "./moment.ts";
+import { PAPER_MOMENTS } from "./paper.ts";
 
 export { StagingError } from "./run_builder.ts";
 export { type Moment, stagedRun } from "./moment.ts";
@@ -28,4 +29,5 @@ export const MOMENTS: readonly Moment[] = [
   tornWrite,
   diskRot,
   removedLeader,
+  ...PAPER_MOMENTS,
 ];

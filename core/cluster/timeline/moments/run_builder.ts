@@ -152,6 +152,12 @@ export class RunBuilder {
     this.act({ kind: "request", member: this.id(number), request });
   }
 
+  /** Under the paper's literal rules: asks the leader to make these members the voters. */
+  voters(leader: number, numbers: readonly number[]): void {
+    const request = { kind: "voters", voters: numbers.map((number) => this.id(number)) } as const;
+    this.act({ kind: "request", member: this.id(leader), request });
+  }
+
   state(number: number): SimMemberState {
     return this.run.sim.member(this.id(number)).state;
   }

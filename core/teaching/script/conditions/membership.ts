@@ -2,9 +2,10 @@
 
 import { isEtcdError } from "../../../base/etcd_error.ts";
 import type { MemberId } from "../../../base/ids.ts";
+import { isQuorum } from "../../../member/raft/quorum.ts";
 import type { ClientRequest } from "../../../member/io.ts";
-import { leaderIn, type LessonMoment, memberIn } from "../lessons/lesson_events.ts";
-import { answerOf, isOk, until, type Watch, when, workingLeader } from "./parts.ts";
+import { leaderIn, type LessonMoment, memberIn, type MemberNow } from "../lessons/lesson_events.ts";
+import { answerOf, is, isOk, until, type Watch, when, workingLeader } from "./parts.ts";
 
 /** Members whose addition is committed and that have not started yet. */
 function additionsKeeper(): (moment: LessonMoment) => ReadonlyMap<MemberId, { readonly learner: boolean }> {
@@ -55,6 +56,7 @@ const CHANGES: Readonly<Record<string, ClientRequest["kind"]>> = {
   add: "memberAdd",
   remove: "memberRemove",
   promote: "memberPromote",
+  voters: "voters",
 };
 
 export const refusedChange = when((moment, [kind, ...words]) => {
@@ -91,3 +93,43 @@ export function* replaced(): Watch {
     ) return;
   }
 }
+
+// --- Lists of voters under the paper's rules ---------------------------------------------------------------------------
+
+export const twoMajorities = when(({ cluster }) => {
+  const members = cluster?.members ?? [];
+  const contradicts = (one: MemberNow, other: MemberNow) => {
+    if (one.role === "leader" && other.role === "leader" && one.term === other.term) return true;
+    const term = one.termAt(one.commit);
+    const mustHaveIt = other.commit >= one.commit || (other.role === "leader" && other.term > one.term);
+    return term !== null && mustHaveIt && other.firstIndex <= one.commit && other.termAt(one.commit) !== term;
+  };
+  return members.some((one) => members.some((other) => one !== other && contradicts(one, other)));
+});
+
+export function* listUndone(): Watch {
+  const longer = new Map<MemberId, number>();
+  yield* until((moment) => {
+    const { member, event } = is(moment, "trace") ?? {};
+    if (event?.kind !== "config") return false;
+    const before = longer.get(member!) ?? 0;
+    longer.set(member!, event.config.voters.length);
+    return event.config.voters.length < before;
+  });
+}
+
+export const jointWaits = when(({ cluster }) => {
+  const leader = cluster && leaderIn(cluster);
+  if (!leader || leader.oldVoters.length === 0 || leader.commit === leader.lastIndex) return false;
+  const holderCount = (ids: readonly MemberId[]) =>
+    cluster.members.filter(({ id, durableIndex }) => ids.includes(id) && durableIndex > leader.commit).length;
+  return holderCount(leader.oldVoters) === leader.oldVoters.length &&
+    !isQuorum(holderCount(leader.voters), leader.voters.length);
+});
+
+export const ledByNewList = when(({ cluster }, [names]) => {
+  const leader = cluster && leaderIn(cluster);
+  if (!leader || leader.oldVoters.length > 0 || !leader.voters.includes(leader.id)) return false;
+  return cluster.members.filter(({ id }) => leader.voters.includes(id)).map(({ name }) => name).join() ===
+    names;
+});

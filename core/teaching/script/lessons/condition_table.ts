@@ -42,6 +42,9 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Watch>> 
   "write-via <role> : a member in this role is asked to write, and confirms it": commits.writeVia,
   "two-ends : an entry open at its leader's crash ends committed in one run, replaced in another":
     commits.twoEnds,
+  "log-repaired : entries of a follower are replaced by its leader's": when((moment) =>
+    is(moment, "trace")?.event.kind === "overwritten"
+  ),
 
   // --- why a committed entry stays
   "behind-refused : after the leader's crash, a member with a committed entry refuses a candidate without it":
@@ -107,6 +110,13 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Watch>> 
   "accepted-change <kind>": membership.acceptedChange,
   "replaced : with one stopped, it is removed, another added and started, a quorum kept throughout":
     membership.replaced,
+  "two-majorities : two leaders of one term, or a committed entry that another leader contradicts":
+    membership.twoMajorities,
+  "list-undone : a member counts by a longer list of voters, and then by a shorter one":
+    membership.listUndone,
+  "joint-waits : the entry with both lists is on all disks of the old one, and on no majority of the new":
+    membership.jointWaits,
+  "led-by <members> : one of these leads, and they alone vote": membership.ledByNewList,
 
   // --- long-lived clients
   "gathered <count> : so many watches behind a proxy, few at the cluster": watching.gathered,

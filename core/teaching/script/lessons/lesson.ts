@@ -110,6 +110,8 @@ export interface Lesson {
   readonly minutes: number;
   /** Parts of the product that some condition needs and that are not built yet. */
   readonly needs: readonly string[];
+  /** The ids of its steps at the time when progress had only their places; empty if none was inserted since. */
+  readonly was: readonly string[];
   readonly steps: readonly LessonStep[];
   /** The title and the question, and a description of the random events that the set-up has fixed. */
   readonly texts: Readonly<Record<Language, LessonText>>;

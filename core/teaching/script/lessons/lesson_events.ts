@@ -84,6 +84,8 @@ export interface MemberNow extends
   > {
   readonly state: "running" | "paused" | "stopped" | "refused" | "removed";
   readonly voters: readonly MemberId[];
+  /** The old voters under joint consensus; otherwise none. */
+  readonly oldVoters: readonly MemberId[];
   /** Term of the entry at this index; null when the member does not show it. */
   termAt(index: LogIndex): Term | null;
 }

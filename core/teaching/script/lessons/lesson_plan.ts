@@ -26,6 +26,7 @@ const LINE_WORDS = [
   "minutes:",
   "after:",
   "needs:",
+  "was:",
   "step",
   "predict",
   "done",
@@ -50,6 +51,7 @@ export interface Plan {
   minutes: number;
   after: number | null;
   needs: readonly string[];
+  was: readonly string[];
   readonly steps: PlannedStep[];
 }
 
@@ -61,7 +63,7 @@ interface Decider {
 }
 
 export function readPlan(text: string, problems: Problem[]): Plan {
-  const plan: Plan = { part: "", minutes: 0, after: null, needs: [], steps: [] };
+  const plan: Plan = { part: "", minutes: 0, after: null, needs: [], was: [], steps: [] };
   const deciders: Decider[] = [];
   for (const { line, text: raw } of linesOf(text)) {
     const fail = (message: string) => problems.push({ line, message });
@@ -78,6 +80,7 @@ export function readPlan(text: string, problems: Problem[]): Plan {
       plan.after = Number(rest[0]);
       if (!(Number.isInteger(plan.after) && plan.after > 0)) fail("expected after: with a lesson's number");
     } else if (word === "needs:") plan.needs = rest.map((need) => need.replace(/,$/, ""));
+    else if (word === "was:") plan.was = rest;
     else if (word === "step") {
       const [id = ""] = rest;
       if (!/^[a-z][a-z0-9-]*$/.test(id)) fail("expected step <id>, in small letters");

@@ -77,6 +77,7 @@ export function readLesson(
       part: plan.part,
       minutes: plan.minutes,
       needs: plan.needs,
+      was: plan.was,
       texts: { en: words.en.lesson, zh: words.zh.lesson },
       steps: plan.steps.map((step): LessonStep => ({
         ...step,

@@ -45,6 +45,8 @@ export interface Reveal {
 export interface LessonProgress {
   readonly slug: string;
   readonly step: number;
+  /** Empty at the end of the lesson. Older releases stored only the place. */
+  readonly stepId?: string;
   readonly revealed: boolean;
   readonly said: Readonly<Record<string, PredictionAnswer>>;
   readonly decidedAt: Readonly<Record<string, number>>;
@@ -65,10 +67,9 @@ export class LessonRun {
   /** @param from progress of an earlier visit to the same lesson; parts that no longer fit the lesson are dropped. */
   constructor(lesson: Lesson, from?: LessonProgress) {
     this.lesson = lesson;
-    const kept = from?.slug === lesson.slug && from.step >= 0 && from.step <= lesson.steps.length
-      ? from
-      : null;
-    this.#step = kept?.step ?? 0;
+    const place = from?.slug === lesson.slug ? stepPlaceIn(lesson, from) : null;
+    const kept = place === null ? null : from;
+    this.#step = place ?? 0;
     const step = lesson.steps[this.#step];
     const knows = (id: string) => step?.conditions.some((condition) => condition.id === id) ?? false;
     this.#said = new Map(
@@ -87,6 +88,7 @@ export class LessonRun {
     return {
       slug: this.lesson.slug,
       step: this.#step,
+      stepId: this.step?.id ?? "",
       revealed: this.#revealed,
       said: Object.fromEntries(this.#said),
       decidedAt: Object.fromEntries(this.#decidedAt),
@@ -269,15 +271,23 @@ export class LessonRun {
   }
 }
 
+/** The place of the step at which a reader has left the lesson; null when the lesson has no such step. */
+export function stepPlaceIn({ steps, was }: Lesson, { step, stepId }: LessonProgress): number | null {
+  const ids = [...steps.map(({ id }) => id), ""];
+  const place = ids.indexOf(stepId ?? (was.length > 0 ? [...was, ""] : ids)[step] ?? "?");
+  return place < 0 ? null : place;
+}
+
 /**
  * The index of the step whose set-up created the cluster for the given step: this step itself if its set-up creates
  * one, otherwise the last earlier step that does (0 if none does). Playing all set-ups and solutions from there leads
- * to the beginning of the given step.
+ * to the beginning of the given step. A board needs none of them.
  *
  * @param place index of the step, from 0.
  */
 export function clusterBeginsAt({ steps }: Lesson, place: number): number {
-  const makesOne = ({ setUp }: LessonStep) =>
+  const makesOne = ({ setUp, board }: LessonStep) =>
+    (board !== null && board.kind !== "history") ||
     parseScenario(setUp).some(({ command }) => command.name === "cluster");
   return Math.max(0, steps.slice(0, place + 1).findLastIndex(makesOne));
 }

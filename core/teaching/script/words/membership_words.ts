@@ -14,6 +14,7 @@ export const MEMBERSHIP_USAGES = {
   member:
     "member <member> | add <name> [learner] [at=] | remove <member> [at=] | promote <member> [at=] | list [at=]",
   start: "start <name>",
+  voters: "voters <member>,… [at=]",
 } as const;
 
 export const MEMBERSHIP_VERBS = ["add", "remove", "promote", "list"] as const;
@@ -46,6 +47,20 @@ export function* changeMembers(args: Arguments, stage: Stage, announced: Announc
     });
   }
   return listText(members, stage);
+}
+
+/** Under the paper's literal rules: makes these members the voters. */
+export function* changeVoters(args: Arguments, stage: Stage): Waits<string> {
+  const at = args.named("at");
+  const names = args.rest().join(",").split(",").filter((name) => name !== "");
+  if (names.length === 0) args.fail("expected members like n1,n2,n3");
+  const voters = names.map((name) => memberOf(args, stage, name));
+  const asked = at === null ? stage.firstToAsk() : memberOf(args, stage, at);
+  args.end();
+  if (asked === null) return "nobody runs";
+  const { response } = yield* stage.askAndWait(asked, { kind: "voters", voters });
+  if (response === null) return "no answer";
+  return isEtcdError(response) ? `error: ${response.message}` : "the change is in the leader's log";
 }
 
 function readChange(

@@ -68,7 +68,7 @@ Deno.test("every moment has its own name, breaks no invariant, and opens from it
     const ahead = run.copy();
     ahead.advanceTo((ahead.actions.at(-1)?.atMs ?? ahead.nowMs) + 1_000);
     assert.equal(ahead.aheadCount, 0, slug);
-    assert.equal(ahead.violation, null, slug);
+    assert.equal(ahead.violation?.invariant, slug === "read-by-lease" ? "linearizable" : undefined, slug);
   }
 });
 

@@ -178,7 +178,7 @@ Deno.test("progress is restored as it was saved, and is discarded when it no lon
   const kept = structuredClone(run.progress());
 
   assert.deepEqual(new LessonRun(one, kept).reveals(), run.reveals());
-  assert.equal(new LessonRun(one, { ...kept, step: 9 }).phase, "asking");
+  assert.equal(new LessonRun(one, { ...kept, step: 9, stepId: "gone" }).phase, "asking");
   assert.equal(new LessonRun(one, { ...kept, slug: "other" }).phase, "asking");
   assert.equal(new LessonRun(one, { ...kept, said: { who: ["Z"] } }).phase, "asking");
 });

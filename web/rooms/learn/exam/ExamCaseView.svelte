@@ -1,7 +1,8 @@
 <script lang="ts">
-// A question of the exam without a picture of logs: what is given, and for a history its bars.
-import { fittingPoints } from "../../../../core/teaching/boards/points.ts";
-import type { ExamCase } from "../../../../core/teaching/exam/cases.ts";
+// A question of the exam without a picture of logs: what is given, and for a history its bars. The review has the board
+// of that history, and the steps of a repeated command.
+import { type ExamCase, repeatSteps } from "../../../../core/teaching/exam/cases.ts";
+import PointsBoard from "../../../boards/PointsBoard.svelte";
 import PointsPicture from "../../../boards/PointsPicture.svelte";
 import { getPage } from "../../../state/page.svelte.ts";
 import type { ExamStrings } from "../../../text/exam_en.ts";
@@ -18,7 +19,17 @@ const words = $derived(caseWords(asked, text, page.language));
 
 <p class:sub={isReview}>{words.given}</p>
 {#if asked.topic === "linearizable"}
-  <PointsPicture history={asked.history} points={isReview ? fittingPoints(asked.history) : null} />
+  {#if isReview}<PointsBoard history={asked.history} isShown />{:else}<PointsPicture history={asked.history}
+  points={null} />{/if}
+{:else if asked.topic === "exactlyOnce" && isReview}
+  {@const { steps } = text.cases.exactlyOnce}
+  <ol>
+    {#each repeatSteps(asked) as { kind, index, effectCount, isKnown } (index)}
+      <li class:twice={effectCount > 1}>
+        <b>{steps[kind](index)}</b><span>{steps.effect(effectCount)}</span><span>{isKnown ? steps.known : steps.unknown}</span>
+      </li>
+    {/each}
+  </ol>
 {/if}
 {#if !isReview}<h2>{words.question}</h2>{/if}
 
@@ -28,6 +39,24 @@ p {
   font-size: var(--t-md);
   line-height: 24px;
   text-wrap: pretty;
+}
+ol {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+  margin: 0 0 8px;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: grid;
+  padding: 6px 10px;
+  border: 1.5px solid var(--line-strong);
+  border-radius: var(--r-md);
+  font-size: var(--t-sm);
+}
+.twice {
+  border-color: var(--violation);
 }
 h2 {
   margin-top: 14px;

@@ -8,11 +8,10 @@ const exam = new Exam();
 // The closing exam: one question after the other, then what was wrong, with the run that explains it.
 import { untrack } from "svelte";
 import type { Lesson } from "../../../../core/teaching/script/mod.ts";
-import { hashOf } from "../../../router.ts";
 import { examEn } from "../../../text/exam_en.ts";
 import { examZh } from "../../../text/exam_zh.ts";
 import RoomBar from "../../../view/shell/RoomBar.svelte";
-import { EXAM_SLUG } from "../exam_link.ts";
+import { EXAM_SLUG, examHash } from "../exam_link.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { type ExamAnswer, otherSeed, seedIn } from "./exam.svelte.ts";
 import { askedIn } from "./exam_words.ts";
@@ -33,11 +32,9 @@ $effect(() => {
   const seed = asked;
   untrack(() => {
     exam.open(seed ?? (exam.seed === 0 ? otherSeed(0) : exam.seed));
-    if (seed === null) history.replaceState(history.state, "", address(exam.seed));
+    if (seed === null) history.replaceState(history.state, "", examHash(exam.seed));
   });
 });
-const address = (seed: number): string =>
-  hashOf("learn", new URLSearchParams({ seed: `${seed}` }), [EXAM_SLUG]);
 let heading: HTMLElement | undefined = $state();
 
 function answer(said: ExamAnswer): void {
@@ -76,8 +73,8 @@ function answer(said: ExamAnswer): void {
         {exam}
         {lessons}
         {text}
-        address={address(exam.seed)}
-        onanother={() => (location.hash = address(otherSeed(exam.seed)))} />
+        address={examHash(exam.seed)}
+        onanother={() => (location.hash = examHash(otherSeed(exam.seed)))} />
     {:else}
       {@const at = exam.answers.length}
       {@const item = exam.items[at]!}

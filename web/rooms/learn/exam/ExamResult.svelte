@@ -1,6 +1,8 @@
 <script lang="ts">
 // The result: how many were right, the lessons to look at again, and each question with its reason.
 import type { Lesson } from "../../../../core/teaching/script/mod.ts";
+import { isStaged } from "../../../../core/teaching/exam/cases.ts";
+import type { ExamItem } from "../../../../core/teaching/exam/closing_exam.ts";
 import { ANSWERS_EN } from "../../../../core/teaching/ask/sentences_en.ts";
 import { ANSWERS_ZH } from "../../../../core/teaching/ask/sentences_zh.ts";
 import { POSSIBLE_EN } from "../../../../core/teaching/possible/sentences_en.ts";
@@ -9,9 +11,8 @@ import { getSession } from "../../../state/session.svelte.ts";
 import type { ExamStrings } from "../../../text/exam_en.ts";
 import Icon from "../../../view/parts/Icon.svelte";
 import { lessonHash, placeOf } from "../lesson_path.ts";
-import { POINT_RUNS } from "../revise/addresses.ts";
 import type { Exam } from "./exam.svelte.ts";
-import { askedIn, type LogsItem, questionText, verdictOf } from "./exam_words.ts";
+import { askedIn, questionText, verdictOf } from "./exam_words.ts";
 import ExamCaseView from "./ExamCaseView.svelte";
 import ExamItemView from "./ExamItemView.svelte";
 import { getPage } from "../../../state/page.svelte.ts";
@@ -43,9 +44,10 @@ const again = $derived(
   }),
 );
 
-async function show(item: LogsItem): Promise<void> {
-  const { showExplanation } = await import("./show_explanation.ts");
-  await showExplanation(session, item, address);
+async function show(item: ExamItem): Promise<void> {
+  const { showCase, showExplanation } = await import("./show_explanation.ts");
+  if (item.kind !== "case") await showExplanation(session, item, address);
+  else if (isStaged(item.asked)) await showCase(item.asked, address);
 }
 </script>
 
@@ -81,7 +83,7 @@ async function show(item: LogsItem): Promise<void> {
         </h3>
         <p><b>{verdict.answer}</b>{text.space}{verdict.reason}</p>
         {#if !isRight}<p class="sub">{text.said(text.options[askedIn(item)][exam.answers[at]!])}</p>{/if}
-        {#if item.kind === "case"}<a class="btn sm" class:primary={!isRight} href={POINT_RUNS[item.asked.topic][0]}>{text.similar}</a>{:else}<button
+        {#if item.kind !== "case" || isStaged(item.asked)}<button
           type="button"
           class="btn sm"
           class:primary={!isRight}
@@ -148,9 +150,6 @@ ol li {
 ol .wide {
   grid-template-columns: minmax(0, 1fr);
   gap: 4px;
-}
-a.primary {
-  color: var(--on-accent);
 }
 .picture {
   overflow: hidden;

@@ -1,7 +1,11 @@
 // The run that explains an answer of the exam, on the stage of the playground.
 
+import { fileOf } from "../../../../core/cluster/timeline/saved_runs/run_file.ts";
+import { caseRun } from "../../../../core/teaching/exam/case_runs.ts";
+import type { StagedCase } from "../../../../core/teaching/exam/cases.ts";
 import { clusterOf } from "../../../../core/teaching/exam/closing_exam.ts";
 import { pictureText } from "../../../../core/teaching/possible/picture.ts";
+import { runQuery } from "../../../../workers/share/run_link.ts";
 import { playStory } from "../../possible/story.svelte.ts";
 import { hashOf } from "../../../router.ts";
 import type { Session } from "../../../state/session.svelte.ts";
@@ -19,6 +23,14 @@ export async function showExplanation(session: Session, item: LogsItem, exam: st
   // A branch goes before the run that it begins in.
   for (const lane of before.toReversed()) machine.drop(lane);
   shown = machine.lanes.filter((lane) => !others.includes(lane));
+}
+
+/** A case's own cluster, as a link that leads back to the exam. */
+export async function showCase(one: StagedCase, exam: string): Promise<void> {
+  const run = caseRun(one);
+  const query = await runQuery({ ...fileOf(run), actions: run.actions });
+  query.set("exam", seedIn(exam));
+  location.hash = hashOf("run", query);
 }
 
 function seedIn(exam: string): string {

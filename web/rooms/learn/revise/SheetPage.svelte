@@ -23,11 +23,10 @@ const ROWS = Object.keys(SHEET_RUNS) as SheetRow[];
         <tr>
           <th scope="row">{words.what}</th>
           {#each SIDES as side (side)}
-            {@const run = SHEET_RUNS[row][side]}
             <td>
               <b class="side">{text.sides[side]}</b>
               {words[side]}
-              {#if run !== null}<a href={run} aria-label="{text.see}: {words.what}, {text.sides[side]}">{text.see}</a>{/if}
+              <a href={SHEET_RUNS[row][side]} aria-label="{text.see}: {words.what}, {text.sides[side]}">{text.see}</a>
             </td>
           {/each}
         </tr>

@@ -1,0 +1,102 @@
+<script lang="ts">
+// Above the stage, while members count votes by lists that change: each list, and how much of it its members reach.
+import { getPage } from "../state/page.svelte.ts";
+import { getSession } from "../state/session.svelte.ts";
+import { steady } from "../../workers/browser/keep_equal.ts";
+import { boardStrings } from "./board_words.ts";
+import { voterLists } from "./voter_lists.ts";
+
+const page = getPage();
+const session = getSession();
+const text = $derived(boardStrings(page.language).voters);
+const rows = $derived.by(steady(() => voterLists(session.frame)));
+</script>
+
+{#if rows.length > 0}
+  <ul aria-label={text.title} title={text.title} data-voter-lists>
+    {#each rows as { name, lists } (name)}
+      {@const wins = lists.every(({ count, needed }) => count >= needed)}
+      <li class:wins class:joint={lists.length > 1}>
+        <b>{text.countsBy(name)}</b>
+        {#each lists as { voters, count, needed }, at (at)}
+          <span class="list">
+            {#if lists.length > 1}{at === 0 ? text.lists.old : text.lists.next}{/if}
+            {#each voters as { number, isReached } (number)}<i class:here={isReached}>{number}</i>{/each}
+            <span class="count">{text.count(count, needed)}</span>
+            <b>{count >= needed ? "✓" : "✕"}</b>
+          </span>
+        {/each}
+        <span class="visually-hidden">{wins ? text.has : text.lacks}</span>
+      </li>
+    {/each}
+  </ul>
+{/if}
+
+<style>
+ul {
+  display: flex;
+  flex-wrap: wrap;
+  justify-content: center;
+  gap: 4px 10px;
+  margin: 0;
+  padding: 6px 10px;
+  border-bottom: 1px solid var(--line);
+  background: var(--panel);
+  font-size: var(--t-sm);
+  list-style: none;
+}
+li,
+.list {
+  display: flex;
+  align-items: center;
+  gap: 3px;
+  white-space: nowrap;
+}
+li {
+  gap: 12px;
+  padding: 3px 10px;
+  border: 1.5px solid var(--line);
+  border-radius: var(--r-md);
+}
+.wins {
+  border-color: var(--water-line);
+  background: var(--water);
+}
+.count {
+  margin: 0 2px 0 5px;
+  color: var(--ink-2);
+}
+i {
+  width: 22px;
+  border: 1.5px dashed var(--ink-3);
+  border-radius: 50%;
+  font-style: normal;
+  line-height: 19px;
+  text-align: center;
+}
+.here {
+  border: 1.5px solid var(--ink);
+  background: var(--ink);
+  color: var(--on-ink);
+}
+@media (max-width: 799.9px) {
+  ul {
+    gap: 4px;
+    padding: 4px;
+  }
+  li {
+    gap: 6px;
+    padding: 1px 6px;
+  }
+  i {
+    width: 19px;
+    line-height: 16px;
+  }
+  .count {
+    position: absolute;
+    width: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+}
+</style>
