@@ -104,6 +104,7 @@ Deno.test("a rule fires at the first value beyond its threshold, and a drill wit
   const outcome = (...values: (number | null)[]) => outcomeOf({ rule: "quota", values }, run);
 
   assert.deepEqual(outcome(0.1, null, 0.85, 0.9, 0.95, 1), {
+    forMinutes: 10,
     ...{ kind: "fires", atMs: 13_000, value: 0.85 },
     ...{ earlyMs: 2_000, isFromStart: false, worstBefore: 0.95 },
   });
@@ -134,4 +135,17 @@ Deno.test("a report of the first format opens whole", () => {
   assert.equal(flotillaDrill, 1);
   assert.partialDeepStrictEqual(readReportFile(text), { report: { ...written, isOnLoopback: false } });
   assert.partialDeepStrictEqual(readReportFile(JSON.stringify(outside)), { report: { isOnLoopback: true } });
+});
+
+Deno.test("a report of the second format opens whole, and its memory crosses the threshold in the same second", () => {
+  const text = Deno.readTextFileSync(new URL("reports/version_2.txt", import.meta.url));
+  const { flotillaDrill, alert, ...written } = JSON.parse(text);
+
+  const reading = readReportFile(text);
+
+  assert.equal(flotillaDrill, 2);
+  assert.partialDeepStrictEqual(reading, { report: written });
+  assert.partialDeepStrictEqual(outcomeOf(reading.report.alert, reading.report), {
+    atMs: written.fromMs + 1_000 * (1 + alert.values.findIndex((gib) => gib > 2)),
+  });
 });

@@ -65,7 +65,7 @@ Deno.test("a file that is no report is refused with its reason", () => {
   assert.equal(readReportFile("").kind, "notAReport");
   assert.equal(readReportFile('{"flotillaRun":2}').kind, "notAReport");
   assert.equal(readReportFile(text.slice(0, -9)).kind, "notAReport");
-  assert.equal(readReportFile(text.replace('flotillaDrill":2', 'flotillaDrill":3')).kind, "newer");
+  assert.equal(readReportFile(text.replace('flotillaDrill":3', 'flotillaDrill":4')).kind, "newer");
   assert.deepEqual(readReportFile(text.replace('"status":0', '"status":"0"')), {
     kind: "broken",
     part: "commands",

@@ -1,70 +1,27 @@
 // The alerting rule that belongs to an incident, and when it would have fired in a drill.
 
+import { type Alert, alertsOf, type Limit, ruleText as textInFile } from "../../etcd/setup/review/alerts.ts";
 import type { Tally } from "./clients.ts";
 import type { ClusterHealth, ClusterView } from "./cluster_view.ts";
 
-interface Rule {
-  readonly name: string;
-  /** In PromQL. It fires when this is beyond the threshold. */
-  readonly value: string;
-  readonly sign: ">" | "<";
-  readonly threshold: number;
-}
+const ALERTS = alertsOf(null);
 
+/** By the name that incidents and their reports use. The rules are those of the set-up page's files. */
 export const ALERT_RULES = {
-  down: { name: "EtcdMemberDown", value: 'count(up{job="etcd"} == 0)', sign: ">", threshold: 0 },
-  few: { name: "EtcdTooFewMembers", value: 'count(up{job="etcd"})', sign: "<", threshold: 3 },
-  leaders: { name: "EtcdTwoLeaders", value: "sum(etcd_server_is_leader)", sign: ">", threshold: 1 },
-  leaderless: {
-    name: "EtcdMemberWithoutLeader",
-    value: "min(etcd_server_has_leader)",
-    sign: "<",
-    threshold: 1,
-  },
-  quota: {
-    name: "EtcdQuotaNearlyUsed",
-    ...{
-      value: "max(etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes)",
-      sign: ">",
-      threshold: 0.8,
-    },
-  },
-  fsync: {
-    name: "EtcdSlowDisk",
-    value: "max(histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m])))",
-    ...{ sign: ">", threshold: 0.1 },
-  },
-  revision: {
-    name: "EtcdRevisionWentBack",
-    ...{ value: "min(delta(etcd_debugging_mvcc_current_revision[1m]))", sign: "<", threshold: 0 },
-  },
-  defrag: { name: "EtcdDefragmentsAtOnce", value: "sum(etcd_disk_defrag_inflight)", sign: ">", threshold: 1 },
-  disk: {
-    name: "EtcdDiskNearlyFull",
-    ...{
-      value: "max(1 - node_filesystem_avail_bytes / node_filesystem_size_bytes)",
-      sign: ">",
-      threshold: 0.8,
-    },
-  },
-  memory: {
-    name: "EtcdUsesMuchMemory",
-    value: 'max(process_resident_memory_bytes{job="etcd"}) / 2^30',
-    sign: ">",
-    threshold: 2,
-  },
-  certificate: {
-    name: "EtcdCertificateEnds",
-    value: "min(x509_cert_not_after - time()) / 86400",
-    sign: "<",
-    threshold: 30,
-  },
-  hashes: { name: "EtcdHashesDiffer", value: "etcd_hashkv_distinct", sign: ">", threshold: 1 },
-  backup: {
-    name: "EtcdBackupLacksKeys",
-    ...{ value: "max(etcd_backup_keys) / max(etcd_debugging_mvcc_keys_total)", sign: "<", threshold: 0.5 },
-  },
-} as const satisfies Record<string, Rule>;
+  down: "EtcdMemberDown",
+  few: "EtcdTooFewMembers",
+  leaders: "EtcdTwoLeaders",
+  leaderless: "EtcdMemberWithoutLeader",
+  quota: "EtcdQuotaNearlyUsed",
+  fsync: "EtcdSlowDisk",
+  revision: "EtcdRevisionWentBack",
+  defrag: "EtcdDefragmentsAtOnce",
+  disk: "EtcdDiskNearlyFull",
+  memory: "EtcdUsesMuchMemory",
+  certificate: "EtcdCertificateEnds",
+  hashes: "EtcdHashesDiffer",
+  backup: "EtcdBackupLacksKeys",
+} as const;
 
 export type AlertName = keyof typeof ALERT_RULES;
 
@@ -78,12 +35,14 @@ export interface AlertCourse {
   readonly values: readonly (number | null)[];
 }
 
-const DELTA_SECONDS = 60;
+/** As in the rule. */
+const OFFSET_SECONDS = 60;
 
 export class AlertWatch implements AlertCourse {
   readonly rule: AlertName;
   readonly values: (number | null)[] = [];
-  #revisions: (number | null)[] = [];
+  /** The highest so far, in each second. */
+  #revisions: number[] = [];
 
   constructor(rule: AlertName) {
     this.rule = rule;
@@ -107,8 +66,10 @@ export class AlertWatch implements AlertCourse {
         return cluster.members.some(({ isServing }) => isServing) ? cluster.haveEqualKeys() ? 1 : 2 : null;
       case "revision": {
         const now = cluster.gauge("revision");
-        this.#revisions = [...this.#revisions, now].slice(-DELTA_SECONDS);
-        return now === null ? null : now - this.#revisions.find((one) => one !== null)!;
+        this.#revisions = [...this.#revisions, Math.max(now ?? 0, this.#revisions.at(-1) ?? 0)].slice(
+          -OFFSET_SECONDS,
+        );
+        return now === null ? null : now - this.#revisions[0]!;
       }
       default:
         return cluster.gauge(this.rule);
@@ -116,20 +77,23 @@ export class AlertWatch implements AlertCourse {
   }
 }
 
-/** As it stands in a file of Prometheus' rules. */
+export function alertOf(rule: AlertName): Alert & Limit {
+  return ALERTS[ALERT_RULES[rule]];
+}
+
 export function ruleText(rule: AlertName): string {
-  const { name, value, sign, threshold } = ALERT_RULES[rule];
-  return `- alert: ${name}\n  expr: ${value} ${sign} ${threshold}`;
+  return textInFile(ALERT_RULES[rule], alertOf(rule));
 }
 
 export type AlertOutcome =
   | { readonly kind: "notMeasured" }
   /** `worst` is the value that came nearest to the threshold. */
   | { readonly kind: "silent"; readonly worst: number }
-  /** `earlyMs` is negative when clients noticed first. `worstBefore`: until then; null without a value. */
+  /** From `atMs` on its condition holds, and it fires `forMinutes` later. `earlyMs` is negative when clients noticed first. `worstBefore`: until then; null without a value. */
   | {
     readonly kind: "fires";
     readonly atMs: number;
+    readonly forMinutes: number;
     readonly value: number;
     readonly earlyMs: number;
     readonly isFromStart: boolean;
@@ -156,7 +120,7 @@ export function outageAtMs({ fromMs, openedAtMs, tallies }: Run): number {
 
 export function outcomeOf({ rule, values }: AlertCourse, run: Run): AlertOutcome {
   const { fromMs } = run;
-  const { sign, threshold } = ALERT_RULES[rule];
+  const { sign, threshold, forMinutes } = alertOf(rule);
   const worstOf = (some: readonly (number | null)[]) =>
     some.reduce(
       (worst, one) => one !== null && (worst === null || one > worst === (sign === ">")) ? one : worst,
@@ -171,7 +135,14 @@ export function outcomeOf({ rule, values }: AlertCourse, run: Run): AlertOutcome
   // Each value is taken at the end of its second.
   const atMs = fromMs + 1_000 * (second + 1), noticedMs = outageAtMs(run);
   return {
-    ...{ kind: "fires", atMs, value: values[second]!, earlyMs: noticedMs - atMs, isFromStart: second === 0 },
+    ...{
+      kind: "fires",
+      atMs,
+      forMinutes,
+      value: values[second]!,
+      earlyMs: noticedMs - atMs,
+      isFromStart: second === 0,
+    },
     worstBefore: worstOf(values.slice(0, Math.floor((noticedMs - fromMs) / 1_000))),
   };
 }

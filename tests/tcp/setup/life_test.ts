@@ -151,6 +151,8 @@ async function snapshots(machine: Machine): Promise<string> {
   assert(output.includes(`${kept.at(-1)} is saved, and etcd starts from it.`), output);
   const metric = Deno.readTextFileSync(`${machine.root}/var/lib/etcd-metrics/etcd-snapshot.prom`);
   assert.match(metric, /^etcd_snapshot_tried_timestamp_seconds \d{10}\n$/);
+  const checks = Deno.readTextFileSync(`${machine.root}/var/lib/etcd-metrics/etcd-snapshot-checks.prom`);
+  assert.match(checks, /^etcd_hashkv_distinct 1\netcd_backup_keys [1-9]\d*\n$/);
   const copy = `${machine.site.bench.root}/copy.db`;
   Deno.copyFileSync(`${folder}/${kept.at(-1)}`, copy);
   return copy;

@@ -3,8 +3,8 @@
 import { line, scaleLinear } from "d3";
 import { byKind } from "../../../core/base/by_kind.ts";
 import {
-  ALERT_RULES,
   type AlertCourse,
+  alertOf,
   outageAtMs,
   outcomeOf,
   ruleText,
@@ -24,7 +24,7 @@ interface Props {
 let { report, alert, text }: Props = $props();
 const page = getPage();
 const [WIDTH, HEIGHT] = [400, 64];
-const { threshold } = $derived(ALERT_RULES[alert.rule]);
+const { threshold } = $derived(alertOf(alert.rule));
 const outcome = $derived(outcomeOf(alert, report));
 const x = $derived(scaleLinear([report.fromMs, report.toMs], [0, WIDTH]));
 const y = $derived.by(() => {

@@ -15,8 +15,10 @@ export function guideText(site: Site, { guide }: ReviewWords): string {
   const timers = timersOf(site);
   const enableTimers: Step = timers.length > 0 &&
     [guide.timers, `systemctl enable --now ${timers.join(" ")}`];
-  const metricFiles = [parts.has("snapshots") && "snapshot", parts.has("renewal") && "certificates"]
-    .filter((name) => name !== false);
+  const metricFiles = [
+    ...parts.has("snapshots") ? ["snapshot", "snapshot-checks"] : [],
+    ...parts.has("renewal") ? ["certificates"] : [],
+  ];
   const linkMetrics: Step = parts.has("metrics") && metricFiles.length > 0 && [
     guide.nodeExporter,
     ...metricFiles.map((name) =>

@@ -1,6 +1,6 @@
 // What Prometheus scrapes, its rules, and a dashboard for Grafana.
 
-import { type Alert, type AlertName, alertsOf, ETCD, NODE, percentile99 } from "./alerts.ts";
+import { type Alert, type AlertName, alertsOf, ETCD, NODE, percentile99, ruleText } from "./alerts.ts";
 import { type Draft, lines } from "./draft.ts";
 import { addressOf, type Site, type SiteMachine } from "./site.ts";
 import type { ReviewWords } from "./words_en.ts";
@@ -32,19 +32,16 @@ function scrape({ machines, parts }: Site): string {
   );
 }
 
-function rules({ form, parts }: Site, words: ReviewWords): string {
-  const alerts = Object.entries(alertsOf(form.timeouts)) as [AlertName, Alert][];
-  const wanted = alerts.filter(([, { part }]) => part === undefined || parts.has(part));
+function rules(site: Site, words: ReviewWords): string {
+  const alerts = Object.entries(alertsOf(site.form.timeouts)) as [AlertName, Alert][];
+  const wanted = alerts.filter(([, { isFor }]) => isFor?.(site) ?? true);
   return lines(
     "groups:",
     "  - name: etcd",
     "    interval: 30s",
     "    rules:",
     ...wanted.flatMap(([name, alert]) => [
-      `      - alert: ${name}`,
-      `        expr: ${alert.expr}`,
-      `        for: ${alert.for}`,
-      `        labels: { severity: ${alert.severity} }`,
+      ruleText(name, alert).replace(/^/gm, "      "),
       "        annotations:",
       `          summary: ${JSON.stringify(words.alerts[name].replace("MEMBER", "{{ $labels.instance }}"))}`,
     ]),

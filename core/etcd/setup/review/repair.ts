@@ -2,7 +2,7 @@
 
 import { type Draft, FIRST_START, MEMBER_SETTINGS, SCRIPTS } from "./draft.ts";
 import type { Site } from "./site.ts";
-import { restoreCommand } from "./timers.ts";
+import { snapshotCommand } from "./timers.ts";
 
 const OPENING = `. ${MEMBER_SETTINGS}
 fail() { echo "$1" >&2; exit 1; }
@@ -86,7 +86,7 @@ rm -rf "$new"
 trap 'rm -rf "$new"' EXIT
 
 ${revisions}
-${restoreCommand(site)} "$file" --data-dir "$new" --name "$ETCD_NAME" \\
+${snapshotCommand(site, "restore")} "$file" --data-dir "$new" --name "$ETCD_NAME" \\
   --initial-cluster "$ETCD_INITIAL_CLUSTER" --initial-cluster-token "$token" \\
   --initial-advertise-peer-urls "$ETCD_INITIAL_ADVERTISE_PEER_URLS"${
     canBump ? " \\\n  --bump-revision 1000000000 --mark-compacted" : ""

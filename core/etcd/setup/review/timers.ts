@@ -2,6 +2,7 @@
 // and a timer.
 
 import type { ReviewPart } from "../form.ts";
+import { CERTIFICATE_ALERT_DAYS } from "./alerts.ts";
 import {
   type Draft,
   lines,
@@ -15,9 +16,6 @@ import {
 import { SANDBOX } from "./member.ts";
 import type { Purpose } from "./purposes_en.ts";
 import type { Site } from "./site.ts";
-
-/** Two weeks after the renewal was due. */
-export const CERTIFICATE_ALERT_DAYS = 30;
 
 interface Job {
   readonly name: string;
@@ -90,8 +88,8 @@ export function timersOf({ parts }: Site): readonly string[] {
 }
 
 /** etcdutl came with 3.5, and etcdctl lost `snapshot restore` in 3.6. */
-export function restoreCommand({ form }: Site): string {
-  return `${PROGRAMS}/${form.release === "3.4" ? "etcdctl" : "etcdutl"} snapshot restore`;
+export function snapshotCommand({ form }: Site, verb: "restore" | "status"): string {
+  return `${PROGRAMS}/${form.release === "3.4" ? "etcdctl" : "etcdutl"} snapshot ${verb}`;
 }
 
 function certificateCheck({ form }: Site): string {
@@ -116,6 +114,13 @@ function snapshot(site: Site): string {
 keep=12
 fail() { echo "$1" >&2; exit 1; }
 own() { ENDPOINTS=$ETCD_ADVERTISE_CLIENT_URLS ${SCRIPTS}/etcd-ctl "$@"; }
+report() (
+  umask 022
+  metrics=${METRIC_FILES}/$1.prom
+  shift
+  printf '%s\\n' "$@" >"$metrics.new"
+  mv "$metrics.new" "$metrics"
+)
 umask 077
 cd ${SNAPSHOTS}
 
@@ -137,10 +142,18 @@ needed=$((3 * $(du -k "$ETCD_DATA_DIR/member/snap/db" | cut -f1) + 524288))
 cd trial
 own --command-timeout=30m snapshot save snapshot.db
 
+# Members that have compacted to the same revision must have the same hash. One that does not answer is left out.
+revision=$(own get health -w fields | sed -n 's/^"Revision" : //p')
+hashes=$(${SCRIPTS}/etcd-ctl --command-timeout=5m endpoint hashkv --rev="$revision" -w json |
+  grep -oE '"hash":[0-9]+,"compact_revision":-?[0-9]+' | sort -u | cut -d, -f2 | sort | uniq -c |
+  awk '$1 > most { most = $1 } END { print most + 0 }')
+keys=$(${snapshotCommand(site, "status")} snapshot.db -w json | sed -n 's/.*"totalKey":\\([0-9]*\\).*/\\1/p')
+report etcd-snapshot-checks "etcd_hashkv_distinct $hashes" "etcd_backup_keys \${keys:-0}"
+
 # The restore checks the file's hash. Then a cluster of one starts from it, on sockets in this folder.
 alone="--name trial --data-dir data --initial-cluster trial=unix://peer:0 --initial-advertise-peer-urls unix://peer:0"
 # shellcheck disable=SC2086
-${restoreCommand(site)} snapshot.db $alone
+${snapshotCommand(site, "restore")} snapshot.db $alone
 : >log
 # shellcheck disable=SC2086
 env -i ${PROGRAMS}/etcd $alone --listen-peer-urls unix://peer:0 \\
@@ -162,10 +175,7 @@ mv trial/snapshot.db "$file"
 # Copy "$file" to another place here. If that fails, the script ends before it reports success.
 printf '%s\\n' etcd-*.db | sort -r | tail -n +$((keep + 1)) | xargs -r rm --
 
-umask 022
-metrics=${METRIC_FILES}/etcd-snapshot.prom
-echo "etcd_snapshot_tried_timestamp_seconds $(date +%s)" >$metrics.new
-mv $metrics.new $metrics
+report etcd-snapshot "etcd_snapshot_tried_timestamp_seconds $(date +%s)"
 echo "$PWD/$file is saved, and etcd starts from it."
 `;
 }

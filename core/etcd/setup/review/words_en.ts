@@ -70,6 +70,15 @@ export const WORDS_EN = {
     EtcdNoQuorum: "No majority of the members reports a leader. Writes fail, unless only the scrapes do.",
     EtcdMemberDown:
       "MEMBER does not answer Prometheus. See journalctl -u etcd there, and stop no other member.",
+    EtcdTooFewMembers: "Prometheus knows fewer than three members. Such a cluster tolerates no failure.",
+    EtcdDefragmentsAtOnce:
+      "Several members defragment at once, and answer no request. Look for a second schedule.",
+    EtcdUsesMuchMemory:
+      "etcd on MEMBER holds over half of the machine's memory. Look for large range requests.",
+    EtcdBackupLacksKeys:
+      "The newest snapshot of MEMBER has under half of the cluster's keys, or cannot be read.",
+    EtcdHashesDiffer:
+      "The members have different keys at one revision. etcd-ctl endpoint hashkv shows which one differs.",
     EtcdMemberWithoutLeader:
       "MEMBER has no leader, so its clients cannot write. Check its network and certificates.",
     EtcdTwoLeaders: "Two members lead. Compare their cluster ids: they may be two clusters.",

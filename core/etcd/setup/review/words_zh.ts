@@ -62,6 +62,11 @@ export const WORDS_ZH: ReviewWords = {
   alerts: {
     EtcdNoQuorum: "报告有领导者的成员不到多数。除非只是抓取失败，否则已经无法写入。",
     EtcdMemberDown: "MEMBER 不响应 Prometheus。请在该机器上查看 journalctl -u etcd，不要再停其他成员。",
+    EtcdTooFewMembers: "Prometheus 知道的成员不到三个。这样的集群容忍不了任何故障。",
+    EtcdDefragmentsAtOnce: "多个成员同时在做碎片整理，都不响应请求。请检查是否还有别的定时任务。",
+    EtcdUsesMuchMemory: "MEMBER 上的 etcd 占用了一半以上的内存。请检查是否有很大的范围查询。",
+    EtcdBackupLacksKeys: "MEMBER 最新快照里的键不到集群的一半，或者快照无法读取。",
+    EtcdHashesDiffer: "同一修订版本下各成员的数据不一致。用 etcd-ctl endpoint hashkv 找出是哪一个。",
     EtcdMemberWithoutLeader: "MEMBER 没有领导者，连接它的客户端无法写入。请检查网络和证书。",
     EtcdTwoLeaders: "有两个领导者。请比较它们的集群 ID：可能已经是两个集群。",
     EtcdRevisionWentBack: "集群的修订版本倒退了。如果刚从快照恢复，请重启所有使用监听（watch）的客户端。",

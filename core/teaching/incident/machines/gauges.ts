@@ -5,7 +5,7 @@ import type { Gauge } from "../cluster_view.ts";
 import { readPem } from "./certificates.ts";
 import { DISK_BYTES, isTrouble } from "./file_tree.ts";
 import { HOME } from "./home.ts";
-import type { Machine } from "./machine.ts";
+import { type Machine, MEMORY_BYTES } from "./machine.ts";
 
 const DAY_SECONDS = 86_400;
 /** A file that was read once. */
@@ -23,13 +23,13 @@ export function gaugeOf(name: Gauge, all: readonly Machine[], unixSeconds: numbe
     case "fsync":
       return Math.max(...processes.map(({ counts }) => counts.lastSyncSeconds));
     case "revision":
-      return Math.min(...processes.map(({ member }) => member.machine.kv.revision));
+      return Math.max(...processes.map(({ member }) => member.machine.kv.revision));
     case "defrag":
       return processes.filter(({ isDefragmenting }) => isDefragmenting).length;
     case "disk":
       return Math.max(...machines.map(({ files }) => 1 - files.freeBytes / DISK_BYTES));
     case "memory":
-      return Math.max(...processes.map(({ memoryBytes }) => memoryBytes / 1024 ** 3));
+      return Math.max(...processes.map(({ memoryBytes }) => memoryBytes / MEMORY_BYTES));
     case "certificate": {
       const ends = machines.map((one) =>
         readPem(one.textOf(`${HOME}/peer.crt`), "certificate")?.notAfter ?? Infinity

@@ -8,8 +8,9 @@ import type { ClusterHealth } from "../cluster_view.ts";
 import type { DrillHelp, DrillReport, Harm, Losses, ReportedCommand } from "./report.ts";
 import type { Remark } from "./remarks.ts";
 
-/** 2 has remarks and an alert, and tells where the drill ran. */
-const VERSION = 2;
+/** 2 has remarks and an alert, and tells where the drill ran. 3 has memory as a share of the machine's, and not in GiB. */
+const VERSION = 3;
+const MEMORY_GIB = 4;
 /** A day has 86,400 seconds, and so many rows. */
 const SECONDS_MAX = 86_400;
 const COMMANDS_MAX = 10_000;
@@ -30,7 +31,11 @@ export function readReportFile(text: string): ReportReading {
   const read = text.length > REPORT_TEXT_MAX ? null : parsedJson(text.replace(/^\ufeff/, ""));
   if (!isRecord(read) || !isCount(read["flotillaDrill"])) return { kind: "notAReport" };
   if (read["flotillaDrill"] > VERSION) return { kind: "newer" };
-  const value = read["flotillaDrill"] < VERSION ? migrated(read) : read;
+  const value = read["flotillaDrill"] < 2
+    ? fromFirst(read)
+    : read["flotillaDrill"] < 3
+    ? fromSecond(read)
+    : read;
   const part = Object.entries(PARTS).find(([name, isRight]) => !isRight(value[name]))?.[0];
   if (part !== undefined) return { kind: "broken", part };
   const report = Object.fromEntries(
@@ -43,11 +48,20 @@ export function readReportFile(text: string): ReportReading {
 }
 
 /** Only a drill on real processes has no output of any command, and no measured harm. */
-function migrated(first: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+function fromFirst(first: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
   const commands = Array.isArray(first["commands"]) ? first["commands"] : [];
   const isOnLoopback = first["harm"] === null && commands.length > 0 &&
     commands.every((command) => isRecord(command) && command["output"] === null);
   return { ...first, remarks: [], alert: null, isOnLoopback };
+}
+
+function fromSecond(second: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> {
+  const { alert } = second;
+  if (!isRecord(alert) || alert["rule"] !== "memory" || !Array.isArray(alert["values"])) return second;
+  const values = alert["values"].map((gib) =>
+    typeof gib === "number" ? Number((gib / MEMORY_GIB).toFixed(3)) : gib
+  );
+  return { ...second, alert: { ...alert, values } };
 }
 
 type Check = (value: unknown) => boolean;

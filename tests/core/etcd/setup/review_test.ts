@@ -7,8 +7,7 @@ import {
   type SetupMachine,
   TUTORIALS,
 } from "../../../../core/etcd/setup/form.ts";
-import { alertsOf } from "../../../../core/etcd/setup/review/alerts.ts";
-import { ALERT_RULES } from "../../../../core/teaching/incident/alerts.ts";
+import { ALERT_RULES, type AlertName, ruleText } from "../../../../core/teaching/incident/alerts.ts";
 import { reviewOf } from "../../../../core/etcd/setup/review/review.ts";
 
 const SECURE: SetupForm = {
@@ -57,16 +56,11 @@ Deno.test("thresholds follow the cluster's timeouts", () => {
   assert.match(rules, /round_trip.* > 0\.6\n/);
 });
 
-Deno.test("an alert that an incident's report names has the same threshold in the rules", () => {
-  const ours = new Map(Object.entries(alertsOf(null)));
-  // The others count members, where the rules name each.
-  const shared = Object.values(ALERT_RULES).filter(({ name }) =>
-    ours.has(name) && !name.startsWith("EtcdMember")
-  );
+Deno.test("each rule that an incident's report names stands in the file, letter for letter", () => {
+  const rules = textsOf(SECURE).get("monitoring/etcd.rules.yml")!.replace(/^ {6}/gm, "");
 
-  assert(shared.length >= 5);
-  for (const { name, sign, threshold } of shared) {
-    assert(`${ours.get(name)!.expr} `.includes(` ${sign} ${threshold} `), name);
+  for (const name of Object.keys(ALERT_RULES)) {
+    assert(rules.includes(`${ruleText(name as AlertName)}\n`), name);
   }
 });
 
