@@ -64,6 +64,7 @@ Deno.test("every small program is valid for a POSIX shell, and so is bash's star
   const folder = { root: "/tmp/it's here", own: "/tmp/it's here/.drill" };
   const started = {
     ask: ["deno", "run", "ask it.ts"],
+    asking: ["journalctl"],
     tools: "/opt/etcd's",
     restore: ["deno", "restore.ts"],
   };
@@ -82,7 +83,12 @@ Deno.test("every small program is valid for a POSIX shell, and so is bash's star
 });
 
 Deno.test("sudo in a drill runs the command as it stands, with the variables before it", () => {
-  const { sudo } = programs({ root: "/tmp", own: "/tmp" }, { ask: [], tools: "", restore: null });
+  const { sudo } = programs({ root: "/tmp", own: "/tmp" }, {
+    ask: [],
+    asking: ["journalctl"],
+    tools: "",
+    restore: null,
+  });
   const run = (...args: string[]) => {
     const { stdout } = new Deno.Command("sh", { args: ["-c", sudo!, "sudo", ...args] }).outputSync();
     return new TextDecoder().decode(stdout);
@@ -103,7 +109,12 @@ Deno.test("etcdctl in a drill is the one beside its etcd, and never reaches this
     }
     // No other etcdctl can be found.
     Deno.symlinkSync("/usr/bin/sed", `${folder}/path/sed`);
-    const { etcdctl } = programs({ root: folder, own: folder }, { ask: [], tools: "", restore: null });
+    const { etcdctl } = programs({ root: folder, own: folder }, {
+      ask: [],
+      asking: ["journalctl"],
+      tools: "",
+      restore: null,
+    });
     const run = (endpoints: string, tools: string, ...args: string[]) => {
       const { stdout } = new Deno.Command("/bin/sh", {
         args: ["-c", etcdctl!, "etcdctl", ...args],
@@ -129,5 +140,13 @@ Deno.test("etcdctl in a drill is the one beside its etcd, and never reaches this
     );
   } finally {
     Deno.removeSync(folder, { recursive: true });
+  }
+});
+
+Deno.test("no command of a case names a file of this computer, once it is on loopback", () => {
+  for (const { slug, incident, ways, text } of readCases()) {
+    const commands = JSON.stringify(allOnLoopback([incident.before, ways, text]));
+
+    assert.doesNotMatch(commands, /(?<![\w./])\/(var|opt|usr|etc|srv|\*)/, slug);
   }
 });

@@ -22,6 +22,33 @@ function printed(...lines: readonly string[]): string {
 
 const SAID: readonly (readonly [about: string, lines: readonly string[], said: string])[] = [
   [
+    "the columns of ps, ss and curl where scripts expect them",
+    [
+      "[ $(ps aux | awk '/bin.etcd/ {print $2}') = $(pidof etcd) ] && ps -o comm= -p $(pgrep etcd)",
+      "ss -tn state established '( sport = :2380 )' | awk 'NR > 1 {print $4}' | cut -d: -f1",
+      "echo -n 'infra2: '; curl -so /dev/null -w '%{http_code}\\n' infra2:2379/nothing; (</dev/tcp/infra2/1) 2>/dev/null; echo $?",
+    ],
+    "etcd\n10.0.1.11\n10.0.1.12\ninfra2: 404\n1",
+  ],
+  [
+    "the journal since a time, and a unit that is masked",
+    [
+      "sleep 70; journalctl -u etcd --since '1 min ago'; journalctl -S -2m -g 'ready to' -o cat",
+      "systemctl mask --now etcd; systemctl start etcd; systemctl show etcd -p SubState --value",
+    ],
+    "-- No entries --\nI | embed: ready to serve client requests\nFailed to start etcd.service: Unit etcd.service is masked.\ndead",
+  ],
+  [
+    "a script that is sent to another machine, and the endpoint of etcd's guide to maintenance",
+    ["ssh infra2 <<EOF", "hostname", "EOF", "hostname; etcdctl --endpoints=:2379 put a b"],
+    "infra2\ninfra1\nOK",
+  ],
+  [
+    "an awk that cannot be read or never ends",
+    ["awk 'BEGIN { print 1 +'; awk 'BEGIN { while (1) x++ }'"],
+    "awk: syntax error at or near the end\nawk: the loop takes too long",
+  ],
+  [
     "whether a machine and a member answer",
     [
       "curl -s http://10.0.1.11:2379/health; curl 10.0.1.11:2379/x; ssh infra2 systemctl stop etcd",
@@ -207,6 +234,18 @@ seq 2 | while read n; do echo "<$n>"; done; seq 3 | xargs -n2 echo; seq 2 | xarg
 f() { echo "$# $1"; return 3; }; f "a b" c; echo $?; (exit 4); echo $?; x=$(false) || echo failed
 echo a | tee t >/dev/null; echo b >> t; cat < t; sha256sum t; echo -n hi | base64; echo aGk= | base64 -d; echo
 echo 'echo $1; exit 2; echo no' > s.sh; bash s.sh one; echo $?; diff <(echo a) <(echo a) && cat <<< same
+a=(x "y z"); a+=(w); a[5]=v; for e in "@{a[@]}"; do echo "<$e>"; done; i=1; echo @{#a[@]} @{!a[@]} @{a[i]} @{a[-1]} $a "@{a[@]:1:2}" "@{a[@]/x/q}"
+declare -A m=([a]=1); m[b]=2; k=b; echo @{m[$k]} @{#m[@]}; e=(); for x in "@{e[@]}"; do echo no; done; a=(1 2); (IFS=,; echo "@{a[*]}"); unset a; echo @{#a[@]}
+IFS=', ' read -r p q r <<< 'a, b, c, d'; echo "$q|$r|@{q^^}"; IFS=: read -ra v <<< 1:2:3; echo @{v[2]}; mapfile -t l < <(seq 3); echo @{l[1]}; x=1 y=$x; echo $y
+[[ ab12 =~ ([a-z]+)([0-9]+) ]] && echo @{BASH_REMATCH[2]}; f() { shift; echo "$@"; }; f 1 2 3; n=HOME; v=n; echo @{!v}
+(set -e; false || true; if false; then :; fi; ! true; false && true; echo on; false; echo no); echo $?; (set -o pipefail; false | true; echo $?); bash -ec 'false; echo no'; echo $?
+printf 'a/1 5\nb/2 7\na/3 1e3\n' > g; awk -F'[/ ]' '{c[$1]+=$3} END{for(k in c) printf "%-3s%5.1f|%d\n", k, c[k]/3, c[k]}' g | sort; awk 'NR==1,NR==2{print $NF, NF}' g; awk '!s[substr($1,1,1)]++' g
+awk -v n=2 'BEGIN{OFS="-"; for(i=0;i<3;i++){if(i==1) continue; else print i, i*n, i/3}; print length("abc") toupper("x"), (n>1?"y":"n"), 2^3, -n}'; echo 'a b' | awk '{gsub(/[ab]/,"<&>"); $3="c"; print; print split($0,p," "), p[2], ("x" in p)}'
+seq 5 | awk '$1%2{next} {s=s sep $1; sep=","} $1>=4{exit 3} END{print s}'; echo $?; echo 'x 12' | awk 'match($0,/[0-9]+/) && $2 ~ /^1/ {print substr($0,RSTART,RLENGTH)+1}'
+printf 'b 2\na 10\nc 2\n' | sort -k2,2nr -k1,1r; printf 'v1.10\nv1.9\n' | sort -V; printf 'a\na\nb\n' | uniq -d; seq 3 | head -n -1; echo abc | head -c 2; echo; seq 12 | grep -x 1; echo aB | tr '[:lower:]' '[:upper:]' | rev
+mkdir -p h/i; touch h/a.crt h/b.pem h/c; find h -type f \( -name '*.crt' -o -name '*.pem' \) | sort; find h -mindepth 1 ! -name '*.*' | sort; stat -c '%s %n' h/c; md5sum h/c; expr 7 / 2; numfmt --to=iec 1536
+seq 5 | sed -n '/2/,+1p;$='; seq 2 | sed '1c x'; seq -w 9 10; echo {a..c} {08..10} $((16#ff)); seq 4 | paste - -; paste <(seq 2) <(seq 1); false | true; echo @{PIPESTATUS[@]}; let x=1+2; echo $x
+date -u -d @86400; date -u -d 'Mar  5 10:00:00 2027 GMT' +%s; date -u -d '2026-02-01 3:04' '+%F %R'; printf '%x %.2f %5s|%03d\n' 16652720363000359165 1.5 a 7
 `.trim().replaceAll("@{", "${").split("\n");
 
 toolTest(["bash"], "the shell and its programs print what bash and GNU's programs print", async () => {
@@ -304,4 +343,20 @@ Deno.test("whatever an incident.txt has in it, reading it gives an incident or n
     }
   }
   assert.ok(read > 100, `${read} incidents`);
+});
+
+Deno.test("whatever program awk gets, the drill goes on", () => {
+  const prng = new Prng(5), drill = new Drill(THREE, DAY);
+  const pieces =
+    'BEGIN END { } { } ( ) [ ] ; , $ $1 $NF NF x a[x] 0 -1 1e9 "s" /a/ / = += ++ ~ ? : in < > print printf if else for delete next exit break split( sub( substr( length'
+      .split(" ");
+
+  for (let turn = 0; turn < 1_500; turn++) {
+    const program = Array.from({ length: 1 + prng.below(7) }, () => pieces[prng.below(pieces.length)]).join(
+      " ",
+    );
+    run(drill, `echo a b | awk '${turn % 2 === 0 ? program : `{ ${program} }`}'`);
+  }
+
+  assert.equal(run(drill, "echo a b | awk '{ print $2 }'"), "b");
 });

@@ -5,6 +5,9 @@ import assert from "node:assert/strict";
 import denoJson from "../../deno.json" with { type: "json" };
 import { readReportFile } from "../../core/teaching/incident/report/report_file.ts";
 import { readCases } from "../../lessons/incidents/cases.ts";
+import { canHaveOwnMounts } from "../../workers/deno/incident/small_disks.ts";
+import { standInsOf } from "../../workers/deno/incident/stand_ins.ts";
+import { releaseTests } from "./etcd_releases.ts";
 import { MemberProcess } from "./member_process.ts";
 import { newer, newerEtcdTest } from "./newer_etcd.ts";
 import { toolTest } from "./tools.ts";
@@ -24,11 +27,16 @@ for (const incident of readCases()) {
       const isUsual = USUAL[incident.slug] === members && way.kind === "shortest";
       if (!isWhole && !isUsual) continue;
       const { needs } = incident.incident;
-      if (needs === "simulation" || (needs === "etcd" && members !== "etcd")) continue;
+      if (needs === "etcd" && members !== "etcd") continue;
+      const standIns = standInsOf(incident.incident);
+      if (standIns.includes("smallDisk") && !canHaveOwnMounts()) {
+        console.log(`skipped, for lack of user namespaces: ${incident.slug}`);
+        continue;
+      }
       const name = `${incident.slug} with ${members}: ${way.kind} ${way.name}`;
-      const play = async (etcd?: string): Promise<void> => {
+      const play = async (...programs: string[]): Promise<void> => {
         await drillsEnded();
-        const { isSolved, transcript } = await playHere(incident, way, etcd);
+        const { isSolved, transcript } = await playHere(incident, way, programs);
         assert.ok(isSolved, transcript);
       };
       const uses = (words: RegExp) =>
@@ -36,7 +44,9 @@ for (const incident of readCases()) {
       // Our members keep their data in another form.
       if (members === "our members" && uses(/member\/snap\/db/)) continue;
       if (members === "our members") toolTest(["etcdctl"], name, () => play());
-      else if (uses(/\betcdutl\b/)) newerEtcdTest(name, () => play(newer("etcd")));
+      else if (standIns.includes("releases")) {
+        releaseTests(name, ({ program }) => play(newer("etcd"), program), ["3.6"]);
+      } else if (uses(/\betcdutl\b/)) newerEtcdTest(name, () => play(newer("etcd")));
       else toolTest(["etcdctl", "etcd"], name, () => play("/usr/bin/etcd"));
     }
   }

@@ -1,5 +1,8 @@
 // Plays a known way through an incident on real processes, as somebody would type it with the real etcdctl.
 
+import { readCases } from "../../lessons/incidents/cases.ts";
+import { hasOwnMounts, withOwnMounts } from "../../workers/deno/incident/small_disks.ts";
+import { standInsOf } from "../../workers/deno/incident/stand_ins.ts";
 import type { IncidentCase, Way } from "../../core/teaching/incident/case.ts";
 import { onLoopback } from "../../core/teaching/incident/loopback_text.ts";
 import { refusalOfAddresses } from "../../workers/deno/incident/loopback.ts";
@@ -31,11 +34,22 @@ export interface PlayedWay {
   readonly gone: number;
 }
 
-/** @param etcd the real one; without it, our members. */
-export async function playHere(incident: IncidentCase, way: Way, etcd = OWN_ETCD): Promise<PlayedWay> {
+/** @param programs real etcd, and the one to upgrade to; without them, our members. */
+export async function playHere(
+  incident: IncidentCase,
+  way: Way,
+  programs: readonly string[] = [],
+): Promise<PlayedWay> {
+  if (standInsOf(incident.incident).includes("smallDisk") && !hasOwnMounts()) {
+    const asked = JSON.stringify([incident.slug, way, programs]);
+    const command = [Deno.execPath(), "run", "-A", "--no-check", import.meta.filename!, asked];
+    const { stdout } = await withOwnMounts(command, { stdout: "piped" }).output();
+    return JSON.parse(new TextDecoder().decode(stdout));
+  }
+  const [etcd = OWN_ETCD, newEtcd] = programs;
   const env = { PATH: Deno.env.get("PATH")!, HOME: Deno.env.get("HOME")!, DENO: Deno.execPath() };
   const drill = RealDrill.open({
-    ...{ incident, etcd, env, onProgress: () => {}, onSolved: () => {} },
+    ...{ incident, etcd, newEtcd, env, onProgress: () => {}, onSolved: () => {} },
     restore: etcd === OWN_ETCD ? OWN_RESTORE : null,
   });
   if ("message" in drill) throw new Error(`${drill.message}; ${drill.remedy}`);
@@ -63,4 +77,10 @@ export async function playHere(incident: IncidentCase, way: Way, etcd = OWN_ETCD
   } finally {
     await drill.end();
   }
+}
+
+if (import.meta.main) {
+  const [slug, way, programs] = JSON.parse(Deno.args[0]!);
+  console.log(JSON.stringify(await playHere(readCases([slug])[0]!, way, programs)));
+  Deno.exit();
 }

@@ -11,19 +11,23 @@ import { paintFor } from "./check/paint.ts";
 import { untilInterrupted } from "./check/run_page.ts";
 import { DrillTerminal, pageWith, WORDS } from "./incident/drill_terminal.ts";
 import { RealDrill } from "./incident/real_drill.ts";
+import { againWithOwnMounts, canHaveOwnMounts, hasOwnMounts } from "./incident/small_disks.ts";
+import { type StandIn, standInsOf } from "./incident/stand_ins.ts";
 import { onSignal } from "./signals.ts";
 import { type Language, LANGUAGES } from "../../core/base/language.ts";
 
-const USAGE = `usage: deno task incident [NAME] [--etcd PATH] [--lang en|zh]
+const USAGE = `usage: deno task incident [NAME] [--etcd PATH] [--new-etcd PATH] [--lang en|zh]
        deno task incident --report FILE
-  NAME           the incident; without a name, the list of them
-  --etcd PATH    run this etcd, instead of Flotilla's members
-  --lang en|zh   the language
-  --report FILE  show the report of an earlier drill on the page
+  NAME             the incident; without a name, the list of them
+  --etcd PATH      run this etcd, instead of Flotilla's members
+  --new-etcd PATH  the etcd 3.6 of the incident "upgrade"
+  --lang en|zh     the language
+  --report FILE    show the report of an earlier drill on the page
 exit code: 0 solved, 1 not solved, 2 not understood`;
 
 const OWN_ETCD = fileURLToPath(new URL("../../bin/etcd", import.meta.url));
 const OWN_RESTORE = fileURLToPath(new URL("./restore_main.ts", import.meta.url));
+const FIRST_FOLDER = Deno.cwd();
 const EXIT = { solved: 0, notSolved: 1, notUnderstood: 2 } as const;
 /** The exit codes of a process that a signal has ended. */
 const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
@@ -31,6 +35,7 @@ const SIGNALS = { SIGINT: 130, SIGTERM: 143, SIGHUP: 129 } as const;
 interface Options {
   readonly incident: IncidentCase;
   readonly etcd: string;
+  readonly newEtcd: string | undefined;
   readonly language: Language;
 }
 
@@ -42,6 +47,7 @@ async function main(args: readonly string[]): Promise<number> {
       allowPositionals: true,
       options: {
         etcd: { type: "string" },
+        "new-etcd": { type: "string" },
         lang: { type: "string", default: "en" },
         report: { type: "string" },
         help: { type: "boolean", short: "h", default: false },
@@ -66,18 +72,27 @@ async function main(args: readonly string[]): Promise<number> {
   }
   const etcd = values.etcd === undefined ? OWN_ETCD : programAt(values.etcd);
   if (etcd === null) return refuse(`--etcd ${values.etcd}: there is no such program`);
-  const missing = missingPrograms(etcd);
-  if (missing !== null) return fail(missing);
-  return await drill({ incident: readCases([name])[0]!, etcd, language });
+  const newEtcd = values["new-etcd"] === undefined ? undefined : programAt(values["new-etcd"]);
+  if (newEtcd === null) return refuse(`--new-etcd ${values["new-etcd"]}: there is no such program`);
+  return await drill({ incident: readCases([name])[0]!, etcd, newEtcd, language });
 }
 
-async function drill({ incident, etcd, language }: Options): Promise<number> {
+async function drill({ incident, etcd, newEtcd, language }: Options): Promise<number> {
+  const standIns = standInsOf(incident.incident), missing = missingPrograms(etcd, standIns);
+  if (missing !== null) return fail(missing);
+  if (standIns.includes("smallDisk") && !hasOwnMounts()) {
+    return canHaveOwnMounts() ? await againWithOwnMounts(FIRST_FOLDER) : fail(
+      `${incident.slug} needs disks of its own, and \`unshare --user --mount\` does not work on this computer; ` +
+        `play it in the page, at #/incidents/${incident.slug}`,
+    );
+  }
   const words = WORDS[language];
   const names = incident.incident.machines.filter(({ flags }) => flags !== null).map(({ name }) => name);
   const steps = { start: words.starting(names), prepare: words.preparing, ready: "" };
   const opened = RealDrill.open({
     incident,
     etcd,
+    newEtcd,
     restore: etcd === OWN_ETCD ? OWN_RESTORE : null,
     env: environmentOf(["PATH", "HOME", "TMPDIR", "DENO_DIR", "XDG_CACHE_HOME"]),
     onProgress: (step) => console.log(steps[step] === "" ? "" : `${steps[step]} …`),
@@ -122,7 +137,7 @@ async function showReport(path: string, language: Language): Promise<number> {
 }
 
 function list(language: Language): string {
-  const cases = readCases().filter(({ incident }) => incident.needs !== "simulation");
+  const cases = readCases();
   const width = Math.max(...cases.map(({ slug }) => slug.length));
   const rows = cases.map(({ slug, text }) => `  ${slug.padEnd(width)}  ${text[language].title}`);
   return [WORDS[language].incidents, ...rows, WORDS[language].begin].join("\n");
@@ -145,8 +160,10 @@ function programOnPath(name: string): string | null {
 }
 
 /** What to install before a drill; null when all is there. */
-function missingPrograms(etcd: string): string | null {
+function missingPrograms(etcd: string, standIns: readonly StandIn[]): string | null {
   if (Deno.build.os === "windows") return "a drill needs a shell of Linux or macOS; under Windows, use WSL";
+  const lacking = standIns.includes("memory") && ["curl", "ps"].find((name) => programOnPath(name) === null);
+  if (lacking) return `this incident needs ${lacking}, and there is none`;
   if (programOnPath("etcdctl") !== null || programAt(`${etcd}ctl`) !== null) return null;
   return "a drill needs etcdctl, and there is none: apt install etcd-client, brew install etcd, or take it from " +
     "https://github.com/etcd-io/etcd/releases";

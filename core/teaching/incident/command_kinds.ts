@@ -12,6 +12,7 @@ const LOOKING = new RegExp(
     "systemctl (?:status|cat|show|is-|list-)|crontab -l|etcd --version|ssh \\S+$|for \\w+ in |done$|$",
     "openssl (?:x509|verify)\\b(?!.* -out)|find\\b(?!.* -(?:delete|exec))|sed\\b(?!.* -i)",
     "(?:journalctl|ls|ll|cat|less|head|tail|e?grep|awk|cut|sort|uniq|wc|jq|du|df|free|top|ps|ss|lsof|iostat|dmesg)\\b",
+    "(?:vmstat|iotop|lsblk|findmnt|stat|tree|w|uptime|pgrep|netstat|ip|traceroute|mtr|getent|dig|column|tr|md5sum)\\b",
     "(?:curl|ping|nc|kubectl|sha256sum|diff|cd|pwd|date|hostname|help|history|echo|printf|sleep|exit)\\b",
   ].join("|") + ")",
 );

@@ -307,6 +307,8 @@ export class Drill {
         return site.cut(site.machine(happening.machine)!, site.machine(happening.other)!);
       case "ballast":
         return site.machines.forEach((machine) => machine.ballastBytes = happening.bytes);
+      case "releases":
+        return site.machines.forEach((machine) => machine.install(happening.versions));
       case "fill":
         return this.#fill(happening.share);
       case "write":
@@ -334,8 +336,12 @@ export class Drill {
         if (cron === undefined || !isActive(cron) || !machine.isOn) continue;
         for (const line of dueCommands(machine.textOf(CRONTAB), time)) {
           const world = newWorld(site, machine);
-          machine.log(`CRON: (root) CMD (${line})`);
+          machine.log(`CRON: (root) CMD (${line})`, "cron");
           startJob(runShellLine(line, world), world, () => {});
+          machine.cronJobs = [...machine.cronJobs.filter(({ running }) => running.size > 0), {
+            command: line,
+            running: world.jobs,
+          }];
         }
       }
       this.#planCron();

@@ -47,6 +47,8 @@ export type Happening =
   | { readonly kind: "cut"; readonly machine: string; readonly other: string }
   /** Each database counts as so much larger. */
   | { readonly kind: "ballast"; readonly bytes: number }
+  /** Both are put under /opt on each machine, and the first is installed. */
+  | { readonly kind: "releases"; readonly versions: readonly string[] }
   | { readonly kind: "powerOff"; readonly machine: string };
 
 /** From now on a machine's disk needs this long for each write, all the time or for a part of each period. */
@@ -67,8 +69,8 @@ export interface Incident {
   readonly solved: readonly Condition[];
   /** The rule with which its report ends. */
   readonly alert: AlertName | null;
-  /** What it takes beside a shell and members: the files of real etcd, or simulated machines. */
-  readonly needs: "etcd" | "simulation" | null;
+  /** On real processes, Flotilla's members cannot play it. */
+  readonly needs: "etcd" | null;
   readonly before: readonly Happening[];
 }
 
@@ -175,7 +177,7 @@ const LINES: Readonly<Record<string, (words: readonly string[], draft: Draft) =>
     draft.alert = name;
   },
   needs([what], draft) {
-    if (what !== "etcd" && what !== "simulation") return "write: needs etcd, or: needs simulation";
+    if (what !== "etcd") return "write: needs etcd";
     draft.needs = what;
   },
   keys([under, prefix], draft) {
@@ -192,6 +194,10 @@ const LINES: Readonly<Record<string, (words: readonly string[], draft: Draft) =>
   cut([machine = "", other = ""], draft) {
     if (!draft.names.includes(other)) return "write: cut infra1 infra2";
     return add(draft, machine, { kind: "cut", machine, other });
+  },
+  releases(versions, draft) {
+    if (!/^3\.\d\.\d+ 3\.\d\.\d+$/.test(versions.join(" "))) return "write: releases 3.5.30 3.6.14";
+    draft.before.push({ kind: "releases", versions });
   },
   database(words, draft) {
     const [, megabytes] = /^of (\d{1,4}) MB$/.exec(words.join(" ")) ?? [];

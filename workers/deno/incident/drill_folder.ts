@@ -52,6 +52,7 @@ for file in "$1"/.drill/pids/*; do
   [ -d /proc/self ] && folder=$(readlink "/proc/$pid/cwd") || folder=$(lsof -a -d cwd -Fn -p "$pid" 2>/dev/null)
   case $folder in *"$1"/*) kill -9 "-$pid" ;; esac
 done
+[ -z "$FLOTILLA_OWN_MOUNTS" ] || umount -l "$1"/*/
 rm -rf "$1"
 `;
 

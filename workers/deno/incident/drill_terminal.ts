@@ -14,6 +14,7 @@ import { blocksText, inlineText } from "./case_text.ts";
 import { knownWorse } from "./known_worse.ts";
 import type { Program } from "./programs.ts";
 import type { RealDrill } from "./real_drill.ts";
+import { standInsOf } from "./stand_ins.ts";
 import { WORDS_EN } from "./words_en.ts";
 import { WORDS_ZH } from "./words_zh.ts";
 import type { Language } from "../../../core/base/language.ts";
@@ -52,7 +53,9 @@ export class DrillTerminal {
   async run(): Promise<null> {
     const { site, firstMachine: { name } } = this.#drill;
     const names = site.machines.map((machine) => machine.name);
-    console.log(`${this.#reported}\n\n${this.#words.others(names)}\n${this.#words.howTo(name)}\n`);
+    const notes = standInsOf(this.#plan.incident.incident).map((one) => `${this.#words.standIns[one]}\n`)
+      .join("");
+    console.log(`${this.#reported}\n\n${this.#words.others(names)}\n${notes}${this.#words.howTo(name)}\n`);
     const [program, ...args] = this.#drill.shellOn(name);
     this.#shell = new Deno.Command(program!, { args }).spawn();
     await this.#shell.status;

@@ -1,4 +1,4 @@
-// What a machine's etcd has printed, as `journalctl` shows it.
+// What a machine's services have printed, as `journalctl` shows it.
 
 import type { LogLine } from "../../../core/teaching/incident/machines/service.ts";
 
@@ -15,6 +15,9 @@ export class Journal {
   readonly #machine: string;
   #lines: JournalLine[] = [];
 
+  /** Gets each line that a process prints. */
+  onLine: (text: string) => void = () => {};
+
   constructor(machine: string) {
     this.#machine = machine;
   }
@@ -23,21 +26,25 @@ export class Journal {
     return this.#lines;
   }
 
-  add(text: string, pid: number | null): void {
+  add(text: string, { unit, pid }: Pick<JournalLine, "unit" | "pid">): void {
     const [, month, day, , time] = new Date().toString().split(" ");
-    const at = `${month} ${day} ${time} ${this.#machine} ${pid === null ? "systemd[1]" : `etcd[${pid}]`}:`;
-    this.#lines.push({ at, pid, text: text.slice(0, CHARACTERS_MAX) });
+    const at = `${month} ${day} ${time} ${this.#machine} ${pid === null ? "systemd[1]" : `${unit}[${pid}]`}:`;
+    this.#lines.push({ at, unit, pid, text: text.slice(0, CHARACTERS_MAX) });
+    this.onLine(text);
     if (this.#lines.length > 2 * LINES_MAX) this.#lines = this.#lines.slice(-LINES_MAX);
   }
 
   /** Adds what a process prints, line by line, until its end. */
-  async follow(output: ReadableStream<Uint8Array<ArrayBuffer>>, pid: number): Promise<void> {
+  async follow(
+    output: ReadableStream<Uint8Array<ArrayBuffer>>,
+    from: Pick<JournalLine, "unit" | "pid">,
+  ): Promise<void> {
     let rest = "";
     for await (const text of output.pipeThrough(new TextDecoderStream())) {
       const lines = (rest + text).split(/\r?\n/);
       rest = lines.pop()!.slice(0, CHARACTERS_MAX);
-      for (const line of lines) this.add(line, pid);
+      for (const line of lines) this.add(line, from);
     }
-    if (rest !== "") this.add(rest, pid);
+    if (rest !== "") this.add(rest, from);
   }
 }

@@ -7,6 +7,9 @@ import type { RealMachine } from "./real_machine.ts";
 import { pause } from "./real_time.ts";
 
 const WRITES_AT_ONCE = 100;
+const PAGE_KEYS = 500;
+const BALLAST_SCALE = 30;
+const BALLAST_VALUE_BYTES = 500_000;
 /** etcd writes its file, and knows its size, ten times a second. */
 const SIZE_KNOWN_MS = 150;
 
@@ -23,6 +26,16 @@ export async function fill({ service, link }: RealMachine, share: number): Promi
     for (let count = Math.floor(freeBytes / (2 * value.length)); count > 0; count--) {
       if (!await link.put(fillingKey(written++), value)) return;
     }
+  }
+}
+
+/** Writes a thirtieth of so many bytes, in keys that all stay. A page of 500 keys has none of them. */
+export async function addBallast({ link }: RealMachine, bytes: number): Promise<void> {
+  const small = Array.from({ length: PAGE_KEYS }, (_, at) => link.put(utf8(`accounts/${at}`), utf8("open")));
+  await Promise.all(small);
+  const value = new Uint8Array(BALLAST_VALUE_BYTES).fill(0x78);
+  for (let at = 0; at < bytes / BALLAST_SCALE / value.length; at++) {
+    await link.put(utf8(`reports/${at}`), value);
   }
 }
 

@@ -1,6 +1,11 @@
 // The programs of a drill's shell that ask the drill.
 
-import type { ProgramRun } from "../../../core/teaching/incident/shell/program.ts";
+import { nc, ping } from "../../../core/teaching/incident/shell/network_programs.ts";
+import { regExpOf } from "../../../core/teaching/incident/shell/patterns.ts";
+import { printLines, type ProgramRun, readOptions } from "../../../core/teaching/incident/shell/program.ts";
+import { journalctl, systemctl } from "../../../core/teaching/incident/shell/service_programs.ts";
+import type { RealMachine } from "./real_machine.ts";
+import type { RealSite } from "./real_site.ts";
 import { pause } from "./real_time.ts";
 
 export interface Call {
@@ -16,7 +21,7 @@ export interface Call {
 export type Program = (call: Call) => Promise<number>;
 
 /** Runs a program that simulated machines have, too, in real time. */
-export async function runHere(run: ProgramRun, { out, error, gone }: Call): Promise<number> {
+async function runHere(run: ProgramRun, { out, error, gone }: Call): Promise<number> {
   while (!gone.aborted) {
     const next = run.next();
     if (next.done === true) return next.value ?? 0;
@@ -27,4 +32,26 @@ export async function runHere(run: ProgramRun, { out, error, gone }: Call): Prom
     else throw new Error(`no program of a real machine takes the step ${step.kind}`);
   }
   return 0;
+}
+
+/** The programs that show and change the machines of a drill. */
+export function machinePrograms(site: RealSite): Readonly<Record<string, Program>> {
+  const world = { site };
+  const shared = (
+    program: (call: { world: typeof world; machine: RealMachine; args: readonly string[] }) => ProgramRun,
+  ): Program =>
+  (call) => runHere(program({ world, machine: site.machine(call.machine)!, args: call.args }), call);
+  const pgrep = shared(function* ({ machine, args }) {
+    const { has, rest: [pattern = ""] } = readOptions(args);
+    const found = [...machine.processes].filter(([name, { pid }]) =>
+      pid !== null && regExpOf(pattern)?.test(name)
+    );
+    yield* printLines(found.map(([name, { pid }]) => has("a", "l") ? `${pid} ${name}` : `${pid}`));
+    return Number(found.length === 0);
+  });
+  return {
+    ...{ systemctl: shared(systemctl), journalctl: shared(journalctl), pgrep, pidof: pgrep },
+    dmesg: shared(({ machine }) => printLines(machine.kernelLines.map(({ at, text }) => `[${at}] ${text}`))),
+    ...site.peerSwitch === null ? {} : { ping: shared(ping), nc: shared(nc) },
+  };
 }

@@ -10,18 +10,22 @@ import { appService } from "../../../core/teaching/incident/machines/app_unit.ts
 import { type DrillHelp, type DrillReport, lossesOf } from "../../../core/teaching/incident/report/report.ts";
 import { remarksOfLoss, remarksOfMachines } from "../../../core/teaching/incident/report/remarks.ts";
 import { allOnLoopback } from "../../../core/teaching/incident/loopback_text.ts";
-import { journalctl, systemctl } from "../../../core/teaching/incident/shell/service_programs.ts";
+import { shellWord } from "../../../core/base/shell_word.ts";
 import { type Refusal, refusal } from "../../../core/base/refusal.ts";
 import { Control } from "./control.ts";
 import { keepClean, makeDrillFolder, markOff, writeMachine, writePrograms } from "./drill_folder.ts";
+import { jobScript } from "./job_scripts.ts";
 import { refusalOfAddresses } from "./loopback.ts";
-import { fill, write } from "./preparation.ts";
-import { type Call, type Program, runHere } from "./programs.ts";
+import { PeerSwitch } from "./peer_switch.ts";
+import { addBallast, fill, write } from "./preparation.ts";
+import { type Call, machinePrograms, type Program } from "./programs.ts";
 import { RealMachine } from "./real_machine.ts";
 import { RealSite } from "./real_site.ts";
 import { pause } from "./real_time.ts";
 import type { DrillFolder } from "./shell_scripts.ts";
 import { notedCommands } from "./shell_start.ts";
+import { mountSmallDisk } from "./small_disks.ts";
+import { limitMemory, prolongDefragmentation, runCron, stallAsLeader, standInsOf } from "./stand_ins.ts";
 
 const SECOND_MS = 1_000;
 const START_MS_MAX = 60_000;
@@ -37,6 +41,8 @@ export interface DrillPlan {
   readonly incident: IncidentCase;
   /** The etcd that the units run. */
   readonly etcd: string;
+  /** The one that an incident upgrades to. */
+  readonly newEtcd?: string;
   /** Our own program that restores snapshots, and null when it is not our members that run. */
   readonly restore: string | null;
   /** The environment of its processes. */
@@ -71,14 +77,14 @@ export class RealDrill {
   /** Makes the folders of the machines. Whatever happens afterwards, call `end`. */
   static open(plan: DrillPlan): RealDrill | Refusal {
     const { machines, needs } = allOnLoopback(plan.incident.incident), { slug } = plan.incident;
-    if (needs === "simulation") {
+    if (standInsOf(plan.incident.incident).includes("releases") && !areReleases(plan)) {
       return refusal(
-        `${slug} needs machines whose disk, memory, network or programs can be broken`,
-        `play it in the page, at #/incidents/${slug}`,
+        `${slug} needs two releases of etcd`,
+        "add --etcd PATH with a 3.5, and --new-etcd PATH with a 3.6",
       );
     }
     if (needs === "etcd" && plan.restore !== null) {
-      return refusal(`${slug} is about a file that only etcd has`, "add --etcd PATH");
+      return refusal(`${slug} is about what only etcd itself does`, "add --etcd PATH");
     }
     return refusalOfAddresses(machines.map(({ address }) => address)) ?? new RealDrill(plan);
   }
@@ -88,27 +94,33 @@ export class RealDrill {
     this.#incident = allOnLoopback(plan.incident.incident);
     this.#folder = makeDrillFolder();
     this.#stopKeeper = keepClean(this.#folder);
-    const { root, own } = this.#folder;
-    this.site = new RealSite(this.#incident.machines.map((machine) => {
-      writeMachine(this.#folder, machine);
-      return new RealMachine(machine, {
-        folder: `${root}/${machine.name}`,
-        program: plan.etcd,
-        env: plan.env,
-        nowMs: () => this.site.time.nowMs,
-        onStarted: (pid) => Deno.writeTextFileSync(`${own}/pids/${pid}`, ""),
-      });
-    }));
+    const { root, own } = this.#folder, standIns = standInsOf(this.#incident);
+    const peerSwitch = standIns.includes("switch")
+      ? new PeerSwitch(this.#incident.machines.map(({ address }) => address))
+      : null;
+    this.site = new RealSite(
+      this.#incident.machines.map((machine) => {
+        writeMachine(this.#folder, machine);
+        const folder = `${root}/${machine.name}`;
+        Deno.mkdirSync(folder);
+        if (standIns.includes("smallDisk")) mountSmallDisk(folder);
+        return new RealMachine(machine, {
+          folder,
+          argument: peerSwitch === null ? (word) => word : PeerSwitch.behind,
+          program: plan.etcd,
+          env: plan.env,
+          nowMs: () => this.site.time.nowMs,
+          onStarted: (pid) => Deno.writeTextFileSync(`${own}/pids/${pid}`, ""),
+        });
+      }),
+      peerSwitch,
+    );
     this.#course = new Course(this.#incident);
-    for (const [name, program] of Object.entries({ systemctl, journalctl })) {
-      this.addProgram(name, (call) => {
-        const machine = this.site.machine(call.machine)!;
-        return runHere(program({ world: { site: this.site }, machine, args: call.args }), call);
-      });
-    }
+    for (const [name, program] of Object.entries(machinePrograms(this.site))) this.addProgram(name, program);
     this.#control = new Control((program, call) => this.#runProgram(program, call));
     writePrograms(this.#folder, {
       ask: askingCommand(this.#control.address, `${own}/control`),
+      asking: [...this.#programs.keys()],
       tools: plan.restore === null ? plan.etcd.slice(0, plan.etcd.lastIndexOf("/")) : "",
       restore: plan.restore === null ? null : [Deno.execPath(), ...RESTORING, plan.restore],
     });
@@ -230,7 +242,7 @@ export class RealDrill {
     this.#control.close();
     for (const child of this.#running) endGroup(child);
     await Promise.all(this.site.machines.map((machine) => machine.end()));
-    Deno.removeSync(this.#folder.root, { recursive: true });
+    this.site.peerSwitch?.close();
     await this.#stopKeeper();
   }
 
@@ -249,6 +261,13 @@ export class RealDrill {
     this.#plan.onProgress("prepare");
     for (const happening of before) {
       if (!this.#isOver) await this.#happen(happening);
+    }
+    if (standInsOf(this.#incident).includes("cron")) {
+      runCron(
+        this.site,
+        this.#incident.clockMs + 60 * SECOND_MS,
+        (machine, line) => void this.run(machine, line),
+      );
     }
     const untilMs = this.site.time.nowMs + TROUBLE_MS_MAX;
     while (!this.#isOver && this.troubleAt === null && this.site.time.nowMs < untilMs) await pause(CHECK_MS);
@@ -270,18 +289,44 @@ export class RealDrill {
       case "clients":
         return this.#beginClients();
       case "disk":
-        return site.machine(happening.machine)!.service.slowDown(happening);
+        return stallAsLeader(site.machine(happening.machine)!, happening.syncMs, site.time);
       case "powerOff":
         markOff(this.#folder, happening.machine);
         return await site.machine(happening.machine)!.powerOff();
-      case "job":
+      case "job": {
+        const machine = site.machine(happening.machine)!;
+        if (happening.name === "export") void limitMemory(site);
+        return await machine.addJob(happening.name, jobScript(happening.name, machine, site.machines));
+      }
       case "cut":
+        return site.peerSwitch!.cut(
+          site.machine(happening.machine)!.address,
+          site.machine(happening.other)!.address,
+        );
       case "ballast":
-        throw new Error(`an incident with "${happening.kind}" needs simulation`);
+        for (const { name, disk } of this.#incident.machines) {
+          prolongDefragmentation(site.machine(name)!, happening.bytes / disk.rewriteBytesPerMs);
+        }
+        return await (serving && addBallast(serving, happening.bytes));
+      case "releases":
+        return this.#install(happening.versions);
       case "fill":
         return await (serving && fill(serving, happening.share));
       case "write":
         return await (serving && write(serving, happening.count));
+    }
+  }
+
+  /** The user's two programs stand for these two versions. */
+  #install(versions: readonly string[]): void {
+    const scripts = [this.#plan.etcd, this.#plan.newEtcd!].map((path) =>
+      `#!/bin/sh\nexec ${shellWord(path)} "$@"\n`
+    );
+    for (const machine of this.site.machines) {
+      for (const [at, version] of versions.entries()) {
+        machine.install(`/opt/etcd-v${version}/etcd`, scripts[at]!);
+      }
+      machine.useOwnProgram(scripts[0]!);
     }
   }
 
@@ -324,6 +369,13 @@ function askingCommand(address: Control["address"], file: string): readonly stri
   const flags = ["run", "--quiet", "--no-prompt", "--no-config", "--no-remote", ...permissions];
   // Not even a proxy of the user's may come between.
   return ["env", "NO_PROXY=127.0.0.1", Deno.execPath(), ...flags, ASK, file];
+}
+
+function areReleases({ etcd, newEtcd, restore }: DrillPlan): boolean {
+  const says = (program: string, release: string) =>
+    new TextDecoder().decode(new Deno.Command(program, { args: ["--version"] }).outputSync().stdout)
+      .includes(`etcd Version: ${release}.`);
+  return restore === null && newEtcd !== undefined && says(etcd, "3.5") && says(newEtcd, "3.6");
 }
 
 function refusalToStart({ name, journal }: RealMachine): Refusal {

@@ -4,10 +4,12 @@ import type { MemberReport } from "../../../core/teaching/incident/cluster_view.
 import { type MachinePlan, unitText } from "../../../core/teaching/incident/machines/machine.ts";
 import type { LogLine, Service } from "../../../core/teaching/incident/machines/service.ts";
 import { APP_UNIT_FILE, appUnitText } from "../../../core/teaching/incident/machines/app_unit.ts";
-import { nameOf } from "../../../core/teaching/incident/machines/file_tree.ts";
+import { nameOf, parentOf } from "../../../core/teaching/incident/machines/file_tree.ts";
 import { Unit } from "../../../core/teaching/incident/machines/unit.ts";
+import { aboutJob, type JobName, jobUnitText } from "../../../core/teaching/incident/machines/jobs.ts";
+import { ETCD_PROGRAM } from "../../../core/teaching/incident/machines/home.ts";
 import { UNIT_FILES } from "./drill_folder.ts";
-import { EtcdService, type ServicePlan } from "./etcd_service.ts";
+import { ProcessService, type ServicePlan } from "./process_service.ts";
 import { Journal } from "./journal.ts";
 import { PORTS } from "./loopback.ts";
 import { MemberLink } from "./member_link.ts";
@@ -19,10 +21,14 @@ export class RealMachine {
   readonly clientUrl: string;
   readonly folder: string;
   readonly hasEtcd: boolean;
-  /** By name: etcd, and the clients' own. */
+  /** By name: etcd, its jobs, and the clients' own. */
   readonly services = new Map<string, Service>();
   readonly journal: Journal;
-  readonly service: EtcdService;
+  readonly service: ProcessService;
+  /** All its services that are processes, by name. */
+  readonly processes = new Map<string, ProcessService>();
+  readonly kernelLines: LogLine[] = [];
+  readonly #plan: ServicePlan;
   /** Of the clients' own service, on the machine that has it. */
   readonly appUnit: Unit | null;
   readonly link: MemberLink;
@@ -38,26 +44,46 @@ export class RealMachine {
     this.hasEtcd = flags !== null;
     this.journal = new Journal(name);
     const appFile = `${this.folder}/${nameOf(APP_UNIT_FILE)}`;
-    Deno.mkdirSync(this.folder);
+    this.#plan = plan;
     if (flags !== null) {
       Deno.writeTextFileSync(`${this.folder}/etcd.service`, unitText(name, flags, this.folder));
     }
     if (appEndpoints !== null) Deno.writeTextFileSync(appFile, appUnitText(appEndpoints));
     this.appUnit = appEndpoints === null ? null : new Unit(appFile, UNIT_FILES);
-    const service = this.service = new EtcdService(plan, this.journal);
-    this.services.set("etcd", {
-      about: `etcd member ${name}`,
-      unit: service.unit,
-      state: () => service.state,
-      start: (done) => void service.start(() => this.isServing).then(done),
-      stop: (done) => void service.stop().then(done),
-      kill: (done) => void service.kill().then(done),
-    });
+    this.service = new ProcessService("etcd", plan, this.journal);
+    if (this.hasEtcd) {
+      this.processes.set("etcd", this.service);
+      this.services.set("etcd", this.service.asService(`etcd member ${name}`, () => this.isServing));
+    }
     this.link = new MemberLink(this.clientUrl);
   }
 
+  /** Installs a service, and starts it. */
+  async addJob(name: JobName, script: string): Promise<void> {
+    const program = this.install(`/usr/local/bin/${name}`, script);
+    Deno.writeTextFileSync(`${this.folder}/${name}.service`, jobUnitText(name, program));
+    const process = new ProcessService(name, this.#plan, this.journal);
+    this.processes.set(name, process);
+    this.services.set(name, process.asService(aboutJob(name), () => true));
+    await process.start(() => true);
+  }
+
+  /** From now on the unit runs the program that is in the machine's own folder. */
+  useOwnProgram(script: string): void {
+    const { unit } = this.service, program = this.install(ETCD_PROGRAM, script);
+    Deno.writeTextFileSync(unit.path, unit.texts[0]!.text.replace(`=${ETCD_PROGRAM}`, () => `=${program}`));
+    unit.reload();
+  }
+
+  /** Writes a program below the machine's folder. @returns its whole path. */
+  install(path: string, script: string): string {
+    Deno.mkdirSync(this.folder + parentOf(path), { recursive: true });
+    Deno.writeTextFileSync(this.folder + path, script, { mode: 0o755 });
+    return this.folder + path;
+  }
+
   logOfSystemd(text: string): void {
-    this.journal.add(text, null);
+    this.journal.add(text, { pid: null });
   }
 
   get isOn(): boolean {
@@ -94,6 +120,6 @@ export class RealMachine {
   async end(): Promise<void> {
     this.link.close();
     for (const port of this.#silence) port.close();
-    await this.service.end();
+    await Promise.all([...this.processes.values()].map((one) => one.end()));
   }
 }

@@ -5,17 +5,32 @@ import { type ClientPlan, type ClientSite, type Server } from "../../../core/tea
 import type { ClusterView, MemberReport } from "../../../core/teaching/incident/cluster_view.ts";
 import { appEndpoints } from "../../../core/teaching/incident/machines/app_unit.ts";
 import { prefixEnd } from "../../../core/member/kv/requests.ts";
+import { PORTS } from "./loopback.ts";
+import type { PeerSwitch } from "./peer_switch.ts";
 import type { RealMachine } from "./real_machine.ts";
 import { RealTime } from "./real_time.ts";
 
+const SSH_PORT = 22;
+
 export class RealSite implements ClientSite, ClusterView {
   readonly machines: readonly RealMachine[];
+  /** Null where the members reach each other directly. */
+  readonly peerSwitch: PeerSwitch | null;
   readonly time = new RealTime();
   #members: readonly MemberReport[] = [];
   #haveEqualKeys = false;
 
-  constructor(machines: readonly RealMachine[]) {
+  constructor(machines: readonly RealMachine[], peerSwitch: PeerSwitch | null) {
     this.machines = machines;
+    this.peerSwitch = peerSwitch;
+  }
+
+  reaches(from: RealMachine, to: RealMachine): boolean {
+    return to.isOn && this.peerSwitch?.isCut(from.address, to.address) !== true;
+  }
+
+  listens({ service }: RealMachine, port: number): boolean {
+    return port === SSH_PORT || (service.pid !== null && PORTS.some((one) => one === port));
   }
 
   /** A machine by its name or its address. */
@@ -24,7 +39,7 @@ export class RealSite implements ClientSite, ClusterView {
   }
 
   clientEndpoints({ endpoints }: ClientPlan): readonly string[] {
-    const app = this.machines.find(({ hasEtcd }) => !hasEtcd);
+    const app = this.machines.find(({ appUnit }) => appUnit !== null);
     if (app !== undefined) return appEndpoints(app.appUnit!, this.time.nowMs);
     return this.machines.filter(({ name }) => endpoints.includes(name)).map(({ clientUrl }) => clientUrl);
   }

@@ -16,6 +16,8 @@ const HEAD = "#!/bin/sh\n";
 export interface Programs {
   /** Asks the drill: the name of the machine, the program and its arguments come after these words. */
   readonly ask: readonly string[];
+  /** The names of the programs that ask. */
+  readonly asking: readonly string[];
   /** A folder whose etcdctl and etcdutl come before those of the PATH; "" for none. */
   readonly tools: string;
   /** Makes a data directory of our members out of a snapshot, where there is no etcdutl; null when real ones run. */
@@ -51,15 +53,19 @@ cd ${shellWord(root)}/"$FLOTILLA_MACHINE" && exec "$@"
 /** The programs by name. */
 export function programs(
   { root }: DrillFolder,
-  { ask: asking, restore }: Programs,
+  { ask: words, asking, restore }: Programs,
 ): Readonly<Record<string, string>> {
   const ask = (program: string) =>
-    `${HEAD}exec ${asking.map((word) => shellWord(word)).join(" ")} "$FLOTILLA_MACHINE" ${program} "$@"\n`;
+    `${HEAD}exec ${words.map((word) => shellWord(word)).join(" ")} "$FLOTILLA_MACHINE" ${program} "$@"\n`;
   return {
+    ...Object.fromEntries([...asking, "report", "hint", "solution"].map((name) => [name, ask(name)])),
     systemctl: `${HEAD}case " $* " in
   *" edit "*)
     unit=etcd
     [ -e ${shellWord(root)}/"$FLOTILLA_MACHINE/app.service" ] && unit=app
+    for word do
+      [ -e ${shellWord(root)}/"$FLOTILLA_MACHINE/\${word%.service}.service" ] && unit=\${word%.service}
+    done
     file=${shellWord(root)}/"$FLOTILLA_MACHINE/$unit.service"
     case " $* " in
       *" --full "*) ;;
@@ -70,7 +76,8 @@ export function programs(
     ;;
 esac
 ${ask("systemctl").slice(HEAD.length)}`,
-    ...Object.fromEntries(["journalctl", "report", "hint", "solution"].map((name) => [name, ask(name)])),
+    crontab: CRONTAB,
+    etcd: ETCD,
     service: `${HEAD}exec systemctl "$2" "$1"\n`,
     hostname: `${HEAD}echo "$FLOTILLA_MACHINE"\n`,
     ssh: SSH,
@@ -144,6 +151,17 @@ const SUDO = `${HEAD}${SKIP_OPTIONS("ughpCDRT")}# Variables may stand before the
 [ $# -eq 0 ] || exec env "$@"
 `;
 
+/** The machine's own file, and never the crontab of this computer's user. */
+const CRONTAB = `${HEAD}file=$FLOTILLA_DRILL/../$FLOTILLA_MACHINE/crontab
+[ "\${1-}" = -u ] && shift 2
+case \${1--} in
+  -l) cat "$file" 2>/dev/null || { echo "no crontab for root" >&2; exit 1; } ;;
+  -r) rm "$file" ;;
+  -e) exec \${VISUAL:-\${EDITOR:-vi}} "$file" ;;
+  *) text=$(cat "\${1--}") && printf '%s\\n' "$text" >"$file" ;;
+esac
+`;
+
 const NO_KILLING = (name: string) =>
   `${HEAD}echo "${name} would also end processes that are not of this drill; use: systemctl kill etcd" >&2
 exit 1
@@ -159,6 +177,13 @@ const BEHIND = `behind() {
     fi
   done
 }
+`;
+
+/** The machine's own, where it has one. */
+const ETCD = `${HEAD}${BEHIND}own=$FLOTILLA_DRILL/../$FLOTILLA_MACHINE/usr/local/bin/etcd
+[ -x "$own" ] || own=$(behind etcd)
+[ -n "$own" ] || { echo "etcd: command not found" >&2; exit 127; }
+exec "$own" "$@"
 `;
 
 /**

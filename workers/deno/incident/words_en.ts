@@ -5,6 +5,7 @@ import type { Condition } from "../../../core/teaching/incident/incident.ts";
 import type { Losses } from "../../../core/teaching/incident/report/report.ts";
 import { ALERTS_EN } from "../../../core/teaching/incident/report/alerts_en.ts";
 import { REMARKS_EN } from "../../../core/teaching/incident/report/remarks_en.ts";
+import type { StandIn } from "./stand_ins.ts";
 
 const count = (number: number, one: string, many = `${one}s`) =>
   `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
@@ -19,6 +20,19 @@ export const WORDS_EN = {
     `You are on ${machine}, with etcdctl, systemctl and journalctl; ssh goes to the other machines.\n` +
     "report: how it is for users · hint: a hint · solution: a way that works · exit: ends all",
   others: (machines: readonly string[]) => `The machines: ${machines.join(", ")}`,
+  /** They do not tell the cause. */
+  standIns: {
+    slowDisk:
+      "The drill plays the machines' disks, by pausing a process: iostat and etcd's metrics do not show them.",
+    smallDisk: "Each machine's folder is a disk of 256 MB, with its own ./var. /var is this computer's.",
+    memory: "Each machine has 512 MB, and the drill plays its kernel. free and top show this whole computer.",
+    cron:
+      "For the machines it is 03:00, whatever date says. Their database has 23 MB, and is as slow as one of 700 MB.",
+    switch:
+      "The drill plays the network between the members, and ping and nc ask it. etcdctl and curl go around it.",
+    releases:
+      "Each machine has its own ./opt and ./usr/local/bin, with your two programs. Those under / are this computer's.",
+  } satisfies Record<StandIn, string>,
   now: (answered: number, lost: number) =>
     `In the last 10 seconds ${count(answered, "request")} got an answer, and ${
       count(lost, "request")

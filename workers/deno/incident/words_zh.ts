@@ -16,6 +16,14 @@ export const WORDS_ZH: Words = {
     `你在 ${machine} 上，有 etcdctl、systemctl 和 journalctl；用 ssh 登录其他机器。\n` +
     "report：用户现在的情况 · hint：一条提示 · solution：一种解法 · exit：结束演练",
   others: (machines) => `机器：${machines.join("、")}`,
+  standIns: {
+    slowDisk: "各机器的磁盘由演练程序通过暂停进程来扮演：iostat 和 etcd 的指标看不到它们。",
+    smallDisk: "每台机器的目录就是一块 256 MB 的磁盘，有自己的 ./var。/var 是本机的。",
+    memory: "每台机器有 512 MB 内存，内核由演练程序扮演。free 和 top 显示的是整台本机。",
+    cron: "不管 date 显示几点，对这些机器来说现在是 03:00。数据库只有 23 MB，但和 700 MB 的一样慢。",
+    switch: "成员之间的网络由演练程序扮演，ping 和 nc 看到的就是它。etcdctl 和 curl 不经过它。",
+    releases: "每台机器有自己的 ./opt 和 ./usr/local/bin，里面是你指定的两个程序。/ 下的同名目录是本机的。",
+  },
   now: (answered, lost) => `最近 10 秒，${count(answered)} 个请求成功，${count(lost)} 个请求失败。`,
   solvedWhen: "以下各项持续 10 秒即为解决：",
   conditions: {

@@ -19,6 +19,8 @@ export interface Certificate {
 
 export interface SigningRequest {
   readonly kind: "request";
+  /** Those of -addext. */
+  readonly addresses?: readonly string[];
   readonly subject: string;
   readonly key: string;
 }

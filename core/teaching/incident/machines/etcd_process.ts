@@ -185,7 +185,7 @@ export class EtcdProcess {
     this.lists.add(list);
     this.counts.slowReads += 1;
     this.#host.log(
-      `W | etcdserver: read-only range request "key:\\"\\\\000\\" range_end:\\"\\\\000\\" " with result "size:${this.usedBytes}" took too long (2.4s) to execute`,
+      `W | etcdserver: read-only range request "key:\\"\\\\000\\" range_end:\\"\\\\000\\" " with result "range_response_count:${this.member.machine.kv.keyCount} size:${this.usedBytes}" took too long (2.4s) to execute`,
     );
     this.#host.time.after(LIST_MS, () => this.lists.delete(list));
     this.#host.onMemory(this.memoryBytes);

@@ -45,19 +45,24 @@ const JOBS: Readonly<Record<JobName, Job>> = {
   cron: { about: "Regular background program processing daemon", environment: "", work() {} },
 };
 
+export function aboutJob(name: JobName): string {
+  return JOBS[name].about;
+}
+
+export function jobUnitText(name: JobName, program: string): string {
+  const { about, environment } = JOBS[name], variable = environment && `Environment=${environment}\n`;
+  return `[Unit]\nDescription=${about}\n\n[Service]\n${variable}ExecStart=${program}\n`;
+}
+
 /** Installs a service, and starts it. */
 export function addJob(name: JobName, machine: Machine, site: Site): void {
-  const { about, environment, work } = JOBS[name], { time } = site;
-  const unit = machine.addUnit(
-    name,
-    `[Unit]\nDescription=${about}\n\n[Service]\n${
-      environment && `Environment=${environment}\n`
-    }ExecStart=/usr/local/bin/${name}\n`,
-  );
+  const { about, work } = JOBS[name], { time } = site;
+  const unit = machine.addUnit(name, jobUnitText(name, `/usr/local/bin/${name}`));
   let variables: ReadonlyMap<string, string> | null = null, changedAt = "";
   const change = (next: typeof variables): void => {
     [variables, changedAt] = [next, time.clockText.slice(0, 19)];
     machine.files.close(name);
+    machine.log(`systemd[1]: ${next === null ? "Stopped" : "Started"} ${name}.service.`, name);
   };
   const stop = (done: () => void): void => {
     change(null);
@@ -82,7 +87,10 @@ export function addJob(name: JobName, machine: Machine, site: Site): void {
 }
 
 /** The commands of a crontab that are due in this minute. */
-export function dueCommands(crontab: string, { clockText, unixSeconds }: Site["time"]): readonly string[] {
+export function dueCommands(
+  crontab: string,
+  { clockText, unixSeconds }: Pick<Site["time"], "clockText" | "unixSeconds">,
+): readonly string[] {
   const [, month, day, hour, minute] = clockText.split(/\D/).map(Number);
   // 1970 began on a Thursday.
   const now = [minute!, hour!, day!, month!, (Math.floor(unixSeconds / 86_400) + 4) % 7];

@@ -58,6 +58,9 @@ export class Machine {
   /** When etcd changed its state, as the clock showed it. */
   changedAt = "";
   readonly kernelLines: LogLine[] = [];
+  /** What cron has begun; `running` is empty once a command has ended. */
+  cronJobs: readonly { readonly command: string; readonly running: ReadonlySet<{ interrupt(): void }> }[] =
+    [];
   /** Data that is only counted: it stands for a database that a tab cannot hold. */
   ballastBytes = 0;
   readonly unit: Unit;
@@ -77,6 +80,8 @@ export class Machine {
     this.diskSpeed = disk;
     for (const folder of FOLDERS) this.files.addFolder(folder);
     this.files.writeText(ETCD_PROGRAM, "etcd 3.4\n");
+    this.files.writeText("/etc/hostname", `${name}\n`);
+    this.files.writeText("/etc/os-release", 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\n');
     if (flags !== null) this.files.write(UNIT_FILE, utf8(unitText(name, flags)));
     if (appEndpoints !== null) this.files.write(APP_UNIT_FILE, utf8(appUnitText(appEndpoints)));
     // It is listed there. `pathIn` leads to the unit itself.
@@ -99,6 +104,15 @@ export class Machine {
     return new Unit(`${HOME}/${name}.service`, this.#unitFiles);
   }
 
+  /** Puts these versions of etcd under /opt, and installs the first. */
+  install(versions: readonly string[]): void {
+    for (const version of versions) {
+      this.files.addFolder(`/opt/etcd-v${version}`);
+      this.files.writeText(`/opt/etcd-v${version}/etcd`, `etcd ${version}\n`);
+    }
+    this.files.writeText(ETCD_PROGRAM, `etcd ${versions[0]}\n`);
+  }
+
   /** The release of the program at this path; null where there is none. */
   releaseAt(program: string): ReleaseName | null {
     const text = this.textOf(program.includes("/") ? resolvePath(HOME, program) : ETCD_PROGRAM);
@@ -114,8 +128,8 @@ export class Machine {
     this.log(`systemd[1]: ${text}`);
   }
 
-  log(text: string): void {
-    this.#log.push({ at: this.#clock.clockText, text });
+  log(text: string, unit = this.appUnit === null ? "etcd" : "app"): void {
+    this.#log.push({ at: this.#clock.clockText, text, unit });
     if (this.#log.length > 2 * LOG_LINES_MAX) this.#log = this.#log.slice(-LOG_LINES_MAX);
   }
 

@@ -17,6 +17,8 @@ export interface LogLine {
   /** What journalctl prints before it: at least the time. */
   readonly at: string;
   readonly text: string;
+  /** The service that it is from or about; etcd where none is named. */
+  readonly unit?: string;
 }
 
 /** A machine as systemctl and a report see it. */

@@ -214,7 +214,7 @@ export class Site implements ClientSite, ClusterView {
   #contact(url: string, from: Machine | null, port: "client" | "peer"): Contact {
     const endpoint = parseUrl(url);
     if ("why" in endpoint) return { kind: "silent" };
-    const isLocal = endpoint.host === "localhost" || endpoint.host.startsWith("127.");
+    const isLocal = ["localhost", "", "0.0.0.0"].includes(endpoint.host) || endpoint.host.startsWith("127.");
     // Machines on one computer have addresses of its loopback.
     const machine = this.machine(endpoint.host) ?? (isLocal ? from : null);
     if (machine === null || !this.reaches(from, machine)) return { kind: "silent" };
@@ -290,6 +290,7 @@ export class Site implements ClientSite, ClusterView {
       lacksDatabase: (dataDir) => machine.files.lacksDatabase(dataDir),
       onMemory: (bytes) => {
         if (bytes < MEMORY_BYTES) return;
+        machine.logOfKernel("etcd invoked oom-killer: order=0, oom_score_adj=0");
         machine.logOfKernel(
           `Out of memory: Killed process (etcd) anon-rss:${Math.round(MEMORY_BYTES * 0.95 / 1024)}kB`,
         );

@@ -34,6 +34,9 @@ const STARTS_KEPT = 100;
 export class Unit {
   readonly path: string;
   readonly name: string;
+  isMasked = false;
+  /** How often systemd has planned to start it again. */
+  restartCount = 0;
   readonly #files: UnitFiles;
   #loaded: readonly UnitText[];
   #starts: { readonly atMs: number; readonly command: UnitCommand }[] = [];
@@ -118,7 +121,9 @@ export class Unit {
   /** After how long a process that has failed is started again; null when it is not. */
   restartDelayMs(nowMs: number): number | null {
     const recent = this.#starts.filter(({ atMs }) => nowMs - atMs < STARTS_WITHIN_MS);
-    return recent.length >= STARTS_MAX ? null : readUnit(this.#loaded).restartMs;
+    const delayMs = recent.length >= STARTS_MAX ? null : readUnit(this.#loaded).restartMs;
+    if (delayMs !== null) this.restartCount += 1;
+    return delayMs;
   }
 }
 

@@ -1,74 +1,49 @@
-// `awk` for one-liners: `CONDITION { print FIELDS }`, where a condition is a /pattern/ or a comparison.
+// `awk`: runs a program over the lines of its input. It has no getline, no functions of the user's, and no output to files.
 
-import { regExpOf } from "./patterns.ts";
-import {
-  fail,
-  linesOf,
-  printLines,
-  type ProgramCall,
-  type ProgramRun,
-  readOptions,
-  textOf,
-} from "./program.ts";
-
-const TERM = String.raw`\$\d+|\$NF|NR|NF|"[^"]*"|[\d.]+`;
-const CONDITION = new RegExp(String.raw`^(?:(${TERM})\s*([<>=!]=?|!?~)\s*|(!))?(?:\/(.*)\/|(${TERM}))$`);
-const ITEM = new RegExp(String.raw`(${TERM})((?:\s*[*/]\s*[\d.]+)*)|,`, "g");
+import { AwkError, type AwkState, Leave, readAwk, textOfValue } from "./awk_syntax.ts";
+import { unescaped } from "./format.ts";
+import { fail, linesOf, type ProgramCall, type ProgramRun, readOptions, textOf, write } from "./program.ts";
 
 export function* awk(call: ProgramCall): ProgramRun {
-  const { value, rest: [script = "", ...files] } = readOptions(call.args, "F");
-  const [, condition = "", items = ""] = /^\s*([^{]*?)\s*(?:\{\s*print\b([^}]*?);?\s*\})?\s*$/.exec(script) ??
-    [, "?"];
-  const [test, left = "$0", operator = "~", not, pattern, right] = CONDITION.exec(condition) ?? [];
-  if ((condition !== "" && test === undefined) || items.replace(ITEM, "").trim() !== "") {
+  const { value, values, rest } = readOptions(call.args, "F v f");
+  const script = value("f") === undefined ? rest[0] ?? "" : yield* textOf(call, "awk", values("f"));
+  const text = yield* textOf(call, "awk", rest.slice(value("f") === undefined ? 1 : 0));
+  if (script === null || text === null) return 2;
+  const given = values("v").map((pair) =>
+    [pair.split("=")[0]!, unescaped(pair.slice(pair.indexOf("=") + 1))] as const
+  );
+  const state: AwkState = {
+    variables: new Map(Object.entries({ FS: unescaped(value("F") ?? " "), OFS: " ", ORS: "\n", NR: 0 })),
+    ...{ arrays: new Map(), fields: [""], output: "", steps: 0 },
+  };
+  for (const [name, one] of given) state.variables.set(name, one);
+  try {
+    const { begin, rules, end, setLine } = readAwk(script, state);
+    const eachLine = () =>
+      linesOf(text).forEach((line, at) => {
+        state.variables.set("NR", at + 1).set("FNR", at + 1);
+        setLine(line);
+        leaving("next", () => rules.forEach((rule) => rule()));
+      });
+    const first = leaving("exit", () => [...begin, eachLine].forEach((step) => step()));
+    const status = leaving("exit", () => end.forEach((step) => step())) ?? first;
+    yield* write(state.output);
+    return Math.abs(Math.trunc(Number(textOfValue(status ?? 0)))) % 256 || 0;
+  } catch (error) {
+    if (!(error instanceof AwkError || error instanceof Leave)) throw error;
     return yield* fail(
-      "awk: here a program is /PATTERN/ or a comparison, and {print $1, $2}; jq and the shell's loops do more",
+      `awk: ${error instanceof Leave ? `${error.to} is not allowed here` : error.message}`,
       2,
     );
   }
-  const text = yield* textOf(call, "awk", files);
-  if (text === null) return 2;
-  const given = value("F") ?? " ", separator = given.length > 1 ? regExpOf(given) ?? given : given;
-  yield* printLines(
-    linesOf(text).flatMap((line, at) => {
-      const fields = separator === " " ? line.trim().split(/\s+/) : line.split(separator);
-      const term = (name: string): string => {
-        if (
-          name[0] === "$"
-        ) return (name === "$NF" ? fields.at(-1) : [line, ...fields][Number(name.slice(1))]) ?? "";
-        return name === "NR" ? `${at + 1}` : name === "NF" ? `${fields.length}` : name.replaceAll('"', "");
-      };
-      const holds = test === undefined ||
-        (pattern === undefined
-          ? compares(term(left), operator, term(right!))
-          : (regExpOf(pattern)?.test(term(left)) ?? false) === (operator === "~" && not === undefined));
-      const shown = [...items.matchAll(ITEM)].map(([all, name, factors = ""]) =>
-        name === undefined ? all.replace(",", " ") : factors === "" ? term(name) : scaled(term(name), factors)
-      );
-      return holds ? [shown.length === 0 ? line : shown.join("")] : [];
-    }),
-  );
 }
 
-function compares(left: string, operator: string, right: string): boolean {
-  const by = Number.isNaN(Number(left) - Number(right))
-    ? Number(left > right) - Number(left < right)
-    : Number(left) - Number(right);
-  return {
-    "==": by === 0,
-    "!=": by !== 0,
-    "<": by < 0,
-    "<=": by <= 0,
-    ">": by > 0,
-    ">=": by >= 0,
-  }[operator] ?? false;
-}
-
-function scaled(text: string, factors: string): number {
-  const result = [...factors.matchAll(/([*/])\s*([\d.]+)/g)]
-    .reduce(
-      (now, [, sign, factor]) => sign === "*" ? now * Number(factor) : now / Number(factor),
-      parseFloat(text) || 0,
-    );
-  return Number.isInteger(result) ? result : Number(result.toPrecision(6));
+/** @returns the value with which it has left. */
+function leaving(to: Leave["to"], run: () => void): Leave["value"] {
+  try {
+    return void run();
+  } catch (error) {
+    if (error instanceof Leave && error.to === to) return error.value;
+    throw error;
+  }
 }

@@ -2,6 +2,8 @@
 
 import { shellWord } from "../../../base/shell_word.ts";
 import { HOME } from "../machines/home.ts";
+import { setArray, unset } from "./arrays.ts";
+import { separatorOf } from "./expansion.ts";
 import { reach } from "./network_programs.ts";
 import {
   fail,
@@ -22,10 +24,12 @@ import { holdsFor } from "./test_program.ts";
 /** What a command finds around it. */
 export interface Frame {
   readonly world: ShellWorld;
-  /** $1 and following. */
-  readonly args: readonly string[];
+  /** $1 and following. `shift` takes them away. */
+  readonly args: string[];
   /** `read` takes its lines away. */
   readonly stdin: { text: string } | null;
+  /** Its status is the condition of something. */
+  readonly isTested?: boolean;
   readonly depth: number;
   readonly calls: { count: number };
   /** The alias that is being run, which may name a program of its own name. */
@@ -65,7 +69,7 @@ const jump = (to: Jump["to"]) =>
   });
 
 function* define(map: Map<string, string>, args: readonly string[]): ProgramRun {
-  for (const [, name, value] of args.map((arg) => /^([\w-]+)=(.*)$/s.exec(arg) ?? [])) {
+  for (const [, name, value] of args.map((arg) => /^([\w-]+(?:\[.+?\])?)=(.*)$/s.exec(arg) ?? [])) {
     if (name !== undefined) map.set(name, value!);
   }
   yield* printLines([]);
@@ -75,7 +79,9 @@ function* define(map: Map<string, string>, args: readonly string[]): ProgramRun 
 function* env({ world: { variables }, args, run }: ProgramCall): ProgramRun {
   const first = args.findIndex((word) => !ASSIGNMENT.test(word));
   if (first < 0) {
-    return yield* printLines([...variables].filter(([name]) => name !== "?").map((pair) => pair.join("=")));
+    return yield* printLines(
+      [...variables].filter(([name]) => /^\w+$/.test(name)).map((pair) => pair.join("=")),
+    );
   }
   const given = args.slice(0, first).map((word) => ASSIGNMENT.exec(word)!);
   const before = given.map(([, name]) => [name!, variables.get(name!)] as const);
@@ -101,15 +107,17 @@ function* cd({ world, machine, args: [path = "~"] }: ProgramCall): ProgramRun {
 }
 
 /** `ssh infra2` goes there; `ssh infra2 COMMAND` runs one command there. */
-function* ssh({ world, machine: here, args }: ProgramCall, frame: Frame): ProgramRun {
+function* ssh({ world, machine: here, args, input }: ProgramCall, frame: Frame): ProgramRun {
   const [target = "", ...command] = readOptions(args, "B b c D E e F I i J L l m O o p Q R S W w", true).rest;
   const machine = yield* reach(world, target.slice(target.indexOf("@") + 1));
   if (machine === null) return NO_ROUTE;
   const before = { machine: here, folder: world.folder };
   Object.assign(world, { machine, folder: HOME });
-  if (command.length === 0) return void world.logins.push(before);
+  if (command.length === 0 && input === null) return void world.logins.push(before);
   try {
-    return yield* frame.runText(command.join(" "), frame);
+    return yield* command.length === 0
+      ? frame.runWords(["bash"], frame)
+      : frame.runText(`(:\n${command.join(" ")}\n)`, frame);
   } finally {
     Object.assign(world, before);
   }
@@ -119,20 +127,24 @@ function* read({ world, args }: ProgramCall, { stdin }: Frame): ProgramRun {
   const line = stdin === null ? yield { kind: "line", prompt: "" } : linesOf(stdin.text)[0];
   if (typeof line !== "string") return 1;
   if (stdin !== null) stdin.text = stdin.text.slice(line.length + 1);
-  const names = readOptions(args, "p").rest, separator = world.variables.get("IFS");
-  const fields = separator === "" ? [line] : line.trim().split(separator?.[0] ?? /\s+/);
-  for (const [at, name] of names.entries()) {
-    world.variables.set(
-      name,
-      (at < names.length - 1 ? fields[at] ?? "" : fields.slice(at).join(separator?.[0] ?? " ")).trim(),
-    );
+  const { value, rest: names } = readOptions(args, "p a t d"), separator = separatorOf(world);
+  let rest = world.variables.get("IFS") === "" ? line : line.trim();
+  if (value("a") !== undefined) {
+    return setArray(world.variables, value("a")!, rest === "" ? [] : rest.split(separator));
   }
+  for (const name of names.slice(0, -1)) {
+    const found = separator.exec(rest), end = found?.index ?? rest.length;
+    world.variables.set(name, rest.slice(0, end));
+    rest = rest.slice(end + (found?.[0].length ?? 0));
+  }
+  world.variables.set(names.at(-1) ?? "REPLY", rest);
 }
 
 function* bash(call: ProgramCall, frame: Frame): ProgramRun {
-  const options = readOptions(call.args, "c", true), [file, ...args] = options.rest;
+  const options = readOptions(call.args, "c o", true);
+  const [file, ...args] = options.has("s") ? ["-", ...options.rest] : options.rest;
   const script = options.value("c") ?? (yield* textOf(call, "bash", file === undefined ? [] : [file]));
-  return script === null ? 127 : yield* frame.runText(`(:\n${script}\n)`, {
+  return script === null ? 127 : yield* frame.runText(`(set ${options.has("e") ? "-" : "+"}e\n${script}\n)`, {
     ...frame,
     args,
   });
@@ -198,7 +210,26 @@ const passing: Builtin = ({ args, run }) => {
   const { rest } = readOptions(args, "u g n c p", true);
   return run(rest.length === 0 ? ["true"] : ["env", ...rest]);
 };
-const assigning: Builtin = ({ world, args }) => define(world.variables, args);
+const assigning: Builtin = ({ world: { variables }, args }) => {
+  if (args[0] === "-A") {
+    for (const name of args.filter((arg) => /^\w+$/.test(arg))) variables.set(`${name}[]`, "");
+  }
+  return define(variables, args);
+};
+/** The options are kept among the variables, so that a subshell has its own. */
+const set: Builtin = function* ({ world: { variables }, args }, frame) {
+  if (args[0] === "--") return void frame.args.splice(0, Infinity, ...args.slice(1));
+  for (const [at, arg] of args.entries()) {
+    const names = /^[-+]/.test(arg)
+      ? [...arg.includes("e") ? ["errexit"] : [], ...arg.endsWith("o") ? [args[at + 1]] : []]
+      : [];
+    for (const name of names) arg[0] === "-" ? variables.set(`-${name}`, "") : variables.delete(`-${name}`);
+  }
+  yield* printLines([]);
+};
+const mapfile = returning(({ world, args, input }) =>
+  setArray(world.variables, readOptions(args).rest[0] ?? "MAPFILE", linesOf(input ?? ""))
+);
 const source: Builtin = function* (call, frame) {
   const script = yield* textOf(call, "bash", call.args.slice(0, 1));
   return script === null ? 1 : yield* frame.runText(script, frame);
@@ -210,6 +241,7 @@ const exit: Builtin = (call, frame) =>
     : returning(({ world }) => void Object.assign(world, world.logins.pop()))(call, frame);
 
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
+  ...{ set, mapfile, readarray: mapfile, exec: passing, stdbuf: passing, trap: nothing, umask: nothing },
   ...{ env, printenv: env, cd, ssh, read, bash, sh: bash, watch, timeout, xargs, which, type: which },
   ...{
     source,
@@ -227,15 +259,20 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     declare: assigning,
     ":": nothing,
     true: nothing,
-    set: nothing,
+    readonly: assigning,
     su: nothing,
   },
   ...{ break: jump("break"), continue: jump("continue"), return: jump("return"), false: returning(() => 1) },
   command: (call) => call.args[0] === "-v" ? which(call) : call.run(call.args),
+  let: ({ args }, frame) => frame.runText(`((${args.join(")); ((")}))`, frame),
+  pushd: cd,
+  popd: (call) => cd({ ...call, args: ["-"] }),
   eval: ({ args }, frame) => frame.runText(args.join(" "), frame),
   test: returning(({ args, world }) => Number(!holdsFor(args, world))),
   "[": returning(({ args, world }) => Number(!holdsFor(args.slice(0, -1), world))),
-  unset: returning(({ args, world }) => args.forEach((name) => world.variables.delete(name))),
+  unset: returning(({ args, world }) => args.forEach((name) => unset(world.variables, name))),
+  shift: (call, frame) =>
+    returning(({ args }) => void frame.args.splice(0, Number(args[0] ?? 1)))(call, frame),
   unalias: returning(({ args, world }) => args.forEach((name) => world.aliases.delete(name))),
   alias: ({ world: { aliases }, args }) =>
     args.length > 0

@@ -3,8 +3,10 @@
 import type { ArithmeticExpression, ParameterExpansionPart, Statement, Word, WordPart } from "unbash";
 import { isTrouble } from "../machines/file_tree.ts";
 import { HOME } from "../machines/home.ts";
+import { entriesOf, hasKeys } from "./arrays.ts";
 import { globSource, matchesGlob, regExpOf } from "./patterns.ts";
 import { pathIn, ShellFailure, type ShellRun, type ShellWorld, TEXT_MAX, WORDS_MAX } from "./program.ts";
+import { JOB_PID } from "./processes.ts";
 import { parseLine } from "./syntax.ts";
 
 export interface Scope {
@@ -22,15 +24,22 @@ export function* fieldsOf(words: readonly Word[], scope: Scope): ShellRun<string
     const fields: (string | null)[] = [null];
     const add = (text: string) => fields.push((fields.pop() ?? "") + text);
     for (const part of partsOf(word)) {
-      if (part.text === '"$@"') {
-        for (const [at, arg] of scope.args.entries()) at === 0 ? add(quoted(arg)) : fields.push(quoted(arg));
+      if (part.type === "DoubleQuoted" && part.parts.length > 0) {
+        for (const inner of part.parts) {
+          const items = inner.text === "$@"
+            ? scope.args
+            : inner.type === "ParameterExpansion" && (inner.index?.text ?? inner.parameter) === "@"
+            ? yield* parameter(inner, scope)
+            : [yield* partText(inner, scope)];
+          for (const [at, item] of items.entries()) at === 0 ? add(quoted(item)) : fields.push(quoted(item));
+        }
         continue;
       }
       const text = yield* partText(part, scope);
       if (part.type === "Glob") add(text);
       else if (!part.type.endsWith("Expansion")) add(quoted(text));
       else {
-        for (const [at, piece] of text.split(/\s+/).entries()) {
+        for (const [at, piece] of text.split(separatorOf(scope.world)).entries()) {
           if (at > 0) fields.push(null);
           if (piece !== "") add(piece.replaceAll("\\", "\\\\"));
         }
@@ -42,6 +51,23 @@ export function* fieldsOf(words: readonly Word[], scope: Scope): ShellRun<string
     if (all.length > WORDS_MAX) throw new ShellFailure("Argument list too long");
   }
   return all;
+}
+
+/** What IFS splits at. */
+export function separatorOf({ variables }: ShellWorld): RegExp {
+  const signs = variables.get("IFS") ?? " \t\n",
+    escaped = (kept: RegExp) => (signs.match(kept) ?? []).join("").replace(/[\\\]^-]/g, "\\$&");
+  const [space, other] = [`[${escaped(/\s/g)}]`, `[${escaped(/\S/g)}]`];
+  return new RegExp(`${space}*${other}${space}*|${space}+`);
+}
+
+/** The name of the variable that holds an element of an array. */
+export function* elementName(name: string, index: Word, scope: Scope): ShellRun<string> {
+  const { variables } = scope.world, text = yield* textOfWord(index, scope);
+  if (hasKeys(variables, name)) return `${name}[${text}]`;
+  const [expression] = /^[\w\s+*/%-]+$/.test(text) ? wordsOf(`$((${text}))`) : [];
+  const place = expression === undefined ? 0 : Number(yield* textOfWord(expression, scope));
+  return `${name}[${place < 0 ? entriesOf(variables, name).at(place)?.[0] : place}]`;
 }
 
 /** One text, which is neither split nor a pattern: a value, or a here-document. */
@@ -77,8 +103,10 @@ function withoutBraces(word: Word): readonly Word[] {
   if (!parts.some(({ type }) => type === "BraceExpansion")) return [word];
   let texts = [""];
   for (const { type, text } of parts) {
-    const [, from, to] = /^\{(\d{1,9})\.\.(\d{1,9})\}$/.exec(text) ?? [];
-    const count = from === undefined ? 1 : Math.abs(Number(to) - Number(from)) + 1;
+    const ends = /^\{(\d{1,9}|[a-z])\.\.(\d{1,9}|[a-z])\}$/.exec(text)?.slice(1) ?? [];
+    const base = /[a-z]/.test(ends.join()) ? 36 : 10, [from, to] = ends.map((end) => parseInt(end, base));
+    const width = /^0\d/.test(ends[0] ?? "") ? ends[0]!.length : 0;
+    const count = from === undefined ? 1 : Math.abs(to! - from) + 1;
     if (texts.length * Math.max(count, text.split(",").length) > WORDS_MAX) {
       throw new ShellFailure("Argument list too long");
     }
@@ -87,12 +115,16 @@ function withoutBraces(word: Word): readonly Word[] {
       : from === undefined
       ? text.slice(1, -1).split(",")
       : Array.from({ length: count }, (_, at) =>
-        `${Number(from) + at * Math.sign(Number(to) - Number(from))}`);
+        (from + at * Math.sign(to! - from)).toString(base).padStart(width, "0"));
     texts = texts.flatMap((before) => choices.map((choice) => before + choice));
   }
-  const parsed = parseLine(`: ${texts.join(" ")}`);
+  return wordsOf(texts.join(" "));
+}
+
+function wordsOf(text: string): readonly Word[] {
+  const parsed = parseLine(`: ${text}`);
   const command = parsed.kind === "line" ? parsed.statements[0]?.command : undefined;
-  if (command?.type !== "Command") throw new ShellFailure(`${word.text}: bad substitution`);
+  if (command?.type !== "Command") throw new ShellFailure(`${text.slice(0, 80)}: bad substitution`);
   return command.args.filter((arg) => arg.type === "Word");
 }
 
@@ -109,7 +141,7 @@ function* partText(part: WordPart, scope: Scope): ShellRun<string> {
     case "SimpleExpansion":
       return variable(part.text.slice(1), scope) ?? "";
     case "ParameterExpansion":
-      return yield* parameter(part, scope);
+      return (yield* parameter(part, scope)).join(" ");
     case "CommandExpansion":
       return (yield* scope.output(part.script?.commands ?? [])).replace(/\n+$/, "");
     case "ArithmeticExpansion":
@@ -125,22 +157,61 @@ function* partText(part: WordPart, scope: Scope): ShellRun<string> {
   }
 }
 
-function variable(name: string, { world: { variables, machine, folder }, args }: Scope): string | undefined {
+function variable(
+  name: string,
+  { world: { variables, machine, folder, site: { time } }, args }: Scope,
+): string | undefined {
   if (/^[1-9]/.test(name)) return args[Number(name) - 1];
   const given = new Map(Object.entries({
     ...{ "@": args.join(" "), "*": args.join(" "), "#": `${args.length}`, "?": "0" },
+    ...{
+      "0": "bash",
+      $: "20113",
+      "!": JOB_PID,
+      UID: "0",
+      SECONDS: `${Math.floor(time.nowMs / 1_000)}`,
+      RANDOM: `${time.nowMs * 7_919 % 32_768}`,
+    },
     ...{ HOSTNAME: machine.name, PWD: folder, HOME, USER: "root", PATH: "/usr/local/bin:/usr/bin" },
   }));
-  return variables.get(name) ?? given.get(name);
+  return variables.get(name) ?? variables.get(`${name}[0]`) ?? given.get(name);
 }
 
-function* parameter(part: ParameterExpansionPart, scope: Scope): ShellRun<string> {
-  const { operation, prefix, index } = part;
-  const value = variable(part.parameter, scope), text = value ?? "";
+/** One text, or one for each element of an array. */
+function* parameter(part: ParameterExpansionPart, scope: Scope): ShellRun<readonly string[]> {
+  const { operation, prefix, index, parameter: name } = part, { variables } = scope.world;
+  if (!/^[@*]$/.test(index?.text ?? name)) {
+    const own = index === undefined ? name : yield* elementName(name, index, scope);
+    const value = variable(own, scope) ?? (own === `${name}[0]` ? variables.get(name) : undefined);
+    return [yield* changed(prefix === "!" ? variable(value ?? "", scope) : value, part, scope)];
+  }
+  const all = index === undefined
+    ? scope.args
+    : entriesOf(variables, name).map((entry) => entry[prefix === "!" ? 0 : 1]);
+  if (prefix === "#") return [`${all.length}`];
+  const items: string[] = [];
+  if (operation?.type === "Slice") {
+    items.push(...(yield* sliced(index === undefined ? ["bash", ...all] : all, operation, scope)));
+  } else if (all.length === 0 && operation?.type === "Default") {
+    items.push(yield* changed(undefined, part, scope));
+  } else for (const item of all) items.push(yield* changed(item, part, scope));
+  return (index?.text ?? name) === "*" ? [items.join((variables.get("IFS") ?? " ").slice(0, 1))] : items;
+}
+
+function* sliced(
+  all: readonly string[],
+  { offset, length }: { offset: Word; length: Word | undefined },
+  scope: Scope,
+): ShellRun<string[]> {
+  const from = Number(yield* textOfWord(offset, scope));
+  return all.slice(from).slice(0, length && Number(yield* textOfWord(length, scope)));
+}
+
+function* changed(value: string | undefined, part: ParameterExpansionPart, scope: Scope): ShellRun<string> {
+  const { operation, prefix } = part, text = value ?? "";
   const pattern = function* (word: Word) {
     return globSource(yield* patternOfWord(word, scope));
   };
-  if (index !== undefined || prefix === "!") throw new ShellFailure(`${part.text}: this shell has no arrays`);
   switch (operation?.type) {
     case undefined:
       return prefix === "#" ? `${text.length}` : text;
@@ -170,7 +241,12 @@ function* parameter(part: ParameterExpansionPart, scope: Scope): ShellRun<string
       return found === null ? text : text.replace(found, () => other);
     }
     case "Slice":
-      return text.slice(Number(operation.offset.value)).slice(0, Number(operation.length?.value ?? Infinity));
+      return (yield* sliced([...text], operation, scope)).join("");
+    case "CaseModification":
+      return text.replace(
+        operation.operator.length === 1 ? /^./ : /.+/s,
+        (some) => operation.operator[0] === "^" ? some.toUpperCase() : some.toLowerCase(),
+      );
     default:
       throw new ShellFailure(`${part.text}: bad substitution`);
   }
@@ -197,6 +273,8 @@ export function* calculate(node: ArithmeticExpression | undefined, scope: Scope)
       return 0;
     case "ArithmeticWord": {
       const text = yield* textOfWord({ parts: node.parts, value: node.value, text: "" }, scope);
+      const [, base, digits = ""] = /^(\d+)#(\w+)$/.exec(text) ?? [];
+      if (base !== undefined) return parseInt(digits, Number(base)) || 0;
       return Math.trunc(Number(/^\$?[a-z_]/i.test(text) ? variable(text.replace("$", ""), scope) : text)) ||
         0;
     }

@@ -1,5 +1,6 @@
 // The programs for files and folders.
 
+import { md5 } from "@noble/hashes/legacy.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { utf8 } from "../../../base/bytes.ts";
@@ -32,7 +33,9 @@ function* ls({ machine: { files }, world, args }: ProgramCall): ProgramRun {
     return printLines(rows.map(({ name, at, bytes }) => {
       const size = `${has("h") ? sizeText(bytes) : bytes}`.padStart(has("h") ? 5 : 9);
       return has("l")
-        ? `${files.isFolder(at) ? "drwx------" : "-rw-r--r--"} 1 root root ${size} ${name}`
+        ? `${
+          files.isFolder(at) ? "drwx------" : /\/bin\/|^\/opt\//.test(at) ? "-rwxr-xr-x" : "-rw-r--r--"
+        } 1 root root ${size} ${name}`
         : name;
     }));
   };
@@ -58,32 +61,44 @@ export function below(world: ProgramCall["world"], path: string, depth = Infinit
 }
 
 function* find({ world, machine: { files }, args, run }: ProgramCall): ProgramRun {
-  const first = args.findIndex((arg) => arg.startsWith("-")), roots = first < 0 ? args : args.slice(0, first);
+  const first = args.findIndex((arg) => /^[-(!]/.test(arg)), roots = first < 0 ? args : args.slice(0, first);
   const exec = args.indexOf("-exec"), tests = args.slice(roots.length, exec < 0 ? undefined : exec);
-  const known = /^-(i?name|path|type|size|maxdepth|delete|ls|print|xdev|\d+\w?)$/;
+  const known = /^-(i?name|path|type|size|m(ax|in)depth|delete|ls|print|xdev|o|or|a|not|\d+\w?)$/;
   const unknown = tests.find((test) => test.startsWith("-") && !known.test(test));
   if (unknown !== undefined) {
     return yield* fail(
-      `find: unknown predicate \`${unknown}'; there are -name, -path, -type, -size, -maxdepth, -delete and -exec`,
+      `find: unknown predicate \`${unknown}'; files have no times here, and there are -name, -path, -type, -size, -maxdepth, -o, !, -delete and -exec`,
     );
   }
   const lacking = roots.find((root) => !files.exists(pathIn(world, root)));
   if (lacking !== undefined) return yield* fail(`find: '${lacking}': ${MISSING}`);
-  const passes = (path: string) =>
-    tests.every((test, at) => {
-      const value = tests[at + 1] ?? "", whole = pathIn(world, path);
-      if (test === "-name") return matchesGlob(nameOf(path), value);
-      if (test === "-iname") return matchesGlob(nameOf(path).toLowerCase(), value.toLowerCase());
-      if (test === "-path") return matchesGlob(path, value);
-      if (test === "-type") return files.isFolder(whole) === (value === "d");
-      if (test !== "-size") return true;
-      const limit = readSize(value.replace(/^[+-]|c$/g, "")) ?? 0;
-      return !files.isFolder(whole) && files.sizeBytes(whole) > limit === (value[0] !== "-");
-    });
+  const holds = (path: string, test: string, value: string): boolean => {
+    const whole = pathIn(world, path);
+    if (test === "-name") return matchesGlob(nameOf(path), value);
+    if (test === "-iname") return matchesGlob(nameOf(path).toLowerCase(), value.toLowerCase());
+    if (test === "-path") return matchesGlob(path, value);
+    if (test === "-type") return value === (files.isFolder(whole) ? "d" : "f");
+    if (test === "-mindepth") return value === "0" || !roots.includes(path);
+    if (test !== "-size") return true;
+    const limit = readSize(value.replace(/^[+-]|c$/g, "")) ?? 0;
+    return !files.isFolder(whole) && files.sizeBytes(whole) > limit === (value[0] !== "-");
+  };
+  const passes = (path: string, words = [...tests]): boolean => {
+    let any = false, all = true, isWanted = true;
+    for (let word = words.shift(); word !== undefined && word !== ")"; word = words.shift()) {
+      if (word === "!" || word === "-not") isWanted = !isWanted;
+      else if (word === "-o" || word === "-or") [any, all] = [any || all, true];
+      else {[all, isWanted] = [
+          (word === "(" ? passes(path, words) : holds(path, word, words[0] ?? "")) === isWanted && all,
+          true,
+        ];}
+    }
+    return any || all;
+  };
   const depth = tests.includes("-maxdepth") ? Number(tests[tests.indexOf("-maxdepth") + 1]) : Infinity;
-  const found = (roots.length === 0 ? ["."] : roots).flatMap((root) => below(world, root, depth)).filter(
-    passes,
-  );
+  const found = (roots.length === 0 ? ["."] : roots).flatMap((root) => below(world, root, depth)).filter((
+    path,
+  ) => passes(path));
   const command = exec >= 0
     ? args.slice(exec + 1, -1)
     : tests.includes("-delete")
@@ -103,6 +118,7 @@ function* du({ world, machine: { files }, args }: ProgramCall): ProgramRun {
       .filter((path) => path === root || has("a") || files.isFolder(pathIn(world, path)));
     yield* printLines(
       paths.toReversed().map((path) => {
+        if (has("b")) return `${files.sizeBytes(pathIn(world, path))}\t${path}`;
         const kib = Math.ceil(files.sizeBytes(pathIn(world, path)) / 1024);
         return `${has("h") ? sizeText(1024 * kib) : has("m") ? Math.ceil(kib / 1024) : kib}\t${path}`;
       }),
@@ -154,11 +170,15 @@ function resizer(program: string): Program {
   };
 }
 
-function* sha256sum({ machine: { files }, world, args, input }: ProgramCall): ProgramRun {
+function* checksum(
+  { machine: { files }, world, args, input }: ProgramCall,
+  name: string,
+  hash: (bytes: Uint8Array) => Uint8Array,
+): ProgramRun {
   for (const file of args.length === 0 ? ["-"] : args) {
     const bytes = file === "-" ? utf8(input ?? "") : files.read(pathIn(world, file));
-    if (isTrouble(bytes)) return yield* fail(`sha256sum: ${file}: ${bytes.why}`);
-    yield* print(`${bytesToHex(sha256(bytes))}  ${file}`);
+    if (isTrouble(bytes)) return yield* fail(`${name}: ${file}: ${bytes.why}`);
+    yield* print(`${bytesToHex(hash(bytes))}  ${file}`);
   }
 }
 
@@ -169,6 +189,37 @@ function* touch({ machine: { files }, world, args }: ProgramCall): ProgramRun {
   }
 }
 
+function* stat({ machine: { files }, world, args }: ProgramCall): ProgramRun {
+  const { value, rest } = readOptions(args, "c format");
+  for (const path of rest) {
+    const whole = pathIn(world, path), isFolder = files.isFolder(whole);
+    if (!files.exists(whole)) return yield* fail(`stat: cannot statx '${path}': ${MISSING}`);
+    const parts: Record<string, unknown> = {
+      ...{ n: path, s: isFolder ? 4096 : files.sizeBytes(whole), U: "root", G: "root" },
+      ...isFolder ? { F: "directory", a: 700 } : { F: "regular file", a: 644 },
+    };
+    const format = value("c", "format") ?? "  File: %n\n  Size: %s\t%F\nAccess: (0%a)  Uid: %U  Gid: %G";
+    yield* print(format.replace(/%(\w)/g, (_, name) => `${parts[name] ?? "?"}`));
+  }
+}
+
+function tree({ world, args }: ProgramCall): ProgramRun {
+  const { value, rest: [root = "."] } = readOptions(args, "L"),
+    depthOf = (path: string) => path.replace(/\/$/, "").split("/").length;
+  if (!world.machine.files.exists(pathIn(world, root))) return fail(`${root}  [error opening dir]`, 2);
+  const [, ...inner] = below(world, root, Number(value("L") ?? Infinity));
+  return printLines([
+    root,
+    ...inner.map((path) =>
+      `${"│   ".repeat(Math.max(0, depthOf(path) - depthOf(root) - 1))}├── ${nameOf(path)}`
+    ),
+  ]);
+}
+
+/** No file is a link. */
+const wholePaths: Program = ({ world, args }) =>
+  printLines(readOptions(args).rest.map((path) => pathIn(world, path)));
+
 /** All files belong to root, who may do everything. */
 function owner(program: string): Program {
   return function* ({ machine: { files }, world, args }) {
@@ -178,10 +229,24 @@ function owner(program: string): Program {
 }
 
 export const FILE_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ ls, find, du, rm, mkdir, touch, sha256sum, chown: owner("chown"), chmod: owner("chmod") },
+  ...{ ls, find, du, rm, mkdir, touch, tree, chown: owner("chown"), chmod: owner("chmod") },
   ...{ truncate: resizer("truncate"), fallocate: resizer("fallocate") },
   ll: (call) => ls({ ...call, args: ["-l", ...call.args] }),
-  stat: (call) => ls({ ...call, args: ["-ld", ...call.args] }),
+  sha256sum: (call) => checksum(call, "sha256sum", sha256),
+  md5sum: (call) => checksum(call, "md5sum", md5),
+  ...{ stat, readlink: wholePaths, realpath: wholePaths },
+  rmdir: ({ world, args: [path = ""], run }) =>
+    below(world, path).length > 1
+      ? fail(`rmdir: failed to remove '${path}': Directory not empty`)
+      : run(["rm", "-r", path]),
+  *mktemp({ world, args, run }) {
+    const path = `/tmp/tmp.${world.site.time.nowMs.toString(36)}${below(world, "/tmp", 1).length}`;
+    return (yield* run([args.includes("-d") ? "mkdir" : "touch", path])) || (yield* print(path));
+  },
+  install: ({ args, run }) => {
+    const { has, rest } = readOptions(args, "m o g");
+    return run([...has("d") ? ["mkdir", "-p"] : ["cp"], ...rest]);
+  },
   pwd: ({ world }) => print(world.folder),
   basename: ({ args: [path = ""] }) => print(nameOf(path)),
   dirname: ({ args: [path = ""] }) => print(path.includes("/") ? parentOf(path) : "."),

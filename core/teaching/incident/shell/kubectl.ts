@@ -1,9 +1,33 @@
 // `kubectl`, where the clients are a control plane: each of their writes is a pod. It runs once the scheduler, which
 // works on a copy that a watch keeps, has seen it.
 
-import { fail, print, type ProgramCall, type ProgramRun, readOptions, table } from "./program.ts";
+import {
+  fail,
+  type Options,
+  print,
+  printLines,
+  type ProgramCall,
+  type ProgramRun,
+  readOptions,
+  table,
+} from "./program.ts";
 
-const PODS_MAX = 20;
+interface Pod {
+  readonly name: string;
+  readonly phase: "Running" | "Pending";
+  readonly node: string;
+}
+
+const AS_SERVICE =
+  "the control plane runs on control as the service app: use systemctl and journalctl -u app there";
+const FIXED: readonly (readonly [kinds: RegExp, rows: readonly (readonly string[])[]])[] = [
+  [/^(no|nodes?)$/, [["NAME", "STATUS"], ["worker1", "Ready"], ["worker2", "Ready"]]],
+  [/^(ns|namespaces?)$/, [["NAME", "STATUS"], ["kube-system", "Active"], ["shop", "Active"]]],
+  [/^(cs|componentstatus(es)?)$/, [["NAME", "STATUS"], ["scheduler", "Healthy"], [
+    "controller-manager",
+    "Healthy",
+  ], ["etcd-0", "Healthy"]]],
+];
 
 export function* kubectl({ world: { clients, site }, args }: ProgramCall): ProgramRun {
   if (clients === null || !clients.prefix.startsWith("/registry/")) {
@@ -16,41 +40,59 @@ export function* kubectl({ world: { clients, site }, args }: ProgramCall): Progr
       "The connection to the server control:6443 was refused - did you specify the right host or port?",
     );
   }
-  const { value, rest: [verb = "", kind = "", name = ""] } = readOptions(args, "n namespace o raw");
+  const options = readOptions(args, "n namespace o output raw field-selector sort-by l");
+  const [verb = "", kind = "", name] = options.rest.flatMap((word) => word.split("/"));
   if (verb === "version") return yield* print("Client Version: v1.31.4\nServer Version: v1.31.4");
+  if (verb === "cluster-info") {
+    return yield* print("Kubernetes control plane is running at https://control:6443");
+  }
   const isUp = site.members.some(({ leads, isServing }) => leads && isServing);
-  if (value("raw") !== undefined) {
-    return isUp ? yield* print("ok") : yield* fail("[-]etcd failed: reason withheld");
-  }
+  if (options.has("raw")) return isUp ? yield* print("ok") : yield* fail("[-]etcd failed: reason withheld");
   if (!isUp) return yield* fail("Error from server: etcdserver: request timed out");
-  const pods = [...site.keysUnder(clients.prefix)].map((key) => ({
+  const fixed = FIXED.find(([kinds]) => kinds.test(kind))?.[1];
+  if (fixed !== undefined && verb === "get") return yield* show(fixed, options);
+  if (options.value("n", "namespace") === "kube-system" || !["get", "describe"].includes(verb)) {
+    return yield* fail(`error: this kubectl can get and describe the shop's pods; ${AS_SERVICE}`);
+  }
+  if (!/^(po|pods?|all)$/.test(kind)) return yield* fail("No resources found in shop namespace.", 0);
+  const pods = [...site.keysUnder(clients.prefix)].map((key): Pod => ({
     name: `job-${key.slice(clients.prefix.length)}`,
-    runs: clients.isInCache(key),
-  }));
-  if (verb === "get" && /^(po|pods?|all)$/.test(kind)) {
-    const rows = pods.slice(-PODS_MAX).map((
-      { name, runs },
-    ) => [name, runs ? "1/1" : "0/1", runs ? "Running" : "Pending"]);
-    yield* print(table([["NAME", "READY", "STATUS"], ...rows]));
-    return pods.length > PODS_MAX ? yield* fail(`(the newest ${PODS_MAX} of ${pods.length})`, 0) : 0;
+    ...clients.isInCache(key) ? { phase: "Running", node: "worker1" } : { phase: "Pending", node: "<none>" },
+  })).filter((pod) => pod.name === (name ?? pod.name));
+  if (pods.length === 0 && name !== undefined) {
+    return yield* fail(`Error from server (NotFound): pods "${name}" not found`);
   }
-  if (verb === "get" && /^(no|nodes?)$/.test(kind)) {
-    return yield* print(table([["NAME", "STATUS"], ["worker1", "Ready"], ["worker2", "Ready"]]));
-  }
-  if (verb === "get" && /^(ev|events?)$/.test(kind)) {
-    return yield* fail("No resources found in shop namespace.", 0);
-  }
-  if (verb !== "describe") {
-    return yield* fail(
-      "error: this kubectl has: get pods, get nodes, get events, get --raw /readyz, describe pod NAME, version",
-    );
-  }
-  const pod = pods.find((one) => one.name === name);
-  if (pod === undefined) return yield* fail(`Error from server (NotFound): pods "${name}" not found`);
+  if (verb === "get") return yield* getPods(pods, options);
   yield* print(
-    table([["Name:", name], ["Node:", pod.runs ? "worker1" : "<none>"], [
-      "Status:",
-      pod.runs ? "Running" : "Pending",
-    ], ["Events:", "<none>"]]),
+    pods.map(({ name, node, phase }) =>
+      table([["Name:", name], ["Node:", node], ["Status:", phase], ["Events:", "<none>"]])
+    ).join("\n\n"),
   );
+}
+
+function getPods(all: readonly Pod[], options: Options): ProgramRun {
+  const [, not, wanted] = /status\.phase(!?)==?(\w+)/.exec(options.value("field-selector") ?? "") ?? [];
+  const pods = all.filter(({ phase }) => wanted === undefined || (phase === wanted) === (not === ""));
+  const output = options.value("o", "output") ?? "";
+  if (output === "name") return printLines(pods.map(({ name }) => `pod/${name}`));
+  if (output === "json") {
+    const items = pods.map(({ name, phase }) => ({
+      metadata: { name, namespace: "shop" },
+      status: { phase },
+    }));
+    return print(JSON.stringify(options.rest.length > 2 ? items[0] ?? {} : { items }, null, 4));
+  }
+  if (!["", "wide"].includes(output)) {
+    return fail("error: there are -o wide, name and json; jq picks from the last");
+  }
+  const rows = pods.map((
+    { name, phase, node },
+  ) => ["shop", name, phase === "Running" ? "1/1" : "0/1", phase, node]);
+  const shown = (row: readonly string[]) =>
+    row.slice(options.has("A", "all-namespaces") ? 0 : 1, output === "wide" ? 5 : 4);
+  return show([["NAMESPACE", "NAME", "READY", "STATUS", "NODE"], ...rows].map(shown), options);
+}
+
+function show(rows: readonly (readonly string[])[], { has }: Options): ProgramRun {
+  return printLines(table(rows).split("\n").slice(Number(has("no-headers"))));
 }

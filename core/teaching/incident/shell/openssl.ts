@@ -1,4 +1,4 @@
-// `openssl` for the certificates of etcd: req and x509, as far as guides use them, and verify.
+// `openssl` for the certificates of etcd: req, x509 and genrsa, as far as guides use them, verify and s_client.
 
 import { utf8 } from "../../../base/bytes.ts";
 import {
@@ -8,6 +8,7 @@ import {
   readPem,
   refusalOfCertificate,
 } from "../machines/certificates.ts";
+import { HOME } from "../machines/home.ts";
 import { fail, pathIn, print, type ProgramCall, type ProgramRun } from "./program.ts";
 
 const DAY_SECONDS = 86_400;
@@ -16,7 +17,7 @@ const DAYS = 30;
 /** Options without a value. */
 const SWITCHES = new Set(
   ("new x509 nodes noenc req noout text CAcreateserial batch sha256 " +
-    "dates startdate enddate subject issuer").split(" "),
+    "dates startdate enddate subject issuer serial fingerprint showcerts brief quiet genkey").split(" "),
 );
 
 interface Options {
@@ -31,10 +32,18 @@ export function* openssl(call: ProgramCall): ProgramRun {
   if (command === "req") return yield* request(call, options);
   if (command === "x509") return yield* options.has("req") ? sign(call, options) : show(call, options);
   if (command === "verify") return yield* verify(call, options);
+  if (command === "s_client") return yield* connect(call, options);
+  if (["genrsa", "genpkey", "ecparam"].includes(command)) {
+    const text = pemText({
+      kind: "key",
+      key: `${call.machine.name} ${call.world.site.time.nowMs} ${options.values.get("out")}`,
+    });
+    return yield* written({ ...call, text, file: options.values.get("out") });
+  }
   if (command === "version") {
     return yield* print("OpenSSL 3.0.17 1 Jul 2025 (Library: OpenSSL 3.0.17 1 Jul 2025)");
   }
-  return yield* fail(`Invalid command '${command}'; here are req, x509 and verify.`);
+  return yield* fail(`Invalid command '${command}'; here are req, x509, genrsa, verify and s_client.`);
 }
 
 function optionsOf(args: readonly string[]): Options {
@@ -67,7 +76,12 @@ function* request({ machine, world }: ProgramCall, { values, has }: Options): Pr
       ...{ kind: "certificate", subject, issuer: subject, key, signedBy: key, addresses: [] },
       ...validity(values, now),
     })
-    : pemText({ kind: "request", subject, key });
+    : pemText({
+      kind: "request",
+      subject,
+      key,
+      ...has("addext") ? { addresses: addressesIn(values.get("addext")!) } : {},
+    });
   return yield* written({ machine, world, text, file: values.get("out") });
 }
 
@@ -86,7 +100,10 @@ function* sign({ machine, world }: ProgramCall, { values }: Options): ProgramRun
     ...{ kind: "certificate", subject: asked.subject, issuer: authority.subject, key: asked.key },
     signedBy: key.key,
     ...validity(values, world.site.time.unixSeconds),
-    addresses: [...extensions.matchAll(/IP(?:\.\d+)?\s*[:=]\s*([\d.]+)/g)].map(([, address]) => address!),
+    addresses: [
+      ...addressesIn(extensions),
+      ...values.get("copy_extensions")?.startsWith("copy") ? asked.addresses ?? [] : [],
+    ],
   };
   return yield* written({ machine, world, text: pemText(certificate), file: values.get("out") });
 }
@@ -110,6 +127,9 @@ function* show({ machine, world, input }: ProgramCall, { values, has }: Options)
   if (has("dates") || has("enddate")) yield* print(`notAfter=${opensslTime(notAfter)}`);
   if (has("subject")) yield* print(`subject=${subject}`);
   if (has("issuer")) yield* print(`issuer=${issuer}`);
+  if (has("serial") || has("fingerprint")) {
+    yield* fail("openssl: certificates have no serial number and no fingerprint here; use sha256sum");
+  }
   if (has("text") || values.get("ext") === "subjectAltName") {
     const names = addresses.map((address) => `IP Address:${address}`).join(", ");
     yield* print(`X509v3 Subject Alternative Name: \n    ${names}`);
@@ -136,6 +156,29 @@ function* verify({ machine, world }: ProgramCall, { values, rest: [file = ""] }:
     ? "error 10 at 0 depth lookup: certificate has expired"
     : "error 20 at 0 depth lookup: unable to get local issuer certificate";
   return yield* fail(`${certificate.subject}\n${error}\nerror ${file}: verification failed`, 2);
+}
+
+/** Prints the certificate that a member shows its peers. */
+function* connect({ machine, world: { site } }: ProgramCall, { values }: Options): ProgramRun {
+  const [host = "", port] = (values.get("connect") ?? "").split(":");
+  const to = /^(localhost|127\.)/.test(host) ? machine : site.machine(host);
+  if (to === null || !site.reaches(machine, to) || !site.listens(to, Number(port))) {
+    return yield* fail("connect:errno=111");
+  }
+  const config = to.etcd?.config,
+    isSecure = config?.listenPeerUrls.some((url) => url.port === Number(port) && url.scheme === "https");
+  const text = isSecure ? to.textOf(pathIn({ folder: HOME }, config!.peerTls.certFile)) : "";
+  const certificate = readPem(text, "certificate");
+  yield* print("CONNECTED(00000003)");
+  if (certificate === null) return yield* fail("no peer certificate available");
+  if (certificate.notAfter < site.time.unixSeconds) {
+    yield* fail("verify error:num=10:certificate has expired");
+  }
+  yield* print(`Server certificate\n${text}subject=${certificate.subject}\nissuer=${certificate.issuer}`);
+}
+
+function addressesIn(extensions: string): readonly string[] {
+  return [...extensions.matchAll(/IP(?:\.\d+)?\s*[:=]\s*([\d.]+)/g)].map(([, address]) => address!);
 }
 
 function validity(values: Options["values"], now: number): Pick<Certificate, "notBefore" | "notAfter"> {

@@ -9,6 +9,7 @@ import type { Clients } from "../clients.ts";
 import { isTrouble, resolvePath } from "../machines/file_tree.ts";
 import { HOME } from "../machines/home.ts";
 import type { Machine } from "../machines/machine.ts";
+import { procText } from "./processes.ts";
 import type { Site } from "../machines/site.ts";
 
 export type ShellStep =
@@ -96,6 +97,17 @@ export function* fail(text: string, status = 1): ShellRun {
   return status;
 }
 
+/** Prints once, or as "SECONDS [COUNT]" among the arguments asks. */
+export function* repeated(args: readonly string[], text: (turn: number) => string): ProgramRun {
+  const [seconds, count = seconds === undefined ? 1 : Infinity] = args.filter((arg) => /^\d+$/.test(arg)).map(
+    Number,
+  );
+  for (let turn = 0; turn < count; turn++) {
+    if (turn > 0) yield { kind: "wait", ms: 1_000 * Math.max(1, seconds!) };
+    yield* print(text(turn));
+  }
+}
+
 export function pathIn({ folder }: Pick<ShellWorld, "folder">, path: string): string {
   const whole = resolvePath(folder, path.replace(/^~(?=\/|$)/, HOME));
   // The units are linked into systemd's folder.
@@ -110,12 +122,13 @@ export function* textOf(
 ): ShellRun<string | null> {
   const texts: string[] = [];
   for (const file of files.length === 0 ? ["-"] : files) {
-    const bytes = file === "-" ? null : machine.files.read(pathIn(world, file));
+    const ofKernel = procText(machine, pathIn(world, file));
+    const bytes = file === "-" || ofKernel !== undefined ? null : machine.files.read(pathIn(world, file));
     if (isTrouble(bytes)) {
       yield* fail(`${program}: ${file}: ${bytes.why}`);
       return null;
     }
-    texts.push(bytes === null ? input ?? "" : fromUtf8(bytes));
+    texts.push(bytes === null ? ofKernel ?? input ?? "" : fromUtf8(bytes));
   }
   return texts.join("");
 }

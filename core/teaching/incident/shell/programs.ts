@@ -2,6 +2,7 @@
 
 import { nearestWord } from "../../../base/nearest_word.ts";
 import { COPY_PROGRAMS } from "./copy_programs.ts";
+import { DISK_PROGRAMS } from "./disk_programs.ts";
 import { etcd, etcdTool } from "./etcd_programs.ts";
 import { FILE_PROGRAMS } from "./file_programs.ts";
 import { kubectl } from "./kubectl.ts";
@@ -21,6 +22,7 @@ const editor: Program = function* ({ world, machine, args }) {
 
 export const PROGRAMS: Readonly<Record<string, Program>> = {
   ...{ ...FILE_PROGRAMS, ...COPY_PROGRAMS, ...TEXT_PROGRAMS, ...NETWORK_PROGRAMS, ...SYSTEM_PROGRAMS },
+  ...DISK_PROGRAMS,
   ...{
     etcd,
     etcdctl: etcdTool("etcdctl"),
@@ -36,35 +38,35 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
 
 /** Programs that are missing, and what does the same here. */
 const INSTEAD: readonly (readonly [names: string, instead: string])[] = [
-  ["python python3 perl ruby node yq bc expr", "jq, awk, sed or $((…))"],
+  ["python python3 perl ruby node yq", "jq, awk, sed or $((…))"],
   [
     "docker podman crictl ctr nerdctl kubeadm supervisorctl",
     "systemctl and journalctl: etcd runs as a service",
   ],
-  ["iotop vmstat sar dstat fio smartctl pidstat", "iostat, top and etcdctl check perf"],
-  ["traceroute tracepath mtr tcpdump nmap ethtool arp route", "ping, nc -z and ss"],
-  ["iptables nft ufw firewall-cmd", "nc -z HOST PORT: there is no firewall"],
-  ["dig nslookup host getent", "cat /etc/hosts"],
-  ["ncdu tree locate lsblk mount findmnt", "df -h, du -sh and find"],
-  ["strace ltrace perf gdb fuser pstree", "ps, lsof and journalctl"],
+  ["sar dstat smartctl nvme hdparm ioping pidstat mpstat", "iostat, vmstat, fio and etcdctl check perf"],
+  ["tcpdump nmap ethtool route iftop conntrack tc", "ip, ping, nc -z and ss"],
+  ["nft ufw firewall-cmd", "nc -z HOST PORT: there is no firewall"],
+  ["ncdu locate fdisk blkid resize2fs lvextend growpart", "df -h, du -sh and find"],
+  ["strace ltrace perf gdb pstree", "ps, lsof and journalctl"],
   ["apt apt-get yum dnf dpkg rpm snap", "help: nothing can be installed"],
   ["man info tldr", "help, and etcdctl help COMMAND"],
   ["cfssl cfssljson certtool", "openssl"],
-  ["gzip gunzip zip unzip xz zstd", "tar"],
+  ["gzip gunzip zcat zip unzip xz zstd", "tar czf, tar tf and tar xf"],
   ["bbolt bolt auger etcd-dump-db etcd-dump-logs", "etcdctl snapshot status data/member/snap/db"],
   ["ansible pssh pdsh parallel tmux screen", "for h in infra1 infra2; do ssh $h COMMAND; done"],
   ["reboot shutdown poweroff", "systemctl restart etcd"],
   ["logrotate", "truncate -s 0 FILE"],
   ["ln", "cp"],
-  ["dd", "cp, truncate or fallocate"],
-  ["md5sum sha1sum cksum", "sha256sum"],
+  ["sha1sum sha512sum cksum", "sha256sum"],
+  ["xxd od hexdump strings file", "head, stat, or etcdutl snapshot status for a database"],
+  ["comm join", "diff, or sort and uniq -d"],
   ["rg ag", "grep -r"],
-  ["chronyc ntpq ntpdate timedatectl", "date: all clocks agree"],
+  ["chronyc ntpq ntpdate", "timedatectl: all clocks agree"],
 ];
 
 export function notFound(name: string): ShellRun {
   const instead = INSTEAD.find(([names]) => names.split(" ").includes(name))?.[1] ??
-    nearestWord(name, Object.keys(PROGRAMS));
+    (name.length > 2 ? nearestWord(name, Object.keys(PROGRAMS)) : null);
   const hint = instead ? `Use ${instead}` : "help lists the commands of this machine";
   return fail(`bash: ${name}: command not found\n${hint}`, NOT_FOUND);
 }

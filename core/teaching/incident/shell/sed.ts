@@ -1,11 +1,11 @@
-// `sed` with the commands s, d, p, a, i and q, each for all lines or for those at an address.
+// `sed` with the commands s, d, p, =, a, i, c and q, each for all lines or for those at an address.
 
 import { posixPattern } from "./patterns.ts";
 
-const ADDRESS = String.raw`(\d+|\$|\/(?:[^/\\]|\\.)*\/)`;
+const ADDRESS = String.raw`(\+?\d+|\$|\/(?:[^/\\]|\\.)*\/)`;
 const COMMAND = new RegExp(
   String
-    .raw`[\s;]*(?:${ADDRESS}(?:,${ADDRESS})?)?\s*(!?)(?:s([^\w\s\\])((?:(?!\4)[^\\]|\\.)*)\4((?:(?!\4)[^\\]|\\.)*)\4([gipI]*)|([dpq])|([ai])\s*\\?\n?(.*))[\s;]*`,
+    .raw`[\s;]*(?:${ADDRESS}(?:,${ADDRESS})?)?\s*(!?)(?:s([^\w\s\\])((?:(?!\4)[^\\]|\\.)*)\4((?:(?!\4)[^\\]|\\.)*)\4([gipI]*)|([dpq=])|([aic])\s*\\?\n?(.*))[\s;]*`,
   "y",
 );
 
@@ -32,7 +32,9 @@ export function substitute(
     const appended: string[] = [];
     for (const { applies, verb, pattern, text, prints } of commands) {
       if (line === null || !applies(line, at + 1, at === lines.length - 1)) continue;
-      if (verb === "d") line = null;
+      if (verb === "c") result.push(text);
+      if (verb === "d" || verb === "c") line = null;
+      else if (verb === "=") result.push(`${at + 1}`);
       else if (verb === "q") isOver = true;
       else if (verb === "a") appended.push(text);
       else if (verb !== "s") result.push(verb === "i" ? text : line);
@@ -87,10 +89,11 @@ function rangeOf(from: string | undefined, to: string | undefined, isExtended: b
       : number === Number(address);
   if (from === undefined) return () => true;
   if (to === undefined) return at(from);
-  let isWithin = false;
+  let isWithin = false, first = 0;
   return (...line) => {
     const wasWithin = isWithin;
-    isWithin = wasWithin ? !at(to)(...line) : at(from)(...line);
+    if (!wasWithin) first = line[1];
+    isWithin = wasWithin ? !at(to[0] === "+" ? `${first + Number(to)}` : to)(...line) : at(from)(...line);
     return wasWithin || isWithin;
   };
 }

@@ -1,10 +1,25 @@
 // systemctl and journalctl, for simulated machines and for those on real processes. What they print is systemd's own.
 
 import { isActive, type LogLine, type Service, type ServiceMachine } from "../machines/service.ts";
-import { fail, print, type ProgramRun, type ShellRun } from "./program.ts";
+import { regExpOf } from "./patterns.ts";
+import {
+  fail,
+  type Options,
+  print,
+  printLines,
+  type ProgramRun,
+  readOptions,
+  type ShellRun,
+} from "./program.ts";
+import { readTime } from "./time_text.ts";
 
 interface ServiceCall {
-  readonly world: { readonly site: { machine(name: string): ServiceMachine | null } };
+  readonly world: {
+    readonly site: {
+      readonly time: { readonly clockText: string };
+      machine(name: string): ServiceMachine | null;
+    };
+  };
   readonly machine: ServiceMachine;
   readonly args: readonly string[];
 }
@@ -20,27 +35,25 @@ function nameOf(unit: string): string {
 }
 
 export function* systemctl({ world: { site }, machine: here, args }: ServiceCall): ProgramRun {
-  // "-n 5" and "-p NAME" have a value.
-  const plain = args.filter((_, at) => !/^-[np]$/.test(args[at - 1] ?? ""));
-  const switches = plain.filter((arg) => arg.startsWith("-")),
-    rest = plain.filter((arg) => !arg.startsWith("-"));
-  const given = /^(?:-H|--host=?)(.*)$/.exec(switches.find((one) => /^(-H|--host)/.test(one)) ?? "")?.[1];
-  // "-H infra2" has the name as a word of its own.
-  const [host, ...words] = given === "" ? rest : [given, ...rest];
+  const options = readOptions(args, "n p property H host t type state s signal"),
+    host = options.value("H", "host");
   const machine = host === undefined ? here : site.machine(host);
   if (machine === null || !machine.isOn) return yield* fail("Failed to connect to bus: Host is down");
-  const [verb = "list-units", ...units] = words;
+  const [verb = "list-units", ...units] = options.rest;
   if (verb === "daemon-reload" || verb === "daemon-reexec") return reload(machine);
-  if (verb === "list-units" || (verb === "status" && units.length === 0)) {
-    return yield* listUnits(machine, switches);
+  if (/^list-unit(s|-files)$/.test(verb) || (verb === "status" && units.length === 0)) {
+    return yield* listUnits(machine, options);
   }
+  if (verb === "list-timers") return yield* print("0 timers listed.");
   if (units.length === 0) return verb === "reset-failed" ? 0 : yield* fail("Too few arguments.");
   let status = 0;
   for (const name of units.map((unit) => nameOf(unit!))) {
     const service = machine.services.get(name);
-    status = service === undefined || service.unit.loaded.length === 0
+    status = service === undefined && verb === "is-active"
+      ? (yield* print("inactive"), NOT_ACTIVE)
+      : service === undefined || service.unit.loaded.length === 0
       ? yield* fail(`Failed to ${verb} ${name}.service: Unit ${name}.service not found.`, NOT_FOUND)
-      : (yield* carryOut(verb, service, { machine, switches })) ?? status;
+      : (yield* carryOut(verb, service, { machine, options })) ?? status;
   }
   return status;
 }
@@ -51,10 +64,9 @@ function reload(machine: ServiceMachine): void {
   }
 }
 
-function* listUnits({ services }: ServiceMachine, switches: readonly string[]): ProgramRun {
-  const rows = [...services.values()].filter((one) =>
-    !switches.includes("--failed") || activityOf(one) === "failed"
-  )
+function* listUnits({ services }: ServiceMachine, { has, value }: Options): ProgramRun {
+  const wanted = has("failed") ? "failed" : value("state")?.replace("running", "active");
+  const rows = [...services.values()].filter((one) => activityOf(one) === (wanted ?? activityOf(one)))
     .map((one) => `${one.unit.name.padEnd(15)}loaded ${activityOf(one).padEnd(9)}${one.about}`);
   yield* print(["UNIT           LOAD   ACTIVE   DESCRIPTION", ...rows].join("\n"));
 }
@@ -68,7 +80,7 @@ const STARTING = ["start", "restart", "try-restart", "reload-or-restart"];
 function* carryOut(
   verb: string,
   service: Service,
-  { machine, switches }: { readonly machine: ServiceMachine; readonly switches: readonly string[] },
+  { machine, options }: { readonly machine: ServiceMachine; readonly options: Options },
 ): ProgramRun {
   const { unit } = service;
   const activity = isActive(service) ? 0 : NOT_ACTIVE;
@@ -84,8 +96,11 @@ function* carryOut(
       return void (yield { kind: "until", begin: (done) => service[verb](done) });
     case "enable":
     case "disable":
-      if (!switches.includes("--now")) return;
-      return yield* carryOut(verb === "enable" ? "start" : "stop", service, { machine, switches });
+    case "mask":
+    case "unmask":
+      if (verb.endsWith("mask")) unit.isMasked = verb === "mask";
+      if (!options.has("now")) return;
+      return yield* carryOut(/^(enable|unmask)/.test(verb) ? "start" : "stop", service, { machine, options });
     case "reset-failed":
       return;
     case "reload":
@@ -99,17 +114,17 @@ function* carryOut(
       yield {
         kind: "edit",
         machine: machine.name,
-        path: switches.includes("--full") ? unit.path : unit.overridePath,
+        path: options.has("full") ? unit.path : unit.overridePath,
       };
       return reload(machine);
     case "is-active":
     case "is-failed":
-      if (!switches.includes("--quiet") && !switches.includes("-q")) yield* print(activityOf(service));
+      if (!options.has("quiet", "q")) yield* print(activityOf(service));
       return verb === "is-active" ? activity : Number(activityOf(service) !== "failed");
     case "is-enabled":
-      return yield* print("enabled");
+      return yield* print(unit.isMasked ? "masked" : "enabled");
     case "show":
-      return yield* show(service);
+      return yield* show(service, options);
     case "status":
       yield* showStatus(service, machine);
       return activity;
@@ -118,24 +133,30 @@ function* carryOut(
   }
 }
 
-function* show(service: Service): ShellRun<void> {
+function* show(service: Service, { has, values }: Options): ShellRun<void> {
   const { unit } = service, command = unit.command();
   const [words, variables] = command.kind === "none"
     ? [[], []]
     : [[command.program, ...command.argv], command.variables];
-  yield* print([
+  const wanted = values("p", "property").flatMap((list) => list.split(","));
+  const lines = [
     `ExecStart={ argv[]=${words.join(" ")} }`,
     `Environment=${[...variables].map((pair) => pair.join("=")).join(" ")}`,
     `ActiveState=${activityOf(service)}`,
     `FragmentPath=${unit.path}`,
     `DropInPaths=${unit.loaded.slice(1).map(({ path }) => path).join(" ")}`,
     `NeedDaemonReload=${unit.needsReload ? "yes" : "no"}`,
-  ].join("\n"));
+    `SubState=${isActive(service) ? "running" : activityOf(service).replace("inactive", "dead")}`,
+    `NRestarts=${unit.restartCount}`,
+  ].filter((line) => wanted.length === 0 || wanted.includes(line.split("=")[0]!));
+  yield* printLines(lines.map((line) => has("value") ? line.slice(line.indexOf("=") + 1) : line));
 }
 
 function* showStatus(service: Service, machine: ServiceMachine): ShellRun<void> {
   const { unit } = service;
-  const lines = machine.logLines.slice(-RECENT_LINES).map(({ at, text }) => `${at} ${text}`);
+  const lines = machine.logLines.filter((line) => isOf(line, [unit.name])).slice(-RECENT_LINES).map((
+    { at, text },
+  ) => `${at} ${text}`);
   const loaded = unit.hasBadSetting
     ? `bad-setting (Reason: Unit ${unit.name} has a bad unit file setting.)`
     : `loaded (${unit.path}; enabled)`;
@@ -151,6 +172,7 @@ function* showStatus(service: Service, machine: ServiceMachine): ShellRun<void> 
 function* start(verb: string, service: Service): ProgramRun {
   const { name } = service.unit;
   if (verb === (isActive(service) ? "start" : "try-restart")) return;
+  if (service.unit.isMasked) return yield* fail(`Failed to ${verb} ${name}: Unit ${name} is masked.`);
   // What runs goes on running.
   if (service.unit.hasBadSetting) {
     return yield* fail(
@@ -175,41 +197,62 @@ function* start(verb: string, service: Service): ProgramRun {
   }
 }
 
-/** `journalctl -u etcd`, with -n, -r, -f and --grep. */
-export function* journalctl({ machine, args }: Pick<ServiceCall, "machine" | "args">): ProgramRun {
-  if (args.includes("-k")) {
-    return yield* print(
-      (machine.kernelLines ?? []).map(({ at, text }) => `${at} kernel: ${text}`).join("\n"),
-    );
-  }
+function isOf({ unit = "etcd" }: LogLine, units: readonly string[]): boolean {
+  return units.some((one) => nameOf(one).replace(/\*$/, "") === unit);
+}
+
+/** `journalctl -u etcd`, with -n, -r, -f, -k, -p, -o, --since, --until and --grep. */
+export function* journalctl({ world: { site }, machine, args }: ServiceCall): ProgramRun {
+  const options = readOptions(args, "u unit t n lines p priority g grep S since U until o output"),
+    { has, value } = options;
   if (args.some((arg) => /^--(vacuum|disk-usage)/.test(arg))) {
     return yield* print("Archived and active journals take up 8.0M in the file system.");
   }
-  const words = args.join(" ");
-  const unit = /(?:^| )(?:-[a-z]*u|--unit)[ =]?(\S+)/.exec(words)?.[1];
-  if (unit !== undefined && !machine.services.has(nameOf(unit))) {
-    return yield* print("-- No entries --");
-  }
-  const levels = /(?:^| )(?:-p|--priority)[ =]?(warn|4|err|[0-3]|crit)/.exec(words)?.[1];
-  const level = levels === undefined
-    ? /^/
-    : /^(warn|4)/.test(levels)
-    ? /\b[WEC] \||"(warn|error|fatal|panic)"/
-    : /\b[EC] \||"(error|fatal|panic)"/;
-  const wanted = /(?:^| )(?:-g|--grep)[ =]?(\S+)/.exec(words)?.[1]?.toLowerCase() ?? "";
+  const isWanted = filterOf(options, site.time.clockText);
+  if (typeof isWanted === "string") return yield* fail(isWanted);
+  const all = () => (has("k", "dmesg") ? machine.kernelLines : machine.logLines) ?? [],
+    output = value("o", "output") ?? "";
   const shown = (lines: readonly LogLine[]) =>
-    lines.filter(({ text }) => text.toLowerCase().includes(wanted) && level.test(text)).map(({ at, text }) =>
-      `${at} ${text}`
+    lines.filter(isWanted).map(({ at, text }) =>
+      output === "cat"
+        ? text
+        : output.startsWith("json")
+        ? JSON.stringify({ MESSAGE: text })
+        : `${at} ${has("k", "dmesg") ? "kernel: " : ""}${text}`
     );
-  const follows = /(^| )(-[a-z]*f[a-z]*|--follow)( |$)/.test(words);
-  const count = /(?:-n|--lines)[ =]?(\d+)/.exec(words)?.[1] ?? (follows ? RECENT_LINES : Infinity);
-  const lines = shown(machine.logLines).slice(-count);
-  if (/(^| )(-r|--reverse)( |$)/.test(words)) lines.reverse();
-  yield* print(lines.length === 0 ? "-- No entries --" : lines.join("\n"));
-  for (let last = machine.logLines.at(-1); follows;) {
+  const follows = has("f", "follow"), count = parseInt(value("n", "lines") ?? "");
+  const lines = count === 0 ? [] : shown(all()).slice(-(count || (follows ? RECENT_LINES : Infinity)));
+  if (has("r", "reverse")) lines.reverse();
+  yield* printLines(lines.length === 0 && !follows ? ["-- No entries --"] : lines);
+  for (let last = all().at(-1); follows;) {
     yield { kind: "wait", ms: FOLLOW_MS };
-    const news = shown(machine.logLines.slice(machine.logLines.lastIndexOf(last!) + 1));
-    last = machine.logLines.at(-1);
-    if (news.length > 0) yield* print(news.join("\n"));
+    const news = shown(all().slice(all().lastIndexOf(last!) + 1));
+    last = all().at(-1);
+    yield* printLines(news);
   }
+}
+
+/** @returns the lines that the options ask for, or why they cannot be read. */
+function filterOf({ value, values }: Options, clockText: string): ((line: LogLine) => boolean) | string {
+  const priority = value("p", "priority") ?? "",
+    units = values("u", "unit", "t"),
+    pattern = value("g", "grep") ?? "";
+  const level = /(warn|4)\w*$/.test(priority)
+    ? /\b[WEC] \||"(warn|error|fatal|panic)"/
+    : /(err|crit|[0-3])$/.test(priority)
+    ? /\b[EC] \||"(error|fatal|panic)"|Out of memory/
+    : /^/;
+  const wanted = regExpOf(pattern, /[A-Z]/.test(pattern) ? "" : "i");
+  if (wanted === null) return `Bad pattern "${pattern}"`;
+  const now = readTime(clockText.slice(0, 19), 0)!,
+    times = [value("S", "since") ?? "@0", value("U", "until") ?? "+1 year"];
+  const [since, until] = times.map((text) => readTime(text, now));
+  if (since === null || until === null) return `Failed to parse timestamp: ${times[since === null ? 0 : 1]}`;
+  return (line) => {
+    // No drill lasts a day.
+    const today = readTime(/\d\d:\d\d:\d\d/.exec(line.at)![0], now)!,
+      at = today > now + 3_600 ? today - 86_400 : today;
+    return (units.length === 0 || isOf(line, units)) && level.test(line.text) && wanted.test(line.text) &&
+      at >= since! && at <= until!;
+  };
 }

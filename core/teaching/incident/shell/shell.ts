@@ -2,11 +2,12 @@
 
 import type { Command, CompoundCommand, Pipeline, Redirection, Statement, TestExpression } from "unbash";
 import { BUILTINS, type Frame, Jump } from "./builtins.ts";
-import { calculate, fieldsOf, patternOfWord, type Scope, textOfWord } from "./expansion.ts";
+import { setArray } from "./arrays.ts";
+import { calculate, elementName, fieldsOf, patternOfWord, type Scope, textOfWord } from "./expansion.ts";
 import { matchesGlob, posixPattern } from "./patterns.ts";
 import { fail, pathIn, ShellFailure, type ShellRun, type ShellWorld } from "./program.ts";
 import { notFound, PROGRAMS } from "./programs.ts";
-import { collected, relayed } from "./streams.ts";
+import { collected, inWholeLines, relayed } from "./streams.ts";
 import { type Node, parseLine } from "./syntax.ts";
 import { holdsFor } from "./test_program.ts";
 import { isTrouble } from "../machines/file_tree.ts";
@@ -36,21 +37,8 @@ export function* runShellLine(line: string, world: ShellWorld): ShellRun {
     text += `\n${more}`;
   }
   world.history.push(text);
-  try {
-    return yield* runText(text, {
-      world,
-      args: [],
-      stdin: null,
-      depth: 0,
-      calls: { count: 0 },
-      runText,
-      runWords,
-    });
-  } catch (error) {
-    if (error instanceof Jump) return error.status;
-    if (!(error instanceof ShellFailure)) throw error;
-    return yield* fail(`bash: ${error.message}`, 2);
-  }
+  const frame = { world, args: [], stdin: null, depth: 0, calls: { count: 0 }, runText, runWords };
+  return yield* inWholeLines(caught(runText(text, frame)));
 }
 
 function* runText(text: string, frame: Frame): ShellRun {
@@ -73,8 +61,17 @@ function* runStatements(statements: readonly Statement[], frame: Frame): ShellRu
     }
     status = background ? 0 : yield* runNode(command, frame);
     frame.world.variables.set("?", `${status}`);
+    if (status !== 0 && endsOnError(command, frame)) throw new Jump("exit", status);
   }
   return status;
+}
+
+/** `set -e`. A command whose status is tested may fail, and a compound one has been judged within. */
+function endsOnError(node: Node, { world, isTested }: Frame): boolean {
+  const isPlain = node.type === "Pipeline"
+    ? node.prefixes.every(({ type }) => type !== "Negation")
+    : ["Command", "Subshell", "TestCommand"].includes(node.type);
+  return isPlain && isTested !== true && world.variables.has("-errexit");
 }
 
 function* caught(run: ShellRun): ShellRun {
@@ -123,7 +120,9 @@ function* runNode(node: Node, frame: Frame): ShellRun {
       let status = 0;
       for (const [at, command] of node.commands.entries()) {
         if (at === 0 || (node.operators[at - 1] === "&&") === (status === 0)) {
-          status = yield* runNode(command, frame);
+          const isLast = at === node.commands.length - 1;
+          status = yield* runNode(command, isLast ? frame : { ...frame, isTested: true });
+          if (isLast && status !== 0 && endsOnError(command, frame)) throw new Jump("exit", status);
         }
         frame.world.variables.set("?", `${status}`);
       }
@@ -150,7 +149,7 @@ function* runCompound(node: CompoundCommand, frame: Frame): ShellRun {
       return yield* inSubshell(runNode(node.body, deeper(frame)), frame.world);
     case "If":
       for (const { clause, then } of [node, ...node.elif]) {
-        if ((yield* runNode(clause, frame)) === 0) return yield* runNode(then, frame);
+        if ((yield* runNode(clause, { ...frame, isTested: true })) === 0) return yield* runNode(then, frame);
       }
       return node.else === undefined ? 0 : yield* runNode(node.else, frame);
     case "Case": {
@@ -182,7 +181,9 @@ function* runLoop(node: Extract<Node, { type: "For" | "ArithmeticFor" | "While" 
       if (turn >= words.length) return status;
       frame.world.variables.set(node.name.value, words[turn]!);
     } else if (node.type === "While") {
-      if (((yield* runNode(node.clause, frame)) === 0) !== (node.kind === "while")) return status;
+      if (((yield* runNode(node.clause, { ...frame, isTested: true })) === 0) !== (node.kind === "while")) {
+        return status;
+      }
     } else {
       yield* calculate(turn === 0 ? node.initialize : node.update, scope);
       if (node.test !== undefined && (yield* calculate(node.test, scope)) === 0) return status;
@@ -216,19 +217,22 @@ function* isTrue(node: TestExpression, scope: Scope): ShellRun<boolean> {
         return matchesGlob(left, yield* patternOfWord(right, scope)) === (operator !== "!=");
       }
       const text = yield* textOfWord(right, scope);
-      if (operator === "=~") return posixPattern(text, { isExtended: true })?.test(left) ?? false;
-      return holdsFor([left, operator, text], scope.world);
+      if (operator !== "=~") return holdsFor([left, operator, text], scope.world);
+      const found = posixPattern(text, { isExtended: true })?.exec(left) ?? [];
+      setArray(scope.world.variables, "BASH_REMATCH", found.map((one) => one ?? ""));
+      return found.length > 0;
     }
   }
 }
 
 function* runPipeline({ commands, operators, prefixes }: Pipeline, frame: Frame): ShellRun {
   const { time } = frame.world.site, beganMs = time.nowMs;
+  const statuses: number[] = [];
   const from = function* (at: number, stdin: Frame["stdin"]): ShellRun {
     const command = commands[at];
     if (command === undefined) return 0;
     const run = runNode(command, { ...frame, stdin });
-    if (at === commands.length - 1) return yield* run;
+    if (at === commands.length - 1) return statuses[at] = yield* run;
     const goOn = (text: string) => from(at + 1, { text });
     const follows = commands.slice(at + 1).every((one) =>
       one.type === "Command" && LINE_FILTERS.includes(one.name?.value ?? "") &&
@@ -239,9 +243,12 @@ function* runPipeline({ commands, operators, prefixes }: Pipeline, frame: Frame)
     });
     const isEndless = command.type === "Command" &&
       command.args.some(({ text }) => /^(-\w*f\w*|--follow|watch)$/.test(text));
-    return yield* goOn((yield* collected(both, follows && isEndless ? goOn : undefined)).text);
+    const { text, status } = yield* collected(both, follows && isEndless ? goOn : undefined);
+    statuses[at] = status;
+    return (yield* goOn(text)) || (frame.world.variables.has("-pipefail") ? status : 0);
   };
   const status = yield* from(0, frame.stdin);
+  setArray(frame.world.variables, "PIPESTATUS", statuses.map(String));
   if (prefixes.some(({ type }) => type === "Time")) {
     yield* fail(`\nreal\t0m${((time.nowMs - beganMs) / 1_000).toFixed(3)}s`);
   }
@@ -267,7 +274,12 @@ function* redirected(
     const target = redirect.target === undefined ? "" : yield* textOfWord(redirect.target, scope);
     const path = pathIn(world, target), { operator, descriptor } = redirect;
     const stream = descriptor?.type === "FileDescriptor" && descriptor.value === 2 ? "error" : "out";
-    if (operator === "<<<") stdin = { text: `${target}\n` };
+    const [, host, port] = /^\/dev\/tcp\/(.+)\/(\d+)$/.exec(path) ?? [];
+    if (host !== undefined) {
+      if ((yield* collected(runWords(["nc", host, port!], frame))).status !== 0) return 1;
+      if (operator.startsWith(">")) to[stream] = "/dev/null";
+    } else if (/^\/dev\/std(out|err)$/.test(path)) to[stream] = path.endsWith("out") ? to.out : to.error;
+    else if (operator === "<<<") stdin = { text: `${target}\n` };
     else if (operator.startsWith("<")) {
       const bytes = machine.files.read(path);
       if (isTrouble(bytes)) return yield* fail(`bash: ${target}: ${bytes.why}`);
@@ -296,23 +308,29 @@ function* runCommand({ name, prefix, args, redirects }: Command, frame: Frame): 
   const assignment = function* (
     one: Extract<Command["prefix"][number], { type: "Assignment" }>,
   ): ShellRun<string> {
-    if (one.value.type !== "Word") {
-      throw new ShellFailure(`${one.name}: this shell has no arrays; use a list with spaces`);
+    const { value, index, append: appends = false } = one;
+    if (value.type !== "Word") {
+      if (words.includes("-A")) world.variables.set(`${one.name}[]`, "");
+      setArray(world.variables, one.name, yield* fieldsOf(value.elements, scope), { appends });
+      return "";
     }
-    return `${one.name}=${one.append ? world.variables.get(one.name) ?? "" : ""}${yield* textOfWord(
-      one.value,
-      scope,
-    )}`;
+    const name = index === undefined ? one.name : yield* elementName(one.name, index, scope);
+    return `${name}=${appends ? world.variables.get(name) ?? "" : ""}${yield* textOfWord(value, scope)}`;
   };
   const words: string[] = [], assigned: string[] = [];
   for (const arg of name === undefined ? [] : [name, ...args]) {
     words.push(...arg.type === "Word" ? yield* fieldsOf([arg], scope) : [yield* assignment(arg)]);
   }
   if (name === undefined) world.variables.set("?", "0");
-  for (const one of prefix) if (one.type === "Assignment") assigned.push(yield* assignment(one));
+  for (const one of prefix) {
+    if (one.type !== "Assignment") continue;
+    assigned.push(yield* assignment(one));
+    // The next assignment sees this one.
+    if (name === undefined) yield* runWords(["export", assigned.pop()!], frame);
+  }
   if (words.length === 0) {
     const status = Number(world.variables.get("?"));
-    return (yield* redirected(redirects, frame, (inner) => runWords(["export", ...assigned], inner))) ||
+    return (yield* redirected(redirects, frame, (inner) => runWords([":"], inner))) ||
       status;
   }
   return yield* redirected(
@@ -329,9 +347,9 @@ function* runWords([path = "", ...args]: readonly string[], outer: Frame): Shell
   if (alias !== undefined && frame.alias !== path) {
     return yield* runText([alias, ...args.map((arg) => shellWord(arg))].join(" "), { ...frame, alias: path });
   }
-  if (body !== undefined) return yield* caught(runNode(body, { ...frame, args }));
+  if (body !== undefined) return yield* caught(runNode(body, { ...frame, args: [...args] }));
   const name = path.slice(path.lastIndexOf("/") + 1);
-  const run = (command: readonly string[] | string, given = frame.args) =>
+  const run = (command: readonly string[] | string, given = [...frame.args]) =>
     typeof command === "string"
       ? inSubshell(runText(command, { ...frame, args: given }), world)
       : runWords(command, frame);
@@ -340,5 +358,5 @@ function* runWords([path = "", ...args]: readonly string[], outer: Frame): Shell
   if (name === "etcd") return (yield* PROGRAMS[name]!({ ...call, args: [path, ...args] })) ?? 0;
   if (Object.hasOwn(PROGRAMS, name)) return (yield* PROGRAMS[name]!(call)) ?? 0;
   const script = path.includes("/") ? machine.textOf(pathIn(world, path)) : "";
-  return script === "" ? yield* notFound(name) : yield* run(script, args);
+  return script === "" ? yield* notFound(name) : yield* run(script, [...args]);
 }

@@ -3,6 +3,8 @@
 import type { CtlResume } from "../../../etcd/ctl/mod.ts";
 import { ShellFailure, type ShellRun, type ShellStep, TEXT_MAX } from "./program.ts";
 
+const PAUSE_MS = 500;
+
 /** Runs a program, with each of its steps replaced by what `take` does. */
 export function* relayed(run: ShellRun, take: (step: ShellStep) => ShellRun<CtlResume | void>): ShellRun {
   try {
@@ -37,4 +39,25 @@ export function* collected(
     return yield step;
   });
   return { status, text };
+}
+
+/** A terminal shows whole lines: text without a newline waits for the rest, as long as the program does not pause. */
+export function* inWholeLines(run: ShellRun): ShellRun {
+  let begun = "";
+  const flush = function* (): ShellRun<void> {
+    if (begun !== "") yield { kind: "print", stream: "out", text: begun };
+    begun = "";
+  };
+  const status = yield* relayed(run, function* (step) {
+    if (step.kind === "print" && step.stream === "out") {
+      const text = begun + step.text;
+      begun = step.isOpen && text.length < TEXT_MAX ? text : "";
+      return begun === "" ? yield { ...step, text } : undefined;
+    }
+    const pauses = step.kind === "wait" ? step.ms >= PAUSE_MS : ["print", "line", "edit"].includes(step.kind);
+    if (pauses) yield* flush();
+    return yield step;
+  });
+  yield* flush();
+  return status;
 }

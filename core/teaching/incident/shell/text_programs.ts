@@ -3,9 +3,11 @@
 import { base64Decode, base64Encode } from "@bufbuild/protobuf/wire";
 import { run as runJq, type Value } from "@gabrielbryk/jq-ts";
 import { fromUtf8, utf8 } from "../../../base/bytes.ts";
+import { parsedJson } from "../../../base/json.ts";
 import { awk } from "./awk.ts";
 import { below } from "./file_programs.ts";
-import { escapedPattern, posixPattern } from "./patterns.ts";
+import { formatted, unescaped } from "./format.ts";
+import { escapedPattern, matchesGlob, posixPattern } from "./patterns.ts";
 import {
   fail,
   linesOf,
@@ -17,6 +19,7 @@ import {
   type ProgramCall,
   type ProgramRun,
   readOptions,
+  sizeText,
   table,
   textOf,
   WORDS_MAX,
@@ -51,8 +54,16 @@ function* cat(call: ProgramCall): ProgramRun {
     : write(text);
 }
 
+const LONG_OF_GREP = new Map(Object.entries({
+  ...{ "--ignore-case": "-i", "--invert-match": "-v", "--count": "-c", "--only-matching": "-o" },
+  ...{ "--extended-regexp": "-E", "--recursive": "-r", "--quiet": "-q", "--line-number": "-n" },
+}));
+
 function* grep(call: ProgramCall): ProgramRun {
-  const { has, value, values, rest } = readOptions(call.args, "e A B C m");
+  const { has, value, values, rest } = readOptions(
+    call.args.map((arg) => LONG_OF_GREP.get(arg) ?? arg),
+    "e A B C m include",
+  );
   const patterns = has("e") ? values("e") : rest.slice(0, 1), given = rest.slice(has("e") ? 0 : 1);
   if (patterns.length === 0) return yield* fail("Usage: grep [OPTION]... PATTERNS [FILE]...", 2);
   const isExtended = has("E", "P", "F");
@@ -62,7 +73,7 @@ function* grep(call: ProgramCall): ProgramRun {
   if (read.includes(null)) {
     return yield* fail(`grep: ${patterns[read.indexOf(null)]}: this pattern cannot be read`, 2);
   }
-  const edge = has("w") ? "\\b" : "";
+  const edge = has("x") ? "(?:^|$)" : has("w") ? "\\b" : "";
   const expression = new RegExp(
     `${edge}(?:${read.map((one) => one!.source).join("|")})${edge}`,
     has("i") ? "gi" : "g",
@@ -70,14 +81,15 @@ function* grep(call: ProgramCall): ProgramRun {
   const { world, machine } = call;
   const files = has("r", "R")
     ? (given.length > 0 ? given : ["."]).flatMap((root) => below(world, root)).filter((path) =>
-      !machine.files.isFolder(pathIn(world, path))
+      !machine.files.isFolder(pathIn(world, path)) && matchesGlob(path, `*${value("include") ?? ""}`)
     )
     : given;
   const [before, after] = ["B", "A"].map((name) => Number(value(name, "C")) || 0) as [number, number];
-  let count = 0;
+  let count = 0, hasFailed = false;
   for (const file of files.length === 0 && !has("r", "R") ? ["-"] : files) {
     const text = yield* textOf(call, "grep", [file]);
-    if (text === null) return 2;
+    hasFailed ||= text === null;
+    if (text === null) continue;
     const lines = linesOf(text), name = (files.length > 1 || has("r", "R")) && !has("h") ? `${file}:` : "";
     const found = lines.flatMap((line, at) => (line.search(expression) >= 0) !== has("v") ? [at] : []).slice(
       0,
@@ -107,7 +119,7 @@ function* grep(call: ProgramCall): ProgramRun {
       );
     }
   }
-  return Number(count === 0);
+  return hasFailed ? 2 : Number(count === 0);
 }
 
 function* sed(call: ProgramCall): ProgramRun {
@@ -121,7 +133,9 @@ function* sed(call: ProgramCall): ProgramRun {
     if (text === null) return 2;
     const changed = substitute(script, text, { isExtended: has("E", "r"), isQuiet: has("n") });
     if (changed === null) {
-      return yield* fail("sed: -e expression #1: cannot be read; there are s/OLD/NEW/, d, p, a, i and q");
+      return yield* fail(
+        "sed: -e expression #1: cannot be read; there are s/OLD/NEW/, d, p, =, a, i, c and q",
+      );
     }
     if (backup !== undefined) call.machine.files.writeText(pathIn(call.world, file + backup), text);
     const trouble = has("i")
@@ -133,9 +147,9 @@ function* sed(call: ProgramCall): ProgramRun {
 
 function* jq(call: ProgramCall): ProgramRun {
   const args = [...call.args], vars: Record<string, Value> = {};
-  for (let at = args.indexOf("--arg"); at >= 0; at = args.indexOf("--arg")) {
-    const [, name = "", text = ""] = args.splice(at, 3);
-    vars[name] = text;
+  for (let at; (at = args.findIndex((arg) => /^--arg(json)?$/.test(arg))) >= 0;) {
+    const [how, name = "", text = ""] = args.splice(at, 3);
+    vars[name] = how === "--arg" ? text : parsedJson(text) as Value ?? null;
   }
   const { has, rest: [program = ".", ...files] } = readOptions(args);
   const text = has("n") ? "null" : yield* textOf(call, "jq", files);
@@ -172,39 +186,73 @@ function* tee({ machine, world, args, input }: ProgramCall): ProgramRun {
   }
 }
 
-function unescaped(text: string): string {
-  return text.replace(/\\([nt\\])/g, (_, sign) => sign === "n" ? "\n" : sign === "t" ? "\t" : sign);
-}
-
-function printf({ args: [format = "", ...args] }: ProgramCall): ProgramRun {
+function printf({ args: given, world }: ProgramCall): ProgramRun {
+  const [format = "", ...args] = given.slice(given[0] === "-v" ? 2 : given[0] === "--" ? 1 : 0);
   let text = "", count: number;
   do {
     count = args.length;
-    text += unescaped(format).replace(
-      /%(-?)(0?)(\d{0,3})(?:\.(\d))?([sdxf%])/g,
-      (_, left, zero, width, digits, verb) => {
-        const arg = verb === "%" ? "%" : args.shift() ?? "",
-          whole = /^(-?\d+|0x[\da-f]+)$/i.test(arg) ? BigInt(arg) : 0n;
-        const shown = verb === "f"
-          ? Number(arg).toFixed(Number(digits ?? 6))
-          : "dx".includes(verb)
-          ? whole.toString(verb === "x" ? 16 : 10)
-          : arg;
-        return left ? shown.padEnd(Number(width)) : shown.padStart(Number(width), zero || " ");
-      },
-    );
+    text += formatted(unescaped(format), args);
   } while (args.length > 0 && args.length < count);
-  return write(text);
+  if (given[0] === "-v") world.variables.set(given[1] ?? "", text);
+  return write(given[0] === "-v" ? "" : text);
+}
+
+/** `head` and `tail`. */
+function ends(
+  name: string,
+  take: (count: string, length: number) => readonly [from: number, to?: number],
+): Program {
+  return function* (call) {
+    const { has, value, rest } = readOptions(
+      call.args.map((arg, at) =>
+        /^-[nc]$/.test(call.args[at - 1] ?? "") ? arg : arg.replace(/^-(\d+)(f?)$/, "-$2n$1")
+      ),
+      "n c lines",
+    );
+    for (const file of rest.length === 0 ? ["-"] : rest) {
+      const text = yield* textOf(call, name, [file]);
+      if (text === null) return 1;
+      if (rest.length > 1) yield* print(`${file === rest[0] ? "" : "\n"}==> ${file} <==`);
+      const pieces = has("c") ? [...text] : text.match(/.*\n|.+/g) ?? [];
+      yield* write(pieces.slice(...take(value("c", "n", "lines") ?? "10", pieces.length)).join(""));
+    }
+  };
+}
+
+function* paste(call: ProgramCall): ProgramRun {
+  const { has, value, rest } = readOptions(call.args, "d"),
+    files = rest.length === 0 ? ["-"] : rest,
+    columns: string[][] = [];
+  // Each "-" takes the next line of the input.
+  const shares = files.filter((file) => file === "-").length;
+  for (const [at, file] of files.entries()) {
+    const text = yield* textOf(call, "paste", [file]),
+      share = files.slice(0, at).filter((one) => one === "-").length;
+    if (text === null) return 1;
+    columns.push(linesOf(text).filter((_, line) => file !== "-" || line % shares === share));
+  }
+  const length = Math.max(...columns.map((lines) => lines.length));
+  const rows = has("s")
+    ? columns
+    : Array.from({ length }, (_, at) => columns.map((lines) => lines[at] ?? ""));
+  yield* printLines(rows.map((row) => row.join(value("d") ?? "\t")));
+}
+
+/** `bc` and `expr` calculate as awk does. */
+function calculated({ run }: ProgramCall, terms: readonly string[], digits: number): ProgramRun {
+  const steps = terms.map((term) => `printf "%.${digits}f\\n", int((${term}) * 10^${digits}) / 10^${digits}`);
+  return run(["awk", `BEGIN { ${steps.join("; ")} }`]);
 }
 
 function tr({ args, input }: ProgramCall): ProgramRun {
   const { has, rest } = readOptions(args);
   const [from = "", to = ""] = rest.map((set) =>
-    unescaped(set).replace(
-      /([!-~])-([!-~])/g,
-      (_, a: string, z: string) =>
-        String.fromCharCode(...Array(127).keys()).slice(a.charCodeAt(0), z.charCodeAt(0) + 1),
-    )
+    unescaped(set).replace("[:upper:]", "A-Z").replace("[:lower:]", "a-z").replace("[:digit:]", "0-9")
+      .replace("[:space:]", " \t\n").replace(
+        /([!-~])-([!-~])/g,
+        (_, a: string, z: string) =>
+          String.fromCharCode(...Array(127).keys()).slice(a.charCodeAt(0), z.charCodeAt(0) + 1),
+      )
   );
   const text = [...input ?? ""].map((sign) =>
     !from.includes(sign) ? sign : has("d") ? "" : to[from.indexOf(sign)] ?? to.at(-1) ?? sign
@@ -253,25 +301,37 @@ const cut = filter("cut", "d f c", (lines, { value }) => {
   );
 });
 
-const sort = filter("sort", "k t", (lines, { has, value }) => {
-  const keyOf = (line: string) =>
-    has("k") ? line.trim().split(value("t") ?? /\s+/).slice(parseInt(value("k")!) - 1).join(" ") : line;
-  const numberOf = (key: string) =>
-    (parseFloat(key) || 0) *
-    1024 ** (has("h") ? " KMGT".indexOf(/^[\d.]+([KMGT])/.exec(key)?.[1] ?? " ") : 0);
-  const sorted = (has("u") ? [...new Set(lines)] : lines).toSorted((a, b) =>
-    has("n", "h", "g")
-      ? numberOf(keyOf(a)) - numberOf(keyOf(b))
-      : Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b))
+const sort = filter("sort", "k t", (lines, { has, value, values }) => {
+  const orders = (has("k") ? values("k") : [""]).map((key) => {
+    const [from, to] = key.split(",").map((part) => parseInt(part));
+    const is = (letter: string) => /[a-z]/i.test(key) ? key.includes(letter) : has(letter);
+    const keyOf = (line: string) =>
+      key === "" ? line : line.trim().split(value("t") ?? /\s+/).slice(from! - 1, to).join(" ");
+    const valueOf = (text: string) =>
+      is("n") || is("h") || is("g")
+        ? (parseFloat(text) || 0) *
+          1024 ** (is("h") ? " KMGT".indexOf(/^[\d.]+([KMGT])/.exec(text)?.[1] ?? " ") : 0)
+        : is("V")
+        ? text.replace(/\d+/g, (digits) => digits.padStart(20, "0"))
+        : text;
+    return (a: string, b: string) => order(valueOf(keyOf(a)), valueOf(keyOf(b))) * (is("r") ? -1 : 1);
+  });
+  const byKeys = (a: string, b: string) => orders.reduce((by, next) => by || next(a, b), 0);
+  const sorted = lines.toSorted((a, b) =>
+    byKeys(a, b) || (has("s", "u") ? 0 : order(a, b) * (has("r") ? -1 : 1))
   );
-  return has("r") ? sorted.reverse() : sorted;
+  return sorted.filter((line, at) => !has("u") || at === 0 || byKeys(sorted[at - 1]!, line) !== 0);
 });
+
+function order<Value>(a: Value, b: Value): number {
+  return Number(a > b) - Number(a < b);
+}
 
 const uniq = filter("uniq", "", (lines, { has }) => {
   const starts = [...lines.keys()].filter((at) => lines[at] !== lines[at - 1]);
-  return starts.map((at, place) =>
-    (has("c") ? `${`${(starts[place + 1] ?? lines.length) - at}`.padStart(7)} ` : "") + lines[at]
-  );
+  return starts.map((at, place) => ({ line: lines[at]!, count: (starts[place + 1] ?? lines.length) - at }))
+    .filter(({ count }) => has("d") ? count > 1 : !has("u") || count === 1)
+    .map(({ line, count }) => has("c") ? `${`${count}`.padStart(7)} ${line}` : line);
 });
 
 const wc = filter("wc", "", (lines, { has, rest }) => {
@@ -311,15 +371,30 @@ export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
     wc,
   },
   egrep: (call) => grep({ ...call, args: ["-E", ...call.args] }),
-  head: filter("head", "n", (lines, { value }) => lines.slice(0, Number(value("n") ?? 10))),
-  tail: filter("tail", "n", (lines, { value }) => {
-    const count = value("n") ?? "10";
-    return lines.slice(
-      count[0] === "+" ? Number(count) - 1 : Math.max(0, lines.length - Math.abs(Number(count))),
+  fgrep: (call) => grep({ ...call, args: ["-F", ...call.args] }),
+  head: ends("head", (count) => [0, Number(count)]),
+  tail: ends(
+    "tail",
+    (count, length) => [count[0] === "+" ? Number(count) - 1 : Math.max(0, length - Math.abs(Number(count)))],
+  ),
+  nl: (call) => cat({ ...call, args: ["-n", ...call.args] }),
+  rev: filter("rev", "", (lines) => lines.map((line) => [...line].reverse().join(""))),
+  expr: (call) => calculated(call, [call.args.join(" ")], 0),
+  bc: (call) => {
+    const [setting = "", digits = call.args.includes("-l") ? "6" : "0"] =
+      /scale *= *(\d)\d*/.exec(call.input ?? "") ?? [];
+    return calculated(
+      call,
+      (call.input ?? "").replace(setting, "").split(/[;\n]/).filter((term) => term.trim() !== ""),
+      Number(digits),
     );
-  }),
+  },
+  numfmt: ({ args, input }) =>
+    printLines(
+      [...readOptions(args, "to").rest, ...linesOf(input ?? "")].map((bytes) => sizeText(Number(bytes) || 0)),
+    ),
   tac: filter("tac", "", (lines) => lines.reverse()),
-  paste: filter("paste", "d", (lines, { value }) => [lines.join(value("d") ?? "\t")]),
+  paste,
   column: filter(
     "column",
     "s",
@@ -330,9 +405,11 @@ export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
       text = args.slice(switches === "" ? 0 : 1).join(" ");
     return write((switches.includes("e") ? unescaped(text) : text) + (switches.includes("n") ? "" : "\n"));
   },
-  seq: ({ args }) => {
+  seq: ({ args: given }) => {
+    const args = given.filter((arg) => arg !== "-w"),
+      width = args.length < given.length ? args.at(-1)?.length ?? 0 : 0;
     const from = args.length > 1 ? Number(args[0]) : 1, step = args.length > 2 ? Number(args[1]) : 1;
     const length = Math.min(WORDS_MAX, Math.floor((Number(args.at(-1)) - from) / step) + 1);
-    return printLines(Array.from({ length }, (_, at) => `${from + at * step}`));
+    return printLines(Array.from({ length }, (_, at) => `${from + at * step}`.padStart(width, "0")));
   },
 };

@@ -1,8 +1,8 @@
-// The service `etcd` of one machine of a drill: a process that its unit file describes. It is in a group of its own, so that
+// A service of one machine of a drill: a process that its unit file describes. It is in a group of its own, so that
 // Ctrl+C in the user's shell does not reach it, and it is ended by its own id.
 
-import type { DiskHappening } from "../../../core/teaching/incident/incident.ts";
 import { Unit } from "../../../core/teaching/incident/machines/unit.ts";
+import type { Service } from "../../../core/teaching/incident/machines/service.ts";
 import { UNIT_FILES } from "./drill_folder.ts";
 import type { Journal } from "./journal.ts";
 import { pause } from "./real_time.ts";
@@ -12,22 +12,15 @@ const STOP_MS_MAX = 10_000;
 /** `systemctl start` waits so long for a process that ends at once, as one with a wrong flag does. */
 const START_MS = 5_000;
 const CHECK_MS = 50;
-/**
- * With a slow disk, the process sleeps and wakes in turns. While it is awake it syncs a few times: its log, and its database. It
- * sleeps for as long as all of these would take.
- */
-const AWAKE_MS = 20;
-const SYNCS_AWAKE = 3;
-
-/** How long each sync of a disk takes, all the time or for a part of each period. */
-type Slowness = Pick<DiskHappening, "syncMs" | "period">;
 
 export interface ServicePlan {
   readonly folder: string;
-  /** The etcd that runs in place of the one that the unit names. */
+  /** The etcd that runs in place of one that is not in the machine's folder. */
   readonly program: string;
   /** The whole environment, apart from what the unit sets. */
   readonly env: Readonly<Record<string, string>>;
+  /** Changes each argument of the unit's. */
+  readonly argument: (word: string) => string;
   /** The drill's time. */
   readonly nowMs: () => number;
   /** Called with the id of each process. */
@@ -40,8 +33,9 @@ const STATES = {
   failed: "failed (Result: exit-code)",
 } as const;
 
-export class EtcdService {
+export class ProcessService {
   readonly unit: Unit;
+  readonly #name: string;
   readonly #plan: ServicePlan;
   readonly #journal: Journal;
   #child: Deno.ChildProcess | null = null;
@@ -49,21 +43,25 @@ export class EtcdService {
   #state = "";
   #isStopping = false;
   #isOver = false;
-  #slow: Slowness | null = null;
-  #slowSinceMs = 0;
-  #disk: ReturnType<typeof setTimeout> | undefined;
+  #held: ReturnType<typeof setTimeout> | undefined;
   #restart: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(plan: ServicePlan, journal: Journal) {
-    this.unit = new Unit(`${plan.folder}/etcd.service`, UNIT_FILES);
+  constructor(name: string, plan: ServicePlan, journal: Journal) {
+    this.#name = name;
+    this.unit = new Unit(`${plan.folder}/${name}.service`, UNIT_FILES);
     this.#plan = plan;
     this.#journal = journal;
     this.#set("inactive");
   }
 
-  /** As systemctl prints it, with the process on a line of its own. */
-  get state(): string {
-    return this.#state;
+  /** For systemctl. @param isServing ends the wait for a start. */
+  asService(about: string, isServing: () => boolean): Service {
+    return {
+      ...{ about, unit: this.unit, state: () => this.#state },
+      start: (done) => void this.start(isServing).then(done),
+      stop: (done) => void this.stop().then(done),
+      kill: (done) => void this.kill().then(done),
+    };
   }
 
   get pid(): number | null {
@@ -76,13 +74,16 @@ export class EtcdService {
     if (this.#isOver) return false;
     const words = this.unit.start(this.#plan.nowMs());
     if (words.kind === "none") {
-      this.#journal.add(words.why, null);
+      this.#log(words.why);
       this.#set("failed");
       return false;
     }
-    const child = new Deno.Command(this.#plan.program, {
-      args: [...words.argv],
-      cwd: this.#plan.folder,
+    const { folder, argument } = this.#plan;
+    const program = words.program.startsWith(`${folder}/`) ? words.program : this.#plan.program;
+    // The shell reports a program that is missing.
+    const child = new Deno.Command("/bin/sh", {
+      args: ["-c", 'exec "$@"', "systemd", program, ...words.argv.map(argument)],
+      cwd: folder,
       clearEnv: true,
       env: { ...this.#plan.env, ...Object.fromEntries(words.variables) },
       detached: true,
@@ -93,10 +94,9 @@ export class EtcdService {
     this.#child = child;
     this.#plan.onStarted(child.pid);
     this.#isStopping = false;
-    this.#journal.add("Started etcd.service.", null);
+    this.#log(`Started ${this.unit.name}.`);
     this.#set("active");
     this.#ended = this.#follow(child);
-    this.#sleepAndWake();
     const untilMs = performance.now() + START_MS;
     while (this.#child === child && !isServing() && performance.now() < untilMs) {
       await pause(CHECK_MS);
@@ -122,60 +122,51 @@ export class EtcdService {
     await this.#ended;
   }
 
+  /** As the kernel ends it: for systemd it has failed. */
+  crash(): void {
+    this.#signal("SIGKILL");
+  }
+
+  /** It does nothing for so long. */
+  hold(ms: number): void {
+    clearTimeout(this.#held);
+    this.#signal("SIGSTOP");
+    this.#held = setTimeout(() => this.#signal("SIGCONT"), ms);
+  }
+
   /** Ends it for good. */
   async end(): Promise<void> {
     this.#isOver = true;
     await this.kill();
   }
 
-  /** Each sync takes so long, and etcd does nothing else meanwhile. */
-  slowDown(how: Slowness): void {
-    this.#slow = how;
-    this.#slowSinceMs = performance.now();
-    this.#sleepAndWake();
-  }
-
-  #sleepAndWake(): void {
-    clearTimeout(this.#disk);
-    const slow = this.#slow;
-    if (slow === null || slow.syncMs <= AWAKE_MS || this.#child === null) return;
-    const { syncMs, period } = slow;
-    const isSound = (): boolean =>
-      period !== null && (performance.now() - this.#slowSinceMs) % period.everyMs >= period.slowMs;
-    const turn = (isAwake: boolean): void => {
-      if (this.#child === null || this.#isStopping) return;
-      if (isAwake && isSound()) {
-        this.#disk = setTimeout(turn, AWAKE_MS, true);
-        return;
-      }
-      this.#signal(isAwake ? "SIGSTOP" : "SIGCONT");
-      this.#disk = setTimeout(turn, isAwake ? SYNCS_AWAKE * syncMs : AWAKE_MS, !isAwake);
-    };
-    this.#disk = setTimeout(turn, AWAKE_MS, true);
-  }
-
   async #follow(child: Deno.ChildProcess): Promise<void> {
-    const reading = [child.stdout, child.stderr].map((output) => this.#journal.follow(output, child.pid));
+    const reading = [child.stdout, child.stderr].map((output) =>
+      this.#journal.follow(output, { unit: this.#name, pid: child.pid })
+    );
     const { code, signal } = await child.status;
-    clearTimeout(this.#disk);
+    clearTimeout(this.#held);
+    // systemd ends the other processes of a service with its first one.
+    this.#signal("SIGKILL");
     await Promise.all(reading);
     this.#child = null;
-    const hasFailed = !this.#isStopping && code !== 0;
+    const hasFailed = !this.#isStopping && code !== 0 && signal !== "SIGTERM";
     const how = signal === null ? `code=exited, status=${code}` : `code=killed, signal=${signal}`;
-    this.#journal.add(
-      hasFailed ? `etcd.service: Main process exited, ${how}` : "Stopped etcd.service.",
-      null,
-    );
+    this.#log(hasFailed ? `${this.unit.name}: Main process exited, ${how}` : `Stopped ${this.unit.name}.`);
     this.#set(hasFailed ? "failed" : "inactive");
     const delayMs = hasFailed ? this.unit.restartDelayMs(this.#plan.nowMs()) : null;
     if (delayMs !== null) this.#restart = setTimeout(() => void this.start(() => true), delayMs);
+  }
+
+  #log(text: string): void {
+    this.#journal.add(text, { unit: this.#name, pid: null });
   }
 
   #set(state: keyof typeof STATES): void {
     const now = new Date();
     // "Sat 2026-01-31 09:14:06", in the time of this place.
     const since = `${now.toString().slice(0, 3)} ${now.toLocaleString("sv")}`;
-    const process = this.#child === null ? "" : `\n   Main PID: ${this.#child.pid} (etcd)`;
+    const process = this.#child === null ? "" : `\n   Main PID: ${this.#child.pid} (${this.#name})`;
     this.#state = `${STATES[state]} since ${since}${process}`;
   }
 
