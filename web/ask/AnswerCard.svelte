@@ -124,7 +124,7 @@ async function again(): Promise<void> {
                 aria-current={done === at ? "step" : undefined}
                 data-at={atMs}
                 {@attach (node) => { if (done === at) node.scrollIntoView({ block: "nearest" }); }}>
-                <span class="number">{at + 1}</span><span>{words.step(step, nameOf)}</span>
+                <span class="step-number">{at + 1}</span><span>{words.step(step, nameOf)}</span>
               </li>
             {/each}
           </ol>
@@ -258,22 +258,10 @@ summary {
 details :global(caption) {
   display: none;
 }
-.number {
-  display: grid;
-  place-items: center;
-  width: 20px;
-  height: 20px;
-  border: 1.5px solid var(--accent);
-  border-radius: 50%;
-  background: var(--accent-wash);
-  color: var(--accent);
-  font-size: var(--t-xs);
-  font-weight: 700;
-}
 .now {
   font-weight: var(--w-bold);
 }
-.now .number {
+.now .step-number {
   background: var(--accent);
   color: var(--on-accent);
 }
