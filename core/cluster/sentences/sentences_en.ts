@@ -97,7 +97,7 @@ export const ENGLISH: Sentences = {
   "config.joint": ({ member, voters, outgoing }) =>
     `${member} needs both quorums: of ${list(voters)}, and of ${list(outgoing)}.`,
   "config.empty": ({ member }) => `${member} has no list of voters yet.`,
-  "refused": ({ member, what, why }) => `${member} turns down ${what}: ${why}.`,
+  "refused": ({ member, what, why }) => `${member} turns down ${REFUSED[what] ?? "a message"}: ${why}.`,
   "disk.empty": ({ member }) => `${member} starts with an empty disk.`,
   "disk.recovered": ({ member, term, entryCount, snapshotIndex, tornBytes }) => {
     const snapshot = snapshotIndex > 0 ? `, a snapshot up to entry ${snapshotIndex}` : "";
@@ -120,6 +120,17 @@ export const ENGLISH: Sentences = {
   "client.answered": ({ member, outcome }) => `${member} answers its client: ${outcome}.`,
   "stopped": ({ member, why }) => [`${member} stops:`, ` ${why}.`],
   "action": ({ verb, names }) => actionInEnglish(verb, names),
+};
+
+/** What a member turns down. All else is a message between members. */
+const REFUSED: Readonly<Record<string, string>> = {
+  campaign: "a campaign",
+  confChange: "a change of members",
+  propose: "a write",
+  readIndex: "a read",
+  snapshot: "a snapshot",
+  transferLeader: "a transfer of leadership",
+  forgetLeader: "a request to forget its leader",
 };
 
 export function campaign(member: string, cause: CampaignCause): string {

@@ -3,6 +3,7 @@
 import { byKind } from "../../base/by_kind.ts";
 import { brief } from "../../base/brief.ts";
 import { actionInChinese } from "./actions_zh.ts";
+import { phraseReason, type ReasonPhrases } from "./trace_reasons.ts";
 import { type CampaignCause, PHRASE_BREAK as B, type Sentences, type VoteReason } from "./sentences.ts";
 
 export const CHINESE: Sentences = {
@@ -85,7 +86,10 @@ export const CHINESE: Sentences = {
   "config.joint": ({ member, voters, outgoing }) =>
     `${member} 同时需要两组成员各自的多数：${list(voters)}，以及 ${list(outgoing)}。`,
   "config.empty": ({ member }) => `${member} 还没有成员列表。`,
-  "refused": ({ member, what, why }) => `${member} 不接受 ${what}：${why}。`,
+  "refused": ({ member, what, why }) => [
+    `${member} ${B}拒绝${REFUSED[what] ?? "一条消息"}：`,
+    `${B}${phraseReason(why, REASONS)}。`,
+  ],
   "disk.empty": ({ member }) => `${member} 从空磁盘启动。`,
   "disk.recovered": ({ member, term, entryCount, snapshotIndex, tornBytes }) => {
     const snapshot = snapshotIndex > 0 ? `、到第 ${snapshotIndex} 条为止的快照和` : " 和";
@@ -103,8 +107,42 @@ export const CHINESE: Sentences = {
   "snapshot.installed": ({ member, index }) => `${member} 安装领导者的快照，到第 ${index} 条为止。`,
   "client.asked": ({ member, what }) => `客户端请求 ${member}：${what}。`,
   "client.answered": ({ member, outcome }) => `${member} 响应客户端：${outcome}。`,
-  "stopped": ({ member, why }) => [`${member} 停止：`, `${why}。`],
+  "stopped": ({ member, why }) => [`${member} 停止：`, `${phraseReason(why, REASONS)}。`],
   "action": ({ verb, names }) => actionInChinese(verb, names),
+};
+
+/** 拒绝的是什么；其余都是成员之间的消息。 */
+const REFUSED: Readonly<Record<string, string>> = {
+  campaign: "发起选举",
+  confChange: "成员变更",
+  propose: "写入",
+  readIndex: "读取",
+  snapshot: "快照",
+  transferLeader: "移交领导权",
+  forgetLeader: "忘记领导者",
+};
+
+const REASONS: ReasonPhrases = {
+  noLeader: () => "它不知道谁是领导者",
+  mayNotCampaign: () => "它不是投票成员，或正在安装快照",
+  changeNotApplied: () => "还有已提交的成员变更没有应用",
+  changePending: (index, applied) => `前 ${index} 条里可能还有没应用的变更，它只应用到第 ${applied} 条`,
+  isJoint: () => "必须先退出联合配置",
+  isNotJoint: () => "当前不是联合配置",
+  leaderRemoved: () => "它已不是集群成员",
+  transferring: (other) => `正在向 ${other} 移交领导权`,
+  noVoter: (other) => `${other} 不是投票成员`,
+  proposalsWait: (bytes) => `已有 ${bytes} 字节的提议在等待提交`,
+  readsWait: () => "等待中的读取太多",
+  readsByLease: () => "读取依赖领导者的租约",
+  stranger: () => "发送者不在成员列表里",
+  forOther: (other) => `消息是发给 ${other} 的`,
+  fromItself: () => "消息声称来自它自己",
+  incomplete: () => "消息的内容不完整",
+  gap: () => "消息里的条目不连续",
+  removed: () => "它已被移出集群",
+  diskFailed: (error) => `磁盘出错（${error}）`,
+  brokePromise: (error) => `内部检查失败（${error}）`,
 };
 
 function tally(member: string, have: number, needed: number): string {
