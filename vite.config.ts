@@ -7,11 +7,19 @@ import { incidents } from "./lessons/incidents/vite_plugin.ts";
 import { lessons } from "./lessons/vite_plugin.ts";
 import { writeRaft } from "./lessons/write-raft/vite_plugin.ts";
 import { serviceWorker } from "./web/offline/vite_plugin.ts";
+import { addressWhenBundled } from "./web/vite_plugin.ts";
 
 export default defineConfig({
   root: "web",
   base: "./",
-  plugins: [svelte({ configFile: false }), lessons(), writeRaft(), incidents(), serviceWorker()],
+  plugins: [
+    svelte({ configFile: false }),
+    lessons(),
+    writeRaft(),
+    incidents(),
+    serviceWorker(),
+    addressWhenBundled(),
+  ],
   // `deno task play` bundles as the build does, but a room only when it is opened, and replaces what is edited. Served one by
   // one, a thousand modules would take seconds at each visit.
   experimental: { bundledDev: true },

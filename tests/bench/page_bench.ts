@@ -1,9 +1,10 @@
 /// <reference lib="dom" />
-// The built site in a fresh profile of real Chromium: how soon it is interactive, what a frame costs while a cluster runs,
+// The site in a fresh profile of real Chromium: how soon it is interactive, what a frame costs while a cluster runs,
 // and how quickly a past moment is shown when the time bar is dragged.
 
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "../../web/console_api.ts";
+import { servePage } from "../../workers/deno/observe/page_server.ts";
 import { closeAll, visit } from "../web/browser.ts";
 import { frameTimes, quantile } from "./frame_times.ts";
 
@@ -11,24 +12,8 @@ declare const flotilla: FlotillaConsole;
 
 const ROUND_COUNT = 5;
 
-const leaderMs: number[] = [];
-for (let round = 0; round < ROUND_COUNT; round++) {
-  leaderMs.push(
-    await visit("site", async (page, url) => {
-      const startedMs = performance.now();
-      await page.goto(url);
-      await page.waitForSelector('[data-role="leader"]', { timeout: 30_000 });
-      return performance.now() - startedMs;
-    }),
-  );
-}
-leaderMs.sort((a, b) => a - b);
-report(
-  "page, first visit to first leader, ms",
-  leaderMs[ROUND_COUNT >> 1]!,
-  `${Math.round(leaderMs[0]!)} to ${Math.round(leaderMs.at(-1)!)}`,
-);
-
+await medianOf("page, first visit to first leader, ms", () => firstLeaderMs());
+await firstVisitsOfPlay();
 await frames("frame, 5 members in teaching time, ms", 5, async () => {});
 await frames("frame, 9 members under Stress, ms", 9, async (page) => {
   await page.evaluate(() => {
@@ -44,6 +29,36 @@ await frames("frame, 9 members under Stress, ms", 9, async (page) => {
 await scrubbing();
 await measuringAll();
 await closeAll();
+
+/** From opening the page until a leader is drawn. Target: 1,500 ms. @param served default: the built site. */
+function firstLeaderMs(served?: string): Promise<number> {
+  return visit("site", async (page, url) => {
+    const startedMs = performance.now();
+    await page.goto(served ?? url);
+    // A locator would look only twice a second.
+    await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
+    return performance.now() - startedMs;
+  });
+}
+
+async function medianOf(what: string, measure: () => Promise<number>): Promise<void> {
+  const times: number[] = [];
+  for (let round = 0; round < ROUND_COUNT; round++) times.push(await measure());
+  times.sort((a, b) => a - b);
+  report(what, quantile(times, 0.5), `${Math.round(times[0]!)} to ${Math.round(times.at(-1)!)}`);
+}
+
+/** The README's first command, started anew for each visit. The page is opened as soon as its address is printed. */
+async function firstVisitsOfPlay(): Promise<void> {
+  const startMs: number[] = [];
+  await medianOf("the same with deno task play, ms", async () => {
+    const startedMs = performance.now();
+    const served = await servePage("");
+    startMs.push(performance.now() - startedMs);
+    return await firstLeaderMs(served.url).finally(() => served.close());
+  });
+  await medianOf("… from that command to its address, ms", async () => startMs.pop()!);
+}
 
 /** Main-thread milliseconds of a frame. Target for the 95th percentile: 8 for five members, 14 for nine under load. */
 async function frames(what: string, size: number, begin: (page: Page) => Promise<void>): Promise<void> {

@@ -12,11 +12,16 @@ browserTest("the task that serves the sources bundles them", "harness", async ({
     let requestCount = 0;
     page.on("request", () => requestCount += 1);
 
-    await page.goto(served.url);
+    const first = await page.goto(served.url);
+    assert.match(
+      await first!.text(),
+      /opening-ring/,
+      "the address leads to the page, not to Vite's waiting page",
+    );
     await page.locator("[data-role=leader]").first().waitFor();
 
     assert.ok(requestCount < 50, `${requestCount} requests before the first leader`);
-    // Vite shows a page of its own while it bundles. That names no icon, so the browser asks for the usual one.
+    // Vite shows a page of its own while it bundles again. That names no icon, so the browser asks for the usual one.
     assert.equal((await page.request.get(`${served.url}favicon.ico`)).status(), 200);
   } finally {
     // The page would complain about its missing server.
