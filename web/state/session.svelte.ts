@@ -9,11 +9,11 @@ import { isEtcdError } from "../../core/base/etcd_error.ts";
 import type { ClientRequest, ClientResponse, WatchCreate } from "../../core/member/io.ts";
 import type { MemberView } from "../../core/member/view/view.ts";
 import type { Cluster, FirstDisks, HostingProblem } from "../../workers/browser/cluster.ts";
-import type { ClusterFrame, HostedMember } from "../../core/cluster/frame.ts";
+import type { ClockRecord, ClusterFrame, HostedMember } from "../../core/cluster/frame.ts";
 import type { ClusterPlan } from "../../core/cluster/plan.ts";
 import type { Description } from "../../core/cluster/sentences/sentences.ts";
 import type { RunFile } from "../../core/cluster/timeline/saved_runs/run_file.ts";
-import { keepEqual, steady } from "../../workers/browser/keep_equal.ts";
+import { keepEqual } from "../../workers/browser/keep_equal.ts";
 import type { PlayedStory } from "../rooms/possible/story.svelte.ts";
 import { Questions } from "../ask/questions.svelte.ts";
 import type { RuleRun } from "../rooms/gallery/rule_run.svelte.ts";
@@ -32,7 +32,6 @@ import { Operator } from "./actions/operator.svelte.ts";
 import { Proxy } from "./clients/proxy.svelte.ts";
 import {
   type Connectivity,
-  connectivity,
   demandMember,
   leaderOf,
   memberByName,
@@ -40,6 +39,7 @@ import {
 } from "../../core/cluster/reading.ts";
 import type { Page } from "./page.svelte.ts";
 import { NoCluster } from "./time/shown_cluster.ts";
+import { type Topology, topologyOf } from "./topology.ts";
 import { Ticker } from "./ticker.ts";
 import { TimeLine } from "./time/time_line.svelte.ts";
 import { type Lane, rootOf, TimeMachine } from "./time/time_machine.svelte.ts";
@@ -133,6 +133,12 @@ export class Session {
   linked: Lane | null = $state.raw(null);
   /** The gallery rule that was opened last. */
   rule: RuleRun | null = $state.raw(null);
+  /**
+   * Parts of the frame that change seldom. They are states, not derived: Svelte checks all that depends on a derived value
+   * at each frame, even if it stays equal.
+   */
+  topology: Topology;
+  clock: ClockRecord;
   /** The first view of each member after its disk was read, before any message reached it. */
   firstViews: ReadonlyMap<string, MemberView> = $state.raw(new Map());
 
@@ -155,12 +161,12 @@ export class Session {
   /** Neither a run nor the visitor's own cluster is on the stage. */
   readonly isVacant: boolean = $derived.by(() => this.#cluster.lane.cluster instanceof NoCluster);
   readonly members: readonly HostedMember[] = $derived.by(() => this.frame.members);
-  /** The members as the log view shows them; updated less often than the stage. */
-  readonly logMembers: readonly HostedMember[] = $derived.by(() => {
+  /** The frame that the log view shows; updated less often than the stage. */
+  readonly logFrame: ClusterFrame = $derived.by(() => {
     void this.#logUpdates;
-    return this.#newest.members;
+    return this.#newest;
   });
-  readonly connectivity: Connectivity = $derived.by(steady(() => connectivity(this.frame)));
+  readonly connectivity: Connectivity = $derived.by(() => this.topology.connectivity);
   readonly leader: HostedMember | null = $derived.by(() => leaderOf(this.frame));
   readonly selected: HostedMember | null = $derived.by(() =>
     this.selectedName === null ? null : memberByName(this.frame, this.selectedName) ?? null
@@ -170,11 +176,8 @@ export class Session {
   readonly caption: Description | null = $derived.by(() => this.write.caption ?? this.captionChooser.caption);
 
   /** Messages are drawn at the middle of their link: the visitor prefers reduced motion, or the clock is paused. */
-  readonly still: boolean = $derived.by(() => this.page.reducedMotion || this.frame.clock.paused);
-  readonly tooFast: boolean = $derived.by(() => {
-    const { scale, paused } = this.frame.clock;
-    return scale > FLIGHT_SCALE_MAX && !paused;
-  });
+  readonly still: boolean = $derived.by(() => this.page.reducedMotion || this.clock.paused);
+  readonly tooFast: boolean = $derived.by(() => isTooFast(this));
 
   /** @param first the cluster of the first lane, or the function that starts it when it is asked for. */
   constructor(page: Page, first: Cluster | OpenCluster, firstVisit = false) {
@@ -193,6 +196,8 @@ export class Session {
     });
     this.firstRun = new FirstRun(firstVisit);
     this.#newest = cluster.frame;
+    this.topology = $state.raw(topologyOf(cluster.frame));
+    this.clock = $state.raw(cluster.frame.clock);
     this.time = new TimeTravel(cluster, this);
     this.operator = new Operator(cluster, this);
     this.#take(cluster.frame);
@@ -493,23 +498,30 @@ export class Session {
    */
   #notifyComponents(): void {
     let timer: ReturnType<typeof setTimeout> | null = null;
-    const schedule = new FrameSchedule(() => (this.#frameUpdates += 1), () => (this.#logUpdates += 1));
+    const schedule = new FrameSchedule(() => this.#updateStage(), () => (this.#logUpdates += 1));
     const notify = (): void => {
       timer = null;
       schedule.news();
     };
     this.#cluster.subscribe((frame) => {
       if (timer !== null) return;
-      if (frame.clock.scale <= FLIGHT_SCALE_MAX || frame.clock.paused) notify();
-      else timer = setTimeout(notify, FAST_FRAME_MS);
+      if (isTooFast(frame)) timer = setTimeout(notify, FAST_FRAME_MS);
+      else notify();
     });
   }
 
+  #updateStage(): void {
+    this.#frameUpdates += 1;
+    this.topology = keepEqual(this.topology, topologyOf(this.#newest));
+    this.clock = this.#newest.clock;
+  }
+
   #take(frame: ClusterFrame): void {
+    const before = this.#newest;
+    // Members and links that did not change keep their objects, so they are not drawn again. The many events keep theirs anyway.
+    this.#newest = keepEqual({ ...before, events: frame.events }, frame, MEMBER_DEPTH);
     // What was derived from another cluster names members by places that this one may lack.
-    if (frame.members.length !== this.#newest.members.length) untrack(() => this.#frameUpdates += 1);
-    // Members and links that did not change keep their objects, so they are not drawn again.
-    this.#newest = keepEqual(this.#newest, frame, MEMBER_DEPTH);
+    if (frame.members.length !== before.members.length) untrack(() => this.#updateStage());
     if (frame.members.length === 0) return;
     // Reports are too coarse for captions and for the checks of Raft's rules.
     if (frame.reported !== undefined) return this.timeLine.read(frame.events, this.#cluster.now());
@@ -548,6 +560,11 @@ export class Session {
       ...fresh.map((member) => [member.name, member.view!] as const),
     ]);
   }
+}
+
+/** Whether messages are too fast to follow. */
+function isTooFast({ clock }: Pick<ClusterFrame, "clock">): boolean {
+  return clock.scale > FLIGHT_SCALE_MAX && !clock.paused;
 }
 
 export const [getSession, setSession] = createContext<Session>();

@@ -355,13 +355,13 @@ export class ClusterHost implements Cluster {
   }
 
   /** Handles a member's batch of events or, without a batch, its start or stop. */
-  #onNews({ info }: MemberHandle, batch: Batch | null): void {
+  #onNews({ info, view }: MemberHandle, batch: Batch | null): void {
     if (batch === null) return this.#sendLinks();
     for (const { atMs, event } of batch.events) this.#eventLog.addEvent(atMs, info.id, event);
     this.#eventLog.addFlights(batch.flights);
     this.#eventLog.markLost(batch.lost);
     for (const onMessages of this.#listeners) onMessages(batch.flights, batch.lost);
-    this.#actions.follow(batch.view);
+    this.#actions.follow(view!);
     const hasLeader = this.#memberSet.leader !== null;
     if (hasLeader) this.#memory.noteLeader();
     this.#autoSpeed.observe(hasLeader, this.#clock.now());

@@ -1,10 +1,8 @@
 <script lang="ts">
 // The second canonical view: every member's log side by side, and how safe each copy of each entry is.
 import {
-  axisWordWidth,
   columnHeads,
   columnOrigin,
-  fitLabel,
   inTheirPlaces,
   lastOfStart,
   onDiskOnly,
@@ -16,17 +14,18 @@ import {
 import { round } from "../../geometry/angles.ts";
 import { steady } from "../../../workers/browser/keep_equal.ts";
 import type { LogCell as LogCellView } from "../../../core/member/view/view.ts";
-import { discOf, entryLabel, isUp, isVoter, leaderOf, nameOf } from "../../../core/cluster/reading.ts";
+import { discOf, entryLabel, isUp, isVoter, leaderOf } from "../../../core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { writesIn } from "../../state/write_progress.ts";
 import { entryWords } from "../../text/entry_words.ts";
 import DiskCount from "./DiskCount.svelte";
-import Icon from "../parts/Icon.svelte";
-import LogCell from "./LogCell.svelte";
+import LogButtons from "./LogButtons.svelte";
+import LogCard from "./LogCard.svelte";
 import LogLegend from "./LogLegend.svelte";
+import LogSlot from "./LogSlot.svelte";
 import ReplacedCells from "./ReplacedCells.svelte";
 import ReportedRow from "./ReportedRow.svelte";
-import RowDisc from "./RowDisc.svelte";
+import RowName from "./RowName.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 
 let { compact = false, run }: { compact?: boolean; run?: string } = $props();
@@ -37,7 +36,7 @@ const FADING_MAX = 3;
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.matrix);
-const words = (entry: string) => entryWords(entryLabel({ members }, entry), page.language);
+const words = (entry: string) => entryWords(entryLabel(session.topology, entry), page.language);
 /** The name of this run, where two are shown. */
 const label = $derived(run === undefined ? text.label : page.text.about(text.label, run));
 let width = $state(0);
@@ -45,9 +44,10 @@ let height = $state(0);
 /** The index at the left edge, with a fraction, while the reader has scrolled back; null follows the newest entry. */
 let anchor: number | null = $state(null);
 let scroller: HTMLElement | undefined = $state();
-let legendOpen = $state(false);
 
-const members = $derived(session.logMembers);
+// Nothing here reads the stage's frame, which changes with every message.
+const frame = $derived(session.logFrame);
+const members = $derived(frame.members);
 /** The cluster runs elsewhere: some members may report no entries, and no entry can be followed. */
 const isReported = $derived(members.some(({ report }) => report !== undefined));
 const hasGaps = $derived(members.some(({ report }) => report?.log != null));
@@ -139,6 +139,17 @@ function barWidthOf(applied: number): number {
   return Math.max(cellsX - nameWidth + columns * cellWidth, 0);
 }
 
+/** The slots to which an append is on its way, as "id index". */
+const coming = $derived(
+  new Set(
+    session.tooFast
+      ? []
+      : frame.flights.flatMap((flight) =>
+        flight.dropped ? [] : writesIn(flight, members).map(({ index }) => `${flight.to} ${index}`)
+      ),
+  ),
+);
+
 /** Values that are equal from one frame to the next are not drawn again. */
 const rows = $derived.by(
   steady(() => {
@@ -146,6 +157,7 @@ const rows = $derived.by(
     return members.map((member, index) => {
       const wallBefore = index > 0 && groupOf[index] !== groupOf[index - 1];
       if (wallBefore) walls += 1;
+      const y = top + 4 + index * pitch + walls * 8;
       const mark = marks.find((one) => one.peer === member.id);
       const columnX = (column: number) => (shownWindow.first - origin + column) * cellWidth;
       return {
@@ -157,12 +169,19 @@ const rows = $derived.by(
         wallBefore,
         /** A log that ends left of the window has fewer entries there than the others. */
         hiddenCount: member.report?.log ? 0 : Math.min(shownWindow.first - 1, views[index]?.lastIndex ?? 0),
-        y: top + 4 + index * pitch + walls * 8,
+        y,
         slots: member.report?.log
           ? []
-          : inTheirPlaces(rowSlots(views[index] ?? null, shownWindow), columnCount + 1).map((slot) =>
-            slot.kind === "entry" ? { ...slot, words: words(slot.cell.label) } : slot
-          ),
+          : inTheirPlaces(rowSlots(views[index] ?? null, shownWindow), columnCount + 1).map((slot) => ({
+            ...slot,
+            name: member.name,
+            x: (slot.index - origin) * cellWidth,
+            y,
+            width: cellWidth - 4,
+            height: cellHeight,
+            isComing: slot.kind !== "entry" && coming.has(`${member.id} ${slot.index}`),
+            canFollow: !isReported,
+          })),
         matchX: mark?.matchColumn == null ? null : columnX(mark.matchColumn) + cellWidth - 5,
         nextX: mark?.nextColumn == null ? null : columnX(mark.nextColumn) + cellWidth / 2 - 2,
       };
@@ -180,32 +199,6 @@ const hurried = $derived(
 
 /** The newest entry that is not on every disk yet, in words. A phone shows them above the matrix. */
 const newest = $derived(heads.findLast((head) => head.diskCount !== null) ?? null);
-
-/** The empty slots to which an append is on its way, as "name index". */
-const coming = $derived.by(
-  steady(() =>
-    session.tooFast
-      ? []
-      : session.frame.flights.flatMap((flight) =>
-        flight.dropped
-          ? []
-          : writesIn(flight, members).map(({ index }) => `${nameOf(session.frame, flight.to)} ${index}`)
-      )
-  ),
-);
-
-/** The entry that can be lost, by the answer that is open. */
-const threatened = $derived.by(() => {
-  const { question, answer } = session.questions.asked ?? {};
-  return question?.kind === "lost" && answer?.answer === "yes" ? question : null;
-});
-
-const safetyWord = $derived({
-  memory: text.memory,
-  disk: text.disk,
-  committed: text.committed,
-  applied: text.applied,
-});
 
 // The browser scrolls an empty track that is as wide as the whole log, with its own momentum; the cells are drawn for
 // the scroll position. The track scrolls from the right: a reader at the newest entry stays at 0 while the log grows.
@@ -304,27 +297,7 @@ function walk(event: KeyboardEvent & { currentTarget: Element }): void {
             <path class="wall-row-bed" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
             <path class="wall-row-tick" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
           {/if}
-          {#if session.selectedName === row.name}<rect
-              class="wash"
-              x={compact ? 6 : 14}
-              y={row.y - 3}
-              width={nameWidth - (compact ? 10 : 20)}
-              height={cellHeight + 6}
-              rx="5" />{/if}
-          <RowDisc
-            disc={row.disc}
-            x={compact ? 22 : 29}
-            y={row.y + cellHeight / 2}
-            radius={compact ? 10.5 : 8.5} />
-          <text x={compact ? 36 : 45} y={row.y + cellHeight / 2 + 4.5}>
-            <tspan class="name" font-size={compact ? 12 : 13}>{fitLabel(row.name, compact ? 7 : 11)}</tspan>
-            {#if !compact}{@const role = row.report?.role ?? page.text.roles[row.disc.role]}<tspan
-                class="role"
-                class:long={role.length > 9}
-                dx={role.length > 9 ? 4 : 6}>
-                {role}
-              </tspan>{/if}
-          </text>
+          <RowName name={row.name} disc={row.disc} role={row.report?.role} y={row.y} width={nameWidth} height={cellHeight} {compact} />
           {#if row.report?.log}
             <ReportedRow log={row.report.log} x={nameWidth} y={row.y} width={rowWidth} height={cellHeight} barWidth={row.barWidth} />
           {:else if blockWidth > 0 && row.hiddenCount > 0}
@@ -366,40 +339,7 @@ function walk(event: KeyboardEvent & { currentTarget: Element }): void {
             {/each}
             {#each rows as row (row.id)}
               {#each row.slots as slot (slot.place)}
-                {@const x = (slot.index - origin) * cellWidth}
-                {#if slot.kind === "entry"}
-                  <LogCell
-                    cell={slot.cell}
-                    label={slot.words.short}
-                    {x}
-                    y={row.y}
-                    width={cellWidth - 4}
-                    height={cellHeight}
-                    title={text.cellLabel({
-                      name: row.name,
-                      index: slot.index,
-                      term: slot.cell.term,
-                      label: slot.words.long,
-                      safety: safetyWord[slot.cell.safety],
-                    })}
-                    followed={session.followed?.index === slot.index &&
-                      session.followed.term === slot.cell.term}
-                    threatened={threatened?.index === slot.index && threatened.term === slot.cell.term}
-                    onfollow={isReported ? undefined : () => follow(slot.index, slot.cell)} />
-                {:else}
-                  <rect
-                    class="cell {slot.kind}"
-                    x={x + 0.5}
-                    y={row.y + 0.5}
-                    width={cellWidth - 5}
-                    height={cellHeight - 1}
-                    rx="3" />
-                  {#if coming.includes(`${row.name} ${slot.index}`)}<text
-                      class="axis"
-                      x={x + cellWidth / 2 - 2}
-                      y={row.y + cellHeight / 2 + 4}
-                      text-anchor="middle">{axisWordWidth(text.onItsWay) < cellWidth ? text.onItsWay : "…"}</text>{/if}
-                {/if}
+                <LogSlot {slot} {words} onfollow={follow} />
               {/each}
               <ReplacedCells
                 log={members.find(({ name }) => name === row.name)?.view?.log ?? []}
@@ -425,66 +365,19 @@ function walk(event: KeyboardEvent & { currentTarget: Element }): void {
     </div>
   </div>
   {#if legendBeside}<div class="beside"><LogLegend /></div>{/if}
-  {#if session.questions.asked && run === undefined && !page.phone}
-    {#await import("../../ask/AnswerCard.svelte") then { default: AnswerCard }}<div class="story">
-        <AnswerCard />
-      </div>{/await}
-  {:else if session.story && session.story.lane === session.time.machine.lane && run === undefined}
-    {#await import("../../rooms/possible/StoryCard.svelte") then { default: StoryCard }}<div class="story">
-        <StoryCard story={session.story} />
-      </div>{/await}
-  {:else if session.followed && run === undefined}
-    {#await import("./EntryHistory.svelte") then { default: EntryHistory }}<div class="story">
-        <EntryHistory entry={session.followed} />
-      </div>{/await}
-  {/if}
+  {#if run === undefined}<LogCard {compact} />{/if}
   {#if hasEntries && (compact || back.max > 0 || startIndex > 0)}
-    <div class="acts">
-      {#if startIndex > 0}<button
-          type="button"
-          class={compact ? "btn sm" : "ibtn"}
-          aria-label={folded ? text.unfold(startIndex) : text.fold(startIndex)}
-          title={folded ? text.unfold(startIndex) : text.fold(startIndex)}
-          aria-pressed={folded}
-          data-fold
-          onclick={() => {
-            foldChosen = !folded;
-            anchor = null;
-          }}>
-          {#if compact}{folded ? text.unfoldShort : text.foldShort}{:else}<Icon
-              name={folded ? "plus" : "minus"}
-              size={14} />{/if}
-        </button>{/if}
-      <button
-        type="button"
-        class={compact ? "btn sm" : "ibtn"}
-        aria-label={text.earlier}
-        title={text.earlier}
-        disabled={back.at <= 0}
-        onclick={() => look(1 - columnCount)}>
-        {#if compact}{text.earlier}{:else}<span class="flip"><Icon name="next" /></span>{/if}
-      </button>
-      {#if anchor !== null}<button
-          type="button"
-          class={compact ? "btn sm" : "ibtn"}
-          aria-label={text.newest}
-          title={text.newest}
-          onclick={() => (anchor = null)}>
-          {#if compact}{text.newest}{:else}<Icon name="next" />{/if}
-        </button>{/if}
-      {#if compact}
-        <span class="grow"></span>
-        <button
-          type="button"
-          class="btn sm"
-          aria-expanded={legendOpen}
-          onclick={() => (legendOpen = !legendOpen)}>
-          {text.edges}<Icon name="down" />
-        </button>
-      {/if}
-    </div>
+    <LogButtons
+      {compact}
+      {startIndex}
+      {folded}
+      onfold={() => {
+        foldChosen = !folded;
+        anchor = null;
+      }}
+      onearlier={back.at > 0 ? () => look(1 - columnCount) : null}
+      onnewest={anchor === null ? null : () => (anchor = null)} />
   {/if}
-  {#if compact && legendOpen}<div class="under"><LogLegend row /></div>{/if}
 </section>
 
 <style>
@@ -512,26 +405,6 @@ svg {
   left: 0;
   display: block;
 }
-/* The story is above the matrix, over the words of the stage, whose ring makes room for it (ring_layout.ts: cardWidth). Where the two are side by side, it is over
-     the matrix. */
-.story {
-  position: absolute;
-  z-index: 3;
-  left: 20px;
-  bottom: calc(100% + 12px);
-  width: clamp(320px, 37%, 420px);
-  max-width: calc(100% - 40px);
-}
-:global(.app.drawer) .story {
-  left: auto;
-  right: 8px;
-  bottom: 8px;
-}
-.compact .story {
-  position: static;
-  width: auto;
-  margin: 10px 20px 0;
-}
 .beside {
   position: absolute;
   right: 20px;
@@ -540,37 +413,6 @@ svg {
 }
 .hurried :global(.cell) {
   transition: none;
-}
-.name {
-  font-weight: 700;
-}
-.role {
-  font-size: 12px;
-  fill: var(--ink-3);
-}
-.role.long {
-  font-size: 11px;
-}
-.wash {
-  fill: var(--accent-wash);
-}
-.acts {
-  position: absolute;
-  left: 14px;
-  top: 10px;
-  display: flex;
-  gap: 6px;
-}
-.matrix:not(.compact) .acts {
-  top: 8px;
-  gap: 2px;
-}
-.flip {
-  display: grid;
-  transform: scaleX(-1);
-}
-.acts .ibtn:disabled {
-  opacity: 0.35;
 }
 .compact {
   border-top: 0;
@@ -588,15 +430,5 @@ svg {
 .compact .drawing {
   position: static;
   margin-top: 6px;
-}
-.compact .acts {
-  position: static;
-  padding: 8px 20px 0;
-}
-.compact .acts .btn {
-  height: 44px;
-}
-.under {
-  padding: 10px 20px 0;
 }
 </style>

@@ -36,7 +36,7 @@ $effect(() => {
     before = now;
   });
 });
-const isPaused = $derived(session.frame.clock.paused);
+const isPaused = $derived(session.clock.paused);
 $effect(() => {
   if (cells.length === 0 || isPaused) return;
   const timer = setTimeout(() => (cells = []), SHOWN_MS);

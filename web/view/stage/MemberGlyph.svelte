@@ -61,7 +61,7 @@ const reading = $derived.by((): RingReading | null => {
   const heard = new Map(view.progress.map(({ peer, heardTicksAgo }) => [peer, heardTicksAgo]));
   return {
     timer: view.timer,
-    heardTicksAgo: session.members.map(({ id }) => heard.get(id) ?? null),
+    heardTicksAgo: session.topology.members.map(({ id }) => heard.get(id) ?? null),
     isFrozen: member.state === "paused",
     ticksSince: report
       ? null

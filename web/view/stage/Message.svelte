@@ -26,7 +26,9 @@ interface Props {
   /** Size of the mark: 1 on a wide stage. */
   markScale: number;
 }
-let { flight, count, from, to, discRadius, scale, stopAt, markScale }: Props = $props();
+let { discRadius, scale, markScale, ...bundle }: Props = $props();
+// Each frame has new bundles. Only the values that differ go further.
+const { flight, count, from, to, stopAt } = $derived(bundle);
 
 const TAIL = 26;
 const page = getPage();
@@ -100,7 +102,7 @@ const fly = (node: SVGGElement) =>
   {#if flight.held}<path
       class="bars"
       d="M{-reach} {-8 * markScale}v{16 * markScale}M{reach} {-8 * markScale}v{16 * markScale}" />{/if}
-  <path class="slash" d="M{-9 * markScale} {9 * markScale}L{9 * markScale} {-9 * markScale}" />
+  {#if flight.dropped}<path class="slash" d="M{-9 * markScale} {9 * markScale}L{9 * markScale} {-9 * markScale}" />{/if}
 </g>
 
 <style>

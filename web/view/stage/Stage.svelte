@@ -13,12 +13,13 @@ import {
   WATER_PAD,
 } from "../../geometry/ring_layout.ts";
 import { wallsBetween } from "../../geometry/wall.ts";
-import { isUp, isVoter, troubleBetween } from "../../../core/cluster/reading.ts";
+import { troubleBetween } from "../../../core/cluster/reading.ts";
 import { linkState } from "../../../core/cluster/links.ts";
 import { inNextTask } from "../../state/next_task.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import ClientBox, { clientPlace } from "./ClientBox.svelte";
 import DiskGauge from "./DiskGauge.svelte";
+import { gradually } from "./gradually.svelte.ts";
 import HealButton from "./HealButton.svelte";
 import Link from "./Link.svelte";
 import MemberGlyph from "./MemberGlyph.svelte";
@@ -39,18 +40,16 @@ interface Props {
 }
 let { form, reserve = 0, run, children }: Props = $props();
 
+const NEW_MARKS_PER_FRAME = 4;
+
 const page = getPage();
 const session = getSession();
 let width = $state(0);
 let height = $state(0);
 
 const wideForm = $derived(form === "desktop" || form === "tablet");
-const members = $derived(session.members);
-// A new frame arrives with every message. `steady` keeps values that did not change, so that they are not drawn
-// again.
-const outside = $derived.by(
-  steady(() => members.flatMap((member, index) => (isVoter(session.frame, member) ? [] : [index]))),
-);
+const { members, cuts, troubles } = $derived(session.topology);
+const outside = $derived(members.flatMap(({ isVoter }, index) => (isVoter ? [] : [index])));
 const hasCard = $derived(
   run === undefined && (session.questions.asked ?? session.story ?? session.followed) != null,
 );
@@ -92,7 +91,7 @@ const shores = $derived.by(
         key: group.indexes.join(" "),
         quorum: group === quorumGroup,
         places: group.indexes
-          .filter((index) => isUp(members[index]!) && !outside.includes(index))
+          .filter((index) => members[index]!.isUp && members[index]!.isVoter)
           .map((index) => layout.places[index]!),
       }))
       .filter((shore) => shore.places.length > 0)
@@ -119,21 +118,10 @@ const waterLabel = $derived.by(() => {
 });
 
 // The state of links changes seldom, the messages on them change all the time: the two are derived separately.
-const cuts = $derived(session.frame.cuts);
-const troubles = $derived(session.frame.troubles);
-const ends = $derived.by(
-  steady(() =>
-    members.map((member) => ({
-      id: member.id,
-      name: member.name,
-      dead: !isUp(member) && member.state !== "paused",
-    }))
-  ),
-);
 const links = $derived.by(
   steady(() =>
-    ends.flatMap((a, aIndex) =>
-      ends.slice(aIndex + 1).map((b, offset) => ({
+    members.flatMap((a, aIndex) =>
+      members.slice(aIndex + 1).map((b, offset) => ({
         key: `${a.id} ${b.id}`,
         a: a.name,
         b: b.name,
@@ -141,7 +129,7 @@ const links = $derived.by(
         to: layout.places[aIndex + 1 + offset]!,
         state: linkState(cuts, a.id, b.id),
         quality: troubleBetween({ troubles }, a.id, b.id),
-        dead: a.dead || b.dead,
+        dead: [a, b].some(({ isUp, isPaused }) => !isUp && !isPaused),
       }))
     )
   ),
@@ -158,20 +146,17 @@ const active = $derived.by(
   }),
 );
 
-const bundles = $derived.by(
-  steady(() =>
-    session.tooFast ? [] : bundleFlights(session.frame.flights).flatMap((bundle) => {
-      const fromIndex = indexOf.get(bundle.lead.from);
-      const toIndex = indexOf.get(bundle.lead.to);
-      if (fromIndex === undefined || toIndex === undefined) return [];
-      const from = layout.places[fromIndex]!;
-      const to = layout.places[toIndex]!;
-      return [
-        { ...bundle, from, to, stopAt: bundle.lead.dropped ? stopShare(from, to, walls, layout) : 1 },
-      ];
-    })
-  ),
+const bundles = $derived(
+  session.tooFast ? [] : bundleFlights(session.frame.flights).flatMap((bundle) => {
+    const from = layout.places[indexOf.get(bundle.lead.from) ?? -1];
+    const to = layout.places[indexOf.get(bundle.lead.to) ?? -1];
+    if (from === undefined || to === undefined) return [];
+    return [{ ...bundle, from, to, stopAt: bundle.lead.dropped ? stopShare(from, to, walls, layout) : 1 }];
+  }),
 );
+
+const entering = gradually<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
+const drawnBundles = $derived(session.still ? bundles : entering(bundles));
 
 let svg: SVGSVGElement | undefined = $state();
 
@@ -228,7 +213,7 @@ $effect(() => {
         </g>
       {/each}
       {#if wideForm}<ClientBox {layout} {areas} {width} {height} />{/if}
-      {#each bundles as bundle (bundle.key)}
+      {#each drawnBundles as bundle (bundle.key)}
         <Message
           flight={bundle.lead}
           count={bundle.count}
@@ -239,7 +224,7 @@ $effect(() => {
           stopAt={bundle.stopAt}
           {markScale} />
       {/each}
-      {#each members as member, index (member.id)}{#if index < drawnCount}<MemberGlyph
+      {#each session.members as member, index (member.id)}{#if index < drawnCount}<MemberGlyph
             {member}
             {index}
             {layout}
@@ -251,7 +236,7 @@ $effect(() => {
       {#if svg && form !== "hero"}<StageStroke {layout} {svg} />{/if}
     {/if}
   </svg>
-  {#if width > 0 && wideForm && session.frame.cuts.length > 0}<HealButton
+  {#if width > 0 && wideForm && cuts.length > 0}<HealButton
       ends={walls[0]?.ends ?? []}
       {areas}
       {width}

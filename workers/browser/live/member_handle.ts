@@ -20,6 +20,7 @@ import type {
   MemberStart,
   WatchNews,
 } from "./member_protocol.ts";
+import { withChange } from "./view_change.ts";
 import { workerError } from "../reasons.ts";
 import { Failure, type Reason } from "../../../core/base/reason.ts";
 import { REASONS } from "../../../core/cluster/reasons.ts";
@@ -250,7 +251,7 @@ export class MemberHandle {
   #take(report: MemberReport): void {
     switch (report.kind) {
       case "batch":
-        this.#view = report.view;
+        this.#view = withChange(this.#view, report.view);
         this.#viewAtMs = report.viewAtMs;
         this.#dropped = report.dropped;
         if (!this.isReachable) this.#set("running", null);

@@ -5,10 +5,10 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "../../../core/m
 import type { RecordedStart } from "../../../core/member/journal/member_journal.ts";
 import type { JournalStep } from "../../../core/member/journal/member_recorder.ts";
 import type { TraceEvent } from "../../../core/member/trace.ts";
-import type { MemberView } from "../../../core/member/view/view.ts";
 import type { ClusterPlan } from "../../../core/cluster/plan.ts";
 import type { DiskTrouble, Flight } from "../../../core/cluster/frame.ts";
 import type { ListedMember } from "../../../core/cluster/member_list.ts";
+import type { ViewChange } from "./view_change.ts";
 import type { NetworkState } from "./link_state.ts";
 import type { ClockNotice } from "../virtual_clock.ts";
 import type { Reason } from "../../../core/base/reason.ts";
@@ -76,7 +76,7 @@ export type MemberReport =
   | { readonly kind: "stopped"; readonly why: Reason }
   | {
     readonly kind: "batch";
-    readonly view: MemberView;
+    readonly view: ViewChange;
     readonly viewAtMs: number;
     readonly events: readonly TimedEvent[];
     readonly flights: readonly Flight[];

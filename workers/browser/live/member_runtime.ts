@@ -16,6 +16,8 @@ import {
 import type { RecordedStart } from "../../../core/member/journal/member_journal.ts";
 import { MemberRecorder } from "../../../core/member/journal/member_recorder.ts";
 import { LightLog } from "../../../core/member/values/light_log.ts";
+import type { MemberView } from "../../../core/member/view/view.ts";
+import { changeOf } from "./view_change.ts";
 import { VirtualTimers } from "./virtual_timers.ts";
 import { BroadcastNetwork } from "./broadcast_network.ts";
 import { type DiskTrouble, type Flight, SOUND_DISK } from "../../../core/cluster/frame.ts";
@@ -76,6 +78,7 @@ export class MemberRuntime implements MemberControl {
   /** Reports that the page has not confirmed yet. While there are any, events are collected for the next report. */
   #untakenCount = 0;
   #isReportDue = false;
+  #reported: MemberView | null = null;
   #events: TimedEvent[] = [];
   #flights: Flight[] = [];
   #lost: string[] = [];
@@ -284,7 +287,10 @@ export class MemberRuntime implements MemberControl {
     [this.#events, this.#flights, this.#lost] = [[], [], []];
     const viewAtMs = this.#clock!.now();
     this.#sendToHistorian({ kind: "page", steps: recorder.take(), flights, lost });
-    this.#post({ kind: "batch", view: member.view(), viewAtMs, events, flights, lost, dropped });
+    const before = this.#reported;
+    this.#reported = member.view();
+    const view = changeOf(before, this.#reported);
+    this.#post({ kind: "batch", view, viewAtMs, events, flights, lost, dropped });
   }
 
   /** Sends the last reports: the events until now, then the reason for the end. */

@@ -1,0 +1,28 @@
+// What changes seldom from frame to frame: who the members are, and who reaches whom. Most of the stage is drawn from it.
+
+import type { MemberId } from "../../core/base/ids.ts";
+import type { ClusterFrame } from "../../core/cluster/frame.ts";
+import { type Connectivity, connectivity, isUp, isVoter } from "../../core/cluster/reading.ts";
+
+export interface Topology extends Pick<ClusterFrame, "cuts" | "troubles"> {
+  readonly members: readonly {
+    readonly id: MemberId;
+    readonly name: string;
+    readonly isVoter: boolean;
+    readonly isUp: boolean;
+    readonly isPaused: boolean;
+  }[];
+  readonly connectivity: Connectivity;
+}
+
+export function topologyOf(frame: ClusterFrame): Topology {
+  const { cuts, troubles } = frame;
+  const members = frame.members.map((member) => ({
+    id: member.id,
+    name: member.name,
+    isVoter: isVoter(frame, member),
+    isUp: isUp(member),
+    isPaused: member.state === "paused",
+  }));
+  return { cuts, troubles, members, connectivity: connectivity(frame) };
+}
