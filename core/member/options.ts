@@ -113,7 +113,8 @@ export interface MemberOptions {
   readonly reportsSnapshots: boolean;
   /**
    * Whether a follower that needs a snapshot gets the present state, as from etcd, and not the snapshot on disk. The state names
-   * a member that was added since, and leaves it few entries to apply.
+   * a member that was added since, and leaves it few entries to apply. Then the log in memory need not reach back to the
+   * snapshot on disk either, and keeps only what a peer may still need.
    */
   readonly sendsPresentState: boolean;
   /**

@@ -464,7 +464,7 @@ export class Consensus {
   }
 
   #applyAll(entries: readonly Entry[]): void {
-    const target = this.#applyTarget();
+    const target = this.#applyTarget(), appliedBefore = this.#machine.applied;
     for (let i = 0; i < entries.length; i++) {
       const isOver = i > 0 && this.#pace.left <= 0;
       const steps = isOver ? "later" : applyEntry(entries[i]!, target, entries.length - i <= SEEN_COUNT_MAX);
@@ -475,6 +475,7 @@ export class Consensus {
     const index = this.#machine.applied;
     this.#raft.applied(index);
     this.#outbox.trace({ kind: "applied", index, revision: this.#machine.kv.revision });
+    this.#snapshots.shortenLog(appliedBefore, index, this.#raft);
     if (this.#options.snapshotsWaitForDisk && this.#writes.savesSnapshot) return;
     this.#snapshots.takeIfDue(this.#machine, this.#raft);
   }
@@ -494,11 +495,11 @@ export class Consensus {
 
   #send(message: Message): void {
     if (message.kind === "snapshot") {
-      message = {
-        ...message,
-        snapshot: this.#snapshots.toSend(message.snapshot!, this.#machine, this.#raft),
-      };
-      this.#snapshots.onSending(message.to, message.snapshot!.meta.index, this.#state.tick);
+      const snapshot = this.#snapshots.toSend(message.snapshot!, this.#machine, this.#raft);
+      // Raft tries again after the follower's next answer.
+      if (snapshot === null) return this.#raft.reportSnapshot(message.to, false);
+      message = { ...message, snapshot };
+      this.#snapshots.onSending(message.to, snapshot.meta.index, this.#state.tick);
     }
     this.#outbox.push({ kind: "send", message });
   }
@@ -574,6 +575,9 @@ export class Consensus {
   }
 
   #raftHost(): RaftHost {
-    return { codec: confChangeCodec, latestSnapshot: () => this.#snapshots.latest };
+    return {
+      codec: confChangeCodec,
+      latestSnapshot: () => this.#snapshots.offered(this.#machine, this.#raft),
+    };
   }
 }

@@ -6,9 +6,10 @@
 
 import { describeState, type LiveOf, mapOf, plain, savedAs, type SavedOf } from "../../base/state.ts";
 import { assert } from "../../base/assert.ts";
+import { EMPTY_BYTES } from "../../base/bytes.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { Raft } from "../raft/raft.ts";
-import type { Snapshot } from "../raft/types.ts";
+import type { Snapshot, SnapshotMeta } from "../raft/types.ts";
 import type { MemberOptions } from "../options.ts";
 import type { WalIdentity } from "../wal/segment.ts";
 import type { Outbox } from "../outbox.ts";
@@ -32,6 +33,9 @@ export interface SnapshotsState extends SavedOf<typeof STATE> {
   readonly snapshotSavingSteps?: number;
 }
 
+/** The log in memory is shortened each time that so many more entries are applied. */
+const SHORTENING_ENTRIES = 1_000;
+
 const NONE: readonly MemberId[] = [];
 
 export class Snapshots {
@@ -45,6 +49,7 @@ export class Snapshots {
     this.#options = options;
     this.#outbox = outbox;
     this.#state = STATE.load(from);
+    if (this.#state.latest !== null) this.#keep(this.#state.latest);
     if (from.snapshotSavingSteps !== undefined) {
       const snapshot = heldSnapshot(from.snapshotToSave!);
       this.#state.unsaved = null;
@@ -78,10 +83,21 @@ export class Snapshots {
     const since = Math.max(this.latestIndex, this.#state.unsaved?.meta.index ?? 0);
     if (applied - since < this.#options.snapshotCount || this.#state.unsaved || this.#saving) return;
     if (machine.kv.isCompacting) return;
-    const snapshot = presentSnapshot(machine, raft);
+    const snapshot = snapshotOf(machine, presentMeta(machine, raft));
     if (piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
     else this.#saving = new SnapshotSaving(snapshot, walIdentityOf(this.#options));
     this.#outbox.trace({ kind: "snapshot", index: applied, what: "taken", peer: null });
+  }
+
+  /**
+   * Removes applied entries from memory before the next snapshot on disk: the usual 100,000 would take a quarter of a member's
+   * memory. `catchUpEntries` of them stay, and on a leader all that a peer lacks.
+   */
+  shortenLog(appliedBefore: LogIndex, applied: LogIndex, raft: Raft): void {
+    const isDue = Math.floor(applied / SHORTENING_ENTRIES) > Math.floor(appliedBefore / SHORTENING_ENTRIES);
+    if (!isDue || !this.#options.sendsPresentState) return;
+    const matches = Array.from(raft.status().progress.values(), ({ match }) => match);
+    raft.compact(Math.min(applied - this.#options.catchUpEntries, ...matches));
   }
 
   /** Takes out the snapshot that waits to be written. */
@@ -100,7 +116,7 @@ export class Snapshots {
   onSaved(snapshot: Snapshot): boolean {
     if (this.#saving?.snapshot === snapshot) this.#saving = null;
     if (snapshot.meta.index <= this.latestIndex) return false;
-    this.#state.latest = snapshot;
+    this.#keep(snapshot);
     return true;
   }
 
@@ -109,7 +125,7 @@ export class Snapshots {
     const { index } = snapshot.meta;
     const machine = machineOf(snapshot);
     assert(machine !== null, `the leader's snapshot at index ${index} cannot be read`);
-    this.#state.latest = withoutBytes(snapshot, machine);
+    this.#keep(withoutBytes(snapshot, machine));
     // An own snapshot that still waits for the disk is older than this one.
     this.#state.unsaved = null;
     this.#saving = null;
@@ -117,10 +133,26 @@ export class Snapshots {
     return machine;
   }
 
-  /** What a follower gets in the place of the snapshot that Raft has chosen. */
-  toSend(chosen: Snapshot, machine: StateMachine, raft: Raft): Snapshot {
-    const isNewer = machine.applied > chosen.meta.index && !machine.kv.isCompacting;
-    return this.#options.sendsPresentState && isNewer ? presentSnapshot(machine, raft) : chosen;
+  /** Where no follower gets it, its state is let go: that holds an index of all keys, and history that is compacted later. */
+  #keep(snapshot: Snapshot): void {
+    this.#state.latest = this.#options.sendsPresentState
+      ? { meta: snapshot.meta, data: EMPTY_BYTES }
+      : snapshot;
+  }
+
+  /** What Raft may send to a follower. The present state has no data yet: `toSend` makes it. */
+  offered(machine: StateMachine, raft: Raft): Snapshot | null {
+    return this.#options.sendsPresentState
+      ? { meta: presentMeta(machine, raft), data: EMPTY_BYTES }
+      : this.latest;
+  }
+
+  /** What a follower gets for the offered snapshot; null when the present state cannot be sent now. */
+  toSend(offered: Snapshot, machine: StateMachine, raft: Raft): Snapshot | null {
+    if (!this.#options.sendsPresentState) return offered;
+    return machine.kv.isCompacting || raft.role !== "leader"
+      ? null
+      : snapshotOf(machine, presentMeta(machine, raft));
   }
 
   onSending(peer: MemberId, index: LogIndex, tick: number): void {
@@ -147,9 +179,8 @@ export class Snapshots {
   }
 }
 
-function presentSnapshot(machine: StateMachine, raft: Raft): Snapshot {
-  const { applied } = machine;
-  return snapshotOf(machine, { index: applied, term: raft.termAt(applied)!, confState: raft.config });
+function presentMeta({ applied }: StateMachine, raft: Raft): SnapshotMeta {
+  return { index: applied, term: raft.termAt(applied)!, confState: raft.config };
 }
 
 function walIdentityOf({ clusterId, id }: MemberOptions): WalIdentity {

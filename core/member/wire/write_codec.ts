@@ -60,7 +60,7 @@ const NO_ID = "0".repeat(16);
 const AT_ONCE = new Pace(Infinity);
 
 const writer = new ProtoWriter();
-/** The log keeps a hundred thousand entries in memory. */
+/** The log keeps thousands of entries in memory. */
 const ENTRIES = new SharedBuffer();
 
 /**

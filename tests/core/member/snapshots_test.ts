@@ -1,10 +1,12 @@
-// A member's own snapshot and its leader's, both on their way to the disk.
+// Snapshots on their way to the disk and to a follower, and the log that they replace.
 
 import assert from "node:assert/strict";
 import { StateMachine } from "../../../core/member/replication/state_machine.ts";
 import type { Entry } from "../../../core/member/raft/types.ts";
 import { message } from "../../../core/member/raft/message.ts";
-import { A, B, ManualMember, optionsOf, recoveryOf } from "./manual_member.ts";
+import { utf8 } from "../../../core/base/bytes.ts";
+import { putRequest } from "../../../core/member/kv/requests.ts";
+import { A, B, C, ManualMember, optionsOf, recoveryOf } from "./manual_member.ts";
 
 const TERM = 5;
 const SNAPSHOT_COUNT = 10;
@@ -40,4 +42,36 @@ Deno.test("a member drops its own snapshot when its leader's is written first", 
   const again = recoveryOf(hands.options, hands.disk);
   assert(again.kind === "running");
   assert.equal(again.member.view().recovered.snapshotIndex, meta.index);
+});
+
+Deno.test("a leader forgets entries that all peers have, and sends its present state to one that lacks them later", () => {
+  const hands = new ManualMember(optionsOf(3, { sendsPresentState: true, catchUpEntries: 100 }));
+  hands.send({ kind: "campaign" });
+  const hear = (from, fields) => hands.receive(message({ from, to: A, term: hands.member.term, ...fields }));
+  hear(B, { kind: "preVoteReply", term: hands.member.term + 1 });
+  hear(B, { kind: "voteReply" });
+  const write = (peers) => {
+    hands.sendTogether(Array.from({ length: 1000 }, (_, i) => putRequest({ key: utf8(`k${i}`) })));
+    for (const peer of peers) hear(peer, { kind: "appendReply", index: hands.member.lastIndex });
+  };
+
+  write([B]);
+  assert.equal(hands.member.firstIndex, 1, "C lacks all entries");
+  write([C, B]);
+  write([C, B]);
+  const { firstIndex, applied, snapshotIndex } = hands.member;
+  assert(firstIndex > 2000 && firstIndex <= applied - 99, `the log begins at ${firstIndex}`);
+  assert.equal(snapshotIndex, 0);
+
+  // In the next term, C turns out to lack entries: as far as this leader knows, it may have none.
+  hear(B, { kind: "timeoutNow", term: hands.member.term + 1 });
+  hear(B, { kind: "voteReply" });
+  const probe = hands.sentTo(C).findLast(({ kind }) => kind === "append");
+  hear(C, { kind: "appendReply", reject: true, index: probe.index, rejectHint: 0 });
+  const { meta, data } = hands.sentTo(C).find(({ kind }) => kind === "snapshot").snapshot;
+  assert.equal(meta.index, applied);
+  assert.equal(StateMachine.decode(data, meta.index).kv.revision, 3001);
+
+  const again = recoveryOf(hands.options, hands.disk);
+  assert.equal(again.member.lastIndex, hands.member.lastIndex);
 });
