@@ -39,7 +39,7 @@ import {
   LINK_HEARTBEAT,
   SILENCE_MS_MAX,
 } from "./peer_frames.ts";
-import { CommitNotice } from "./commit_notice.ts";
+import { AppendPace } from "./append_pace.ts";
 import { EntryPace } from "./entry_pace.ts";
 import { askLeader } from "./leader_requests.ts";
 import { openPeerStream, type PeerStream } from "./peer_stream.ts";
@@ -96,7 +96,7 @@ export class PeerLink {
   #outgoing: net.Socket | null = null;
   #batch: Uint8Array[] = [];
   #batchBytes = 0;
-  readonly #commitNotice = new CommitNotice((notice) => this.send(encodeMessage(notice)));
+  readonly #appendPace = new AppendPace((append) => this.send(encodeMessage(append)));
   readonly #entryPace: EntryPace | null;
   /** The stream that this member has dialled. */
   #incoming: PeerStream | null = null;
@@ -176,9 +176,9 @@ export class PeerLink {
     this.#batchBytes += LENGTH_BYTES + frame.length;
   }
 
-  /** Sends entries at once. An append without any may wait a moment for the next one. */
+  /** An append may wait a moment for the next one. */
   sendAppend(append: Message): void {
-    if (!this.#commitNotice.hold(append)) this.send(encodeMessage(append));
+    this.#appendPace.add(append);
   }
 
   /** The peer has dialled. Messages go over this socket from now on, as chunks. A second dial replaces the first. */
@@ -199,7 +199,7 @@ export class PeerLink {
   /** Resolves when the peer was told that the stream ends. etcd logs an error when a stream breaks off. */
   close(): Promise<void> {
     this.#closed = true;
-    this.#commitNotice.clear();
+    this.#appendPace.clear();
     this.#entryPace?.clear();
     clearInterval(this.#heartbeatTimer);
     if (this.#redialTimer !== null) clearTimeout(this.#redialTimer);
@@ -284,7 +284,7 @@ export class PeerLink {
     if (frames === null) return this.#hangUp("it sent a frame larger than the limit");
     for (const frame of frames) {
       if (isLinkHeartbeat(frame)) continue;
-      this.#commitNotice.onFrame(frame);
+      this.#appendPace.onFrame(frame);
       this.#entryPace?.onFrame(frame);
       this.#context.events.onFrame(frame);
     }
