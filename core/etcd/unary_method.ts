@@ -15,13 +15,15 @@ import {
 import type { EtcdError } from "../base/etcd_error.ts";
 import { type Steps, withoutSteps } from "../base/steps.ts";
 import type { ClientRequest } from "../member/io.ts";
+import type { ResponseOp } from "../member/kv/requests.ts";
 import { messageFromJson } from "../member/wire/json_reading.ts";
 import type { WireHeader } from "../member/wire/kv_messages.ts";
+import { encodeResponse } from "../member/wire/kv_responses.ts";
 import type { LargeMessage } from "../member/wire/large_message.ts";
 import { decodeOrExplain, type Malformed } from "../member/wire/malformed.ts";
 import { ProtoReader } from "../member/wire/proto_cursor.ts";
 import { pathOf } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, type ResultKind, type ResultOf, resultOf } from "./answers.ts";
+import { type Answer, headerOf, type ResultOf, resultOf } from "./answers.ts";
 
 /** A request with a password, which the host hashes or compares before the member gets it. */
 export interface PasswordRequest {
@@ -82,24 +84,32 @@ export function unary<In extends DescMessage, Out extends DescMessage>(
 }
 
 /**
- * A method on keys: its request is read in place, and its response may be large. JSON becomes a message first, so that
+ * A method on keys: its request is read and its response written without the library, and the response may be large. JSON becomes a message first, so that
  * there is one reader.
  * @param kind of the result, which the other two functions take with the response's header.
  */
-export function unaryInPlace<In extends DescMessage, Out extends DescMessage, Kind extends ResultKind>(
+export function unaryInPlace<
+  In extends DescMessage,
+  Out extends DescMessage,
+  Kind extends ResponseOp["kind"],
+>(
   method: DescMethodUnary<In, Out>,
   read: (reader: ProtoReader) => ServiceRequest,
   kind: Kind,
   toMessage: (result: ResultOf<Kind>, header: WireHeader) => MessageInitShape<Out>,
-  toLarge: (result: ResultOf<Kind>, header: WireHeader) => ReturnType<ToLarge>,
+  toLarge: (result: ResultOf<Kind>, header: () => WireHeader) => ReturnType<ToLarge>,
 ): EtcdMethod {
-  return methodOf(method, {
+  const generic = methodOf(method, {
     fromBytes: (bytes) => read(new ProtoReader(bytes)),
     fromJson: (json) => read(new ProtoReader(toBinary(method.input, messageFromJson(method.input, json)))),
   }, {
     toMessage: (answer) => toMessage(resultOf(answer, kind), headerOf(answer)),
-    toLarge: (answer) => toLarge(resultOf(answer, kind), headerOf(answer)),
+    toLarge: (answer) => toLarge(resultOf(answer, kind), () => headerOf(answer)),
   });
+  return {
+    ...generic,
+    writeResponse: (answer) => encodeResponse(resultOf(answer, kind) as ResponseOp, answer.header),
+  };
 }
 
 function methodOf<In extends DescMessage, Out extends DescMessage>(

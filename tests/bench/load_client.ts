@@ -28,6 +28,7 @@ export interface LoadResult {
   readonly count: number;
 }
 
+const NO_TIMER = { timeoutMs: Infinity };
 const KEY_COUNT = 10_000;
 /** As in etcd's usual benchmarks. */
 const VALUE_BYTES = 256;
@@ -40,6 +41,8 @@ const MESSAGES_BYTES_MAX = 64 * 1024 * 1024;
 export const PUTS = putsOf(VALUE_BYTES);
 /** Linearizable, as a client's reads are by default. */
 export const READS = callsOf(KV.method.range, (key) => ({ key }));
+/** Answered by the member alone. */
+export const SERIALIZABLE_READS = callsOf(KV.method.range, (key) => ({ key, serializable: true }));
 
 /** Puts of values of this size. */
 export function putsOf(valueBytes: number): Calls {
@@ -77,7 +80,7 @@ export async function load(options: LoadOptions): Promise<LoadResult> {
     await Promise.all(Array.from({ length: clientCount }, async (_, client) => {
       const connection = connections[client % connectionCount]!;
       for (let sent = start; sent < end;) {
-        await connection.raw(path, messages[next++ % messages.length]!);
+        await connection.raw(path, messages[next++ % messages.length]!, NO_TIMER);
         const answered = performance.now();
         latencies.push(answered - sent);
         sent = answered;

@@ -1,4 +1,4 @@
-// Benchmarks of the TCP members: puts and linearizable reads per second through gRPC, their latency and the processor time
+// Benchmarks of the TCP members: puts, linearizable and serializable reads per second through gRPC, their latency and the processor time
 // that the members spend on each, the interruption after the leader is killed, how soon a member is ready and how much
 // memory it takes. With `--with-etcd` the real etcd runs the same benchmarks in turn with it, in short rounds, so that
 // whatever else the machine does meets both. The figures are the medians of the rounds, and the ratio is the median of the
@@ -7,7 +7,7 @@
 //   deno run -A tests/bench/tcp_bench.ts [--seconds 3] [--members 1,3] [--clients 1,16,128] [--with-etcd]
 
 import { BenchCluster, ETCD, FLOTILLA } from "./bench_cluster.ts";
-import { type Calls, load, PUTS, READS } from "./load_client.ts";
+import { type Calls, load, PUTS, READS, SERIALIZABLE_READS } from "./load_client.ts";
 
 const ROUND_COUNT = 5;
 /** Members run for weeks, and JavaScript is compiled for speed only after it has run some thousand times. */
@@ -20,7 +20,10 @@ const withEtcd = Deno.args.includes("--with-etcd");
 
 const PRODUCTS = withEtcd ? [FLOTILLA, ETCD] : [FLOTILLA];
 
-const LOADS: readonly (readonly [what: string, calls: Calls])[] = [["puts", PUTS], ["reads", READS]];
+const LOADS: readonly (readonly [what: string, calls: Calls])[] = [["puts", PUTS], ["reads", READS], [
+  "serializable reads",
+  SERIALIZABLE_READS,
+]];
 
 /** The figures of one row: those of a round for each product, in the order of PRODUCTS. */
 type Rounds = number[][];

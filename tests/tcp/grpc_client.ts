@@ -6,16 +6,18 @@ import { Buffer } from "node:buffer";
 import net from "node:net";
 import { create, type DescMessage, type DescMethodUnary, fromBinary, toBinary } from "@bufbuild/protobuf";
 import type { MessageInitShape, MessageShape } from "@bufbuild/protobuf";
+import { readUint32 } from "../../core/base/big_endian.ts";
+import { frameOf } from "../../workers/deno/grpc/grpc_wire.ts";
 import {
   FLAG,
   type Frame,
   frame,
   FrameSplitter,
   INITIAL_WINDOW_BYTES,
+  joinFrames,
   numberFrame,
   PAYLOAD_BYTES_MAX,
   PREFACE,
-  readUint32,
   SETTING,
   settingsFrame,
   TYPE,
@@ -42,7 +44,7 @@ interface Call {
   /** The part of the request that the flow-control windows hold back. */
   unsent: Uint8Array;
   sendWindow: number;
-  timer: ReturnType<typeof setTimeout>;
+  timer: ReturnType<typeof setTimeout> | undefined;
 }
 
 const UNAVAILABLE = 14;
@@ -54,12 +56,13 @@ export class GrpcClient {
   readonly #cutter = new FrameSplitter();
   readonly #decoder = new HpackDecoder();
   readonly #calls = new Map<number, Call>();
+  readonly #blocks = new Map<string, Uint8Array>();
   readonly #authority: string;
   #nextStreamId = 1;
   #sendWindow = INITIAL_WINDOW_BYTES;
   #initialStreamWindow = INITIAL_WINDOW_BYTES;
   #receivedBytes = 0;
-  #outgoing: Uint8Array[] = [];
+  #outgoing: (Frame | Uint8Array)[] = [];
   #closed = false;
 
   /** @param endpoint "127.0.0.1:2379" */
@@ -103,10 +106,8 @@ export class GrpcClient {
       if (this.#closed) return reject(new GrpcError(UNAVAILABLE, "connection closed"));
       const id = this.#nextStreamId;
       this.#nextStreamId += 2;
-      const unsent = Buffer.alloc(5 + message.length);
-      unsent.writeUInt32BE(message.length, 1);
-      unsent.set(message, 5);
-      const timer = setTimeout(() => {
+      const unsent = frameOf(message);
+      const timer = timeoutMs === Infinity ? undefined : setTimeout(() => {
         this.#write(numberFrame(TYPE.resetStream, id, 8));
         this.#end(id)?.reject(new GrpcError(DEADLINE_EXCEEDED, "no answer in time"));
       }, timeoutMs);
@@ -121,18 +122,29 @@ export class GrpcClient {
         timer,
       };
       this.#calls.set(id, call);
-      const block = hpackEncode([
-        [":method", "POST"],
-        [":scheme", "http"],
-        [":path", path],
-        [":authority", this.#authority],
-        ["content-type", "application/grpc"],
-        ["te", "trailers"],
-        ...headers,
-      ]);
-      this.#write(frame(TYPE.headers, FLAG.endHeaders, id, block));
+      this.#write({
+        type: TYPE.headers,
+        flags: FLAG.endHeaders,
+        streamId: id,
+        payload: this.#blockOf(path, headers),
+      });
       this.#pump(id, call);
     });
+  }
+
+  /** Encoded once for each path, so that a benchmark's clients take little time from the members beside them. */
+  #blockOf(path: string, headers: readonly Header[]): Uint8Array {
+    const block = (headers.length === 0 && this.#blocks.get(path)) || hpackEncode([
+      [":method", "POST"],
+      [":scheme", "http"],
+      [":path", path],
+      [":authority", this.#authority],
+      ["content-type", "application/grpc"],
+      ["te", "trailers"],
+      ...headers,
+    ]);
+    if (headers.length === 0) this.#blocks.set(path, block);
+    return block;
   }
 
   close(): void {
@@ -216,15 +228,15 @@ export class GrpcClient {
       call.sendWindow -= length;
       this.#sendWindow -= length;
       const flags = length === call.unsent.length ? FLAG.endStream : 0;
-      this.#write(frame(TYPE.data, flags, id, call.unsent.subarray(0, length)));
+      this.#write({ type: TYPE.data, flags, streamId: id, payload: call.unsent.subarray(0, length) });
       call.unsent = call.unsent.subarray(length);
     }
   }
 
-  #write(bytes: Uint8Array): void {
+  #write(bytes: Frame | Uint8Array): void {
     if (this.#outgoing.length === 0) {
       queueMicrotask(() => {
-        const all = Buffer.concat(this.#outgoing);
+        const all = joinFrames(this.#outgoing);
         this.#outgoing = [];
         if (!this.#closed) this.#socket.write(all);
       });

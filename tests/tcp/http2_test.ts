@@ -8,6 +8,7 @@ import {
   frame,
   FrameSplitter,
   headerFrames,
+  joinFrames,
   PAYLOAD_BYTES_MAX,
   TYPE,
 } from "../../workers/deno/http2/frames.ts";
@@ -48,6 +49,27 @@ Deno.test("a header block decodes to what was encoded, whatever its length", () 
   assert.deepEqual(new HpackDecoder().decode(hpackEncode(headers)), headers);
 });
 
+Deno.test("a block that repeats the last one means the same only while the table is unchanged", () => {
+  const decoder = new HpackDecoder();
+  const kept = (value: string) =>
+    hpackEncode([["token", value]]).map((byte, at) => at === 0 ? byte | 0x40 : byte);
+  const newest = fromHex("be"), secondNewest = fromHex("bf");
+  const blocks = [
+    kept("a"),
+    newest,
+    newest,
+    kept("b"),
+    newest,
+    kept("b"),
+    kept("b"),
+    fromHex("c0"),
+    secondNewest,
+  ];
+
+  assert.equal(blocks.map((block) => decoder.decodeToMap(block)!.get("token")).join(""), "aaabbbbbb");
+  assert.equal(decoder.decodeToMap(fromHex("c1"))!.get("token"), "a");
+});
+
 Deno.test("the table drops its oldest headers when it is full", () => {
   const decoder = new HpackDecoder();
   const kept = (name: string) => {
@@ -85,7 +107,7 @@ Deno.test("malformed header blocks are rejected", () => {
 Deno.test("a header block that is larger than a frame continues in further frames", () => {
   const block = new Uint8Array(2 * PAYLOAD_BYTES_MAX + 1).map((_, i) => i & 0xff);
 
-  const frames = new FrameSplitter().take(headerFrames(FLAG.endStream, 7, block))!;
+  const frames = new FrameSplitter().take(joinFrames(headerFrames(FLAG.endStream, 7, block)))!;
 
   assert.deepEqual(frames.map(({ type, flags, streamId }) => [type, flags, streamId]), [
     [TYPE.headers, FLAG.endStream, 7],

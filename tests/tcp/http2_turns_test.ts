@@ -9,6 +9,7 @@ import {
   FLAG,
   FrameSplitter,
   headerFrames,
+  joinFrames,
   PREFACE,
   SETTING,
   settingsFrame,
@@ -70,7 +71,7 @@ function requests(first: number, count = REQUEST_COUNT): Uint8Array {
   return new Uint8Array(
     Array.from({ length: count }, (_, i) => {
       const block = hpackEncode([[":method", "GET"], [":path", `/${first + i}`]]);
-      return [...headerFrames(FLAG.endStream, 2 * (first + i) + 1, block)];
+      return [...joinFrames(headerFrames(FLAG.endStream, 2 * (first + i) + 1, block))];
     }).flat(),
   );
 }

@@ -9,13 +9,14 @@
 // Numbers are big-endian. Leases are sorted by id, records by revision. The keys of each lease are not written, because
 // the records hold the lease ids.
 
+import { readUint32, readUint64, writeUint32, writeUint64 } from "../../base/big_endian.ts";
 import { inEqualPieces, toHex, writeHex } from "../../base/bytes.ts";
 import { crc32cOfPart, joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
 import { Pace, runToEnd, type Steps } from "../../base/steps.ts";
 import type { Lease } from "./lease_store.ts";
 import type { KvRecord } from "./record.ts";
 import { endOfRecord, readRecord, RECORD_HEADER_BYTES } from "./record_page.ts";
-import { FIRST_REVISION, readUint32, readUint64, writeUint32, writeUint64 } from "./revision.ts";
+import { FIRST_REVISION } from "./revision.ts";
 import type { KvTables } from "./tables.ts";
 import { type HistoryHead, STEP_RECORDS, TablesBuilder } from "./tables_builder.ts";
 

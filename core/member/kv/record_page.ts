@@ -4,10 +4,11 @@
 //   main:8 sub:8 isDeletion:1 size:4 mvccpb.KeyValue      (numbers are big-endian)
 
 import { violated } from "../../base/assert.ts";
+import { readUint32, readUint64, writeUint32, writeUint64 } from "../../base/big_endian.ts";
 import { EMPTY_BYTES, equalBytes } from "../../base/bytes.ts";
 import type { Revision } from "../../base/ids.ts";
 import { KvRecord } from "./record.ts";
-import { readUint32, readUint64, type RevisionPlace, writeUint32, writeUint64 } from "./revision.ts";
+import type { RevisionPlace } from "./revision.ts";
 
 export const RECORD_HEADER_BYTES = 8 + 8 + 1 + 4;
 /** Where a header has the size of what follows it. */

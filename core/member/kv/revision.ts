@@ -2,6 +2,7 @@
 // transaction. Its encoding is etcd's key in the "key" bucket, which sorts in the same order.
 
 import { assert } from "../../base/assert.ts";
+import { writeUint64 } from "../../base/big_endian.ts";
 import type { Revision } from "../../base/ids.ts";
 
 /** The store's revision before the first write. */
@@ -40,25 +41,4 @@ export function writeRevision(bytes: Uint8Array, { main, sub, isDeletion }: Revi
   if (!isDeletion) return REVISION_BYTES;
   bytes[REVISION_BYTES] = TOMBSTONE_MARK;
   return REVISION_BYTES + 1;
-}
-
-export function writeUint64(bytes: Uint8Array, start: number, value: number): void {
-  writeUint32(bytes, start, Math.floor(value / 0x1_0000_0000));
-  writeUint32(bytes, start + 4, value >>> 0);
-}
-
-export function writeUint32(bytes: Uint8Array, start: number, value: number): void {
-  bytes[start] = value >>> 24;
-  bytes[start + 1] = value >>> 16;
-  bytes[start + 2] = value >>> 8;
-  bytes[start + 3] = value;
-}
-
-export function readUint64(bytes: Uint8Array, start: number): number {
-  return readUint32(bytes, start) * 0x1_0000_0000 + readUint32(bytes, start + 4);
-}
-
-export function readUint32(bytes: Uint8Array, start: number): number {
-  return ((bytes[start]! << 24) | (bytes[start + 1]! << 16) | (bytes[start + 2]! << 8) |
-    bytes[start + 3]!) >>> 0;
 }

@@ -32,23 +32,26 @@ import {
 } from "./large_message.ts";
 
 /** Null for a small response. */
-export function largeRange(response: RangeResponse, header: WireHeader): LargeMessage | null {
+export function largeRange(response: RangeResponse, header: () => WireHeader): LargeMessage | null {
   const pairs = storedPairsOf(response);
   if (pairs === null) return null;
   const { more, count } = response;
   return [
-    smallFields(RangeResponseSchema, { header }),
+    smallFields(RangeResponseSchema, { header: header() }),
     { kind: "items", name: "kvs", items: pairItems(pairs, RangeResponseSchema.field.kvs.number) },
     smallFields(RangeResponseSchema, { more, count: BigInt(count) }),
   ];
 }
 
 /** Null for a small response. */
-export function largeDeleteRange(response: DeleteRangeResponse, header: WireHeader): LargeMessage | null {
+export function largeDeleteRange(
+  response: DeleteRangeResponse,
+  header: () => WireHeader,
+): LargeMessage | null {
   const pairs = storedPairsOf(response);
   if (pairs === null) return null;
   return [
-    smallFields(DeleteRangeResponseSchema, { header, deleted: BigInt(response.deleted) }),
+    smallFields(DeleteRangeResponseSchema, { header: header(), deleted: BigInt(response.deleted) }),
     {
       kind: "items",
       name: "prev_kvs",
@@ -65,8 +68,8 @@ const STEP_WORK = 4_096;
 const ENCODING_WORK = 4;
 
 /** Null for a response with few parts and without large ones in it. */
-export function largeTxn(response: TxnResponse, header: WireHeader): Steps<LargeMessage> | null {
-  return opsLeft(response, FEW_OPS_MAX) >= 0 ? null : new TxnAnswer().message(response, header);
+export function largeTxn(response: TxnResponse, header: () => WireHeader): Steps<LargeMessage> | null {
+  return opsLeft(response, FEW_OPS_MAX) >= 0 ? null : new TxnAnswer().message(response, header());
 }
 
 /** Negative when there are more than `max` operations, or large responses. */
@@ -135,7 +138,7 @@ class TxnAnswer {
 function largeOp(response: Exclude<ResponseOp, TxnResponse>): LargeMessage | null {
   if (response.kind === "put") return null;
   const { responseRange, responseDeleteRange } = ResponseOpSchema.field;
-  const header = { revision: BigInt(response.revision) };
+  const header = () => ({ revision: BigInt(response.revision) });
   const { number, name } = response.kind === "range" ? responseRange : responseDeleteRange;
   const message = response.kind === "range"
     ? largeRange(response, header)

@@ -12,7 +12,7 @@ import { fieldHead, type LargeMessage, smallFields } from "./large_message.ts";
 const STORED_BYTES_MIN = 16 * 1024;
 
 /** Null for a small response. */
-export function largePut({ prevKv }: PutResponse, header: WireHeader): LargeMessage | null {
+export function largePut({ prevKv }: PutResponse, header: () => WireHeader): LargeMessage | null {
   if (prevKv === null || prevKv.value.length < STORED_BYTES_MIN) return null;
   const { value } = prevKv;
   const before = keyValueToWire({ ...prevKv, value: EMPTY_BYTES, lease: "" });
@@ -23,5 +23,5 @@ export function largePut({ prevKv }: PutResponse, header: WireHeader): LargeMess
     { kind: "small", bytes: value, json: () => ({ value: value.toBase64() }) },
     smallFields(KeyValueSchema, { lease: leaseToWire(prevKv.lease) }),
   ];
-  return [smallFields(PutResponseSchema, { header }), { kind: "message", number, name, message }];
+  return [smallFields(PutResponseSchema, { header: header() }), { kind: "message", number, name, message }];
 }

@@ -33,12 +33,16 @@ export function writeBytes(writer: ProtoWriter, field: number, value: Uint8Array
   if (value.length > 0) writer.bytes(field, value);
 }
 
-function writeNumber(writer: ProtoWriter, field: number, value: number): void {
+export function writeNumber(writer: ProtoWriter, field: number, value: number): void {
   if (value !== 0) writer.signed(field, value);
 }
 
-function writeFlag(writer: ProtoWriter, field: number, value: boolean): void {
+export function writeFlag(writer: ProtoWriter, field: number, value: boolean): void {
   if (value) writer.bool(field, true);
+}
+
+export function writeLease(writer: ProtoWriter, field: number, lease: LeaseId): void {
+  if (lease !== "" && lease !== NO_LEASE) writer.id(field, lease);
 }
 
 export function writePut(writer: ProtoWriter, put: PutRequest): void {
@@ -49,7 +53,7 @@ export function writePut(writer: ProtoWriter, put: PutRequest): void {
 
 /** The fields after the value. */
 export function writePutOptions(writer: ProtoWriter, put: PutRequest): void {
-  if (put.lease !== "" && put.lease !== NO_LEASE) writer.id(3, put.lease);
+  writeLease(writer, 3, put.lease);
   writeFlag(writer, 4, put.prevKv);
   writeFlag(writer, 5, put.ignoreValue);
   writeFlag(writer, 6, put.ignoreLease);

@@ -2,6 +2,7 @@
 // trailers. (github.com/grpc/grpc, doc/PROTOCOL-HTTP2.md)
 
 import { Buffer } from "node:buffer";
+import { readUint32, writeUint32 } from "../../../core/base/big_endian.ts";
 import { type EtcdError, GRPC_CODE_NUMBER, type GrpcCode } from "../../../core/base/etcd_error.ts";
 import { hpackEncode } from "../http2/hpack.ts";
 import type { ServerStream } from "../http2/server_connection.ts";
@@ -25,7 +26,7 @@ export const ANSWER_TRAILERS = hpackEncode([["grpc-status", "0"]]);
 export function frameOf(message: Uint8Array): Uint8Array {
   const frame = Buffer.allocUnsafe(FRAME_HEADER_BYTES + message.length);
   frame[0] = 0;
-  frame.writeUInt32BE(message.length, 1);
+  writeUint32(frame, 1, message.length);
   frame.set(message, FRAME_HEADER_BYTES);
   return frame;
 }
@@ -62,7 +63,9 @@ export class FrameReader {
   }
 
   add(chunk: Uint8Array): void {
-    this.#chunks.push(chunk);
+    // Mostly there is one. The first `push` would make room for 16 more.
+    if (this.#chunks.length === 0) this.#chunks = [chunk];
+    else this.#chunks.push(chunk);
     this.#bytes += chunk.length;
   }
 
@@ -76,14 +79,14 @@ export class FrameReader {
     if (this.#bytes < FRAME_HEADER_BYTES) return null;
     const first = this.#chunks[0]!;
     const head = first.length >= FRAME_HEADER_BYTES ? first : Buffer.concat(this.#chunks);
-    const messageBytes = new DataView(head.buffer, head.byteOffset).getUint32(1);
+    const messageBytes = readUint32(head, 1);
     if (messageBytes > messageBytesMax) return messageBytes;
     const frameBytes = FRAME_HEADER_BYTES + messageBytes;
     if (this.#bytes < frameBytes) return null;
     const all = this.#chunks.length === 1 ? first : Buffer.concat(this.#chunks);
     this.#chunks = all.length === frameBytes ? [] : [all.subarray(frameBytes)];
     this.#bytes -= frameBytes;
-    return all.subarray(0, frameBytes);
+    return all.length === frameBytes ? all : all.subarray(0, frameBytes);
   }
 }
 
@@ -100,7 +103,8 @@ const TIMEOUT_MS_MAX = 2_147_483_647;
 
 /** grpc-timeout has up to eight digits and a unit. Null when it is missing or invalid. */
 export function timeoutMs(header: string | undefined): number | null {
-  const [, digits, unit] = /^(\d{1,8})([HMSmun])$/.exec(header ?? "") ?? [];
+  if (header === undefined) return null;
+  const [, digits, unit] = /^(\d{1,8})([HMSmun])$/.exec(header) ?? [];
   if (digits === undefined || unit === undefined) return null;
   return Math.min(TIMEOUT_MS_MAX, Number(digits) * UNIT_MS[unit]!);
 }

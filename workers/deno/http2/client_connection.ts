@@ -1,8 +1,9 @@
 // The client side of an HTTP/2 connection, with prior knowledge (no upgrade). It notices a server that does not answer any more.
 
 import type net from "node:net";
+import { readUint32 } from "../../../core/base/big_endian.ts";
 import { Http2Connection } from "./connection.ts";
-import { CODE, ConnectionFault, FLAG, frame, PREFACE, readUint32, TYPE } from "./frames.ts";
+import { CODE, ConnectionFault, frame, PREFACE, TYPE } from "./frames.ts";
 import { Http2Stream } from "./stream.ts";
 
 /** Receives the events of a stream. None follows after `onEnd` or `onBroken`. */
@@ -62,7 +63,7 @@ export class ClientConnection extends Http2Connection<ClientStream> {
     this.#nextStreamId += 2;
     const stream = new ClientStream(this, { id, sendWindow: this.initialStreamWindow, listener });
     this.streams.set(id, stream);
-    this.write(this.headerFrames(0, id, block));
+    this.writeHeaders(0, id, block);
     return stream;
   }
 
@@ -149,7 +150,7 @@ export class ClientStream extends Http2Stream {
 
   /** The request is complete. */
   end(): void {
-    this.endWith(frame(TYPE.data, FLAG.endStream, this.id, new Uint8Array(0)));
+    this.endWith(null);
   }
 
   /** Stops opening the server's window until `resume`. */

@@ -7,6 +7,7 @@
 
 import { Buffer } from "node:buffer";
 import type net from "node:net";
+import { readUint32 } from "../../../core/base/big_endian.ts";
 import { afterOthers } from "../turns.ts";
 import {
   CODE,
@@ -17,9 +18,9 @@ import {
   FrameSplitter,
   headerFrames,
   INITIAL_WINDOW_BYTES,
+  joinFrames,
   numberFrame,
   PAYLOAD_BYTES_MAX,
-  readUint32,
   SETTING,
   settingsFrame,
   TYPE,
@@ -52,7 +53,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   #initialStreamWindow = INITIAL_WINDOW_BYTES;
   /** Whether the next header block has to tell that it uses no table, because the other side wants a smaller one. */
   #tellsOfTable = false;
-  #outgoing: Uint8Array[] = [];
+  #outgoing: (Frame | Uint8Array)[] = [];
   #flushQueued = false;
 
   constructor(socket: net.Socket, windows: Windows) {
@@ -80,19 +81,18 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
 
   // --- What a stream needs of its connection -----------------------------------------------------------------
 
-  write(bytes: Uint8Array): void {
+  write(frames: Frame | Uint8Array): void {
     if (this.closed) return;
-    this.#outgoing.push(bytes);
+    this.#outgoing.push(frames);
     if (this.#flushQueued) return;
     this.#flushQueued = true;
     queueMicrotask(() => this.flush());
   }
 
-  /** The frames of a header block from `hpackEncode`. They must be sent in the order in which they are made. */
-  headerFrames(flags: number, streamId: number, block: Uint8Array): Uint8Array {
+  writeHeaders(flags: number, streamId: number, block: Uint8Array): void {
     const whole = this.#tellsOfTable ? Buffer.concat([NO_TABLE, block]) : block;
     this.#tellsOfTable = false;
-    return headerFrames(flags, streamId, whole);
+    for (const part of headerFrames(flags, streamId, whole)) this.write(part);
   }
 
   /** Larger frames than by default would gain little and delay other streams. */
@@ -166,6 +166,9 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
       case TYPE.data:
         return this.#onData(received);
       case TYPE.headers:
+        if ((flags & FLAG.endHeaders) !== 0) {
+          return this.#onBlock(streamId, withoutPadding(received), (flags & FLAG.endStream) !== 0);
+        }
         this.#openBlock = { streamId, endStream: (flags & FLAG.endStream) !== 0, parts: [], bytes: 0 };
         return this.#onBlockPart(withoutPadding(received), flags);
       case TYPE.continuation:
@@ -220,10 +223,13 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
     }
     if ((flags & FLAG.endHeaders) === 0) return;
     this.#openBlock = null;
-    const { streamId, endStream, parts } = block;
-    const headers = this.#decoder.decode(parts.length === 1 ? parts[0]! : Buffer.concat(parts));
+    this.#onBlock(block.streamId, Buffer.concat(block.parts), block.endStream);
+  }
+
+  #onBlock(streamId: number, block: Uint8Array, endStream: boolean): void {
+    const headers = this.#decoder.decodeToMap(block);
     if (headers === null) throw new ConnectionFault(CODE.compressionError, "headers cannot be decoded");
-    this.onHeaders(streamId, new Map(headers), endStream);
+    this.onHeaders(streamId, headers, endStream);
   }
 
   #onSettings({ flags, payload, streamId }: Frame): void {
@@ -285,7 +291,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   protected flush(): void {
     this.#flushQueued = false;
     if (this.closed || this.#outgoing.length === 0) return;
-    const bytes = this.#outgoing.length === 1 ? this.#outgoing[0]! : Buffer.concat(this.#outgoing);
+    const bytes = joinFrames(this.#outgoing);
     this.#outgoing = [];
     this.socket.write(bytes);
   }

@@ -4,6 +4,8 @@
 //   | length | type | flags | stream (31) | payload …
 
 import { Buffer } from "node:buffer";
+import { copyInto } from "../../../core/base/bytes.ts";
+import { readUint32, writeUint32 } from "../../../core/base/big_endian.ts";
 
 export const FRAME_HEADER_BYTES = 9;
 /** The first bytes of every client. */
@@ -69,45 +71,44 @@ export interface Frame {
 }
 
 export function frame(type: number, flags: number, streamId: number, payload: Uint8Array): Uint8Array {
-  const bytes = Buffer.allocUnsafe(FRAME_HEADER_BYTES + payload.length);
-  writeStart(bytes, { type, flags, streamId, payloadBytes: payload.length });
-  bytes.set(payload, FRAME_HEADER_BYTES);
-  return bytes;
+  return joinFrames([{ type, flags, streamId, payload }]);
 }
 
-/** A frame without its payload, which must follow. */
-export function frameStart(type: number, flags: number, streamId: number, payloadBytes: number): Uint8Array {
-  const bytes = Buffer.allocUnsafe(FRAME_HEADER_BYTES);
-  writeStart(bytes, { type, flags, streamId, payloadBytes });
+/** Frames, and the bytes of frames, in one buffer: one for each would take longer to make than to fill. */
+export function joinFrames(parts: readonly (Frame | Uint8Array)[]): Uint8Array {
+  let sizeBytes = 0;
+  for (const part of parts) {
+    sizeBytes += "payload" in part ? FRAME_HEADER_BYTES + part.payload.length : part.length;
+  }
+  const bytes = Buffer.allocUnsafe(sizeBytes);
+  let at = 0;
+  for (const part of parts) {
+    if ("payload" in part) {
+      writeUint32(bytes, at, (part.payload.length << 8) | part.type);
+      bytes[at + 4] = part.flags;
+      writeUint32(bytes, at + 5, part.streamId);
+      at = copyInto(bytes, at + FRAME_HEADER_BYTES, part.payload);
+    } else at = copyInto(bytes, at, part);
+  }
   return bytes;
-}
-
-function writeStart(
-  bytes: Buffer,
-  { type, flags, streamId, payloadBytes }: {
-    readonly type: number;
-    readonly flags: number;
-    readonly streamId: number;
-    readonly payloadBytes: number;
-  },
-): void {
-  bytes.writeUIntBE(payloadBytes, 0, 3);
-  bytes[3] = type;
-  bytes[4] = flags;
-  bytes.writeUInt32BE(streamId, 5);
 }
 
 /** A header block in as many frames as it needs. No other frame may be sent between them. */
-export function headerFrames(flags: number, streamId: number, block: Uint8Array): Uint8Array {
-  if (block.length <= PAYLOAD_BYTES_MAX) return frame(TYPE.headers, flags | FLAG.endHeaders, streamId, block);
-  const frames: Uint8Array[] = [];
+export function headerFrames(flags: number, streamId: number, block: Uint8Array): Frame[] {
+  if (block.length <= PAYLOAD_BYTES_MAX) {
+    return [{ type: TYPE.headers, flags: flags | FLAG.endHeaders, streamId, payload: block }];
+  }
+  const frames: Frame[] = [];
   for (let at = 0; at < block.length; at += PAYLOAD_BYTES_MAX) {
     const isLast = at + PAYLOAD_BYTES_MAX >= block.length;
-    const own = (at === 0 ? flags : 0) | (isLast ? FLAG.endHeaders : 0);
-    const part = block.subarray(at, at + PAYLOAD_BYTES_MAX);
-    frames.push(frame(at === 0 ? TYPE.headers : TYPE.continuation, own, streamId, part));
+    frames.push({
+      type: at === 0 ? TYPE.headers : TYPE.continuation,
+      flags: (at === 0 ? flags : 0) | (isLast ? FLAG.endHeaders : 0),
+      streamId,
+      payload: block.subarray(at, at + PAYLOAD_BYTES_MAX),
+    });
   }
-  return Buffer.concat(frames);
+  return frames;
 }
 
 /** A frame with a payload of 32-bit numbers: WINDOW_UPDATE, RST_STREAM, GOAWAY. */
@@ -126,12 +127,9 @@ export function settingsFrame(settings: readonly (readonly [id: number, value: n
   return frame(TYPE.settings, 0, 0, payload);
 }
 
-export function readUint32(payload: Uint8Array, at: number): number {
-  return new DataView(payload.buffer, payload.byteOffset, payload.length).getUint32(at);
-}
-
 /** The payload of DATA or HEADERS without padding (and HEADERS' priority); null when the padding is too long. */
 export function unpadded({ type, flags, payload }: Frame): Uint8Array | null {
+  if ((flags & (FLAG.padded | FLAG.priority)) === 0) return payload;
   let start = 0, end = payload.length;
   if ((flags & FLAG.padded) !== 0) {
     start = 1;
@@ -147,7 +145,9 @@ export class FrameSplitter {
   #rest: Uint8Array | null = null;
 
   /** The frames that are complete now. Null when one is larger than PAYLOAD_BYTES_MAX. */
-  take(chunk: Uint8Array): Frame[] | null {
+  take(received: Uint8Array): Frame[] | null {
+    // The parts of a Buffer take three times as long to make as those of a plain array.
+    const chunk = new Uint8Array(received.buffer, received.byteOffset, received.length);
     const frames: Frame[] = [];
     let at = 0;
     // Only what completes the frame is copied, not the whole chunk.

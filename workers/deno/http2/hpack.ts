@@ -1,6 +1,7 @@
 // HPACK, the header compression of HTTP/2 (RFC 7541). Decoding is complete, because peers may use all of it. Encoding
 // uses only the static table and plain literals: a server's responses are short, and mostly the same bytes.
 
+import { copyBytes, equalBytes } from "../../../core/base/bytes.ts";
 import { huffmanDecode } from "./huffman.ts";
 
 export type Header = readonly [name: string, value: string];
@@ -33,6 +34,8 @@ export const TABLE_BYTES_MAX = 4096;
 /** Names and values of one header block, with HPACK's 32 bytes for each. */
 export const HEADER_LIST_BYTES_MAX = 64 * 1024;
 const ENTRY_OVERHEAD_BYTES = 32;
+/** A call takes a limited number of arguments. */
+const TEXT_PART_BYTES = 4096;
 
 /** Begins a header block: the encoder uses no dynamic table. (§6.3) */
 export const NO_TABLE = Uint8Array.of(0x20);
@@ -43,6 +46,21 @@ export class HpackDecoder {
   readonly #entries: Header[] = [];
   #entriesBytes = 0;
   #bytesMax = TABLE_BYTES_MAX;
+  /** The last block, unless it has changed the table. Most calls of a client have the headers of the call before. */
+  #last: { readonly block: Uint8Array; readonly headers: ReadonlyMap<string, string> } | null = null;
+  #hasChanged = false;
+
+  /** As `decode`. Of headers with the same name, the last one counts. */
+  decodeToMap(block: Uint8Array): ReadonlyMap<string, string> | null {
+    if (this.#last !== null && equalBytes(block, this.#last.block)) return this.#last.headers;
+    this.#hasChanged = false;
+    const list = this.decode(block);
+    if (list === null) return null;
+    const headers = new Map<string, string>();
+    for (const [name, value] of list) headers.set(name, value);
+    this.#last = this.#hasChanged ? null : { block: copyBytes(block), headers };
+    return headers;
+  }
 
   /** The headers of a block; null for an invalid one, after which the connection cannot continue. */
   decode(block: Uint8Array): Header[] | null {
@@ -95,6 +113,7 @@ export class HpackDecoder {
   }
 
   #evict(): void {
+    this.#hasChanged = true;
     while (this.#entriesBytes > this.#bytesMax) this.#entriesBytes -= bytesOf(this.#entries.pop()!);
   }
 }
@@ -177,7 +196,12 @@ class BlockReader {
     this.#at += length;
     if (isCoded) return huffmanDecode(bytes);
     let text = "";
-    for (const byte of bytes) text += String.fromCharCode(byte);
+    for (let at = 0; at < length; at += TEXT_PART_BYTES) {
+      text += String.fromCharCode.apply(
+        null,
+        bytes.subarray(at, at + TEXT_PART_BYTES) as unknown as number[],
+      );
+    }
     return text;
   }
 }

@@ -184,7 +184,7 @@ export class ServerStream extends Http2Stream {
   /** Sends a header block from `hpackEncode`. With `endStream` it is the whole response. */
   sendHeaders(block: Uint8Array, endStream: boolean): void {
     if (this.over) return;
-    this.#connection.write(this.#connection.headerFrames(endStream ? FLAG.endStream : 0, this.id, block));
+    this.#connection.writeHeaders(endStream ? FLAG.endStream : 0, this.id, block);
     if (endStream) this.onAllSent();
   }
 
@@ -201,12 +201,12 @@ export class ServerStream extends Http2Stream {
 
   /** Ends the response with a header block, after all data. */
   sendTrailers(block: Uint8Array): void {
-    this.endWith(this.#connection.headerFrames(FLAG.endStream, this.id, block));
+    this.endWith(block);
   }
 
   /** Ends the response after all data, without trailers. */
   end(): void {
-    this.endWith(frame(TYPE.data, FLAG.endStream, this.id, new Uint8Array(0)));
+    this.endWith(null);
   }
 
   /** Breaks the response off. */

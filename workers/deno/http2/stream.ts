@@ -1,11 +1,9 @@
 // What the two ends of an HTTP/2 stream have in common: data that waits for the other side's window, and the window that this
 // side opens.
 
+import { EMPTY_BYTES } from "../../../core/base/bytes.ts";
 import { Queue } from "../../../core/base/queue.ts";
-import { CODE, ConnectionFault, frame, frameStart, numberFrame, TYPE, WINDOW_BYTES_MAX } from "./frames.ts";
-
-/** Payloads of this size are not copied into their frames. */
-const LARGE_PAYLOAD_BYTES = 4 * 1024;
+import { CODE, ConnectionFault, FLAG, type Frame, numberFrame, TYPE, WINDOW_BYTES_MAX } from "./frames.ts";
 
 /** Flow control windows of what arrives. */
 export interface Windows {
@@ -18,7 +16,9 @@ export interface Windows {
 export interface StreamCarrier {
   readonly windows: Windows;
   /** Queues a frame. All frames of one turn of the event loop are sent together. */
-  write(bytes: Uint8Array): void;
+  write(frames: Frame | Uint8Array): void;
+  /** Queues a header block from `hpackEncode`. */
+  writeHeaders(flags: number, streamId: number, block: Uint8Array): void;
   /**
    * How much of `wanted` bytes may be sent now on a stream with this window. Subtracts it from the connection's window.
    */
@@ -38,9 +38,10 @@ export abstract class Http2Stream {
   readonly #connection: StreamCarrier;
   #sendWindow: number;
   #unacknowledgedBytes = 0;
-  /** Data that waits for the flow control window, in order, and then the frames that end this side. */
-  readonly #pending = new Queue<PendingData>();
-  #lastFrames: Uint8Array | null = null;
+  /** Data that waits for the flow control window, in order. Most streams never have any. */
+  #pending: Queue<PendingData> | null = null;
+  /** What ends this side after all data, until it is sent. */
+  #ending: { readonly trailers: Uint8Array | null } | null = null;
   #isEnding = false;
   #isOver = false;
 
@@ -67,16 +68,18 @@ export abstract class Http2Stream {
    */
   sendData(bytes: Uint8Array, onSent: (() => void) | null = null): void {
     if (this.#isOver || this.#isEnding) return;
-    this.#pending.push({ bytes, onSent });
     this.#connection.addUnsent(bytes.length);
+    const rest = this.#pending?.length ? bytes : this.#sendPart(bytes);
+    if (rest === null) return onSent?.();
+    (this.#pending ??= new Queue()).push({ bytes: rest, onSent });
     this.pump();
   }
 
-  /** Sends these frames after all data, and then nothing more. */
-  protected endWith(frames: Uint8Array): void {
+  /** Ends this side after all data. @param trailers a header block. */
+  protected endWith(trailers: Uint8Array | null): void {
     if (this.#isOver || this.#isEnding) return;
     this.#isEnding = true;
-    this.#lastFrames = frames;
+    this.#ending = { trailers };
     this.pump();
   }
 
@@ -89,30 +92,35 @@ export abstract class Http2Stream {
   }
 
   pump(): void {
-    while (this.#pending.length > 0) {
-      const next = this.#pending.peek()!;
-      const length = this.#connection.claim(next.bytes.length, this.#sendWindow);
-      if (length === 0 && next.bytes.length > 0) return;
-      this.#sendWindow -= length;
-      const payload = next.bytes.subarray(0, length);
-      if (length < LARGE_PAYLOAD_BYTES) this.#connection.write(frame(TYPE.data, 0, this.id, payload));
-      else {
-        // All frames are joined before they are sent, so this saves a copy.
-        this.#connection.write(frameStart(TYPE.data, 0, this.id, length));
-        this.#connection.write(payload);
-      }
-      this.#connection.addUnsent(-length);
-      if (length < next.bytes.length) {
-        next.bytes = next.bytes.subarray(length);
-        continue;
-      }
-      this.#pending.shift();
-      next.onSent?.();
+    for (let next; (next = this.#pending?.peek());) {
+      const rest = this.#sendPart(next.bytes);
+      if (rest === next.bytes) return;
+      if (rest !== null) next.bytes = rest;
+      else this.#pending!.shift()!.onSent?.();
     }
-    if (this.#lastFrames === null || this.#isOver) return;
-    this.#connection.write(this.#lastFrames);
-    this.#lastFrames = null;
+    if (this.#ending === null || this.#isOver) return;
+    const { trailers } = this.#ending;
+    this.#ending = null;
+    if (trailers !== null) this.#connection.writeHeaders(FLAG.endStream, this.id, trailers);
+    else {this.#connection.write({
+        type: TYPE.data,
+        flags: FLAG.endStream,
+        streamId: this.id,
+        payload: EMPTY_BYTES,
+      });}
     this.onAllSent();
+  }
+
+  /** Sends a frame with as much as the windows allow. @returns what is left, or null. */
+  #sendPart(bytes: Uint8Array): Uint8Array | null {
+    const length = this.#connection.claim(bytes.length, this.#sendWindow);
+    const isAll = length === bytes.length;
+    if (length === 0 && !isAll) return bytes;
+    this.#sendWindow -= length;
+    const payload = isAll ? bytes : bytes.subarray(0, length);
+    this.#connection.write({ type: TYPE.data, flags: 0, streamId: this.id, payload });
+    this.#connection.addUnsent(-length);
+    return isAll ? null : bytes.subarray(length);
   }
 
   /** Counts what has arrived. Call `openWindow` when this side can take more. */
@@ -138,7 +146,7 @@ export abstract class Http2Stream {
 
   protected leave(): void {
     this.#isOver = true;
-    for (const { bytes } of this.#pending.clear()) this.#connection.addUnsent(-bytes.length);
+    for (const { bytes } of this.#pending?.clear() ?? []) this.#connection.addUnsent(-bytes.length);
     this.#connection.forget(this.id);
   }
 }

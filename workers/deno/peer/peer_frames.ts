@@ -4,7 +4,8 @@
 
 import { Buffer } from "node:buffer";
 import { assert } from "../../../core/base/assert.ts";
-import { concatBytes, copyBytes } from "../../../core/base/bytes.ts";
+import { readUint32, writeUint64 } from "../../../core/base/big_endian.ts";
+import { concatBytes, copyBytes, copyInto } from "../../../core/base/bytes.ts";
 
 export const LENGTH_BYTES = 8;
 
@@ -33,11 +34,11 @@ export function joinFrames(frames: readonly Uint8Array[]): Uint8Array {
  */
 export function chunkOf(frames: readonly Uint8Array[]): Uint8Array {
   const bytes = frames.reduce((sum, frame) => sum + LENGTH_BYTES + frame.length, 0);
-  const head = Buffer.from(`${bytes.toString(16)}\r\n`);
+  const head = `${bytes.toString(16)}\r\n`;
   const whole = Buffer.allocUnsafe(head.length + bytes + CHUNK_END.length);
-  whole.set(head);
+  for (let at = 0; at < head.length; at++) whole[at] = head.charCodeAt(at);
   writeFrames(frames, whole, head.length);
-  whole.set(CHUNK_END, head.length + bytes);
+  copyInto(whole, head.length + bytes, CHUNK_END);
   return whole;
 }
 
@@ -46,13 +47,10 @@ const CHUNK_END = Buffer.from("\r\n");
 export const LAST_CHUNK: Uint8Array = Buffer.from("0\r\n\r\n");
 
 function writeFrames(frames: readonly Uint8Array[], into: Uint8Array, offset: number): void {
-  const view = new DataView(into.buffer, into.byteOffset, into.length);
   let at = offset;
   for (const frame of frames) {
-    view.setUint32(at, 0);
-    view.setUint32(at + 4, frame.length);
-    into.set(frame, at + LENGTH_BYTES);
-    at += LENGTH_BYTES + frame.length;
+    writeUint64(into, at, frame.length);
+    at = copyInto(into, at + LENGTH_BYTES, frame);
   }
 }
 
@@ -83,14 +81,13 @@ export class FrameReader {
       return [];
     }
     const bytes = this.#chunks.length === 0 ? chunk : concatBytes([...this.#chunks, chunk]);
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const frames: Uint8Array[] = [];
     let at = 0;
     for (;;) {
       this.#neededBytes = LENGTH_BYTES;
       if (bytes.length - at < LENGTH_BYTES) break;
-      const frameBytes = view.getUint32(at + 4);
-      if (view.getUint32(at) !== 0 || frameBytes > this.#frameBytesMax) return null;
+      const frameBytes = readUint32(bytes, at + 4);
+      if (readUint32(bytes, at) !== 0 || frameBytes > this.#frameBytesMax) return null;
       this.#neededBytes = LENGTH_BYTES + frameBytes;
       if (bytes.length - at < this.#neededBytes) break;
       frames.push(bytes.subarray(at + LENGTH_BYTES, at + this.#neededBytes));

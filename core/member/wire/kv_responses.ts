@@ -1,0 +1,63 @@
+// The small responses of the key-value store in protobuf's wire format. They are most of what a member sends, and the
+// protobuf library would take a sixth of a read's time for them. A test compares the two.
+
+import { SharedBuffer } from "../../base/shared_buffer.ts";
+import type { ResponseHeader } from "../io.ts";
+import type { KeyValue, ResponseOp } from "../kv/requests.ts";
+import { writeBytes, writeFlag, writeLease, writeNumber } from "./op_codec.ts";
+import { ProtoWriter } from "./proto_cursor.ts";
+
+const writer = new ProtoWriter();
+const RESPONSES = new SharedBuffer();
+/** Fields of etcdserverpb.ResponseOp. */
+const OP_FIELDS = { range: 1, put: 2, deleteRange: 3, txn: 4 } as const;
+
+export function encodeResponse(response: ResponseOp, header: ResponseHeader): Uint8Array {
+  writer.begin();
+  writeResponse(response, header);
+  return writer.finish(RESPONSES);
+}
+
+/** @param header null inside a transaction, where a header has the revision only. */
+function writeResponse(response: ResponseOp, header: ResponseHeader | null): void {
+  const start = writer.open(1);
+  if (header !== null) {
+    writer.id(1, header.clusterId);
+    writer.id(2, header.memberId);
+  }
+  writeNumber(writer, 3, response.revision);
+  writeNumber(writer, 4, header?.raftTerm ?? 0);
+  writer.close(start);
+  switch (response.kind) {
+    case "range":
+      for (const kv of response.kvs) writeKeyValue(2, kv);
+      writeFlag(writer, 3, response.more);
+      return writeNumber(writer, 4, response.count);
+    case "put":
+      if (response.prevKv !== null) writeKeyValue(2, response.prevKv);
+      return;
+    case "deleteRange":
+      writeNumber(writer, 2, response.deleted);
+      for (const kv of response.prevKvs) writeKeyValue(3, kv);
+      return;
+    case "txn":
+      writeFlag(writer, 2, response.succeeded);
+      for (const inner of response.responses) {
+        const opStart = writer.open(3), innerStart = writer.open(OP_FIELDS[inner.kind]);
+        writeResponse(inner, null);
+        writer.close(innerStart);
+        writer.close(opStart);
+      }
+  }
+}
+
+function writeKeyValue(field: number, kv: KeyValue): void {
+  const start = writer.open(field);
+  writeBytes(writer, 1, kv.key);
+  writeNumber(writer, 2, kv.createRevision);
+  writeNumber(writer, 3, kv.modRevision);
+  writeNumber(writer, 4, kv.version);
+  writeBytes(writer, 5, kv.value);
+  writeLease(writer, 6, kv.lease);
+  writer.close(start);
+}
