@@ -11,7 +11,7 @@ import type { RealEtcd } from "./storm_cluster.ts";
 
 const USAGE =
   "deno task storm [--seed S] [--seconds 60] [--runs 10] [--members 3] [--faults kill,transfer] " +
-  "[--etcd 2 [--program PATH]]";
+  "[--etcd 2 [--program PATH,…]]";
 
 tellUsage(USAGE);
 const options = readOptions(process.argv.slice(2));
@@ -76,7 +76,7 @@ function readOptions(words: readonly string[]): Options {
     else found.set(name, readNumber(name, word, range));
   }
   const of = (name: keyof typeof ranges) => found.get(name) ?? ranges[name][2];
-  const etcd = of("etcd") === 0 ? null : { count: of("etcd"), program };
+  const etcd = of("etcd") === 0 ? null : { count: of("etcd"), programs: program.split(",") };
   return {
     seed: of("seed"),
     seconds: of("seconds"),

@@ -12,7 +12,8 @@ const BROKEN_MAIN = new URL("broken_member.ts", import.meta.url).pathname;
 /** The first members are these programs instead of Flotilla's. */
 export interface RealEtcd {
   readonly count: number;
-  readonly program: string;
+  /** Members take them in turn. Ours are of the first one's release. */
+  readonly programs: readonly string[];
 }
 
 interface Seat {
@@ -49,7 +50,7 @@ export class StormCluster {
     this.#root = root;
     this.#without = without;
     this.#etcd = etcd;
-    this.#release = etcd === null ? "3.4" : releaseOf(etcd.program);
+    this.#release = etcd === null ? "3.4" : releaseOf(etcd.programs[0]!);
   }
 
   /** @param options.without a rule of Raft that every member lacks (core/cluster/broken_rules.ts); null: none. */
@@ -128,7 +129,8 @@ export class StormCluster {
       ...BRISK,
     ];
     if (at < (this.#etcd?.count ?? 0)) {
-      const etcd = new MemberProcess(this.#etcd!.program, flags);
+      const { programs } = this.#etcd!;
+      const etcd = new MemberProcess(programs[at % programs.length]!, flags);
       this.#etcds.push(etcd);
       return this.#processes[at] = etcd;
     }

@@ -42,7 +42,11 @@ releaseTests("a storm over members of ours and of etcd RELEASE is linearizable",
     forMs: 900,
   }));
 
-  const report = await runStorm(1, faults, { members: 3, seconds: 7, etcd: { count: 2, program } });
+  const report = await runStorm(1, faults, {
+    members: 3,
+    seconds: 7,
+    etcd: { count: 2, programs: [program] },
+  });
 
   assert.equal(report.verdict, "linearizable");
   assert(report.counts.ok > 100, `only ${report.counts.ok} answers`);
