@@ -71,7 +71,7 @@ function requestWords(
     case "memberPromote":
       return ["promote", nameOf(request.member)];
     case "voters":
-      return ["voters", request.voters.map(nameOf).join(", ")];
+      return ["voters", ...request.voters.map(nameOf)];
     case "range":
       return ["get", keyText(request.key)];
     default:

@@ -15,29 +15,28 @@ export interface VoterRow {
   }[];
 }
 
-const RANKS: Readonly<Record<string, number>> = { leader: 2, candidate: 1 };
+const RANKS: readonly string[] = ["leader", "candidate", "follower"];
 
-/** A row for each configuration that a voter or a leader has, as its leader or candidate finds it. None while all members vote. */
+/**
+ * A row for each leader, and for one voter of each group that reaches none, a candidate first. None while all members vote.
+ */
 export function voterLists({ members, cuts, plan }: ClusterFrame): readonly VoterRow[] {
   const up = members.filter(isUp);
-  if (
-    plan.literal?.voterCount === plan.size && up.every(({ view }) => view!.config.voters.length === plan.size)
-  ) {
-    return [];
+  if (up.every(({ view }) => listsOf(view!).every(({ length }) => length === plan.size))) return [];
+  const reaches = (one: HostedMember, other: HostedMember) =>
+    one === other || (isUp(other) && linkState(cuts, one.id, other.id) === "open");
+  const rankOf = ({ view }: HostedMember) => RANKS.indexOf(view!.role);
+  const heads: HostedMember[] = [];
+  for (const member of up.filter((one) => rankOf(one) >= 0).toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    if (rankOf(member) === 0 || !heads.some((head) => reaches(head, member))) heads.push(member);
   }
-  const rankOf = ({ view }: HostedMember) => RANKS[view!.role] ?? 0;
-  const keyOf = ({ view }: HostedMember) => JSON.stringify(listsOf(view!));
-  const groups = Map.groupBy(up.filter(({ view }) => view!.role !== "learner"), keyOf);
-  return [...groups.values()].map((group) => {
-    const head = group.reduce((best, member) => rankOf(member) > rankOf(best) ? member : best);
-    const reaches = (other: HostedMember) =>
-      other === head || (isUp(other) && linkState(cuts, head.id, other.id) === "open");
-    const lists = listsOf(head.view!).map((ids) => {
+  return up.filter((member) => heads.includes(member)).map((head) => ({
+    name: head.name,
+    lists: listsOf(head.view!).map((ids) => {
       const voters = members.flatMap((member, place) =>
-        ids.includes(member.id) ? [{ number: place + 1, isReached: reaches(member) }] : []
+        ids.includes(member.id) ? [{ number: place + 1, isReached: reaches(head, member) }] : []
       );
       return { voters, count: voters.filter((one) => one.isReached).length, needed: majorityOf(ids.length) };
-    });
-    return { name: head.name, lists };
-  });
+    }),
+  }));
 }

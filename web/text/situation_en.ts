@@ -32,6 +32,7 @@ export function situation(now: Situation): Rich {
         now.answers === null ? "" : `, but gets answers from ${now.answers} of ${now.peers}`
       }. It cannot commit anything.`,
     ],
+    twoMajorities: ({ names }) => [`${list(names)} both lead. Each has a majority of its own list.`],
     waiting: ({ next }) => [`No leader. ${next}’s timer runs out next.`],
     campaign: () => ["No leader yet. A candidate is waiting for votes."],
     noQuorum: ({ needed, size }) => [

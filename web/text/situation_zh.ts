@@ -22,6 +22,7 @@ export function situation(now: Situation): Rich {
         now.answers === null ? "" : `，${B}但${answersOf(now.answers, now.peers)}`
       }。${B}它什么都无法提交。`,
     ],
+    twoMajorities: ({ names }) => [`${list(names)} 都是领导者，${B}各自拥有自己列表的多数。`],
     waiting: ({ next }) => [`现在没有领导者。${B}${next} 的选举计时器${B}会最先到期。`],
     campaign: () => [`还没有领导者。${B}候选者正在等待选票。`],
     noQuorum: ({ needed, size }) => [

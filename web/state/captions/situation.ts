@@ -17,6 +17,8 @@ export type Situation =
     readonly answers: number | null;
     readonly peers: number;
   }
+  /** Two leaders count by different lists, and each has a majority of its own. */
+  | { readonly kind: "twoMajorities"; readonly names: readonly string[] }
   | { readonly kind: "waiting"; readonly next: string }
   | { readonly kind: "campaign" }
   | { readonly kind: "noQuorum"; readonly needed: number; readonly size: number }
@@ -31,6 +33,11 @@ export function situationOf(frame: ClusterFrame): Situation {
   const { lostBecause, needed, voterCount, isJoint } = quorumIn(frame);
   if (lostBecause === "starting") return { kind: "starting" };
   if (lostBecause !== null && isJoint) return { kind: "noJointQuorum" };
+  if (frame.plan.broken === "oneChangeAtATime" && frame.plan.literal !== undefined) {
+    const able = members.filter((one) => one.view?.role === "leader" && answersTo(frame, one).enough);
+    const lists = new Set(able.map(({ view }) => view!.config.voters.join()));
+    if (lists.size > 1) return { kind: "twoMajorities", names: able.map(({ name }) => name) };
+  }
   const stale = members.find((member) => isStale(frame, member));
   if (stale?.view) {
     const { count, peerCount, enough } = answersTo(frame, stale);

@@ -79,7 +79,8 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
       </div>
     {/if}
     {#if !first && session.inspectorOpen}<div class="dock"><Inspector /></div>{/if}
-    <ViolationFreeze />
+    <!-- A lesson that leaves out a rule explains what breaks. -->
+    {#if !(lesson && session.frame.plan.broken)}<ViolationFreeze />{/if}
   </main>
   {#if first}<FirstRunFoot />{:else}
     <TimeBar />

@@ -118,7 +118,7 @@ const primary = $derived.by(() => {
       {/snippet}
     </Stage>
   </Later>
-  <ViolationFreeze />
+  {#if !(lesson && session.frame.plan.broken)}<ViolationFreeze />{/if}
   <main class="half" class:say={tab === "stage"}>
     {#if tab === "lesson"}
       {@render lesson?.()}
