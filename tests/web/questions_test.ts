@@ -111,3 +111,37 @@ browserTest(
     await page.getByRole("button", { name: "Back to my run" }).waitFor();
   },
 );
+
+// The members learn of a slower clock later than the page, so for a while they act in the page's future.
+browserTest(
+  "a question about the present knows an entry that was written just after the clock slowed down",
+  "site",
+  async ({ page }) => {
+    await page.waitForFunction(() => flotilla.leader() !== null);
+    await page.evaluate(() => flotilla.speed(1));
+    await page.waitForFunction(() => flotilla.members().every(({ joined }) => joined === 3));
+    await page.evaluate(() => flotilla.put("x", "1"));
+    await page.waitForFunction(() => flotilla.members().every(({ revision }) => revision === 2));
+
+    const because = await page.evaluate(async () => {
+      const leader = flotilla.leader()!;
+      const lastIndex = () => flotilla.members().find(({ name }) => name === leader)!.lastIndex;
+      // As on a busy machine, the workers get the news 50 ms late.
+      const { postMessage } = Worker.prototype;
+      const held: (() => void)[] = [];
+      Worker.prototype.postMessage = function (this: Worker, ...values) {
+        held.push(() => Reflect.apply(postMessage, this, values));
+      };
+      flotilla.speed(1 / 1000);
+      await new Promise((resolve) => setTimeout(resolve, 50));
+      Worker.prototype.postMessage = postMessage;
+      for (const send of held) send();
+      const index = lastIndex() + 1;
+      flotilla.put("y", "2", leader).catch(() => {});
+      while (lastIndex() < index) await new Promise((resolve) => setTimeout(resolve));
+      return (await flotilla.ask({ lost: index })).because;
+    });
+
+    assert.doesNotMatch(because, /It is lost/);
+  },
+);

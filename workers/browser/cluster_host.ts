@@ -42,6 +42,8 @@ export type OpenedCluster =
 const HOST_LOCK_GRACE_MS = 500;
 /** How long members wait for the page's first paint, in real milliseconds. */
 const PAINTED_MS_MAX = 500;
+/** The clock runs on by less than this between two calls of one task, in virtual milliseconds. */
+const SAME_MOMENT_MS = 1;
 
 export class ClusterHost implements Cluster {
   readonly #home: ClusterRegistry;
@@ -133,7 +135,11 @@ export class ClusterHost implements Cluster {
   async branchAt(ms: number): Promise<SimRun> {
     this.#demandHost();
     const { plan, roster } = this.#home.cluster;
-    return await this.#memory.branchAt(ms, { plan, roster }, this.#eventLog.archive);
+    // A worker learns a little later that the clock has slowed down or stopped, and is ahead of the page until that has caught
+    // up. The present includes all that the members have reported.
+    const isPresent = ms > this.now() - SAME_MOMENT_MS;
+    const atMs = isPresent ? Math.max(ms, ...this.frame.members.map(({ viewAtMs }) => viewAtMs)) : ms;
+    return await this.#memory.branchAt(atMs, { plan, roster }, this.#eventLog.archive);
   }
 
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void {
