@@ -48,7 +48,8 @@ const OTHER_SECONDS = 10;
 const SECONDS: Readonly<Record<string, number>> = {
   "tests/web/learn_live_test.ts": 55,
   "tests/web/learn_test.ts": 45,
-  "tests/web/attach_test.ts": 35,
+  "tests/web/attach_test.ts": 22,
+  "tests/web/attach_addresses_test.ts": 13,
   "tests/web/install_test.ts": 35,
   "tests/web/page_test.ts": 30,
   "tests/web/layout_test.ts": 25,
