@@ -42,7 +42,7 @@ import {
   timerRemaining,
 } from "../../web/geometry/rings.ts";
 import { nextSpeed, speedToTravel, thinTrack, travelToSpeed } from "../../web/geometry/time_track.ts";
-import { groupOutline, ringRun, wallsBetween } from "../../web/geometry/wall.ts";
+import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "../../web/geometry/wall.ts";
 
 const BOXES: readonly { readonly width: number; readonly height: number; readonly form: StageForm }[] = [
   { width: 1119, height: 516, form: "desktop" },
@@ -357,3 +357,18 @@ function view(id: number, log: readonly LogCell[], rest: Partial<MemberView> = {
   const none = { snapshotIndex: 0, progress: [], durableIndex: 0, lastIndex: 0, id: memberIdOf(id) };
   return { ...none, ...rest, log } as MemberView;
 }
+
+Deno.test("the water's label is left out where discs or a wall are in the way", () => {
+  const fitsOn = (height: number, water: readonly number[], others: readonly number[]) => {
+    const layout = ringLayout(5, { width: 1280, height, form: "desktop" });
+    const places = water.map((index) => layout.places[index]!);
+    const walls = wallsBetween(layout, [water, others]);
+    const label = waterLabelPlace({ places, pad: WATER_PAD * layout.scale, labelWidth: 88 }, layout, walls);
+    return label !== null;
+  };
+
+  assert.equal(fitsOn(520, [0, 1, 4], [2, 3]), true);
+  assert.equal(fitsOn(520, [1, 2, 3, 4], [0]), true);
+  assert.equal(fitsOn(360, [0, 1, 4], [2, 3]), false, "the wall runs along the shore");
+  assert.equal(fitsOn(360, [1, 2, 3, 4], [0]), false, "the two lowest discs are close together");
+});

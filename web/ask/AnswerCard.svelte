@@ -20,6 +20,8 @@ const page = getPage();
 const session = getSession();
 const { questions } = session;
 const isLow = new MediaQuery("(min-width: 800px) and (max-height: 819.9px)");
+/** Only a tall window has room for the steps and the table of votes. */
+const foldsVotes = new MediaQuery("(max-height: 1099.9px)");
 const isChinese = $derived(page.language === "zh");
 const text = $derived(isChinese ? askZh : askEn);
 const words = $derived(isChinese ? ANSWERS_ZH : ANSWERS_EN);
@@ -130,7 +132,7 @@ async function again(): Promise<void> {
           </ol>
         {/if}
         {#if election !== null && questions.shownOn === null}
-          {#if isLow.current && !plain && steps.length > 0}
+          {#if foldsVotes.current && !plain && steps.length > 0}
             <details><summary>{text.votes}</summary><VoteTable {election} {voters} {text} /></details>
           {:else}<VoteTable {election} {voters} {text} />{/if}
         {/if}
@@ -323,7 +325,11 @@ footer {
     line-height: 16px;
   }
   .body footer {
-    margin: 10px -16px -10px;
+    margin: 6px -16px -10px;
+    padding-block: 4px;
+  }
+  footer .sub {
+    display: none;
   }
 }
 @media (max-width: 799.9px) {

@@ -12,6 +12,8 @@ export interface AskedWrite {
   readonly atMs: number;
   /** "y=1", "del y". */
   readonly label: string;
+  /** The request in the words of an action: its verb, and its key and value. */
+  readonly action: { readonly verb: string; readonly names: readonly string[] };
   /** The member that got the request; null until it reports that. */
   readonly asked: MemberId | null;
   /** Null until a leader has appended it. */
@@ -39,7 +41,8 @@ export interface WriteProgress extends AskedWrite {
 export function askedWrite({ events, members }: ClusterFrame): AskedWrite | null {
   const request = events.findLast(({ event }) => event.kind === "operator" && /^(put|del)$/.test(event.verb));
   if (request?.event.kind !== "operator") return null;
-  const { number, atMs, event: { verb, names: [key, value] } } = request;
+  const { number, atMs, event: action } = request;
+  const { verb, names: [key, value] } = action;
   const label = verb === "put" ? `${key}=${value}` : `del ${key}`;
   let asked: MemberId | null = null;
   /** The last index of each term before the request. An equal write of earlier can still reach followers after it. */
@@ -54,10 +57,10 @@ export function askedWrite({ events, members }: ClusterFrame): AskedWrite | null
     for (let index = Math.max(first, (before.get(term) ?? 0) + 1); index <= last; index++) {
       const cell = members.map((one) => cellAt(one, index)).find((one) => one?.term === term);
       if (cell === undefined || !label.startsWith(cell.label.replace(/…$/, ""))) continue;
-      return { number, atMs, label: cell.label, asked, entry: { index, term, leader: member! } };
+      return { number, atMs, label: cell.label, action, asked, entry: { index, term, leader: member! } };
     }
   }
-  return { number, atMs, label, asked, entry: null };
+  return { number, atMs, label, action, asked, entry: null };
 }
 
 /** Null when its entry has left all logs. */

@@ -6,6 +6,7 @@ import { getAttachment } from "./attachment.svelte.ts";
 import { hostOf } from "./endpoints.ts";
 import { nameOf } from "./observed_events.ts";
 import { getWords } from "./words.svelte.ts";
+import CodeText from "../../view/parts/CodeText.svelte";
 
 const attachment = getAttachment();
 const words = getWords();
@@ -85,7 +86,7 @@ const anySilent = $derived(attachment.nodes.some(({ state }) => state === "silen
     </div>
   {/each}
   <div role="status">
-    <p class="cap">{said}</p>
+    <p class="cap phrases">{said}</p>
     <p class="cap2">{more}</p>
   </div>
   {#if anyAnswer}
@@ -118,7 +119,7 @@ const anySilent = $derived(attachment.nodes.some(({ state }) => state === "silen
   {/if}
   {#each troubles as { endpoint, message, hint } (endpoint)}
     <p class="warn" role="alert">
-      {message}{#if hint}
+      <CodeText text={message} />{#if hint}
         {hint}{/if}
       <button
         type="button"

@@ -7,6 +7,7 @@ import type { AttachStrings } from "../../text/attach_en.ts";
 import { type Endpoint, ENDPOINTS_LENGTH_MAX, type EndpointTrouble, readEndpoints } from "./endpoints.ts";
 import { type NetworkPermission, networkPermission } from "./local_network.ts";
 import type { Login } from "./login.ts";
+import CodeText from "../../view/parts/CodeText.svelte";
 
 interface Props {
   /** The endpoints from the page's address. */
@@ -97,7 +98,7 @@ function submit(event: SubmitEvent): void {
   <h2>{text.needs}</h2>
   <ul>
     <li>{text.needItems[0]}<code>deno task cluster start</code></li>
-    <li>{text.needItems[1]}<code>--cors='{location.origin}'</code></li>
+    <li><CodeText text={text.needItems[1]!} /><code>--cors='{location.origin}'</code></li>
     <li>{text.needItems[2]}</li>
     <li>{text.traceNeed}<code>--experimental-flotilla-trace</code></li>
     <li>{text.needItems[3]}<code>deno task gateway start --endpoints 10.0.1.10:2379,10.0.1.11:2379</code></li>

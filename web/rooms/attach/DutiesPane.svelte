@@ -6,6 +6,7 @@ import { panelStrings } from "../../text/panels.ts";
 import CopyBlock from "../../view/parts/CopyBlock.svelte";
 import { getAttachment } from "./attachment.svelte.ts";
 import { getWords } from "./words.svelte.ts";
+import CodeText from "../../view/parts/CodeText.svelte";
 
 const page = getPage();
 const { adviser } = getAttachment();
@@ -21,7 +22,7 @@ const hasTls = $derived(adviser.situation.members.some(({ endpoint }) => endpoin
   <ol>
       {#each duty.steps as step (`${step.kind} ${"name" in step ? step.name : ""}`)}
         <li data-step={step.kind} data-command={step.command}>
-          <p>{text.step(step)}</p>
+          <p><CodeText text={text.step(step)} /></p>
           {#if step.command !== null}<CopyBlock command={step.command} text={copy} />{/if}
         </li>
       {/each}
@@ -35,7 +36,7 @@ const hasTls = $derived(adviser.situation.members.some(({ endpoint }) => endpoin
 {#if adviser.duties.length > 0}
   <section class="lab">
     <p>{text.howTo}</p>
-    {#if hasTls}<p>{text.tls}</p>{/if}
+    {#if hasTls}<p><CodeText text={text.tls} /></p>{/if}
     {#if adviser.situation.user !== null}<p>{text.root}</p>{/if}
   </section>
 {/if}

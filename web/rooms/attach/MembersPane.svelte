@@ -9,6 +9,7 @@ import { failureSentence } from "./notice.ts";
 import type { AttachedNode } from "./attached_nodes.ts";
 import { readMembers } from "./responses.ts";
 import { getWords } from "./words.svelte.ts";
+import CodeText from "../../view/parts/CodeText.svelte";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();
@@ -155,7 +156,9 @@ const promote = (node: AttachedNode) =>
     <label class="check"><input type="checkbox" bind:checked={asLearner} /> {text.asLearner}</label>
     {#if additionRisk}<p role="alert"><b>{advice.additionRisk(additionRisk)}</b></p>{/if}
   </form>
-  <p class="said" role="status">{notice()}</p>
+  <p class="said" role="status">
+    <CodeText text={notice()} />
+  </p>
   <p class="lab">{text.machine}</p>
 </section>
 

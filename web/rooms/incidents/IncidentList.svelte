@@ -80,6 +80,7 @@ function take(input: HTMLInputElement): void {
 
 <style>
 main {
+  position: relative;
   overflow: auto;
   padding: 26px 40px 48px;
 }

@@ -9,6 +9,7 @@ import { hintLine } from "./hint_line.ts";
 import InlineText from "./InlineText.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { getPage } from "../../state/page.svelte.ts";
+import CommandText from "../../view/parts/CommandText.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -61,8 +62,8 @@ const line = $derived(
   class="btn mono"
   data-run
   onclick={() => page.act(lessonSession.run(line.command!))}>
-      {line.command}
-    </button>
+  <CommandText text={line.command} />
+</button>
   {:else if move?.kind === "again"}<button
   type="button"
   class="btn"

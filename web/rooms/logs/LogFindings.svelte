@@ -3,6 +3,7 @@
 import type { LogSentences } from "../../../core/teaching/logs/sentences.ts";
 import type { RunSummary } from "../../../workers/logs/log_worker.ts";
 import type { LogsStrings } from "../../text/logs_en.ts";
+import CodeText from "../../view/parts/CodeText.svelte";
 
 interface Props {
   readonly run: RunSummary;
@@ -26,7 +27,7 @@ let { run, words, text, onseek }: Props = $props();
   {#if run.lostElections}
     <div class="lost" data-lost-elections={run.lostElections.count}>
       <h3 class="plain">{words.lost}</h3>
-      <p>{words.lostElections(run.lostElections)}</p>
+      <p><CodeText text={words.lostElections(run.lostElections)} /></p>
       {#each run.lostElections.lines as note, at (at)}{@render source(note.line, note.text)}{/each}
     </div>
   {/if}
@@ -40,7 +41,7 @@ let { run, words, text, onseek }: Props = $props();
               </span>{/if}
           </span>
         </h3>
-        <p>{words.explain(contradiction)}</p>
+        <p><CodeText text={words.explain(contradiction)} /></p>
         {#each contradiction.lines as note, at (at)}
           {@render source(note.line, note.text)}
         {/each}

@@ -273,7 +273,7 @@ function press(event: KeyboardEvent): void {
     gap: 8px;
   }
   .row {
-    grid-template-columns: 48px 34px 34px repeat(var(--columns), 32px);
+    grid-template-columns: 48px 40px 40px repeat(var(--columns), 32px);
     gap: 4px;
   }
   .heads {

@@ -67,13 +67,15 @@ const changed = $derived(
     </button>
   {:else if verdict?.kind === "possible"}
     <div>
-      <h2>{words.possible(verdict.acts.length)}</h2>
+      <div class="head">
+        <h2>{words.possible(verdict.acts.length)}</h2>
+        <button type="button" class="btn primary" onclick={() => onplay(drawing.picture, verdict.acts)}>
+          <Icon name="play" />{text.play}
+        </button>
+      </div>
       {#each words.crowns(drawing.picture, verdict.acts, nameOf) as crown (crown)}<p data-crown>{crown}</p>{/each}
       {@render steps(verdict.acts)}
       {#if drawing.winners !== null}<p data-election>{words.nextElection(drawing.winners, drawing.picture, nameOf)}</p>{/if}
-      <button type="button" class="btn primary" onclick={() => onplay(drawing.picture, verdict.acts)}>
-        <Icon name="play" />{text.play}
-      </button>
     </div>
   {:else if verdict?.kind === "impossible"}
     {@const { rule, facts, why } = words.explain(verdict.because, drawing.picture, nameOf)}
@@ -124,6 +126,12 @@ const changed = $derived(
 }
 .searching {
   opacity: 0.5;
+}
+.head {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 20px;
 }
 h2 {
   display: flex;

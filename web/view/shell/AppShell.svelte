@@ -179,10 +179,19 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   pointer-events: auto;
 }
 /* A card over the words would cut them in the middle of a line. The time bar has their beginning. */
+@media (min-width: 960px) and (max-height: 1099.9px) {
+  .centre:has(:global(.answer)) .words :global(p:not(.state)) {
+    display: none;
+  }
+}
 @media (min-width: 960px) and (max-height: 819.9px) {
+  .centre:has(:global(.answer)) .words,
   .centre:has(:global(.story)) .words :global(p:not(.state)) {
     display: none;
   }
+}
+.centre:has(:global(.story)) .key {
+  display: none;
 }
 .words.report {
   bottom: auto;

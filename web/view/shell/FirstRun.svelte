@@ -141,7 +141,8 @@ const left = $derived(
     class="lead-line"
     d="M{round(anchor.x + r + 20)} {round(anchor.y - 14)}L{round(place.x)} {round(place.y + 26)}" />
 </svg>{/if}
-  <div class="cta" class:below class:tight style:left="{place.x}px" style:top="{place.y}px">
+  <div class="cta" class:below class:tight class:right={anchor.x > layout.centre.x} style:left="{place.x}px"
+  style:top="{place.y}px">
     {#if run.stage === "before" && leader}
       <button
         type="button"
@@ -240,7 +241,14 @@ const left = $derived(
   margin: 0 0 0 14px;
   translate: 0 -50%;
 }
+/* On the right, the line would leave the window. */
+.tight.right p {
+  left: auto;
+  right: 100%;
+  margin: 0 14px 0 0;
+}
 .dial {
+  flex: none;
   fill: none;
   stroke-width: 2.5;
 }

@@ -6,12 +6,18 @@ import { getPage } from "../../state/page.svelte.ts";
 const page = getPage();
 const { router } = page;
 const entry = $derived(mapEntryOf(router.place.room));
+
+/** A phone has no room for all of them. */
+function intoSight(link: HTMLElement): void {
+  link.parentElement!.scrollLeft = link.offsetLeft - link.parentElement!.clientWidth / 2;
+}
 </script>
 
 {#if MAP[entry].length > 1}
   <nav aria-label={page.text.nav.entries[entry]}>
     {#each MAP[entry] as room (room)}
-      <a href={hashOf(room)} aria-current={room === router.place.room ? "page" : undefined}>
+      {@const isOpen = room === router.place.room}
+      <a href={hashOf(room)} aria-current={isOpen ? "page" : undefined} {@attach isOpen && intoSight}>
         {page.text.nav.rooms[room]}
       </a>
     {/each}

@@ -315,6 +315,10 @@ h1 {
 .words:has(:global(.warn)) :global(.second) {
   display: none;
 }
+/* Under the gauge of a paused write, the buttons would cut the command in half. */
+.words:has(:global(.state)):has(:global(.gauge)) :global(.twin) {
+  display: none;
+}
 /* A long wait and its button are complete above the buttons at the bottom. */
 .say:has(:global(.wait .btn)) {
   padding-top: 8px;

@@ -4,6 +4,7 @@
 import type { Snippet } from "svelte";
 import { steady } from "../../../workers/browser/keep_equal.ts";
 import { bundleFlights, stopShare } from "../../geometry/flight.ts";
+import { axisWordWidth } from "../../geometry/log_window.ts";
 import {
   areasOf,
   reservedSides,
@@ -12,7 +13,7 @@ import {
   type StageForm,
   WATER_PAD,
 } from "../../geometry/ring_layout.ts";
-import { wallsBetween } from "../../geometry/wall.ts";
+import { wallsBetween, waterLabelPlace } from "../../geometry/wall.ts";
 import { troubleBetween } from "../../../core/cluster/reading.ts";
 import { linkState } from "../../../core/cluster/links.ts";
 import { inNextTask } from "../../state/next_task.ts";
@@ -106,15 +107,13 @@ const askedPlaces = $derived.by(
 const waterLabel = $derived.by(() => {
   const water = shores.find((shore) => shore.quorum);
   if (!wideForm || walls.length === 0 || !water || !quorumGroup || members.length > 5) return null;
-  const lowest = water.places.reduce((low, place) => (place.y > low.y ? place : low));
-  const level = water.places.filter((place) => lowest.y - place.y < 4);
-  const x = level.reduce((sum, place) => sum + place.x, 0) / level.length;
-  if (level.length < 2) return null;
-  return {
-    x,
-    y: lowest.y + pad - 10,
-    text: page.text.stage.waterLabel(quorumGroup.indexes.length, session.connectivity.voterCount),
-  };
+  const text = page.text.stage.waterLabel(quorumGroup.indexes.length, session.connectivity.voterCount);
+  const place = waterLabelPlace(
+    { places: water.places, pad, labelWidth: axisWordWidth(text) },
+    layout,
+    walls,
+  );
+  return place && { ...place, text };
 });
 
 // The state of links changes seldom, the messages on them change all the time: the two are derived separately.
@@ -197,7 +196,7 @@ $effect(() => {
       {#if askedPlaces.length > 0}<g class="asked">
           <QuorumArea places={askedPlaces} {pad} quorum={true} />
         </g>{/if}
-      {#if waterLabel}<text class="note" x={waterLabel.x} y={waterLabel.y} text-anchor="middle">
+      {#if waterLabel}<text class="note" x={waterLabel.x} y={waterLabel.y + 4} text-anchor="middle">
           {waterLabel.text}
         </text>{/if}
       {#each links as link, at (link.key)}<Link {link} active={active[at] ?? false} {layout} />{/each}

@@ -22,9 +22,11 @@ const state = $derived(
   isSaid ? withoutFirstSentence(page.text.situation(situation)) : page.text.situation(situation),
 );
 const event = $derived(session.captionChooser.caption);
-const twin = $derived(
-  event?.key === "action" ? equivalentCommand(event.values.verb, event.values.names) : "",
+/** Of several writes, the caption tells of the newest. */
+const action = $derived(
+  event?.key === "action" ? (session.write.caption && session.write.told?.action) ?? event.values : null,
 );
+const twin = $derived(action === null ? "" : equivalentCommand(action.verb, action.names));
 const clock = $derived(session.frame.clock);
 const wait = $derived(
   session.autoPace ? null : longWaitOf(session.frame, session.clientRequests.operations, session.now()),
