@@ -90,6 +90,14 @@ browserTest(
     await page.getByRole("link", { name: examEn.toExam }).click();
     await page.waitForSelector("[data-exam=done]");
 
+    // A case opens its own cluster: both lists stand above the stage.
+    const joint = items.findIndex((item) => item.kind === "case" && item.asked.topic === "joint");
+    await page.locator(`[data-show="${joint}"]`).click();
+    await page.locator("[data-voter-lists]").getByText(/old.*new/).first().waitFor();
+    assert.deepEqual(await violationsOf(page, "#app"), []);
+    await page.getByRole("link", { name: examEn.toExam }).click();
+    await page.waitForSelector("[data-exam=done]");
+
     await page.locator("[data-act=another]").click();
     await page.waitForSelector("[data-exam=asking]");
     assert.notEqual(new URL(page.url()).hash, `#/learn/exam?seed=${SEED}`);

@@ -10,6 +10,7 @@ interface Props {
   readonly change: ListChange;
   /** Shows the answer, unless the reader has found it. */
   readonly isShown?: boolean;
+  /** Left out: the picture alone. */
   readonly onsolved?: (answer: "two" | "none") => void;
 }
 let { change, isShown = false, onsolved }: Props = $props();
@@ -40,9 +41,28 @@ function claim(): void {
 }
 </script>
 
+{#snippet count(side: (typeof SIDES)[number])}
+  {@const wins = elects(change[side], sides[side])}
+  <div class="side {side}" class:wins>
+    <p class="head">
+      <span>{text.sides[side]}</span>
+      <b>{#if wins}<svg width="16" height="14" viewBox="-8 -8 16 14" aria-hidden="true"><path d={CROWN} /></svg>{/if}{wins ? text.leader : text.noLeader}</b>
+    </p>
+    {#each change[side] as list, at (at)}
+      {@const { count, needed } = countOn(list, sides[side])}
+      {@const isOld = change[side].length === 2 ? at === 0 : side === "earlier"}
+      <p class="list">
+        <span>{isOld ? text.lists.old : text.lists.next}</span>
+        {#each list as number (number)}<i class:here={sides[side].includes(number)}>{number}</i>{/each}
+        <span class="sub">{text.count(count, list.length, needed)}</span>
+      </p>
+    {/each}
+  </div>
+{/snippet}
+
 <div class="board" data-board={hasTwo ? "two" : isProven ? "none" : "open"}>
+  {@render count("earlier")}
   <div class="members">
-    {#each SIDES as side (side)}<b class="head {side}">{text.sides[side]}</b>{/each}
     <i class="wall"></i>
     {#each members as number (number)}
       {@const side = later.includes(number) ? "later" : "earlier"}
@@ -57,25 +77,8 @@ function claim(): void {
       </button>
     {/each}
   </div>
-  <div class="counts">
-    {#each SIDES as side (side)}
-      {@const wins = elects(change[side], sides[side])}
-      <div class:wins>
-        <p class="sub">{text.sides[side]}</p>
-        <p><b>{#if wins}<svg width="16" height="14" viewBox="-8 -8 16 14" aria-hidden="true"><path d={CROWN} /></svg>{/if}{wins ? text.leader : text.noLeader}</b></p>
-        {#each change[side] as list, at (at)}
-          {@const { count, needed } = countOn(list, sides[side])}
-          {@const isOld = change[side].length === 2 ? at === 0 : side === "earlier"}
-          <p class="list">
-            <span>{isOld ? text.lists.old : text.lists.next}</span>
-            {#each list as number (number)}<i class:here={sides[side].includes(number)}>{number}</i>{/each}
-          </p>
-          <p class="sub">{text.count(count, list.length, needed)}</p>
-        {/each}
-        {#if change[side].length === 2}<p class="sub">{text.joint}</p>{/if}
-      </div>
-    {/each}
-  </div>
+  {@render count("later")}
+  {#if onsolved !== undefined}
   {#if hasTwo}<BoardVerdict mark="bad" title={text.both} note={text.bothNote} />
   {:else if isProven}<BoardVerdict mark="good" title={text.none} note={text.noneNote(2 ** members.length)} />
   {:else}<BoardVerdict mark={null} title={text.notYet} note={hasClaimed ? text.wrongClaim : text.how} />{/if}
@@ -83,6 +86,7 @@ function claim(): void {
     <button type="button" class="btn" onclick={claim}>{text.claim}</button>
     <button type="button" class="btn" onclick={() => (solution === null ? claim() : split(solution))}>{text.show}</button>
   </p>
+  {/if}
 </div>
 
 <style>
@@ -90,25 +94,20 @@ function claim(): void {
   max-width: 640px;
 }
 .members {
+  --disc: 56px;
   display: grid;
-  grid-template: auto 56px 10px 56px auto / repeat(5, minmax(0, 1fr));
-  gap: 6px;
-}
-.head {
-  grid-area: 1 / 1 / auto / -1;
-  font-size: var(--t-sm);
-}
-.head.later {
-  grid-row: 5;
+  grid-template: var(--disc) 8px var(--disc) / repeat(5, minmax(0, 1fr));
+  gap: 4px;
+  margin: 6px 0;
 }
 .wall {
-  grid-area: 3 / 1 / auto / -1;
+  grid-area: 2 / 1 / auto / -1;
   background: repeating-linear-gradient(115deg, var(--ink) 0 2px, var(--line) 2px 7px);
 }
 .members button {
-  grid-row: 2;
+  grid-row: 1;
   justify-self: center;
-  width: 56px;
+  width: var(--disc);
   border: 1.5px solid var(--accent);
   border-radius: 50%;
   background: var(--accent-wash);
@@ -117,22 +116,21 @@ function claim(): void {
   text-align: center;
 }
 .members button.later {
-  grid-row: 4;
+  grid-row: 3;
 }
-.counts {
-  display: grid;
-  grid-template-columns: 1fr 1fr;
-  gap: 8px;
-  margin-top: 12px;
-}
-.counts > div {
-  padding: 8px 10px;
+.side {
+  padding: 5px 10px;
   border: 1.5px solid var(--line);
   border-radius: var(--r-md);
 }
-.counts .wins {
+.wins {
   border-color: var(--water-line);
   background: var(--water);
+}
+.head {
+  display: flex;
+  justify-content: space-between;
+  font-size: var(--t-sm);
 }
 svg {
   display: inline;
@@ -144,11 +142,14 @@ svg {
   flex-wrap: wrap;
   align-items: center;
   gap: 3px;
-  margin-top: 6px;
+  margin-top: 2px;
   font-size: var(--t-sm);
 }
 .list span {
-  width: 100%;
+  min-width: 56px;
+}
+.list .sub {
+  margin-left: auto;
 }
 .list i {
   width: 22px;
@@ -169,6 +170,9 @@ svg {
   gap: 8px;
 }
 @media (max-width: 799.9px) {
+  .members {
+    --disc: 46px;
+  }
   .btn {
     min-height: 44px;
   }

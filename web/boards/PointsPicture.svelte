@@ -55,6 +55,14 @@ const strip = $derived.by(() => {
     to: begins[at + 1]!,
   }));
 });
+/** Two marked reads of which one has its answer before the other begins: an arrow shows that their order is fixed. */
+const fixed = $derived.by(() => {
+  const [first, second] = marked;
+  const from = first?.returnedAt ?? Infinity;
+  if (marked.length !== 2 || from >= second!.invokedAt) return null;
+  return { from, to: second!.invokedAt, fromY: top(first!) + 17, toY: top(second!) + 17 };
+});
+const id = $props.id();
 let track: HTMLElement | undefined = $state();
 
 function labelOf({ kind, value, returnedAt }: Bar): string {
@@ -105,6 +113,12 @@ function press(event: KeyboardEvent, at: number): void {
           <span>{labelOf(bar)}</span>
         </div>
       {/each}
+      {#if fixed !== null}
+        <svg aria-hidden="true">
+          <marker {id} viewBox="0 0 6 6" refX="5" refY="3" markerWidth="5" markerHeight="5" orient="auto"><path d="M1 0.5L5 3L1 5.5" /></marker>
+          <line x1={x(fixed.from)} y1={fixed.fromY} x2={x(fixed.to)} y2={fixed.toY} marker-end="url(#{id})" />
+        </svg>
+      {/if}
       {#if points !== null}
         {#each history.bars as bar, at (at)}
           <i class="drop" style:top="{top(bar) + 34}px" style:left={x(points[at]!)}></i>
@@ -184,6 +198,15 @@ function press(event: KeyboardEvent, at: number): void {
 }
 .bar.marked {
   border: 2.5px solid var(--violation);
+}
+svg {
+  width: 100%;
+  height: 100%;
+  fill: none;
+  stroke: var(--violation);
+}
+line {
+  stroke-width: 2;
 }
 .drop {
   bottom: 32px;

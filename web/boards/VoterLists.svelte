@@ -16,7 +16,7 @@ const rows = $derived.by(steady(() => voterLists(session.frame)));
   <ul aria-label={text.title} title={text.title} data-voter-lists>
     {#each rows as { name, lists } (name)}
       {@const wins = lists.every(({ count, needed }) => count >= needed)}
-      <li class:wins class:joint={lists.length > 1}>
+      <li class:wins>
         <b>{text.countsBy(name)}</b>
         {#each lists as { voters, count, needed }, at (at)}
           <span class="list">

@@ -36,7 +36,6 @@ export const boardsEn = {
       "The network is cut between the two rows. Press a member to move it to the other side. Each side counts votes by the list that it knows.",
     sides: { earlier: "Has not heard of the change", later: "Has heard of the change" },
     lists: { old: "old list", next: "new list" },
-    joint: "Joint: it needs a majority of each list",
     count: (count: number, all: number, needed: number) => `${count} of ${all}, needs ${needed}`,
     move: (name: string, side: string) => `${name}: ${side}. Move it to the other side`,
     leader: "elects a leader",

@@ -290,9 +290,11 @@ function press(event: KeyboardEvent): void {
   margin: 0;
   font-size: var(--t-sm);
   color: var(--ink-2);
+  white-space: nowrap;
 }
 .steps {
   display: flex;
+  min-width: 0;
   gap: 2px;
 }
 .steps a {

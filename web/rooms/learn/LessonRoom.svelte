@@ -81,7 +81,7 @@ main {
     grid-template-rows: minmax(0, 1fr) fit-content(55%);
   }
   .board.revealed {
-    grid-template-rows: minmax(0, 1fr) fit-content(40%);
+    grid-template-rows: minmax(0, 1fr) fit-content(46%);
   }
   .nothing {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);

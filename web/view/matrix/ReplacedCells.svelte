@@ -26,12 +26,13 @@ let cells: readonly LogCellView[] = $state.raw([]);
 let before: { readonly log: readonly LogCellView[]; readonly run: unknown } | null = null;
 
 // Another run, or a moment of the past, has other logs without any replacement.
-const run = $derived(session.time.isPast ? null : session.time.lane);
+// The logs follow a change of the run a little later, so the run is read when they do.
 $effect(() => {
-  const now = { log, run };
+  void session.logFrame;
   untrack(() => {
+    const now = { log, run: session.time.isPast ? null : session.time.lane };
     const isSame = now.run !== null && now.run === before?.run;
-    const replaced = isSame ? replacedIn(before!.log, now.log) : [];
+    const replaced = isSame && before!.log !== now.log ? replacedIn(before!.log, now.log) : [];
     if (!isSame || replaced.length > 0) cells = replaced.slice(0, COUNT_MAX);
     before = now;
   });

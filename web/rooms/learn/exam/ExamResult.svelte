@@ -141,6 +141,7 @@ a .sub {
   margin: 14px 0 22px;
 }
 ol li {
+  position: relative;
   display: grid;
   grid-template-columns: 210px minmax(0, 1fr);
   gap: 20px;
