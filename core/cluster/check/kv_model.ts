@@ -21,6 +21,7 @@ import type {
   TxnRequest,
   TxnResponse,
 } from "../../member/kv/requests.ts";
+import { firstIndex } from "../../member/kv/record_page.ts";
 import type { ClientResult } from "../../member/io.ts";
 import type { ClientOperation } from "./history.ts";
 import {
@@ -179,7 +180,7 @@ function mayHaveMade(revision: Revision, keys: KvState, { highest, owned, writte
   const fact = written.get(revision);
   if (fact && keys.get(fact.key)?.mod !== revision) return false;
   for (const [key, seen] of sights) {
-    const next = seen.find((sight) => sight.revision >= revision);
+    const next = seen[firstIndex(seen.length, (at) => seen[at]!.revision >= revision)];
     if (next && !mayBecome(keys.get(key), revision, next)) return false;
   }
   return true;

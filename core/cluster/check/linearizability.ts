@@ -8,7 +8,8 @@
 // tried only once. Operations without a common key cannot contradict each other, so each connected set of keys is
 // searched separately.
 //
-// An operation with an unknown outcome has no response. It may take effect at any instant after its request, or never.
+// An operation with an unknown outcome has no response. It may take effect at any instant after its request, or never. A long
+// history has thousands that never did, so they are tried only where no answered operation leads on.
 
 import { assert } from "../../base/assert.ts";
 
@@ -195,6 +196,7 @@ interface EventNode {
   /** For a request: its response, or null when there is none. For a response: null. */
   readonly answer: EventNode | null;
   readonly isCall: boolean;
+  readonly at: number;
   previous: EventNode | null;
   next: EventNode | null;
 }
@@ -218,7 +220,7 @@ function search<State, Operation extends TimedOperation>(
   const operations = part.filter(({ invokedAt }) => invokedAt <= untilAt);
   const isAnswered = operations.map(({ returnedAt }) => returnedAt !== null && returnedAt <= untilAt);
   const knowing = model.learn?.(operations.filter((_, place) => isAnswered[place])) ?? model;
-  const head = linkEvents(operations, isAnswered);
+  const events = new Events(operations, isAnswered);
   const { measure } = knowing;
   const measures = measure
     ? operations.map((one, place) => isAnswered[place] ? measure.ofAnswer(one) : Infinity)
@@ -227,7 +229,7 @@ function search<State, Operation extends TimedOperation>(
   const met = new Set<string>();
   const choices: Choice<State>[] = [];
   let state = model.initial;
-  let event = head.next;
+  let event = events.first();
 
   /** Lets an operation take effect with the first result, from `first` on, that leads to a new configuration. */
   const take = (call: EventNode, before: State, afters: readonly State[], first: number): boolean => {
@@ -241,7 +243,7 @@ function search<State, Operation extends TimedOperation>(
       choices.push({ call, before, afters, taken });
       state = after;
       unlink(call);
-      event = head.next;
+      event = events.first();
       return true;
     }
     done.remove(call.operation);
@@ -249,7 +251,7 @@ function search<State, Operation extends TimedOperation>(
   };
 
   while (done.answeredLeft > 0) {
-    if (event?.isCall) {
+    if (event !== null) {
       if (budget.stepsLeft-- <= 0) return { kind: "exhausted" };
       const call = event;
       const afters = operationAfters(
@@ -258,10 +260,10 @@ function search<State, Operation extends TimedOperation>(
         isAnswered[call.operation]!,
         state,
       );
-      if (!take(call, state, afters, 0)) event = call.next;
+      if (!take(call, state, afters, 0)) event = events.after(call);
       continue;
     }
-    // The operation of this response has not taken effect, so the last choice was wrong.
+    // The operation of the next response has not taken effect, so the last choice was wrong.
     const choice = choices.pop();
     if (!choice) return { kind: "none" };
     const { call, before, afters, taken } = choice;
@@ -271,7 +273,7 @@ function search<State, Operation extends TimedOperation>(
     // An operation that changes nothing and is true here cannot hinder any other. This was not a real choice, so undo
     // the one before it as well.
     if (afters[taken] === before && afters.length === 1) event = null;
-    else if (!take(call, before, afters, taken + 1)) event = call.next;
+    else if (!take(call, before, afters, taken + 1)) event = events.after(call);
   }
   return { kind: "order", order: choices.map(({ call }) => operations[call.operation]!) };
 }
@@ -287,22 +289,51 @@ function operationAfters<State, Operation extends TimedOperation>(
   return isAnswered ? afters : afters.filter((after) => after !== state);
 }
 
-/** Links all requests and responses in order of time, after a head node without an event. */
-function linkEvents(operations: readonly TimedOperation[], isAnswered: readonly boolean[]): EventNode {
-  const events: { at: number; node: EventNode }[] = [];
-  for (const [operation, { invokedAt, returnedAt }] of operations.entries()) {
-    let answer: EventNode | null = null;
-    if (isAnswered[operation]) {
-      assert(returnedAt! > invokedAt, `answered at ${returnedAt}, called at ${invokedAt}`);
-      answer = { operation, answer: null, isCall: false, previous: null, next: null };
-      events.push({ at: returnedAt!, node: answer });
+/** The requests and responses of the operations that have not taken effect, in order of time. */
+class Events {
+  /** Each list begins with a node without an event. */
+  readonly #answered: EventNode;
+  readonly #unanswered: EventNode;
+
+  constructor(operations: readonly TimedOperation[], isAnswered: readonly boolean[]) {
+    const answered: EventNode[] = [], unanswered: EventNode[] = [];
+    for (const [operation, { invokedAt, returnedAt }] of operations.entries()) {
+      const call = { operation, answer: null, isCall: true, at: invokedAt, previous: null, next: null };
+      if (isAnswered[operation]) {
+        assert(returnedAt! > invokedAt, `answered at ${returnedAt}, called at ${invokedAt}`);
+        const answer = { ...call, isCall: false, at: returnedAt! };
+        answered.push(answer, { ...call, answer });
+      } else unanswered.push(call);
     }
-    events.push({ at: invokedAt, node: { operation, answer, isCall: true, previous: null, next: null } });
+    this.#answered = linked(answered);
+    this.#unanswered = linked(unanswered);
   }
-  events.sort((a, b) => a.at - b.at);
-  const head: EventNode = { operation: -1, answer: null, isCall: false, previous: null, next: null };
+
+  /** The first of the requests that may take effect next: those before the next response, the answered ones first. */
+  first(): EventNode | null {
+    return this.#answered.next;
+  }
+
+  after(call: EventNode): EventNode | null {
+    if (call.answer !== null && call.next!.isCall) return call.next;
+    const next = call.answer === null ? call.next : this.#unanswered.next;
+    let response = this.#answered.next!;
+    while (response.isCall) response = response.next!;
+    return next !== null && next.at < response.at ? next : null;
+  }
+}
+
+function linked(nodes: EventNode[]): EventNode {
+  const head: EventNode = {
+    operation: -1,
+    answer: null,
+    isCall: false,
+    at: -Infinity,
+    previous: null,
+    next: null,
+  };
   let last = head;
-  for (const { node } of events) {
+  for (const node of nodes.sort((a, b) => a.at - b.at)) {
     last.next = node;
     node.previous = last;
     last = node;

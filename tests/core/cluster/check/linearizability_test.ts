@@ -417,6 +417,18 @@ Deno.test("a read that missed an acknowledged write is reported, and nothing aft
   assert.deepEqual(verdict.orderWithout.map(({ requestId }) => requestId), [0, 1]);
 });
 
+Deno.test("the steps for a long history do not grow with the lost requests before each answer", () => {
+  const lived = liveThrough(new Prng(1), {
+    clientCount: 5,
+    operationCount: 20_000,
+    keyCount: 3,
+    unknownPerMille: 10,
+    casBy: ["mod"],
+  });
+
+  assert.equal(checkLinearizable(revisionModel(), lived.map(operationOf), 200_000).kind, "linearizable");
+});
+
 Deno.test("a search that runs out of budget reports that it is incomplete", () => {
   const lived = liveThrough(new Prng(1), {
     clientCount: 6,
