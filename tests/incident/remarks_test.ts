@@ -1,7 +1,7 @@
 // A report is honest about what a drill has cost, and about what it has left behind.
 
 import assert from "node:assert/strict";
-import { outcomeOf } from "../../core/teaching/incident/alerts.ts";
+import { isInTime, outcomeOf } from "../../core/teaching/incident/alerts.ts";
 import { onlyLooks } from "../../core/teaching/incident/command_kinds.ts";
 import { readWays } from "../../core/teaching/incident/case.ts";
 import { playWay } from "../../core/teaching/incident/play_way.ts";
@@ -148,4 +148,12 @@ Deno.test("a report of the second format opens whole, and its memory crosses the
   assert.partialDeepStrictEqual(outcomeOf(reading.report.alert, reading.report), {
     atMs: written.fromMs + 1_000 * (1 + alert.values.findIndex((gib) => gib > 2)),
   });
+});
+
+Deno.test("a rule warns in time only if its waiting and Prometheus' own delay are over before the outage", () => {
+  const verdicts = [[1, 0], [90, 0], [90, 1], [150, 1]].map(([seconds, forMinutes]) =>
+    isInTime({ earlyMs: 1_000 * seconds, forMinutes })
+  );
+
+  assert.deepEqual(verdicts, [false, true, false, true]);
 });

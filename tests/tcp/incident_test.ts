@@ -29,10 +29,7 @@ for (const incident of readCases()) {
       const { needs } = incident.incident;
       if (needs === "etcd" && members !== "etcd") continue;
       const standIns = standInsOf(incident.incident);
-      if (standIns.includes("smallDisk") && !canHaveOwnMounts()) {
-        console.log(`skipped, for lack of user namespaces: ${incident.slug}`);
-        continue;
-      }
+      if (standIns.includes("smallDisk") && !canHaveOwnMounts()) continue;
       const name = `${incident.slug} with ${members}: ${way.kind} ${way.name}`;
       const play = async (...programs: string[]): Promise<void> => {
         await drillsEnded();
@@ -118,6 +115,40 @@ toolTest(
     Deno.removeSync(folder, { recursive: true });
   },
 );
+
+if (canHaveOwnMounts()) {
+  toolTest(
+    ["etcdctl", "etcd", "bash"],
+    "a drill fills disks of its own, and its crontab and processes are the machine's",
+    async () => {
+      await drillsEnded();
+      const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
+      const command = [...denoJson.tasks.incident.split(" ").slice(1), "disk-full", "--etcd", "etcd"];
+      const drill = new MemberProcess(Deno.execPath(), command, { INIT_CWD: folder, TMPDIR: folder }, {
+        stdin: "piped",
+      });
+      const keyboard = drill.stdin!.getWriter();
+      await keyboard.write(
+        new TextEncoder().encode(
+          `df -h .; : >var/log/proxy/proxy.log; echo '* * * * * true' | crontab -; cat crontab; pgrep -l . | grep -v etcd
+      for h in 1 2 3; do ssh infra$h journalctl -u etcd; done | grep -m1 -o 'no space left on device'; hint; hint; hint`,
+        ),
+      );
+      await keyboard.close();
+
+      const { code, output } = await drill.ended;
+
+      assert.equal(code, 1, output);
+      assert.match(
+        output,
+        /a disk of 256 MB[^]* 100% .*infra1\n\* \* \* \* \* true\n\d+ proxy\nno space left on device/,
+      );
+      assert.match(output, /truncate -s 0 \.\/var\/log/);
+      assert.deepEqual(left(folder), []);
+      Deno.removeSync(folder, { recursive: true });
+    },
+  );
+} else console.log("skipped, for lack of user namespaces: a drill fills disks of its own");
 
 toolTest(["etcdctl", "bash"], "a drill that is killed leaves nothing either", async () => {
   await drillsEnded();

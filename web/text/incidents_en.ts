@@ -41,7 +41,7 @@ export const incidentsEn = {
   unknown: "There is no incident at this address. These are all:",
   file: "With your own tools",
   fileNote:
-    "Most of these incidents also run with real processes, your shell and the real etcdctl. Their reports open here.",
+    "Each of these incidents also runs with real processes, your shell and the real etcdctl. Their reports open here.",
   openFile: "Open a report",
   notOpened: {
     notAReport: "This file is no report of a drill.",

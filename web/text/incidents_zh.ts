@@ -33,7 +33,7 @@ export const incidentsZh: IncidentsStrings = {
   goOn: "继续",
   unknown: "这个地址没有故障演练。全部演练如下：",
   file: "用你自己的工具",
-  fileNote: "其中大部分故障还可以换成真实的进程、你自己的 shell 和真正的 etcdctl。报告可以在这里打开。",
+  fileNote: "每个故障都还可以换成真实的进程、你自己的 shell 和真正的 etcdctl。报告可以在这里打开。",
   openFile: "打开报告",
   notOpened: {
     notAReport: "这个文件不是演练报告。",

@@ -100,6 +100,13 @@ export type AlertOutcome =
     readonly worstBefore: number | null;
   };
 
+/** Whether it fires before the outage, with a minute to spare for Prometheus' scrape and evaluation. */
+export function isInTime(
+  { earlyMs, forMinutes }: { readonly earlyMs: number; readonly forMinutes: number },
+): boolean {
+  return earlyMs > 60_000 * (forMinutes + 1);
+}
+
 interface Run {
   readonly fromMs: number;
   readonly openedAtMs: number;

@@ -7,10 +7,12 @@ import type { RealMachine } from "./real_machine.ts";
 export function jobScript(name: JobName, here: RealMachine, all: readonly RealMachine[]): string {
   const members = all.filter(({ hasEtcd }) => hasEtcd).map(({ clientUrl }) => clientUrl);
   const bodies = {
+    // The first time, the disk is full within seconds. After that there are minutes to repair it.
     proxy: `mkdir -p var/log/proxy
+[ -e var/log/proxy/proxy.log ] && bytes=400000 || bytes=16000000
 exec >>var/log/proxy/proxy.log 2>/dev/null
 while sleep 1; do
-  [ "$LOG_LEVEL" = debug ] && yes 'DEBUG upstream request, with its body' | head -c 16000000
+  [ "$LOG_LEVEL" != debug ] || yes 'DEBUG upstream request, with its body' | head -c $bytes || bytes=400000
 done`,
     // It reads slowly, so a member holds each answer for a while.
     export: `while sleep 1; do

@@ -25,7 +25,13 @@ import { pause } from "./real_time.ts";
 import type { DrillFolder } from "./shell_scripts.ts";
 import { notedCommands } from "./shell_start.ts";
 import { mountSmallDisk } from "./small_disks.ts";
-import { limitMemory, prolongDefragmentation, runCron, stallAsLeader, standInsOf } from "./stand_ins.ts";
+import {
+  limitMemory,
+  prolongDefragmentation,
+  runCron,
+  stallUnlessFollowing,
+  standInsOf,
+} from "./stand_ins.ts";
 
 const SECOND_MS = 1_000;
 const START_MS_MAX = 60_000;
@@ -289,7 +295,7 @@ export class RealDrill {
       case "clients":
         return this.#beginClients();
       case "disk":
-        return stallAsLeader(site.machine(happening.machine)!, happening.syncMs, site.time);
+        return stallUnlessFollowing(site.machine(happening.machine)!, happening.syncMs, site.time);
       case "powerOff":
         markOff(this.#folder, happening.machine);
         return await site.machine(happening.machine)!.powerOff();

@@ -25,20 +25,22 @@ export function standInsOf({ before }: Incident): readonly StandIn[] {
 const MEMORY_KIB = 512 * 1024;
 const LOOK_MS = 500;
 /** Together they take longer than clients wait. */
-const LEADER_SYNCS = 5;
+const STALL_SYNCS = 5;
 const MINUTE_MS = 60_000;
 /** As etcd 3.4 and its successors log it. */
 const DEFRAGMENTS = /starting (to )?defragment/;
 
 /**
- * A member with a slow disk stands still whenever it has led for a moment, for as long as a few syncs take. As a follower it
- * runs: its clients get their answers in time then, and short turns between pauses would starve it on a busy computer.
+ * A member with a slow disk stands still for as long as a few syncs take, whenever it has led or campaigned for a moment. As a
+ * follower it runs: its clients get their answers in time then, and short turns between pauses would starve it on a busy
+ * computer.
  */
-export function stallAsLeader(machine: RealMachine, syncMs: number, time: RealSite["time"]): void {
-  const look = async (hasLed: boolean): Promise<void> => {
-    const leads = (await machine.link.report())?.leads ?? false;
-    if (leads && hasLed) machine.service.hold(LEADER_SYNCS * syncMs);
-    time.after(LOOK_MS, () => void look(leads && !hasLed));
+export function stallUnlessFollowing(machine: RealMachine, syncMs: number, time: RealSite["time"]): void {
+  const look = async (wasActive: boolean): Promise<void> => {
+    const status = await machine.link.status().catch(() => null);
+    const isActive = status !== null && [0n, status.header?.memberId].includes(status.leader);
+    if (isActive && wasActive) machine.service.hold(STALL_SYNCS * syncMs);
+    time.after(LOOK_MS, () => void look(isActive && !wasActive));
   };
   void look(false);
 }

@@ -66,7 +66,7 @@ export const PURPOSES_EN = {
     "Without it: the alerts do not learn of a renewal.",
   ],
   snapshot: [
-    "Saves a snapshot, restores it, and starts an etcd from it. Only then does it count, and the last 12 are kept. The trial needs as much memory as a member at its start. Snapshots hold every secret, and are lost with the machine: give them a disk of their own, and copy them elsewhere.",
+    "Saves a snapshot, restores it, and starts an etcd from it. Only then does it count, and the last 12 are kept. It also compares the members' hashes, for an alert. The trial needs as much memory as a member at its start. Snapshots hold every secret, and are lost with the machine: give them a disk of their own, and copy them elsewhere.",
     "Without it: nothing brings back deleted keys, or a cluster that has lost all its disks.",
   ],
   snapshotTimer: [

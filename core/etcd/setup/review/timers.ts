@@ -144,7 +144,7 @@ own --command-timeout=30m snapshot save snapshot.db
 
 # Members that have compacted to the same revision must have the same hash. One that does not answer is left out.
 revision=$(own get health -w fields | sed -n 's/^"Revision" : //p')
-hashes=$(${SCRIPTS}/etcd-ctl --command-timeout=5m endpoint hashkv --rev="$revision" -w json |
+hashes=$(${SCRIPTS}/etcd-ctl --command-timeout=2m endpoint hashkv --rev="$revision" -w json |
   grep -oE '"hash":[0-9]+,"compact_revision":-?[0-9]+' | sort -u | cut -d, -f2 | sort | uniq -c |
   awk '$1 > most { most = $1 } END { print most + 0 }')
 keys=$(${snapshotCommand(site, "status")} snapshot.db -w json | sed -n 's/.*"totalKey":\\([0-9]*\\).*/\\1/p')

@@ -78,7 +78,7 @@ export const WORDS_EN = {
     EtcdBackupLacksKeys:
       "The newest snapshot of MEMBER has under half of the cluster's keys, or cannot be read.",
     EtcdHashesDiffer:
-      "The members have different keys at one revision. etcd-ctl endpoint hashkv shows which one differs.",
+      "The members have different keys at one revision. etcd-ctl endpoint hashkv shows which; after the repair, systemctl start etcd-snapshot compares again.",
     EtcdMemberWithoutLeader:
       "MEMBER has no leader, so its clients cannot write. Check its network and certificates.",
     EtcdTwoLeaders: "Two members lead. Compare their cluster ids: they may be two clusters.",

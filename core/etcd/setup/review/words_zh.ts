@@ -66,7 +66,8 @@ export const WORDS_ZH: ReviewWords = {
     EtcdDefragmentsAtOnce: "多个成员同时在做碎片整理，都不响应请求。请检查是否还有别的定时任务。",
     EtcdUsesMuchMemory: "MEMBER 上的 etcd 占用了一半以上的内存。请检查是否有很大的范围查询。",
     EtcdBackupLacksKeys: "MEMBER 最新快照里的键不到集群的一半，或者快照无法读取。",
-    EtcdHashesDiffer: "同一修订版本下各成员的数据不一致。用 etcd-ctl endpoint hashkv 找出是哪一个。",
+    EtcdHashesDiffer:
+      "同一修订版本下各成员的数据不一致。用 etcd-ctl endpoint hashkv 找出是哪一个；修复之后用 systemctl start etcd-snapshot 重新比较。",
     EtcdMemberWithoutLeader: "MEMBER 没有领导者，连接它的客户端无法写入。请检查网络和证书。",
     EtcdTwoLeaders: "有两个领导者。请比较它们的集群 ID：可能已经是两个集群。",
     EtcdRevisionWentBack: "集群的修订版本倒退了。如果刚从快照恢复，请重启所有使用监听（watch）的客户端。",

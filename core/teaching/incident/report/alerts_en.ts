@@ -1,7 +1,7 @@
 // The alert at the end of a report in English, for the page and the terminal. `alerts_zh.ts` has the same shape.
 
 import type { ByKind } from "../../../base/by_kind.ts";
-import type { AlertName, AlertOutcome } from "../alerts.ts";
+import { type AlertName, type AlertOutcome, isInTime } from "../alerts.ts";
 
 const seconds = (ms: number) => `${Math.round(Math.abs(ms) / 1_000)} s`;
 
@@ -38,11 +38,9 @@ export const ALERTS_EN = {
       const firing = forMinutes === 0
         ? "The rule fires at once"
         : `If that lasts, the rule fires at ${clock(firesMs)}`;
-      const use = earlyMs > firesMs - atMs
+      const use = isInTime({ earlyMs, forMinutes })
         ? ", in time."
-        : earlyMs > 0
-        ? ": it warns only of a slower rise than this one."
-        : ": it gives no warning here, but it points to the cause.";
+        : ": too late for a warning here, but it points to the cause.";
       return `${crossing} ${firing}${use}`;
     },
   } as ByKind<AlertOutcome, [(atMs: number) => string], string>,

@@ -1,5 +1,6 @@
 // 报告末尾的告警：中文。
 
+import { isInTime } from "../alerts.ts";
 import type { ALERTS_EN } from "./alerts_en.ts";
 
 const seconds = (ms: number) => `${Math.round(Math.abs(ms) / 1_000)} 秒`;
@@ -32,11 +33,7 @@ export const ALERTS_ZH: typeof ALERTS_EN = {
           ? `比故障开始早 ${seconds(earlyMs)}。故障开始时已达到 ${worstBefore}。`
           : `比故障开始晚 ${seconds(earlyMs)}。`);
       const firing = forMinutes === 0 ? "规则立即触发" : `如果持续下去，规则会在 ${clock(firesMs)} 触发`;
-      const use = earlyMs > firesMs - atMs
-        ? "，来得及预警。"
-        : earlyMs > 0
-        ? "：只有涨得比这次慢，它才来得及预警。"
-        : "：它在这里起不到预警作用，但能指出原因。";
+      const use = isInTime({ earlyMs, forMinutes }) ? "，来得及预警。" : "：在这里来不及预警，但能指出原因。";
       return crossing + firing + use;
     },
   },
