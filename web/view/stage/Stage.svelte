@@ -155,7 +155,12 @@ const bundles = $derived(
 );
 
 const entering = gradually<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
-const drawnBundles = $derived(session.still ? bundles : entering(bundles));
+/** An entry lies over the heartbeats beside it, so that it can be read. */
+const layerOf = ({ count, lead: { summary } }: (typeof bundles)[number]): number =>
+  Number(count === 1 && typeof summary !== "string" && summary.entryCount > 0);
+const drawnBundles = $derived(
+  (session.still ? bundles : entering(bundles)).toSorted((a, b) => layerOf(a) - layerOf(b)),
+);
 
 let svg: SVGSVGElement | undefined = $state();
 
