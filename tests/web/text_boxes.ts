@@ -130,6 +130,7 @@ export function layoutFaults(): string[] {
     const node = text.parentElement!;
     const words = text.textContent!.trim();
     // Moving elements may pass over everything.
+    if (node.closest(".replaced")?.getAnimations().length) continue;
     if (words === "" || node.closest("title, script, style, select, .flight") !== null || !isShown(node)) {
       continue;
     }

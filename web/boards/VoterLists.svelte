@@ -39,7 +39,7 @@ ul {
   justify-content: center;
   gap: 4px 10px;
   margin: 0;
-  padding: 6px 10px;
+  padding: 3px 10px;
   border-bottom: 1px solid var(--line);
   background: var(--panel);
   font-size: var(--t-sm);
@@ -54,7 +54,7 @@ li,
 }
 li {
   gap: 12px;
-  padding: 3px 10px;
+  padding: 1px 10px;
   border: 1.5px solid var(--line);
   border-radius: var(--r-md);
 }

@@ -230,7 +230,9 @@ export function ringLayout(
     y: round(spare / 2 + form.topRoom * scale + oneRing),
   };
   const places = angles.map((angle, index) => {
-    const point = pointAt(centre, outside.has(index) ? oneRing * OUTER_SHARE : ringRadius, angle);
+    // Above the first member there is room only for its label.
+    const outer = oneRing * (index === 0 ? 1 : OUTER_SHARE);
+    const point = pointAt(centre, outside.has(index) ? outer : ringRadius, angle);
     const labelSide = sides[index]!;
     const labelRoom = taken === undefined
       ? Infinity
