@@ -77,7 +77,8 @@ export const MOUSE: Hands = {
     await page.getByRole("button", { name: new RegExp(`^${member}\\b`) }).first().click();
     // A member that was selected already opens its menu.
     const menu = page.getByRole("menu");
-    const named = { hasText: new RegExp(`^\\s*${action}`) };
+    // 恢复 resumes a member, and is also how the button that heals the network begins.
+    const named = { hasText: new RegExp(`^\\s*${action}(?!\\p{Script=Han})`, "u") };
     await (await menu.isVisible() ? menu : page).locator("button:visible").filter(named).first().click();
   },
 };
