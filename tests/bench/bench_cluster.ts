@@ -31,11 +31,13 @@ export const ETCD: Product = {
 };
 /** Members of one product. */
 export class BenchCluster {
+  readonly product: Product;
   readonly specs: readonly MemberSpec[];
   readonly members: readonly MemberProcess[];
   readonly #root = Deno.makeTempDirSync({ prefix: "flotilla-bench-" });
 
   constructor(product: Product, memberCount: number) {
+    this.product = product;
     this.specs = specsOf(this.#root, memberCount);
     this.members = this.specs.map((spec) => product.start(spec));
   }

@@ -9,7 +9,7 @@
 import { BenchCluster, ETCD, FLOTILLA } from "./bench_cluster.ts";
 import { type Calls, load, PUTS, READS, SERIALIZABLE_READS } from "./load_client.ts";
 
-const ROUND_COUNT = 5;
+const ROUND_COUNT = 11;
 /** Members run for weeks, and JavaScript is compiled for speed only after it has run some thousand times. */
 const WARM_UP_CALL_COUNT = 15_000;
 
@@ -99,6 +99,8 @@ async function warmUp(cluster: BenchCluster, clientCount: number, calls: Calls):
   const endpoints = [await cluster.leaderEndpoint()];
   for (let done = 0; done < WARM_UP_CALL_COUNT;) {
     done += (await load({ endpoints, clientCount, seconds: 1, calls })).count;
+    // etcd is compiled already.
+    if (cluster.product === ETCD) return;
   }
 }
 
