@@ -22,6 +22,37 @@ function printed(...lines: readonly string[]): string {
 
 const SAID: readonly (readonly [about: string, lines: readonly string[], said: string])[] = [
   [
+    "the files of a member's log and of its snapshots",
+    [
+      "sed -i 's/--name=infra1/& --snapshot-count=5/' etcd.service; systemctl daemon-reload; systemctl restart etcd; sleep 15",
+      "cd data/member; ls wal | head -1; ls snap | sed 's/.*[.]//' | uniq; [ -s wal/*1.wal ] && rm -f $(ls snap/*.snap | head -1) 2>&1 | cut -d: -f3-",
+    ],
+    "0000000000000000-0000000000000001.wal\nsnap\ndb\n a member's files belong together: take the whole folder",
+  ],
+  [
+    "the clients' connection while they run, and the processor's wait",
+    [
+      "ss -tn | awk '/:2379/ {print $5}' | cut -d: -f1; ssh shop hostname -i; ssh shop systemctl stop app; ss -tn | grep -c :2379",
+      "top -bn1 | grep -o '[0-9.]* wa'",
+    ],
+    "10.0.1.13\n10.0.1.13\n0\n0.0 wa",
+  ],
+  [
+    "a unit that is disabled, and a property that is not simulated",
+    [
+      "systemctl disable etcd; systemctl is-enabled etcd || systemctl list-units | awk '{print $4}'",
+      "systemctl show etcd -p NRestarts,MemoryCurrent",
+    ],
+    "disabled\nSUB\nrunning\nNRestarts=0\nsystemctl: no MemoryCurrent here; systemctl cat has the settings, and ps the process",
+  ],
+  [
+    "the fields of a certificate in the order of the options",
+    [
+      "openssl req -x509 -subj /CN=a -out c 2>/dev/null; openssl x509 -in c -noout -subject -enddate -issuer -ext subjectAltName | cut -d= -f1",
+    ],
+    "No extensions in certificate\nsubject\nnotAfter\nissuer",
+  ],
+  [
     "the columns of ps, ss and curl where scripts expect them",
     [
       "[ $(ps aux | awk '/bin.etcd/ {print $2}') = $(pidof etcd) ] && ps -o comm= -p $(pgrep etcd)",
@@ -245,6 +276,8 @@ seq 5 | awk '$1%2{next} {s=s sep $1; sep=","} $1>=4{exit 3} END{print s}'; echo 
 printf 'b 2\na 10\nc 2\n' | sort -k2,2nr -k1,1r; printf 'v1.10\nv1.9\n' | sort -V; printf 'a\na\nb\n' | uniq -d; seq 3 | head -n -1; echo abc | head -c 2; echo; seq 12 | grep -x 1; echo aB | tr '[:lower:]' '[:upper:]' | rev
 mkdir -p h/i; touch h/a.crt h/b.pem h/c; find h -type f \( -name '*.crt' -o -name '*.pem' \) | sort; find h -mindepth 1 ! -name '*.*' | sort; stat -c '%s %n' h/c; md5sum h/c; expr 7 / 2; numfmt --to=iec 1536
 seq 5 | sed -n '/2/,+1p;$='; seq 2 | sed '1c x'; seq -w 9 10; echo {a..c} {08..10} $((16#ff)); seq 4 | paste - -; paste <(seq 2) <(seq 1); false | true; echo @{PIPESTATUS[@]}; let x=1+2; echo $x
+seq 20 > m; sed -e 1d -e 's/^5$/x/' -e '9a y' -e 19,20d m > n; diff m n; diff n m; diff -u m n | tail -n +3; diff -U0 n m | tail -n +3; diff -q m n; cmp -s m n; echo $?
+printf 'a\nb\na\n' > o; echo a | diff - o; : > p; diff -u p o | tail -n +3; mkdir q; touch q/.a q/b; ls q; ls -A q; ls -a q
 date -u -d @86400; date -u -d 'Mar  5 10:00:00 2027 GMT' +%s; date -u -d '2026-02-01 3:04' '+%F %R'; printf '%x %.2f %5s|%03d\n' 16652720363000359165 1.5 a 7
 `.trim().replaceAll("@{", "${").split("\n");
 

@@ -115,3 +115,15 @@ Deno.test("a snapshot that is restored without --name starts as a cluster of one
 
   assert.match(listed, /^8e9e05c52164694d, started, infra1, http:\/\/localhost:2380, [^\n]*$/);
 });
+
+Deno.test("systemd-analyze verify reads the unit on the disk, and fails only for one that cannot start", () => {
+  const drill = drillOfOne();
+  const verified = (change: string) =>
+    run(drill, `${change}; systemd-analyze verify /etc/systemd/system/etcd.service; echo $?`);
+
+  assert.equal(verified("true"), "0");
+  assert.match(verified("echo --a=1 >> etcd.service"), /^\S+:\d+: Unknown key name '--a'.*\n0$/);
+  assert.match(verified("echo ExecStart=etcd >> etcd.service"), /more than one ExecStart=.*\n1$/);
+  assert.equal(verified("rm etcd.service"), "Unit etcd.service not found.\n1");
+  assert.equal(drill.machine.unit.needsReload, true);
+});

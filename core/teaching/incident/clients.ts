@@ -92,6 +92,11 @@ export class Clients {
     return this.#isRunning;
   }
 
+  /** The URLs to which the clients keep a connection. */
+  get endpoints(): readonly string[] {
+    return this.#isRunning ? this.#endpoints : [];
+  }
+
   /** Whether the copy that a watch keeps has this key. */
   isInCache(key: string): boolean {
     return this.#cache?.has(key) ?? false;
@@ -200,7 +205,7 @@ export class Clients {
   }
 
   #connect(turn: "writes" | "reads"): Server | null {
-    const endpoints = this.#isRunning ? this.#endpoints : [];
+    const { endpoints } = this;
     for (let tried = 0; tried < endpoints.length; tried++) {
       const server = this.#site.serverAt(endpoints[this.#turns[turn]++ % endpoints.length]!);
       if (server !== null) return server;

@@ -1,5 +1,6 @@
 // Plays a whole scenario file and compares the actual texts with the expected ones.
 
+import { diffLines } from "../../base/diff_lines.ts";
 import { Violation } from "../../cluster/violation.ts";
 import { parseScenario, rewriteScenario } from "./parse.ts";
 import { ScenarioError } from "./scenario_error.ts";
@@ -47,31 +48,4 @@ export function differenceText(steps: readonly PlayedStep[], file: string): stri
     const lines = diffLines(step.expected.split("\n"), step.actual.split("\n"));
     return [`${file}:${step.line}: ${step.command}`, ...lines].join("\n");
   }).join("\n\n");
-}
-
-/** Common lines with two blanks before them, missing ones with `-`, new ones with `+`. (Longest common subsequence) */
-function diffLines(expected: readonly string[], actual: readonly string[]): readonly string[] {
-  const common = Array.from(
-    { length: expected.length + 1 },
-    () => new Array<number>(actual.length + 1).fill(0),
-  );
-  for (let i = expected.length - 1; i >= 0; i--) {
-    for (let j = actual.length - 1; j >= 0; j--) {
-      common[i]![j] = expected[i] === actual[j]
-        ? common[i + 1]![j + 1]! + 1
-        : Math.max(common[i + 1]![j]!, common[i]![j + 1]!);
-    }
-  }
-  const lines: string[] = [];
-  let i = 0;
-  let j = 0;
-  while (i < expected.length || j < actual.length) {
-    if (i < expected.length && j < actual.length && expected[i] === actual[j]) {
-      lines.push(`  ${expected[i++]}`);
-      j += 1;
-    } else if (j >= actual.length || (i < expected.length && common[i + 1]![j]! >= common[i]![j + 1]!)) {
-      lines.push(`- ${expected[i++]}`);
-    } else lines.push(`+ ${actual[j++]}`);
-  }
-  return lines;
 }

@@ -1,5 +1,5 @@
 // The files of a simulated machine. The folder "member" of a data directory is a whole disk with the log that the member writes: it
-// can be listed, copied, moved and removed; of its files, only the database can be read.
+// can be listed, copied, moved and removed; its files can be read, and not be written.
 
 import { concatBytes, utf8 } from "../../../base/bytes.ts";
 import { SimDisk } from "../../../cluster/sim/sim_disk.ts";
@@ -35,6 +35,7 @@ export interface FileTrouble {
 }
 
 const MISSING = "No such file or directory";
+const TOGETHER = "a member's files belong together: take the whole folder";
 const MEMBER = "member";
 const DATABASE = "snap/db";
 
@@ -168,6 +169,7 @@ export class FileTree {
     if (path === "/") return trouble("it is dangerous to operate recursively on '/'");
     const around = this.#diskAround(path);
     if (around !== null && around.rest !== "") {
+      if (around.rest.endsWith(".snap")) return trouble(TOGETHER);
       // The files of its log go together. A member that runs keeps the files that it has open.
       const isLog = around.rest.startsWith("wal");
       const disk = isLog ? new SimDisk() : around.disk;
@@ -192,7 +194,7 @@ export class FileTree {
     const found = this.#find(path);
     if (found === null) return trouble(MISSING);
     if (found.kind === "file") return new Map([["", found]]);
-    if (!this.#nodes.has(path)) return trouble("a member's files belong together: take the whole folder");
+    if (!this.#nodes.has(path)) return trouble(TOGETHER);
     const within = [...this.#nodes].filter(([at]) => isWithin(at, path));
     return new Map(within.map(([at, node]) => [at.slice(path.length), moves ? node : copyOf(node)]));
   }
@@ -200,7 +202,7 @@ export class FileTree {
   put(path: string, copy: FileCopy, { moves = false } = {}): FileTrouble | null {
     if (!this.isFolder(parentOf(path))) return trouble(MISSING);
     if (this.#diskAround(parentOf(path)) !== null) {
-      return trouble("a member's files belong together: take the whole folder");
+      return trouble(TOGETHER);
     }
     if (copy.get("")?.kind === "file" && this.isFolder(path)) return trouble("Is a directory");
     const more = [...copy].reduce(
@@ -220,7 +222,8 @@ export class FileTree {
     const around = this.#diskAround(path);
     if (around === null || !pathsIn(around).includes(`/${around.rest}`)) return null;
     if (around.rest === DATABASE) return { kind: "file", bytes: databaseFile(around.disk.image()) };
-    return around.rest.includes("/") ? { kind: "file", bytes: new Uint8Array() } : { kind: "folder" };
+    const bytes = around.disk.image().get(around.rest);
+    return bytes === undefined ? { kind: "folder" } : { kind: "file", bytes };
   }
 
   /** The member's folder that holds this path, and the rest of the path in it. */
@@ -245,12 +248,12 @@ function copyOf(node: Node): Node {
 
 /** The folders and files of a member, from its own folder on. */
 function pathsIn({ disk, lacksDatabase }: MemberNode): readonly string[] {
-  const log = [...disk.image().keys()].map((file) => `/wal/${file}`);
-  return ["/snap", ...lacksDatabase ? [] : [`/${DATABASE}`], "/wal", ...log];
+  const files = [...disk.image().keys()].map((file) => `/${file}`);
+  return ["/snap", ...lacksDatabase ? [] : [`/${DATABASE}`], "/wal", ...files];
 }
 
 function sizeInDisk(disk: SimDisk, rest: string): number {
-  const log = [...disk.image()].filter(([file]) => isWithin(`wal/${file}`, rest)).map(([, bytes]) => bytes);
+  const log = [...disk.image()].filter(([file]) => isWithin(file, rest)).map(([, bytes]) => bytes);
   const database = isWithin(DATABASE, rest) ? [databaseFile(disk.image())] : [];
   return concatBytes([...log, ...database]).length;
 }

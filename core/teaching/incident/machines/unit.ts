@@ -35,6 +35,7 @@ export class Unit {
   readonly path: string;
   readonly name: string;
   isMasked = false;
+  isEnabled = true;
   /** How often systemd has planned to start it again. */
   restartCount = 0;
   readonly #files: UnitFiles;
@@ -80,9 +81,14 @@ export class Unit {
   reload(): readonly string[] {
     const isChanged = this.needsReload;
     this.#loaded = this.texts;
-    const settings = readUnit(this.#loaded);
-    const bad = this.#loaded.length === 0 ? null : badSetting(settings);
-    return isChanged ? [...settings.warnings, ...(bad === null ? [] : [`${this.name}: ${bad}`])] : [];
+    return isChanged ? this.faults : [];
+  }
+
+  /** What systemd finds wrong in the files, as they are on the disk now. */
+  get faults(): readonly string[] {
+    const { texts } = this, settings = readUnit(texts);
+    const bad = texts.length === 0 ? null : badSetting(settings);
+    return [...settings.warnings, ...(bad === null ? [] : [`${this.name}: ${bad}`])];
   }
 
   get hasBadSetting(): boolean {

@@ -48,7 +48,9 @@ function* ls({ machine: { files }, world, args }: ProgramCall): ProgramRun {
     )
   ) {
     if (paths.length > 1 || has("R")) yield* print(`${path}:`);
-    yield* show(pathIn(world, path), files.list(pathIn(world, path)) as readonly string[]);
+    const names = (files.list(pathIn(world, path)) as readonly string[])
+      .filter((name) => has("a", "A") || !name.startsWith("."));
+    yield* show(pathIn(world, path), has("a") ? [".", "..", ...names] : names);
   }
   return missing.length > 0 ? 2 : 0;
 }
@@ -138,7 +140,8 @@ function* rm({ machine: { files }, world, args }: ProgramCall): ProgramRun {
       continue;
     }
     const trouble = files.remove(whole);
-    if (trouble !== null && !isForced) status = yield* fail(`rm: cannot remove '${path}': ${trouble.why}`);
+    if (trouble === null || (isForced && trouble.why === MISSING)) continue;
+    status = yield* fail(`rm: cannot remove '${path}': ${trouble.why}`);
   }
   return status;
 }

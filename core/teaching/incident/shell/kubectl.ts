@@ -47,14 +47,19 @@ export function* kubectl({ world: { clients, site }, args }: ProgramCall): Progr
     return yield* print("Kubernetes control plane is running at https://control:6443");
   }
   const isUp = site.members.some(({ leads, isServing }) => leads && isServing);
-  if (options.has("raw")) return isUp ? yield* print("ok") : yield* fail("[-]etcd failed: reason withheld");
+  if (options.has("raw")) return yield* getRaw(options.value("raw")!, isUp);
   if (!isUp) return yield* fail("Error from server: etcdserver: request timed out");
   const fixed = FIXED.find(([kinds]) => kinds.test(kind))?.[1];
   if (fixed !== undefined && verb === "get") return yield* show(fixed, options);
   if (options.value("n", "namespace") === "kube-system" || !["get", "describe"].includes(verb)) {
     return yield* fail(`error: this kubectl can get and describe the shop's pods; ${AS_SERVICE}`);
   }
-  if (!/^(po|pods?|all)$/.test(kind)) return yield* fail("No resources found in shop namespace.", 0);
+  if (!/^(po|pods?|all)$/.test(kind)) {
+    return yield* fail(
+      `No resources found${options.has("A", "all-namespaces") ? "" : " in shop namespace."}`,
+      0,
+    );
+  }
   const pods = [...site.keysUnder(clients.prefix)].map((key): Pod => ({
     name: `job-${key.slice(clients.prefix.length)}`,
     ...clients.isInCache(key) ? { phase: "Running", node: "worker1" } : { phase: "Pending", node: "<none>" },
@@ -68,6 +73,15 @@ export function* kubectl({ world: { clients, site }, args }: ProgramCall): Progr
       table([["Name:", name], ["Node:", node], ["Status:", phase], ["Events:", "<none>"]])
     ).join("\n\n"),
   );
+}
+
+function getRaw(path: string, isUp: boolean): ProgramRun {
+  const [, check] = /^\/(healthz|livez|readyz)\b/.exec(path) ?? [];
+  if (check === undefined) {
+    return fail("error: there are /healthz, /livez and /readyz; curl gets etcd's /metrics");
+  }
+  if (!isUp) return fail("[-]etcd failed: reason withheld");
+  return print(path.includes("verbose") ? `[+]ping ok\n[+]etcd ok\n${check} check passed` : "ok");
 }
 
 function getPods(all: readonly Pod[], options: Options): ProgramRun {

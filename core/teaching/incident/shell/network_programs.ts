@@ -27,6 +27,8 @@ const SECOND_MS = 1_000;
 const PINGS_MAX = 10_000;
 const COULD_NOT_CONNECT = 7;
 const TIMED_OUT = 28;
+/** Of clients that run on none of the machines. */
+const CLIENTS_ADDRESS = "10.0.2.20";
 
 /** The machine that ssh reaches under this name. Prints why there is none. */
 export function* reach({ site, machine: here }: ShellWorld, name: string): ShellRun<Machine | null> {
@@ -92,7 +94,7 @@ export function* nc<Host>({ world: { site }, machine, args }: NetworkCall<Host>)
 }
 
 /** `ss -tlnp` shows the ports, `ss -tnp` the connections. */
-function ss({ world: { site }, machine, args }: ProgramCall, isNetstat = false): ProgramRun {
+function ss({ world: { site, clients }, machine, args }: ProgramCall, isNetstat = false): ProgramRun {
   const { has } = readOptions(args), { etcd, address } = machine;
   const owner = (name: string, pid = 534) => isNetstat ? `${pid}/${name}` : `users:(("${name}",pid=${pid}))`;
   const process = owner("etcd", processesOf(machine)[0]?.pid);
@@ -103,8 +105,14 @@ function ss({ world: { site }, machine, args }: ProgramCall, isNetstat = false):
   const peers = site.machines.filter((other) =>
     other !== machine && other.etcd?.clusterId === etcd?.clusterId && site.reaches(machine, other)
   );
+  const hasClients = clients?.endpoints.some((url) => {
+    const contact = site.clientPort(url, null);
+    return contact.kind === "process" && contact.etcd === etcd;
+  });
+  const app = site.machines.find(({ appUnit }) => appUnit !== null)?.address ?? CLIENTS_ADDRESS;
   const connected = etcd === null ? [] : [
     ...peers.map((other) => ({ from: other.address, bytes: 0, port: listenPeerUrls[0]?.port })),
+    ...hasClients ? [{ from: app, bytes: 0, port: listenClientUrls[0]?.port }] : [],
     ...[...etcd.lists].map(({ from }) => ({ from, bytes: 4_194_304, port: listenClientUrls[0]?.port })),
   ].map((
     { from, bytes, port },

@@ -9,7 +9,7 @@ import {
   refusalOfCertificate,
 } from "../machines/certificates.ts";
 import { HOME } from "../machines/home.ts";
-import { fail, pathIn, print, type ProgramCall, type ProgramRun } from "./program.ts";
+import { fail, pathIn, print, printLines, type ProgramCall, type ProgramRun } from "./program.ts";
 
 const DAY_SECONDS = 86_400;
 /** The validity of a certificate when no -days are given. */
@@ -123,14 +123,22 @@ function* show({ machine, world, input }: ProgramCall, { values, has }: Options)
         `        Subject: ${subject}`,
     );
   }
-  if (has("dates") || has("startdate")) yield* print(`notBefore=${opensslTime(notBefore)}`);
-  if (has("dates") || has("enddate")) yield* print(`notAfter=${opensslTime(notAfter)}`);
-  if (has("subject")) yield* print(`subject=${subject}`);
-  if (has("issuer")) yield* print(`issuer=${issuer}`);
+  const dates = [`notBefore=${opensslTime(notBefore)}`, `notAfter=${opensslTime(notAfter)}`] as const;
+  const fields = new Map<string, readonly string[]>([
+    ["dates", dates],
+    ["startdate", [dates[0]]],
+    ["enddate", [dates[1]]],
+    ["subject", [`subject=${subject}`]],
+    ["issuer", [`issuer=${issuer}`]],
+  ]);
+  // In the order of the options.
+  yield* printLines([...values.keys()].flatMap((name) => fields.get(name) ?? []));
   if (has("serial") || has("fingerprint")) {
     yield* fail("openssl: certificates have no serial number and no fingerprint here; use sha256sum");
   }
-  if (has("text") || values.get("ext") === "subjectAltName") {
+  if (addresses.length === 0) {
+    if (has("ext")) yield* fail("No extensions in certificate");
+  } else if (has("text") || values.get("ext") === "subjectAltName") {
     const names = addresses.map((address) => `IP Address:${address}`).join(", ");
     yield* print(`X509v3 Subject Alternative Name: \n    ${names}`);
   }

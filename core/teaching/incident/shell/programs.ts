@@ -9,7 +9,7 @@ import { kubectl } from "./kubectl.ts";
 import { NETWORK_PROGRAMS } from "./network_programs.ts";
 import { openssl } from "./openssl.ts";
 import { fail, pathIn, type Program, type ShellRun } from "./program.ts";
-import { journalctl, systemctl } from "./service_programs.ts";
+import { journalctl, systemctl, systemdAnalyze } from "./service_programs.ts";
 import { SYSTEM_PROGRAMS } from "./system_programs.ts";
 import { TEXT_PROGRAMS } from "./text_programs.ts";
 
@@ -28,6 +28,7 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
     etcdctl: etcdTool("etcdctl"),
     etcdutl: etcdTool("etcdutl"),
     systemctl,
+    "systemd-analyze": systemdAnalyze,
     journalctl,
     openssl,
     kubectl,
@@ -44,7 +45,14 @@ const INSTEAD: readonly (readonly [names: string, instead: string])[] = [
     "systemctl and journalctl: etcd runs as a service",
   ],
   ["sar dstat smartctl nvme hdparm ioping pidstat mpstat", "iostat, vmstat, fio and etcdctl check perf"],
-  ["tcpdump nmap ethtool route iftop conntrack tc", "ip, ping, nc -z and ss"],
+  ["atop btop glances nmon systemd-cgtop lscpu", "top, free and nproc"],
+  ["coredumpctl systemd-delta systemd-cgls", "journalctl, systemctl cat and ps"],
+  ["systemd-run at", "COMMAND &, or crontab -e"],
+  ["sysctl ionice renice", "iostat and top: the kernel has no settings here"],
+  [
+    "tcpdump nmap ethtool route iftop nethogs nload iperf iperf3 arping socat conntrack tc",
+    "ip, ping, nc -z and ss",
+  ],
   ["nft ufw firewall-cmd", "nc -z HOST PORT: there is no firewall"],
   ["ncdu locate fdisk blkid resize2fs lvextend growpart", "df -h, du -sh and find"],
   ["strace ltrace perf gdb pstree", "ps, lsof and journalctl"],

@@ -1,4 +1,4 @@
-// systemctl and journalctl, for simulated machines and for those on real processes. What they print is systemd's own.
+// systemctl, systemd-analyze and journalctl, for simulated machines and for those on real processes. What they print is systemd's own.
 
 import { isActive, type LogLine, type Service, type ServiceMachine } from "../machines/service.ts";
 import { regExpOf } from "./patterns.ts";
@@ -10,6 +10,7 @@ import {
   type ProgramRun,
   readOptions,
   type ShellRun,
+  table,
 } from "./program.ts";
 import { readTime } from "./time_text.ts";
 
@@ -58,6 +59,25 @@ export function* systemctl({ world: { site }, machine: here, args }: ServiceCall
   return status;
 }
 
+/** `systemd-analyze verify etcd.service` reads the files on the disk. As in systemd, a line that is ignored is no failure. */
+export function* systemdAnalyze({ machine, args }: ServiceCall): ProgramRun {
+  const [verb, ...paths] = readOptions(args).rest;
+  if (verb !== "verify" || paths.length === 0) {
+    return yield* fail("systemd-analyze: here is verify UNIT; systemctl cat and show tell the rest");
+  }
+  let status = 0;
+  for (const name of paths.map((path) => nameOf(path.split("/").at(-1)!))) {
+    const unit = machine.services.get(name)?.unit;
+    if (unit === undefined || unit.texts.length === 0) {
+      status = yield* fail(`Unit ${name}.service not found.`);
+    } else {
+      for (const fault of unit.faults) yield* fail(fault);
+      if (unit.faults.some((fault) => fault.endsWith("Refusing."))) status = 1;
+    }
+  }
+  return status;
+}
+
 function reload(machine: ServiceMachine): void {
   for (const line of [...machine.services.values()].flatMap(({ unit }) => unit.reload())) {
     machine.logOfSystemd(line);
@@ -67,8 +87,16 @@ function reload(machine: ServiceMachine): void {
 function* listUnits({ services }: ServiceMachine, { has, value }: Options): ProgramRun {
   const wanted = has("failed") ? "failed" : value("state")?.replace("running", "active");
   const rows = [...services.values()].filter((one) => activityOf(one) === (wanted ?? activityOf(one)))
-    .map((one) => `${one.unit.name.padEnd(15)}loaded ${activityOf(one).padEnd(9)}${one.about}`);
-  yield* print(["UNIT           LOAD   ACTIVE   DESCRIPTION", ...rows].join("\n"));
+    .map((one) => [one.unit.name, "loaded", activityOf(one), subStateOf(one), one.about]);
+  yield* print(table([["UNIT", "LOAD", "ACTIVE", "SUB", "DESCRIPTION"], ...rows]));
+}
+
+function subStateOf(service: Service): string {
+  return isActive(service) ? "running" : activityOf(service).replace("inactive", "dead");
+}
+
+function fileStateOf({ unit }: Service): string {
+  return unit.isMasked ? "masked" : unit.isEnabled ? "enabled" : "disabled";
 }
 
 function activityOf(service: Service): string {
@@ -99,6 +127,7 @@ function* carryOut(
     case "mask":
     case "unmask":
       if (verb.endsWith("mask")) unit.isMasked = verb === "mask";
+      else unit.isEnabled = verb === "enable";
       if (!options.has("now")) return;
       return yield* carryOut(/^(enable|unmask)/.test(verb) ? "start" : "stop", service, { machine, options });
     case "reset-failed":
@@ -122,7 +151,8 @@ function* carryOut(
       if (!options.has("quiet", "q")) yield* print(activityOf(service));
       return verb === "is-active" ? activity : Number(activityOf(service) !== "failed");
     case "is-enabled":
-      return yield* print(unit.isMasked ? "masked" : "enabled");
+      yield* print(fileStateOf(service));
+      return Number(fileStateOf(service) !== "enabled");
     case "show":
       return yield* show(service, options);
     case "status":
@@ -146,10 +176,17 @@ function* show(service: Service, { has, values }: Options): ShellRun<void> {
     `FragmentPath=${unit.path}`,
     `DropInPaths=${unit.loaded.slice(1).map(({ path }) => path).join(" ")}`,
     `NeedDaemonReload=${unit.needsReload ? "yes" : "no"}`,
-    `SubState=${isActive(service) ? "running" : activityOf(service).replace("inactive", "dead")}`,
+    `SubState=${subStateOf(service)}`,
+    `UnitFileState=${fileStateOf(service)}`,
     `NRestarts=${unit.restartCount}`,
   ].filter((line) => wanted.length === 0 || wanted.includes(line.split("=")[0]!));
   yield* printLines(lines.map((line) => has("value") ? line.slice(line.indexOf("=") + 1) : line));
+  const lacking = wanted.filter((name) => !lines.some((line) => line.startsWith(`${name}=`)));
+  if (lacking.length > 0) {
+    yield* fail(
+      `systemctl: no ${lacking.join(", ")} here; systemctl cat has the settings, and ps the process`,
+    );
+  }
 }
 
 function* showStatus(service: Service, machine: ServiceMachine): ShellRun<void> {
@@ -159,7 +196,7 @@ function* showStatus(service: Service, machine: ServiceMachine): ShellRun<void> 
   ) => `${at} ${text}`);
   const loaded = unit.hasBadSetting
     ? `bad-setting (Reason: Unit ${unit.name} has a bad unit file setting.)`
-    : `loaded (${unit.path}; enabled)`;
+    : `loaded (${unit.path}; ${fileStateOf(service)})`;
   yield* print([
     `● ${unit.name} - ${service.about}`,
     `     Loaded: ${loaded}`,

@@ -119,6 +119,7 @@ function top(call: ProgramCall): ProgramRun {
   const all = withInit(call.machine).sort((a, b) => b.bytes - a.bytes);
   return printLines([
     `top - ${uptimeText(call)}`,
+    `%Cpu(s): 1.0 us, 1.0 sy, ${isDiskBusy(call.machine) ? "49.0 id, 49.0" : "98.0 id, 0.0"} wa`,
     memory,
     "",
     ...processTable(all, ["pid", "user", "rss", "stat", "%cpu", "%mem", "comm"]),

@@ -5,6 +5,7 @@ import { run as runJq, type Value } from "@gabrielbryk/jq-ts";
 import { fromUtf8, utf8 } from "../../../base/bytes.ts";
 import { parsedJson } from "../../../base/json.ts";
 import { awk } from "./awk.ts";
+import { cmp, diff } from "./diff.ts";
 import { below } from "./file_programs.ts";
 import { formatted, unescaped } from "./format.ts";
 import { escapedPattern, matchesGlob, posixPattern } from "./patterns.ts";
@@ -262,19 +263,6 @@ function tr({ args, input }: ProgramCall): ProgramRun {
   );
 }
 
-function* diff(call: ProgramCall): ProgramRun {
-  const [first = "", second = ""] = readOptions(call.args).rest;
-  const a = yield* textOf(call, "diff", [first]), b = yield* textOf(call, "diff", [second]);
-  if (a === null || b === null) return 2;
-  const only = (one: string, other: ReadonlySet<string>, sign: string) =>
-    linesOf(one).filter((line) => !other.has(line)).map((line) => `${sign} ${line}`);
-  const lines = `${a}${b}`.includes("\0")
-    ? []
-    : [...only(a, new Set(linesOf(b)), "<"), ...only(b, new Set(linesOf(a)), ">")];
-  if (a !== b) yield* printLines(lines.length > 0 ? lines : [`Files ${first} and ${second} differ`]);
-  return Number(a !== b);
-}
-
 function* base64(call: ProgramCall): ProgramRun {
   const { has, rest } = readOptions(call.args, "w"), text = yield* textOf(call, "base64", rest);
   if (text === null) return 1;
@@ -363,7 +351,7 @@ export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
     printf,
     tr,
     diff,
-    cmp: diff,
+    cmp,
     base64,
     cut,
     sort,
