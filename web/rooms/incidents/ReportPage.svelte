@@ -148,9 +148,6 @@ header {
   gap: 12px 24px;
   margin-bottom: 12px;
 }
-h1 {
-  outline: none;
-}
 .lede {
   margin-top: 2px;
 }

@@ -318,9 +318,6 @@ function press(event: KeyboardEvent): void {
   background: var(--accent);
   border-color: var(--accent);
 }
-h1:focus {
-  outline: none;
-}
 /* Chinese text can break at any character; a question is easier to read when it breaks after a clause. */
 h1:lang(zh) {
   font-size: 25px;

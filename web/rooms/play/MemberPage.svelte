@@ -154,7 +154,6 @@ main :global(.card) {
   line-height: var(--lh-lg);
 }
 main :global(h2) {
-  outline: 0;
   font-size: 32px;
   line-height: 1.18;
   letter-spacing: -0.02em;

@@ -80,7 +80,6 @@ function warnOfLeaving(event: BeforeUnloadEvent): void {
   padding: 1em 1.6em 0.4em;
 }
 .projector :global(h1) {
-  outline: 0;
   font-size: 2.1em;
   line-height: 1.2;
   letter-spacing: -0.02em;
