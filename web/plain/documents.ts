@@ -136,7 +136,10 @@ function stepBlocks({ id, texts, predictions }: LessonStep, language: Language, 
   ]);
   const answers = predictions.flatMap(({ id, kind, right }): Block[] => [
     ...(predictions.length > 1 ? [paragraph(...asked[id]!.ask)] : []),
-    paragraph(strong(right.map((key) => plainText(asked[id]!.options[key] ?? [`${key}`])).join(" · "))),
+    // A chart's points mean nothing without its axes; the explanation states the rule that they follow.
+    ...(kind === "points" ? [] : [
+      paragraph(strong(right.map((key) => plainText(asked[id]!.options[key] ?? [`${key}`])).join(" · "))),
+    ]),
     paragraph(...withoutYes(asked[id]!.answers[kind === "choice" ? right[0]! : "right"]!)),
   ]);
   const tasks: Block = { kind: "list", items: Object.values(conditions) };

@@ -396,13 +396,13 @@ export const en = {
   },
 
   firstRun: {
-    headline: "A real etcd‑style cluster, running in this tab.",
+    headline: "A Raft cluster, running in your browser.",
     opening: (size: number) =>
-      `${Word(size)} members, each with its own disk. The first to time out starts an election.`,
+      `${Word(size)} members, each with its own log. The first to time out starts an election.`,
     leads: (size: number, name: string) =>
-      `${Word(size)} members, each with its own disk. ${name} is the leader, and sends heartbeats.`,
+      `${Word(size)} members, each with its own log. The leader, ${name}, sends heartbeats to the others.`,
     crash: "Crash the leader",
-    countdown: (name: string, seconds: number) => `${name} will crash by itself in ${seconds} s`,
+    countdown: (name: string, seconds: number) => `or wait: ${name} crashes in ${seconds} s`,
     skip: "Go straight to the playground",
     partition: "Cause a partition",
     gone: ["The leader is gone.", "The cluster is not."] as readonly string[],
@@ -433,7 +433,9 @@ export const en = {
     notes: {
       heartbeat: ["Heartbeats travel here.", "They prevent new elections."],
       timer: (name: string) => ["Election timer.", `At zero, ${name}`, "starts an election."],
-      term: (number: number) => [`Term ${number}.`, "A new leader means a new", "term, and a new colour."],
+      term: (
+        number: number,
+      ) => [`Term ${number}.`, "Each election starts a new", "term, shown in a new colour."],
     },
     now: (slowdown: number) =>
       slowdown === 1 ? "playing in real time" : `playing at 1/${slowdown} of real time`,

@@ -367,10 +367,10 @@ export const zh: Strings = {
   },
 
   firstRun: {
-    headline: `真正的\u00a0etcd\u00a0式集群，${B}就在这个标签页里。`,
-    opening: (size) => `${size} 个成员，${B}各有自己的磁盘。${B}选举计时器${B}最先到期的成员${B}会请求投票。`,
+    headline: `一个\u00a0Raft\u00a0集群，${B}就在你的浏览器里。`,
+    opening: (size) => `${size} 个成员，${B}各有自己的日志。${B}选举计时器${B}最先到期的成员${B}会请求投票。`,
     leads: (size, name) =>
-      `${size} 个成员，${B}各有自己的磁盘。${B}${name} 是领导者（leader），${B}它的心跳${B}阻止新的选举。`,
+      `${size} 个成员，${B}各有自己的日志。${B}${name} 是领导者（leader），${B}它的心跳${B}阻止新的选举。`,
     crash: "让领导者崩溃",
     countdown: (name, seconds) => `或者只看着：${name} 将在 ${seconds} 秒后崩溃`,
     skip: "直接进入实验台",

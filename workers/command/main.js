@@ -19,10 +19,10 @@ const SUBCOMMANDS = {
     run: withHelp(PLAY, play),
   },
   class: {
-    about: "host a classroom game in which students act as members on their phones",
+    about: "host a classroom game: each student plays one Raft member on a phone",
     run: withHelp(CLASS, runClass),
   },
-  site: { about: "export the playground as a static site", run: withHelp(WRITE_SITE, writeSite) },
+  site: { about: "export the playground as a static website", run: withHelp(WRITE_SITE, writeSite) },
   ...Object.fromEntries(
     Object.entries(TASKS).map(([name, about]) => [name, {
       about,

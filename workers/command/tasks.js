@@ -11,7 +11,7 @@ import { isCheckout, pathOf } from "./project.js";
 
 /** The tasks for users, with what each is for. The others work on Flotilla itself. */
 export const TASKS = {
-  member: "run one etcd-compatible member; takes etcd's flags",
+  member: "run one etcd-compatible server, configured with etcd's flags",
   cluster: "run a real cluster on this machine, watch it and inject faults",
   "grpc-proxy": "run a gRPC proxy that coalesces watches and lease keep-alives",
   gateway: "run a TCP proxy in front of a cluster",
@@ -19,16 +19,16 @@ export const TASKS = {
   restore: "create a member's data directory from an etcd snapshot",
   observe: "join a running etcd cluster as a learner and watch it in the browser",
   incident: "practise repairing a broken local cluster with etcdctl",
-  sizing: "show which failures a cluster survives: flotilla sizing 2+2+1",
-  possible: "check whether Raft can produce a given set of logs; generate exam questions",
-  run: "replay a simulation from a file or a shared link",
-  check: "test and grade a Raft implementation in any language",
-  go: "run MIT 6.5840 lab tests deterministically: flotilla go test ./raft",
+  sizing: "show which member and site failures a cluster survives",
+  possible: "check whether Raft could produce the given logs, and generate exam questions",
+  run: "replay a simulation that was saved to a file or shared as a link",
+  check: "test and grade your own Raft implementation, written in any language",
+  go: "run the Go tests of MIT's 6.5840 Raft labs deterministically",
   logs: "find invariant violations in the debug output of a Raft implementation",
   "write-raft": "grade solutions to the playground's JavaScript Raft exercises",
-  hunt: "fuzzer: inject random faults to find invariant violations",
-  worlds: "model checker: try every ordering of events in a small cluster",
-  trace: "check each step of a simulated run against the rules of Raft",
+  hunt: "fuzz Flotilla's Raft: inject random faults to find invariant violations",
+  worlds: "model-check Flotilla's Raft: try every order of events in a small cluster",
+  trace: "check each step of a simulation against a specification of Raft",
   bench: "run the benchmarks",
 };
 

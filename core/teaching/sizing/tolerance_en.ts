@@ -21,8 +21,7 @@ export const TOLERANCE_EN = {
   quorum: "Quorum",
   tolerated: "Failures tolerated",
   quorumOf: (quorum: number, voters: number) => `${quorum} of ${voters}`,
-  quorumNote:
-    "A write needs a quorum: more than half of the voters. The quorum stays the same when members fail.",
+  quorumNote: "A write needs a quorum: more than half of all voters, including any that are down.",
   roundTrips: "Round trips",
   local: "local",
   loss: "If you lose",
@@ -38,7 +37,7 @@ export const TOLERANCE_EN = {
   continue: "continue",
   stop: "stop",
   latency: "Latency (ms)",
-  leaderIn: "by leader site",
+  leaderIn: "if leader is in",
   latencyFrom: (site: string) => `Latency (ms), leader in ${site}`,
   moreTolerated: "Further failures tolerated",
   forcedRestart: "If you force a new cluster",
@@ -53,19 +52,19 @@ export const TOLERANCE_EN = {
   notes: {
     latency: [
       "Latency",
-      " is the network time to reach a quorum. A range shows the best and worst case. A dash means that a " +
-      "leader in that site could not commit. If the leader fails, writes pause for an election (1 to 2 s by " +
-      "default). Members that cannot reach the leader cannot serve writes.",
+      " is the network time to commit a write. A range gives the best and worst case. A dash means that no " +
+      "leader in that site could commit. If the leader fails, writes pause for an election (1 to 2 s by " +
+      "default). Members cut off from the leader cannot serve writes.",
     ],
     forced: [
       "Forcing a new cluster",
-      " (--force-new-cluster) restarts one survivor on its own. Wipe the other members before you " +
-      "restart them. Otherwise they may form a second cluster (split brain).",
+      " (--force-new-cluster) turns one survivor into a single-member cluster. Wipe the other members " +
+      "before restarting them, or they may form a second cluster (split brain).",
     ],
     canLose: [
       "Can lose writes:",
-      " the failed members were a quorum, so some acknowledged writes may exist only on their disks. If you " +
-      "wait for them to recover instead of forcing a new cluster, nothing is lost.",
+      " a majority failed, and some acknowledged writes may exist only on those members. Forcing a new " +
+      "cluster loses these writes; waiting for the members to recover does not.",
     ],
     newest: [
       "* Force only the survivor with the most up-to-date log.",
@@ -78,18 +77,17 @@ export const TOLERANCE_EN = {
       voters === 1 ? "Stops if its only voter fails." : "Stops if either voter fails.",
     stopsWithEither: (names: readonly string[]) => `Stops if either site ${names.join(" or site ")} fails.`,
     oneSite: (members: number) =>
-      `Survives losing any ${counted(members, "member")}, but not losing the whole site.`,
+      `Survives the loss of any ${counted(members, "member")}, but not of the whole site.`,
     notSite: (members: number, name: string) =>
-      `Survives losing any ${counted(members, "member")}, but not losing site ${name}.`,
+      `Survives the loss of any ${counted(members, "member")}, but not of site ${name}.`,
     anySite: (members: number, besides: number) =>
-      `Survives losing any one site${besides > 0 ? ` plus ${counted(besides, "member")}` : ""}, or any ${
+      `Survives the loss of any one site${besides > 0 ? ` plus ${counted(besides, "member")}` : ""}, or any ${
         counted(members, "member")
       }.`,
   },
   detail: {
     learner: (name: string) => `A learner in ${name} does not vote and cannot take over.`,
-    commitsAlone: (name: string) =>
-      `Site ${name} is a quorum by itself, so recent writes might exist only there.`,
+    commitsAlone: (name: string) => `Site ${name} can commit writes alone, so other sites may lack them.`,
     storedInBoth: "In return, every acknowledged write is stored in both sites.",
     even: (voters: number) => `${voters} voters tolerate no more failures than ${voters - 1}.`,
     slower: (names: readonly string[], ms: number) =>
@@ -101,7 +99,7 @@ export const TOLERANCE_EN = {
   },
   better: {
     nearest: "Suggested placement: ",
-    enough: "A good choice for most. To survive losing a site plus a member: ",
+    enough: "Usually enough. To survive losing a site plus a member, use  ",
     none: "It survives every loss in this table.",
     period: ". ",
     promote: (count: number, names: readonly string[]) =>

@@ -28,9 +28,9 @@ function losses({ writes, reads, gone }: Losses): string {
 
 export const incidentsEn = {
   title: "Incidents",
-  lede: "Users report that a cluster is broken. Repair it with etcdctl and a shell on each machine.",
+  lede: "Each incident gives you a broken cluster to repair, using etcdctl and a shell on each machine.",
   about:
-    "The machines are simulated in this tab, and run in real time. You cannot damage anything, and you can undo any command by rewinding.",
+    "The machines are simulated in your browser, so you cannot damage anything. They run in real time, and you can rewind to undo any command.",
   solvedOf: (solved: number, all: number) => `${solved} of ${all} solved`,
   place: (at: number, all: number) => `Incident ${at} of ${all}`,
   record: (ms: number, commands: number) =>

@@ -10,7 +10,7 @@ export const learnEn = {
   title: "Watch a cluster, size it, then run a real one",
   lede: "In each lesson you predict what a cluster will do, then try it and find out.",
   progress: (done: number, all: number) => `${done} of ${all}`,
-  kept: "Progress is saved in this browser (Safari clears it if you stay away for a week).",
+  kept: "Progress is saved in this browser (Safari deletes it after a week without a visit).",
   notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
   saveFile: "Save to a file",
   parts: {
@@ -27,9 +27,9 @@ export const learnEn = {
   stepsDone: (done: number, all: number) => `${done} of ${all} steps`,
   challenges: "Challenges",
   purposes: {
-    playground: { lede: "Elections and partitions, on a cluster in this tab.", open: "Open the playground" },
+    playground: { lede: "See elections and partitions in your browser.", open: "Open the playground" },
     lab: { lede: "How many members you need, and where.", open: "Open the fault tolerance table" },
-    setup: { lede: "The same code over TCP, with the real etcdctl.", open: "Get the commands" },
+    setup: { lede: "Start members on your machine and use etcdctl.", open: "Get the commands" },
   },
   exampleColumns: ["Members per site", "Quorum", "Survives losing"],
   mayFail: (members: number, isAnySite: boolean) =>

@@ -14,7 +14,7 @@ export const setupEn = {
   quick: {
     get: "Install Node 20 or later, clone Flotilla’s repository, and run this in its folder:",
     result:
-      "It starts three members and opens a page where you can inject faults. If you installed the npm package, run `flotilla cluster start --open`.",
+      "It starts three members and opens a page where you can inject faults. If Flotilla is already installed, run `flotilla cluster start --open` instead.",
     attach: "Attach to a running cluster",
   },
   subtitle: "To deploy on your own machines, fill in this form. Flotilla and etcd take the same flags.",
@@ -78,7 +78,7 @@ export const setupEn = {
   use: (host: string) => `Use ${host}`,
 
   start: (size: number) => `Start ${count(size)} ${size === 1 ? "member" : "members"} in this tab`,
-  startNote: "Try a cluster of this size in your browser. Its members are named infra1, infra2 …",
+  startNote: "Try this cluster size in the playground, which uses its own member names.",
   ask: "This replaces the cluster in the tab.",
   startOver: "Start it",
   keep: "Keep the current one",

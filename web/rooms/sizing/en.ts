@@ -24,7 +24,7 @@ export const sizingEn = {
     learnerHint: "(L: learner)",
     nearest: "Suggested placement",
     compared: "Compared with",
-    typeAnother: "or type a placement to compare",
+    typeAnother: "or type your own to compare",
     compareHint: "Type a second placement to compare.",
     unpin: "Stop comparing with this placement",
     voter: "Voter",
@@ -56,7 +56,7 @@ export const sizingEn = {
       `The leader in ${site} commits in ${ms === 0 ? "under 1" : ms} ms.`,
     uninterrupted: "Writes continue. ",
     resumed: (seconds: string) => `Writes resume after ${seconds} s. `,
-    waiting: "Writes are waiting for a leader with a quorum.",
+    waiting: "Writes are blocked until a leader can reach a quorum.",
     stopped: (quorum: number, left: number) =>
       left === 0
         ? "No voter is left. Writes stop."
@@ -280,7 +280,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(downtime per year: ${time}), assuming ${memberUp}% uptime per member and ${siteUp}% per site`,
     writeLabel: "Write latency",
-    p99: (time: string) => `median, ${time} p99, with the leader in the slowest site`,
+    p99: (time: string) => `median and ${time} p99, if the leader is in the site with the highest latency`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
