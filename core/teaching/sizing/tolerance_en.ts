@@ -87,7 +87,7 @@ export const TOLERANCE_EN = {
   },
   detail: {
     learner: (name: string) => `A learner in ${name} does not vote and cannot take over.`,
-    commitsAlone: (name: string) => `Site ${name} can commit writes alone, so other sites may lack them.`,
+    commitsAlone: (name: string) => `Site ${name} holds a quorum, so it may have the only copies of a write.`,
     storedInBoth: "In return, every acknowledged write is stored in both sites.",
     even: (voters: number) => `${voters} voters tolerate no more failures than ${voters - 1}.`,
     slower: (names: readonly string[], ms: number) =>
