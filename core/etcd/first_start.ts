@@ -101,6 +101,14 @@ export function startInRunningCluster(
       }) and add it again before starting it with an empty disk`,
     );
   }
+  // It would skip the entries that added the other learners, or itself. (membership.ValidateMaxLearnerConfig)
+  const learnerCount = found.members.filter(({ isLearner }) => isLearner).length;
+  if (learnerCount > config.learnerCountMax) {
+    return refusal(
+      `membership: too many learner members in cluster (it has ${learnerCount}, and --max-learners is ${config.learnerCountMax})`,
+      "start this member with the same --max-learners as the others",
+    );
+  }
   const members = [...found.members].sort(byId);
   return { kind: "identity", id, clusterId: found.clusterId, bootstrap: { kind: "join", members } };
 }

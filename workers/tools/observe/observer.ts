@@ -137,6 +137,8 @@ async function start({ flags, folder, others, release, log }: {
       "--experimental-flotilla-release",
       release,
     ],
+    // The cluster does not report its limit, but it has accepted this many.
+    `--max-learners=${others.filter(({ isLearner }) => isLearner).length + 1}`,
     ...peerTlsArguments(flags),
   ], new Map());
   if (command.kind !== "config") return command.kind === "errors" ? command.errors.join("; ") : command.kind;
