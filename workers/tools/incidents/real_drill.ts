@@ -14,6 +14,7 @@ import { shellWord } from "#core/base/shell_word.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { Control } from "./control.ts";
 import { keepClean, makeDrillFolder, markOff, writeMachine, writePrograms } from "./drill_folder.ts";
+import { runBackdated } from "./certificate_dates.ts";
 import { jobScript } from "./job_scripts.ts";
 import { refusalOfAddresses } from "./loopback.ts";
 import { PeerSwitch } from "./peer_switch.ts";
@@ -292,7 +293,10 @@ export class RealDrill {
       case "wait":
         return await pause(Math.min(happening.ms, WAIT_MS_MAX));
       case "command":
-        return void await this.run(happening.machine, happening.line);
+        return await runBackdated(happening.line, {
+          folder: site.machine(happening.machine)!.folder,
+          run: (line) => this.run(happening.machine, line),
+        });
       case "clients":
         return this.#beginClients();
       case "disk":
