@@ -66,6 +66,13 @@ export class BenchCluster {
     return `127.0.0.1:${this.specs[await this.leader()]!.clientPort}`;
   }
 
+  /** Each put adds a revision to the first. */
+  async putCount(): Promise<number> {
+    const endpoint = await this.leaderEndpoint();
+    const { header } = await withClient(endpoint, (client) => client.call(Maintenance.method.status, {}));
+    return Number(header!.revision) - 1;
+  }
+
   /** Processor time of all members since their starts. */
   processorMs(): number {
     if (!HAS_PROC) return NaN;

@@ -61,6 +61,8 @@ async function measure(memberCount: number): Promise<Row[]> {
       { what: `MiB resident, idle, ${members}`, digits: 0, rounds: [idleMiB] },
     ];
     for (const clientCount of clientCounts) rows.push(...await measureLoad(clusters, clientCount, members));
+    const putCounts = await evenOutPuts(clusters);
+    rows.push({ what: `puts stored, ${members}`, digits: 0, rounds: [putCounts] });
     const loadedMiB = clusters.map((cluster) => cluster.residentMiB());
     rows.push({ what: `MiB resident after the load, ${members}`, digits: 0, rounds: [loadedMiB] });
     if (memberCount < 3) return rows;
@@ -111,6 +113,22 @@ async function warmUp(cluster: BenchCluster, clientCount: number, call: Round["c
     // etcd is compiled already.
     if (cluster.product === ETCD) return;
   }
+}
+
+/**
+ * Memory is comparable only with the same history, and the product that was faster or warmed up for longer has stored more.
+ * @returns the number of puts that each cluster has stored.
+ */
+async function evenOutPuts(clusters: BenchCluster[]): Promise<number[]> {
+  const putCounts = () => Promise.all(clusters.map((cluster) => cluster.putCount()));
+  const wanted = Math.max(...await putCounts());
+  for (const cluster of clusters) {
+    const endpoint = await cluster.leaderEndpoint();
+    for (let count = await cluster.putCount(); count < wanted;) {
+      count += (await client.load({ endpoint, clientCount: 16, seconds: 0.1, call: "put" })).count;
+    }
+  }
+  return await putCounts();
 }
 
 function print(rows: readonly Row[]): void {
