@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { causeOf } from "#core/teaching/go_lab/causes.ts";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
-import { followerCause } from "#core/teaching/go_lab/follower_causes.ts";
 import { stallCause } from "#core/teaching/go_lab/stall_causes.ts";
 import { contradictionsIn } from "#core/teaching/logs/contradictions.ts";
 import { clusterLines } from "#workers/tools/logs/report.ts";
@@ -14,7 +13,7 @@ const logOf = (terms: readonly number[], first = 1) => ({
   entries: terms.map((term, at) => ({ index: first + at, term, command: null })),
 });
 const state = (server: string, role: string, term: number, terms: number[], more = {}) => (
-  { server, role, term, vote: -1, log: logOf(terms), ...more }
+  { server, role, term, vote: -1, log: logOf(terms), state: { term, offsets: [] }, ...more }
 );
 const numbered = (...notes: object[]) =>
   notes.map((note, at) => ({ line: at + 1, atMs: 50 * at, text: "", ...note })) as LabNote[];
@@ -51,17 +50,24 @@ function told(...notes: object[]): string | null {
 }
 
 Deno.test("a repeated AppendEntries is blamed on the side that is inconsistent", () => {
-  assert.equal(told(LEADER, follower([1, 2]), ...times(9, () => append(2, 3))), "misstated S0");
   assert.equal(told(LEADER, follower([1, 2]), ...times(9, () => append(2, 2))), "rejectsMatch S1");
   assert.equal(told(LEADER, follower([1, 1]), ...times(9, () => append(2, 2))), "nextStuck S0");
   assert.equal(told(LEADER, follower([1, 2, 3]), ...times(9, () => append(2, 2, true))), "nextStuck S0");
 });
 
-Deno.test("a snapshot is blamed only if it was stored under a wrong term", () => {
-  const stored = (snapshotTerm: number) =>
-    told(LEADER, follower([], { log: logOf([], 3), snapshotTerm }), ...times(9, () => append(2, 2)));
+Deno.test("a hint that does not lead back is blamed on the handler", () => {
+  const hinted = (hint: number) => (note: { server: string; rpc?: { summary?: string } }) =>
+    note.rpc?.summary === "Success:false"
+      ? { ...note, rpc: { ...note.rpc, summary: `Success:false XIndex:${hint}` } }
+      : note;
+  const stuck = (hint: number) =>
+    told(
+      LEADER,
+      follower([1, 1]),
+      ...times(9, () => (append(2, 2) as { server: string }[]).map(hinted(hint))),
+    );
 
-  assert.deepEqual([3, 2, 0].map(stored), ["snapshotTerm S1", "rejectsMatch S1", "rejectsMatch S1"]);
+  assert.deepEqual([3, 1].map(stuck), ["wrongHint S1", "nextStuck S0"]);
 });
 
 Deno.test("heartbeats, a few retries and a leader that backs up are no stall", () => {
@@ -74,22 +80,6 @@ Deno.test("heartbeats, a few retries and a leader that backs up are no stall", (
 
 Deno.test("where the logs cannot be read, the exchange is quoted without a claim", () => {
   assert.equal(told({ ...LEADER, log: undefined }, ...times(9, () => append(2, 3))), "repeats S1");
-});
-
-Deno.test("a vote that is refused in a new term is blamed only if the candidate's log is up-to-date", () => {
-  const elections = (own: number[], lastTerm: number, vote = -1, lastIndex = 2) =>
-    told(...times(7, (at) => {
-      const voter = state("S1", "follower", at + 3, own, { vote });
-      const args = `LastLogIndex:${lastIndex} LastLogTerm:${lastTerm}`;
-      return [state("S0", "candidate", at + 3, [1, 2]), ...call("vote", at + 3, args, false, voter)];
-    }));
-
-  assert.equal(elections([1, 2], 2), "refusesVote S1");
-  assert.equal(elections([1, 2], 2, 1), "keptVote S1");
-  assert.equal(elections([1, 2], 0), "misstated S0");
-  assert.equal(elections([1, 2], 2, -1, 0), "misstated S0");
-  assert.equal(elections([1, 2], 2, -1, 1), "refusesVote S1");
-  assert.equal(elections([1, 2, 2], 2), "repeats S1");
 });
 
 Deno.test("votes of earlier elections are mentioned if they would make up a majority", () => {
@@ -112,16 +102,6 @@ Deno.test("the table shows no commit index that is unknown or lies before the sn
   assert.match(row({ log: logOf([], 144), commit: 143 }), /follower +3 +143 +- +snapshot up to 143/);
   assert.match(row({ log: logOf([], 144), commit: 0 }), /follower +3 +- +snapshot up to 143/);
   assert.match(row({}), /follower +3 +-$/);
-});
-
-Deno.test("a snapshot's missing term is blamed on the server that lost it first, once a request shows it", () => {
-  const snapshot = { log: logOf([3], 3), snapshotTerm: 0 };
-  const origin = { ...follower([], snapshot), server: "S2" };
-
-  assert.equal(
-    told(LEADER, origin, { ...LEADER, ...snapshot }, follower([1, 2]), ...times(9, () => append(2, 0))),
-    "snapshotTerm S2",
-  );
 });
 
 Deno.test("an entry that is not applied is traced to the step at which it is stuck", () => {
@@ -173,6 +153,7 @@ Deno.test("elections that keep ending in the same way are explained, and two of 
       ) => [as("S0", "candidate", term), ...call("vote", term, "", true), as("S0", "follower", term + 1)],
     ],
     ["splitVotes S0", (term) => [...together(term, 0), ...call("vote", term, "", false)]],
+    ["hasty S0", (term) => [as("S0", "candidate", term, { atMs: 20 * term })]],
     [null, (term) => [...together(term, 100), ...call("vote", term, "", false)]],
   ];
 
@@ -205,17 +186,6 @@ Deno.test("a second vote is blamed on the assignment that cleared the first, eve
   };
 
   assert.deepEqual([kindOf({}), kindOf({ noVote: "raft.go:9 stepDown" })], ["votesAgain", "voteCleared"]);
-});
-
-Deno.test("a commit index that no leader has reached is blamed on the side that made it up", () => {
-  const kindOf = (leaderCommit: number, rawCommit: number) => {
-    const [sent, received] = call("append", 3, `LeaderCommit:${leaderCommit}`, true);
-    const arrives = { ...received, messages: [{ way: "received" }], atMs: 150 };
-    const notes = numbered({ ...LEADER, rawCommit: 2 }, sent!, arrives, follower([1, 2, 3], { rawCommit }));
-    return followerCause(notes, { index: 3, term: 3 })?.kind;
-  };
-
-  assert.deepEqual([kindOf(2, 2), kindOf(2, 3), kindOf(3, 3)], [undefined, "commitsAlone", "leaderCommit"]);
 });
 
 Deno.test("a term that falls is blamed on persistence only if the server restarted", () => {

@@ -141,7 +141,7 @@ goTest("a report names the answer that was counted, and the line that counted it
 const CAUSES: readonly (readonly [variant: string, test: string, seed: number, report: RegExp])[] = [
   ["doesNotVoteForItself", "Elections", 1, /Likely cause: election\.go:\d+ campaign/],
   ["heartbeatClearsVote", "Elections", 4, /Likely cause: replication\.go:\d+ follow ← AppendEntries/],
-  ["staysLeader", "Elections", 1, /Likely cause: raft\.go:\d+ seeTerm.*\n.*stayed leader/],
+  ["staysLeader", "Elections", 1, /Likely cause: raft\.go:\d+ seeTerm.*\n.*kept its role/],
   ["rejectionResetsTimer", "Elections", 1, /does not reset the election timer[^]*> .*← S\d RequestVote/],
   ["heartbeatKeepsTimer", "Elections", 1, /keeps its leader[^]*← S\d Heartbeat[^]*candidate.* campaign/],
   ["grantsOldRequests", "Elections", 1, /earlier term is rejected[^]*> .*← S\d RequestVote/],
@@ -162,7 +162,8 @@ const CAUSES: readonly (readonly [variant: string, test: string, seed: number, r
   ["offsetNotEncoded", "Snapshots", 1, /Likely cause: raft\.go:\d+ persist\n.*snapshot's index/],
   ["trimsTooLittle", "Snapshots", 1, /Likely cause: raft\.go:\d+ Snapshot\n/],
   ["snapshotGoesBack", "Snapshots", 19, /never moves the service backwards[^]*> .*InstallSnapshot/],
-  ["snapshotNotSaved", "Snapshots", 7, /restarted with a saved snapshot of index \d+[^]*> .*InstallSnapshot/],
+  ["snapshotNotSaved", "Snapshots", 1, /An installed snapshot is persisted[^]*> .*InstallSnapshot/],
+  ["trimsAgain", "Snapshots", 4, /panics[^]*\(\*Raft\)\.Snapshot/],
 ];
 
 for (const [variant, test, seed, report] of CAUSES) {

@@ -173,7 +173,7 @@ Deno.test("entries that are kept behind a conflicting snapshot violate Log Match
         start(1),
         start(2, { me: 1 }),
         state({ life: 2, term: 3, ...slice(0, 0, 1, 2, 2) }),
-        state({ term: 3, commit: 2, ...slice(0, 0, 1, 3, 3) }),
+        state({ term: 3, role: "leader", commit: 3, ...slice(0, 0, 1, 3, 3) }),
         { kind: "applied", life: 1, index: 2, command: "2/3" },
         state({ term: 3, commit: 3, ...slice(0, 0, 1, 3, 3) }),
         state({ term: 3, commit: 3, ...slice(2, 3, 3) }),
@@ -207,7 +207,7 @@ Deno.test("a snapshot index that is lost in a restart is blamed on the save only
   );
 });
 
-Deno.test("a command at an unexpected index is blamed on Start or on the apply loop, whichever departs from the log", () => {
+Deno.test("Start is blamed if the first command is applied at another index than it returned", () => {
   const kindOf = (returned: number, applied: number) =>
     applyCause(
       clusterNotes(timed(
@@ -218,5 +218,5 @@ Deno.test("a command at an unexpected index is blamed on Start or on the apply l
       )).notes,
     )?.kind;
 
-  assert.deepEqual([kindOf(0, 1), kindOf(1, 2), kindOf(1, 1)], ["startIndex", "appliesOther", undefined]);
+  assert.deepEqual([kindOf(0, 1), kindOf(1, 1)], ["startIndex", undefined]);
 });

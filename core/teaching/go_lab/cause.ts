@@ -9,6 +9,8 @@ export interface Cause {
   /** The faulty step. `field` names its assignment. */
   readonly note: LabNote;
   readonly field?: Field;
+  /** The code at fault, where it is not that of the step; empty if it is not known. */
+  readonly place?: string | undefined;
   /** Other lines that show it. */
   readonly context: readonly (LabNote | undefined)[];
   readonly facts?: Facts;

@@ -2,34 +2,36 @@
 // later, on another server and in correct code. A cause only explains a violation; it never makes a run fail.
 
 import type { Contradiction } from "../logs/log_rules.ts";
-import { entryAt } from "../logs/note.ts";
+import { endOf } from "../logs/note.ts";
 import type { Cause } from "./cause.ts";
 import type { LabNote } from "./cluster_notes.ts";
-import { exchangesIn, HANDLING_MS, isRejection, lastReceived } from "./exchanges.ts";
-import { acknowledgedRange, followerCause } from "./follower_causes.ts";
-import { applyCause, keptConflictIn, trimCause } from "./index_causes.ts";
-import { misstated } from "./stall_causes.ts";
+import { firstDeparture } from "./departures.ts";
+import { acknowledgedRange, isRejection, lastReceived } from "./exchanges.ts";
+import { applyCause, keptConflictIn } from "./index_causes.ts";
 import { isState, lifeOf, matchesIn, stepsIn } from "./states.ts";
 
 /** @param all the notes of a run with details. */
 export function causeOf(contradiction: Contradiction, all: readonly LabNote[]): Cause | null {
   const { rule, lines: [first, moment], facts } = contradiction;
   const notes = all.slice(0, moment.line);
+  // The reply to the request that did it comes a moment later.
+  const reply = all.findLast(({ around }) => around?.[1].line! <= moment.line && around![0] !== around![1]);
+  const departure = firstDeparture(all, Math.max(moment.line, reply?.line ?? 0));
+  if (departure !== null) return departure;
   switch (rule) {
     case "oneVotePerTerm":
     case "oneLeaderPerTerm":
-      return voteCause(notes, contradiction) ?? lossCause(notes, contradiction);
+      return voteCause(notes, contradiction) ?? lossCause(all, contradiction);
     case "termsGrow":
-      if (contradiction.loss) return lossCause(notes, contradiction);
+      if (contradiction.loss) return lossCause(all, contradiction);
       return { kind: "termLowered", note: moment, field: "term", context: [lastReceived(notes, moment)] };
     case "majorityElects":
       return electionCause(notes, moment);
     case "majorityCommits":
       return commitCause(all, contradiction);
-    case "newestLogLeads":
-      return staleLogCause(all, moment);
     case "ownTermCommits":
       return { kind: "oldTermCommit", note: moment, field: "commit", context: [] };
+    case "newestLogLeads":
     case "commitGrows":
       return null;
     default: {
@@ -38,13 +40,7 @@ export function causeOf(contradiction: Contradiction, all: readonly LabNote[]): 
         const context = [first, lastReceived(notes, moment)];
         return { kind: "keptConflict", note: moment, field: "log", context, facts: { index: index - 1 } };
       }
-      // The reply to the request that did it comes a moment later.
-      const handled = all.filter(({ line, atMs, rpc }) =>
-        line <= moment.line || (rpc && atMs < moment.atMs + HANDLING_MS)
-      );
-      const term = facts.term ?? (first.log && entryAt(first.log, index)?.term);
-      return trimCause(all) ?? lossCause(notes, contradiction) ?? followerCause(handled, { index, term }) ??
-        applyCause(notes);
+      return lossCause(all, contradiction) ?? applyCause(notes);
     }
   }
 }
@@ -68,19 +64,19 @@ function voteCause(notes: readonly LabNote[], { lines, facts: { term } }: Contra
   return null;
 }
 
-function lossCause(notes: readonly LabNote[], { loss }: Contradiction): Cause | null {
+function lossCause(all: readonly LabNote[], { loss }: Contradiction): Cause | null {
   if (loss === undefined) return null;
   const field = loss.what === "entry" ? "log" : loss.what;
   // A vote's note follows the state in which it was cast.
-  const write = notes.slice(0, loss.write.line).findLast((note) =>
+  const write = all.slice(0, loss.write.line).findLast((note) =>
     note.server === loss.write.server && isState(note)
   );
   if (write === undefined) return null;
-  const ignored = notes.findLast((note, at) =>
-    note.saved?.isSame && note.writes?.[field] && note.term! > 0 && notes[at - 1]?.life === undefined
-  );
+  const valueIn = (note: LabNote) => field === "log" ? note.log && endOf(note.log) : note[field];
+  const [, ignored] =
+    stepsIn(all).find(([before, note]) => note.saved?.isSame && valueIn(before) !== valueIn(note)) ?? [];
   if (write.saved !== undefined && ignored !== undefined) {
-    return { kind: "notEncoded", note: ignored, field, context: [write] };
+    return { kind: "notEncoded", note: ignored, field, place: ignored.saved!.at, context: [write] };
   }
   return write.saved === undefined
     ? { kind: "notSaved", note: write, field, context: [] }
@@ -88,10 +84,6 @@ function lossCause(notes: readonly LabNote[], { loss }: Contradiction): Cause | 
 }
 
 function electionCause(notes: readonly LabNote[], moment: LabNote): Cause | null {
-  const [before] = stepsIn(notes).findLast(([, { server }]) => server === moment.server) ?? [];
-  if (before?.role === "leader") {
-    return { kind: "keptRole", note: moment, field: "term", context: [before, lastReceived(notes, moment)] };
-  }
   const last = lastReceived(notes, moment);
   if (last?.rpc?.kind === "returned" && last.rpc.method === "vote" && !last.rpc.isAccepted) {
     return { kind: "countsRejection", note: last, context: [] };
@@ -143,15 +135,5 @@ function commitCause(all: readonly LabNote[], { lines: [, moment], facts }: Cont
   }
   const last = acknowledgedRange(request)?.last ?? index;
   if (last < index) return { kind: "matchTooHigh", note: wrong, context, facts: { index: last, peer } };
-  return followerCause(notes, { index: facts.index!, term: facts.term });
-}
-
-/** The RequestVote that a vote answers either misstates the candidate's log, or was compared wrongly. */
-function staleLogCause(notes: readonly LabNote[], vote: LabNote): Cause {
-  const exchange = [...exchangesIn(notes).values()].findLast(({ sent, received }) =>
-    received?.server === vote.server && received.line < vote.line && sent.server === vote.votedFor &&
-    sent.rpc!.method === "vote" && sent.rpc!.term === vote.term
-  );
-  return (exchange && misstated(notes, exchange)) ??
-    { kind: "staleLog", note: exchange?.received ?? vote, context: [] };
+  return null;
 }

@@ -10,6 +10,7 @@ import {
   type LabEvent,
   type MessageEvent,
   type Role,
+  type SaveEvent,
   type StateEvent,
   UNKNOWN,
 } from "./events.ts";
@@ -18,10 +19,17 @@ import { ReadLogs } from "./read_logs.ts";
 export interface LabNote extends Note {
   /** The place in the student's source. */
   readonly at?: string;
+  readonly builtAt?: LabEvent["builtAt"];
   /** Of a state: the assignment that changed each field, where it is known. */
   readonly writes?: Readonly<Partial<Record<Field, string>>>;
   /** Of a state: the first save after its changes. Missing if the server crashed before. */
-  readonly saved?: Extract<LabEvent, { kind: "saved" }>;
+  readonly saved?: SaveEvent;
+  /** Of a state: the last save in its own step, if no change followed that. */
+  readonly lastSave?: SaveEvent | undefined;
+  /** Of a state with a log: the last index of its snapshot. */
+  readonly base?: number;
+  /** Of an answer: the states before and after its handler, if no other code changed the state meanwhile. */
+  readonly around?: readonly [LabNote, LabNote];
   /** Of a state: what Start returned for its last entry. */
   readonly returnedIndex?: number;
   /** The program's own fields, which no invariant is checked against. */
@@ -31,6 +39,7 @@ export interface LabNote extends Note {
   readonly state?: StateEvent;
   readonly rpc?: MessageEvent;
   readonly matched?: { readonly peer: string; readonly index: number };
+  readonly nextIndex?: LabNote["matched"];
   /** The index of a snapshot that was sent on the apply channel. */
   readonly delivered?: number;
   readonly printed?: string;
@@ -64,6 +73,7 @@ interface Life {
   /** The assignments since its last state, and the save after them. */
   writes: Partial<Record<Field, string>>;
   save: LabNote["saved"];
+  lastSave?: LabNote["saved"];
   unsaved: Draft[];
 }
 
@@ -125,8 +135,9 @@ class NoteWriter {
     }
     if (event.kind === "applied") this.#takeApplied(life, event);
     if (event.kind === "delivered") this.#add(life, event, { delivered: event.index });
-    if (event.kind === "matched") {
-      this.#add(life, event, { matched: { peer: `S${event.peer}`, index: event.index } });
+    if (event.kind === "matched" || event.kind === "next") {
+      const progress = { peer: `S${event.peer}`, index: event.index };
+      this.#add(life, event, event.kind === "next" ? { nextIndex: progress } : { matched: progress });
     }
     if (event.kind === "wrote") {
       life.writes[event.field] = event.at ?? "";
@@ -134,6 +145,7 @@ class NoteWriter {
     }
     if (event.kind === "saved") {
       life.save ??= event;
+      life.lastSave = event;
       for (const state of life.unsaved.splice(0)) state.saved = life.save;
     }
     if ("call" in event) this.#takeMessage(life, event);
@@ -167,13 +179,14 @@ class NoteWriter {
       rawCommit: state.commit ?? 0,
       snapshotTerm: this.#logs.placeholderTerm,
       writes: life.writes,
+      lastSave: life.save && life.lastSave,
     });
     if (life.save === undefined) life.unsaved.push(draft);
     else draft.saved = life.save;
-    life.writes = {};
+    [life.writes, life.lastSave] = [{}, undefined];
     // Without a role, the rules check that the term has not fallen.
     if (before === undefined && role === "follower") delete draft.role;
-    if (log !== undefined) draft.log = log;
+    if (log !== undefined) [draft.log, draft.base] = [log, this.#logs.base];
     const stillLeads = role === "leader" && before?.role === "leader" && before.term === term;
     if (role === "leader" && !stillLeads) this.#elect(draft);
     const hasRisen = stillLeads && state.commit! > life.rawCommit;
@@ -227,8 +240,8 @@ class NoteWriter {
   }
 
   #takeApplied(life: Life, event: Extract<LabEvent, { kind: "applied" }>): void {
-    const { index, command } = event;
-    const draft = this.#add(life, event, { applied: { index, command } });
+    const { index, command, builtAt } = event;
+    const draft = this.#add(life, event, { applied: { index, command }, builtAt });
     life.applied = Math.max(life.applied, index);
     this.#committed = Math.max(this.#committed, index);
     this.#commitApplied(life);
@@ -248,6 +261,9 @@ class NoteWriter {
     if (summary === undefined || method === "other") return;
     const draft = this.#add(life, event, { messages: [messageOf(event)], rpc: event });
     if (kind === "sent") this.#sent.set(event.call, draft);
+    if (event.before! > 0 && this.#trust.state) {
+      draft.around = [life.states[event.before! - 1] as LabNote, life.states[event.after! - 1] as LabNote];
+    }
   }
 
   /** Where the state cannot be read, an accepted append shows that the server is a follower of that term. */

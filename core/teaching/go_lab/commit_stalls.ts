@@ -3,9 +3,8 @@
 import { entryAt } from "../logs/note.ts";
 import type { Cause } from "./cause.ts";
 import type { LabNote } from "./cluster_notes.ts";
-import { type Exchange, leaderCommitIn } from "./exchanges.ts";
-import { acknowledgedRange } from "./follower_causes.ts";
-import { isState, lifeOf, matchesIn, serversIn } from "./states.ts";
+import { acknowledgedRange, type Exchange, leaderCommitIn } from "./exchanges.ts";
+import { isState, lifeOf, matchesIn, serversIn, withStates } from "./states.ts";
 
 /** A server has had time to act on a step that lies this far back. Steps before the window no longer count. */
 const [SETTLED_MS, WINDOW_MS] = [500, 2000];
@@ -17,7 +16,7 @@ export function commitStall(notes: readonly LabNote[], exchanges: readonly Excha
     returned!.rpc!.isAccepted && returned!.atMs < endMs - SETTLED_MS && sent.atMs > endMs - WINDOW_MS
   );
   return lives.map((life) =>
-    leaderCause(life, acks, lives.length) ?? commitCause(life, acks) ?? applierCause(life, endMs)
+    leaderCause(life, acks, lives.length) ?? commitCause(life, acks) ?? applierCause(life, notes)
   ).find(Boolean) ?? null;
 }
 
@@ -33,7 +32,7 @@ function leaderCause(life: readonly LabNote[], acks: readonly Exchange[], size: 
   if (index === undefined || 1 + replies.size <= size / 2) return null;
   const [peer, note] = [...replies].find(([peer]) => (matches.get(peer)?.matched?.index ?? 0) < index) ?? [];
   return peer === undefined
-    ? { kind: "notCommitted", note: state, context: [...matches.values()], facts: { index } }
+    ? { kind: "notCommitted", note: state, place: "", context: [...matches.values()], facts: { index } }
     : { kind: "matchStuck", note: note!, context: [state, matches.get(peer)], facts: { index, peer } };
 }
 
@@ -45,15 +44,20 @@ function commitCause(life: readonly LabNote[], acks: readonly Exchange[]): Cause
   const index = Math.min(sender.commit ?? 0, acknowledgedRange(sent)?.last ?? 0);
   if (state.rawCommit! >= index || entryAt(state.log, index)?.term !== sent.rpc!.term) return null;
   return leaderCommitIn(sent) <= state.rawCommit!
-    ? { kind: "leaderCommit", note: sent, context: [sender, state] }
+    ? { kind: "leaderCommit", note: sent, place: sent.rpc!.builtAt, context: [sender, state] }
     : { kind: "commitIgnored", note: received!, context: [state], facts: { index } };
 }
 
-function applierCause(life: readonly LabNote[], endMs: number): Cause | null {
+function applierCause(life: readonly LabNote[], notes: readonly LabNote[]): Cause | null {
+  const endMs = notes.at(-1)!.atMs;
   const last = life.findLast(({ applied, delivered }) => (applied ?? delivered) !== undefined);
   const index = last?.applied?.index ?? last?.delivered ?? (life.find(isState)?.log?.first ?? 1) - 1;
   const note = life.find(({ commit, rawCommit }) => commit !== undefined && rawCommit! > index);
-  return note && index >= 0 && Math.max(note.atMs, last?.atMs ?? 0) < endMs - SETTLED_MS
-    ? { kind: "notApplied", note, field: "commit", context: [last], facts: { index } }
-    : null;
+  if (!note || index < 0 || Math.max(note.atMs, last?.atMs ?? 0) >= endMs - SETTLED_MS) return null;
+  const found = { note, field: "commit", context: [last], facts: { index } } as const;
+  if (!notes.some(({ applied }) => applied)) return { kind: "neverApplies", ...found, place: "" };
+  const isShort = withStates(notes).every(([at, { applied }]) => !applied || applied.index < at?.rawCommit!);
+  return isShort
+    ? { kind: "stopsShort", ...found, place: last?.builtAt ?? "" }
+    : { kind: "notApplied", ...found };
 }

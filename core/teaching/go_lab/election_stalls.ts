@@ -5,7 +5,7 @@ import type { LabNote } from "./cluster_notes.ts";
 import { type Exchange, lastReceived } from "./exchanges.ts";
 import { isState, lifeOf, serversIn, stepsIn } from "./states.ts";
 
-const [RECENT_MS, REPEATS_MIN, TOGETHER_MS] = [5000, 3, 10];
+const [RECENT_MS, REPEATS_MIN, TOGETHER_MS, HASTY_MS] = [5000, 3, 10, 50];
 /** The lab allows ten heartbeats a second, and demands a new leader within 5 s. */
 const [HEARTBEAT_MS, TIMEOUT_MS_MAX] = [150, 2500];
 
@@ -32,7 +32,9 @@ function stepCause(notes: readonly LabNote[], before: LabNote, exchanges: readon
   const heard = last((rpc, at) => at === server && rpc.method === "append" && rpc.isAccepted);
   if (heard !== undefined && atMs - heard.atMs < HEARTBEAT_MS) {
     const request = exchanges.find(({ answered }) => answered === heard)?.received;
-    if (before.role === "leader") return { kind: "leaderCampaigns", note, context: [before, heard] };
+    if (before.role === "leader") {
+      return { kind: "leaderCampaigns", note, place: note.at, context: [before, heard] };
+    }
     return request ? { kind: "keptTimer", note: request, context: [note] } : null;
   }
   if (before.role === "candidate") {
@@ -49,14 +51,18 @@ function stepCause(notes: readonly LabNote[], before: LabNote, exchanges: readon
       Math.abs(voter.atMs - before.atMs) < TOGETHER_MS
     );
     const facts = { ms: Math.round(atMs - before.atMs) };
+    if (note.role === "candidate" && facts.ms < HASTY_MS) {
+      return { kind: "hasty", note, field: "term", context: [before], facts };
+    }
     if (rival === undefined || note.role !== "candidate") return null;
-    return { kind: "splitVotes", note, context: [before, rival.before], facts };
+    return { kind: "splitVotes", note, place: "", context: [before, rival.before], facts };
   }
   const sent = last((rpc) => rpc.kind === "sent" && rpc.method !== "vote" && `S${rpc.peer}` === server);
   const leader = sent && lifeOf(notes, sent.server).findLast(isState);
   if (leader?.role !== "leader" || leader.term !== before.term) return null;
   const facts = { peer: server, ms: Math.round(atMs - sent!.atMs) };
-  return facts.ms > HEARTBEAT_MS ? { kind: "silentLeader", note: sent!, context: [note], facts } : null;
+  if (facts.ms <= HEARTBEAT_MS) return null;
+  return { kind: "silentLeader", note: sent!, place: "", context: [note], facts };
 }
 
 /** A majority has neither heard from a leader nor entered a new term for longer than any election timeout. */
@@ -73,7 +79,8 @@ function idleCause(notes: readonly LabNote[]): Cause | null {
   if (isVoting || idle.length <= servers.length / 2) return null;
   const { life, began, since } = idle.find(({ began }) => began.role === "candidate") ?? idle[0]!;
   const asked = life.findLast(({ rpc }) => rpc?.kind === "sent" && rpc.method === "vote");
+  const place = began.role === "candidate" ? began.at : "";
   return asked !== undefined && asked.atMs > endMs - TIMEOUT_MS_MAX
     ? { kind: "sameTerm", note: began, field: "term", context: [asked] }
-    : { kind: "noElection", note: began, context: [since] };
+    : { kind: "noElection", note: began, place, context: [since] };
 }

@@ -15,6 +15,8 @@ interface Timed {
   readonly atUs: number;
   /** The place in the student's source, such as "raft.go:120 AppendEntries". Only in a run with details. */
   readonly at?: string;
+  /** Of a request or an applied entry: the functions that build a message of its type. */
+  readonly builtAt?: string;
 }
 
 /** A life is a server from `Make` to its crash. Lives are numbered from 1. */
@@ -53,6 +55,14 @@ export interface MessageEvent extends OfLife {
   readonly summary?: string;
   /** Of the answer: the functions that the handler called, separated by spaces. */
   readonly callees?: string;
+  /** Of the answer: the numbers of the states around the handler. `before` is below 1 if others came in between. */
+  readonly before?: number;
+  readonly after?: number;
+  /** Of a request that is sent: its first entry, and the index of its snapshot data. */
+  readonly firstEntry?: RawEntry;
+  readonly snapshotIndex?: number;
+  /** It is sent while the lock is held, so the sender's state may be newer than the last one reported. */
+  readonly isLocked?: boolean;
 }
 
 export interface GoroutinesEvent extends Timed {
@@ -82,6 +92,16 @@ export interface StartEvent extends OfLife {
   readonly hasSaved: boolean;
 }
 
+export interface SaveEvent extends OfLife {
+  readonly kind: "saved";
+  /** The bytes are the same as those of the last save, or do not contain the index at which the log begins. */
+  readonly isSame: boolean;
+  readonly omitsOffset: boolean;
+  /** Of the snapshot that is saved, and of the one in the server's struct; 0 for no data. */
+  readonly snapshotIndex?: number;
+  readonly heldIndex?: number;
+}
+
 /** The Raft state fields that are traced on assignment. "noVote" is an assignment that clears the vote. */
 export type Field = "term" | "vote" | "noVote" | "role" | "commit" | "log";
 
@@ -92,6 +112,7 @@ export interface FailedEvent extends Timed {
     | "applyOrder"
     | "snapshotData"
     | "snapshotBackwards"
+    | "snapshotNotSaved"
     | "startIndex"
     | "staleGrant"
     | "unstableLeader"
@@ -115,12 +136,11 @@ export type LabEvent =
   /** `Start` returned this index for the last entry of the life's state with this number, from 1. */
   | OfLife & { readonly kind: "accepted"; readonly state: number; readonly index: number }
   | OfLife & { readonly kind: "applied"; readonly index: number; readonly command: string }
-  /** Only with details: a snapshot on the apply channel, an assignment, and a change of matchIndex. */
+  /** Only with details: a snapshot on the apply channel, an assignment, and a change of matchIndex or nextIndex. */
   | OfLife & { readonly kind: "delivered"; readonly index: number }
   | OfLife & { readonly kind: "wrote"; readonly field: Field }
-  | OfLife & { readonly kind: "matched"; readonly peer: number; readonly index: number }
-  /** The bytes are the same as those of the last save, or do not contain the index at which the log begins. */
-  | OfLife & { readonly kind: "saved"; readonly isSame: boolean; readonly omitsOffset: boolean }
+  | OfLife & { readonly kind: "matched" | "next"; readonly peer: number; readonly index: number }
+  | SaveEvent
   /** A server sent on its apply channel after it was killed. */
   | OfLife & { readonly kind: "appliedLate" }
   /** The server got an answer from one that was already killed. */

@@ -3,7 +3,7 @@
 import type { LabNote } from "./cluster_notes.ts";
 import { withStates } from "./states.ts";
 
-export const HANDLING_MS = 50;
+const HANDLING_MS = 50;
 
 export interface Exchange {
   readonly steps: LabNote[];
@@ -38,6 +38,13 @@ export function exchangesIn(notes: readonly LabNote[]): ReadonlyMap<number, Exch
 export function namedEntry(request: LabNote): { index: number; term: number } {
   const field = (name: string) => numberIn(request, `(?:Prev?|Last)(?:Log|Included?)?(?:${name})`);
   return { index: field("Index|Idx"), term: field("Term") };
+}
+
+/** The indexes that an AppendEntries vouches for; null if its fields have unusual names. */
+export function acknowledgedRange(request: LabNote): { prev: number; last: number } | null {
+  const prev = namedEntry(request).index;
+  const last = prev + Number(/:\[(\d+)\]/.exec(request.rpc!.summary!)?.[1]);
+  return request.rpc!.method !== "append" || Number.isNaN(last) ? null : { prev, last };
 }
 
 export const leaderCommitIn = (request: LabNote): number => numberIn(request, "\\w*Commit\\w*");

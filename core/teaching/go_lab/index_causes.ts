@@ -4,7 +4,7 @@ import type { Contradiction } from "../logs/log_rules.ts";
 import { entryAt } from "../logs/note.ts";
 import type { Cause } from "./cause.ts";
 import type { LabNote } from "./cluster_notes.ts";
-import { stepsIn, termAt, withStates } from "./states.ts";
+import { stepsIn, termAt } from "./states.ts";
 
 /** The same last entry gets another index: at a snapshot, or at a restart after one. */
 export function trimCause(notes: readonly LabNote[]): Cause | null {
@@ -24,7 +24,7 @@ export function trimCause(notes: readonly LabNote[]): Cause | null {
     } else if (isRestart && droppedCount === 0 && Math.min(...moves) < -1 && Math.max(...offsets) <= 1) {
       const save = states.find(({ saved }) => saved?.omitsOffset);
       const kind = save ? "offsetNotEncoded" : "offsetNotRestored";
-      return { kind, note: save ?? note, context: [old.note, note] };
+      return { kind, note: save ?? note, place: save?.saved?.at, context: [old.note, note] };
     }
   }
   return null;
@@ -33,19 +33,12 @@ export function trimCause(notes: readonly LabNote[]): Cause | null {
 /** A command is applied at an index that no call of Start returned for it. */
 export function applyCause(notes: readonly LabNote[]): Cause | null {
   const started = notes.filter(({ returnedIndex }) => returnedIndex !== undefined);
-  const byCommand = Map.groupBy(started, ({ state }) => state!.entries?.at(-1)?.[2]);
-  for (const [state, note] of withStates(notes)) {
-    const starts = note.applied && byCommand.get(note.applied.command);
-    if (!starts || starts.some(({ returnedIndex }) => returnedIndex === note.applied!.index)) continue;
-    const { index, command } = note.applied!;
-    if (state?.log && entryAt(state.log, index)?.command !== command) {
-      return { kind: "appliesOther", note, context: [starts[0], state], facts: { index } };
-    }
-    // Later, the log itself may have shifted.
-    const facts = { index: starts[0]!.returnedIndex! };
-    return index > 1 ? null : { kind: "startIndex", note: starts[0]!, field: "log", context: [note], facts };
-  }
-  return null;
+  // Later, the log itself may have shifted.
+  const note = notes.find(({ applied }) => applied?.index === 1);
+  const starts = started.filter(({ state }) => note && state!.entries?.at(-1)?.[2] === note.applied!.command);
+  if (starts.length === 0 || starts.some(({ returnedIndex }) => returnedIndex === 1)) return null;
+  const facts = { index: starts[0]!.returnedIndex! };
+  return { kind: "startIndex", note: starts[0]!, field: "log", context: [note], facts };
 }
 
 /**

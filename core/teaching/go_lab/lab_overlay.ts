@@ -2,7 +2,7 @@
 
 import { GoSource } from "./go_source.ts";
 import { keepInProcess, type ProcessLab, programsFile } from "./process_overlay.ts";
-import { markWrites } from "./write_marks.ts";
+import { buildersIn, markWrites } from "./write_marks.ts";
 
 export interface LabPackage {
   readonly importPath: string;
@@ -56,6 +56,8 @@ export function labOverlay(
     const all = sources.map(({ source }) => source);
     const own = sources.filter(({ name }) => !name.endsWith("_test.go")).map(({ source }) => source);
     const make = lab.name === "main" ? null : watchRaft(own);
+    const builders = `map[string]string${JSON.stringify(buildersIn(sources))}`;
+    make?.source.append(`func init() { flotilla.Builders = ${builders} }`);
     if (lab.isTested) own.forEach(watchClerk);
     for (const { name, source } of sources) {
       const isTester = TESTER_PACKAGE.test(lab.name) || TESTER_FILE.test(name) ||
@@ -118,11 +120,12 @@ function replaceGosched(source: GoSource): void {
 
 function watchPersister(source: GoSource): void {
   const methods =
-    /\bfunc\s*\(\s*(\w+)\s+\*Persister\s*\)\s*(Copy|Checkpoint|Save|SaveRaftState|SaveStateAndSnapshot)\s*\((\w*)[^{]*\{/g;
-  for (const { index, 0: head, 1: self, 2: name, 3: state } of source.code.matchAll(methods)) {
+    /\bfunc\s*\(\s*(\w+)\s+\*Persister\s*\)\s*(Copy|Checkpoint|Save|SaveRaftState|SaveStateAndSnapshot)\s*\(([^()]*)\)[^{]*\{/g;
+  for (const { index, 0: head, 1: self, 2: name, 3: parameters } of source.code.matchAll(methods)) {
+    const saved = parameters!.split(",").map((one) => one.trim().split(/\s/)[0]).join(", ");
     source.insert(
       index + head.length,
-      name!.startsWith("Save") ? ` flotilla.Saved(${self}, ${state});` : ` flotilla.Copied(${self});`,
+      name!.startsWith("Save") ? ` flotilla.Saved(${self}, ${saved});` : ` flotilla.Copied(${self});`,
     );
   }
 }
@@ -224,6 +227,10 @@ function watchRaft(sources: readonly GoSource[]): Make | null {
     source.insertAfter(
       /^func\s*\(\s*(\w+)\s+\*Raft\s*\)\s*Kill\s*\(\s*\)\s*\{/m,
       ([, self]) => self === "_" ? "" : ` flotilla.Killed(${self});`,
+    );
+    source.insertAfter(
+      /^func\s*\(\s*\w+\s+\*Raft\s*\)\s*Snapshot\(([a-z]\w*) int, ([a-z]\w*) \[\]byte\)\s*\{/m,
+      ([, index, data]) => ` flotilla.Snapshotted(${index}, ${data});`,
     );
     const start = /^(func\s*\(\s*\w+\s+\*Raft\s*\)\s*)Start\s*\(\s*\w+\s+(?:any|interface\s*\{\s*\})\s*\)/m
       .exec(source.code);

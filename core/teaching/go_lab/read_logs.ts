@@ -12,6 +12,8 @@ export class ReadLogs {
   isLost = false;
   /** Of the log that was taken last: the term in the place that stands for its snapshot. */
   placeholderTerm: number | undefined;
+  /** Of that log: the last index of its snapshot. */
+  base = 0;
   readonly #numbering: Numbering;
   readonly #lives = new Map<number, { readonly slice: RawEntry[]; firstIndex: number; log?: NotedLog }>();
 
@@ -37,9 +39,9 @@ export class ReadLogs {
     const isPlaceholder = this.#numbering.isPlaceholder(state, slice);
     this.placeholderTerm = isPlaceholder ? slice[0]![0] : undefined;
     const hasMoved = before !== undefined && firstIndex !== life.firstIndex;
+    this.base = firstIndex - (isPlaceholder ? 0 : 1);
     if (isSame && before !== undefined && !hasMoved) return before;
-    const real = firstIndex + (isPlaceholder ? 1 : 0);
-    const first = Math.max(real, Math.min(commit - COMMITTED_MAX, firstIndex + state.kept! - 1));
+    const first = Math.max(this.base + 1, Math.min(commit - COMMITTED_MAX, firstIndex + state.kept! - 1));
     const entries = slice.slice(first - firstIndex).map(([term, , command], at): NotedEntry => {
       const known = before && entryAt(before, first + at);
       return known?.term === term && known.command === command ? known : { index: first + at, term, command };

@@ -8,6 +8,22 @@ const ASSIGNMENT =
   /^[ \t]*(?=(?:\w+, *)*(?:\*\w|\w+\.\w)(?:[\w.,* ]|\[[^\n=]*?\])*(?:[-+]?=(?!=)|\+\+|--)|atomic\.(?:Store|Add)|copy\(|[\w.]+\.(?:Store|Add)\()/gm;
 const SEND = /(?<=^[ \t]*|\bfunc\([^()\n]*\) *\{ *)\w[\w.]*(?= *<-)/gm;
 
+const MESSAGE = /\b(\w*(?:Args?|Req|Request)|ApplyMsg)\{|\b(?:var \w+ |new\()(\w*(?:Args?|Req|Request))\b/g;
+
+/** By the name of a message's type: the functions that build one, such as "raft.go:80 broadcast". */
+export function buildersIn(files: readonly { name: string; source: GoSource }[]): Record<string, string> {
+  const found = files.filter(({ name }) => !name.endsWith("_test.go")).flatMap(({ name, source }) => {
+    const functions = [...source.code.matchAll(FUNCTION)];
+    return [...source.code.matchAll(MESSAGE)].map(({ index, 1: literal, 2: declared }) => {
+      const within = functions.findLast((head) => head.index < index)?.[3];
+      return { type: literal ?? declared!, within, place: `${name}:${source.lineAt(index)} ${within}` };
+    });
+  });
+  return Object.fromEntries([...Map.groupBy(found, ({ type }) => type)].map(([type, all]) => {
+    return [type, [...new Map(all.map(({ within, place }) => [within, place])).values()].join(", ")];
+  }));
+}
+
 export function markWrites(source: GoSource, file: string): void {
   const { code } = source;
   const functions = [...code.matchAll(FUNCTION)];

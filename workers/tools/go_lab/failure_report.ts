@@ -1,17 +1,17 @@
 // A failing run as text for a terminal: the violated invariant and its likely cause, a hang, or what the test said.
 
 import type { Cause } from "#core/teaching/go_lab/cause.ts";
-import type { CauseKind } from "#core/teaching/go_lab/cause_words.ts";
 import { causeOf } from "#core/teaching/go_lab/causes.ts";
 import type { ClerkCall } from "#core/teaching/go_lab/clerk_history.ts";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
+import { firstDeparture } from "#core/teaching/go_lab/departures.ts";
 import type { Field } from "#core/teaching/go_lab/events.ts";
 import { exchangesIn, lastReceived } from "#core/teaching/go_lab/exchanges.ts";
 import { type Alike, hangOf } from "#core/teaching/go_lab/goroutines.ts";
-import { applyCause, trimCause } from "#core/teaching/go_lab/index_causes.ts";
+import { applyCause } from "#core/teaching/go_lab/index_causes.ts";
 import { isStorm, type Turn } from "#core/teaching/go_lab/schedule.ts";
-import { stallCause } from "#core/teaching/go_lab/stall_causes.ts";
-import { isState } from "#core/teaching/go_lab/states.ts";
+import { panicCause, stallCause } from "#core/teaching/go_lab/stall_causes.ts";
+import { isState, lifeOf } from "#core/teaching/go_lab/states.ts";
 import type { EndedRun, Judgement } from "#core/teaching/go_lab/verdict.ts";
 import { linesOf } from "#core/teaching/logs/crash_loss.ts";
 import type { LogRule } from "#core/teaching/logs/log_rules.ts";
@@ -102,23 +102,18 @@ function brokenParts({ clusters: [cluster] }: Failure, voice: Voice): string[][]
   ];
 }
 
-/** These steps show a mistake that lies in other code. */
-const UNPLACED: CauseKind[] = ["misstated", "leaderCommit", "notCommitted", "splitVotes", "silentLeader"];
-
 function causeLines(
-  { kind, note, field, context, facts }: Cause,
+  { kind, note, field, place, context, facts }: Cause,
   notes: readonly LabNote[],
   { words, paint }: Voice,
 ): string[] {
   const text = words.causes[kind]({ server: note.server, savedAt: context[0]?.saved?.at ?? "", ...facts });
   if (kind === "repeats") return [`  ${text}`];
   const reply = note.rpc?.kind === "received" ? exchangesIn(notes).get(note.rpc.call)?.answered : undefined;
-  const place = reply?.rpc?.callees
+  const step = reply?.rpc?.callees
     ? words.handler(note.at!, reply.rpc.callees.split(" "))
-    : kind === "notEncoded" || kind === "offsetNotEncoded"
-    ? note.saved!.at!
     : placeOf(note, field);
-  return [`  ${paint.strong(words.cause(UNPLACED.includes(kind) ? "" : place))}`, `    ${text}`];
+  return [`  ${paint.strong(words.cause(place ?? step))}`, `    ${text}`];
 }
 
 /** The servers after the last of these notes. */
@@ -145,30 +140,16 @@ function stormParts({ events, clusters: [cluster] }: Failure, voice: Voice): str
     const { before, answered } = exchangesIn(cluster!.notes).get(request.rpc!.call) ?? {};
     return [heading(told), quotedNotes([before, answered], voice, { marked: request })];
   }
-  const startAt = own.findLastIndex(({ life }) => life === "starts");
-  const sent = own.slice(startAt).filter(({ applied, delivered }) => (applied ?? delivered) !== undefined);
-  const at = sent.findLastIndex(({ applied, delivered }) =>
-    (failed.why === "applyOrder" ? applied?.index : delivered) === failed.index
-  );
-  // The steps in which the log's beginning moved.
-  const compacted = (notes: readonly LabNote[]) =>
-    notes.filter(isState).findLast((note, at, all) =>
-      at > 0 && (note.log?.first ?? 0) > (all[at - 1]!.log?.first ?? Infinity)
-    );
-  if (at === 0 && startAt > 0 && failed.why !== "snapshotBackwards") {
-    const crash = own.slice(0, startAt).findLast(({ life }) => life === "stops");
-    const lines = [crash, own[startAt], own.slice(startAt).find(isState), sent[at]];
-    const marked = compacted(own.slice(0, startAt));
-    return [heading(words.afterRestart({ ...failed, server })), quotedNotes(lines, voice, { marked })];
-  }
-  if (failed.why === "applyOrder") {
-    return [heading(told), quotedNotes(sent.slice(Math.max(0, at - 2), at + 2), voice, { marked: sent[at] })];
-  }
-  const before = own.filter(({ line }) => line < (sent[at]?.line ?? Infinity));
-  const request = before.findLast(({ rpc }) => rpc?.kind === "received" && rpc.method === "snapshot");
+  const life = lifeOf(own, server);
+  const sent = life.filter(({ applied, delivered }) => (applied ?? delivered) !== undefined);
+  const at = sent.findLastIndex(({ applied, delivered }) => (applied?.index ?? delivered) === failed.index);
+  const request = own.findLast(({ rpc }) => rpc?.kind === "received" && rpc.method === "snapshot");
+  const isRestart = at === 0 && life[0] !== own[0] && ["applyOrder", "snapshotData"].includes(failed.why);
+  const marked = isRestart || failed.why === "applyOrder" ? sent[at] : request;
+  const trim = own.find(({ base }) => base === life.findLast(isState)?.base && base! > 0);
   return [
-    heading(told),
-    quotedNotes([sent[at - 1], compacted(before), sent[at]], voice, { marked: request }),
+    heading(isRestart ? words.afterRestart({ ...failed, server }) : told),
+    quotedNotes([trim, sent[at - 1] ?? life[0], sent[at]], voice, { marked }),
   ];
 }
 
@@ -228,8 +209,8 @@ function endParts({ clusters: [cluster], outcome, hang }: Failure, voice: Voice)
   // The tester kills all servers before it ends.
   const notes = cluster?.notes.slice(0, cluster.notes.findLastIndex(({ life }) => life !== "stops") + 1) ??
     [];
-  const cause = trimCause(notes) ?? applyCause(notes) ??
-    (outcome.kind === "panics" ? null : stallCause(notes, hang !== null));
+  const cause = firstDeparture(notes) ?? applyCause(notes) ??
+    (outcome.kind === "panics" ? panicCause(notes) : stallCause(notes, hang !== null));
   return [
     cause === null ? [] : explained(cause, notes, voice),
     cluster?.sight === "all" && notes.length > 0 ? tableLines(notes, voice) : [],

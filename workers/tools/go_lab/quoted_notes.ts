@@ -60,6 +60,7 @@ function noteText(note: LabNote, { words: { note: words }, logWords: { roles } }
   if (applied !== undefined) return words.applied(applied.index, applied.command);
   if (note.delivered !== undefined) return words.delivered(note.delivered);
   if (matched !== undefined) return `matchIndex[${matched.peer}] = ${matched.index}`;
+  if (note.nextIndex !== undefined) return `nextIndex[${note.nextIndex.peer}] = ${note.nextIndex.index}`;
   const last = log?.entries.at(-1);
   return [
     role && roles[role],

@@ -111,7 +111,7 @@ func (rf *Raft) Start(command interface{}) (int, int, bool) {
 func (rf *Raft) Snapshot(index int, snapshot []byte) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if index > rf.snapshotIndex {
+	if index > rf.snapshotIndex || is("trimsAgain") {
 		from := index - rf.snapshotIndex + 1
 		if is("trimsTooLittle") {
 			from--

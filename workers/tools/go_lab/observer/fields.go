@@ -113,11 +113,13 @@ func isForeign(t reflect.Type) bool {
 
 // A layout tells where the parts of the state lie. What was not found is nil.
 type layout struct {
-	pointer                              reflect.Type
-	term, vote, role, commit, log, match *field
+	pointer                                    reflect.Type
+	term, vote, role, commit, log, match, next *field
 	// Any of them may be the index at which the log begins. The host finds out which one is.
 	offsets []*field
-	locks   []*field
+	// Any of them may hold the snapshot.
+	blobs []*field
+	locks []*field
 	// Within an entry.
 	entryTerm, entryIndex, entryCommand *field
 }
@@ -144,6 +146,8 @@ func layoutOf(t reflect.Type) *layout {
 		switch f.typ {
 		case reflect.TypeOf(Mutex{}), reflect.TypeOf(RWMutex{}):
 			l.locks = append(l.locks, f)
+		case reflect.TypeOf([]byte{}):
+			l.blobs = append(l.blobs, f)
 		case reflect.TypeOf(&Mutex{}), reflect.TypeOf(&RWMutex{}):
 			l.locks = append(l.locks, &field{offsets: append(f.offsets, 0)})
 		}
@@ -153,6 +157,9 @@ func layoutOf(t reflect.Type) *layout {
 		}
 		if f.typ == reflect.TypeOf([]int{}) && strings.HasPrefix(f.name, "match") {
 			l.match = f
+		}
+		if f.typ == reflect.TypeOf([]int{}) && strings.HasPrefix(f.name, "next") {
+			l.next = f
 		}
 		if f.typ.Kind() == reflect.Slice && (l.log == nil || !isLogName(l.log.name) && isLogName(f.name)) {
 			l.tryLog(f)

@@ -123,6 +123,7 @@ func (g *guard) taken() {
 		}
 		if s.heldCount++; s.heldCount == 1 {
 			s.observe(nil)
+			s.trackHandler(true)
 		}
 	}
 }
@@ -132,6 +133,7 @@ func (g *guard) released() {
 		delete(holding, g.holder)
 		if s.heldCount--; s.heldCount == 0 {
 			s.observe(g)
+			s.trackHandler(false)
 		}
 	}
 	g.holder = 0

@@ -66,6 +66,8 @@ type Call struct {
 	answer      string
 	hasEntries  bool
 	repeatCount int
+	// The numbers of the receiver's states around the handler; the first is unknown if other code changed the state in between.
+	before, after int
 }
 
 const repeatGap = 40 * time.Millisecond
@@ -96,7 +98,8 @@ func (e *End) Call(method string, args interface{}, encoded []byte) *Call {
 		c.from.askedTerm = c.term
 	}
 	if isDetailed || c.kind != "other" && (isNewTerm || c.kind != "vote" && c.from.ledTerm != c.term) {
-		c.event("sent", c.from).number("peer", c.peer).flag("hasEntries", c.hasEntries).summary(request).at().end()
+		c.event("sent", c.from).number("peer", c.peer).flag("hasEntries", c.hasEntries).summary(request).payload(request).
+			flag("isLocked", c.from.heldCount > 0).at().end()
 	}
 	if c.kind == "append" && c.from.ledTerm != c.term {
 		c.from.ledTerm = c.term
@@ -154,7 +157,7 @@ func (c *Call) Handle(receiver, args, reply reflect.Value, handler func()) {
 		s.appendCount++
 		defer func() { s.appendCount-- }()
 	}
-	if c.callees = ""; isDetailed {
+	if c.callees, c.before, c.after = "", 0, 0; isDetailed {
 		handling[self.ID] = c
 		defer delete(handling, self.ID)
 	}
@@ -173,6 +176,7 @@ func (c *Call) Handle(receiver, args, reply reflect.Value, handler func()) {
 		c.answer = summaryOf(reply.Elem())
 		l := c.event("answered", s).number("peer", c.from.me).flag("hasEntries", c.hasEntries)
 		l.flag("isAccepted", c.isAccepted).number("ownTerm", c.replyTerm).summary(reply.Elem())
+		l.number("before", c.before).number("after", c.after)
 		l.text("at", c.method).text("callees", strings.TrimSpace(c.callees)).end()
 	}
 	if storm != nil && c.kind == "vote" && c.isAccepted && c.term < knownTerm {

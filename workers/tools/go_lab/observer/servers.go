@@ -167,7 +167,7 @@ func applied(life int32, value unsafe.Pointer) {
 		event("appliedLate").number("life", s.life).end()
 	} else if isCommand(message) && index != unknown && command.IsValid() {
 		event("applied").number("life", s.life).number("index", index).text("command", commandText(command.Interface())).
-			text("at", place).end()
+			text("at", place).text("builtAt", Builders[s.applyType.Name()]).end()
 	} else if isDetailed && isSnapshot(message) {
 		event("delivered").number("life", s.life).number("index", snapshotIndexIn(message)).text("at", place).end()
 	}
@@ -298,12 +298,7 @@ func (s *Server) report(from int) {
 		for place := from; place < s.state.log.length; place++ {
 			e := entryAt(s.state.log, place)
 			s.entries = append(s.entries, e)
-			l.comma(place - from).raw("[").digits(e.term).raw(",").digits(e.index).raw(",")
-			if command := *(*interface{})(unsafe.Pointer(&e.command)); command == nil {
-				l.raw("null]")
-			} else {
-				l.quoted(commandText(command)).raw("]")
-			}
+			l.comma(place - from).entry(e)
 		}
 		l.raw("]")
 	}

@@ -82,6 +82,10 @@ type member struct {
 	applied int
 	// The command of its newest applied entry.
 	newest int
+	// The index of the last snapshot that it got from Raft.
+	installed int
+	// Its calls of Snapshot wait.
+	isBusy bool
 }
 
 // Storm runs one test. The seed chooses its size and its kinds of faults.
@@ -121,6 +125,9 @@ func Storm(test Test, lab Lab, level int, isStrict bool) {
 	}
 	if f.awaitRecovery(); !f.failed {
 		f.awaitStableLeader()
+	}
+	if !f.failed && level >= Snapshots {
+		f.catchUpBySnapshot()
 	}
 	if !f.failed {
 		f.repeatRejectedVote()
@@ -208,6 +215,30 @@ func (f *faults) bringLeaderBack() {
 	close(f.hears)
 	time.Sleep(300 * time.Millisecond)
 	f.sides = make([]int, 5)
+}
+
+// Chance rarely leads here either:
+//  1. A follower's service takes long to write a snapshot. Meanwhile, the follower is cut off and falls behind.
+//  2. The leader sends it a newer snapshot.
+//  3. The service calls Snapshot with its old index, which Raft must ignore. No entry follows that would cause a save.
+func (f *faults) catchUpBySnapshot() {
+	m := f.members[(f.newestLeader(0)+1)%len(f.members)]
+	if m.server == nil {
+		return
+	}
+	m.isBusy, m.installed, f.snapshotEvery = true, 0, 1
+	for round := 0; round < 3; round++ {
+		f.offer()
+		time.Sleep(300 * time.Millisecond)
+		f.sides[m.me] = 1
+	}
+	f.sides[m.me] = 0
+	time.Sleep(2 * time.Second)
+	m.isBusy = false
+	time.Sleep(time.Second)
+	if saved := indexOf(m.server.persister.(interface{ ReadSnapshot() []byte }).ReadSnapshot()); saved < m.installed {
+		f.fail("snapshotNotSaved", m, m.installed, saved)
+	}
 }
 
 func await(isThere func() bool) {
@@ -431,8 +462,11 @@ func (f *faults) applyCommand(m *member, me int, message reflect.Value) {
 			f.fail("startIndex", m, index, returned)
 		}
 	}
-	if raft, can := m.raft.(interface{ Snapshot(int, []byte) }); can && f.level >= Snapshots && !f.isOver &&
-		below(f.snapshotEvery) == 0 {
+	if raft, can := m.raft.(interface{ Snapshot(int, []byte) }); can && f.level >= Snapshots &&
+		(f.snapshotEvery == 1 || !f.isOver && below(f.snapshotEvery) == 0) {
+		for m.isBusy {
+			time.Sleep(20 * time.Millisecond)
+		}
 		var snapshot bytes.Buffer
 		gob.NewEncoder(&snapshot).Encode(index)
 		raft.Snapshot(index, snapshot.Bytes())
@@ -452,7 +486,7 @@ func (f *faults) install(m *member, me int, message reflect.Value) {
 	if index < m.applied && f.members[me] == m {
 		f.fail("snapshotBackwards", m, index, m.applied)
 	}
-	m.applied = index
+	m.applied, m.installed = index, index
 }
 
 func indexOf(snapshot []byte) (index int) {

@@ -21,7 +21,8 @@ type trail struct {
 	numbers [4]int
 	log     sliceHeader
 	last    entry
-	matches []int
+	// matchIndex and nextIndex.
+	progress [2][]int
 	// The bytes of the last save.
 	saved string
 	// The places of the sends that wait on the apply channel, the oldest first.
@@ -83,16 +84,31 @@ func (s *Server) settle() {
 		wrote("log").end()
 	}
 	t.numbers, t.log, t.last = numbers, log, last
-	matches := found.match.slice(t.raft)
-	for peer := 0; peer < matches.length; peer++ {
-		index := *(*int)(unsafe.Pointer(uintptr(matches.data) + uintptr(peer)*unsafe.Sizeof(peer)))
-		if peer == len(t.matches) {
-			t.matches = append(t.matches, 0)
+	for at, progress := range [...]sliceHeader{found.match.slice(t.raft), found.next.slice(t.raft)} {
+		for peer := 0; peer < progress.length; peer++ {
+			index := *(*int)(unsafe.Pointer(uintptr(progress.data) + uintptr(peer)*unsafe.Sizeof(peer)))
+			if peer == len(t.progress[at]) {
+				t.progress[at] = append(t.progress[at], 0)
+			}
+			if index != t.progress[at][peer] && peer != s.me {
+				event([]string{"matched", "next"}[at]).number("life", s.life).number("peer", peer).number("index", index).
+					text("at", t.place).end()
+			}
+			t.progress[at][peer] = index
 		}
-		if index != t.matches[peer] && peer != s.me {
-			event("matched").number("life", s.life).number("peer", peer).number("index", index).text("at", t.place).end()
-		}
-		t.matches[peer] = index
+	}
+}
+
+// Called when the lock is taken, and when it is released: a handler may do both several times.
+func (s *Server) trackHandler(isTaken bool) {
+	switch c := handling[runtime.FlotillaSelf().ID]; {
+	case c == nil:
+	case !isTaken:
+		c.after = s.stateCount
+	case c.after == 0:
+		c.before = s.stateCount
+	case c.after != s.stateCount:
+		c.before = unknown
 	}
 }
 
@@ -107,12 +123,17 @@ func Enters(name string) {
 	}
 }
 
-// Saved is called when a persister stores Raft's state.
-func Saved(saved interface{}, state []byte) {
+// Saved is called when a persister stores Raft's state, with or without a snapshot.
+func Saved(saved interface{}, state []byte, snapshot ...[]byte) {
 	if s := byPersister[saved]; isDetailed && s != nil && !s.isDown {
 		s.settle()
-		event("saved").number("life", s.life).flag("isSame", string(state) == s.trail.saved).
-			flag("omitsOffset", s.omitsOffset(state)).at().end()
+		l := event("saved").number("life", s.life).flag("isSame", string(state) == s.trail.saved)
+		for _, data := range snapshot {
+			if l.snapshot("snapshotIndex", data); s.raft != nil && len(found.blobs) == 1 && found.blobs[0].in(s.raft) != nil {
+				l.snapshot("heldIndex", *(*[]byte)(found.blobs[0].in(s.raft)))
+			}
+		}
+		l.flag("omitsOffset", s.omitsOffset(state)).at().end()
 		s.trail.saved = string(state)
 	}
 }

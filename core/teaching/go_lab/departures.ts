@@ -1,0 +1,31 @@
+// The first step of a run that Figures 2 and 13 of the paper, or the lab's API, do not allow. Later steps may be wrong
+// only because of it. Each rule leaves room for the ways in which correct programs differ.
+
+import { applierRule } from "./applier_rules.ts";
+import type { Cause } from "./cause.ts";
+import type { CauseKind } from "./cause_words.ts";
+import type { LabNote } from "./cluster_notes.ts";
+import { handlerRule } from "./handler_rules.ts";
+import { History } from "./history.ts";
+import { trimCause } from "./index_causes.ts";
+import { requestRule } from "./request_rules.ts";
+import { stateRule } from "./state_rules.ts";
+import { isState } from "./states.ts";
+
+/** A correct server may do these now and then, for example while it installs a snapshot. */
+const HABITS: readonly CauseKind[] = ["rejectsMatch", "rejectsOwnTerm", "refusesVote", "keptVote"];
+const HABIT_COUNT = 3;
+
+/** @param lastLine later notes only serve as evidence. */
+export function firstDeparture(notes: readonly LabNote[], lastLine = Infinity): Cause | null {
+  const [history, trim] = [new History(notes), trimCause(notes)];
+  let habitCount = 0;
+  for (const note of notes.slice(0, lastLine)) {
+    if (note === trim?.note) break;
+    const rule = isState(note) ? stateRule : note.applied ? applierRule : note.around && handlerRule;
+    const cause = (note.rpc?.kind === "sent" && !note.rpc.isLocked ? requestRule : rule)?.(note, history);
+    if (cause && (!HABITS.includes(cause.kind) || ++habitCount === HABIT_COUNT)) return cause;
+    history.take(note);
+  }
+  return trim;
+}
