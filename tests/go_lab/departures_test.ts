@@ -49,6 +49,7 @@ function handled(sent: ReturnType<typeof request>, isAccepted: boolean, before: 
   return [before, sent, received, after, { server: "S1", rpc: reply, around: [before, after] }];
 }
 
+const EMPTY = { snapshotIndex: 0, heldIndex: 0 };
 const thrice = (notes: () => object[]) => [...notes(), ...notes(), ...notes()];
 const applied = (index: number, command = `c${index}`) => ({ server: "S0", applied: { index, command } });
 const trimmed = (more: object) =>
@@ -119,6 +120,10 @@ const CASES: readonly (readonly [string, object[], object[]])[] = [
     LEADER,
     trimmed({ lastSave: {} }),
   ]],
+  ["snapshotNotRead", [{ ...CANDIDATE, state: { ...CANDIDATE.state, hasSnapshot: true } }, {
+    ...CANDIDATE,
+    lastSave: EMPTY,
+  }], [{ ...CANDIDATE, lastSave: EMPTY }]],
   ["appliesOther", [LEADER, applied(1, "c2")], [LEADER, applied(1)]],
   ["appliesUncommitted", [LEADER, applied(3), LEADER], [LEADER, applied(3), { ...LEADER, rawCommit: 3 }]],
   ["skipsEntry", [{ ...LEADER, rawCommit: 4 }, { ...started(3), rawCommit: 5 }, applied(3), applied(5)], [

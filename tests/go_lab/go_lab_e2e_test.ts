@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
+import { firstDeparture } from "#core/teaching/go_lab/departures.ts";
 import { logLines } from "#core/teaching/go_lab/log_text.ts";
 import { stormsFor } from "#core/teaching/go_lab/schedule.ts";
 import { isFailure, judgeRun } from "#core/teaching/go_lab/verdict.ts";
@@ -91,9 +92,12 @@ goTest("a seed gives one run, also with printed lines and garbage in between", a
 goTest("sound variants hold, and their logs are read through snapshots", async () => {
   for (const [at, variant] of SOUND.entries()) {
     for (const test of ["TestSnapshots3D", "TestFlotillaSnapshots"]) {
-      const { outcome, sight } = await run(variant, test, at + 1);
+      const { outcome, sight, clusters } = await run(variant, test, at + 1, test === "TestSnapshots3D");
 
       assert.deepEqual([variant, test, outcome.kind, sight], [variant, test, "passed", "all"]);
+      if (test === "TestSnapshots3D") {
+        assert.equal(firstDeparture(clusters[0]!.notes)?.kind, undefined, variant);
+      }
     }
   }
 });

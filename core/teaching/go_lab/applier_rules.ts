@@ -17,9 +17,8 @@ export function applierRule(note: LabNote, history: History): Cause | null {
     return next?.rawCommit! < index ? { kind: "appliesUncommitted", ...found } : null;
   }
   const entry = index <= state.rawCommit! ? entryAt(state.log, index) : undefined;
-  const isListed = entry && entry.command !== command &&
-    state.log.entries.some((one) => one.command === command);
-  if (isListed && entry.command !== null) return { kind: "appliesOther", ...found };
+  const isListed = entry?.command !== command && state.log.entries.some((one) => one.command === command);
+  if (isListed && entry?.command) return { kind: "appliesOther", ...found };
   const first = life.find(isState)!;
   const previous = life.findLast(({ applied, delivered }) => (applied ?? delivered) !== undefined);
   const due = Math.max(previous?.applied?.index ?? previous?.delivered ?? 0, first.base ?? Infinity) + 1;

@@ -134,6 +134,5 @@ function commitCause(all: readonly LabNote[], { lines: [, moment], facts }: Cont
     return { kind: "staleReply", note: wrong, context, facts: { term: request.rpc!.term } };
   }
   const last = acknowledgedRange(request)?.last ?? index;
-  if (last < index) return { kind: "matchTooHigh", note: wrong, context, facts: { index: last, peer } };
-  return null;
+  return last < index ? { kind: "matchTooHigh", note: wrong, context, facts: { index: last, peer } } : null;
 }

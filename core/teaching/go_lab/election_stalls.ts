@@ -35,7 +35,9 @@ function stepCause(notes: readonly LabNote[], before: LabNote, exchanges: readon
     if (before.role === "leader") {
       return { kind: "leaderCampaigns", note, place: note.at, context: [before, heard] };
     }
-    return request ? { kind: "keptTimer", note: request, context: [note] } : null;
+    // If the handler has reset the timer, the timeout may be too short instead.
+    const place = /timer|timeout|deadline/i.test(heard.rpc!.callees ?? "") ? "" : undefined;
+    return request ? { kind: "keptTimer", note: request, place, context: [note] } : null;
   }
   if (before.role === "candidate") {
     const replies = exchanges.filter(({ sent, returned }) =>

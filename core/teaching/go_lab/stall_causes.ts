@@ -19,9 +19,9 @@ export function stallCause(notes: readonly LabNote[], isBlocked = false): Cause 
   const appends = all.filter(({ sent: { rpc } }) => rpc!.method !== "vote" && rpc!.term === ledTerm);
   const isElecting = new Set(votes.map(({ sent }) => sent.rpc!.term)).size >= REPEATS_MIN;
   const byPeer = [...Map.groupBy(appends, ({ sent }) => sent.rpc!.peer).values()];
-  const stuck = isElecting ? votes.slice(-1) : byPeer.flatMap((own) => repeated(notes, own));
-  const causes = isElecting ? [] : stuck.map((one) => appendCause(notes, one));
-  const { received: note, steps = [] } = stuck.at(-1) ?? {};
+  const stuck = isElecting ? [] : byPeer.flatMap((own) => repeated(notes, own));
+  const causes = stuck.map((one) => appendCause(notes, one));
+  const { received: note, steps = [] } = (isElecting ? votes : stuck).at(-1) ?? {};
   const omitted = isBlocked || !notes[0] ? null : electionStall(notes, all) ?? commitStall(notes, all);
   return causes.findLast(Boolean) ?? omitted ?? (note ? { kind: "repeats", note, context: steps } : null);
 }

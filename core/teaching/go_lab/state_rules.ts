@@ -42,10 +42,11 @@ function snapshotRule(note: LabNote, history: History): Cause | null {
     return { kind: "offsetNotMoved", ...found, facts: { index: saved! } };
   }
   // Without any snapshot data, the log cannot be numbered.
-  if (!(saved! < base || (saved === 0 && isCut && isMoved && Math.max(...offsets) > 1))) return null;
+  const isDue = before.state!.hasSnapshot || (isCut && isMoved && Math.max(...offsets) > 1);
+  if (!(saved! < base || (saved === 0 && isDue))) return null;
   const isPassedWrong = heldIndex === undefined ? !isMoved : heldIndex > saved!;
   if (isPassedWrong) return { kind: "savesOtherSnapshot", ...found, place: at };
   if (isMoved) return { kind: "snapshotNotKept", ...found };
   const first = history.lifeOf(server).find(isState)!;
-  return first.base === base ? { kind: "snapshotNotRead", ...found, note: first, context: [note] } : null;
+  return saved === 0 ? { kind: "snapshotNotRead", ...found, note: first, context: [note] } : null;
 }

@@ -117,9 +117,8 @@ type layout struct {
 	term, vote, role, commit, log, match, next *field
 	// Any of them may be the index at which the log begins. The host finds out which one is.
 	offsets []*field
-	// Any of them may hold the snapshot.
-	blobs []*field
-	locks []*field
+	// A field of bytes may hold the snapshot.
+	blobs, locks []*field
 	// Within an entry.
 	entryTerm, entryIndex, entryCommand *field
 }
