@@ -4,6 +4,7 @@
 import { InvariantViolation } from "../base/assert.ts";
 import type { Credentials } from "./auth/requests.ts";
 import type { MemberId } from "../base/ids.ts";
+import { InFlightMap } from "../base/in_flight_map.ts";
 import { Queue } from "../base/queue.ts";
 import type { Message } from "./raft/message.ts";
 import { decodeMessage, encodeMessage } from "./wire/peer_codec.ts";
@@ -60,7 +61,7 @@ export type StopReason =
 
 export class MemberDriver {
   readonly #options: DriverOptions;
-  readonly #waiting = new Map<number, OnResponse>();
+  readonly #waiting = new InFlightMap<number, OnResponse>();
   #inputs: Input[] = [];
   /** Requests with large values. They wait only where the host has a `pause`. */
   readonly #largeInputs = new Queue<Input>();

@@ -4,6 +4,7 @@
 
 import type { Credentials } from "../auth/requests.ts";
 import type { Revision } from "../../base/ids.ts";
+import { InFlightMap } from "../../base/in_flight_map.ts";
 import type { ClientRequest } from "../io.ts";
 
 export interface PendingRequest {
@@ -24,8 +25,8 @@ export interface PendingRequest {
 const NONE: readonly PendingRequest[] = [];
 
 export class PendingRequests {
-  readonly #byRequestId = new Map<number, PendingRequest>();
-  readonly #byEntryId = new Map<string, number>();
+  readonly #byRequestId = new InFlightMap<number, PendingRequest>();
+  readonly #byEntryId = new InFlightMap<string, number>();
 
   static restore(state: readonly PendingRequest[]): PendingRequests {
     const pending = new PendingRequests();

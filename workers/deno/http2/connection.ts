@@ -8,6 +8,7 @@
 import { Buffer } from "node:buffer";
 import type net from "node:net";
 import { readUint32 } from "#core/base/big_endian.ts";
+import { InFlightMap } from "#core/base/in_flight_map.ts";
 import { afterOthers } from "../turns.ts";
 import {
   CODE,
@@ -38,7 +39,7 @@ const SETTINGS_ACK = frame(TYPE.settings, FLAG.ack, 0, new Uint8Array(0));
 
 export abstract class Http2Connection<Stream extends Http2Stream> implements StreamCarrier {
   protected readonly socket: net.Socket;
-  protected readonly streams = new Map<number, Stream>();
+  protected readonly streams = new InFlightMap<number, Stream>();
   protected closed = false;
   readonly windows: Windows;
   readonly #splitter = new FrameSplitter();
