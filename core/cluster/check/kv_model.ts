@@ -255,8 +255,12 @@ function factsOf(answered: readonly KvOperation[]): Facts {
 }
 
 function nameOfKeys(state: KvState): string {
-  return [...state].sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, { value, version, mod, create }]) => `${key}=${value}/${version}/${mod}/${create}`).join();
+  let name = "";
+  for (const key of state.size > 1 ? [...state.keys()].sort() : state.keys()) {
+    const { value, version, mod, create } = state.get(key)!;
+    name += `${key}=${value}/${version}/${mod}/${create},`;
+  }
+  return name;
 }
 
 function keysOf(request: KvRequest): readonly string[] {

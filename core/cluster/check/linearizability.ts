@@ -238,8 +238,8 @@ function search<State, Operation extends TimedOperation>(
       const after = afters[taken]!;
       if (measure && done.leastLeft < measure.ofState(after)) continue;
       const configuration = `${done.name()}|${model.nameOf(after)}`;
-      if (met.has(configuration)) continue;
-      met.add(configuration);
+      const metCount = met.size;
+      if (met.add(configuration).size === metCount) continue;
       choices.push({ call, before, afters, taken });
       state = after;
       unlink(call);
@@ -422,6 +422,7 @@ class DoneSet {
   }
 
   name(): string {
+    if (this.#loose.size === 0) return `${this.#allBefore}:`;
     return `${this.#allBefore}:${[...this.#loose].sort((a, b) => a - b).join(",")}`;
   }
 

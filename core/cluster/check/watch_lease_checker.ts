@@ -65,10 +65,9 @@ export class WatchLeaseChecker implements SimObserver, SessionListener {
   }
 
   afterStep(sim: ClusterSim, id: MemberId, { member } = sim.member(id)): void {
-    if (!member) return;
+    if (!member || (!this.#hasWatches && this.#state.leases.length === 0)) return;
     const { kv, applied } = member.machine;
     if (this.#hasWatches) this.#learn(kv);
-    if (this.#state.leases.length === 0) return;
     for (const tracked of this.#state.leases) {
       if (kv.lease(tracked.id)) tracked.seenAtIndex ??= applied;
       else if (tracked.seenAtIndex !== null && applied >= tracked.seenAtIndex) {

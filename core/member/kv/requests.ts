@@ -207,21 +207,22 @@ type WithKey<T extends { readonly key: Uint8Array }> = Partial<Omit<T, "kind">> 
 
 /** A range request for one key at the present revision, with these `fields` changed. */
 export function rangeRequest(fields: WithKey<RangeRequest>): RangeRequest {
+  // A spread after the defaults would be shorter, but takes several times as long.
   return {
     kind: "range",
-    rangeEnd: EMPTY_BYTES,
-    limit: 0,
-    revision: 0,
-    sortOrder: "none",
-    sortTarget: "key",
-    serializable: false,
-    keysOnly: false,
-    countOnly: false,
-    minModRevision: 0,
-    maxModRevision: 0,
-    minCreateRevision: 0,
-    maxCreateRevision: 0,
-    ...fields,
+    key: fields.key,
+    rangeEnd: fields.rangeEnd ?? EMPTY_BYTES,
+    limit: fields.limit ?? 0,
+    revision: fields.revision ?? 0,
+    sortOrder: fields.sortOrder ?? "none",
+    sortTarget: fields.sortTarget ?? "key",
+    serializable: fields.serializable ?? false,
+    keysOnly: fields.keysOnly ?? false,
+    countOnly: fields.countOnly ?? false,
+    minModRevision: fields.minModRevision ?? 0,
+    maxModRevision: fields.maxModRevision ?? 0,
+    minCreateRevision: fields.minCreateRevision ?? 0,
+    maxCreateRevision: fields.maxCreateRevision ?? 0,
   };
 }
 
@@ -229,12 +230,12 @@ export function rangeRequest(fields: WithKey<RangeRequest>): RangeRequest {
 export function putRequest(fields: WithKey<PutRequest>): PutRequest {
   return {
     kind: "put",
-    value: EMPTY_BYTES,
-    lease: "",
-    prevKv: false,
-    ignoreValue: false,
-    ignoreLease: false,
-    ...fields,
+    key: fields.key,
+    value: fields.value ?? EMPTY_BYTES,
+    lease: fields.lease ?? "",
+    prevKv: fields.prevKv ?? false,
+    ignoreValue: fields.ignoreValue ?? false,
+    ignoreLease: fields.ignoreLease ?? false,
   };
 }
 

@@ -30,7 +30,7 @@ export interface ClusterMembersState {
 }
 
 export class ClusterMembers {
-  #members: ReadonlyMap<MemberId, MemberInfo>;
+  readonly #members: Map<MemberId, MemberInfo>;
   #removed: ReadonlySet<MemberId>;
   #refused: readonly MemberInfo[];
   /** The members sorted by id; null after a change. */
@@ -132,9 +132,7 @@ export class ClusterMembers {
         return this.#set(change.member);
       case "remove": {
         const gone = this.#members.get(change.id)!;
-        const members = new Map(this.#members);
-        members.delete(change.id);
-        this.#members = members;
+        this.#members.delete(change.id);
         this.#sorted = null;
         this.#removed = new Set([...this.#removed, change.id].sort());
         return gone;
@@ -174,7 +172,7 @@ export class ClusterMembers {
   }
 
   #set(member: MemberInfo): MemberInfo {
-    this.#members = new Map(this.#members).set(member.id, member);
+    this.#members.set(member.id, member);
     this.#sorted = null;
     return member;
   }
