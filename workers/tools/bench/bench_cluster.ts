@@ -83,10 +83,12 @@ export class BenchCluster {
     }, 0);
   }
 
-  residentMiB(): number {
+  /** @param figure VmRSS: now; VmHWM: the peak since the start. */
+  residentMiB(figure: "VmRSS" | "VmHWM" = "VmRSS"): number {
     if (!HAS_PROC) return NaN;
     return Math.max(...this.members.map(({ pid }) => {
-      const kib = /VmRSS:\s+(\d+) kB/.exec(Deno.readTextFileSync(`/proc/${pid}/status`))?.[1];
+      const kib = new RegExp(`${figure}:\\s+(\\d+) kB`).exec(Deno.readTextFileSync(`/proc/${pid}/status`))
+        ?.[1];
       return Number(kib) / 1024;
     }));
   }

@@ -65,6 +65,8 @@ async function measure(memberCount: number): Promise<Row[]> {
     rows.push({ what: `puts stored, ${members}`, digits: 0, rounds: [putCounts] });
     const loadedMiB = clusters.map((cluster) => cluster.residentMiB());
     rows.push({ what: `MiB resident after the load, ${members}`, digits: 0, rounds: [loadedMiB] });
+    const peakMiB = clusters.map((cluster) => cluster.residentMiB("VmHWM"));
+    rows.push({ what: `MiB resident at the peak, ${members}`, digits: 0, rounds: [peakMiB] });
     if (memberCount < 3) return rows;
     const gapMs: number[] = [];
     for (const cluster of clusters) gapMs.push(await cluster.gapMs());
