@@ -220,3 +220,14 @@ Deno.test("Start is blamed if the first command is applied at another index than
 
   assert.deepEqual([kindOf(0, 1), kindOf(1, 1)], ["startIndex", undefined]);
 });
+
+Deno.test("a commit index that starts at -1 is not compared with the log, since it may count from 0", () => {
+  const committed = (initial: number) =>
+    clusterNotes(timed(
+      start(1),
+      state({ role: "leader", commit: initial, ...slice(0, 0, 1) }),
+      state({ role: "leader", commit: 1, ...slice(0, 0, 1) }),
+    )).notes.at(-1)!.commit;
+
+  assert.deepEqual([committed(0), committed(-1)], [1, undefined]);
+});

@@ -388,8 +388,8 @@ function trustIn(events: readonly LabEvent[]): Trust {
   return {
     state: isLocked && terms.size > 0 && (first === undefined || terms.has(first.term)),
     role: !ledTerms.has(0) && (first === undefined || requests.some(({ term }) => ledTerms.has(term))),
-    // A commit index that counts from another number than the applied entries is behind them at every server.
-    commit: hasCommit &&
+    // A commit index that counts from another number than the applied entries starts at -1, or is always behind them.
+    commit: hasCommit && !events.some((event) => event.kind === "state" && event.commit! < 0) &&
       (applied.size === 0 || [...applied].some(([life, index]) => index <= commits.get(life))),
     votes,
   };
