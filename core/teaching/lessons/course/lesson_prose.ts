@@ -176,13 +176,19 @@ export function unexplained(
   glossary: readonly GlossaryTerm[],
   language: Language,
 ): string[] {
-  const known = glossary.flatMap(({ forms }) => [...forms.en, ...forms[language]]).join(" ");
+  const isKnown = (word: string) =>
+    glossary.some(({ forms }) => [...forms.en, ...forms[language]].some((form) => form.includes(word)));
   return text.flatMap((piece) => {
     if (typeof piece !== "string" && piece.kind === "code") return [];
     const plain = typeof piece === "string" ? piece : piece.text;
     const found = plain.match(/\b(?:[A-Z][a-z]+[A-Z]\w*|[A-Z]{2,}\w*|[a-z]+[A-Z]\w*)\b/g) ?? [];
-    return found.filter((word) => !COMMON.has(word) && !known.includes(word));
+    return found.filter((word) => !COMMON.has(word) && !isKnown(word));
   });
+}
+
+interface TermForm {
+  readonly form: string;
+  readonly term: GlossaryTerm;
 }
 
 /**
@@ -191,13 +197,14 @@ export function unexplained(
 export class TermMarker {
   readonly #language: Language;
   readonly #seen = new Set<string>();
-  /** Forms, longest first, so that "candidate" is not found inside "pre-candidate". */
-  readonly #forms: readonly { readonly form: string; readonly term: GlossaryTerm }[];
+  /** Forms by their first letter, longest first, so that "leader lease" is found before "leader". */
+  readonly #forms: ReadonlyMap<string, readonly TermForm[]>;
 
   constructor(glossary: readonly GlossaryTerm[], language: Language) {
     this.#language = language;
-    this.#forms = glossary.flatMap((term) => term.forms[language].map((form) => ({ form, term })))
+    const forms = glossary.flatMap((term) => term.forms[language].map((form) => ({ form, term })))
       .sort((a, b) => b.form.length - a.form.length);
+    this.#forms = Map.groupBy(forms, ({ form }) => form.charAt(0).toLowerCase());
   }
 
   mark(text: readonly Inline[]): readonly Inline[] {
@@ -205,7 +212,7 @@ export class TermMarker {
       if (typeof piece === "string") return this.#markPlain(piece);
       if (piece.kind !== "strong") return [piece];
       // A strong text that consists of a term only becomes that term; longer strong texts are left unchanged.
-      const isTerm = this.#forms.some(({ form }) =>
+      const isTerm = this.#formsFrom(piece.text.charAt(0)).some(({ form }) =>
         form === piece.text || form === uncapitalized(piece.text)
       );
       const marked = isTerm ? this.#markPlain(piece.text) : [];
@@ -255,14 +262,18 @@ export class TermMarker {
     return pieces;
   }
 
-  #termAt(text: string, at: number): { readonly form: string; readonly term: GlossaryTerm } | null {
+  #termAt(text: string, at: number): TermForm | null {
     const isLatin = (one: string | undefined) => one !== undefined && /[A-Za-z0-9_-]/.test(one);
     if (isLatin(text[at]) && isLatin(text[at - 1])) return null;
-    return this.#forms.find(({ form }) => {
+    return this.#formsFrom(text.charAt(at)).find(({ form }) => {
       const piece = text.slice(at, at + form.length);
       const isSame = piece === form || uncapitalized(piece) === form;
       return isSame && !(isLatin(form.at(-1)) && isLatin(text[at + form.length]));
     }) ?? null;
+  }
+
+  #formsFrom(letter: string): readonly TermForm[] {
+    return this.#forms.get(letter.toLowerCase()) ?? [];
   }
 }
 
