@@ -1,6 +1,6 @@
 // The processor time of a job and of all processes that it started, browsers and clusters included, read from Linux' `/proc`.
 
-const SAMPLE_MS = 300;
+const SAMPLE_MS = 1_000;
 /** Linux counts processor time in hundredths of a second, whatever its own clock does. */
 const TICKS_PER_SECOND = 100;
 
