@@ -42,6 +42,7 @@ export const MISTAKES: readonly (readonly [variant: string, part: string, ...con
   ["voteNotEncoded", "3C", "oneVotePerTerm"],
   ["trimsTooLittle", "3D", "appliedAgrees"],
   ["trimsAgain", "3D", "panics"],
+  ["skipsAfterSnapshot", "3D", "applyOrder"],
   ["forgetsTerm", "3C", "termsGrow"],
   ["leaderDoesNotSave", "3C", "leaderCompleteness"],
   ["followerDoesNotSave", "3C", "leaderCompleteness"],

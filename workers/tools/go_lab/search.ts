@@ -1,6 +1,6 @@
 // Runs a lab's tests with seed after seed on several cores, until one fails or a limit is reached.
 
-import { Schedule, type Turn } from "#core/teaching/go_lab/schedule.ts";
+import { isStorm, Schedule, type Turn } from "#core/teaching/go_lab/schedule.ts";
 import { isFailure, type Verdict } from "#core/teaching/go_lab/verdict.ts";
 import type { Lab } from "./one_run.ts";
 import { Runner } from "./runner.ts";
@@ -38,7 +38,7 @@ export async function search(
   const lastSeed = order.firstSeed + order.seedCount - 1;
   const begun = new Map<string, number>();
   let schedule = new Schedule(order.tests, { first: order.firstSeed, count: order.seedCount });
-  let [isOver, failedCount] = [signal.aborted, 0];
+  let [isOver, isShortening, failedCount] = [signal.aborted, false, 0];
   const end = () => {
     isOver = true;
     for (const runner of runners) runner.end();
@@ -48,18 +48,19 @@ export async function search(
 
   function take(run: SeenRun): void {
     runs.push(run);
-    if (!isFailure(run.outcome) || order.keepsGoing) return;
-    if ((failedCount += 1) === FAILURES_ENOUGH) end();
-    if (failedCount > 1) return;
-    const first = begun.get(run.test)! + 1;
-    schedule = new Schedule([run.test], { first, count: lastSeed - first + 1 });
+    if (order.keepsGoing) return;
+    if (isFailure(run.outcome) && (failedCount += 1) === FAILURES_ENOUGH) end();
+    const test = isShortening ? undefined : testToShorten(runs, order.tests);
+    if (test === undefined) return;
+    isShortening = true;
+    const first = begun.get(test)! + 1;
+    schedule = new Schedule([test], { first, count: lastSeed - first + 1 });
     clearTimeout(timer);
     timer = setTimeout(end, SHORTER_MS);
   }
 
   async function work(runner: Runner): Promise<void> {
-    const isLate = () =>
-      failedCount === 0 && schedule.hasBegunAll && performance.now() - beganAt > order.timeMs;
+    const isLate = () => !isShortening && schedule.hasBegunAll && performance.now() - beganAt > order.timeMs;
     for (let turn; !isOver && !isLate() && (turn = schedule.next()) !== null;) {
       begun.set(turn.test, turn.seed);
       const from = performance.now();
@@ -81,10 +82,24 @@ export async function search(
   }
 }
 
-/** The run to show: one that names a promise of Raft, if there is one, and of those the shortest. */
+/**
+ * The test whose failure ends the search. A lab's test often reports only a symptom, such as "no agreement", so each of
+ * Flotilla's tests first gets one chance to find the rule that was broken.
+ */
+export function testToShorten(runs: readonly SeenRun[], tests: readonly string[]): string | undefined {
+  const failure = shortestFailure(runs);
+  const isSymptom = failure?.outcome.kind === "fails" && !isStorm(failure.test);
+  const isUntried = (test: string) => isStorm(test) && runs.every((run) => run.test !== test);
+  return isSymptom && tests.some(isUntried) ? undefined : failure?.test;
+}
+
+/** The run to show: one that names a broken rule, if there is one, and of those the shortest. */
 export function shortestFailure(runs: readonly SeenRun[]): SeenRun | undefined {
-  const rank = ({ outcome }: SeenRun) =>
-    outcome.kind === "broken" ? 0 : outcome.kind === "wrongAnswer" ? 1 : 2;
+  const rank = ({ outcome }: SeenRun) => {
+    if (outcome.kind === "broken") return 0;
+    const why = outcome.kind === "fails" ? outcome.why : undefined;
+    return outcome.kind === "wrongAnswer" || ![undefined, "noLeader", "noProgress"].includes(why) ? 1 : 2;
+  };
   return runs.filter(({ outcome }) => isFailure(outcome)).sort((a, b) =>
     rank(a) - rank(b) || a.atMs - b.atMs
   )[0];

@@ -225,7 +225,9 @@ func (rf *Raft) applier() {
 		switch next := rf.lastApplied + 1; {
 		case next <= rf.snapshotIndex:
 			message = ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotIndex: rf.snapshotIndex}
-			rf.lastApplied = rf.snapshotIndex
+			if rf.lastApplied = rf.snapshotIndex; is("skipsAfterSnapshot") {
+				rf.lastApplied = rf.commitIndex
+			}
 		case next <= rf.commitIndex && next <= rf.lastIndex():
 			message = ApplyMsg{CommandValid: true, Command: rf.log[next-rf.snapshotIndex].Command, CommandIndex: next}
 			rf.lastApplied = next

@@ -127,7 +127,7 @@ func Storm(test Test, lab Lab, level int, isStrict bool) {
 		f.awaitStableLeader()
 	}
 	if !f.failed && level >= Snapshots {
-		f.catchUpBySnapshot()
+		f.catchUpBySnapshot(seed%4 == 3)
 	}
 	if !f.failed {
 		f.repeatRejectedVote()
@@ -221,12 +221,17 @@ func (f *faults) bringLeaderBack() {
 //  1. A follower's service takes long to write a snapshot. Meanwhile, the follower is cut off and falls behind.
 //  2. The leader sends it a newer snapshot.
 //  3. The service calls Snapshot with its old index, which Raft must ignore. No entry follows that would cause a save.
-func (f *faults) catchUpBySnapshot() {
+//
+// With hasBacklog, the applier is blocked meanwhile and entries do follow. It must deliver the snapshot, and then all of them.
+func (f *faults) catchUpBySnapshot(hasBacklog bool) {
 	m := f.members[(f.newestLeader(0)+1)%len(f.members)]
 	if m.server == nil {
 		return
 	}
 	m.isBusy, m.installed, f.snapshotEvery = true, 0, 1
+	if hasBacklog {
+		f.offer()
+	}
 	for round := 0; round < 3; round++ {
 		f.offer()
 		time.Sleep(300 * time.Millisecond)
@@ -234,8 +239,16 @@ func (f *faults) catchUpBySnapshot() {
 	}
 	f.sides[m.me] = 0
 	time.Sleep(2 * time.Second)
+	if hasBacklog {
+		f.offer()
+		time.Sleep(time.Second)
+	}
 	m.isBusy = false
 	time.Sleep(time.Second)
+	if hasBacklog {
+		f.offer()
+		time.Sleep(time.Second)
+	}
 	if saved := indexOf(m.server.persister.(interface{ ReadSnapshot() []byte }).ReadSnapshot()); saved < m.installed {
 		f.fail("snapshotNotSaved", m, m.installed, saved)
 	}
