@@ -21,7 +21,7 @@ browserTest(
     assert.match(await page.locator("h2").innerText(), /cluster, running/);
     // What a small laptop's browser leaves of its screen.
     await page.setViewportSize({ width: 1366, height: 625 });
-    const countdown = page.getByText("or wait:");
+    const countdown = page.getByText("crashes automatically");
     await page.waitForFunction(() => innerHeight === 625);
     const bottom = await countdown.evaluate((line) => line.getBoundingClientRect().bottom);
     const edge = await countdown.evaluate((line) => line.closest("main")!.getBoundingClientRect().bottom);

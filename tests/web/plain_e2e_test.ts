@@ -60,3 +60,16 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "room"
     "../../?lang=en#/learn/two-sites",
   );
 });
+
+browserTest(
+  "a lesson's page explains a chart's answer without its bare numbers",
+  "room",
+  async ({ page, url }) => {
+    await page.goto(`${url}lessons/tolerance/`);
+
+    const answers = await page.locator("main > details").allTextContents();
+
+    assert.ok(answers.length > 0);
+    for (const answer of answers) assert.doesNotMatch(answer, /\d · \d · \d/);
+  },
+);

@@ -402,7 +402,7 @@ export const en = {
     leads: (size: number, name: string) =>
       `${Word(size)} members, each with its own log. The leader, ${name}, sends heartbeats to the others.`,
     crash: "Crash the leader",
-    countdown: (name: string, seconds: number) => `or wait: ${name} crashes in ${seconds} s`,
+    countdown: (name: string, seconds: number) => `${name} crashes automatically in ${seconds} s`,
     skip: "Go straight to the playground",
     partition: "Cause a partition",
     gone: ["The leader is gone.", "The cluster is not."] as readonly string[],

@@ -372,7 +372,7 @@ export const zh: Strings = {
     leads: (size, name) =>
       `${size} 个成员，${B}各有自己的日志。${B}${name} 是领导者（leader），${B}它的心跳${B}阻止新的选举。`,
     crash: "让领导者崩溃",
-    countdown: (name, seconds) => `或者只看着：${name} 将在 ${seconds} 秒后崩溃`,
+    countdown: (name, seconds) => `${name} 将在 ${seconds} 秒后自动崩溃`,
     skip: "直接进入实验台",
     partition: "制造网络分区",
     gone: ["领导者停了。", "集群还在。"],

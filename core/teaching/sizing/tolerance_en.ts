@@ -21,7 +21,7 @@ export const TOLERANCE_EN = {
   quorum: "Quorum",
   tolerated: "Failures tolerated",
   quorumOf: (quorum: number, voters: number) => `${quorum} of ${voters}`,
-  quorumNote: "A write needs a quorum: more than half of all voters, including any that are down.",
+  quorumNote: "A write needs a quorum: more than half of all voters. Failed voters still count in the total.",
   roundTrips: "Round trips",
   local: "local",
   loss: "If you lose",
@@ -37,7 +37,7 @@ export const TOLERANCE_EN = {
   continue: "continue",
   stop: "stop",
   latency: "Latency (ms)",
-  leaderIn: "if leader is in",
+  leaderIn: "by leader site",
   latencyFrom: (site: string) => `Latency (ms), leader in ${site}`,
   moreTolerated: "Further failures tolerated",
   forcedRestart: "If you force a new cluster",
@@ -87,7 +87,7 @@ export const TOLERANCE_EN = {
   },
   detail: {
     learner: (name: string) => `A learner in ${name} does not vote and cannot take over.`,
-    commitsAlone: (name: string) => `Site ${name} holds a quorum, so it may have the only copies of a write.`,
+    commitsAlone: (name: string) => `Site ${name} can commit alone, so recent writes may exist only there.`,
     storedInBoth: "In return, every acknowledged write is stored in both sites.",
     even: (voters: number) => `${voters} voters tolerate no more failures than ${voters - 1}.`,
     slower: (names: readonly string[], ms: number) =>
@@ -99,7 +99,7 @@ export const TOLERANCE_EN = {
   },
   better: {
     nearest: "Suggested placement: ",
-    enough: "Usually enough. To survive losing a site plus a member, use  ",
+    enough: "This suits most uses. To survive losing a site plus a member, use  ",
     none: "It survives every loss in this table.",
     period: ". ",
     promote: (count: number, names: readonly string[]) =>

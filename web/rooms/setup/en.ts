@@ -78,7 +78,7 @@ export const setupEn = {
   use: (host: string) => `Use ${host}`,
 
   start: (size: number) => `Start ${count(size)} ${size === 1 ? "member" : "members"} in this tab`,
-  startNote: "Try this cluster size in the playground, which uses its own member names.",
+  startNote: "Opens the playground with this many members. It ignores the names above.",
   ask: "This replaces the cluster in the tab.",
   startOver: "Start it",
   keep: "Keep the current one",

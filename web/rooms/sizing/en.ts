@@ -24,7 +24,7 @@ export const sizingEn = {
     learnerHint: "(L: learner)",
     nearest: "Suggested placement",
     compared: "Compared with",
-    typeAnother: "or type your own to compare",
+    typeAnother: "Type another placement below",
     compareHint: "Type a second placement to compare.",
     unpin: "Stop comparing with this placement",
     voter: "Voter",

@@ -182,6 +182,7 @@ button:disabled :global(.icon) {
 .risk {
   width: 8em;
   padding-left: var(--s-6);
+  text-align: right;
 }
 .stop {
   display: inline-block;
