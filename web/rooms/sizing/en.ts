@@ -24,7 +24,7 @@ export const sizingEn = {
     learnerHint: "(L: learner)",
     nearest: "Suggested placement",
     compared: "Compared with",
-    typeAnother: "Type another placement below",
+    typeAnother: "You can edit this placement",
     compareHint: "Type a second placement to compare.",
     unpin: "Stop comparing with this placement",
     voter: "Voter",
@@ -280,7 +280,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(downtime per year: ${time}), assuming ${memberUp}% uptime per member and ${siteUp}% per site`,
     writeLabel: "Write latency",
-    p99: (time: string) => `median and ${time} p99, if the leader is in the site with the highest latency`,
+    p99: (time: string) => `median and ${time} p99, for the worst leader location`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
