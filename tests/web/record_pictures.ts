@@ -3,6 +3,8 @@
 //
 //   deno run -A tests/web/record_pictures.ts readme      the animation in the README
 //   deno run -A tests/web/record_pictures.ts previews    the images of link previews, in web/public/previews
+//
+// A page without a preview image of its own uses the essay's.
 
 import { existsSync } from "node:fs";
 import { type Browser, chromium, type Page } from "playwright-core";

@@ -1,5 +1,6 @@
 // The rounds of the game. Each arranges a moment at which one unsafe answer of its seat costs a confirmed write or read.
 // Waits are multiples of a message's way: a vote takes 24 ms, a commit 22 ms, and a heartbeat comes every 60 ms.
+// Add new rounds at the end: the URL of a game lists its answers round by round, and old links must keep working.
 
 import type { QuestionKind } from "./question.ts";
 import { type Seat, SEATS } from "./scene.ts";
