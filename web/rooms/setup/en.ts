@@ -33,7 +33,7 @@ export const setupEn = {
   } satisfies Record<TutorialName, string>,
 
   members: "Members",
-  membersNote: "Small number: failures tolerated",
+  membersNote: "and how many can fail",
   /** The words that screen readers read between and after the two numbers of a size. */
   sizeWords: (size: number) => ({ between: size === 1 ? " member, " : " members, ", after: " can fail" }),
 
