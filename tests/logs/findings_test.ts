@@ -50,6 +50,20 @@ Deno.test("without titles, a test begins where the servers start together and th
   assert.deepEqual(judged(...start(3), leads(2, 1), ...start(1), leads(0, 1)).rules, [["oneLeaderPerTerm"]]);
 });
 
+Deno.test("a killed server's campaign that nobody hears contradicts nothing", () => {
+  const restart = ["S1 Started at T:1 LLI:0", saved(1, 1, 0)];
+
+  assert.deepEqual(judged(saved(1, 1, 0), saved(1, 2, 1), ...restart, saved(1, 2, 2)).rules, [[]]);
+  assert.deepEqual(judged(saved(1, 1, 0), saved(1, 2, 1), ...restart, leads(1, 2)).rules, [[]]);
+  assert.deepEqual(judged(saved(1, 1, 0), saved(1, 2, 1), saved(0, 2, 1), ...restart).rules, [["termsGrow"]]);
+});
+
+Deno.test("a server does not win a term that it has left", () => {
+  assert.deepEqual(judged(leads(2, 1), saved(1, 3, 1), leads(1, 1)).rules, [[]]);
+  assert.deepEqual(judged(leads(2, 1), "S1 start elect T:3", leads(1, 1)).rules, [[]]);
+  assert.deepEqual(judged(leads(2, 1), saved(1, 1, 1), leads(1, 1)).rules, [["oneLeaderPerTerm"]]);
+});
+
 Deno.test("fields between bars are read", () => {
   const line = (server: number) =>
     `14:42:05.509320 VOTE   [S${server} | term=4 | state=Leader | commit=0] becomes LEADER`;

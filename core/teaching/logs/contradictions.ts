@@ -6,6 +6,7 @@ import { lossBehind } from "./crash_loss.ts";
 import type { Contradiction, LogRule } from "./log_rules.ts";
 import { minoritiesIn } from "./majorities.ts";
 import { entryAt, type Note, type NotedEntry } from "./note.ts";
+import { withoutGhostCampaigns } from "./ghosts.ts";
 
 export type { Contradiction, LogRule };
 
@@ -48,7 +49,7 @@ interface Leader {
 /** The contradictions of one run, by the first line at which each is certain. */
 export function contradictionsIn(notes: readonly Note[]): readonly Contradiction[] {
   const judge = new Judge();
-  for (const note of notes) judge.take(note);
+  for (const note of withoutGhostCampaigns(notes)) judge.take(note);
   return [...minoritiesIn(notes), ...judge.found.values()].sort((a, b) => a.lines[1].line - b.lines[1].line)
     .map((contradiction) => {
       const loss = lossBehind(contradiction, notes);
@@ -83,7 +84,9 @@ class Judge {
       this.#candidates.set(`${note.term} ${note.server}`, note);
     }
     this.#takeVote(note);
-    if (note.role === "leader") this.#takeLeader(note);
+    // A server cannot win a term that it has left: the line is late, or its number is not the term.
+    const reached = Math.max(state.term?.term ?? 0, state.shownTerm);
+    if (note.role === "leader" && note.term! >= reached) this.#takeLeader(note);
     // The same server of an earlier test may still be printing.
     if ((note.shown?.term ?? Infinity) < state.shownTerm) return;
     state.shownTerm = note.shown?.term ?? state.shownTerm;

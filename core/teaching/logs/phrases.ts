@@ -34,7 +34,7 @@ const ROLES = {
   ),
   candidate: new RegExp(
     String
-      .raw`${BECOMES}(?:candidate\b|候选)|\b(?:start|call|begin|kick)(?:s|ing|ed|ning)?(?: [a-z]{1,6}){0,2} ?election\b(?! ?tim)|(?:发起|开始)选举`,
+      .raw`${BECOMES}(?:candidate\b|候选)|\b(?:start|call|begin|kick)(?:s|ing|ed|ning)?(?: [a-z]{1,6}){0,2} ?elect(?:ion)?\b(?! ?tim)|(?:发起|开始)选举`,
     "i",
   ),
   follower: new RegExp(String.raw`${BECOMES}(?:follower\b|跟随者)|\bstep(?:s|ping|ped)? down\b`, "i"),
@@ -145,6 +145,8 @@ function roleIn(words: string, term: number | null): Said {
     if (DOUBT.test(before) || isOfOther(before)) return {};
     if (/^[\s:=,[(]*(?:false|fail\w*|S?\d\b(?! ?votes))|^\s*\?|^失败/i.test(after)) return {};
     // Many programs print the old term while they begin an election, or the term of the message that ended their own.
+    // So a candidate's term is only a lower bound.
+    if (role === "candidate" && term !== null) return { role, shown: { term } };
     return role === "leader" && term !== null ? { role, term } : { role };
   }
   // The lab guide's "S1 Leader, checking heartbeats".
