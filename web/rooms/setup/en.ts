@@ -78,7 +78,7 @@ export const setupEn = {
   use: (host: string) => `Use ${host}`,
 
   start: (size: number) => `Start ${count(size)} ${size === 1 ? "member" : "members"} in this tab`,
-  startNote: "Opens the playground with this many members. It ignores the names above.",
+  startNote: "Runs in your browser. Only the member count is used.",
   ask: "This replaces the cluster in the tab.",
   startOver: "Start it",
   keep: "Keep the current one",
