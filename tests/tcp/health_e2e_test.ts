@@ -18,7 +18,7 @@ etcdctlTest("health pages look at alarms, the leader and the checks that are ask
       const answer = await fetch(`http://${endpoint}/${page}`);
       return [answer.status, await answer.text()];
     };
-    assert.match(cluster.processes[0]!.output, /ready to serve client requests/);
+    await cluster.processes[0]!.printed(/ready to serve client requests/);
     assert.deepEqual(await ask("health"), [200, '{"health":"true"}']);
     assert.deepEqual(await ask("livez"), [200, "ok\n"]);
     const checks = "[+]serializable_read ok\n[+]linearizable_read ok\n";

@@ -52,7 +52,7 @@ Deno.test("a leader that is asked to stop transfers its leadership first", async
     assert.equal(code, 0);
     assert.match(output, /received SIGTERM, stopping\n.*stepped down at term/);
     const heir = await leaderOf(cluster, leader);
-    assert.match(cluster.processes[heir]!.output, /became leader/);
+    await cluster.processes[heir]!.printed(/became leader/);
   });
 });
 

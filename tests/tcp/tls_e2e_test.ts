@@ -31,7 +31,7 @@ toolTest(["etcdctl", "openssl"], "three members speak TLS with clients and with 
     const put = await tryEtcdctl(endpoint(0), ...ctl, "put", "a", "b");
     assert.equal(put.stdout, "OK\n", put.stderr);
     assert.equal((await tryEtcdctl(endpoint(1), ...ctl, "get", "a")).stdout, "a\nb\n");
-    assert.match(members[0]!.output, /serving client requests on 127\.0\.0\.1:/);
+    await members[0]!.printed(/serving client requests on 127\.0\.0\.1:/);
 
     // A client without a certificate, or with one of another authority, gets no answer.
     for (
