@@ -167,7 +167,7 @@ const CAUSES: readonly (readonly [variant: string, test: string, seed: number, r
   ["trimsTooLittle", "Snapshots", 1, /Likely cause: raft\.go:\d+ Snapshot\n/],
   ["snapshotGoesBack", "Snapshots", 19, /never moves the service backwards[^]*> .*InstallSnapshot/],
   ["snapshotNotSaved", "Snapshots", 1, /An installed snapshot is persisted[^]*> .*InstallSnapshot/],
-  ["skipsAfterSnapshot", "Snapshots", 3, /Likely cause: raft\.go:\d+ applier\n.*skipped entry/],
+  ["skipsAfterSnapshot", "Snapshots", 3, /seed 3,[^]*Likely cause: raft\.go:\d+ applier\n.*skipped entry/],
   ["trimsAgain", "Snapshots", 4, /panics[^]*\(\*Raft\)\.Snapshot/],
 ];
 
