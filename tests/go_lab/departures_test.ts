@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
 import { firstDeparture } from "#core/teaching/go_lab/departures.ts";
 
-/** A state whose log has these terms. */
+/** Builds a server state from the terms of its log entries. */
 function state(server: string, role: string, term: number, terms: number[], more: object = {}) {
   const { base = 0, commit = base } = more as { base?: number; commit?: number };
   const entries = terms.map((term, at) => ({ index: base + 1 + at, term, command: `c${base + 1 + at}` }));

@@ -23,7 +23,7 @@ export interface SeenRun extends Turn, Verdict {
   readonly afterMs: number;
 }
 
-/** After the first failure, its test runs with further seeds for so long, or until so many have failed. */
+/** A failed test runs with further seeds for this long, or until this many runs have failed. */
 const SHORTER_MS = 2_000;
 const FAILURES_ENOUGH = 8;
 
@@ -83,8 +83,8 @@ export async function search(
 }
 
 /**
- * The test whose failure ends the search. A lab's test often reports only a symptom, such as "no agreement", so each of
- * Flotilla's tests first gets one chance to find the rule that was broken.
+ * The failed test to run with further seeds. A lab's test often reports only a symptom, such as "no agreement"; the result
+ * is then undefined until each of Flotilla's tests has run once.
  */
 export function testToShorten(runs: readonly SeenRun[], tests: readonly string[]): string | undefined {
   const failure = shortestFailure(runs);
