@@ -86,7 +86,7 @@ const PUBLIC: Readonly<Record<string, string>> = {
 
 /** For each folder, the libraries that its files may import. */
 const LIBRARIES: Readonly<Record<string, readonly RegExp[]>> = {
-  "core/member/kv": [/^sorted-btree$/],
+  "core/member/kv": [/^sorted-btree\b/],
   "core/member": [/^@bufbuild\/protobuf/, /^@noble\/hashes/],
   "core/etcd": [/^@bufbuild\/protobuf/, /^@noble\/hashes/],
   "core/teaching": [/^@bufbuild\/protobuf\/wire$/, /^@gabrielbryk\/jq-ts$/, /^@noble\/hashes/, /^unbash$/],

@@ -41,24 +41,34 @@ export function crc32c(bytes: Uint8Array, previous = 0): number {
 
 /** Engines compile a short call better than a long loop that runs for the first time. */
 const BLOCK_BYTES = 16 * 1024;
+/** For fewer bytes, making a view of words takes longer than it saves. */
+const WORDS_BYTES_MIN = 192;
 
 /** The checksum of the bytes from `start` to `end`, without a view of them, which takes longer than a short checksum. */
 export function crc32cOfPart(bytes: Uint8Array, start: number, end: number, previous = 0): number {
   let crc = ~previous;
   let at = start;
-  for (; at + BLOCK_BYTES < end; at += BLOCK_BYTES) crc = ofBlock(bytes, at, at + BLOCK_BYTES, crc);
-  return ~ofBlock(bytes, at, end, crc) >>> 0;
-}
-
-function ofBlock(bytes: Uint8Array, start: number, end: number, previous: number): number {
-  let crc = previous;
-  let at = start;
-  for (; at + 8 <= end; at += 8) {
+  if (end - start >= WORDS_BYTES_MIN) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    for (let size; (size = Math.min(BLOCK_BYTES, end - at) & ~7) > 0; at += size) {
+      crc = ofBlock(view, at, at + size, crc);
+    }
+  }
+  for (; at + 4 <= end; at += 4) {
     crc ^= bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
-    crc = T7[crc & 0xff]! ^ T6[(crc >>> 8) & 0xff]! ^ T5[(crc >>> 16) & 0xff]! ^ T4[crc >>> 24]! ^
-      T3[bytes[at + 4]!]! ^ T2[bytes[at + 5]!]! ^ T1[bytes[at + 6]!]! ^ T0[bytes[at + 7]!]!;
+    crc = T3[crc & 0xff]! ^ T2[(crc >>> 8) & 0xff]! ^ T1[(crc >>> 16) & 0xff]! ^ T0[crc >>> 24]!;
   }
   for (; at < end; at++) crc = (crc >>> 8) ^ T0[(crc ^ bytes[at]!) & 0xff]!;
+  return ~crc >>> 0;
+}
+
+function ofBlock(view: DataView, start: number, end: number, previous: number): number {
+  let crc = previous;
+  for (let at = start; at < end; at += 8) {
+    const low = crc ^ view.getInt32(at, true), high = view.getInt32(at + 4, true);
+    crc = T3[high & 0xff]! ^ T2[(high >>> 8) & 0xff]! ^ T1[(high >>> 16) & 0xff]! ^ T0[high >>> 24]! ^
+      T7[low & 0xff]! ^ T6[(low >>> 8) & 0xff]! ^ T5[(low >>> 16) & 0xff]! ^ T4[low >>> 24]!;
+  }
   return crc;
 }
 

@@ -99,7 +99,8 @@ export class Member {
               "start the version that wrote it, or remove this member and add it again with an empty disk",
           };
         }
-        const kept = machine && withoutBytes(snapshot!, machine);
+        // A member that sends its present state keeps nothing of the snapshot.
+        const kept = machine && !options.sendsPresentState ? withoutBytes(snapshot!, machine) : snapshot;
         const entryCount = writer.lastIndex - (snapshot?.meta.index ?? 0);
         const early = options.sendsPresentState ? replayEarly(verdict, machine, { options, outbox }) : null;
         const log = { hardState, entries: early?.entries ?? verdict.entries, snapshot: kept };
@@ -148,6 +149,7 @@ export class Member {
     member.#advance();
     // No request waits yet, and callers expect the state to be complete.
     while (consensus.appliesLong) consensus.continueApplying();
+    from.machine?.kv.sortKeys();
     return { kind: "running", member, outputs: outbox.take() };
   }
 

@@ -88,7 +88,10 @@ export interface MemberOptions {
   readonly snapshotCount: number;
   /** Entries kept from before a snapshot, so that a slow follower can catch up from the log. etcd: 5000. */
   readonly catchUpEntries: number;
-  /** Size at which a WAL segment is closed. etcd: 64 MB. */
+  /**
+   * Size at which a WAL segment is closed. etcd: 64 MB. Smaller ones shorten recovery, which reads the whole oldest segment
+   * even if the snapshot covers most of it.
+   */
   readonly segmentBytesMax: number;
   readonly maxTxnOps: number;
   /** At most REQUEST_BYTES_MAX. */
@@ -142,7 +145,7 @@ export interface MemberOptions {
 export const MEMBER_DEFAULTS = {
   snapshotCount: 100_000,
   catchUpEntries: 5_000,
-  segmentBytesMax: 64 * 1024 * 1024,
+  segmentBytesMax: 8 * 1024 * 1024,
   maxTxnOps: 128,
   maxRequestBytes: 1_572_864,
   quotaBackendBytes: 2 * 1024 * 1024 * 1024,

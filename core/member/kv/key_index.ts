@@ -2,7 +2,7 @@
 
 import type { Pace, Steps } from "../../base/steps.ts";
 import type { KeySpan, KeyText } from "./key_text.ts";
-import { orderedByText, type OrderedMap } from "./ordered_map.ts";
+import { orderedByText, type OrderedMap, sortedByText } from "./ordered_map.ts";
 import type { ChangeNumber } from "./record_page.ts";
 
 export interface KeyIndexState {
@@ -13,7 +13,8 @@ export interface KeyIndexState {
 const BREAK = { break: true } as const;
 
 export class KeyIndex {
-  readonly #newest: OrderedMap<KeyText, ChangeNumber>;
+  /** A hash map until the order of the keys is first needed. */
+  #newest: OrderedMap<KeyText, ChangeNumber> | Map<KeyText, ChangeNumber>;
   #liveCount: number;
 
   constructor(state?: KeyIndexState) {
@@ -21,9 +22,25 @@ export class KeyIndex {
     this.#liveCount = state === undefined ? 0 : state.liveCount;
   }
 
+  /**
+   * An index for recovery, which takes over the map. Replaying puts on a hash map and sorting once is faster than keeping the
+   * keys in order. Call `sort` before clients are served.
+   */
+  static unsorted(newest: Map<KeyText, ChangeNumber>): KeyIndex {
+    const index = new KeyIndex();
+    index.#newest = newest;
+    for (const number of newest.values()) index.#liveCount += Number(number > 0);
+    return index;
+  }
+
+  sort(): OrderedMap<KeyText, ChangeNumber> {
+    if (this.#newest instanceof Map) this.#newest = sortedByText(this.#newest);
+    return this.#newest;
+  }
+
   /** A frozen copy, in O(1). */
   capture(): KeyIndexState {
-    return { newest: this.#newest.clone(), liveCount: this.#liveCount };
+    return { newest: this.sort().clone(), liveCount: this.#liveCount };
   }
 
   /** Number of keys that exist now. */
@@ -40,7 +57,7 @@ export class KeyIndex {
   countIn({ from, end }: KeySpan, countMax: number): number {
     let count = 0;
     if (from >= end) return count;
-    this.#newest.forRange(from, end, false, () => ++count >= countMax ? BREAK : undefined);
+    this.sort().forRange(from, end, false, () => ++count >= countMax ? BREAK : undefined);
     return count;
   }
 
@@ -60,7 +77,7 @@ export class KeyIndex {
       const { from, end }: KeySpan = rest;
       rest = null;
       if (from >= end) return;
-      this.#newest.forRange(from, end, false, (key, newest) => {
+      this.sort().forRange(from, end, false, (key, newest) => {
         if (pace.left <= 0) {
           rest = { from: key, end };
           return BREAK;
@@ -87,7 +104,7 @@ export class KeyIndex {
       const { from, end }: KeySpan = rest;
       rest = null;
       if (from >= end) return;
-      this.#newest.editRange(from, end, false, (key, newest) => {
+      this.sort().editRange(from, end, false, (key, newest) => {
         if (pace.left <= 0) {
           rest = { from: key, end };
           return BREAK;

@@ -94,14 +94,14 @@ function encodeLeases(leases: readonly Lease[]): Uint8Array {
 /**
  * The tables that were encoded, or the reason why the bytes are invalid. Never throws for invalid bytes. The tables use
  * the bytes, which must not change any more.
- * @param isChecked whether a checksum of all bytes was compared already.
+ * @param isRecovery the bytes come from a member's own disk: their checksum was compared already, and the keys are sorted later.
  */
-export function* decodeTables(bytes: Uint8Array, isChecked = false): Steps<KvTables | SnapshotRefusal> {
+export function* decodeTables(bytes: Uint8Array, isRecovery = false): Steps<KvTables | SnapshotRefusal> {
   if (bytes.length < HEADER_BYTES + 2 * COUNT_BYTES + CHECKSUM_BYTES) return refusal("it is cut short");
   if (readUint32(bytes, 0) !== MAGIC) return refusal("it is no key-value snapshot");
   if (bytes[4] !== FORMAT_VERSION) return refusal(`its format ${bytes[4]} is not known here`);
   const end = bytes.length - CHECKSUM_BYTES;
-  if (!isChecked && (yield* checksumInSteps(bytes.subarray(0, end))) !== readUint32(bytes, end)) {
+  if (!isRecovery && (yield* checksumInSteps(bytes.subarray(0, end))) !== readUint32(bytes, end)) {
     return refusal("its checksum does not match");
   }
 
@@ -138,7 +138,7 @@ export function* decodeTables(bytes: Uint8Array, isChecked = false): Steps<KvTab
     if (pace.spend(1)) yield* pace.rest();
   }
   if (at < end) return refusal(`${end - at} bytes follow its end`);
-  const tables = yield* builder.finish({ leases, revision, compactRevision });
+  const tables = yield* builder.finish({ leases, revision, compactRevision }, isRecovery);
   return typeof tables === "string" ? refusal(tables) : tables;
 }
 

@@ -102,12 +102,12 @@ export class KvStore {
   }
 
   /** The store that `encode` wrote, or the reason why the bytes are invalid. */
-  static decode(bytes: Uint8Array, isChecked = false): KvStore | SnapshotRefusal {
-    return runToEnd(KvStore.decodeInSteps(bytes, isChecked));
+  static decode(bytes: Uint8Array, isRecovery = false): KvStore | SnapshotRefusal {
+    return runToEnd(KvStore.decodeInSteps(bytes, isRecovery));
   }
 
-  static *decodeInSteps(bytes: Uint8Array, isChecked = false): Steps<KvStore | SnapshotRefusal> {
-    const tables = yield* decodeTables(bytes, isChecked);
+  static *decodeInSteps(bytes: Uint8Array, isRecovery = false): Steps<KvStore | SnapshotRefusal> {
+    const tables = yield* decodeTables(bytes, isRecovery);
     if ("reason" in tables) return tables;
     const store = new KvStore();
     store.#store.tables = tables;
@@ -130,6 +130,11 @@ export class KvStore {
     const store = new KvStore();
     store.#store.tables = tables;
     return store;
+  }
+
+  /** Ends recovery: see `KeyIndex.unsorted`. */
+  sortKeys(): void {
+    this.#store.tables.index.sort();
   }
 
   /** A frozen copy for keyframes, in O(1). */

@@ -3,6 +3,7 @@
 // the store needs are exported.
 
 import { EmptyBTree } from "sorted-btree";
+import { bulkLoad } from "sorted-btree/extended/bulkLoad.js";
 
 /** What `editRange` does with a pair. It ends after one with a `break`. */
 export interface Edit<V> {
@@ -51,7 +52,20 @@ type OrderedMapClass = new <K, V>(
 
 const BTree = EmptyBTree.constructor as OrderedMapClass;
 
+/** The library's default. */
+const NODE_KEYS_MAX = 32;
+const compareTexts = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
 /** An empty map over strings, in the order of their UTF-16 code units. */
 export function orderedByText<V>(): OrderedMap<string, V> {
-  return new BTree<string, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
+  return new BTree<string, V>(undefined, compareTexts);
+}
+
+/** The same pairs in key order. This is much faster than setting them one by one, but takes a single long step. */
+export function sortedByText<V>(pairs: ReadonlyMap<string, V>): OrderedMap<string, V> {
+  const keys = [...pairs.keys()].sort();
+  return bulkLoad(keys, keys.map((key) => pairs.get(key)!), NODE_KEYS_MAX, compareTexts) as OrderedMap<
+    string,
+    V
+  >;
 }

@@ -65,8 +65,14 @@ export class TablesBuilder {
     return null;
   }
 
-  /** @returns the tables, or why they are impossible. */
-  *finish({ leases: granted, revision, compactRevision }: HistoryHead): Steps<KvTables | string> {
+  /**
+   * @param sortsLater see `KeyIndex.unsorted`.
+   * @returns the tables, or why they are impossible.
+   */
+  *finish(
+    { leases: granted, revision, compactRevision }: HistoryHead,
+    sortsLater = false,
+  ): Steps<KvTables | string> {
     const pace = new Pace(STEP_RECORDS);
     const last = this.#last.modRevision;
     if (last > revision) return `its record at revision ${last} is after its newest, ${revision}`;
@@ -81,12 +87,17 @@ export class TablesBuilder {
       leases.attach(lease, key);
       if (pace.spend(1)) yield* pace.rest();
     }
+    const index = sortsLater ? KeyIndex.unsorted(this.#newest) : yield* this.#sortedIndex(pace);
+    return { index, log: this.#log, leases, revision, compactRevision, compaction: null };
+  }
+
+  *#sortedIndex(pace: Pace): Steps<KeyIndex> {
     const index = new KeyIndex();
     const keys = yield* sortInSteps(this.#keys, (a, b) => a < b ? -1 : 1);
     for (const key of keys) {
       index.set(key, this.#newest.get(key)!, 0);
       if (pace.spend(1)) yield* pace.rest();
     }
-    return { index, log: this.#log, leases, revision, compactRevision, compaction: null };
+    return index;
   }
 }

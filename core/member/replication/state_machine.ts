@@ -280,20 +280,24 @@ export class StateMachine {
   }
 
   /**
-   * @param isChecked whether a checksum of all bytes was compared already.
+   * @param isRecovery as in `decodeTables`.
    * @returns null when the bytes do not come from `encode`.
    */
-  static decode(bytes: Uint8Array, applied: LogIndex, isChecked = false): StateMachine | null {
-    return runToEnd(StateMachine.decodeInSteps(bytes, applied, isChecked));
+  static decode(bytes: Uint8Array, applied: LogIndex, isRecovery = false): StateMachine | null {
+    return runToEnd(StateMachine.decodeInSteps(bytes, applied, isRecovery));
   }
 
-  static *decodeInSteps(bytes: Uint8Array, applied: LogIndex, isChecked = false): Steps<StateMachine | null> {
+  static *decodeInSteps(
+    bytes: Uint8Array,
+    applied: LogIndex,
+    isRecovery = false,
+  ): Steps<StateMachine | null> {
     if (bytes.length < 4) return null;
     const length = bytes[0]! + bytes[1]! * 2 ** 8 + bytes[2]! * 2 ** 16 + bytes[3]! * 2 ** 24;
     if (4 + length > bytes.length) return null;
     const text = fromUtf8(bytes.subarray(4, 4 + length));
     const members = decodeClusterMembers(text);
-    const kv = yield* KvStore.decodeInSteps(bytes.subarray(4 + length), isChecked);
+    const kv = yield* KvStore.decodeInSteps(bytes.subarray(4 + length), isRecovery);
     const alarms = decodeAlarms(text);
     if (members === null || alarms === null || !(kv instanceof KvStore)) return null;
     return new StateMachine({ kv, members, ...alarms, applied });

@@ -517,6 +517,7 @@ function recovered(
     // Saved reports are played again, and must take the same course.
     sendsPresentState: false,
     toleratesSlowLinks: false,
+    segmentBytesMax: 64 * 1024 * 1024,
   };
   const forced = identity !== null && config.start.forceNewCluster
     ? forcedCluster(config, identity, image)
