@@ -259,6 +259,22 @@ Deno.test("every component that is imported exists", async () => {
   assert.deepEqual(missing, []);
 });
 
+// Benchmarks and long runs are not type-checked, and most test runs do not load them.
+Deno.test("every file that a test or a benchmark imports exists", async () => {
+  const missing: string[] = [];
+  for await (const { path, text } of sources("tests")) {
+    if (path.startsWith("tests/out/")) continue;
+    // Some tests hold the text of other files in templates.
+    const targets = importsOf(text).filter((specifier) => isOwn(specifier) && !specifier.includes("${")).map((
+      specifier,
+    ) => targetOf(specifier, path));
+    for (const target of targets) {
+      if (!existsSync(new URL(target, ROOT))) missing.push(`${path} imports ${target}`);
+    }
+  }
+  assert.deepEqual(missing, []);
+});
+
 Deno.test("no files import each other in a circle", async () => {
   const importsByFile = new Map<string, readonly string[]>();
   for (const root of ["core", "workers", "web"]) {

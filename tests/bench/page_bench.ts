@@ -4,7 +4,7 @@
 
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
-import { servePage } from "#workers/tools/observe/page_server.ts";
+import { servePage } from "#workers/tools/cli/page_server.ts";
 import { closeAll, visit } from "../support/browser.ts";
 import { frameTimes, quantile } from "./frame_times.ts";
 
