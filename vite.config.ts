@@ -23,7 +23,8 @@ export default defineConfig({
     addressWhenBundled(),
   ],
   // `deno task play` bundles as the build does, but a room only when it is opened, and replaces what is edited. Served one by
-  // one, a thousand modules would take seconds at each visit.
+  // one, a thousand modules would take seconds at each visit. The task turns V8's optimizing compiler off: for such a short
+  // run, it takes more processor time than it saves.
   experimental: { bundledDev: true },
   // Otherwise Svelte would be prepared for a server that renders pages, for seconds at the first start.
   environments: { ssr: { optimizeDeps: { exclude: ["svelte"] } } },

@@ -7,6 +7,7 @@ import type net from "node:net";
 import { setImmediate } from "node:timers";
 import {
   FLAG,
+  frame,
   FrameSplitter,
   headerFrames,
   joinFrames,
@@ -45,6 +46,31 @@ Deno.test("other work comes between the requests of a chunk, which keep their or
 
   assert.deepEqual(paths, Array.from({ length: 2 * REQUEST_COUNT }, (_, i) => `/${i}`));
   assert(Math.max(...turns) <= 50, `${turns.filter((count) => count > 0)} requests in a turn`);
+});
+
+Deno.test("a ping is acknowledged with the next response, or alone if none follows", async () => {
+  let written = Promise.withResolvers<number[]>();
+  const write = (bytes: Uint8Array) =>
+    written.resolve(new FrameSplitter().take(bytes)!.map(({ type }) => type));
+  const socket = Object.assign(new EventEmitter(), { write, writableLength: 0, pause() {}, resume() {} });
+  new ServerConnection(socket as unknown as net.Socket, (stream) => {
+    stream.sendHeaders(hpackEncode([[":status", "200"]]), true);
+    return { onData() {}, onEnd() {}, onAborted() {} };
+  });
+  const nextWriteAfter = async (...chunks: Uint8Array[]) => {
+    written = Promise.withResolvers();
+    for (const chunk of chunks) await socket.emit("data", chunk);
+    return await written.promise;
+  };
+  const ping = frame(TYPE.ping, 0, 0, new Uint8Array(8));
+  const request = joinFrames(headerFrames(FLAG.endStream, 1, hpackEncode([[":path", "/"]])));
+  await nextWriteAfter(Uint8Array.from(PREFACE));
+
+  assert.deepEqual(await nextWriteAfter(ping), [TYPE.ping]);
+  assert.deepEqual((await nextWriteAfter(ping, request)).filter((type) => type !== TYPE.resetStream), [
+    TYPE.headers,
+    TYPE.ping,
+  ]);
 });
 
 // Clients close the connection when the first headers after that do not tell the new size. (RFC 7541 §4.2)

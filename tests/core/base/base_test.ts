@@ -33,6 +33,14 @@ Deno.test("CRC-32C gives the values of RFC 3720, whole and in pieces", () => {
   }
 });
 
+Deno.test("CRC-32C of long data, which is read in words, equals that of its single bytes", () => {
+  const bytes = Uint8Array.from({ length: 40_000 }, (_, i) => i * 31 + (i >> 7)).subarray(5);
+  for (const end of [194, 195, 203, 16_387, 16_396, bytes.length]) {
+    const expected = bytes.subarray(3, end).reduce((crc, byte) => crc32c(Uint8Array.of(byte), crc), 0);
+    assert.equal(crc32cOfPart(bytes, 3, end), expected, `up to ${end}`);
+  }
+});
+
 Deno.test("UTF-8 agrees with the platform's codec on every kind of text and on invalid bytes", () => {
   const encoder = new TextEncoder();
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -5,6 +5,7 @@ import { type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { InTurn } from "../net/in_turn.ts";
+import { startDeadline } from "./deadline.ts";
 import {
   ANSWER_HEADERS,
   ANSWER_TRAILERS,
@@ -31,7 +32,7 @@ export class GrpcStream implements StreamListener {
   readonly #parts: CallParts;
   readonly #takesMany: boolean;
   readonly #encoding: string;
-  readonly #timer: ReturnType<typeof setTimeout> | null = null;
+  readonly #cancelDeadline: (() => void) | null = null;
   #call: OpenCall | null = null;
   readonly #received = new FrameReader();
   #messageCount = 0;
@@ -55,9 +56,9 @@ export class GrpcStream implements StreamListener {
     this.#call = opened;
     const deadlineMs = timeoutMs(parts.headers.get("grpc-timeout"));
     if (deadlineMs === null) return;
-    this.#timer = setTimeout(
-      () => this.#breakOff("deadlineExceeded", "context deadline exceeded"),
+    this.#cancelDeadline = startDeadline(
       deadlineMs,
+      () => this.#breakOff("deadlineExceeded", "context deadline exceeded"),
     );
   }
 
@@ -151,7 +152,7 @@ export class GrpcStream implements StreamListener {
   #finish(code: GrpcCode): void {
     this.#isOver = true;
     this.#received.clear();
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#cancelDeadline?.();
     this.#parts.onDone(code);
   }
 }

@@ -35,6 +35,8 @@ import type { Http2Stream, StreamCarrier, Windows } from "./stream.ts";
 export const TURN_MS_MAX = 2;
 /** …and the clock is read after so many. */
 export const FRAMES_PER_LOOK = 16;
+/** Longest time that the acknowledgement of a ping waits for other frames. */
+const PING_WAIT_MS = 5;
 const SETTINGS_ACK = frame(TYPE.settings, FLAG.ack, 0, new Uint8Array(0));
 
 export abstract class Http2Connection<Stream extends Http2Stream> implements StreamCarrier {
@@ -56,6 +58,8 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   #tellsOfTable = false;
   #outgoing: (Frame | Uint8Array)[] = [];
   #flushQueued = false;
+  #pingAck: Uint8Array | null = null;
+  #pingTimer: ReturnType<typeof setTimeout> | null = null;
 
   constructor(socket: net.Socket, windows: Windows) {
     this.socket = socket;
@@ -182,7 +186,7 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
         return this.#onSettings(received);
       case TYPE.ping:
         expectLength(payload, 8);
-        if ((flags & FLAG.ack) === 0) this.owe(frame(TYPE.ping, FLAG.ack, 0, payload));
+        if ((flags & FLAG.ack) === 0) this.#onPing(payload);
         return;
       case TYPE.windowUpdate:
         return this.#onWindowUpdate(streamId, payload);
@@ -194,6 +198,26 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
       default:
         return;
     }
+  }
+
+  /**
+   * grpc-go sends a ping after every response, to estimate the bandwidth. Sent with the next response, the acknowledgement
+   * saves both sides a system call for each request.
+   */
+  #onPing(payload: Uint8Array): void {
+    this.#sendPingAck();
+    this.#pingAck = frame(TYPE.ping, FLAG.ack, 0, payload);
+    // The timer runs on when its acknowledgement has left: that costs less than a timer for each.
+    this.#pingTimer ??= setTimeout(() => {
+      this.#pingTimer = null;
+      this.#sendPingAck();
+    }, PING_WAIT_MS);
+  }
+
+  #sendPingAck(): void {
+    const ack = this.#pingAck;
+    this.#pingAck = null;
+    if (ack !== null) this.endOnFault(() => this.owe(ack));
   }
 
   #onData(received: Frame): void {
@@ -292,6 +316,8 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   protected flush(): void {
     this.#flushQueued = false;
     if (this.closed || this.#outgoing.length === 0) return;
+    if (this.#pingAck !== null) this.#outgoing.push(this.#pingAck);
+    this.#pingAck = null;
     const bytes = joinFrames(this.#outgoing);
     this.#outgoing = [];
     this.socket.write(bytes);

@@ -250,3 +250,24 @@ Deno.test("keys and values do not keep the whole log entry that contained them i
   const kept = kvs.map(({ key, value }) => [key.buffer === entry.buffer, value.buffer === entry.buffer]);
   assert.deepEqual(kept, [[false, false], [false, false]]);
 });
+
+Deno.test("a store that sorts its keys at the end of recovery equals the one that was saved", () => {
+  const keys = Array.from({ length: 500 }, (_, i) => `k${(i * 7919) % 500}`);
+  const everything = rangeRequest({ key: utf8("\0"), rangeEnd: utf8("\0") });
+  const rangeDeletion = deleteRangeRequest({ key: utf8("k2"), rangeEnd: utf8("k3") });
+  // A deletion needs the order of the keys before recovery has ended.
+  for (const replayed of [[put("k7", "new"), put("a")], [put("z"), rangeDeletion, put("k20")]]) {
+    const saved = new KvStore();
+    applyAll(saved, ...keys.map((key) => put(key)), deleteRangeRequest({ key: utf8("k7") }));
+    const recovered = KvStore.decode(saved.encode(), true) as KvStore;
+
+    for (const store of [saved, recovered]) applyAll(store, ...replayed);
+    recovered.sortKeys();
+
+    assert.equal(recovered.keyCount, saved.keyCount);
+    assert.deepEqual(
+      (recovered.range(everything) as RangeResponse).kvs,
+      (saved.range(everything) as RangeResponse).kvs,
+    );
+  }
+});

@@ -1,0 +1,22 @@
+import assert from "node:assert/strict";
+import { startDeadline } from "#workers/deno/grpc/deadline.ts";
+
+Deno.test("a deadline passes unless it is cancelled, before or after it got its timer", async () => {
+  const passed: string[] = [];
+  const last = Promise.withResolvers<void>();
+  const start = (name: string, ms: number, then = () => {}) =>
+    startDeadline(ms, () => {
+      passed.push(name);
+      then();
+    });
+
+  start("short", 1);
+  start("short, cancelled", 2)();
+  start("cancelled at once", 60)();
+  start("long", 70, () => cancelLater());
+  const cancelLater = start("cancelled later", 100);
+  start("last", 130, last.resolve);
+  await last.promise;
+
+  assert.deepEqual(passed, ["short", "long", "last"]);
+});
