@@ -23,7 +23,7 @@ const minuteCount = optionOf("--minutes", 4);
 
 await visit("site", async (page, url) => {
   await page.goto(url);
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.waitForFunction(() => flotilla.leader() !== null);
   await page.evaluate((size) => flotilla.startOver({ size }), memberCount);
   await page.evaluate(() => flotilla.speed(1));

@@ -124,7 +124,7 @@ async function measuringAll(): Promise<void> {
 
 async function openWith(page: Page, url: string, size: number): Promise<void> {
   await page.goto(url);
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.waitForFunction(() => flotilla.leader() !== null);
   await page.evaluate((members) => flotilla.startOver({ size: members }), size);
   await page.waitForFunction(

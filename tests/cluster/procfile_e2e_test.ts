@@ -38,7 +38,7 @@ etcdctlTest("the tutorial's Procfile: start, stop one, start it again, Ctrl-C", 
       await say(bench, control, 1, "run", "start", "etcd9"),
       /unknown proc: etcd9; there are etcd1, etcd2/,
     );
-    await say(bench, control, 0, "run", "start", "etcd1");
+    await say(bench, control, 0, "run", "start", "infra1");
     await runner.printed(
       /Terminating etcd1[^]*etcd1 \| .*read [1-9]\d* entries from the log[^]*etcd1 \| .*enabled cap/,
     );

@@ -189,7 +189,7 @@ browserTest(
       /--discovery http:\/\/127\.0\.0\.1:8087\/abc/,
     );
     await other.close();
-    await page.getByRole("button", { name: "Start five members in this tab" }).click();
+    await page.getByRole("button", { name: "Try five members in the playground" }).click();
     await page.getByRole("button", { name: "Start it" }).click();
     await page.locator("[data-member=infra5]").waitFor();
   },

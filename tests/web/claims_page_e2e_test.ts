@@ -56,6 +56,6 @@ browserTest("a disk that was wiped is empty wherever it is shown", "site", async
 /** @returns the leader's name. */
 async function openPlayground(page: Page): Promise<string> {
   await page.waitForFunction(() => flotilla.leader() !== null);
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   return (await page.evaluate(() => flotilla.leader()))!;
 }

@@ -17,7 +17,7 @@ declare const axe: {
  * wait.
  */
 export async function openPlayground(page: Page): Promise<void> {
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
   await page.waitForFunction(() => flotilla.members().every(({ joined }, _, all) => joined === all.length));
 }
@@ -29,7 +29,7 @@ export async function openPlayground(page: Page): Promise<void> {
 export async function openRun(page: Page, url: string, size = 3): Promise<void> {
   await page.goto(`${url}#/run?s=7c1f&n=${size}&p=teach&r=etcd&at=100`);
   await page.waitForFunction(() => flotilla.run().kind === "run");
-  const skip = page.getByRole("button", { name: "Go straight to the playground" });
+  const skip = page.getByRole("button", { name: "Skip the intro" });
   if (await skip.isVisible()) await skip.click();
   await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
   await page.locator("[data-clock=running]").waitFor({ state: "attached" });

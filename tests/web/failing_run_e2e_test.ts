@@ -30,7 +30,7 @@ for (
     async ({ page }) => {
       const run = foundWithout(key);
       await page.locator("[data-role=leader]").first().waitFor();
-      await page.getByRole("button", { name: "Go straight to the playground" }).click();
+      await page.getByRole("button", { name: "Skip the intro" }).click();
       await page.getByRole("button", { name: "Files" }).click();
       await page.locator("input[type=file]").setInputFiles({
         name: `${key}.json`,

@@ -340,7 +340,7 @@ function leaderName(page: Page): Promise<string> {
 /** The whole page with a leader, at real speed, so that no test waits for pauses that are only for viewers. */
 async function openPlayground(page: Page): Promise<void> {
   await waitForLeader(page);
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
 }
 

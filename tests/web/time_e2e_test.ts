@@ -287,7 +287,7 @@ browserTest(
 /** A cluster that has written, lost its leader and elected another; returns a moment with a leader, soon after the start. */
 async function lived(page: Page): Promise<{ atMs: number }> {
   await page.locator("[data-role=leader]").first().waitFor();
-  await page.getByRole("button", { name: "Go straight to the playground" }).click();
+  await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
   await page.evaluate(() => flotilla.put("x", "1"));
   await page.evaluate(() => flotilla.put("x", "2"));

@@ -111,7 +111,7 @@ browserTest(
     }));
     const text = runFileToText({ plan, actions, from: null, eventsBefore: 0, at: null });
     await page.locator("[data-role=leader]").first().waitFor();
-    await page.getByRole("button", { name: "Go straight to the playground" }).click();
+    await page.getByRole("button", { name: "Skip the intro" }).click();
     await page.getByRole("button", { name: "Files" }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "anna.json",

@@ -403,7 +403,7 @@ export const en = {
       `${Word(size)} members, each with its own log. The leader, ${name}, sends heartbeats to the others.`,
     crash: "Crash the leader",
     countdown: (name: string, seconds: number) => `${name} crashes automatically in ${seconds} s`,
-    skip: "Go straight to the playground",
+    skip: "Skip the intro",
     partition: "Cause a partition",
     gone: ["The leader is gone.", "The cluster is not."] as readonly string[],
     waiting: (name: string) =>

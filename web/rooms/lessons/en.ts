@@ -41,7 +41,7 @@ export const learnEn = {
     moments: "scripted runs, paused at the turning point",
     gallery: "what breaks when a rule is removed",
     play: "answer messages as a Raft member would",
-    possible: "find out whether Raft can produce given logs",
+    possible: "check whether a set of Raft logs is possible",
     write: "implement one rule at a time, tested in the page",
     logs: "replay the debug output of your own Raft",
     incidents: "repair a broken cluster with etcdctl",

@@ -107,9 +107,8 @@ function fillFrom(name: string): void {
       <h1 class="room-title">{text.title}</h1>
       <QuickStart text={text.quick} />
       <p class="lede">{text.subtitle}</p>
-      <section class="columns ruled-strong">
-        <h2
-          class="text-sm">{text.members}<small class="text-xs muted not-bold">{text.membersNote}</small></h2>
+      <section class="sizes columns ruled-strong">
+        <h2 class="text-sm">{text.members}</h2>
         <div>
           <SizePicker {text} />
           <p class="mt-8"><a href={hashOf("lab", new URLSearchParams({ sites }))}>{text.survives(sites)}</a></p>
@@ -188,11 +187,12 @@ section {
   grid-template-columns: 118px minmax(0, 1fr);
   padding: var(--s-16) 0;
 }
+.sizes {
+  grid-template-columns: minmax(0, 1fr);
+  gap: var(--s-6);
+}
 h2 {
   padding: 5px 12px 0 0;
-}
-h2 small {
-  display: block;
 }
 .both {
   grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1fr);

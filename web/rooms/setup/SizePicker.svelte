@@ -13,22 +13,20 @@ const sizes = Array.from({ length: MACHINE_COUNT_MAX }, (_, i) => i + 1);
 
 <div class="sizes columns gap-6">
   {#each sizes as size (size)}
-    {@const words = text.sizeWords(size)}
     <button class="vstack relative on-panel"
       type="button"
       class:even={size % 2 === 0}
       aria-pressed={size === setup.form.machines.length}
       onclick={() => setup.resize(size)}>
-      <span class="n size-lg bold">{size}</span><span class="visually-hidden">{words.between}</span><small class="size-sm muted">
-        {toleratedFailures(size)}
-      </small><span class="visually-hidden">{words.after}</span>
+      <span class="n size-lg bold">{size}</span><span class="visually-hidden">{text.sizeUnit(size)}</span>
+      <small class="text-xs muted">{text.canFail(toleratedFailures(size))}</small>
     </button>
   {/each}
 </div>
 
 <style>
 .sizes {
-  grid-template-columns: repeat(9, minmax(0, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(60px, 1fr));
 }
 button {
   align-content: center;
@@ -44,7 +42,7 @@ button:hover {
   line-height: 20px;
 }
 small {
-  line-height: 17px;
+  white-space: nowrap;
 }
 .even {
   border-style: dashed;
@@ -59,10 +57,5 @@ small {
 }
 [aria-pressed="true"] small {
   color: var(--ink-2);
-}
-@media (max-width: 559.9px) {
-  .sizes {
-    grid-template-columns: repeat(5, minmax(0, 1fr));
-  }
 }
 </style>

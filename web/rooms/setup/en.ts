@@ -33,9 +33,9 @@ export const setupEn = {
   } satisfies Record<TutorialName, string>,
 
   members: "Members",
-  membersNote: "and how many can fail",
-  /** The words that screen readers read between and after the two numbers of a size. */
-  sizeWords: (size: number) => ({ between: size === 1 ? " member, " : " members, ", after: " can fail" }),
+  /** For screen readers, after the number on a button. */
+  sizeUnit: (size: number): string => size === 1 ? " member," : " members,",
+  canFail: (count: number) => `${count} can fail`,
 
   find: "Bootstrap",
   methods: {
@@ -77,8 +77,8 @@ export const setupEn = {
   idByToken: "depends on the token",
   use: (host: string) => `Use ${host}`,
 
-  start: (size: number) => `Start ${count(size)} ${size === 1 ? "member" : "members"} in this tab`,
-  startNote: "Runs in your browser. Only the member count is used.",
+  start: (size: number) => `Try ${count(size)} ${size === 1 ? "member" : "members"} in the playground`,
+  startNote: "Runs in your browser. The other settings on this form do not apply there.",
   ask: "This replaces the cluster in the tab.",
   startOver: "Start it",
   keep: "Keep the current one",

@@ -25,8 +25,8 @@ export const setupZh: SetupStrings = {
   },
 
   members: "成员",
-  membersNote: "下方数字：最大容错",
-  sizeWords: () => ({ between: " 个成员，最大容错 ", after: "" }),
+  sizeUnit: () => " 个成员，",
+  canFail: (count) => `容错 ${count}`,
 
   find: "怎样找到彼此",
   methods: { static: "固定列表", discovery: "发现服务", dns: "DNS" },
@@ -61,8 +61,8 @@ export const setupZh: SetupStrings = {
   idByToken: "由令牌决定",
   use: (host) => `改用 ${host}`,
 
-  start: (size) => `在此标签页启动 ${size} 个`,
-  startNote: "同样多的成员，先演练一遍；网络是页面自己的，成员叫 infra1、infra2……",
+  start: (size) => `在实验台试用 ${size} 个成员`,
+  startNote: "在浏览器中运行，不使用此表单的其他设置。",
   ask: "这会替换标签页里现有的集群。",
   startOver: "启动",
   keep: "保留现有的",

@@ -24,7 +24,7 @@ export const sizingEn = {
     learnerHint: "(L: learner)",
     nearest: "Suggested placement",
     compared: "Compared with",
-    typeAnother: "You can edit this placement",
+    typeAnother: "or type your own",
     compareHint: "Type a second placement to compare.",
     unpin: "Stop comparing with this placement",
     voter: "Voter",
@@ -51,6 +51,7 @@ export const sizingEn = {
       `Simulation: ${placement} loses ${loss[0]!.toLowerCase()}${loss.slice(1)}`,
     loading: "Starting the simulator…",
     failed: (why: string) => `The simulator did not start: ${why}`,
+    terms: "Each circle is a member, and shows its Raft term.",
     bars: "One bar for each write. Tall bars were acknowledged.",
     commits: (site: string, ms: number) =>
       `The leader in ${site} commits in ${ms === 0 ? "under 1" : ms} ms.`,

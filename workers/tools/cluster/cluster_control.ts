@@ -75,8 +75,12 @@ async function perform(cluster: LocalCluster, words: readonly string[]): Promise
       for (const name of runner.names) runner.start(name);
       return ["ok"];
   }
-  if (names.length === 0) return [`error: ${verb} needs the name of a process`];
-  for (const name of names) {
+  if (names.length === 0) return [`error: ${verb} needs the name of a member or a process`];
+  for (const given of names) {
+    const member = runner.names.includes(given)
+      ? undefined
+      : cluster.members.find(({ name }) => name === given);
+    const name = member?.process ?? given;
     const stopped = verb === "start" || (verb === "restart" && !runner.isRunning(name))
       ? null
       : await runner.stop(name);

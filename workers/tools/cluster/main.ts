@@ -30,7 +30,8 @@ run controls the cluster from another terminal. A and B are sites or members:
   isolate A, cut A B     partition it from all others, or from B
   delay A B 100ms        add latency to each direction
   heal [A B]             remove all partitions and delays, or those between A and B
-  start|stop|restart PROCESS…, list, status [--json]`,
+  stop|start|restart M…  control members or Procfile processes; stop sends SIGTERM
+  list, status [--json]  print the processes, or their state`,
   operandsMax: Infinity,
   flags: {
     members: { value: "N", range: [1, MEMBER_COUNT_MAX], help: "number of members, in one site" },

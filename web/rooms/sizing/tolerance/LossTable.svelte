@@ -99,7 +99,7 @@ const lines = $derived(
             {#each row.latencyMs as range, site (site)}
               <td class="mid">{#if row.writes}{@render latency(range)}{/if}</td>
             {/each}
-            <td class="mid">{row.tolerates}</td>
+            <td class="mid more">{row.tolerates}</td>
             <td class="risk">{@render risk(row)}</td>
           {/if}
         {:else}
@@ -177,7 +177,8 @@ button:disabled :global(.icon) {
   text-align: center;
 }
 .more {
-  width: 5em;
+  width: 6.5em;
+  padding-left: var(--s-16);
 }
 .risk {
   width: 8em;

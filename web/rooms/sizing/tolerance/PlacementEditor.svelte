@@ -68,7 +68,7 @@ function endDrag(): void {
 </script>
 
 <div class="editor region gap-4">
-  <div class="head hstack spread wrap">
+  <div class="head hstack spread wrap gap-8">
     <h2 class="text-lg"><label for={id}>{title}</label></h2>
     {@render children()}
   </div>

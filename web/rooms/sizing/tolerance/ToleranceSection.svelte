@@ -131,7 +131,7 @@ const notes = $derived(notesFor([...rows, ...otherRows], text.tolerance));
             <button type="button" class="ibtn" aria-label={text.editor.unpin} onclick={() => sizing.compared.type("")}>
               <Icon name="close" />
             </button>
-          {:else if better}<span class="small-label">{text.editor.typeAnother}</span>{/if}
+          {:else if better}<span class="small-label grow">{text.editor.typeAnother}</span>{/if}
         </PlacementEditor>
       </div>
       {#if other}{@render table(other, true)}{/if}
