@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import type { Frame, Page } from "playwright-core";
 import { siteServer } from "#workers/command/site_server.js";
 import { browserTest, buildSite } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
 
 browserTest(
@@ -38,7 +39,7 @@ browserTest(
       // The moment is past its split vote when a later term has a leader.
       await moment.locator("[data-role=leader]").waitFor();
       await cluster.locator("[data-role=leader]").waitFor();
-      assert.equal(await cluster.locator("[data-member]").count(), 5);
+      await assertShown(() => cluster.locator("[data-member]").count(), 5);
       assert.equal(await cluster.evaluate(() => document.documentElement.dataset["theme"]), "dark");
       await page.waitForFunction(() => /^start,leader infra\d/.test(document.body.dataset["told"] ?? ""));
       assert.equal(await cluster.evaluate(() => indexedDB.databases().then(({ length }) => length)), 0);

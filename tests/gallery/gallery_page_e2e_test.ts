@@ -8,6 +8,7 @@ import { galleryEn } from "#web/rooms/gallery/en.ts";
 import { galleryZh } from "#web/rooms/gallery/zh.ts";
 import { runsEn } from "#web/text/runs_en.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -20,7 +21,7 @@ browserTest(
     await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator('a[href="#/gallery"]').first().click();
     await page.getByRole("heading", { name: galleryEn.title }).waitFor();
-    assert.equal(await page.locator("[data-rule]").count(), BROKEN_RULES.length);
+    await assertShown(() => page.locator("[data-rule]").count(), BROKEN_RULES.length);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.locator("[data-rule=oneVotePerTerm] a").click();
@@ -34,12 +35,12 @@ browserTest(
     const freeze = page.locator("[data-violation=oneLeaderPerTerm]");
     await freeze.waitFor();
     const { events } = galleryRecord("oneVotePerTerm")!;
-    assert.match(await freeze.innerText(), new RegExp(`event ${events}\\b`));
+    await assertShown(() => freeze.innerText(), new RegExp(`event ${events}\\b`));
     await page.waitForSelector("[data-rule-outcome=oneVotePerTerm]");
-    assert.match(await freeze.innerText(), /You said A\. The answer is B\.[\s\S]*the third member's/);
+    await assertShown(() => freeze.innerText(), /You said A\. The answer is B\.[\s\S]*the third member's/);
     const halves = page.locator("[data-twin] .half h2");
-    assert.deepEqual(await halves.allInnerTexts(), [runsEn.ruleOut, runsEn.ruleIn]);
-    assert.match(await page.locator("[data-parting]").innerText(), /The runs differ from 0\.[1-9]/);
+    await assertShown(() => halves.allInnerTexts(), [runsEn.ruleOut, runsEn.ruleIn]);
+    await assertShown(() => page.locator("[data-parting]").innerText(), /The runs differ from 0\.[1-9]/);
     const parted = await page.locator("[data-twin] header p").allInnerTexts();
     assert.match(parted[0]!, /votes for|grants its vote/);
     assert.match(parted[1]!, /rejects|does not grant/);
@@ -68,7 +69,7 @@ browserTest(
     const end = page.locator("[data-ended=onlyPresentLeaderHoldsOff]");
     await end.waitFor();
     await page.waitForSelector("[data-rule-outcome]");
-    assert.match(await end.innerText(), /no progress/);
+    await assertShown(() => end.innerText(), /no progress/);
   },
 );
 

@@ -7,6 +7,7 @@ import { readCourse } from "#lessons/course.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { answer, openLesson, phase } from "./hands.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -40,7 +41,7 @@ browserTest(
     await run("run until=term=3");
     await run("get x serializable at=n1");
     await page.locator(".client-box").getByText("x=7", { exact: true }).waitFor();
-    assert.match(await page.locator("[data-answer]").innerText(), /x=7/);
+    await assertShown(() => page.locator("[data-answer]").innerText(), /x=7/);
 
     await run("get x at=n1");
     await page.locator(".client-box").getByText(/Outcome unknown:\s*request\s*timed\s*out/)

@@ -13,6 +13,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { learnEn } from "#web/rooms/lessons/en.ts";
 import { learnZh } from "#web/rooms/lessons/zh.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { answer, FASTEST, KEYS, metConditions, MOUSE, openLesson, phase, TOUCH } from "./hands.ts";
 import { followHint, followLesson } from "./newcomer.ts";
@@ -108,7 +109,7 @@ async function playThrough(page: Page, lesson: Lesson, hands = MOUSE): Promise<v
       possible.map(({ id }) => id).sort(),
       `${lesson.slug} ${step.id}: what came true`,
     );
-    assert.equal(await page.locator("[data-verdict][data-right=true]").count(), step.predictions.length);
+    await assertShown(() => page.locator("[data-verdict][data-right=true]").count(), step.predictions.length);
     await hands.press(page, "[data-act=next]");
   }
   await phase(page, "done");
@@ -203,7 +204,7 @@ browserTest(
     await page.goto(`${url}#/learn`);
     const numbered = lessons.filter(({ number }) => number !== null);
     await page.getByRole("heading", { name: learnEn.title }).waitFor();
-    assert.equal(await page.locator("[data-lesson-row]").count(), numbered.length);
+    await assertShown(() => page.locator("[data-lesson-row]").count(), numbered.length);
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await page.getByRole("link", { name: lessonCalled("2").texts.en.question }).click();
     await phase(page, "asking");
@@ -217,8 +218,8 @@ browserTest(
     await page.evaluate(() => flotilla.crash(flotilla.leader()!));
     await phase(page, "revealed");
     const verdict = page.locator("[data-verdict=next]");
-    assert.equal(await verdict.getAttribute("data-right"), "false");
-    assert.match(await verdict.innerText(), /You said A\. The answer is C\.[\s\S]*Numbers play no part/);
+    await assertShown(() => verdict.getAttribute("data-right"), "false");
+    await assertShown(() => verdict.innerText(), /You said A\. The answer is C\.[\s\S]*Numbers play no part/);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     // The deciding moment is one click away, and so is the way back to the present.
@@ -269,7 +270,11 @@ browserTest(
       await page.getByRole("button", { name: learnEn.concede }).click();
       await phase(page, "revealed");
       for (const { id } of step.predictions) {
-        assert.equal(await page.locator(`[data-verdict="${id}"]`).getAttribute("data-right"), "false", id);
+        await assertShown(
+          () => page.locator(`[data-verdict="${id}"]`).getAttribute("data-right"),
+          "false",
+          id,
+        );
       }
     }
   },
@@ -309,7 +314,7 @@ browserTest(
     await page.locator("[data-verdict]").getByRole("button", { name: learnEn.moment }).click();
     await page.getByText("Rewound", { exact: true }).waitFor();
     await page.evaluate((dwellMs) => new Promise((due) => setTimeout(due, dwellMs)), 1600);
-    assert.match(await page.locator(".words .caption").first().innerText(), /election timeout fired/);
+    await assertShown(() => page.locator(".words .caption").first().innerText(), /election timeout fired/);
 
     await page.getByRole("link", { name: learnEn.sandbox }).click();
     await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.members().length === 4);
@@ -378,7 +383,7 @@ browserTest(
     await page.locator("[data-act=next]").click();
     await page.waitForSelector("[data-step=split][data-phase=asking]");
     await page.waitForSelector("[data-tool=undo][aria-disabled=true]");
-    assert.equal(await page.locator("[data-lane]").count(), 2);
+    await assertShown(() => page.locator("[data-lane]").count(), 2);
   },
 );
 
@@ -395,7 +400,7 @@ browserTest(
     assert.equal(await start("etcd0").isDisabled(), true, "nothing starts before a guess");
     await answer(page, lesson.steps[0]!);
     await followHint(page, MOUSE, lesson.steps[0]!);
-    assert.equal(await page.locator(".picture .water-fill").count(), 1);
+    await assertShown(() => page.locator(".picture .water-fill").count(), 1);
 
     // The next step has another table; its errors are corrected in the fields that the messages name.
     await page.locator("[data-act=next]").click();

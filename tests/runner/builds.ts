@@ -42,6 +42,11 @@ export class Builds {
     return needs.every((name) => !this.#folders.has(name) || this.#done.has(name));
   }
 
+  /** The builds that are still running. */
+  pending(): readonly Promise<unknown>[] {
+    return [...this.#folders].filter(([name]) => !this.#done.has(name)).map(([, folder]) => folder);
+  }
+
   /** The variables for the job's process, as soon as all that it needs is built. */
   async variablesFor({ needs }: Job): Promise<Record<string, string>> {
     const variables: Record<string, string> = {};

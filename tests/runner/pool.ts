@@ -1,16 +1,19 @@
-// Runs jobs side by side: on each core one that computes, or some that mostly wait. A failed test is never retried.
+// Runs jobs side by side. Jobs with pages or members mostly wait, and go first; jobs that only compute fill the gaps that they
+// leave. A failed test is never retried.
 
+import { getPriority, setPriority } from "node:os";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
 import { ProcessorTime } from "./processor_time.ts";
 import type { Report } from "./report.ts";
 
 const CORES = navigator.hardwareConcurrency;
-/** Lanes for jobs that wait, besides one lane for each core. With more of them, pages and members answer late. */
-const EXTRA_LANES = Math.min(CORES, 4);
-/** Extra lanes rest while each core has more processes to run than this: the machine has other work, too. */
+/** Room for the jobs that wait: a browser takes two places, any other job one. With more, pages and members answer late. */
+const PLACES = CORES + Math.min(CORES, 4) + 1;
+/** There is half the room while each core has more processes to run than this: the machine has other work, too. */
 const LOAD_PER_CORE_MAX = 5;
-const LOAD_LOOK_MS = 5_000;
+/** A job that fills gaps gets a third of the processor time that another one gets. */
+const FILLER_NICENESS = 5;
 
 /** What a job printed, and whether it ended well. */
 export interface Outcome {
@@ -24,47 +27,44 @@ export interface Outcome {
 export async function runAll(jobs: readonly Job[], report: Report): Promise<void> {
   const queue = [...jobs];
   const builds = new Builds(jobs);
-  const running = new Set<Job>();
+  const running = new Map<Job, Promise<void>>();
 
-  const take = (isFor: (job: Job) => boolean): Job | undefined => {
-    const fitting = queue.filter(isFor);
-    // Other jobs come first while something is built.
-    const job = fitting.find((job) => builds.isReadyFor(job)) ?? fitting[0];
-    if (job !== undefined) queue.splice(queue.indexOf(job), 1);
-    return job;
-  };
-  const run = async (job: Job): Promise<void> => {
-    running.add(job);
+  const run = async (job: Job, isFiller: boolean): Promise<void> => {
     const variables = await builds.variablesFor(job);
     report.started(job);
-    report.ended(job, await runJob(job, { variables, isLive: jobs.length === 1 }));
+    report.ended(job, await runJob(job, { variables, isLive: jobs.length === 1, isFiller }));
     running.delete(job);
   };
+  const mayStart = (job: Job): boolean => {
+    const alike = [...running.keys()].filter(({ waits }) => waits === job.waits);
+    if (!job.waits) return alike.length < (queue.some(({ waits }) => waits) ? Math.ceil(CORES / 2) : CORES);
+    const room = Deno.loadavg()[0]! > LOAD_PER_CORE_MAX * CORES ? Math.ceil(PLACES / 2) : PLACES;
+    return [job, ...alike].reduce((sum, one) => sum + placesOf(one), 0) <= room;
+  };
 
-  const lanes = Array.from({ length: CORES }, async (_, lane) => {
-    const prefers = lane === CORES - 1 ? waits : computes;
-    for (let job; (job = take(prefers) ?? take(() => true)) !== undefined;) await run(job);
-  });
-  const extraLanes = Array.from({ length: EXTRA_LANES }, async () => {
-    while (queue.some(waits)) {
-      // A browser keeps a core busy: with more browsers than cores, each only gets slower.
-      const isBusy = [...running].filter(opensBrowser).length >= CORES ||
-        Deno.loadavg()[0]! > LOAD_PER_CORE_MAX * CORES;
-      if (isBusy) await new Promise<void>((turn) => setTimeout(turn, LOAD_LOOK_MS));
-      else await run(take(waits)!);
+  while (queue.length + running.size > 0) {
+    // Browsers go first, because smaller jobs would take each place that becomes free.
+    const ready = queue.filter((job) => builds.isReadyFor(job)).sort((a, b) => placesOf(b) - placesOf(a));
+    const job = ready.find(mayStart);
+    if (job === undefined) {
+      await Promise.race([...running.values(), ...builds.pending()]);
+      continue;
     }
-  });
-  await Promise.all([...lanes, ...extraLanes]);
+    queue.splice(queue.indexOf(job), 1);
+    running.set(job, run(job, !job.waits && queue.filter(({ waits }) => waits).length > PLACES));
+  }
   await builds.remove();
 }
 
-const waits = (job: Job): boolean => job.waits;
-const opensBrowser = (job: Job): boolean => job.needs.includes("sites");
-const computes = (job: Job): boolean => !job.waits;
+const placesOf = (job: Job): number => job.needs.includes("sites") ? 2 : 1;
 
 async function runJob(
   job: Job,
-  options: { readonly variables: Readonly<Record<string, string>>; readonly isLive: boolean },
+  options: {
+    readonly variables: Readonly<Record<string, string>>;
+    readonly isLive: boolean;
+    readonly isFiller: boolean;
+  },
 ): Promise<Outcome> {
   const startedMs = performance.now();
   const child = new Deno.Command(Deno.execPath(), {
@@ -78,6 +78,7 @@ async function runJob(
       ...options.variables,
     },
   }).spawn();
+  if (options.isFiller) setPriority(child.pid, Math.min(19, getPriority() + FILLER_NICENESS));
   const processorTime = new ProcessorTime(child.pid);
   let output = "";
   const read = async (stream: ReadableStream<Uint8Array<ArrayBuffer>>): Promise<void> => {

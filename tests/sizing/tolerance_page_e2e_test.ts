@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 const row = (page: Page, loss: string, table = "mine") =>
   page.locator(`[data-table=${table}] [data-loss="${loss}"]`);
@@ -70,7 +71,7 @@ browserTest(
 
     await row(page, "site:A", "compared").getByRole("button").press("Enter");
     await page.getByText(/Writes resume after [\d.]+ s\. The leader in [BC] commits in 30 ms\./).waitFor();
-    assert.equal(await page.locator("[data-outcome] [data-role=stopped]").count(), 2);
+    await assertShown(() => page.locator("[data-outcome] [data-role=stopped]").count(), 2);
 
     await page.getByRole("button", { name: "Open full size" }).click();
     await page.waitForURL(/#\/run\?/);
@@ -83,12 +84,12 @@ browserTest(
 browserTest("on a phone a row opens to its figures and its run", "room", async ({ page, url }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, url, "sites=northamerica-northeast1-a=3,europe-west3=3,ap-southeast-1a=3");
-  assert.equal(await page.locator("[data-table]").count(), 1);
+  await assertShown(() => page.locator("[data-table]").count(), 1);
 
   await row(page, "member").click();
   await page.locator("[data-outcome]").waitFor();
 
-  assert.match(await page.locator(".opened dl").innerText(), /Further failures tolerated\s+3/);
+  await assertShown(() => page.locator(".opened dl").innerText(), /Further failures tolerated\s+3/);
   assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth), 390);
   assert.equal(
     await page.locator("[data-table]").evaluate((table) => table.scrollWidth - table.clientWidth),

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -44,7 +45,7 @@ browserTest("a key does what its button does, or gives the same reason", "site",
     await page.getByText(reason!).first().waitFor();
   }
 
-  assert.equal(await button.getAttribute("aria-disabled"), "true");
+  await assertShown(() => button.getAttribute("aria-disabled"), "true");
   assert.equal(await revisions(), before);
 });
 

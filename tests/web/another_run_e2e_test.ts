@@ -10,6 +10,7 @@ import type { ClusterFrame } from "#core/cluster/frame.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -51,7 +52,7 @@ browserTest(
     await page.keyboard.press("u");
     await page.locator("[data-lane=C][aria-pressed=true]").waitFor();
     await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
-    assert.equal(await page.locator("[data-lane]").count(), 3);
+    await assertShown(() => page.locator("[data-lane]").count(), 3);
 
     await page.evaluate(() => flotilla.crash("infra3"));
     await page.locator("[data-tool=undo][aria-disabled=false]").waitFor();
@@ -60,7 +61,7 @@ browserTest(
     await page.evaluate(() => (location.hash = "#/learn/4"));
     await page.waitForFunction(() => flotilla.run().letter === "D");
     assert.equal(await page.locator("[data-twin]").count(), 0, "the lesson has the stage for itself");
-    assert.equal(await page.locator("[data-tool=undo]").getAttribute("aria-disabled"), "true");
+    await assertShown(() => page.locator("[data-tool=undo]").getAttribute("aria-disabled"), "true");
   },
 );
 

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -18,13 +19,13 @@ browserTest(
       string,
     ];
     const quorum = page.locator("header [data-quorum]");
-    assert.equal(await quorum.getAttribute("data-quorum"), "held");
+    await assertShown(() => quorum.getAttribute("data-quorum"), "held");
 
     await page.evaluate((name) => flotilla.crash(name), crashed);
     await page.evaluate(([a, b]) => flotilla.cut(a, b), [leader, cutOff] as const);
 
     await page.locator("header [data-quorum=lost]").waitFor();
-    assert.match(await quorum.innerText(), /No group has it\.\s+No member reaches 1 other voter\./);
+    await assertShown(() => quorum.innerText(), /No group has it\.\s+No member reaches 1 other voter\./);
     assert.equal(await page.locator(".water-fill").count(), 0);
     const startMs = performance.now();
     await page.evaluate((at) => flotilla.put("x", "7", at).catch(() => null), leader);

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -68,7 +69,7 @@ browserTest("a cluster of another size is compared with the previous one", "site
   await page.locator("[data-overlay='3']").waitFor();
   await page.locator("figure", { hasText: "Messages sent by the leader" }).getByText(/^with 3: \d+$/)
     .waitFor();
-  assert.equal(await page.locator("figure .line.ghost").count(), 5);
+  await assertShown(() => page.locator("figure .line.ghost").count(), 5);
 
   await page.getByRole("button", { name: "Hide it" }).click();
   assert.equal(await page.locator("[data-overlay], .ghost").count(), 0);

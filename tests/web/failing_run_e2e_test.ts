@@ -1,7 +1,6 @@
 /// <reference lib="dom" />
 // A failing run that the hunter found, opened in the page: the stage is frozen at the moment of the violation.
 
-import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import { drawBrokenPlan } from "#core/cluster/check/gallery.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
@@ -11,6 +10,7 @@ import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_fil
 import { runsEn } from "#web/text/runs_en.ts";
 import { BROKEN_SEEDS, huntBroken } from "../simulator/broken_seeds.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 function foundWithout(key: BrokenRuleKey): SimRun {
   const found = huntBroken(key, BROKEN_SEEDS[key].seed, 1) ?? huntBroken(key)!;
@@ -42,11 +42,11 @@ for (
       await freeze.waitFor();
       await page.locator("[data-clock=paused]").waitFor();
       await freeze.getByRole("heading", { name: runsEn.invariants[run.violation!.invariant]! }).waitFor();
-      assert.match(
-        await freeze.innerText(),
+      await assertShown(
+        () => freeze.innerText(),
         new RegExp(`Violated at event ${run.violation!.eventNumber}\\b`),
       );
-      assert.equal(await page.locator("[data-run-hash]").getAttribute("data-run-hash"), run.hash);
+      await assertShown(() => page.locator("[data-run-hash]").getAttribute("data-run-hash"), run.hash);
     },
   );
 }

@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { en } from "#web/text/en.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -20,7 +21,7 @@ browserTest(
 
     assert.match(await fill(page), /database space exceeded/);
     await page.getByText(en.keys.noSpace).waitFor();
-    assert.equal(await page.locator("[data-member]:not([data-role=stopped])").count(), 3);
+    await assertShown(() => page.locator("[data-member]:not([data-role=stopped])").count(), 3);
     await page.getByRole("button", { name: en.error.dismiss }).click();
 
     // The past can be looked at, but so much data is no beginning for a simulated run.

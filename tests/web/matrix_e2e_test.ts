@@ -7,6 +7,7 @@ import { carries, type FollowedEntry, journeysOf } from "#web/state/followed_ent
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -105,9 +106,9 @@ browserTest(
 
     const story = page.locator("[data-followed]");
     await story.getByText("It is committed and cannot be lost").waitFor();
-    assert.match(await story.innerText(), /x=7/);
-    assert.equal(await story.locator("tbody tr").count(), 3);
-    assert.equal(await page.locator("[data-safety] .ring").count(), 3, "its three copies");
+    await assertShown(() => story.innerText(), /x=7/);
+    await assertShown(() => story.locator("tbody tr").count(), 3);
+    await assertShown(() => page.locator("[data-safety] .ring").count(), 3, "its three copies");
     assert.deepEqual(await violationsOf(page, ".matrix"), []);
 
     await page.keyboard.press("s");

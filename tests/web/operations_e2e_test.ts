@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -162,8 +163,8 @@ browserTest(
     await page.waitForFunction(() => flotilla.leader() !== null);
     await page.locator("[data-tool=cluster]").click();
     const add = page.getByRole("menuitem", { name: /Add infra5 as learner/ });
-    assert.equal(await add.getAttribute("aria-disabled"), "true");
-    assert.match(await add.innerText(), /infra4 is not responding to the leader/);
+    await assertShown(() => add.getAttribute("aria-disabled"), "true");
+    await assertShown(() => add.innerText(), /infra4 is not responding to the leader/);
     await page.keyboard.press("Escape");
 
     await page.evaluate(() => flotilla.restart("infra4"));
@@ -197,8 +198,8 @@ browserTest("partitions have names, and each cuts the links it describes", "site
   await openPlayground(page);
   await page.locator("[data-tool=cluster]").click();
   const chain = page.getByRole("menuitem", { name: /Chain/ });
-  assert.equal(await chain.getAttribute("aria-disabled"), "true");
-  assert.match(await chain.innerText(), /needs 4 members/);
+  await assertShown(() => chain.getAttribute("aria-disabled"), "true");
+  await assertShown(() => chain.innerText(), /needs 4 members/);
   // Read before the cut: afterwards the others elect another one.
   const leader = await page.evaluate(() => flotilla.leader()!);
   await page.getByRole("menuitem", { name: /Isolate the leader/ }).click();

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -18,7 +19,7 @@ browserTest(
     await waitForLeader(page);
     const first = await leaderName(page);
 
-    assert.match(await page.locator("h2").innerText(), /cluster, running/);
+    await assertShown(() => page.locator("h2").innerText(), /cluster, running/);
     // What a small laptop's browser leaves of its screen.
     await page.setViewportSize({ width: 1366, height: 625 });
     const countdown = page.getByText("crashes automatically");
@@ -91,8 +92,8 @@ browserTest(
     await page.locator(`[data-member=${leader}]`).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Isolate" }).click();
     await page.locator("g.wall").waitFor();
-    assert.match(
-      await page.locator("header .quorum").innerText(),
+    await assertShown(
+      () => page.locator("header .quorum").innerText(),
       new RegExp(`${a} and ${b} have it, with none to spare`),
     );
     const lost = page.evaluate((at) => flotilla.put("lost", "1", at).catch(() => null), leader);
@@ -122,7 +123,7 @@ browserTest("members that are starting are not shown as stopped", "site", async 
 
   await page.locator("[data-member=infra3][aria-label^='infra3, starting']").waitFor();
   assert.equal(await page.locator(".stage .badge.stopped").count(), 0);
-  assert.match(await page.locator("header .quorum").innerText(), /The members are starting\./);
+  await assertShown(() => page.locator("header .quorum").innerText(), /The members are starting\./);
 
   release();
   await waitForLeader(page);
@@ -186,7 +187,7 @@ browserTest(
     await page.getByLabel("Endpoint").selectOption("infra1");
     await page.getByRole("button", { name: "Get" }).click();
     await page.locator("[data-answer=failed]").waitFor();
-    assert.match(await answer.innerText(), /^Error: .*infra1/);
+    await assertShown(() => answer.innerText(), /^Error: .*infra1/);
   },
 );
 
@@ -198,9 +199,9 @@ browserTest("an action that would change nothing stays and shows the reason", "s
   await page.keyboard.press("Enter");
 
   const elect = page.getByRole("menuitem", { name: /^Elect/ });
-  assert.equal(await elect.getAttribute("aria-disabled"), "true");
-  assert.match(await elect.innerText(), new RegExp(`Not now: ${leader} is already the leader`));
-  assert.match(await page.getByRole("menuitem", { name: /^Crash/ }).innerText(), /kill -9/);
+  await assertShown(() => elect.getAttribute("aria-disabled"), "true");
+  await assertShown(() => elect.innerText(), new RegExp(`Not now: ${leader} is already the leader`));
+  await assertShown(() => page.getByRole("menuitem", { name: /^Crash/ }).innerText(), /kill -9/);
   await page.keyboard.press("Escape");
   assert.equal(await page.getByRole("menu").count(), 0);
   assert.equal(await page.evaluate(() => document.activeElement?.getAttribute("data-member")), leader);
@@ -241,7 +242,7 @@ browserTest("another size begins another cluster after a confirmation", "site", 
   await openPlayground(page);
 
   for (let size = 4; size <= 9; size++) await page.getByRole("button", { name: "More members" }).click();
-  assert.equal(await page.locator("[data-member]").count(), 3, "nothing is thrown away before a yes");
+  await assertShown(() => page.locator("[data-member]").count(), 3, "nothing is thrown away before a yes");
   await page.getByRole("alertdialog").getByRole("button", { name: "Start over" }).click();
 
   await page.waitForFunction(() => flotilla.members().length === 9);
@@ -274,7 +275,7 @@ browserTest(
       });
       assert.deepEqual(overflow, [], tab);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, tab);
-      assert.equal(await page.locator("[data-member]").count(), 3, "the stage stays in sight");
+      await assertShown(() => page.locator("[data-member]").count(), 3, "the stage stays in sight");
     }
     const small = await page.locator("header button, nav button, .acts button, .transport button")
       .evaluateAll((nodes) =>

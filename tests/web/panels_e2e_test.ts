@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -68,12 +69,12 @@ browserTest(
     await openTab(page, name, "disk");
 
     await page.locator("[data-verdict=cut]").waitFor();
-    assert.match(
-      await page.locator("[data-verdict]").innerText(),
+    await assertShown(
+      () => page.locator("[data-verdict]").innerText(),
       /Torn, not corrupt\. The header is complete/,
     );
-    assert.equal(await page.locator("[data-state=cut]").count(), 1);
-    assert.match(await page.locator(".fields").innerText(), /body check\s+does not match/);
+    await assertShown(() => page.locator("[data-state=cut]").count(), 1);
+    await assertShown(() => page.locator(".fields").innerText(), /body check\s+does not match/);
 
     await page.getByRole("button", { name: `Restart ${name}` }).click();
     await page.locator(`[data-member=${name}]:not([data-role=stopped])`).waitFor();

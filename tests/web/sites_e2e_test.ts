@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -29,7 +30,7 @@ browserTest(
     await page.keyboard.press("Enter");
     await page.waitForSelector('[data-member=infra4][data-role="learner"]');
     await page.waitForSelector("[data-role=leader]");
-    assert.equal(await page.locator("[data-trunk]").count(), 3);
+    await assertShown(() => page.locator("[data-trunk]").count(), 3);
     assert.equal(await page.locator("[data-link]").count(), 0);
 
     await page.evaluate(async () => {

@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { linksCrossed, placesInside } from "#web/geometry/strokes.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground, openRun, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -44,8 +45,8 @@ async function separateByLasso(page: Page): Promise<void> {
   const menu = page.getByRole("menu", { name: "infra2 and infra3" });
   await menu.waitFor();
   assert.deepEqual(await violationsOf(page, "[role=menu]"), []);
-  assert.match(
-    await menu.getByRole("menuitem", { name: "Restart them" }).innerText(),
+  await assertShown(
+    () => menu.getByRole("menuitem", { name: "Restart them" }).innerText(),
     /Not now: none of them is stopped/,
   );
   await menu.getByRole("menuitem", { name: "Isolate them" }).click();
@@ -164,7 +165,7 @@ browserTest(
     await page.waitForFunction(() => flotilla.leader() !== null);
     await page.keyboard.press("Shift+Digit1");
     await page.keyboard.press("Shift+Digit2");
-    assert.equal(await page.locator("[data-member][aria-pressed=true]").count(), 2);
+    await assertShown(() => page.locator("[data-member][aria-pressed=true]").count(), 2);
     await page.keyboard.press("Escape");
     await page.keyboard.press("3");
     await page.keyboard.press("Enter");

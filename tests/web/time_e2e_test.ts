@@ -14,6 +14,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { zh } from "#web/text/zh.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -114,7 +115,7 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
   await notice.filter({ hasText: zh.runs.notOpened.notARun("") }).waitFor();
   await page.getByRole("button", { name: "EN", exact: true }).click();
   // The cluster is unchanged.
-  assert.equal(await page.locator("[data-member]").count(), 3);
+  await assertShown(() => page.locator("[data-member]").count(), 3);
 }
 
 /** The page shows the rule, the event and the members. */
@@ -134,11 +135,11 @@ async function openViolation(page: Page): Promise<void> {
   await page.locator("[data-violation=logMatching]").waitFor();
   await page.locator("[data-invariants=broken]").waitFor();
   await page.locator("[data-clock=paused]").waitFor();
-  assert.match(
-    await page.locator("[data-violation]").innerText(),
+  await assertShown(
+    () => page.locator("[data-violation]").innerText(),
     /Violated at event \d+: infra\d and infra\d/,
   );
-  assert.equal(await page.locator(".violated").count(), 2);
+  await assertShown(() => page.locator(".violated").count(), 2);
 }
 
 browserTest(
@@ -163,9 +164,9 @@ browserTest(
     await stopped.waitFor();
     await page.getByRole("button", { name: "Compare with A" }).click();
     await page.locator("[data-twin]").waitFor();
-    assert.equal(await page.locator(`[data-member=${follower}]`).count(), 2);
+    await assertShown(() => page.locator(`[data-member=${follower}]`).count(), 2);
     await page.locator("[data-parting]").waitFor();
-    assert.match(await page.locator("[data-parting]").innerText(), /The runs differ from/);
+    await assertShown(() => page.locator("[data-parting]").innerText(), /The runs differ from/);
     await page.getByRole("button", { name: "End the comparison" }).click();
     assert.equal(await page.locator("[data-twin]").count(), 0);
   },

@@ -1,9 +1,9 @@
 /// <reference lib="dom" />
 // A write on the stage, from the client to the disks, and the page before its scripts have run.
 
-import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 import { openPlayground } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -29,7 +29,7 @@ browserTest(
     await page.locator("[data-clock=paused]").waitFor();
     await page.locator("[data-disks='1'][data-phase=spreading]").waitFor();
     await page.getByText("One more, and it is committed.").waitFor();
-    assert.equal(await page.locator("[data-copy=disk]").count(), 1);
+    await assertShown(() => page.locator("[data-copy=disk]").count(), 1);
 
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
     await page.locator("[data-disks='3'][data-phase=committed]").waitFor();

@@ -1,0 +1,31 @@
+// Assertions about what a page shows of a running cluster. Its parts are redrawn at different rates: the stage follows the
+// cluster a frame later, and the logs later still (web/state/frame_schedule.ts). So a test that has waited for one part
+// cannot read another part just once.
+
+import assert from "node:assert/strict";
+
+/** The slowest part is redrawn within four animation frames; the rest is for a busy machine. */
+const REDRAW_MS_MAX = 3_000;
+const POLL_MS = 40;
+
+/** Asserts that `read` gives `expected`, or matches it, once the page has been redrawn. */
+export async function assertShown<T>(
+  read: () => Promise<T>,
+  expected: T | RegExp,
+  message?: string,
+): Promise<void> {
+  const endMs = performance.now() + REDRAW_MS_MAX;
+  for (;;) {
+    // Decided before the reading, which alone can take that long.
+    const isLast = performance.now() > endMs;
+    const shown = await read();
+    try {
+      if (expected instanceof RegExp) assert.match(String(shown), expected, message);
+      else assert.deepEqual(shown, expected, message);
+      return;
+    } catch (error) {
+      if (isLast) throw error;
+    }
+    await new Promise((turn) => setTimeout(turn, POLL_MS));
+  }
+}
