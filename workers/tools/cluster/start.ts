@@ -71,5 +71,6 @@ function summary(
     `\nWrite to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl))}`,
     `Break it:     ${runCommand} ${faults}`,
     `Watch it:     ${pageUrl}`,
+    "              (or enter a member's URL on the web UI's Attach page)",
   ].join("\n");
 }
