@@ -40,13 +40,16 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
 
 /**
  * Files of one kind share a process until they add up to `seconds`: starting a process, loading its modules and opening a
- * browser takes longer than most tests. A file belongs to the first kind that fits.
+ * browser takes longer than most tests, and each process compiles the simulator anew. A file belongs to the first kind that
+ * fits.
  */
 const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[] = [
   { seconds: 90, has: opensPages },
-  { seconds: 24, has: startsPrograms },
-  { seconds: 25, has: () => true },
+  { seconds: 50, has: startsPrograms },
+  { seconds: 110, has: () => true },
 ];
+
+const SHARE_SECONDS_MIN = 25;
 
 /** The jobs of a selection: the checks, then the tests, long ones first. */
 export function jobsOf({ checks, runs }: Selection, { filter, isolated }: JobOptions): readonly Job[] {
@@ -83,7 +86,12 @@ function isSoak({ file, args }: TestRun): boolean {
 
 /** Each file, long ones first, joins the share that has the least work. */
 function inShares(files: readonly string[], seconds: number): readonly (readonly string[])[] {
-  const shares = Array.from({ length: Math.ceil(totalSeconds(files) / seconds) }, (): string[] => []);
+  const total = totalSeconds(files);
+  // Less work is still spread over the cores.
+  const count = Math.ceil(
+    Math.max(total / seconds, Math.min(navigator.hardwareConcurrency, total / SHARE_SECONDS_MIN)),
+  );
+  const shares = Array.from({ length: count }, (): string[] => []);
   for (const file of files.toSorted((a, b) => secondsOf(b) - secondsOf(a))) {
     shares.reduce((a, b) => totalSeconds(b) < totalSeconds(a) ? b : a).push(file);
   }
