@@ -73,7 +73,7 @@ browserTest(
     await page.getByText(/Writes resume after [\d.]+ s\. The leader in [BC] commits in 30 ms\./).waitFor();
     await assertShown(() => page.locator("[data-outcome] [data-role=stopped]").count(), 2);
 
-    await page.getByRole("button", { name: "Open full size" }).click();
+    await page.getByRole("button", { name: "Open in the playground" }).click();
     await page.waitForURL(/#\/run\?/);
     await page.waitForFunction(() => document.querySelectorAll("[data-member]").length === 5);
     await page.goBack();

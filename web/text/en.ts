@@ -432,7 +432,7 @@ export const en = {
     },
     notes: {
       heartbeat: ["Heartbeats travel here.", "They prevent new elections."],
-      timer: (name: string) => ["Election timer.", `At zero, ${name}`, "starts an election."],
+      timer: (name: string) => ["Election timer.", "If this ring runs out,", `${name} starts an election.`],
       term: (
         number: number,
       ) => [`Term ${number}.`, "Each election starts a new", "term, shown in a new colour."],

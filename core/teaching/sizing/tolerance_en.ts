@@ -64,7 +64,7 @@ export const TOLERANCE_EN = {
     canLose: [
       "Can lose writes:",
       " a majority failed, and some acknowledged writes may exist only on those members. Forcing a new " +
-      "cluster loses these writes; waiting for the members to recover does not.",
+      "cluster loses these writes. To keep them, wait for the failed members to recover.",
     ],
     newest: [
       "* Force only the survivor with the most up-to-date log.",
@@ -99,7 +99,7 @@ export const TOLERANCE_EN = {
   },
   better: {
     nearest: "Suggested placement: ",
-    enough: "This suits most uses. To survive losing a site plus a member, use  ",
+    enough: "Enough for most uses. To survive losing a site plus a member, use  ",
     none: "It survives every loss in this table.",
     period: ". ",
     promote: (count: number, names: readonly string[]) =>

@@ -78,7 +78,7 @@ export const setupEn = {
   use: (host: string) => `Use ${host}`,
 
   start: (size: number) => `Try ${count(size)} ${size === 1 ? "member" : "members"} in the playground`,
-  startNote: "Runs in your browser. The other settings on this form do not apply there.",
+  startNote: "Starts a cluster of this size in your browser, with default settings.",
   ask: "This replaces the cluster in the tab.",
   startOver: "Start it",
   keep: "Keep the current one",

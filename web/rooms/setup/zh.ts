@@ -62,7 +62,7 @@ export const setupZh: SetupStrings = {
   use: (host) => `改用 ${host}`,
 
   start: (size) => `在实验台试用 ${size} 个成员`,
-  startNote: "在浏览器中运行，不使用此表单的其他设置。",
+  startNote: "在浏览器中启动同样规模的集群，使用默认设置。",
   ask: "这会替换标签页里现有的集群。",
   startOver: "启动",
   keep: "保留现有的",

@@ -51,7 +51,7 @@ export const sizingEn = {
       `Simulation: ${placement} loses ${loss[0]!.toLowerCase()}${loss.slice(1)}`,
     loading: "Starting the simulator…",
     failed: (why: string) => `The simulator did not start: ${why}`,
-    terms: "Each circle is a member, and shows its Raft term.",
+    terms: "Members and their Raft terms:",
     bars: "One bar for each write. Tall bars were acknowledged.",
     commits: (site: string, ms: number) =>
       `The leader in ${site} commits in ${ms === 0 ? "under 1" : ms} ms.`,
@@ -62,7 +62,7 @@ export const sizingEn = {
       left === 0
         ? "No voter is left. Writes stop."
         : `A leader needs ${quorum} votes and can get only ${left}. Writes stop.`,
-    open: "Open full size",
+    open: "Open in the playground",
     replay: "Replay",
     skip: "Skip to the end",
     force: "Force a new cluster",

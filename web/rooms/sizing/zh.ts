@@ -49,7 +49,7 @@ export const sizingZh: SizingStrings = {
       `模拟 ${placement}：${loss === TOLERANCE_ZH.losses.none ? "" : "失去"}${loss}`,
     loading: "正在启动模拟器…",
     failed: (why) => `模拟器未能启动：${why}`,
-    terms: "每个圆是一个成员，数字是它的任期。",
+    terms: "各成员及其任期：",
     bars: "每条竖线是一次写入，长线表示已确认。",
     commits: (site, ms) => `领导者在 ${site}，提交用时${ms === 0 ? "不到 1" : ` ${ms}`} ms。`,
     uninterrupted: "写入没有中断。",

@@ -177,8 +177,8 @@ button:disabled :global(.icon) {
   text-align: center;
 }
 .more {
-  width: 6.5em;
-  padding-left: var(--s-16);
+  width: 5em;
+  padding-left: var(--s-8);
 }
 .risk {
   width: 8em;

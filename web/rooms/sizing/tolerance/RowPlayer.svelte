@@ -126,8 +126,8 @@ async function openFullSize({ file }: OutageRecording): Promise<void> {
         <Icon name={isPlaying ? "step" : "undo"} />
       </button>
     </div>
-    <OutageStage {...scene.stage} />
     <p class="small-label">{words.terms}</p>
+    <OutageStage {...scene.stage} />
     <div class="hstack gap-6" title={words.bars}>
       <span class="small-label">{text.tolerance.writes}</span>
       <svg class="grow" viewBox="0 0 {recording.steps.length * BAR_STEP} 12" height="12" preserveAspectRatio="none"
