@@ -2,8 +2,9 @@
 
 import type { Pace, Steps } from "../../base/steps.ts";
 import type { KeySpan, KeyText } from "./key_text.ts";
-import { orderedByText, type OrderedMap, sortedByText } from "./ordered_map.ts";
+import { fromSortedTexts, orderedByText, type OrderedMap } from "./ordered_map.ts";
 import type { ChangeNumber } from "./record_page.ts";
+import { UnsortedKeys } from "./unsorted_keys.ts";
 
 export interface KeyIndexState {
   readonly newest: OrderedMap<KeyText, ChangeNumber>;
@@ -13,8 +14,8 @@ export interface KeyIndexState {
 const BREAK = { break: true } as const;
 
 export class KeyIndex {
-  /** A hash map until the order of the keys is first needed. */
-  #newest: OrderedMap<KeyText, ChangeNumber> | Map<KeyText, ChangeNumber>;
+  /** Unsorted until the order of the keys is first needed. */
+  #newest: OrderedMap<KeyText, ChangeNumber> | UnsortedKeys;
   #liveCount: number;
 
   constructor(state?: KeyIndexState) {
@@ -22,20 +23,18 @@ export class KeyIndex {
     this.#liveCount = state === undefined ? 0 : state.liveCount;
   }
 
-  /**
-   * An index for recovery, which takes over the map. Replaying puts on a hash map and sorting once is faster than keeping the
-   * keys in order. Call `sort` before clients are served.
-   */
-  static unsorted(newest: Map<KeyText, ChangeNumber>): KeyIndex {
+  /** An index for recovery, which takes over the keys. Call `sort` before clients are served. */
+  static unsorted(newest: UnsortedKeys): KeyIndex {
     const index = new KeyIndex();
     index.#newest = newest;
-    for (const number of newest.values()) index.#liveCount += Number(number > 0);
+    for (const number of newest.numbers) index.#liveCount += Number(number > 0);
     return index;
   }
 
   sort(): OrderedMap<KeyText, ChangeNumber> {
-    if (this.#newest instanceof Map) this.#newest = sortedByText(this.#newest);
-    return this.#newest;
+    if (!(this.#newest instanceof UnsortedKeys)) return this.#newest;
+    const { keys, numbers } = this.#newest, places = Array.from(this.#newest.order());
+    return this.#newest = fromSortedTexts(places.map((at) => keys[at]!), places.map((at) => numbers[at]!));
   }
 
   /** A frozen copy, in O(1). */
@@ -126,6 +125,6 @@ export class KeyIndex {
 
   /** Removes a key whose deletion is compacted. */
   remove(key: KeyText): void {
-    this.#newest.delete(key);
+    this.sort().delete(key);
   }
 }

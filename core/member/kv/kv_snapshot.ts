@@ -19,6 +19,7 @@ import { endOfRecord, readRecord, RECORD_HEADER_BYTES } from "./record_page.ts";
 import { FIRST_REVISION } from "./revision.ts";
 import type { KvTables } from "./tables.ts";
 import { type HistoryHead, STEP_RECORDS, TablesBuilder } from "./tables_builder.ts";
+import { UnsortedKeys } from "./unsorted_keys.ts";
 
 const MAGIC = 0x464b5653; // "FKVS"
 const FORMAT_VERSION = 1;
@@ -122,7 +123,10 @@ export function* decodeTables(bytes: Uint8Array, isRecovery = false): Steps<KvTa
   if (end - at < COUNT_BYTES) return refusal("it has no records");
   const recordCount = readUint64(bytes, at);
   at += COUNT_BYTES;
-  const builder = new TablesBuilder(compactRevision);
+  const builder = new TablesBuilder(
+    compactRevision,
+    isRecovery ? new UnsortedKeys(readUint32(bytes, end)) : null,
+  );
   for (let left = recordCount; left > 0; left--) {
     if (end - at < RECORD_HEADER_BYTES) return refusal("its records are cut short");
     const recordEnd = endOfRecord(bytes, at);
@@ -138,7 +142,7 @@ export function* decodeTables(bytes: Uint8Array, isRecovery = false): Steps<KvTa
     if (pace.spend(1)) yield* pace.rest();
   }
   if (at < end) return refusal(`${end - at} bytes follow its end`);
-  const tables = yield* builder.finish({ leases, revision, compactRevision }, isRecovery);
+  const tables = yield* builder.finish({ leases, revision, compactRevision });
   return typeof tables === "string" ? refusal(tables) : tables;
 }
 

@@ -61,11 +61,7 @@ export function orderedByText<V>(): OrderedMap<string, V> {
   return new BTree<string, V>(undefined, compareTexts);
 }
 
-/** The same pairs in key order. This is much faster than setting them one by one, but takes a single long step. */
-export function sortedByText<V>(pairs: ReadonlyMap<string, V>): OrderedMap<string, V> {
-  const keys = [...pairs.keys()].sort();
-  return bulkLoad(keys, keys.map((key) => pairs.get(key)!), NODE_KEYS_MAX, compareTexts) as OrderedMap<
-    string,
-    V
-  >;
+/** A map of keys that are sorted already. This is much faster than setting them one by one, but takes a single long step. */
+export function fromSortedTexts<V>(keys: string[], values: V[]): OrderedMap<string, V> {
+  return bulkLoad(keys, values, NODE_KEYS_MAX, compareTexts) as OrderedMap<string, V>;
 }

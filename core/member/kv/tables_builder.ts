@@ -11,6 +11,7 @@ import type { ChangeNumber } from "./record_page.ts";
 import type { LeaseId } from "./requests.ts";
 import { RevisionLog } from "./revision_log.ts";
 import type { KvTables } from "./tables.ts";
+import { UnsortedKeys } from "./unsorted_keys.ts";
 
 /** What a store holds beside its changes. */
 export interface HistoryHead {
@@ -27,15 +28,19 @@ export const STEP_RECORDS = 4_096;
 export class TablesBuilder {
   readonly #log = new RevisionLog();
   /** Keys are sorted once, at the end, which takes less time than to keep them in order. */
-  readonly #newest = new Map<KeyText, ChangeNumber>();
+  readonly #newest: Map<KeyText, ChangeNumber> | UnsortedKeys;
   readonly #keys: KeyText[] = [];
   /** The leases of the present versions. */
   readonly #leased = new Map<KeyText, LeaseId>();
   #last: { readonly modRevision: Revision; readonly sub: number } = { modRevision: 0, sub: 0 };
   readonly #compactRevision: Revision;
 
-  /** @param compactRevision where deletions may have outlived what they deleted. */
-  constructor(compactRevision: Revision) {
+  /**
+   * @param compactRevision where deletions may have outlived what they deleted.
+   * @param unsorted for recovery: the keys stay in it, see `KeyIndex.unsorted`.
+   */
+  constructor(compactRevision: Revision, unsorted: UnsortedKeys | null = null) {
+    this.#newest = unsorted ?? new Map();
     this.#compactRevision = compactRevision;
   }
 
@@ -65,14 +70,8 @@ export class TablesBuilder {
     return null;
   }
 
-  /**
-   * @param sortsLater see `KeyIndex.unsorted`.
-   * @returns the tables, or why they are impossible.
-   */
-  *finish(
-    { leases: granted, revision, compactRevision }: HistoryHead,
-    sortsLater = false,
-  ): Steps<KvTables | string> {
+  /** @returns the tables, or why they are impossible. */
+  *finish({ leases: granted, revision, compactRevision }: HistoryHead): Steps<KvTables | string> {
     const pace = new Pace(STEP_RECORDS);
     const last = this.#last.modRevision;
     if (last > revision) return `its record at revision ${last} is after its newest, ${revision}`;
@@ -87,7 +86,9 @@ export class TablesBuilder {
       leases.attach(lease, key);
       if (pace.spend(1)) yield* pace.rest();
     }
-    const index = sortsLater ? KeyIndex.unsorted(this.#newest) : yield* this.#sortedIndex(pace);
+    const index = this.#newest instanceof UnsortedKeys
+      ? KeyIndex.unsorted(this.#newest)
+      : yield* this.#sortedIndex(pace);
     return { index, log: this.#log, leases, revision, compactRevision, compaction: null };
   }
 
