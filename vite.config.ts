@@ -13,6 +13,7 @@ import { addressWhenBundled } from "./web/vite_plugin.ts";
 export default defineConfig({
   root: "web",
   base: "./",
+  // The plugins import the core only when they need it, so that `deno task play` starts sooner.
   plugins: [
     svelte({ configFile: false }),
     lessons(),
@@ -28,6 +29,8 @@ export default defineConfig({
   experimental: { bundledDev: true },
   // Otherwise Svelte would be prepared for a server that renders pages, for seconds at the first start.
   environments: { ssr: { optimizeDeps: { exclude: ["svelte"] } } },
+  // Otherwise Vite searches for a PostCSS configuration at each start.
+  css: { postcss: {} },
   // A member is a module worker: it shares the page's own modules.
   worker: { format: "es" },
   build: {

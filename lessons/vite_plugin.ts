@@ -4,31 +4,32 @@
 
 import type { Plugin } from "vite";
 import { LANGUAGES } from "#core/base/language.ts";
-import { essayQuestions, lessonFiles, LESSONS_FOLDER, lessonSlugs, readCourse } from "./course.ts";
 
 export function lessons(): Plugin {
   return {
     name: "lessons",
     resolveId: (id) => (id === "virtual:lessons" || id === "virtual:essay" ? `\0${id}` : undefined),
-    load(id) {
+    async load(id) {
+      if (id !== "\0virtual:essay" && id !== "\0virtual:lessons") return;
+      const { essayQuestions, lessonFiles, LESSONS_FOLDER, lessonSlugs } = await import("./course.ts");
       if (id === "\0virtual:essay") {
         for (const language of LANGUAGES) this.addWatchFile(`${LESSONS_FOLDER}essay/${language}.md`);
         return `export const questions = ${JSON.stringify(essayQuestions())};`;
       }
-      if (id !== "\0virtual:lessons") return;
       this.addWatchFile(`${LESSONS_FOLDER}glossary.md`);
       for (const slug of lessonSlugs()) {
         for (const file of Object.keys(lessonFiles(slug))) {
           this.addWatchFile(`${LESSONS_FOLDER}${slug}/${file}`);
         }
       }
-      return courseModule();
+      return await courseModule();
     },
   };
 }
 
 /** @throws Error that names every mistake by file and line. */
-export function courseModule(): string {
+export async function courseModule(): Promise<string> {
+  const { readCourse } = await import("./course.ts");
   const { glossary, lessons, problems } = readCourse();
   if (problems.length > 0) {
     const lines = problems.map(({ file, line, message }) => `lessons/${file}:${line}: ${message}`);

@@ -1,15 +1,6 @@
 // The exercises of "Write Raft" as one module of the page: `import("virtual:write-raft")`. Their answers stay out.
 
 import type { Plugin } from "vite";
-import { EXERCISE_FILES } from "#core/teaching/write_raft/exercise_files.ts";
-import {
-  exerciseFolders,
-  EXERCISES_FOLDER,
-  readExercises,
-  readMistakes,
-  readWhole,
-  WHOLE_FILES,
-} from "./exercises.ts";
 
 const NAME = "virtual:write-raft";
 const RESOLVED = `\0${NAME}`;
@@ -18,8 +9,11 @@ export function writeRaft(): Plugin {
   return {
     name: "write-raft",
     resolveId: (id) => (id === NAME ? RESOLVED : undefined),
-    load(id) {
+    async load(id) {
       if (id !== RESOLVED) return;
+      const { EXERCISE_FILES } = await import("#core/teaching/write_raft/exercise_files.ts");
+      const { exerciseFolders, EXERCISES_FOLDER, readExercises, readMistakes, readWhole, WHOLE_FILES } =
+        await import("./exercises.ts");
       this.addWatchFile(`${EXERCISES_FOLDER}mistakes.json`);
       for (const folder of exerciseFolders()) {
         for (const file of EXERCISE_FILES) this.addWatchFile(`${EXERCISES_FOLDER}${folder}/${file}`);

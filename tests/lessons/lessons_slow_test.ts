@@ -217,7 +217,7 @@ Deno.test("the lesson about tolerance contains the table of the tutorials", () =
 
 Deno.test("the page's module contains the same course", async () => {
   const module: { course: unknown } = await import(
-    `data:text/javascript,${encodeURIComponent(courseModule())}`
+    `data:text/javascript,${encodeURIComponent(await courseModule())}`
   );
 
   assert.deepEqual(

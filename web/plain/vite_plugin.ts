@@ -4,9 +4,8 @@
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { Buffer } from "node:buffer";
 import { readdir } from "node:fs/promises";
-import { extname, resolve } from "node:path";
+import { basename, extname, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin, type ResolvedConfig, type Rolldown } from "vite";
-import { LESSONS_FOLDER, readCourse, readEssays } from "#lessons/course.ts";
 import type { Assets, renderPages } from "./render.ts";
 
 const PLAIN_PATH =
@@ -24,7 +23,7 @@ export function plainPages(): Plugin {
     configResolved: (resolved) => void (config = resolved),
     async generateBundle() {
       // The tests build other roots with the same configuration.
-      if (config.command !== "build" || resolve(config.root) !== resolve(LESSONS_FOLDER, "../web")) return;
+      if (config.command !== "build" || basename(config.root) !== "web") return;
       for (const [fileName, source] of await plainFiles(config)) {
         this.emitFile({ type: "asset", fileName, source });
       }
@@ -37,7 +36,9 @@ export function plainPages(): Plugin {
         if (!/[./]/.test(path.slice(-4))) {
           return void response.writeHead(302, { Location: `/${path}/` }).end();
         }
-        if (files === null) watcher.add([config.root, LESSONS_FOLDER]).once("change", () => (files = null));
+        if (files === null) {
+          watcher.add([config.root, resolve(config.root, "../lessons")]).once("change", () => (files = null));
+        }
         (files ??= plainFiles(config)).then((built) => {
           const text = built.get(path.replace(/\/$/, "/index.html"));
           if (text === undefined) return next();
@@ -61,6 +62,7 @@ async function plainFiles(config: ResolvedConfig): Promise<Map<string, string>> 
   const assets: Assets = { script: script!, style: { path: style!, text: client.get(style!)! }, previews };
   const code = Buffer.from(`${[...server.values()][0]}\n//# sourceURL=render.js`).toString("base64");
   const renderer: { renderPages: typeof renderPages } = await import(`data:text/javascript;base64,${code}`);
+  const { readCourse, readEssays } = await import("#lessons/course.ts");
   const content = { ...readCourse(), essays: readEssays(), labels: readEssays("pages_") };
   return new Map([...client, ...renderer.renderPages(content, assets)]);
 }
