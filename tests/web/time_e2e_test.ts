@@ -246,7 +246,8 @@ browserTest(
   "a live cluster is shared in a short link in its current state, and the whole session in a file",
   "site",
   async ({ page }) => {
-    await lived(page);
+    // The file repeats the actions in the simulator, where split votes can make the election take longer than the live one.
+    await lived(page, { marginMs: 1_500 });
     await page.evaluate(() => flotilla.pauseClock());
     const members = () =>
       flotilla.members().map(({ name, role, term, lastIndex, hash }) =>
@@ -276,8 +277,8 @@ browserTest(
       await other.locator("input[type=file]").setInputFiles(await download.path());
       await other.waitForFunction(() => flotilla.run().letter === "C");
       // The file includes the past: the crash is an event on the time bar.
-      const keys = await other.evaluate(() => flotilla.members().some(({ revision }) => revision === 4));
-      assert.ok(keys, "the three writes were done again");
+      const revisions = await other.evaluate(() => flotilla.members().map(({ revision }) => revision));
+      assert.equal(Math.max(...revisions), 4, `the three writes were done again: ${revisions}`);
       await other.evaluate(() => flotilla.lookAt(flotilla.run().nowMs - 1_000));
     } finally {
       await stranger.close();
@@ -285,8 +286,15 @@ browserTest(
   },
 );
 
-/** A cluster that has written, lost its leader and elected another; returns a moment with a leader, soon after the start. */
-async function lived(page: Page): Promise<{ atMs: number }> {
+/**
+ * A cluster that has written, lost its leader and elected another; returns a moment with a leader, soon after the start.
+ * @param marginMs the cluster's time that passes before and after the last write.
+ */
+async function lived(page: Page, { marginMs = 0 } = {}): Promise<{ atMs: number }> {
+  const letTimePass = async () => {
+    const untilMs = await page.evaluate(() => flotilla.run().nowMs) + marginMs;
+    if (marginMs > 0) await page.waitForFunction((untilMs) => flotilla.run().nowMs >= untilMs, untilMs);
+  };
   await page.locator("[data-role=leader]").first().waitFor();
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
@@ -296,8 +304,10 @@ async function lived(page: Page): Promise<{ atMs: number }> {
   const atMs = await page.evaluate(() => flotilla.run().nowMs);
   const leader = await page.evaluate(() => flotilla.leader()!);
   await page.evaluate((name) => flotilla.crash(name), leader);
+  await letTimePass();
   await page.waitForFunction((name) => ![null, name].includes(flotilla.leader()), leader);
   await page.evaluate(() => flotilla.put("x", "3"));
+  await letTimePass();
   await quiet(page, { entryCount: 12, writeCount: 3 });
   return { atMs };
 }
