@@ -20,7 +20,7 @@ export class UnsortedKeys {
   /** Pairs of a hash and a place in `keys`, counted from 1. Open addressing; at most half of them are used. */
   #slots = new Int32Array(32);
 
-  /** @param seed is not known to clients, who could otherwise choose keys that collide. */
+  /** @param seed varies the hash function, which makes hash flooding with chosen keys harder. */
   constructor(seed: number) {
     this.#seed = seed;
   }
