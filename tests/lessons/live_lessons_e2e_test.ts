@@ -19,6 +19,8 @@ const { lessons } = readCourse();
 /** The number of tests, so that none takes minutes, and of tabs at a time in each. */
 const GROUP_COUNT = 3;
 const TAB_COUNT = 3;
+/** Less than a whole test may take, so that a step that hangs says where. */
+const STEP_MS_MAX = 180_000;
 
 /**
  * The others have no members of their own in the tab, or members that follow the paper to the letter, which only the simulator
@@ -239,9 +241,16 @@ async function play(page: Page, lesson: Lesson): Promise<void> {
     const name = `${lesson.slug} ${id}`;
     const instead = OTHERWISE[name]?.commands ?? null;
     const step = await page.evaluate(
-      ([place, text]) => harness.lesson!.play(place, text),
-      [place, instead && textOf(instead)] as const,
+      ([place, text, limitMs]) =>
+        Promise.race([
+          harness.lesson!.play(place, text),
+          new Promise<string>((resolve) =>
+            setTimeout(() => resolve(harness.lesson!.transcript.join("\n")), limitMs)
+          ),
+        ]),
+      [place, instead && textOf(instead), STEP_MS_MAX] as const,
     );
+    assert.ok(typeof step !== "string", `${name} hangs after:\n${step}`);
     const isReload = conditions.some(({ words }) => words.join(" ") === "deed page reloaded");
     const { unmet, impossibleMet } = isReload ? await comeBack(page, lesson) : step;
 

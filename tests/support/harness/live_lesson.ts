@@ -17,6 +17,7 @@ import {
   parseScenario,
   ScenarioRunner,
   type ScenarioStep,
+  type Wait,
 } from "#core/teaching/lessons/mod.ts";
 import type { ClusterHost } from "#workers/browser/cluster_host.ts";
 import { LiveRun } from "./live_run.ts";
@@ -30,6 +31,8 @@ const TRIED_COUNT_MAX = 4;
 /** If a cluster takes longer than this to start, in real milliseconds, its clock runs proportionally slower from then on. */
 const START_MS = 1_000;
 const PACE_MIN = 0.1;
+/** The result of `holds` where another member won an election than the script needs: its remaining commands are pointless. */
+const GAVE_UP = "gave up";
 /** An entry that changes nothing. */
 const NOTHING = deleteRangeRequest({ key: utf8("nothing") });
 
@@ -54,6 +57,8 @@ export class LiveLesson {
   #revisionShift = 0;
   /** Virtual seconds per real second: 1, unless the machine is too busy to keep the members' timers. */
   #pace = 1;
+  /** The slow motion that the last `speed` command asked for. */
+  #speed = 1;
 
   /** @param progress of the same lesson before the tab was reloaded. */
   constructor(cluster: ClusterHost, lesson: Lesson, progress?: LessonProgress) {
@@ -97,7 +102,7 @@ export class LiveLesson {
     for (const { id, right } of step.predictions) this.#run.commit(id, right);
     const metBefore = this.#run.checklist().filter(({ met }) => met).map(({ id }) => id);
     isAsWritten &&= await this.#playAll(solution);
-    if (isAsWritten) await this.#live?.wait({ done: () => this.#isDone(place), limitMs: PATIENCE_MS });
+    if (isAsWritten) await this.#wait({ done: () => this.#isDone(place), limitMs: PATIENCE_MS });
     return { metBefore, ...this.#outcome() };
   }
 
@@ -119,6 +124,11 @@ export class LiveLesson {
       await this.#playAll(this.#lesson.steps[at]!.setUp);
       await this.#playAll(this.#solutions[at]!);
     }
+  }
+
+  /** What the current step has done so far. */
+  get transcript(): readonly string[] {
+    return this.#transcript;
   }
 
   /** Records an action of the reader. */
@@ -152,6 +162,7 @@ export class LiveLesson {
       // does.
       if (!isRefused(said) || !/^(ok|members|compacted|lease)/.test(expected)) break;
     }
+    if (said === GAVE_UP) return false;
     const [here, there] = [revisionIn(said), revisionIn(expected)];
     if (here !== null && there !== null) this.#revisionShift = here - there;
     await this.#handOver(command, expected);
@@ -203,7 +214,8 @@ export class LiveLesson {
         if (word === "page") return "told by whoever can reload the tab";
         break;
       case "speed":
-        this.#cluster.speed(Number(word) * this.#pace);
+        this.#speed = Number(word);
+        this.#cluster.speed(this.#speed * this.#pace);
         return "ok";
       case "fill":
         return await this.#fill(Number(word));
@@ -214,7 +226,7 @@ export class LiveLesson {
     }
     const steps = this.#runner.steps(command);
     let step = steps.next();
-    while (!step.done) step = steps.next(await this.#live!.wait(step.value));
+    while (!step.done) step = steps.next(await this.#wait(step.value));
     const refusals = await this.#live?.settled() ?? [];
     return refusals.length > 0 ? `nothing done: ${refusals.join("; ")}` : step.value;
   }
@@ -224,7 +236,13 @@ export class LiveLesson {
     const { sim, names } = this.#runner.cluster!;
     const found = names.resolve(name);
     const isHeld = () => "id" in found && (sim.view(found.id)?.durableIndex ?? 0) >= index;
-    return await this.#live!.wait({ done: isHeld, limitMs: PATIENCE_MS }) ? "ok" : "gave up";
+    return await this.#wait({ done: isHeld, limitMs: PATIENCE_MS }) ? "ok" : GAVE_UP;
+  }
+
+  /** A wait for something that never happens takes no longer in slow motion than at full speed. */
+  async #wait({ done, limitMs }: Wait): Promise<boolean> {
+    return await this.#live?.wait({ done, limitMs: done === null ? limitMs : limitMs * this.#speed }) ??
+      false;
   }
 
   async #startOver(command: ParsedCommand): Promise<void> {
@@ -239,6 +257,7 @@ export class LiveLesson {
     });
     await this.#allStarted();
     this.#pace = Math.max(PACE_MIN, Math.min(1, START_MS / (performance.now() - beganAtMs)));
+    this.#speed = 1;
     this.#cluster.speed(this.#pace);
     this.#revisionShift = 0;
     this.#transcript.push(`at a pace of ${this.#pace.toFixed(2)}:`);
@@ -272,7 +291,7 @@ export class LiveLesson {
       );
       // On a busy machine some requests time out; the missing entries are requested again.
       await Promise.allSettled(requests);
-      const isThere = await this.#live!.wait({ done: () => lastIndex() >= nextIndex, limitMs: PATIENCE_MS });
+      const isThere = await this.#wait({ done: () => lastIndex() >= nextIndex, limitMs: PATIENCE_MS });
       if (!isThere && ++lostCount === ASKED_COUNT_MAX) return `gave up at ${lastIndex()} entries`;
     }
     return `the log has ${lastIndex()} entries`;
