@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The room "Lab logs": a program's log becomes a cluster, and its contradictions lead to their moments.
+// The room "Log analysis": a program's log becomes a cluster, and its contradictions lead to their moments.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";

@@ -25,7 +25,7 @@ browserTest(
     await page.setViewportSize({ width: 1366, height: 768 });
     await open(page, url, "");
     const field = page.getByLabel("Members per site");
-    assert.equal(await cells(page, "site:A"), "stop can lose writes");
+    assert.equal(await cells(page, "site:A"), "stop risks data loss");
     assert.equal(await cells(page, "site:A", "compared"), "continue – 30 30 0");
     const bottom = await page.locator(".notes").evaluate((notes) => notes.getBoundingClientRect().bottom);
     assert.ok(bottom <= 768, `both tables and their notes fit a laptop screen: ${bottom}`);

@@ -132,12 +132,16 @@ Deno.test("the verdict says what stops writes, in both languages", () => {
   for (
     const [text, english, chinese] of [
       ["2", /^Stops if either voter fails\. 2 voters tolerate no more/, /任一投票成员/],
-      ["3", /any one member, but not of the whole site/, /不能失去整个站点/],
-      ["3+2", /any two members, but not of site A\. Site A can commit alone/, /不能失去站点 A/],
+      ["3", /Any one member can fail, but losing the whole site stops/, /不能失去整个站点/],
+      [
+        "3+2",
+        /Any two members can fail, but losing site A stops writes\. Site A is a quorum by itself/,
+        /不能失去站点 A/,
+      ],
       ["2+2", /^Stops if either site A or site B fails\. In return/, /两个站点都有副本/],
       ["3+1L", /learner in B does not vote/, /B 的 learner/],
-      ["2+2+1", /any one site, or any two members\. If site A or B fails, .* 30 ms/, /至少需要 30 ms/],
-      ["3+3+3", /any one site plus one member, or any four members/, /加 1 个成员/],
+      ["2+2+1", /any two members, or any one site\. If site A or B fails, .* 30 ms/, /至少需要 30 ms/],
+      ["3+3+3", /any four members, or any one site plus one member/, /加 1 个成员/],
     ] as const
   ) {
     assert.match(Object.values(verdictOf(read(text), TOLERANCE_EN)).join(" "), english);

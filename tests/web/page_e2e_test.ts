@@ -22,7 +22,7 @@ browserTest(
     await assertShown(() => page.locator("h2").innerText(), /cluster, running/);
     // What a small laptop's browser leaves of its screen.
     await page.setViewportSize({ width: 1366, height: 625 });
-    const countdown = page.getByText("crashes automatically");
+    const countdown = page.getByText("crash automatically");
     await page.waitForFunction(() => innerHeight === 625);
     const bottom = await countdown.evaluate((line) => line.getBoundingClientRect().bottom);
     const edge = await countdown.evaluate((line) => line.closest("main")!.getBoundingClientRect().bottom);

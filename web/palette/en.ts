@@ -24,7 +24,7 @@ export const paletteEn = {
     lab: "Sizing and fault tolerance",
     attach: "Attach a running cluster",
     write: "Write Raft yourself",
-    logs: "Lab logs: see your program's log as a cluster",
+    logs: "Log analysis: see your program's log as a cluster",
     gallery: "Raft bug gallery: what breaks without each rule",
     moments: "Classic scenarios",
     possible: "Can this happen? Questions for an exam",

@@ -23,7 +23,7 @@ export const paletteZh: PaletteStrings = {
     lab: "集群规模",
     attach: "连接正在运行的集群",
     write: "自己写 Raft",
-    logs: "实验日志：把程序的日志看作集群",
+    logs: "日志分析：把程序的日志看作集群",
     gallery: "Raft 错误实现：拿掉一条规则",
     moments: "经典场景",
     play: "当一回成员：一个人玩，或全班用手机一起玩",

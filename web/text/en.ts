@@ -61,7 +61,7 @@ export const en = {
       incidents: "Incidents",
       gallery: "Raft bug gallery",
       write: "Write Raft",
-      logs: "Lab logs",
+      logs: "Log analysis",
       setup: "Set up",
       attach: "Attach",
       lab: "Sizing",
@@ -402,7 +402,7 @@ export const en = {
     leads: (size: number, name: string) =>
       `${Word(size)} members, each with its own log. The leader, ${name}, sends heartbeats to the others.`,
     crash: "Crash the leader",
-    countdown: (name: string, seconds: number) => `${name} crashes automatically in ${seconds} s`,
+    countdown: (name: string, seconds: number) => `${name} will crash automatically in ${seconds} s`,
     skip: "Skip the intro",
     partition: "Cause a partition",
     gone: ["The leader is gone.", "The cluster is not."] as readonly string[],
@@ -431,7 +431,7 @@ export const en = {
       open: "Open",
     },
     notes: {
-      heartbeat: ["Heartbeats travel here.", "They prevent new elections."],
+      heartbeat: ["Heartbeats.", "They reset the election timers."],
       timer: (name: string) => ["Election timer.", "If this ring runs out,", `${name} starts an election.`],
       term: (
         number: number,

@@ -59,7 +59,7 @@ export const zh: Strings = {
       incidents: "故障演练",
       gallery: "Raft 错误实现",
       write: "自己写 Raft",
-      logs: "实验日志",
+      logs: "日志分析",
       setup: "搭建集群",
       attach: "连接集群",
       lab: "集群规模",
@@ -394,7 +394,7 @@ export const zh: Strings = {
       open: "打开",
     },
     notes: {
-      heartbeat: ["心跳从这里经过。", "每次都填满计时环。"],
+      heartbeat: ["心跳。", "它会重置选举计时器。"],
       timer: (name) => ["剩下的时间。", `到期后，${name}`, "发起选举。"],
       term: (number) => [`任期 ${number}。`, "换了领导者，", "就换任期和颜色。"],
     },

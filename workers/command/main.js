@@ -15,14 +15,14 @@ import { runTask, TASKS } from "./tasks.js";
 /** @type {Readonly<Record<string, Subcommand>>} */
 const SUBCOMMANDS = {
   play: {
-    about: "open the playground in the browser (the default)",
+    about: "open the web UI (the default subcommand)",
     run: withHelp(PLAY, play),
   },
   class: {
     about: "host a classroom game: each student plays one Raft member on a phone",
     run: withHelp(CLASS, runClass),
   },
-  site: { about: "export the playground as a static website", run: withHelp(WRITE_SITE, writeSite) },
+  site: { about: "export the web UI as static files, for hosting", run: withHelp(WRITE_SITE, writeSite) },
   ...Object.fromEntries(
     Object.entries(TASKS).map(([name, about]) => [name, {
       about,

@@ -1,4 +1,4 @@
-// Notes as the lines of JSON that `logs` and the room Lab logs read: docs/logs.md.
+// Notes as the lines of JSON that `logs` and the room Log analysis read: docs/logs.md.
 
 import type { MessageKind } from "../../member/raft/message.ts";
 import { entryAt, type NotedLog } from "../logs/note.ts";

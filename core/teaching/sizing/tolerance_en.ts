@@ -42,7 +42,7 @@ export const TOLERANCE_EN = {
   moreTolerated: "Further failures tolerated",
   forcedRestart: "If you force a new cluster",
   risks: {
-    "can-lose": "can lose writes",
+    "can-lose": "risks data loss",
     "copy-survives": "a copy survives*",
     "one-side": "one side only*",
     "backup-only": "backup only",
@@ -53,18 +53,18 @@ export const TOLERANCE_EN = {
     latency: [
       "Latency",
       " is the network time to commit a write. A range gives the best and worst case. A dash means that no " +
-      "leader in that site could commit. If the leader fails, writes pause for an election (1 to 2 s by " +
-      "default). Members cut off from the leader cannot serve writes.",
+      "leader in that site could commit. Writes also pause for 1 to 2 s whenever a new leader must be " +
+      "elected. Members cut off from the leader cannot serve writes.",
     ],
     forced: [
       "Forcing a new cluster",
       " (--force-new-cluster) turns one survivor into a single-member cluster. Wipe the other members " +
-      "before restarting them, or they may form a second cluster (split brain).",
+      "before you restart them, so that they cannot revive the old cluster.",
     ],
     canLose: [
-      "Can lose writes:",
-      " a majority failed, and some acknowledged writes may exist only on those members. Forcing a new " +
-      "cluster loses these writes. To keep them, wait for the failed members to recover.",
+      "Risks data loss:",
+      " a majority has failed, so some committed writes may be missing from every survivor. " +
+      "To keep those writes, repair the failed members instead of forcing a new cluster.",
     ],
     newest: [
       "* Force only the survivor with the most up-to-date log.",
@@ -77,17 +77,18 @@ export const TOLERANCE_EN = {
       voters === 1 ? "Stops if its only voter fails." : "Stops if either voter fails.",
     stopsWithEither: (names: readonly string[]) => `Stops if either site ${names.join(" or site ")} fails.`,
     oneSite: (members: number) =>
-      `Survives the loss of any ${counted(members, "member")}, but not of the whole site.`,
+      `Any ${counted(members, "member")} can fail, but losing the whole site stops writes.`,
     notSite: (members: number, name: string) =>
-      `Survives the loss of any ${counted(members, "member")}, but not of site ${name}.`,
+      `Any ${counted(members, "member")} can fail, but losing site ${name} stops writes.`,
     anySite: (members: number, besides: number) =>
-      `Survives the loss of any one site${besides > 0 ? ` plus ${counted(besides, "member")}` : ""}, or any ${
-        counted(members, "member")
+      `Survives losing any ${counted(members, "member")}, or any one site${
+        besides > 0 ? ` plus ${counted(besides, "member")}` : ""
       }.`,
   },
   detail: {
     learner: (name: string) => `A learner in ${name} does not vote and cannot take over.`,
-    commitsAlone: (name: string) => `Site ${name} can commit alone, so recent writes may exist only there.`,
+    commitsAlone: (name: string) =>
+      `Site ${name} is a quorum by itself, so recent writes may exist only there.`,
     storedInBoth: "In return, every acknowledged write is stored in both sites.",
     even: (voters: number) => `${voters} voters tolerate no more failures than ${voters - 1}.`,
     slower: (names: readonly string[], ms: number) =>
@@ -99,7 +100,7 @@ export const TOLERANCE_EN = {
   },
   better: {
     nearest: "Suggested placement: ",
-    enough: "Enough for most uses. To survive losing a site plus a member, use  ",
+    enough: "To also survive losing a site plus a member, use ",
     none: "It survives every loss in this table.",
     period: ". ",
     promote: (count: number, names: readonly string[]) =>

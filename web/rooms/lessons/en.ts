@@ -10,7 +10,7 @@ export const learnEn = {
   title: "Watch a cluster, size it, then run a real one",
   lede: "In each lesson you predict what a cluster will do, then try it and find out.",
   progress: (done: number, all: number) => `${done} of ${all}`,
-  kept: "Progress is saved in this browser (Safari deletes it after a week without a visit).",
+  kept: "Progress is saved in this browser. (Safari deletes saved data after a week without a visit.)",
   notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
   saveFile: "Save to a file",
   parts: {
@@ -41,7 +41,7 @@ export const learnEn = {
     moments: "scripted runs, paused at the turning point",
     gallery: "what breaks when a rule is removed",
     play: "answer messages as a Raft member would",
-    possible: "check whether a set of Raft logs is possible",
+    possible: "check whether Raft could produce a given set of logs",
     write: "implement one rule at a time, tested in the page",
     logs: "replay the debug output of your own Raft",
     incidents: "repair a broken cluster with etcdctl",

@@ -1,4 +1,4 @@
-// The texts of the room "Lab logs" in English, loaded with it. `zh.ts` has the same shape.
+// The texts of the room "Log analysis" in English, loaded with it. `zh.ts` has the same shape.
 
 export const logsEn = {
   title: "Check your Raft lab’s log",

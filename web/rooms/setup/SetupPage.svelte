@@ -164,7 +164,7 @@ function fillFrom(name: string): void {
             <button type="button" class="btn" onclick={() => (asked = false)}>{text.keep}</button>
           </div>
         {:else}
-          <button type="button" class="btn primary" onclick={() => (asked = true)}>{text.start(size)}</button>
+          <button type="button" class="btn" onclick={() => (asked = true)}>{text.start(size)}</button>
           <span class="small-label">{text.startNote}</span>
         {/if}
       </div>

@@ -18,11 +18,13 @@ export const setupEn = {
     attach: "Attach to a running cluster",
   },
   subtitle: "To deploy on your own machines, fill in this form. Flotilla and etcd take the same flags.",
-  quorum: (needed: number, size: number) => `Quorum will be ${needed} of ${size}.`,
+  quorum: (needed: number, size: number) => `Quorum is ${needed} of ${size}.`,
   survives: (placement: string) =>
     /^\d$/.test(placement) ? "What does this size survive?" : `What does ${placement} survive?`,
   tolerates: (lost: number) =>
-    lost === 0 ? "It tolerates no failure." : `It tolerates ${lost} ${lost === 1 ? "failure" : "failures"}.`,
+    lost === 0
+      ? "Any failure stops writes."
+      : `The cluster tolerates ${lost} failure${lost === 1 ? "" : "s"}.`,
   filledFrom: "Preset",
   ownForm: "custom",
   tutorials: {

@@ -70,8 +70,8 @@ export const ANSWERS_EN = {
   ],
   learner: [
     "Can a learner in a second site take over?",
-    "No. A learner does not vote, and promoting it needs the quorum that was just lost. It holds a copy for " +
-    "a forced restart, but no write waits for it, so the copy may be behind.",
+    "No. A learner does not vote, and promoting it needs the quorum that was just lost. You can force " +
+    "a new cluster from its copy of the data, but no write waits for it, so that copy may be behind.",
   ],
   replace: [
     "How do I replace a dead member?",

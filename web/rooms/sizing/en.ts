@@ -51,7 +51,7 @@ export const sizingEn = {
       `Simulation: ${placement} loses ${loss[0]!.toLowerCase()}${loss.slice(1)}`,
     loading: "Starting the simulator…",
     failed: (why: string) => `The simulator did not start: ${why}`,
-    terms: "Members and their Raft terms:",
+    terms: "Each circle shows a member’s term.",
     bars: "One bar for each write. Tall bars were acknowledged.",
     commits: (site: string, ms: number) =>
       `The leader in ${site} commits in ${ms === 0 ? "under 1" : ms} ms.`,
@@ -279,9 +279,9 @@ export const sizingEn = {
     inZone: (count: number) => members(count),
     upLabel: "Availability",
     down: (time: string, memberUp: string, siteUp: string) =>
-      `(downtime per year: ${time}), assuming ${memberUp}% uptime per member and ${siteUp}% per site`,
+      `(${time} of downtime per year). This assumes ${memberUp}% uptime for members and ${siteUp}% for sites.`,
     writeLabel: "Write latency",
-    p99: (time: string) => `median and ${time} p99, for the worst leader location`,
+    p99: (time: string) => `(median), ${time} (p99), with the leader in the slowest site`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>

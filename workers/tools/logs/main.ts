@@ -106,7 +106,7 @@ function progressLine(): (share: number) => void {
 async function openPage(file: string): Promise<void> {
   const address = await serveFile(file, "logs");
   if (address === null) {
-    return console.log("\nTo view it as a cluster, drop the file on the Lab logs page.");
+    return console.log("\nTo view it as a cluster, drop the file on the Log analysis page.");
   }
   console.log(`\nAs a cluster: ${address}\nThe address works until you press Ctrl+C.`);
   await untilInterrupted();

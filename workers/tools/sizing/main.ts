@@ -17,7 +17,7 @@ export const SIZING = defineCommand({
   usage: ["[PLACEMENT] [--rtt LIST] [--json]", "PLACEMENT --verify [--etcd PATH]"],
   about:
     `Prints what a cluster survives: for each loss, whether writes continue, at what latency, how many more
-failures it tolerates, and what a forced restart risks. Without PLACEMENT, prints the table for 1 to 9 members.
+failures it tolerates, and the risk of forcing a new cluster. Without PLACEMENT, prints the table for 1 to 9 members.
 PLACEMENT lists the members per site: 2+2+1, or fra=2,ams=2,lon=1 with names. L marks learners: 3+1L has one in a
 second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 sites.`,
   operandsMax: Infinity,
