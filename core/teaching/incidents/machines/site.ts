@@ -4,7 +4,7 @@ import { type MemberId, shortId } from "#core/base/ids.ts";
 import { assert } from "#core/base/assert.ts";
 import { Prng } from "#core/base/prng.ts";
 import type { ClusterAnswer } from "#core/etcd/first_start.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { type Endpoint, parseUrl } from "#core/etcd/urls.ts";
 import type { MemberAddress } from "#core/member/io.ts";
 import type { Frame } from "#core/cluster/sim/frame.ts";
 import type { ClientPlan, ClientSite, Server } from "../clients.ts";
@@ -41,6 +41,8 @@ export class Site implements ClientSite, ClusterView {
   readonly #complaints = new Map<string, number>();
   /** The members that a machine has reached last time, by both their names. */
   readonly #activePeers = new Set<string>();
+  /** Parsing the URL of every message would take a sixth of the time. */
+  readonly #endpoints = new Map<string, Endpoint>();
 
   /** Pairs of machines that do not reach each other. */
   readonly #cuts = new Set<string>();
@@ -211,8 +213,9 @@ export class Site implements ClientSite, ClusterView {
   }
 
   #contact(url: string, from: Machine | null, port: "client" | "peer"): Contact {
-    const endpoint = parseUrl(url);
+    const endpoint = this.#endpoints.get(url) ?? parseUrl(url);
     if ("why" in endpoint) return { kind: "silent" };
+    this.#endpoints.set(url, endpoint);
     const isLocal = ["localhost", "", "0.0.0.0"].includes(endpoint.host) || endpoint.host.startsWith("127.");
     // Machines on one computer have addresses of its loopback.
     const machine = this.machine(endpoint.host) ?? (isLocal ? from : null);
