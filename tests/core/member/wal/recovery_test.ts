@@ -420,3 +420,19 @@ function writeEnds(bytes: Uint8Array): number[] {
 function startOfLastWrite(bytes: Uint8Array): number {
   return writeEnds(bytes).at(-2) ?? 0;
 }
+
+// Data directories of earlier releases have segments of up to eight times today's size.
+Deno.test("a segment above the size limit is recovered whole, and the next write starts a new one", () => {
+  const disk = new Disk(8 * OPTIONS.segmentBytesMax);
+  disk.append({ hardState: hardState(1, 0), entries: entriesOf(1, 50, 1) });
+  const [large] = segmentFiles(disk.image);
+  assert.ok(disk.image.get(large!)!.length > 4 * OPTIONS.segmentBytesMax);
+
+  const found = recovered(disk.image);
+  assert.deepEqual(keptOf(found), disk.kept);
+  disk.writer = found.writer;
+  disk.append({ entries: [entry(51, 1)] });
+
+  assert.equal(segmentFiles(disk.image).length, 2);
+  assert.deepEqual(keptOf(recovered(disk.image)), disk.kept);
+});
