@@ -135,7 +135,7 @@ Deno.test("the verdict says what stops writes, in both languages", () => {
       ["3", /Any one member can fail, but losing the whole site stops/, /不能失去整个站点/],
       [
         "3+2",
-        /Any two members can fail, but losing site A stops writes\. Site A is a quorum by itself/,
+        /Any two members can fail, but losing site A stops writes\. Site A holds a majority/,
         /不能失去站点 A/,
       ],
       ["2+2", /^Stops if either site A or site B fails\. In return/, /两个站点都有副本/],

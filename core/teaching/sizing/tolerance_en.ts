@@ -53,8 +53,12 @@ export const TOLERANCE_EN = {
     latency: [
       "Latency",
       " is the network time to commit a write. A range gives the best and worst case. A dash means that no " +
-      "leader in that site could commit. Writes also pause for 1 to 2 s whenever a new leader must be " +
-      "elected. Members cut off from the leader cannot serve writes.",
+      "leader in that site could commit.",
+    ],
+    writes: [
+      "Writes continue",
+      " as long as a quorum is left. Losing the leader causes a pause of 1 to 2 s for an election. " +
+      "Clients must use a member that can reach the leader.",
     ],
     forced: [
       "Forcing a new cluster",
@@ -87,8 +91,7 @@ export const TOLERANCE_EN = {
   },
   detail: {
     learner: (name: string) => `A learner in ${name} does not vote and cannot take over.`,
-    commitsAlone: (name: string) =>
-      `Site ${name} is a quorum by itself, so recent writes may exist only there.`,
+    commitsAlone: (name: string) => `Site ${name} holds a majority, so recent writes may exist only there.`,
     storedInBoth: "In return, every acknowledged write is stored in both sites.",
     even: (voters: number) => `${voters} voters tolerate no more failures than ${voters - 1}.`,
     slower: (names: readonly string[], ms: number) =>

@@ -52,6 +52,7 @@ export function notesFor(rows: readonly ToleranceRow[], { notes }: ToleranceStri
   const has = (risk: ToleranceRow["forcedRestart"]) =>
     rows.some(({ forcedRestart }) => forcedRestart === risk);
   return [
+    notes.writes,
     notes.latency,
     ...(rows.some(({ writes }) => !writes) ? [notes.forced] : []),
     ...(has("can-lose") ? [notes.canLose] : []),

@@ -24,7 +24,7 @@ export const sizingEn = {
     learnerHint: "(L: learner)",
     nearest: "Suggested placement",
     compared: "Compared with",
-    typeAnother: "or type your own",
+    typeAnother: "(editable)",
     compareHint: "Type a second placement to compare.",
     unpin: "Stop comparing with this placement",
     voter: "Voter",
@@ -281,7 +281,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(${time} of downtime per year). This assumes ${memberUp}% uptime for members and ${siteUp}% for sites.`,
     writeLabel: "Write latency",
-    p99: (time: string) => `(median), ${time} (p99), with the leader in the slowest site`,
+    p99: (time: string) => `(median), ${time} (p99). This assumes the worst site for the leader.`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
