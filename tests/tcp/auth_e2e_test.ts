@@ -9,6 +9,8 @@ import { aloneFlags, withBench } from "../support/tools.ts";
 import { withCluster } from "../support/test_cluster.ts";
 
 const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
+/** For tests that log in many times. The default cost takes 64 times as long. */
+const CHEAP_HASHES = ["--bcrypt-cost", "4"];
 
 /** One command a line. A prefix such as "ann:" stands for --user; quotes do not matter here. */
 const SCRIPT = `
@@ -88,8 +90,8 @@ user list
 `.trim().split("\n");
 
 etcdTest("users, roles and permissions are answered by every member as by a real etcd", async (directory) => {
-  await using etcd = await new RealEtcd("real", `${directory}/etcd`).start();
-  await withCluster(freePorts(3), { extra: BRISK }, async (cluster) => {
+  await using etcd = await new RealEtcd("real", `${directory}/etcd`).start(...CHEAP_HASHES);
+  await withCluster(freePorts(3), { extra: [...BRISK, ...CHEAP_HASHES] }, async (cluster) => {
     for (const [at, line] of SCRIPT.entries()) {
       const [theirs, own] = await Promise.all([
         run(etcd.endpoint, line),
@@ -182,7 +184,7 @@ etcdTest(
 );
 
 Deno.test("a token of one member is valid at another that is behind, and a watch needs permission for its keys", async () => {
-  await withCluster(freePorts(3), { extra: BRISK }, async ({ endpoints }) => {
+  await withCluster(freePorts(3), { extra: [...BRISK, ...CHEAP_HASHES] }, async ({ endpoints }) => {
     const root = async (path: string, body: object) => void await json(endpoints[0]!, path, body);
     await root("auth/user/add", { name: "root", password: "rootpw" });
     await root("auth/user/grant", { user: "root", role: "root" });
