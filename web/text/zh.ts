@@ -395,8 +395,8 @@ export const zh: Strings = {
     },
     notes: {
       heartbeat: ["心跳。", "它会重置选举计时器。"],
-      timer: (name) => ["剩下的时间。", `到期后，${name}`, "发起选举。"],
-      term: (number) => [`任期 ${number}。`, "换了领导者，", "就换任期和颜色。"],
+      timer: (name) => ["选举计时器。", `到期后，${name}`, "发起选举。"],
+      term: (number) => [`任期 ${number}。`, "每次选举开始新任期，", "颜色也随之改变。"],
     },
     now: (slowdown) => slowdown === 1 ? "现在，真实速度" : `现在，放慢 ${slowdown} 倍`,
   },
