@@ -99,6 +99,22 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
   );
 }
 
+browserTest(
+  "in the list of lessons no text lies on another, also in its narrowest columns",
+  "room",
+  async ({ page, url }) => {
+    for (const language of ["en", "zh"]) {
+      await page.goto(`${url}?lang=${language}#/learn`);
+      await page.locator("[data-lesson-row]").first().waitFor();
+      for (const width of [1100, 1280]) {
+        await page.setViewportSize({ width, height: 800 });
+
+        assert.deepEqual(await faultsNow(page), [], `${language} at ${width}`);
+      }
+    }
+  },
+);
+
 browserTest("on a phone an overlay closes when another page opens", "site", async ({ page }) => {
   await page.setViewportSize(PHONE);
   await page.locator("[data-role=leader]").waitFor();

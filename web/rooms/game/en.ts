@@ -231,7 +231,7 @@ const BROKEN: Readonly<Record<BrokenInvariant, string>> = {
 
 export const playEn = {
   title: "Be a member",
-  youAre: (name: string) => `You are ${name}, one of five. Correct Raft plays the others.`,
+  youAre: (name: string) => `You are ${name}, one of five members. The others follow the rules.`,
   primer: [
     "Five servers, the members, keep the same list of writes: the log. They elect a leader for a term, and terms are numbered.",
     "The leader sends each write to the others, commits it and acknowledges it to the client. Raft guarantees that an acknowledged write is never lost.",

@@ -129,6 +129,7 @@ header {
   gap: var(--s-8) var(--s-40);
 }
 .progress {
+  max-width: 26em;
   align-self: end;
   text-align: right;
 }

@@ -67,7 +67,7 @@ const EXAMPLES = [[1, 1, 1], [3, 2], [2, 2, 1]];
 }
 @media (min-width: 1100px) {
   .glimpse {
-    height: 128px;
+    min-height: 128px;
   }
 }
 </style>

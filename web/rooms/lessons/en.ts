@@ -33,9 +33,7 @@ export const learnEn = {
   },
   exampleColumns: ["Members per site", "Quorum", "Survives losing"],
   mayFail: (members: number, isAnySite: boolean) =>
-    `${members} member${members === 1 ? "" : "s"}, ${
-      isAnySite ? "or any one site" : "but not the larger site"
-    }`,
+    `${members} member${members === 1 ? "" : "s"}, ${isAnySite ? "or any one site" : "but not site A"}`,
   attach: "Attach to a running cluster",
   roomNotes: {
     moments: "scripted runs, paused at the turning point",

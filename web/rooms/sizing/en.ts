@@ -221,7 +221,7 @@ export const sizingEn = {
   chartLabel: (title: string, values: string) => `${title} By size: ${values}.`,
 
   planner: {
-    link: "Get a recommendation",
+    link: "Recommend a size",
     title: "How many members do you need?",
     lede: "Answer four questions to get a recommended size, placement and timeouts.",
     survive: "Which failure must the cluster survive?",
