@@ -98,7 +98,7 @@ export const setupEn = {
   kindNotes: {
     certificates:
       "Run this once, on any machine. It creates a development CA, and certificates for each member and for clients.",
-    commands: "Generated from your settings. Run each command on the machine that it names.",
+    commands: "Generated from your settings. Each command is for one machine.",
     units:
       "Copy each file to /etc/systemd/system/etcd.service on its machine, then run systemctl enable --now etcd.",
     procfile: "All members on one machine: goreman -f Procfile start, or deno task cluster start.",

@@ -281,7 +281,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(${time} of downtime per year). This assumes ${memberUp}% uptime for members and ${siteUp}% for sites.`,
     writeLabel: "Write latency",
-    p99: (time: string) => `(median), ${time} (p99). This assumes the worst site for the leader.`,
+    p99: (time: string) => `(median), ${time} (p99). A better-placed leader can be faster.`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
