@@ -239,7 +239,7 @@ export class LiveLesson {
     return await this.#wait({ done: isHeld, limitMs: PATIENCE_MS }) ? "ok" : GAVE_UP;
   }
 
-  /** A wait for something that never happens takes no longer in slow motion than at full speed. */
+  /** Scales the limit of a condition by the speed, so that it is the same in real time at any speed. */
   async #wait({ done, limitMs }: Wait): Promise<boolean> {
     return await this.#live?.wait({ done, limitMs: done === null ? limitMs : limitMs * this.#speed }) ??
       false;
