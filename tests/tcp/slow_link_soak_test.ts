@@ -18,7 +18,14 @@ Deno.test("as release 3.7, a follower catches up with 100 MB from one snapshot, 
   assert.deepEqual(result, { snapshotCount: 1, caughtUp: true });
 });
 
-// The leader saves a snapshot every 100,000 entries, so it still has all of them.
-Deno.test("as release 3.4, a follower catches up with 100 MB from the log, under steady writes", async () => {
+// The leader saves a snapshot every 100,000 entries, and then drops the entries that the follower lacks.
+Deno.test("with no flags, a follower catches up with 100 MB from one snapshot, under steady writes", async () => {
+  const result = await catchUpOverSlowLink({ ...PLAN, flags: [], valueCount: 110_000, valueBytes: 910 });
+
+  assert.deepEqual(result, { snapshotCount: 1, caughtUp: true });
+});
+
+// Before its first snapshot, the leader still has all entries.
+Deno.test("with no flags, a follower catches up with 100 MB from the log, under steady writes", async () => {
   assert.deepEqual(await catchUpOverSlowLink({ ...PLAN, flags: [] }), { snapshotCount: 0, caughtUp: true });
 });
