@@ -84,7 +84,9 @@ export class StormCluster {
       await Promise.all(cluster.#processes.map((process) => process!.printed(READY)));
     } catch (error) {
       await cluster.dispose();
-      throw error;
+      // The member that did not get ready is often not the one at fault.
+      const outputs = cluster.#processes.map((process, at) => `── ${seats[at]!.name}\n${process?.output}`);
+      throw new Error(`the cluster did not start:\n${outputs.join("\n")}`, { cause: error });
     }
     return cluster;
   }
@@ -214,7 +216,6 @@ export class StormCluster {
   }
 
   async dispose(): Promise<void> {
-    for (const at of this.#seats.keys()) this.signal(at, "SIGCONT");
     await Promise.all(this.#processes.map((process) => process?.kill()));
     await Promise.all(this.#proxies.map((proxy) => proxy.close()));
     Deno.removeSync(this.#root, { recursive: true });
