@@ -131,13 +131,29 @@ export function refusalOfNewerCluster(
   }
   const newer = versions.find((version) => isNewer(version, own));
   if (newer === undefined) return null;
-  const fitting = releaseFor(newer);
   return refusal(
     `incompatible with current running cluster: its version ${newer} is later than this member's, ${own}`,
-    fitting === null
-      ? "Flotilla has no later release than this yet"
-      : `add --experimental-flotilla-release ${fitting}, at this and each later start`,
+    releaseRemedy(newer),
   );
+}
+
+/**
+ * A new cluster has no version yet to compare with, so a member also checks each etcd that it meets, until it has an entry
+ * from a leader. Releases before 3.6 start with entries of the v2 API, on which etcd 3.7 panics at every start.
+ */
+export function refusalOfNewerPeer({ release }: MemberConfig, version: string): Refusal | null {
+  if (isNewer(release, "3.5") || !isNewer(version, "3.6")) return null;
+  return refusal(
+    `another member runs etcd ${version}, which cannot read the entries of release ${release}`,
+    releaseRemedy(version),
+  );
+}
+
+function releaseRemedy(version: string): string {
+  const fitting = releaseFor(version);
+  return fitting === null
+    ? "Flotilla has no later release than this yet"
+    : `add --experimental-flotilla-release ${fitting}, at this and each later start`;
 }
 
 function byId(a: MemberInfo, b: MemberInfo): number {

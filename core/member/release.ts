@@ -23,6 +23,14 @@ export const RELEASES: Readonly<Record<ReleaseName, Release>> = {
 
 export const DEFAULT_RELEASE: ReleaseName = "3.4";
 
+/**
+ * The version whose form a member's own entries take. etcd calls a new cluster 3.0 until all members have answered, whatever
+ * their release, and etcd 3.7 panics on an entry in that version's form.
+ */
+export function entryVersion(clusterVersion: string | null, release = DEFAULT_RELEASE): string | null {
+  return clusterVersion === "3.0.0" ? RELEASES[release].leastVersion : clusterVersion;
+}
+
 /** The first release that can be a member of a cluster of this version; null for a later version than all of them. */
 export function releaseFor(clusterVersion: string): ReleaseName | null {
   const fits = (release: Release) => !isNewer(clusterVersion, release.clusterVersion);

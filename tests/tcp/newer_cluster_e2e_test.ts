@@ -3,8 +3,10 @@
 
 import assert from "node:assert/strict";
 import http from "node:http";
-import { freePorts } from "#workers/tools/local_members/member_process.ts";
-import { seatFlags, withBench } from "../support/tools.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { releaseTests } from "../support/etcd_releases.ts";
+import { etcdctl } from "../support/etcdctl.ts";
+import { type Bench, seatFlags, withBench } from "../support/tools.ts";
 
 const OWN = "1", OTHER = "2";
 
@@ -50,3 +52,71 @@ Deno.test("a member does not join a cluster of a later version than its own", as
     }
   });
 });
+
+/** Flags for three members of a new cluster. */
+function newCluster(bench: Bench) {
+  const seats = freePorts(3);
+  const cluster = seats.map(([, peer], at) => `m${at}=http://127.0.0.1:${peer}`).join();
+  const flagsOf = (at: number) => seatFlags(bench, `m${at}`, seats[at]!, "--initial-cluster", cluster);
+  return { seats, flagsOf };
+}
+
+Deno.test("a new member of release 3.4 exits when it dials etcd 3.7, and again after a restart", async () => {
+  await withBench(async (bench) => {
+    const { seats, flagsOf } = newCluster(bench);
+    const etcd = http.createServer((request, response) => {
+      if (!request.url!.startsWith("/raft/stream/")) return response.writeHead(404).end();
+      response.writeHead(200, { "X-Server-Version": "3.7.1" }).flushHeaders();
+    }).listen(seats[1]![1], "127.0.0.1");
+    bench.keep({ kill: () => new Promise((closed) => etcd.close(closed)) });
+
+    for (const start of ["first", "second"]) {
+      const member = bench.member(flagsOf(0));
+      await member.printed(/runs etcd 3\.7\.1, .* release 3\.4; add --experimental-flotilla-release 3\.7/);
+      assert.equal((await member.ended).code, 1, start);
+    }
+  });
+});
+
+Deno.test("a new member of release 3.5 exits when etcd 3.7 calls it, but not when Flotilla as 3.7 does", async () => {
+  await withBench(async (bench) => {
+    const { seats, flagsOf } = newCluster(bench), url = `http://127.0.0.1:${seats[0]![1]}`;
+    const member = bench.member([...flagsOf(0), "--experimental-flotilla-release=3.5"]);
+    const cluster = await eventually("its peer port", async () => {
+      const answer = await fetch(`${url}/members`);
+      await answer.bytes();
+      return answer.headers.get("X-Etcd-Cluster-ID");
+    });
+    const call = async (agent: string) => {
+      const headers = { "User-Agent": agent, "X-Server-Version": "3.7.1", "X-Etcd-Cluster-ID": cluster };
+      return await (await fetch(`${url}/raft/stream/message/9`, { headers })).text();
+    };
+
+    assert.match(await call("Deno"), /sender 9 is not a known member/);
+    assert.match(await call("Go-http-client/1.1"), /incompatible version/);
+    assert.equal((await member.ended).code, 1);
+  });
+});
+
+// Until the third member answers, an etcd that leads sets the cluster version to 3.0.
+releaseTests(
+  "a member that starts a cluster with etcd RELEASE, before the third, does not crash it",
+  async (etcd) => {
+    await withBench(async (bench) => {
+      const { seats, flagsOf } = newCluster(bench);
+      const first = bench.run(etcd.program, [
+        ...flagsOf(0),
+        "--heartbeat-interval=20",
+        "--election-timeout=200",
+      ]);
+      const slow = ["--election-timeout=5000", "--initial-election-tick-advance=false"];
+      await bench.member([...flagsOf(1), ...etcd.ourFlags, ...slow]).printed(/ready to serve/);
+      assert.match(first.output, /cluster version.*3\.0/);
+
+      await bench.run(etcd.program, flagsOf(2)).printed(/ready to serve client requests/);
+
+      assert.equal(await etcdctl(`127.0.0.1:${seats[0]![0]}`, "put", "k", "v"), "OK\n");
+    });
+  },
+  ["3.5", "3.6", "3.7"],
+);

@@ -48,6 +48,8 @@ async function main(): Promise<number> {
         { msg: "server error", error: "the member has been permanently removed from the cluster" },
       );
       return 0;
+    case "refused":
+      return refuse(reason);
     case "diskFailed":
       writeLine(
         `error: the disk failed: ${reason.why.text}; nothing acknowledged is lost: free space or repair the disk, then ` +

@@ -7,6 +7,8 @@ import { readSnapshot } from "#core/member/replication/state_snapshot.ts";
 import { MemberServices, type ServedMember } from "./client/member_services.ts";
 import { watchClusterVersion } from "./cluster_version.ts";
 import { watchForCorruption } from "./corruption_checks.ts";
+import type { Refusal } from "#core/base/refusal.ts";
+import { refusalOfNewerPeer } from "#core/etcd/first_start.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
 import { handOver } from "./handover.ts";
 import type { TlsSides } from "./secure/tls_files.ts";
@@ -20,7 +22,7 @@ import type { Versions } from "./version.ts";
 export interface RunningMember {
   readonly kind: "running";
   /** Resolves when the member stops by itself. */
-  readonly ended: Promise<StopReason>;
+  readonly ended: Promise<StopReason | Refusal>;
   /** Closes ports and files. This is safe at any moment, because acknowledged data is on disk. */
   stop(): Promise<void>;
 }
@@ -34,7 +36,7 @@ export interface MemberParts extends ServedMember {
 
 export function runMember(parts: MemberParts): RunningMember {
   const { config, log, options, member } = parts;
-  const { promise: ended, resolve: onEnded } = Promise.withResolvers<StopReason>();
+  const { promise: ended, resolve: onEnded } = Promise.withResolvers<StopReason | Refusal>();
   const versions = () => ({
     release: RELEASES[config.release],
     clusterVersion: member.machine.clusterVersion,
@@ -76,7 +78,7 @@ export function runMember(parts: MemberParts): RunningMember {
 function connect({ config, log, network, disk, options, member, outputs }: MemberParts, on: {
   readonly versions: () => Versions;
   readonly onStep: (inputs: readonly Input[], outputs: readonly Output[]) => void;
-  readonly onEnded: (reason: StopReason) => void;
+  readonly onEnded: (reason: StopReason | Refusal) => void;
 }): MemberDriver {
   const { id, clusterId } = options;
   network.start({ id, clusterId, peerUrls: config.advertisePeerUrls, versions: on.versions }, {
@@ -91,6 +93,14 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
     ask: (request, onAnswer) => void driver.request(request, onAnswer, { kind: "member" }),
     isRemoved: (id) => member.isRemoved(id),
     onRemoved: () => on.onEnded({ kind: "removed" }),
+    admitsEtcd: (version) => {
+      // The entries that a new cluster starts with have term 1.
+      const refused = (member.termAt(member.lastIndex) ?? 0) <= 1
+        ? refusalOfNewerPeer(config, version)
+        : null;
+      if (refused !== null) on.onEnded(refused);
+      return refused === null;
+    },
     info: (line, structured) => log.info("rafthttp", line, structured),
     warn: (line, structured) => log.warn("rafthttp", line, structured),
   });

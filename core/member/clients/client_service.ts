@@ -21,7 +21,7 @@ import type {
 import { confChangeOf } from "../membership/membership_entry.ts";
 import { MemberPublisher, type MemberPublisherState } from "../membership/member_publisher.ts";
 import type { MemberOptions } from "../options.ts";
-import { DEFAULT_RELEASE } from "../release.ts";
+import { DEFAULT_RELEASE, entryVersion } from "../release.ts";
 import type { Outbox } from "../outbox.ts";
 import type { Consensus } from "../replication/consensus.ts";
 import type { AppliedCommand, ConsensusListener } from "../replication/consensus_listener.ts";
@@ -391,7 +391,8 @@ export class ClientService implements ConsensusListener {
     const entryId = this.#entryIds.next();
     const info = this.#local.authInfoOf({ kind: "member" });
     assert(!("kind" in info), "a member has no auth info of its own");
-    const payload = encodeLogCommand(entryId, request, info, this.#consensus.machine.clusterVersion);
+    const version = entryVersion(this.#consensus.machine.clusterVersion, this.#options.release);
+    const payload = encodeLogCommand(entryId, request, info, version);
     this.#consensus.enqueue({ entryId, payload, ...(leaderOnly && { leaderOnly }) });
   }
 

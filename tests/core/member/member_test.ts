@@ -11,6 +11,7 @@ import type { MemberOptions } from "#core/member/options.ts";
 import { EMPTY_CONFIG, type Message, message } from "#core/member/raft/mod.ts";
 import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import type { ForwardedResponse } from "#core/member/wire/peer_request_codec.ts";
+import { encodeLogCommand } from "#core/member/wire/request_codec.ts";
 import { encodeWrite } from "#core/member/wal/record.ts";
 import { headRecord, segmentFile } from "#core/member/wal/segment.ts";
 import { WalWriter } from "#core/member/wal/wal_writer.ts";
@@ -303,6 +304,22 @@ Deno.test("the leader publishes the cluster's version once, and not again after 
   const again = hands.restarted();
   again.tick(100);
   assert.equal(again.member.lastIndex, lastIndex + 1, "the new term's empty entry alone");
+});
+
+Deno.test("in a cluster that etcd has set to version 3.0, a member publishes itself in the form of its release", () => {
+  const isV2 = (release: MemberOptions["release"]) => {
+    const hands = new ManualMember(optionsOf(3, { release }));
+    const data = encodeLogCommand("0000000000000001", { kind: "clusterVersion", version: "3.0.0" });
+    const entries = [{ index: 4, term: 2, kind: "normal", data }] as const;
+    hands.receive(
+      message({ kind: "append", from: B, to: A, term: 2, index: 3, logTerm: 1, commit: 4, entries }),
+    );
+    hands.tick(1);
+    const proposal = hands.sentTo(B).find(({ kind }) => kind === "propose")!;
+    return new TextDecoder().decode(proposal.entries[0]!.data).includes("/attributes");
+  };
+
+  assert.deepEqual((["3.4", "3.5", "3.6", "3.7"] as const).map(isV2), [true, true, false, false]);
 });
 
 /** A member of three that won its election; the test acts as its peers. B voted for it and acknowledges its messages. */

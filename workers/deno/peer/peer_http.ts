@@ -255,6 +255,10 @@ export class PeerHttp implements Network {
     if (to !== undefined && to !== shortId(identity.id)) {
       return this.#refuse(response, 412, "to field mismatch");
     }
+    const { "user-agent": agent = "", "x-server-version": version } = request.headers;
+    if (agent.startsWith("Go-http-client") && events.admitsEtcd?.(String(version)) === false) {
+      return this.#refuse(response, 412, "incompatible version");
+    }
     const from = (streamFrom ?? String(request.headers["x-server-from"] ?? "")).padStart(16, "0") as MemberId;
     if (events.isRemoved(from)) return this.#refuse(response, 410, `member ${shortId(from)} was removed`);
     if (route === "POST /raft/snapshot") return this.#receiveSnapshot(request, response);

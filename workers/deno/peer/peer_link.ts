@@ -55,6 +55,8 @@ export interface LinkEvents {
   readonly onSnapshotSent: (peer: MemberId, ok: boolean) => void;
   /** A peer reports that this member was removed. */
   readonly onRemoved: () => void;
+  /** Whether to exchange messages with a real etcd of this version. Left out: with any. */
+  readonly admitsEtcd?: (version: string) => boolean;
   /** Writes a line to the log. */
   readonly info: (line: string, structured?: StructuredLine) => void;
   readonly warn: (line: string, structured?: StructuredLine) => void;
@@ -269,6 +271,10 @@ export class PeerLink {
     // etcd's streams begin without a content type.
     this.#isEtcd = !headers.has("content-type");
     this.#isOurs = !this.#isEtcd;
+    if (this.#isEtcd && this.#context.events.admitsEtcd?.(this.#version ?? "") === false) {
+      return this.#hangUp(null);
+    }
+
     // The peer is reachable. If it cannot dial this member, POST works again.
     this.#unreachable = false;
     const id = shortId(this.peer);
