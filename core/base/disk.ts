@@ -43,6 +43,9 @@ export type DiskOp =
   | { readonly kind: "replace"; readonly file: string; readonly bytes: Uint8Array }
   | { readonly kind: "remove"; readonly file: string };
 
+/** Appended bytes whose buffer nothing else uses, so a disk may free it once they are written. */
+export const disposableBytes = new WeakSet<Uint8Array>();
+
 /**
  * Operations that become durable together, in this order. A crash keeps the first ones, and may cut the last of these
  * at any byte. `writeId` grows by one with each write of a member.

@@ -2,11 +2,18 @@
 
 import assert from "node:assert/strict";
 import { type DiskPlaces, inspectDataDir } from "#workers/deno/data_dir.ts";
+import { utf8 } from "#core/base/bytes.ts";
 import { imageOf } from "#core/base/disk.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
+import { EMPTY_CONFIG } from "#core/member/raft/mod.ts";
+import { SnapshotSaving } from "#core/member/replication/snapshot_saving.ts";
+import { StateMachine } from "#core/member/replication/state_machine.ts";
+import { snapshotOf } from "#core/member/replication/state_snapshot.ts";
 import { type FileDisk, type OpenedDisk, openFileDisk } from "#workers/deno/file_disk.ts";
 import { SyncPlace } from "#workers/deno/sync_place.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { DISK_CONTRACT, type DiskBench, written } from "../contracts/disk_contract.ts";
+import { A, CLUSTER } from "../core/member/manual_member.ts";
 
 for (const contract of DISK_CONTRACT) {
   Deno.test(`the file disk ${contract.name}`, async () => {
@@ -64,6 +71,29 @@ Deno.test("a disk that skips syncs writes without them", async () => {
 
     assert.deepEqual([before, disk.syncTimes.count], [1, 1]);
     assert.deepEqual(Deno.readFileSync(`${root}/member/wal/a`), Uint8Array.of(0, 1));
+  });
+});
+
+Deno.test("the pieces of a large snapshot are freed as they are written, and the member's state is not", async () => {
+  await withDirectory(async (dataDir) => {
+    const { disk } = opened(openFileDisk({ dataDir, walDir: null }));
+    const machine = new StateMachine(), value = new Uint8Array(1_000_000).fill(7);
+    for (const key of ["a", "b", "c"]) machine.kv.apply(putRequest({ key: utf8(key), value }));
+    const whole = machine.encode();
+    const snapshot = snapshotOf(machine, { index: 9, term: 1, confState: EMPTY_CONFIG });
+    const saving = new SnapshotSaving(snapshot, { clusterId: CLUSTER, memberId: A });
+
+    let keptBytes = 0;
+    while (saving.fileCheck === null) {
+      const op = saving.step();
+      if (op !== null) assert.equal(await disk.writeAll([op]), null);
+      if (op?.kind === "append") keptBytes += op.bytes.length;
+    }
+    disk.close();
+
+    assert(keptBytes < 200, `${keptBytes} bytes are still in memory`);
+    assert.deepEqual(Deno.readFileSync(`${dataDir}/member/${saving.file}`).slice(-whole.length), whole);
+    assert.deepEqual(machine.encode(), whole);
   });
 });
 

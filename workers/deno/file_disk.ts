@@ -8,7 +8,7 @@
 
 import { exists, readLargeFile, syncDirectory } from "./files.ts";
 import { assert } from "#core/base/assert.ts";
-import type { DiskFiles, DiskOp, DiskWrite } from "#core/base/disk.ts";
+import { type DiskFiles, type DiskOp, type DiskWrite, disposableBytes } from "#core/base/disk.ts";
 import type { Disk } from "#core/member/ports.ts";
 import { usedBytes } from "#core/member/wal/reserved_space.ts";
 import { type DiskPlaces, type Folders, foldersOf, inspectDataDir, LOCK_FILE, unusable } from "./data_dir.ts";
@@ -158,6 +158,9 @@ export class FileDisk implements Disk {
       switch (op.kind) {
         case "append":
           await this.#append(op.file, op.offsetBytes, op.bytes);
+          // The garbage collector would let a third of a large snapshot pile up.
+          if (disposableBytes.has(op.bytes)) (op.bytes.buffer as ArrayBuffer).transfer(0);
+
           break;
         case "truncate": {
           const open = await this.#opened(op.file);

@@ -18,6 +18,9 @@ export const PAGE_BYTES_MAX = 256 * 1024;
 const PAGE_RECORDS_MAX = 1024;
 const FIRST_BYTES = 2 * 1024;
 const FIRST_RECORDS = 32;
+/** The fields of `VersionLinks`. */
+const LINK_COUNT = 4;
+const INT32_MAX = 2 ** 31 - 1;
 
 /**
  * The number of a change: changes are counted from 1. The number of a deletion is negative, and 0 stands for no change.
@@ -46,24 +49,17 @@ export class RecordPage {
   #isClosed = false;
   /** Whether the records are a part of a snapshot that was read. */
   #isBorrowed = false;
-  /** Where each record begins, and its links. */
+  /** Where each record begins. */
   #starts: Uint32Array;
-  /** Without their signs. */
-  #numbers: Float64Array;
-  #older: Float64Array;
-  #jumps: Float64Array;
-  #jumpLengths: Uint32Array;
+  /** The links of each record, with its own number first and unsigned. They have 32 bits until a number needs more. */
+  #links: Int32Array | Float64Array;
 
   /** @param before the page that this one continues. It shows how much room is needed. */
   constructor(before?: RecordPage) {
-    const recordCount = before === undefined ? FIRST_RECORDS : before.#starts.length;
+    const recordCount = Math.min(PAGE_RECORDS_MAX, FIRST_RECORDS + (before?.count ?? 0));
     this.#firstBytes = before === undefined ? FIRST_BYTES : Math.min(PAGE_BYTES_MAX, before.#bytes.length);
-    const { starts, numbers, older, jumps, jumpLengths } = slotsFor(recordCount);
-    this.#starts = starts;
-    this.#numbers = numbers;
-    this.#older = older;
-    this.#jumps = jumps;
-    this.#jumpLengths = jumpLengths;
+    this.#starts = new Uint32Array(recordCount);
+    this.#links = new Int32Array(recordCount * LINK_COUNT);
   }
 
   get count(): number {
@@ -81,7 +77,7 @@ export class RecordPage {
   }
 
   get firstNumber(): ChangeNumber {
-    return this.#numbers[0]!;
+    return this.numberAt(0);
   }
 
   /** Nothing is added to a closed page, so it keeps no room for more. */
@@ -138,13 +134,14 @@ export class RecordPage {
 
   #addSlot(start: number, end: number, links: VersionLinks): void {
     if (this.#count === this.#starts.length) this.#makeSlots();
-    const slot = this.#count++;
+    const slot = this.#count++, at = slot * LINK_COUNT, number = Math.abs(links.number);
+    if (number > INT32_MAX && this.#links instanceof Int32Array) this.#links = new Float64Array(this.#links);
     this.#end = end;
     this.#starts[slot] = start;
-    this.#numbers[slot] = Math.abs(links.number);
-    this.#older[slot] = links.older;
-    this.#jumps[slot] = links.jump;
-    this.#jumpLengths[slot] = links.jumpLength;
+    this.#links[at] = number;
+    this.#links[at + 1] = links.older;
+    this.#links[at + 2] = links.jump;
+    this.#links[at + 3] = links.jumpLength;
   }
 
   #makeRoom(sizeBytes: number): void {
@@ -157,12 +154,10 @@ export class RecordPage {
   }
 
   #makeSlots(): void {
-    const { starts, numbers, older, jumps, jumpLengths } = slotsFor(2 * this.#count);
-    this.#starts = grown(this.#starts, starts);
-    this.#numbers = grown(this.#numbers, numbers);
-    this.#older = grown(this.#older, older);
-    this.#jumps = grown(this.#jumps, jumps);
-    this.#jumpLengths = grown(this.#jumpLengths, jumpLengths);
+    const recordCount = Math.min(PAGE_RECORDS_MAX, 2 * this.#count);
+    const Links = this.#links instanceof Int32Array ? Int32Array : Float64Array;
+    this.#starts = grown(this.#starts, new Uint32Array(recordCount));
+    this.#links = grown(this.#links, new Links(recordCount * LINK_COUNT));
   }
 
   /**
@@ -179,10 +174,7 @@ export class RecordPage {
       this.#end = page.#end;
       this.#starts = page.#starts;
     }
-    this.#numbers = equalOf(this.#numbers, page.#numbers, this.#count);
-    this.#older = equalOf(this.#older, page.#older, this.#count);
-    this.#jumps = equalOf(this.#jumps, page.#jumps, this.#count);
-    this.#jumpLengths = equalOf(this.#jumpLengths, page.#jumpLengths, this.#count);
+    this.#links = equalOf(this.#links, page.#links, this.#count * LINK_COUNT);
     return true;
   }
 
@@ -209,11 +201,11 @@ export class RecordPage {
     const sought = Math.abs(number);
     // Numbers have gaps only after a compaction.
     const guess = sought - this.firstNumber;
-    return guess < this.#count && this.#numbers[guess] === sought ? guess : this.#searchSlot(sought);
+    return guess < this.#count && this.numberAt(guess) === sought ? guess : this.#searchSlot(sought);
   }
 
   #searchSlot(sought: ChangeNumber): number {
-    return firstIndex(this.#count, (slot) => this.#numbers[slot]! >= sought);
+    return firstIndex(this.#count, (slot) => this.numberAt(slot) >= sought);
   }
 
   /** The slot of the first record after `revision`; `count` when there is none. */
@@ -223,7 +215,7 @@ export class RecordPage {
 
   /** Without its sign. */
   numberAt(slot: number): ChangeNumber {
-    return this.#numbers[slot]!;
+    return this.#links[slot * LINK_COUNT]!;
   }
 
   revisionAt(slot: number): Revision {
@@ -236,12 +228,8 @@ export class RecordPage {
   }
 
   linksAt(slot: number): VersionLinks {
-    return {
-      number: this.#numbers[slot]!,
-      older: this.#older[slot]!,
-      jump: this.#jumps[slot]!,
-      jumpLength: this.#jumpLengths[slot]!,
-    };
+    const links = this.#links, at = slot * LINK_COUNT;
+    return { number: links[at]!, older: links[at + 1]!, jump: links[at + 2]!, jumpLength: links[at + 3]! };
   }
 
   /** The first `count` records, as in a snapshot. The same view as the last time if they are the same. */
@@ -274,27 +262,14 @@ export function readRecord(bytes: Uint8Array, start: number): KvRecord | null {
   return KvRecord.read(place, bytes, start + RECORD_HEADER_BYTES, endOfRecord(bytes, start));
 }
 
-/** Empty lists for so many records. They share a buffer, because to allocate one takes longer than to fill it. */
-function slotsFor(recordCount: number) {
-  const size = 8 * recordCount;
-  const buffer = new ArrayBuffer(4 * size);
-  return {
-    numbers: new Float64Array(buffer, 0, recordCount),
-    older: new Float64Array(buffer, size, recordCount),
-    jumps: new Float64Array(buffer, 2 * size, recordCount),
-    starts: new Uint32Array(buffer, 3 * size, recordCount),
-    jumpLengths: new Uint32Array(buffer, 3.5 * size, recordCount),
-  };
-}
-
 /** `theirs` if both begin with the same numbers, else `ours`. */
-function equalOf<T extends Uint32Array | Float64Array>(ours: T, theirs: T, count: number): T {
+function equalOf<T extends Int32Array | Float64Array>(ours: T, theirs: T, count: number): T {
   if (ours === theirs) return ours;
   for (let at = 0; at < count; at++) if (ours[at] !== theirs[at]) return ours;
   return theirs;
 }
 
-function grown<T extends Uint32Array | Float64Array>(from: T, to: T): T {
+function grown<T extends Uint32Array | Int32Array | Float64Array>(from: T, to: T): T {
   to.set(from);
   return to;
 }

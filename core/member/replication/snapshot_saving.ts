@@ -7,7 +7,7 @@
 
 import { assert } from "../../base/assert.ts";
 import { joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
-import type { DiskOp } from "../../base/disk.ts";
+import { type DiskOp, disposableBytes } from "../../base/disk.ts";
 import type { Snapshot } from "../raft/types.ts";
 import type { WalIdentity } from "../wal/segment.ts";
 import { encodeSnapshotHead, snapshotFile } from "../wal/snapshot_file.ts";
@@ -83,6 +83,8 @@ export class SnapshotSaving {
   #append(bytes: Uint8Array): DiskOp {
     const offsetBytes = this.#writtenBytes;
     this.#writtenBytes += bytes.length;
+    if (bytes.length === bytes.buffer.byteLength) disposableBytes.add(bytes);
+
     return { kind: "append", file: this.file, offsetBytes, bytes };
   }
 }

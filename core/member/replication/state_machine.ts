@@ -234,9 +234,9 @@ export class StateMachine {
     );
   }
 
-  /** The same bytes in pieces, made one by one. The state must not change meanwhile. */
+  /** The same bytes in pieces, each a new copy, made one by one. The state must not change meanwhile. */
   encodePieces(): Generator<Uint8Array> {
-    return this.#piecesAfter(this.#clusterAsJson());
+    return this.#piecesAfter(this.#clusterAsJson().slice());
   }
 
   /** The same bytes in parts of any size, without copies of the store. The state must not change meanwhile. */
