@@ -132,10 +132,10 @@ Deno.test("the verdict says what stops writes, in both languages", () => {
   for (
     const [text, english, chinese] of [
       ["2", /^Stops if either voter fails\. 2 voters tolerate no more/, /任一投票成员/],
-      ["3", /Any one member can fail, but losing the whole site stops/, /不能失去整个站点/],
+      ["3", /Survives losing any one member, but not the whole site/, /不能失去整个站点/],
       [
         "3+2",
-        /Any two members can fail, but losing site A stops writes\. Site A holds a majority/,
+        /Survives losing any two members, but not site A\. Site A holds a majority/,
         /不能失去站点 A/,
       ],
       ["2+2", /^Stops if either site A or site B fails\. In return/, /两个站点都有副本/],

@@ -31,7 +31,7 @@ export const TOLERANCE_EN = {
     "two-members": "Any two members",
     "site": (name: string) => `Site ${name}`,
     "link": (a: string, b: string) => `The link ${a}–${b}`,
-    "site+member": (name: string) => `Site ${name} plus a member`,
+    "site+member": (name: string) => `Site ${name} and one more member`,
   },
   writes: "Writes",
   continue: "continue",
@@ -81,9 +81,9 @@ export const TOLERANCE_EN = {
       voters === 1 ? "Stops if its only voter fails." : "Stops if either voter fails.",
     stopsWithEither: (names: readonly string[]) => `Stops if either site ${names.join(" or site ")} fails.`,
     oneSite: (members: number) =>
-      `Any ${counted(members, "member")} can fail, but losing the whole site stops writes.`,
+      `Survives losing any ${counted(members, "member")}, but not the whole site.`,
     notSite: (members: number, name: string) =>
-      `Any ${counted(members, "member")} can fail, but losing site ${name} stops writes.`,
+      `Survives losing any ${counted(members, "member")}, but not site ${name}.`,
     anySite: (members: number, besides: number) =>
       `Survives losing any ${counted(members, "member")}, or any one site${
         besides > 0 ? ` plus ${counted(besides, "member")}` : ""
@@ -103,7 +103,7 @@ export const TOLERANCE_EN = {
   },
   better: {
     nearest: "Suggested placement: ",
-    enough: "To also survive losing a site plus a member, use ",
+    enough: "To also survive losing a site and one more member, use ",
     none: "It survives every loss in this table.",
     period: ". ",
     promote: (count: number, names: readonly string[]) =>

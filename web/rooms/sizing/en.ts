@@ -230,7 +230,7 @@ export const sizingEn = {
       one: "any one member",
       two: "any two members",
       zone: "a whole site",
-      zoneAndOne: "a site plus a member",
+      zoneAndOne: "a site and one more member",
     } satisfies Record<SurviveName, string>,
     zones: "How many sites do you have?",
     zonesNote: "A site is a failure domain, such as a rack, an availability zone or a data centre.",
@@ -281,7 +281,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(${time} of downtime per year). This assumes ${memberUp}% uptime for members and ${siteUp}% for sites.`,
     writeLabel: "Write latency",
-    p99: (time: string) => `(median), ${time} (p99). A better-placed leader can be faster.`,
+    p99: (time: string) => `(median), ${time} (p99), with the leader in the site that is slowest to commit.`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
