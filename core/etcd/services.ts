@@ -213,11 +213,12 @@ const leaseFieldsOf = withHeader("leaseTimeToLive", ({ id, ttl, grantedTtl }) =>
 }));
 
 /** Fields of later releases. In the JSON gateway's answers of 3.4 they would be seen. */
-function newerStatusOf({ clusterVersion, quotaBytes, downgrade }: ResultOf<"status">) {
+function newerStatusOf({ version, clusterVersion, quotaBytes, downgrade }: ResultOf<"status">) {
   return {
     storageVersion: clusterVersion ?? "",
     dbSizeQuota: BigInt(Math.max(0, quotaBytes)),
-    ...(downgrade === null ? {} : { downgradeInfo: { enabled: true, targetVersion: downgrade } }),
+    ...((downgrade !== null || !version.startsWith("3.5.")) &&
+      { downgradeInfo: { enabled: downgrade !== null, targetVersion: downgrade ?? "" } }),
   };
 }
 

@@ -75,6 +75,7 @@ Deno.test("release 3.6 starts on the data of 3.7 only after a downgrade has lowe
       );
     const first = start("3.7");
     await reaches("3.7.0");
+    assert.equal(await downgradeTarget(), "");
     await withClient(endpoint, (client) => client.call(KV.method.put, { key: utf8("k") }));
     await first.kill("SIGTERM");
 

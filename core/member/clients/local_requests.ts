@@ -9,6 +9,7 @@ import { guardOf } from "./request_guards.ts";
 import type { MemberId, Revision } from "../../base/ids.ts";
 import { refusalOfDeleteRange, refusalOfPut, refusalOfRange, refusalOfTxnRequest } from "../kv/kv_checks.ts";
 import { Pace } from "../../base/steps.ts";
+import { isNewer } from "../../base/versions.ts";
 import type { StoreAnswer, StoreRead } from "../kv/kv_store.ts";
 import type { LeaseKeysRead, LeasesRead } from "../kv/lease_reader.ts";
 import { STEP_KEYS } from "../kv/range_reader.ts";
@@ -20,9 +21,10 @@ import { refusalOfMembershipChange } from "../membership/membership_rules.ts";
 import type { MemberOptions } from "../options.ts";
 import { DEFAULT_RELEASE, type ReleaseName, RELEASES } from "../release.ts";
 import { describeAlarm } from "../replication/alarms.ts";
-import type { BackendQuota } from "../replication/backend_quota.ts";
+import { type BackendQuota, costOf } from "../replication/backend_quota.ts";
 import type { Consensus } from "../replication/consensus.ts";
 import { type DowngradeRequest, refusalOfDowngrade } from "../replication/downgrade.ts";
+import type { LogRequest } from "../wire/request_codec.ts";
 import type { Authenticator } from "./authenticator.ts";
 import type { LeaseKeeper } from "./lease_keeper.ts";
 import { answerByPaper } from "./paper_requests.ts";
@@ -309,7 +311,12 @@ export class LocalRequests {
   }
 
   #refusalOfQuota(request: ClientRequest): EtcdError | null {
-    if (this.#quota.hasRoomFor(request, this.#options.quotaBackendBytes)) return null;
+    const costBytes = costOf(request as LogRequest, isNewer(this.#release, "3.5"));
+    // Members of different patch releases would disagree on whether the alarm forbids a nested put.
+    const isDisputed = costBytes > 0 && this.#consensus.machine.alarms.has("noSpace") &&
+      costOf(request as LogRequest) === 0;
+    if (isDisputed) return ETCD_ERRORS.noSpace;
+    if (this.#quota.hasRoomFor(costBytes, this.#options.quotaBackendBytes)) return null;
     this.#publisher.raiseNoSpaceAlarm();
     return ETCD_ERRORS.noSpace;
   }

@@ -5,6 +5,7 @@
 // defragment and disarm by these numbers. The size is therefore kept as etcd's file would have it: the largest size in
 // use since the last defragmentation, or since the start of the member, because a start loads the store anew.
 
+import type { RequestOp } from "../kv/requests.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
 
 /** etcd's estimates of what a key and a lease cost beside their bytes. */
@@ -33,21 +34,22 @@ export class BackendQuota {
   }
 
   /** @param quotaBytes 0 or less: no limit. */
-  hasRoomFor(request: { readonly kind: string }, quotaBytes: number): boolean {
-    const costBytes = costOf(request as LogRequest);
+  hasRoomFor(costBytes: number, quotaBytes: number): boolean {
     return quotaBytes <= 0 || costBytes === 0 || this.#fileBytes + costBytes < quotaBytes;
   }
 }
 
-/** Bytes that a request may add to the file. 0 for requests that add nothing, such as deletions and compactions. */
-export function costOf(request: LogRequest): number {
+/**
+ * Bytes that a request may add to the file. 0 for requests that add nothing, such as deletions and compactions.
+ * @param countsNested etcd counts the puts of nested transactions only since 3.5.33, 3.6.14 and 3.7.1.
+ */
+export function costOf(request: LogRequest | RequestOp, countsNested = false): number {
   switch (request.kind) {
     case "put":
       return KEY_OVERHEAD_BYTES + request.key.length + request.value.length;
     case "txn": {
       const [success = 0, failure = 0] = [request.success, request.failure].map((ops) =>
-        // etcd does not count nested transactions.
-        ops.reduce((sum, op) => sum + (op.kind === "put" ? costOf(op) : 0), 0)
+        ops.reduce((sum, op) => sum + (op.kind === "put" || countsNested ? costOf(op, countsNested) : 0), 0)
       );
       return Math.max(success, failure);
     }

@@ -260,6 +260,20 @@ Deno.test("a snapshot is on disk before the log behind it is removed, and a rest
   assert.equal(again.result({ kind: "status" }, "status").clusterVersion, "3.4.0");
 });
 
+Deno.test("from release 3.6 on, a put in a nested transaction counts against the quota and the alarm", () => {
+  const nested = (value: string) => txnRequest({ success: [txnRequest({ success: [put("k", value)] })] });
+  const isRefused = (release: MemberOptions["release"]) => {
+    const full = ManualMember.alone({ release, quotaBackendBytes: 30_000 });
+    const alarmed = ManualMember.alone({ release });
+    alarmed.ask({ kind: "alarm", action: "activate", member: A, alarm: "noSpace" });
+    return [full.ask(nested("v")), full.ask(nested("v".repeat(30_000))), alarmed.ask(nested("v"))]
+      .map((answer) => answer === ETCD_ERRORS.noSpace);
+  };
+
+  assert.deepEqual(isRefused("3.5"), [false, false, false]);
+  assert.deepEqual(isRefused("3.6"), [false, true, true]);
+});
+
 Deno.test("strict reconfiguration prevents changes that would lose the quorum", () => {
   const add = (unixSeconds: number): ClientRequest => ({
     kind: "memberAdd",
