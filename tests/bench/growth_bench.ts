@@ -4,6 +4,7 @@
 //   deno run -A tests/bench/growth_bench.ts [--puts 300000] [--with-etcd]
 
 import { wrap } from "comlink";
+import { cpSync, rmSync } from "node:fs";
 import { utf8 } from "#core/base/bytes.ts";
 import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
@@ -19,6 +20,8 @@ import { PutWatch, residentMiB } from "./member_figures.ts";
 import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
 
 const CLIENT_COUNT = 64;
+/** The restart time is the median of this many. */
+const RESTART_COUNT = 5;
 /** As in etcd's usual benchmarks. */
 const VALUE_BYTES = 256;
 const LARGE_VALUE_BYTES = 100_000;
@@ -34,7 +37,7 @@ type Start = (spec: MemberSpec) => MemberProcess;
 
 async function measure(start: Start): Promise<Figures> {
   const figures = new Map<string, number>();
-  const dataDir = Deno.makeTempDirSync({ prefix: "flotilla-growth-" });
+  const root = Deno.makeTempDirSync({ prefix: "flotilla-growth-" }), dataDir = `${root}/data`;
   const [[clientPort, peerPort]] = freePorts(1) as [[number, number]];
   const initialCluster = `infra1=http://127.0.0.1:${peerPort}`;
   const spec: MemberSpec = {
@@ -53,10 +56,21 @@ async function measure(start: Start): Promise<Figures> {
     figures.set("MiB resident at most, during the puts", residentMiB(member.pid, "VmHWM"));
 
     await member.kill("SIGTERM");
-    const stopped = performance.now();
-    member = start(spec);
-    await firstRead(endpoint);
-    figures.set("ms from a restart to the first read", performance.now() - stopped);
+    // Each restart begins with the same files, because a member may take a snapshot as soon as it runs.
+    Deno.renameSync(dataDir, `${root}/stopped`);
+    const restartMs: number[] = [];
+    for (let round = 0; round < RESTART_COUNT; round++) {
+      await member.kill();
+      rmSync(dataDir, { recursive: true, force: true });
+      cpSync(`${root}/stopped`, dataDir, { recursive: true });
+      await new Deno.Command("sync").output();
+      const stopped = performance.now();
+      member = start(spec);
+      await firstRead(endpoint);
+      restartMs.push(performance.now() - stopped);
+    }
+    figures.set("ms from a restart to the first read", restartMs.sort((a, b) => a - b)[RESTART_COUNT >> 1]!);
+
     figures.set("MiB resident after the restart", residentMiB(member.pid, "VmRSS"));
 
     const client = new GrpcClient(endpoint);
@@ -76,7 +90,7 @@ async function measure(start: Start): Promise<Figures> {
     figures.set("MiB resident at most, since the restart", residentMiB(member.pid, "VmHWM"));
   } finally {
     await member.kill();
-    Deno.removeSync(dataDir, { recursive: true });
+    Deno.removeSync(root, { recursive: true });
   }
   return figures;
 }
