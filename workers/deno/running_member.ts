@@ -93,14 +93,10 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
     ask: (request, onAnswer) => void driver.request(request, onAnswer, { kind: "member" }),
     isRemoved: (id) => member.isRemoved(id),
     onRemoved: () => on.onEnded({ kind: "removed" }),
-    admitsEtcd: (version) => {
-      // The entries that a new cluster starts with have term 1.
-      const refused = (member.termAt(member.lastIndex) ?? 0) <= 1
-        ? refusalOfNewerPeer(config, version)
-        : null;
-      if (refused !== null) on.onEnded(refused);
-      return refused === null;
-    },
+    // The entries that a new cluster starts with have term 1.
+    admitsEtcd: (version) =>
+      (member.termAt(member.lastIndex) ?? 0) > 1 || !refusalOfNewerPeer(config, version),
+    onEtcdRefused: (version) => on.onEnded(refusalOfNewerPeer(config, version)!),
     info: (line, structured) => log.info("rafthttp", line, structured),
     warn: (line, structured) => log.warn("rafthttp", line, structured),
   });

@@ -257,6 +257,8 @@ export class PeerHttp implements Network {
     }
     const { "user-agent": agent = "", "x-server-version": version } = request.headers;
     if (agent.startsWith("Go-http-client") && events.admitsEtcd?.(String(version)) === false) {
+      // The member stops at this event, so the answer has to be out first.
+      response.once("close", () => events.onEtcdRefused?.(String(version)));
       return this.#refuse(response, 412, "incompatible version");
     }
     const from = (streamFrom ?? String(request.headers["x-server-from"] ?? "")).padStart(16, "0") as MemberId;

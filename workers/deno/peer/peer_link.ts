@@ -57,6 +57,8 @@ export interface LinkEvents {
   readonly onRemoved: () => void;
   /** Whether to exchange messages with a real etcd of this version. Left out: with any. */
   readonly admitsEtcd?: (version: string) => boolean;
+  /** Such an etcd was turned away. */
+  readonly onEtcdRefused?: (version: string) => void;
   /** Writes a line to the log. */
   readonly info: (line: string, structured?: StructuredLine) => void;
   readonly warn: (line: string, structured?: StructuredLine) => void;
@@ -272,6 +274,7 @@ export class PeerLink {
     this.#isEtcd = !headers.has("content-type");
     this.#isOurs = !this.#isEtcd;
     if (this.#isEtcd && this.#context.events.admitsEtcd?.(this.#version ?? "") === false) {
+      this.#context.events.onEtcdRefused?.(this.#version ?? "");
       return this.#hangUp(null);
     }
 
