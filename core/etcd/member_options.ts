@@ -1,9 +1,10 @@
 // The member's options, from the flags and from the identity on disk or of a first start.
 
-import { MEMBER_DEFAULTS, type MemberOptions } from "../member/options.ts";
+import { type Bootstrap, MEMBER_DEFAULTS, type MemberOptions } from "../member/options.ts";
 import type { WalIdentity } from "../member/wal/segment.ts";
 import type { FirstStart } from "./first_start.ts";
 import type { MemberConfig } from "./flags.ts";
+import { readInitialCluster } from "./initial_cluster.ts";
 
 /** etcd's request timeout, without the two election timeouts that are added. */
 const REQUEST_MS_MAX = 5_000;
@@ -27,7 +28,7 @@ export function memberOptions(
     clusterId: identity?.clusterId ?? first!.clusterId,
     name: config.name,
     clientUrls: config.advertiseClientUrls,
-    bootstrap: first?.bootstrap ?? { kind: "join", members: [] },
+    bootstrap: first?.bootstrap ?? bootstrapOfRestart(config, identity!),
     timing: {
       tickMs: config.heartbeatMs,
       heartbeatTicks: 1,
@@ -54,4 +55,12 @@ export function memberOptions(
     toleratesSlowLinks: true,
     trace: config.logLevel === "debug" || config.traceServed,
   };
+}
+
+/** The flags complete a first start that was interrupted, if they still describe the member on disk. */
+function bootstrapOfRestart(config: MemberConfig, { memberId, clusterId }: WalIdentity): Bootstrap {
+  const initial = readInitialCluster(config);
+  const isSame = initial.kind === "initialCluster" && initial.self === memberId &&
+    initial.clusterId === clusterId;
+  return isSame ? { kind: "new", members: initial.members } : { kind: "join", members: [] };
 }

@@ -75,20 +75,24 @@ export class Member {
     const { segmentBytesMax } = options;
     const verdict = recoverWal(disk, { segmentBytesMax, identity });
     const outbox = new Outbox(options.trace);
+    const first: RecoveredLog = { ...bootstrapLog(options.bootstrap), snapshot: null };
+    const startFirst = (wal: WalWriter, ops: readonly DiskOp[], tornBytes: number) => {
+      const firstOps = [...ops, ...wal.append({ ...first, entries: first.entries.slice(wal.lastIndex) })];
+      const found = { outbox, firstOps, entryCount: 0, tornBytes };
+      return Member.#start(options, { wal, log: first, machine: null }, found);
+    };
     switch (verdict.kind) {
       case "empty": {
         const { writer, ops } = WalWriter.create(identity, { segmentBytesMax });
-        const log: RecoveredLog = { ...bootstrapLog(options.bootstrap), snapshot: null };
-        const firstOps = [...verdict.repairs, ...ops, ...writer.append(log)];
-        return Member.#start(options, { wal: writer, log, machine: null }, {
-          outbox,
-          firstOps,
-          entryCount: 0,
-          tornBytes: verdict.tornBytes,
-        });
+        return startFirst(writer, [...verdict.repairs, ...ops], verdict.tornBytes);
       }
       case "recovered": {
         const { writer, repairs, hardState, snapshot, tornBytes } = verdict;
+        // A crash interrupted the first write. Without its entries, the member would not know its cluster.
+        if (snapshot === null && hardState.term <= 1 && writer.lastIndex < first.entries.length) {
+          return startFirst(writer, repairs, tornBytes);
+        }
+
         const machine = snapshot && StateMachine.decode(snapshot.data, snapshot.meta.index, true);
         if (snapshot && machine === null) {
           return {

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { filesOf } from "#core/base/disk.ts";
 import { usedBytes } from "#core/member/wal/reserved_space.ts";
+import { HEAD_RECORD_BYTES } from "#core/member/wal/segment.ts";
 import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import {
   type Ended,
@@ -175,6 +176,18 @@ Deno.test("a restart ignores the initial flags and reports it", async () => {
       /--initial-cluster-state, --initial-cluster-token ignored, they only have an effect at the first start/,
     );
     assert.equal(await readFoo(spec), "bar");
+    await again.kill();
+  });
+});
+
+Deno.test("a member that crashed before its first entry starts its cluster at the next start", async () => {
+  await withSpec(async (spec) => {
+    await startAndKill(spec);
+    Deno.truncateSync(segmentPath(spec), HEAD_RECORD_BYTES);
+
+    const again = await MemberProcess.start(spec).ready();
+
+    assert.equal(await readFoo(spec), "");
     await again.kill();
   });
 });

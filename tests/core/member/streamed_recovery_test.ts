@@ -4,11 +4,12 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { type DiskFiles, type DiskImage, filesOf } from "#core/base/disk.ts";
 import { Prng } from "#core/base/prng.ts";
+import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { Member } from "#core/member/member.ts";
 import { SEEN_COUNT_MAX } from "#core/member/replication/proposals.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
-import { ManualMember } from "./manual_member.ts";
+import { A, B, C, ManualMember, optionsOf } from "./manual_member.ts";
 
 /** Copies of small pieces, as from a real disk. `largest` has the longest read of a segment. */
 function inPieces(image: DiskImage, pieceBytes: number): DiskFiles & { largest: number } {
@@ -80,4 +81,20 @@ Deno.test("a member applies a long log as it reads it, and keeps only the newest
   assert.equal(streamed.member.config.learners.length, 1);
   assert(streamed.member.lastIndex - streamed.member.firstIndex <= SEEN_COUNT_MAX + 1);
   assert.equal(files.largest, 65_536);
+});
+
+Deno.test("a member of a new cluster knows the others after a crash at any byte of its first write", () => {
+  const options = optionsOf(3), whole = new ManualMember(options).disk.image();
+  const [[file, bytes]] = whole;
+
+  for (let size = 0; size <= bytes.length; size++) {
+    const disk = new SimDisk();
+    disk.begin({ writeId: 1, ops: [{ kind: "append", file, offsetBytes: 0, bytes: bytes.slice(0, size) }] });
+    disk.complete(1);
+
+    for (const start of ["second", "third"]) {
+      const { voters } = new ManualMember(options, disk).member.view({ hashed: false }).config;
+      assert.deepEqual(voters, [A, B, C], `the ${start} start, after ${size} bytes`);
+    }
+  }
 });
