@@ -1,7 +1,7 @@
 // Benchmarks of one member over TCP as its data grows: many random puts, a restart, a compaction and large reads, and what
 // other clients notice of them. With `--with-etcd` the real etcd runs the same, and the last column compares.
 //
-//   deno run -A tests/bench/growth_bench.ts [--puts 300000] [--with-etcd]
+//   deno run -A tests/bench/growth_bench.ts [--puts 300000] [--with-etcd] [--light-client]
 
 import { wrap } from "comlink";
 import { cpSync, rmSync } from "node:fs";
@@ -17,6 +17,7 @@ import {
 import { type Figures, printFigures } from "./figures_table.ts";
 import type { LargeRead, LargeReadDone, LargeReader } from "./large_reader.ts";
 import { PutWatch, residentMiB } from "./member_figures.ts";
+import { type LoadClient, startGoClient } from "#workers/tools/bench/go_client.ts";
 import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
 
 const CLIENT_COUNT = 64;
@@ -97,26 +98,38 @@ async function measure(start: Start): Promise<Figures> {
 
 /** Puts with random keys from as many as there are puts, so that about a third of them replace a value. */
 async function fill(endpoint: string, figures: Map<string, number>): Promise<void> {
+  const tenths: Tenth[] = [];
+  while (tenths.length < 10) tenths.push(await (go === null ? lightTenth(endpoint) : goTenth(go, endpoint)));
+  figures.set("puts/s", putCount / tenths.reduce((sum, { ms }) => sum + ms, 0) * 1000);
+  figures.set("time of the last tenth of the puts, of the first", tenths.at(-1)!.ms / tenths[0]!.ms);
+  figures.set("slowest put in ms", Math.max(...tenths.map(({ slowestMs }) => slowestMs)));
+}
+
+interface Tenth {
+  readonly ms: number;
+  readonly slowestMs: number;
+}
+
+async function goTenth(client: LoadClient, endpoint: string): Promise<Tenth> {
+  const keys = { randomCount: Math.ceil(putCount / 10), keyCount: putCount };
+  const done = await client.load({ endpoint, call: "put", clientCount: CLIENT_COUNT, seconds: 3_600, keys });
+  return { ms: done.count / done.callsPerSecond * 1000, slowestMs: done.slowestMs! };
+}
+
+async function lightTenth(endpoint: string): Promise<Tenth> {
   const connections = [new GrpcClient(endpoint), new GrpcClient(endpoint)];
-  const value = new Uint8Array(VALUE_BYTES).fill(0x78);
-  let left = putCount, answeredAt = performance.now(), longestMs = 0;
-  const begin = answeredAt;
-  const marks: number[] = [];
+  const value = new Uint8Array(VALUE_BYTES).fill(0x78), begin = performance.now();
+  let left = putCount / 10, slowestMs = 0;
   await Promise.all(Array.from({ length: CLIENT_COUNT }, async (_, client) => {
     while (left-- > 0) {
       const key = utf8(`growth/${Math.floor(Math.random() * putCount).toString().padStart(9, "0")}`);
+      const sent = performance.now();
       await connections[client % connections.length]!.call(KV.method.put, { key, value }, PATIENCE_MS);
-      const now = performance.now();
-      longestMs = Math.max(longestMs, now - answeredAt);
-      answeredAt = now;
-      if (left % (putCount / 10) === 0) marks.push(now);
+      slowestMs = Math.max(slowestMs, performance.now() - sent);
     }
   }));
   for (const connection of connections) connection.close();
-  const [first = NaN, last = NaN] = [marks[0]! - begin, marks.at(-1)! - marks.at(-2)!];
-  figures.set("puts/s", putCount / (answeredAt - begin) * 1000);
-  figures.set("time of the last tenth of the puts, of the first", last / first);
-  figures.set("longest time without an answer in ms", longestMs);
+  return { ms: performance.now() - begin, slowestMs };
 }
 
 async function firstRead(endpoint: string): Promise<void> {
@@ -153,7 +166,12 @@ async function readLarge(read: LargeRead): Promise<LargeReadDone> {
   }
 }
 
+const started = Deno.args.includes("--light-client") ? null : await startGoClient();
+if (typeof started === "string") console.log(`etcd's Go client is not available: ${started}`);
+const go = typeof started === "string" ? null : started;
+console.log(`Load from ${go?.name ?? "Flotilla's light client"}.`);
 const ours = await measure((spec) => MemberProcess.start(spec));
 const theirs = withEtcd ? await measure((spec) => new MemberProcess(ETCD_PROGRAM, memberFlags(spec))) : null;
+go?.close();
 printFigures(`${putCount} puts`, ours, theirs);
 Deno.exit(0);

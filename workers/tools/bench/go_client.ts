@@ -13,12 +13,14 @@ export interface Round {
   readonly call: "put" | "read" | "serializableRead";
   readonly clientCount: number;
   readonly seconds: number;
+  /** For the Go client: the round ends after `randomCount` calls, with keys picked at random from `keyCount`. */
+  readonly keys?: { readonly randomCount: number; readonly keyCount: number };
 }
 
 export interface LoadClient {
   readonly name: string;
   /** Rejects when a call fails. */
-  load(round: Round): Promise<LoadResult>;
+  load(round: Round): Promise<LoadResult & { readonly slowestMs?: number }>;
   close(): void;
 }
 
@@ -43,7 +45,7 @@ export async function startGoClient(): Promise<LoadClient | string> {
         keyCount: KEY_COUNT,
         valueBytes: VALUE_BYTES,
       };
-      child.stdin.write(`${JSON.stringify({ ...round, ...sizes })}\n`);
+      child.stdin.write(`${JSON.stringify({ ...round, ...sizes, ...round.keys })}\n`);
       const { done, value } = await lines.next();
       if (done) throw new Error("the Go client has ended; its error is above");
       return JSON.parse(value);

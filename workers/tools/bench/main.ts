@@ -30,7 +30,7 @@ The results are meaningful only on a quiet machine.`,
   operandsMax: Infinity,
   flags: {
     "with-etcd": { help: "measure real etcd too, and print ratios; a path after it names the program" },
-    "light-client": { help: "tcp: send the load with Flotilla's own client instead of etcd's Go client" },
+    "light-client": { help: "tcp, growth: use Flotilla's own client instead of etcd's Go client" },
     seconds: { value: "N", help: "length of each measurement" },
     minutes: { value: "N", help: "memory: length of the run" },
     members: { value: "N,…", help: "cluster sizes" },

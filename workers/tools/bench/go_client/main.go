@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"math/rand"
 	"os"
 	"sort"
 	"strings"
@@ -26,12 +27,14 @@ type round struct {
 	KeyCount        int
 	ValueBytes      int
 	Seconds         float64
+	RandomCount     uint64 // If set, the round ends after so many calls, and picks its keys at random.
 }
 
 type result struct {
 	CallsPerSecond float64 `json:"callsPerSecond"`
 	P50Ms          float64 `json:"p50Ms"`
 	P99Ms          float64 `json:"p99Ms"`
+	SlowestMs      float64 `json:"slowestMs"`
 	Count          int     `json:"count"`
 }
 
@@ -77,7 +80,14 @@ func (r round) run(connections []*clientv3.Client) result {
 		go func(client int) {
 			defer clients.Done()
 			for sent := start; sent.Before(end); {
-				key := keys[atomic.AddUint64(&next, 1)%uint64(len(keys))]
+				number := atomic.AddUint64(&next, 1)
+				key := keys[number%uint64(len(keys))]
+				if r.RandomCount > 0 {
+					if number > r.RandomCount {
+						return
+					}
+					key = fmt.Sprintf("growth/%09d", rand.Intn(len(keys)))
+				}
 				check(r.call(ctx, connections[client%r.ConnectionCount], key, value))
 				answered := time.Now()
 				latencies[client] = append(latencies[client], answered.Sub(sent))
@@ -109,8 +119,8 @@ func summarize(byClient [][]time.Duration, elapsed time.Duration) result {
 		all = append(all, latencies...)
 	}
 	sort.Slice(all, func(a, b int) bool { return all[a] < all[b] })
-	percentileMs := func(percent int) float64 { return all[len(all)*percent/100].Seconds() * 1000 }
-	return result{float64(len(all)) / elapsed.Seconds(), percentileMs(50), percentileMs(99), len(all)}
+	percentileMs := func(percent int) float64 { return all[(len(all)-1)*percent/100].Seconds() * 1000 }
+	return result{float64(len(all)) / elapsed.Seconds(), percentileMs(50), percentileMs(99), percentileMs(100), len(all)}
 }
 
 func check(err error) {
