@@ -59,15 +59,18 @@ browserTest(
   "harness",
   async ({ page, context, url }) => {
     const devtools = await context.newCDPSession(page);
-    await devtools.send("Storage.overrideQuotaForOrigin", {
-      origin: new URL(url).origin,
-      quotaSize: 500_000,
-    });
+    const setQuota = (quotaSize: number) =>
+      devtools.send("Storage.overrideQuotaForOrigin", { origin: new URL(url).origin, quotaSize });
+    await setQuota(500_000);
+
     await page.evaluate(async () => {
       await harness.chunksAfterReopening("many", 256);
       await harness.tamper("many", ["f", 256], Uint8Array.of(0));
       await harness.fillStorage();
     });
+    // The browser's own compaction can free space at any time. Lowering the quota alone would not do: the browser first uses
+    // up the space that it has already granted.
+    await setQuota(1);
 
     const { chunkCount, bytes } = await page.evaluate(() => harness.chunksAfterReopening("many", 0));
 
