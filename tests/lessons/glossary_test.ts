@@ -5,8 +5,8 @@ import { readCourse } from "#lessons/course.ts";
 
 const TERMS = {
   "etcd's glossary": `alarm, authentication, client, cluster, compaction, election, endpoint, key, key range,
-    keyspace, key version, distributed lock, member, modification revision, node, peer, proposal, quorum, revision,
-    role, snapshot, key-value store, term, transaction, watcher`,
+    keyspace, key version, lease, distributed lock, member, modification revision, node, peer, proposal, quorum,
+    revision, role, snapshot, key-value store, term, transaction, watcher`,
   "the Raft paper":
     `consensus, replicated state machine, leader, follower, candidate, log, entry, index, heartbeat,
     election timeout, split vote, RPC, RequestVote, AppendEntries, InstallSnapshot, log replication, committed,

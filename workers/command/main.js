@@ -22,7 +22,7 @@ const SUBCOMMANDS = {
     about: "host a classroom game: each student plays one Raft member on a phone",
     run: withHelp(CLASS, runClass),
   },
-  site: { about: "export the web UI as static files, for hosting", run: withHelp(WRITE_SITE, writeSite) },
+  site: { about: "export the web UI as a static website", run: withHelp(WRITE_SITE, writeSite) },
   ...Object.fromEntries(
     Object.entries(TASKS).map(([name, about]) => [name, {
       about,

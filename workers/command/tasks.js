@@ -20,7 +20,7 @@ export const TASKS = {
   observe: "join a running etcd cluster as a learner and watch it in the browser",
   incident: "practise repairing a broken local cluster with etcdctl",
   sizing: "show which member and site failures a cluster survives",
-  possible: "check whether Raft could produce a given set of logs; generate exam questions",
+  possible: "check whether a given set of Raft logs is possible; generate exam questions",
   run: "replay a recorded simulation from a file or a shared link",
   check: "test and grade your own Raft implementation, written in any language",
   go: "run the Go tests of MIT's 6.5840 Raft labs deterministically",

@@ -23,7 +23,7 @@ export const TOLERANCE_EN = {
   quorumOf: (quorum: number, voters: number) => `${quorum} of ${voters}`,
   quorumNote: "A write needs a quorum: more than half of all voters. Failed voters still count in the total.",
   roundTrips: "Round trips",
-  local: "local",
+  local: "same site",
   loss: "If you lose",
   losses: {
     "none": "Nothing",
@@ -52,8 +52,8 @@ export const TOLERANCE_EN = {
   notes: {
     latency: [
       "Latency",
-      " is the network time to commit a write. A range gives the best and worst case. A dash means that no " +
-      "leader in that site could commit.",
+      " is the network time to commit a write. A range gives the best and worst case. A dash means that the " +
+      "site is down or cannot reach a quorum.",
     ],
     writes: [
       "Writes continue",

@@ -39,7 +39,7 @@ export const learnEn = {
     moments: "scripted runs, paused at the turning point",
     gallery: "what breaks when a rule is removed",
     play: "answer messages as a Raft member would",
-    possible: "check whether Raft could produce a given set of logs",
+    possible: "check whether a given set of Raft logs is possible",
     write: "implement one rule at a time, tested in the page",
     logs: "replay the debug output of your own Raft",
     incidents: "repair a broken cluster with etcdctl",

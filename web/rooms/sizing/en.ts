@@ -51,7 +51,7 @@ export const sizingEn = {
       `Simulation: ${placement} loses ${loss[0]!.toLowerCase()}${loss.slice(1)}`,
     loading: "Starting the simulator…",
     failed: (why: string) => `The simulator did not start: ${why}`,
-    terms: "Each circle shows a member’s term.",
+    terms: "The number is the member’s term.",
     bars: "One bar for each write. Tall bars were acknowledged.",
     commits: (site: string, ms: number) =>
       `The leader in ${site} commits in ${ms === 0 ? "under 1" : ms} ms.`,
@@ -271,7 +271,7 @@ export const sizingEn = {
     placed: (counts: readonly number[], zoneCount: number) => {
       if (counts.length === 1) return zoneCount === 1 ? "" : "all in one site";
       return counts.every((count) => count === 1)
-        ? `one in each of ${counts.length} sites`
+        ? `in ${counts.length} sites, one per site`
         : `${counts.join("+")} in ${counts.length} sites`;
     },
     zonesLabel: "Placement",
@@ -281,7 +281,7 @@ export const sizingEn = {
     down: (time: string, memberUp: string, siteUp: string) =>
       `(${time} of downtime per year). This assumes ${memberUp}% uptime for members and ${siteUp}% for sites.`,
     writeLabel: "Write latency",
-    p99: (time: string) => `(median), ${time} (p99), with the leader in the site that is slowest to commit.`,
+    p99: (time: string) => `(median), ${time} (p99), assuming worst-case leader placement.`,
     flagsLabel: "Flags",
     defaults: "These are etcd’s defaults: you can leave them out.",
     tenTimes: (roundTrip: string) =>
