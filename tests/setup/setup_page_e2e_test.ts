@@ -149,7 +149,7 @@ browserTest(
     await page.getByRole("button", { name: "systemd units" }).click();
     await page.getByRole("button", { name: "etcd1", exact: true }).click();
     const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download as a file" }).click();
+    await page.getByRole("button", { name: "Save as a file" }).click();
     const saved = await download;
     assert.equal(saved.suggestedFilename(), "etcd-etcd1.service");
     const unit = await Deno.readTextFile((await saved.path())!);
@@ -159,7 +159,7 @@ browserTest(
     // goreman looks for a file of exactly this name.
     await page.getByRole("button", { name: "Procfile", exact: true }).click();
     const another = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Download as a file" }).click();
+    await page.getByRole("button", { name: "Save as a file" }).click();
     assert.equal((await another).suggestedFilename(), "Procfile");
   },
 );

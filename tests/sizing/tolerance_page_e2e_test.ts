@@ -118,3 +118,16 @@ browserTest(
     );
   },
 );
+
+browserTest("no column of the two tables is cut off on a laptop", "room", async ({ page, url }) => {
+  await open(page, url, "");
+  const hiddenWidths = () =>
+    page.locator("[data-table]").evaluateAll((tables) =>
+      tables.map((table) => table.scrollWidth - table.clientWidth).join()
+    );
+
+  for (const width of [1366, 1280, 1024]) {
+    await page.setViewportSize({ width, height: 768 });
+    await assertShown(hiddenWidths, "0,0");
+  }
+});

@@ -31,7 +31,7 @@ export const TOLERANCE_EN = {
     "two-members": "Any two members",
     "site": (name: string) => `Site ${name}`,
     "link": (a: string, b: string) => `The link ${a}–${b}`,
-    "site+member": (name: string) => `Site ${name} and one more member`,
+    "site+member": (name: string) => `Site ${name} and any member`,
   },
   writes: "Writes",
   continue: "continue",

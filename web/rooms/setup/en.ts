@@ -159,7 +159,7 @@ export const setupEn = {
   copy: "Copy",
   copied: "Copied.",
   byHand: "The browser blocked clipboard access. Select the text and copy it manually.",
-  save: (files: number) => (files === 1 ? "Download as a file" : `Download as ${count(files)} files`),
+  save: (files: number) => (files === 1 ? "Save as a file" : `Save as ${count(files)} files`),
   saved: (files: number) => (files === 1 ? "Saved." : `${files} files saved.`),
   link: "Copy the link",
   underlined: "The warning refers to the underlined text.",
