@@ -60,7 +60,7 @@ export function memberOptions(
 /** The flags complete a first start that was interrupted, if they still describe the member on disk. */
 function bootstrapOfRestart(config: MemberConfig, { memberId, clusterId }: WalIdentity): Bootstrap {
   const initial = readInitialCluster(config);
-  const isSame = initial.kind === "initialCluster" && initial.self === memberId &&
-    initial.clusterId === clusterId;
-  return isSame ? { kind: "new", members: initial.members } : { kind: "join", members: [] };
+  return initial.kind === "initialCluster" && initial.self === memberId && initial.clusterId === clusterId
+    ? { kind: "new", members: initial.members, resumes: true }
+    : { kind: "join", members: [] };
 }

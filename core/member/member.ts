@@ -88,10 +88,10 @@ export class Member {
       }
       case "recovered": {
         const { writer, repairs, hardState, snapshot, tornBytes } = verdict;
-        // A crash interrupted the first write. Without its entries, the member would not know its cluster.
-        if (snapshot === null && hardState.term <= 1 && writer.lastIndex < first.entries.length) {
-          return startFirst(writer, repairs, tornBytes);
-        }
+        // A member needs its first entries to know its cluster. The simulator never resumes, so saved runs replay unchanged.
+        const isUnfinished = snapshot === null && hardState.term <= 1 &&
+          writer.lastIndex < first.entries.length;
+        if (isUnfinished && "resumes" in options.bootstrap) return startFirst(writer, repairs, tornBytes);
 
         const machine = snapshot && StateMachine.decode(snapshot.data, snapshot.meta.index, true);
         if (snapshot && machine === null) {

@@ -53,10 +53,10 @@ export const TEXTBOOK_RULES: Rules = { preVote: false, checkQuorum: false };
 export const PAPER_RULES: Rules = { ...TEXTBOOK_RULES, emptyFirstEntry: false };
 export const LITERAL_RULES: Rules = { ...PAPER_RULES, literal: true };
 
-/** The first entries for an empty disk. Ignored when the disk holds a log. */
+/** The first entries for an empty disk. With `resumes`, they also complete a log whose first write was interrupted. */
 export type Bootstrap =
   /** All members of a new cluster, including this one. (--initial-cluster-state new) */
-  | { readonly kind: "new"; readonly members: readonly MemberInfo[] }
+  | { readonly kind: "new"; readonly members: readonly MemberInfo[]; readonly resumes?: true }
   /** A running cluster has added this member; `members` is that cluster's member list. (existing) */
   | { readonly kind: "join"; readonly members: readonly MemberInfo[] }
   /** The members never change, and no entry of the log names them. For algorithms without membership changes. */

@@ -8,6 +8,7 @@ import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { Member } from "#core/member/member.ts";
 import { SEEN_COUNT_MAX } from "#core/member/replication/proposals.ts";
+import { HEAD_RECORD_BYTES } from "#core/member/wal/segment.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
 import { A, B, C, ManualMember, optionsOf } from "./manual_member.ts";
 
@@ -84,8 +85,8 @@ Deno.test("a member applies a long log as it reads it, and keeps only the newest
 });
 
 Deno.test("a member of a new cluster knows the others after a crash at any byte of its first write", () => {
-  const options = optionsOf(3), whole = new ManualMember(options).disk.image();
-  const [[file, bytes]] = whole;
+  const first = optionsOf(3), options = { ...first, bootstrap: { ...first.bootstrap, resumes: true } };
+  const [[file, bytes]] = new ManualMember(first).disk.image();
 
   for (let size = 0; size <= bytes.length; size++) {
     const disk = new SimDisk();
@@ -97,4 +98,12 @@ Deno.test("a member of a new cluster knows the others after a crash at any byte 
       assert.deepEqual(voters, [A, B, C], `the ${start} start, after ${size} bytes`);
     }
   }
+});
+
+Deno.test("a simulated member does not resume its first write, as in the runs that earlier releases saved", () => {
+  const [[file, bytes]] = new ManualMember(optionsOf(3)).disk.image();
+
+  const recovery = Member.recover(optionsOf(3), new Map([[file, bytes.slice(0, HEAD_RECORD_BYTES)]]));
+
+  assert.equal(recovery.member.lastIndex, 0);
 });
