@@ -57,7 +57,7 @@ export function memberOptions(
   };
 }
 
-/** The flags complete a first start that was interrupted, if they still describe the member on disk. */
+/** The member list from --initial-cluster, if its IDs match those on disk. It is used after an interrupted first write. */
 function bootstrapOfRestart(config: MemberConfig, { memberId, clusterId }: WalIdentity): Bootstrap {
   const initial = readInitialCluster(config);
   return initial.kind === "initialCluster" && initial.self === memberId && initial.clusterId === clusterId

@@ -88,7 +88,7 @@ export class Member {
       }
       case "recovered": {
         const { writer, repairs, hardState, snapshot, tornBytes } = verdict;
-        // A member needs its first entries to know its cluster. The simulator never resumes, so saved runs replay unchanged.
+        // The first entries hold the member list. `resumes` is not set in the simulator, so saved runs replay unchanged.
         const isUnfinished = snapshot === null && hardState.term <= 1 &&
           writer.lastIndex < first.entries.length;
         if (isUnfinished && "resumes" in options.bootstrap) return startFirst(writer, repairs, tornBytes);

@@ -53,7 +53,7 @@ export const TEXTBOOK_RULES: Rules = { preVote: false, checkQuorum: false };
 export const PAPER_RULES: Rules = { ...TEXTBOOK_RULES, emptyFirstEntry: false };
 export const LITERAL_RULES: Rules = { ...PAPER_RULES, literal: true };
 
-/** The first entries for an empty disk. With `resumes`, they also complete a log whose first write was interrupted. */
+/** The initial log entries. Written to an empty disk or, if `resumes` is set, after an interrupted first write. */
 export type Bootstrap =
   /** All members of a new cluster, including this one. (--initial-cluster-state new) */
   | { readonly kind: "new"; readonly members: readonly MemberInfo[]; readonly resumes?: true }

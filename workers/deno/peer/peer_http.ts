@@ -257,7 +257,7 @@ export class PeerHttp implements Network {
     }
     const { "user-agent": agent = "", "x-server-version": version } = request.headers;
     if (agent.startsWith("Go-http-client") && events.admitsEtcd?.(String(version)) === false) {
-      // The member stops at this event, so the answer has to be out first.
+      // This callback stops the member, so it runs only after the response is sent.
       response.once("close", () => events.onEtcdRefused?.(String(version)));
       return this.#refuse(response, 412, "incompatible version");
     }

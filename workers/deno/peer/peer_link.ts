@@ -57,7 +57,7 @@ export interface LinkEvents {
   readonly onRemoved: () => void;
   /** Whether to exchange messages with a real etcd of this version. Left out: with any. */
   readonly admitsEtcd?: (version: string) => boolean;
-  /** Such an etcd was turned away. */
+  /** Called after a connection was rejected because `admitsEtcd` returned false. */
   readonly onEtcdRefused?: (version: string) => void;
   /** Writes a line to the log. */
   readonly info: (line: string, structured?: StructuredLine) => void;
