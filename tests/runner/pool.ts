@@ -1,17 +1,13 @@
-// Runs jobs side by side. Jobs with pages or members mostly wait, and go first; jobs that only compute fill the gaps that they
-// leave. A failed test is never retried.
+// Runs jobs side by side. A failed test is never retried.
 
 import { getPriority, setPriority } from "node:os";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
+import { nextJob, placesOn } from "./next_job.ts";
 import { ProcessorTime } from "./processor_time.ts";
 import type { Report } from "./report.ts";
 
 const CORES = navigator.hardwareConcurrency;
-/** Room for the jobs that wait: a browser takes two places, any other job one. With more, pages and members answer late. */
-const PLACES = CORES + Math.min(CORES, 4) + 1;
-/** There is half the room while each core has more processes to run than this: the machine has other work, too. */
-const LOAD_PER_CORE_MAX = 5;
 /** A job that fills gaps gets a third of the processor time that another one gets. */
 const FILLER_NICENESS = 5;
 
@@ -35,28 +31,24 @@ export async function runAll(jobs: readonly Job[], report: Report): Promise<void
     report.ended(job, await runJob(job, { variables, isLive: jobs.length === 1, isFiller }));
     running.delete(job);
   };
-  const mayStart = (job: Job): boolean => {
-    const alike = [...running.keys()].filter(({ waits }) => waits === job.waits);
-    if (!job.waits) return alike.length < (queue.some(({ waits }) => waits) ? Math.ceil(CORES / 2) : CORES);
-    const room = Deno.loadavg()[0]! > LOAD_PER_CORE_MAX * CORES ? Math.ceil(PLACES / 2) : PLACES;
-    return [job, ...alike].reduce((sum, one) => sum + placesOf(one), 0) <= room;
-  };
 
   while (queue.length + running.size > 0) {
-    // Browsers go first, because smaller jobs would take each place that becomes free.
-    const ready = queue.filter((job) => builds.isReadyFor(job)).sort((a, b) => placesOf(b) - placesOf(a));
-    const job = ready.find(mayStart);
+    const job = nextJob({
+      queue,
+      ready: queue.filter((job) => builds.isReadyFor(job)),
+      running: [...running.keys()],
+      cores: CORES,
+      load: Deno.loadavg()[0]!,
+    });
     if (job === undefined) {
       await Promise.race([...running.values(), ...builds.pending()]);
       continue;
     }
     queue.splice(queue.indexOf(job), 1);
-    running.set(job, run(job, !job.waits && queue.filter(({ waits }) => waits).length > PLACES));
+    running.set(job, run(job, !job.waits && queue.filter(({ waits }) => waits).length > placesOn(CORES)));
   }
   await builds.remove();
 }
-
-const placesOf = (job: Job): number => job.needs.includes("sites") ? 2 : 1;
 
 async function runJob(
   job: Job,

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { jobsOf, totalSeconds } from "./jobs.ts";
+import { nextJob } from "./next_job.ts";
 import { select, tierOf } from "./selection.ts";
 
 /** With format, lint and types, this keeps the default run under three minutes on two cores. */
@@ -37,4 +38,35 @@ Deno.test("a feature is selected by its command's name too, and soak adds its lo
   assert.deepEqual(select(["soak", "incidents"]).runs.map(({ args }) => args), [["--all"]]);
   assert.ok(select(["soak"]).runs.every(({ file }) => Deno.statSync(file).isFile));
   assert.deepEqual(select(["incidentz", "types"]).unknown, ["incidentz"]);
+});
+
+const JOB = { args: [], files: [], minutesMax: 1 };
+const BROWSER = { ...JOB, name: "browser", waits: true, needs: ["sites"] } as const;
+const MEMBERS = { ...JOB, name: "members", waits: true, needs: ["members"] } as const;
+const SEARCH = { ...JOB, name: "search", waits: false, needs: [] } as const;
+
+function nextOnTwoCores(running, queue, { ready = queue, load = 0 } = {}) {
+  return nextJob({ queue, ready, running, cores: 2, load })?.name;
+}
+
+Deno.test("small jobs leave places free for a browser that is ready", () => {
+  const queue = [MEMBERS, BROWSER];
+
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue), undefined);
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS], queue), "browser");
+  assert.equal(nextOnTwoCores([BROWSER, MEMBERS, MEMBERS], queue), undefined);
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER], queue), "members");
+  assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue, { ready: [MEMBERS] }), "members");
+});
+
+Deno.test("searches fill one core beside jobs that wait, and all cores after them", () => {
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, MEMBERS], [BROWSER, SEARCH]), "search");
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER, SEARCH]), undefined);
+  assert.equal(nextOnTwoCores([BROWSER, SEARCH], [SEARCH]), "search");
+  assert.equal(nextOnTwoCores([SEARCH, SEARCH], [SEARCH]), undefined);
+});
+
+Deno.test("a busy machine runs one browser at a time", () => {
+  assert.equal(nextOnTwoCores([BROWSER], [BROWSER], { load: 11 }), undefined);
+  assert.equal(nextOnTwoCores([], [BROWSER], { load: 11 }), "browser");
 });
