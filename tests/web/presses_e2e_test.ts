@@ -30,7 +30,8 @@ const DEEDS = [
 
 /** How a reader does what the page asks for. */
 interface Hands {
-  crashAndWrite(page: Page): Promise<void>;
+  crash(page: Page): Promise<void>;
+  write(page: Page): Promise<void>;
   /** Goes to a room, from anywhere. */
   visit(page: Page, name: string, address: string): Promise<void>;
   open(page: Page, link: string): Promise<void>;
@@ -42,9 +43,8 @@ interface Hands {
 }
 
 const MOUSE: Hands = {
-  async crashAndWrite(page) {
-    await page.getByRole("button", { name: /^Crash the leader/ }).click();
-    await page.waitForFunction(() => flotilla.leader() !== null);
+  crash: (page) => page.getByRole("button", { name: /^Crash the leader/ }).click(),
+  async write(page) {
     await page.getByRole("button", { name: /^Write a key/ }).click();
     await page.keyboard.type("x");
     await page.getByRole("textbox", { name: "Value" }).click();
@@ -75,11 +75,8 @@ const MOUSE: Hands = {
 };
 
 const KEYS: Hands = {
-  async crashAndWrite(page) {
-    await page.keyboard.press("x");
-    await page.waitForFunction(() => flotilla.leader() !== null);
-    await page.keyboard.press("c");
-  },
+  crash: (page) => page.keyboard.press("x"),
+  write: (page) => page.keyboard.press("c"),
   async visit(page, name) {
     await page.keyboard.press("Control+k");
     await page.locator("[aria-controls=palette-list]").waitFor();
@@ -112,6 +109,9 @@ const KEYS: Hands = {
 
 /** Presses Tab until this element has the focus, as somebody does who hears what each one is. */
 async function tabTo(page: Page, selector: string): Promise<void> {
+  // A view that has opened moves the focus to its heading. Presses before that would be counted, and lost.
+  await page.locator(selector).first().waitFor();
+  await page.locator("h1:focus").waitFor();
   for (let pressed = 0; pressed < 25; pressed++) {
     const isThere = await page.evaluate(
       (wanted) => document.activeElement?.matches(wanted) ?? false,
@@ -141,8 +141,12 @@ function countPresses(): void {
 }
 
 async function journey(page: Page, hands: Hands): Promise<void> {
-  await page.waitForFunction(() => flotilla.leader() !== null);
-  await hands.crashAndWrite(page);
+  const first = await (await page.waitForFunction(() => flotilla.leader())).jsonValue();
+  await hands.crash(page);
+  // At the pace of the intro, each split vote would take seven seconds.
+  await page.evaluate(() => flotilla.speed(1 / 4));
+  await page.waitForFunction((first) => ![null, first].includes(flotilla.leader()), first);
+  await hands.write(page);
   await page.waitForFunction(() => flotilla.members().some(({ revision }) => revision > 1));
 
   await hands.visit(page, "lessons", "#/learn");
