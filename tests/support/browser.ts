@@ -19,7 +19,7 @@ import {
   chromium,
   type Page,
 } from "playwright-core";
-import { CHROMIUM_FLAGS, CJK_FONT, TEST_BROWSER } from "./chromium.ts";
+import { CHROMIUM_FLAGS, CJK_FONT, SHORT_VISIT_FLAGS, TEST_BROWSER } from "./chromium.ts";
 import { isFile } from "./programs.ts";
 import { openContext, type PageChanges, SharedPages, STEP_MS_MAX } from "./shared_page.ts";
 
@@ -111,13 +111,13 @@ export interface StaticServer {
 Deno.test.afterAll(closeAll);
 
 /** Where the fonts of the reviewed pictures are installed, the browser has no others. */
-function launch(): Promise<Browser> {
+function launch(flags: readonly string[] = []): Promise<Browser> {
   const fonts = isFile(CJK_FONT)
     ? { FONTCONFIG_FILE: fileURLToPath(new URL("./fonts.conf", import.meta.url)) }
     : {};
   return chromium.launch({
     executablePath: TEST_BROWSER!,
-    args: [...CHROMIUM_FLAGS],
+    args: [...CHROMIUM_FLAGS, ...flags],
     env: { ...Deno.env.toObject(), ...fonts },
   });
 }
@@ -175,7 +175,7 @@ async function runInBrowser(opened: Opened, run: (test: BrowserTest) => Promise<
   const site = opened === "room" ? "site" : opened;
   if (!servers.has(site)) servers.set(site, serve(site));
   const { url } = await servers.get(site)!;
-  browser ??= launch();
+  browser ??= launch(SHORT_VISIT_FLAGS);
   const pages = opened === "scripted" ? scripted : rarelyDrawn;
   const visit = await pages.take(await browser, url);
   const { page, context } = visit;

@@ -61,6 +61,11 @@ const FEATURES_OFF: readonly string[] = [
   "PreconnectToSearch",
 ];
 
+/** A test's page lives for seconds, so optimizing pays only for code that runs very often. Not for measurements. */
+export const SHORT_VISIT_FLAGS: readonly string[] = [
+  "--js-flags=--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=30000",
+];
+
 /** Quiet. As root, Chromium starts only without its sandbox. */
 export const CHROMIUM_FLAGS: readonly string[] = [
   ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),

@@ -18,7 +18,7 @@ let printed: readonly string[] | undefined;
  */
 export function taskArguments(bundle = BUNDLED): string[] {
   const flags = ["run", ...FLAGS!.split(" ")];
-  if (bundle) return [...flags, "--no-config", "--no-code-cache", `${bundle}/members/member.js`];
+  if (bundle) return [...flags, "--no-config", `${bundle}/members/member.js`];
   if (PRINTS_ENTRY === undefined) return [...flags, pathOf(ENTRY!)];
   const command = PRINTS_ENTRY.split(" ");
   const words = bundle === "" ? command.slice(-1) : printed ??= outputOf(command).trim().split(" ");
