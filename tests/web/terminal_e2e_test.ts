@@ -128,7 +128,12 @@ browserTest(
       flotilla.speed(1);
       flotilla.resumeClock();
     });
-    await page.waitForFunction(() => flotilla.leader() !== null);
+    // The moment begins while infra1 still leads, and a change during the transfer is refused.
+    await page.waitForFunction(() =>
+      flotilla.members().every(({ leader, applied, lastIndex }) =>
+        leader === "infra2" && applied === lastIndex
+      )
+    );
     const before = await page.evaluate(() => flotilla.members().length);
     await page.keyboard.press("k");
     await page.locator("#terminal-line").waitFor();
@@ -163,5 +168,7 @@ async function expectOutput(page: Page, text: string): Promise<void> {
       [...document.querySelectorAll("[role=log] pre.out, [role=log] pre.error")]
         .some((line) => line.textContent?.includes(wanted)),
     text,
-  );
+  ).catch(async (cause) => {
+    throw new Error(`"${text}" is not in:\n${await page.locator("[role=log]").allInnerTexts()}`, { cause });
+  });
 }
