@@ -24,7 +24,9 @@ export function placesOn(cores: number): number {
 }
 
 export function nextJob({ queue, ready, running, cores, load }: PoolState): Job | undefined {
-  const room = Math.ceil(placesOn(cores) / (load > LOAD_PER_CORE_MAX * cores ? 2 : 1));
+  // At the end of a run, the last browsers get the room that the other jobs had.
+  const places = placesOn(cores) + Number([...queue, ...running].every(isBrowser));
+  const room = Math.ceil(places / (load > LOAD_PER_CORE_MAX * cores ? 2 : 1));
   const taken = running.reduce((sum, job) => sum + placesOf(job), 0);
   // Places are kept free for browsers. Otherwise small jobs would take each one, and the run would end with browsers
   // alone, which leave the cores half idle.

@@ -66,6 +66,12 @@ Deno.test("searches fill one core beside jobs that wait, and all cores after the
   assert.equal(nextOnTwoCores([SEARCH, SEARCH], [SEARCH]), undefined);
 });
 
+Deno.test("a third browser starts when no other job is left", () => {
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER]), undefined);
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER]), "browser");
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, BROWSER], [BROWSER]), undefined);
+});
+
 Deno.test("a busy machine runs one browser at a time", () => {
   assert.equal(nextOnTwoCores([BROWSER], [BROWSER], { load: 11 }), undefined);
   assert.equal(nextOnTwoCores([], [BROWSER], { load: 11 }), "browser");
