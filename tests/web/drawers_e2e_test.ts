@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, openRun, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -73,6 +73,25 @@ browserTest("a cluster of another size is compared with the previous one", "site
 
   await page.getByRole("button", { name: "Hide it" }).click();
   assert.equal(await page.locator("[data-overlay], .ghost").count(), 0);
+});
+
+browserTest("the meters draw two outages that begin at the same instant", "room", async ({ page, url }) => {
+  await openRun(page, url);
+  await page.locator("[data-drawer=meters]").click();
+  await page.locator(".pane.meters h2").waitFor();
+  await page.evaluate(() => flotilla.pauseClock());
+  const leader = await page.evaluate(() => flotilla.leader()!);
+
+  for (const verb of ["pause", "resume", "pause"] as const) {
+    await page.evaluate(([verb, name]) => flotilla[verb](name), [verb, leader] as const);
+    await page.waitForFunction((leads) => (flotilla.leader() !== null) === leads, verb === "resume");
+  }
+
+  await page.waitForFunction(() => {
+    const holes = document.querySelectorAll(".pane.meters figure:first-of-type .hole");
+    const starts = [...holes].map((hole) => hole.getAttribute("x"));
+    return starts.length > 1 && starts.at(-1) === starts.at(-2);
+  });
 });
 
 browserTest("no drawer breaks a rule of axe, in either language or theme", "site", async ({ page }) => {

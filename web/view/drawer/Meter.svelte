@@ -33,7 +33,7 @@ const short = (amount: number) =>
     {#if width > 0}
       <svg {width} {height} role="img" aria-label="{title}: {value} {unit}{ghost ? `; ${ghost.text}` : ''}">
         <g transform="translate(0 8)">
-          {#each outages as [start, end] (start)}<rect
+          {#each outages as [start, end]}<rect
               class="hole well-fill"
               x={x(start)}
               y="-6"
