@@ -10,7 +10,7 @@ const BROWSER_PLACES = 2;
 export interface PoolState {
   /** The jobs that have not started, long ones first. */
   readonly queue: readonly Job[];
-  /** Those of the queue whose builds are done. */
+  /** The queued jobs with all their builds finished. */
   readonly ready: readonly Job[];
   readonly running: readonly Job[];
   readonly cores: number;
