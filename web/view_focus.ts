@@ -2,6 +2,8 @@
 // it a screen reader, is at its beginning.
 
 const LOOK_MS = 50;
+/** The controls that lead to other views. An open menu would close if it lost the focus. */
+const NAVIGATION = ":is(nav, header) :not([aria-expanded=true])";
 
 /** The heading of the view; the playground has none but the name of the site. */
 function headingOf(): HTMLElement | null {
@@ -24,6 +26,7 @@ export function focusView(): void {
  */
 export function enterView(name: string, isNew: boolean): () => void {
   document.title = name;
+  const opener = document.activeElement;
   const look = setInterval(() => {
     const heading = headingOf();
     // On a slow connection this can take any time. The next view ends the wait.
@@ -32,10 +35,9 @@ export function enterView(name: string, isNew: boolean): () => void {
     const title = heading?.textContent?.trim() ?? "";
     document.title = title === "" ? name : `${title} · Flotilla`;
     const { activeElement } = document;
-    // A field or a button of the new view that has the focus already keeps it.
-    if (isNew && (activeElement === document.body || activeElement?.closest("nav, header") != null)) {
-      focusView();
-    }
+    // The focus stays where the visitor or the new view has put it in the meantime.
+    const isLeftBehind = activeElement === opener && opener?.matches(NAVIGATION);
+    if (isNew && (activeElement === document.body || isLeftBehind)) focusView();
   }, LOOK_MS);
   return () => clearInterval(look);
 }

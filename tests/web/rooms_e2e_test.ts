@@ -108,3 +108,23 @@ browserTest(
     await nav.locator("button[aria-current][aria-expanded=false]").waitFor();
   },
 );
+
+browserTest("a menu that is opened while a view appears stays open", "room", async ({ page, url }) => {
+  await page.goto(`${url}#/incidents`);
+  await page.waitForFunction(() => document.title.endsWith(" · Flotilla"));
+  const more = page.getByRole("button", { name: "More", exact: true });
+
+  // The second time, the button has the focus from the start.
+  for (const address of ["#/incidents/no-such-one", "#/incidents"]) {
+    await more.evaluate(async (button, hash) => {
+      location.hash = hash;
+      await new Promise((changed) => addEventListener("hashchange", changed, { once: true }));
+      // The page has seen the address by now, and has not yet looked for the heading.
+      await new Promise((next) => setTimeout(next));
+      button.focus();
+      (button as HTMLElement).click();
+    }, address);
+    await page.waitForFunction(() => document.title.endsWith(" · Flotilla"));
+    assert.equal(await more.getAttribute("aria-expanded"), "true", address);
+  }
+});
