@@ -101,3 +101,13 @@ Deno.test("the entries that another leader's replace are found, and a log that o
   assert.deepEqual(replacedIn(log(1, 2), log(1, 2, 3)), []);
   assert.deepEqual(replacedIn(log(1, 2, 2), log(1, 2, 2, 2).slice(2)), [], "a snapshot has taken the first");
 });
+
+Deno.test("a simulated message has its size, which the meters add up", () => {
+  const { builder, frame } = cluster(3);
+
+  builder.put(1, "y", "v".repeat(500));
+  builder.wait(5);
+  const sizes = frame().flights.filter(({ kind }) => kind === "append").map(({ sizeBytes }) => sizeBytes!);
+
+  assert.ok(sizes.length === 2 && sizes.every((size) => size > 500 && size < 700), sizes.join());
+});

@@ -198,7 +198,8 @@ function flightOf(
 ): Omit<Flight, "messageId" | "deliverAtMs" | "dropped"> | null {
   const message = decodeMessage(frame);
   if (message.kind === "malformed") return null;
-  return { kind: message.kind, from, to, sentAtMs, reject: message.reject, summary: summarize(message) };
+  const { kind, reject } = message;
+  return { kind, from, to, sentAtMs, reject, summary: summarize(message), sizeBytes: frame.length };
 }
 
 function faultsOf(run: SimRun): readonly LinkFault[] {
