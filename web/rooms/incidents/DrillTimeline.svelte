@@ -108,7 +108,7 @@ $effect(() => {
         width={Math.max(2, placeOn(axis, worstCommand.endedAtMs ?? report.toMs) - from)}
         height={BOTTOM - TOP} />
     {/if}
-    {#each ticks as tick (tick.x)}<path class="grid grid-line" d="M{tick.x} {TOP}V{BOTTOM}" /><text
+    {#each ticks as tick}<path class="grid grid-line" d="M{tick.x} {TOP}V{BOTTOM}" /><text
         class="axis"
         x={Math.min(tick.x, width - 28)}
         y="16"
@@ -118,7 +118,7 @@ $effect(() => {
     <text class="lane-label" y={MAJORITY}>{text.result.majority}</text><text class="note" y={MAJORITY + 17}>
       {text.result.majorityNote(voters)}
     </text>
-    {#each spans as span (span.from)}
+    {#each spans as span}
       {#if span.hasMajority}<rect
           class="majority t{span.term % 6}"
           x={span.from}

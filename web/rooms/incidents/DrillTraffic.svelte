@@ -72,7 +72,7 @@ const places = $derived(numberPlaces(commands.map(({ x }) => x), axis.left, axis
         <pattern id="failed" width="5" height="5" patternTransform="rotate(45)" patternUnits="userSpaceOnUse">
           <path class="hatch ink-line thick" d="M0 0V5" />
         </pattern>
-        {#each ticks as { x, label } (label)}<text class="axis" {x} y="11" text-anchor="middle">{label}</text>{/each}
+        {#each ticks as { x, label }}<text class="axis" {x} y="11" text-anchor="middle">{label}</text>{/each}
         {#each bands as { kind, rate, top, service, answered, lost } (kind)}
           <text class="lane-label" y={top + 11}>{text.traffic[kind]}</text>
           <text class="note" y={top + 26}>

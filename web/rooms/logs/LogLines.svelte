@@ -18,7 +18,7 @@ const lines = $derived(played.notes.slice(Math.max(0, at - BEFORE), at + AFTER +
 <section aria-labelledby="lines">
   <h2 class="text-md" id="lines">{text.lines}</h2>
   <ol class="plain-list mt-4">
-    {#each lines as note (note.line)}
+    {#each lines as note (note)}
       <li>
         <button
           type="button"

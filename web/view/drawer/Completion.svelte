@@ -22,7 +22,7 @@ let { completion, chosen, left, label, isBelow = false, onpick }: Props = $props
   role="listbox"
   aria-label={label}
   style:left="calc({Math.min(left, 60) + 2}ch)">
-  {#each completion.suggestions as suggestion, at (suggestion.text)}
+  {#each completion.suggestions as suggestion, at}
     <!-- svelte-ignore a11y_click_events_have_key_events -->
     <div
       role="option"

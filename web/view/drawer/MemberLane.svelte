@@ -6,7 +6,7 @@ let { segments, ruler, y }: { segments: readonly LaneSegment[]; ruler: TimeRuler
 const HALF = 6.5;
 </script>
 
-{#each segments as segment (segment.fromMs)}
+{#each segments as segment}
   {@const x1 = ruler.x(segment.fromMs)}
   {@const x2 = Math.max(x1 + 1, ruler.x(segment.toMs))}
   <g class="t{segment.term % 6}">

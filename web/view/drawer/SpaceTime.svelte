@@ -218,7 +218,7 @@ function hide(name: string): void {
     {#if width > 0}
       <svg {width} height={Math.max(height, bottom + 20)} role="group" aria-label={text.title}>
         <g transform="translate({NAME_WIDTH} 0)">
-          {#each picture.ruler.folds as { fromMs, toMs, x, width } (fromMs)}
+          {#each picture.ruler.folds as { fromMs, toMs, x, width }}
             {@const label = [text.quiet(toMs - fromMs), text.ms(toMs - fromMs)].find(
               (one) => axisWordWidth(one) <= width,
             )}
@@ -289,7 +289,7 @@ function hide(name: string): void {
                 })} />
           {/each}
           {#if heartbeats !== "hidden"}
-            {#each picture.ruler.folds as fold (fold.fromMs)}
+            {#each picture.ruler.folds as fold}
               {@const { acked, lost } = countHeartbeats(picture.inSight, fold)}
               {@const x = fold.x + fold.width / 2}
               {@const y = TOP + 18 + pitch / 2}
