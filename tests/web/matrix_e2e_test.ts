@@ -149,7 +149,7 @@ browserTest(
     await page.locator("[data-client=you]").getByText("x=1 is stored").waitFor();
 
     await page.evaluate((name) => flotilla.crash(name), first);
-    await page.waitForFunction(() => flotilla.leader() !== null);
+    await page.waitForFunction((old) => ![null, old].includes(flotilla.leader()), first);
     await page.getByRole("button", { name: "Get" }).click();
     await page.waitForFunction(
       (old) => document.querySelector("[data-proxy]")?.getAttribute("data-proxy") !== old,
