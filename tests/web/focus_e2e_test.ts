@@ -2,7 +2,7 @@
 // Letters act on the cluster. A letter that is meant as text must therefore reach its field, whatever was pressed before.
 
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
@@ -35,6 +35,34 @@ browserTest("an action that opens a text field gives it the focus", "room", asyn
     await page.locator(".palette, #terminal-line").waitFor({ state: "detached" });
   }
   assert.equal(await deedCount(page), 0);
+});
+
+browserTest("text typed while a form is loading does not act on the cluster", "site", async ({ page }) => {
+  /** Opens a form, and types before its script has arrived. */
+  const typeEarly = async (script: RegExp, opener: Locator) => {
+    const { promise: typed, resolve } = Promise.withResolvers<void>();
+    await page.route(script, (route) => typed.then(() => route.continue()));
+    await opener.click();
+    await page.keyboard.type(LETTERS);
+    resolve();
+  };
+  const first = await (await page.waitForFunction(() => flotilla.leader())).jsonValue();
+  await page.getByRole("button", { name: /^Crash the leader/ }).click();
+  await page.evaluate(() => flotilla.speed(1 / 4));
+  await page.waitForFunction((first) => ![null, first].includes(flotilla.leader()), first);
+  const stopped = () =>
+    page.evaluate(() => flotilla.members().filter(({ role }) => role === "stopped").map(({ name }) => name));
+
+  await typeEarly(/KeysPanel/, page.getByRole("button", { name: /^Write a key/ }));
+  const key = page.getByLabel("Key", { exact: true });
+  await key.waitFor();
+  await page.keyboard.type("s");
+  assert.equal(await key.inputValue(), `${LETTERS}s`);
+  assert.deepEqual(await stopped(), [first]);
+
+  await typeEarly(/PlacementMenu/, page.locator("[data-placement]"));
+  await page.locator("[data-placement-form]").waitFor();
+  assert.deepEqual(await stopped(), [first]);
 });
 
 browserTest(

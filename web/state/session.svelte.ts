@@ -109,8 +109,8 @@ export class Session {
   /** The inspector is open on a wide screen. */
   inspectorOpen = $state(false);
   panel: PanelName = $state("raft");
-  /** The form for keys was opened to write: its field takes the focus, or the next letters would be actions. */
-  keyFieldAsked = $state(false);
+  /** Text typed since the form for keys was opened to write, until its field takes the focus. Null at other times. */
+  earlyKey: string | null = $state(null);
   phoneTab: PhoneTab = $state("stage");
   menu: MenuTarget | null = $state.raw(null);
   helpOpen = $state(false);
@@ -303,7 +303,7 @@ export class Session {
     this.inspectorOpen = true;
     this.panel = "keys";
     this.phoneTab = "keys";
-    this.keyFieldAsked = true;
+    this.earlyKey = "";
   }
 
   // --- the cluster's clients, and its disks ---------------------------------------------------------------------------

@@ -19,6 +19,8 @@ export function pressKey(event: KeyboardEvent, session: Session): boolean {
   if (event.repeat && !HELD_KEYS.has(event.key)) return event.key === " ";
   if (event.key === "Escape") return close(session) || pressTimeKey(event, session) || deselect(session);
   if (event.key.length === 1 && !session.page.settings.singleKeys) return false;
+  // The keys are meant for the form, even while it is still loading.
+  if (session.menu?.kind === "placement") return false;
   if (pressTimeKey(event, session)) return true;
   // With Shift, a digit key produces another character, and which one depends on the keyboard layout.
   const digit = /^(?:Digit|Numpad)([1-9])$/.exec(event.code)?.[1];

@@ -38,10 +38,11 @@ const hashes = $derived(new Set(session.members.filter(isUp).map((member) => mem
 const through = $derived(at === "" ? undefined : at);
 
 function takeFocus(field: HTMLInputElement): void {
-  if (!session.keyFieldAsked) return;
-  session.keyFieldAsked = false;
+  if (session.earlyKey === null) return;
   field.focus();
-  field.select();
+  if (session.earlyKey === "") field.select();
+  else key = session.earlyKey;
+  session.earlyKey = null;
 }
 
 function ask(run: () => Promise<unknown>): void {

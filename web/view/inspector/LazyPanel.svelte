@@ -2,7 +2,9 @@
 // A tab of the inspector that is loaded when it is first opened.
 import type { Component } from "svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
+import EarlyText from "../../kit/EarlyText.svelte";
 import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "../../state/session.svelte.ts";
 
 type Name = "disk" | "keys" | "flags";
 interface Props {
@@ -12,6 +14,7 @@ interface Props {
 }
 let { name, member }: Props = $props();
 const page = getPage();
+const session = getSession();
 const LOAD: Readonly<Record<Name, () => Promise<{ default: Component<{ member: HostedMember }> }>>> = {
   disk: () => import("./DiskPanel.svelte"),
   keys: () => import("./KeysPanel.svelte"),
@@ -22,6 +25,9 @@ const LOAD: Readonly<Record<Name, () => Promise<{ default: Component<{ member: H
 {#if member}
   {#await LOAD[name]()}
     <p class="small-label wait">{page.text.drawers.loading}</p>
+    {#if name === "keys" && session.earlyKey !== null}
+      <EarlyText label={page.text.inspector.tabs.keys} bind:text={session.earlyKey} />
+    {/if}
   {:then { default: Panel }}
     <Panel {member} />
   {:catch}
