@@ -11,7 +11,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, openRun } from "./drawer_steps.ts";
+import { openPlayground, openRun, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -64,6 +64,22 @@ browserTest(
     await assertShown(() => page.locator("[data-tool=undo]").getAttribute("aria-disabled"), "true");
   },
 );
+
+browserTest("an action during a slow undo applies to the undo's branch", "site", async ({ page }) => {
+  const { promise: acted, resolve } = Promise.withResolvers<void>();
+  await page.route(/run_modules/, (route) => acted.then(() => route.continue()));
+  await openPlayground(page);
+  await page.evaluate(() => flotilla.crash("infra1"));
+  await page.locator("[data-role=stopped]").waitFor();
+
+  await page.keyboard.press("u");
+  await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
+  await page.evaluate(() => void flotilla.cut("infra2", "infra3"));
+  resolve();
+
+  await page.waitForFunction(() => flotilla.cuts().length === 2);
+  assert.equal(await page.evaluate(() => flotilla.run().letter), "B");
+});
 
 browserTest(
   "while the clock is paused, undo takes back one action, and those before it stay",
@@ -330,6 +346,7 @@ function frameWith(...events: readonly ClusterEvent[]): ClusterFrame {
 
 /** Crashes the leader and undoes it: the result is a branch of three running members. */
 async function undoCrash(page: Page): Promise<void> {
+  await waitForAllMembers(page);
   await page.evaluate(() => flotilla.crash(flotilla.leader()!));
   await page.keyboard.press("u");
   await page.locator("[data-lane=B][aria-pressed=true]").waitFor();

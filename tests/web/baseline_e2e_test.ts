@@ -6,6 +6,7 @@ import compat from "@mdn/browser-compat-data" with { type: "json" };
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../support/browser.ts";
+import { waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -89,6 +90,7 @@ browserTest(
       ]);
 
       await write(page);
+      await waitForAllMembers(page);
       await page.evaluate(() => flotilla.addMember(true));
       await page.evaluate(() => flotilla.startOver());
       await write(page);

@@ -26,10 +26,11 @@ export function memberOf({ members }: ClusterFrame, name: string): HostedMember 
   return members.find((member) => member.name === name)!;
 }
 
-/** Waits until a running member leads a majority. */
+/** Waits until no member is starting, and a running one leads a majority. */
 export async function waitForLeader(page: Page): Promise<HostedMember> {
   const leader = await page.waitForFunction(() => {
     const { members } = harness.cluster!.frame;
+    if (members.some(({ state }) => state === "starting")) return undefined;
     const running = members.filter(({ state }) => state === "running");
     return running.find(({ id, view }) =>
       view?.role === "leader" &&

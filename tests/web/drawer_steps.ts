@@ -19,6 +19,11 @@ declare const axe: {
 export async function openPlayground(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
+  await waitForAllMembers(page);
+}
+
+/** A majority can elect a leader while the other members are still starting. Until then, undo and branches are refused. */
+export async function waitForAllMembers(page: Page): Promise<void> {
   await page.waitForFunction(() => flotilla.members().every(({ joined }, _, all) => joined === all.length));
 }
 
@@ -33,7 +38,7 @@ export async function openRun(page: Page, url: string, size = 3): Promise<void> 
   if (await skip.isVisible()) await skip.click();
   await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
   await page.locator("[data-clock=running]").waitFor({ state: "attached" });
-  await page.waitForFunction(() => flotilla.members().every(({ joined }, _, all) => joined === all.length));
+  await waitForAllMembers(page);
 }
 
 /** The axe violations in a part of the page, once it is there: each rule with the first element that breaks it. */

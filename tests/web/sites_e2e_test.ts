@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -41,6 +41,7 @@ browserTest(
     });
     await page.reload();
     await page.waitForSelector("[data-role=leader]");
+    await waitForAllMembers(page);
 
     assert.deepEqual(await sitesOf(page), [1, 1, 2]);
     assert.match(await page.locator('[data-trunk="A B"]').getAttribute("aria-label") ?? "", /40 ms/);

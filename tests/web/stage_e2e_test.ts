@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { linksCrossed, placesInside } from "#web/geometry/strokes.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, openRun, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, openRun, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -102,12 +102,13 @@ browserTest(
     await phone.setViewportSize({ width: 390, height: 844 });
     await phone.goto(url);
     await phone.locator("[data-role=leader]").waitFor();
+    await waitForAllMembers(phone);
 
     await draw(phone, await boxAround(phone, ["infra3"]));
     await phone.getByRole("menuitem", { name: "Isolate" }).click();
     await phone.waitForFunction(() => flotilla.cuts().length === 4);
     await phone.getByRole("button", { name: /^Undo/ }).click();
-    await phone.waitForFunction(() => flotilla.cuts().length === 0);
+    await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
 
     await phone.getByRole("button", { name: /^Partition:/ }).click();
     // Measured now, since buttons that come and go move the stage.

@@ -166,12 +166,22 @@ export class TimeMachine implements Cluster {
    * @param isExact the branch begins at this very moment, even if live members are past it, and its clock is paused.
    */
   async branch(whenMs = this.now(), isExact = false): Promise<void> {
+    const branching: Promise<void> = this.#makeBranch(whenMs, isExact).finally(() => {
+      if (this.#branching === branching) this.#branching = null;
+    });
+    await (this.#branching = branching);
+  }
+
+  async #makeBranch(whenMs: number, isExact: boolean): Promise<void> {
     const parent = laneAt(this.lane, whenMs);
     const atMs = isExact ? whenMs : Math.min(whenMs, this.lane.cluster.span?.toMs ?? whenMs);
     const scale = this.lane.cluster.frame.clock.scale;
-    const { SimCluster } = await import("./run_modules.ts");
     const { members } = this.frame;
-    const run = await parent.cluster.branchAt(atMs, isExact);
+    // The cluster is asked at once: after a slow import, the present would be a moment of its past.
+    const [run, { SimCluster }] = await Promise.all([
+      parent.cluster.branchAt(atMs, isExact),
+      import("./run_modules.ts"),
+    ]);
     parent.cluster.pauseClock();
     const before = parent.cluster.archive.filter((event) => event.atMs <= atMs);
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
@@ -292,9 +302,9 @@ export class TimeMachine implements Cluster {
     return this.lane.cluster;
   }
 
-  /** Several actions of one gesture (a knife through five links) make one branch. */
+  /** Actions share the branch that is being made: a knife through five links makes one, and so does an action during an undo. */
   async #branchOnce(atMs = this.now(), isExact = false): Promise<void> {
-    await (this.#branching ??= this.branch(atMs, isExact).finally(() => this.#branching = null));
+    await (this.#branching ?? this.branch(atMs, isExact));
   }
 
   // --- Actions ---------------------------------------------------------------------------------------------------
