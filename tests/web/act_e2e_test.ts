@@ -35,6 +35,8 @@ browserTest("a key does what its button does, or gives the same reason", "site",
   await page.evaluate((victim) => flotilla.crash(victim), name);
   await page.locator(`[data-member=${name}]`).first().click();
   const button = page.locator("[data-verb=write]").first();
+  // The crash is drawn with a later frame.
+  await assertShown(() => button.getAttribute("aria-disabled"), "true");
   const reason = await button.getAttribute("title");
   const revisions = () =>
     page.evaluate(() => Math.max(...flotilla.members().map(({ revision }) => revision)));
