@@ -24,9 +24,11 @@ export function placesOn(cores: number): number {
 }
 
 export function nextJob({ queue, ready, running, cores, load }: PoolState): Job | undefined {
-  // At the end of a run, the last browsers get the room that the other jobs had.
-  const places = placesOn(cores) + Number([...queue, ...running].every(isBrowser));
-  const room = Math.ceil(places / (load > LOAD_PER_CORE_MAX * cores ? 2 : 1));
+  // When no job is left to fill the gaps that browsers leave, another browser does.
+  const hasGaps = running.some(isBrowser) && [...queue, ...running].every(({ waits }) => waits);
+  const room = load > LOAD_PER_CORE_MAX * cores
+    ? Math.ceil(placesOn(cores) / 2)
+    : placesOn(cores) + (hasGaps ? BROWSER_PLACES : 0);
   const taken = running.reduce((sum, job) => sum + placesOf(job), 0);
   // Places are kept free for browsers. Otherwise small jobs would take each one, and the run would end with browsers
   // alone, which leave the cores half idle.

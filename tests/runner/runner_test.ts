@@ -54,8 +54,8 @@ Deno.test("small jobs leave places free for a browser that is ready", () => {
 
   assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue), undefined);
   assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS], queue), "browser");
-  assert.equal(nextOnTwoCores([BROWSER, MEMBERS, MEMBERS], queue), undefined);
-  assert.equal(nextOnTwoCores([BROWSER, BROWSER], queue), "members");
+  assert.equal(nextOnTwoCores([BROWSER, MEMBERS, MEMBERS, SEARCH], queue), undefined);
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], queue), "members");
   assert.equal(nextOnTwoCores([MEMBERS, MEMBERS, MEMBERS, MEMBERS], queue, { ready: [MEMBERS] }), "members");
 });
 
@@ -66,9 +66,9 @@ Deno.test("searches fill one core beside jobs that wait, and all cores after the
   assert.equal(nextOnTwoCores([SEARCH, SEARCH], [SEARCH]), undefined);
 });
 
-Deno.test("a third browser starts when no other job is left", () => {
+Deno.test("a third browser starts when no search is left", () => {
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER]), undefined);
-  assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER]), "browser");
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER, MEMBERS], [BROWSER]), "browser");
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, BROWSER], [BROWSER]), undefined);
 });
 
