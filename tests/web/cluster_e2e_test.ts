@@ -288,14 +288,20 @@ browserTest(
     await page.evaluate(() =>
       harness.cluster!.startOver({ size: 3, profile: "teaching", rules: "etcd", seed: 7 })
     );
+    await waitForLeader(page);
+    // Every member follows by now, and has applied the entries that founded the cluster.
+    const { revision } = await page.evaluate(() => harness.put("k", "before"));
+    await waitForAgreement(page, { members: 3, revision });
     const leader = await waitForLeader(page);
     const follower = (await frameOf(page)).members.find(({ name }) => name !== leader.name)!;
     await page.evaluate((name) => harness.actOn("elect", name), follower.name);
     // Members that receive heartbeats from a leader grant no pre-vote, so the term stays.
     await page.waitForFunction((id) => {
-      const asked = harness.cluster!.frame.events.findLastIndex(({ event }) => event.kind === "operator");
-      return harness.cluster!.frame.events.slice(asked).some(({ member, event }) =>
-        member === id && event.kind === "role" && event.role === "preCandidate"
+      const { events } = harness.cluster!.frame;
+      // By number, not by time: a worker's clock can be slightly behind the page's.
+      const asked = events.findLast(({ event }) => event.kind === "operator")!.number;
+      return events.some(({ number, member, event }) =>
+        number > asked && member === id && event.kind === "role" && event.role === "preCandidate"
       );
     }, follower.id);
     await page.evaluate(() => harness.put("k", "v"));

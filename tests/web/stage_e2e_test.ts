@@ -69,6 +69,7 @@ async function pullOut(page: Page): Promise<void> {
   await page.waitForFunction(() => flotilla.cuts().length === 8);
   assert.equal(await page.getByRole("menu").count(), 0, "it was no click");
   await page.evaluate(() => flotilla.heal());
+  await page.waitForFunction(() => flotilla.cuts().length === 0);
 }
 
 /** With Alt it cuts only one way. */
@@ -174,6 +175,7 @@ browserTest(
     await page.keyboard.press("Escape");
     // A disabled action shows its reason, however it is triggered.
     await page.evaluate(() => flotilla.heal());
+    await page.waitForFunction(() => flotilla.cuts().length === 0);
     await page.keyboard.press("h");
     await page.getByRole("alert").filter({ hasText: "Not now: no link is cut." }).waitFor();
 
