@@ -44,7 +44,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
  * fits.
  */
 const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[] = [
-  { seconds: 90, has: opensPages },
+  { seconds: 70, has: opensPages },
   { seconds: 50, has: startsPrograms },
   { seconds: 110, has: () => true },
 ];

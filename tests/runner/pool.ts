@@ -1,6 +1,7 @@
 // Runs jobs side by side. A failed test is never retried.
 
 import { getPriority, setPriority } from "node:os";
+import { setTimeout as delay } from "node:timers/promises";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
 import { nextJob, placesOn } from "./next_job.ts";
@@ -10,6 +11,8 @@ import type { Report } from "./report.ts";
 const CORES = navigator.hardwareConcurrency;
 /** A job that fills gaps gets a third of the processor time that another one gets. */
 const FILLER_NICENESS = 5;
+/** The system's load can fall, and make room, while no job ends. */
+const LOAD_CHECK_MS = 3_000;
 
 /** What a job printed, and whether it ended well. */
 export interface Outcome {
@@ -41,7 +44,7 @@ export async function runAll(jobs: readonly Job[], report: Report): Promise<void
       load: Deno.loadavg()[0]!,
     });
     if (job === undefined) {
-      await Promise.race([...running.values(), ...builds.pending()]);
+      await Promise.race([...running.values(), ...builds.pending(), delay(LOAD_CHECK_MS)]);
       continue;
     }
     queue.splice(queue.indexOf(job), 1);
