@@ -128,3 +128,45 @@ browserTest("a menu that is opened while a view appears stays open", "room", asy
     assert.equal(await more.getAttribute("aria-expanded"), "true", address);
   }
 });
+
+browserTest(
+  "a room that updates its address does not undo a step to another",
+  "room",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/lab`);
+    const copy = page.getByRole("button", { name: "Copy link" });
+
+    // The button updates the address at once; a timer can also fall between the step and its `hashchange`.
+    const address = await copy.evaluate((button: HTMLElement) => {
+      navigator.clipboard.writeText = () => Promise.resolve();
+      location.hash = "#/gallery";
+      button.click();
+      return location.hash;
+    });
+
+    assert.equal(address, "#/gallery");
+    await copy.waitFor({ state: "detached" });
+  },
+);
+
+browserTest(
+  "a link that opens slowly does not call back a visitor who has left",
+  "room",
+  async ({ page, url }) => {
+    const { promise: left, resolve } = Promise.withResolvers<void>();
+    const script = /open_rule-.*\.js$/;
+    await page.route(script, (route) => left.then(() => route.continue()));
+    const [request] = await Promise.all([
+      page.waitForRequest(script),
+      page.goto(`${url}#/run?g=no-such-rule`),
+    ]);
+    await page.evaluate(() => location.hash = "#/logs");
+    await page.locator("h1:not(.brand)").waitFor();
+
+    resolve();
+    // The page's own import began earlier, so it goes on first.
+    await page.evaluate(`import("${request.url()}").then(() => new Promise((done) => setTimeout(done)))`);
+
+    assert.equal(await page.evaluate(() => location.hash), "#/logs");
+  },
+);

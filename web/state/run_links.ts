@@ -13,10 +13,12 @@ export async function openRunLink(session: Session, query: URLSearchParams): Pro
     session.linked = session.time.lane === before ? null : session.time.lane;
     return;
   }
-  const { openRule } = await import("../rooms/gallery/open_rule.ts");
   const { page } = session;
+  const { place } = page.router;
+  const { openRule } = await import("../rooms/gallery/open_rule.ts");
   try {
-    if (!await openRule(session, name)) location.replace(hashOf("gallery", undefined, [name]));
+    const isOpen = await openRule(session, name);
+    if (!isOpen && page.router.isAt(place)) location.replace(hashOf("gallery", undefined, [name]));
   } catch (error) {
     page.notice = () => page.text.runs.notOpened.broken(page.text.reason(reasonOf(error)));
   }

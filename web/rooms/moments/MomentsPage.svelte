@@ -22,12 +22,12 @@ const slug = $derived(router.place.path[0] ?? null);
 let error = $state.raw<(() => string) | null>(null);
 
 $effect(() => {
+  const { place } = router;
   error = null;
-  if (slug !== null) untrack(() => page.act(open(slug)));
+  if (slug !== null) untrack(() => page.act(open(slug, () => router.isAt(place))));
 });
 
-async function open(wanted: string): Promise<void> {
-  const isAsked = () => router.place.path[0] === wanted;
+async function open(wanted: string, isAsked: () => boolean): Promise<void> {
   try {
     const query = await momentQuery(wanted);
     if (!isAsked()) return;

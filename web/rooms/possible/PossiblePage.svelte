@@ -47,9 +47,9 @@ $effect(() => {
 });
 // The address always names the picture, so that it can be copied and reloaded.
 $effect(() => {
-  const hash = exam === null ? address(drawing.picture) : `${address(drawing.picture)}&exam=${exam}`;
+  const query = new URLSearchParams({ logs: pictureText(drawing.picture), ...(exam && { exam }) });
   untrack(() => {
-    if (router.place.room === "possible") history.replaceState(history.state, "", hash);
+    router.keepQuery("possible", query);
     copied = false;
   });
 });
@@ -61,9 +61,10 @@ async function copy(): Promise<void> {
 
 /** Plays the steps with real members, in the playground. */
 async function play(picture: Picture, acts: readonly Act[]): Promise<void> {
+  const { place } = router;
   const { playStory } = await import("./story.svelte.ts");
   await playStory(session, picture, acts);
-  location.hash = hashOf("playground");
+  if (router.isAt(place)) router.go("playground");
 }
 </script>
 

@@ -104,8 +104,10 @@ const scene = $derived.by(() => {
 });
 
 async function openFullSize({ file }: OutageRecording): Promise<void> {
+  const { place } = page.router;
   const { runQuery } = await import("#workers/share/run_link.ts");
-  page.router.go("run", await runQuery(file));
+  const query = await runQuery(file);
+  if (page.router.isAt(place)) page.router.go("run", query);
 }
 </script>
 
