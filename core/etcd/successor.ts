@@ -7,9 +7,11 @@ import type { Member } from "../member/member.ts";
  */
 export function successorOf(member: Pick<Member, "id" | "leads" | "view">): MemberId | null {
   if (!member.leads) return null;
-  const { config: { voters }, progress } = member.view({ hashed: false });
+  const { config: { voters }, progress, timer } = member.view({ hashed: false });
+  // `recentActive` is false for all peers after an election and after each quorum check, so it only sets the order.
   const [best] = progress
-    .filter(({ peer, recentActive }) => peer !== member.id && recentActive && voters.includes(peer))
-    .sort((a, b) => b.match - a.match);
+    .filter(({ peer }) => peer !== member.id && voters.includes(peer))
+    .filter(({ heardTicksAgo }) => (heardTicksAgo ?? Infinity) <= timer.electionTicks)
+    .sort((a, b) => Number(b.recentActive) - Number(a.recentActive) || b.match - a.match);
   return best?.peer ?? null;
 }

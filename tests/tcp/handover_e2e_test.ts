@@ -36,16 +36,18 @@ Deno.test("no write through a follower gets lost while the leader moves, and whe
         )
       ),
     );
+    let next = 0;
     for (let round = 0; round < 10; round++) {
       const leader = await leaderOf(cluster);
-      const next = [0, 1, 2].find((at) => at !== leader && at !== through)!;
+      next = [0, 1, 2].find((at) => at !== leader && at !== through)!;
       const target = ids[next]!;
       await withClient(
         cluster.endpoint(leader),
         (client) => client.call(Maintenance.method.moveLeader, { targetID: target }),
       );
     }
-    await cluster.processes[await leaderOf(cluster)]!.kill("SIGTERM");
+    // At once, so that the new leader often ends before a member has answered its first append.
+    await cluster.processes[next]!.kill("SIGTERM");
     await leaderOf(cluster);
     isOver = true;
     await Promise.all(writing);
