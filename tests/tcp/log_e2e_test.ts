@@ -53,7 +53,7 @@ newerEtcdTest("lines of JSON have the texts and fields of etcd 3.5", async () =>
       for (const event of STORAGE_EVENTS) await member.printed(new RegExp(`"msg":"${event}","`));
       const { output } = await member.kill("SIGTERM");
       const lines = output.split("\n").filter((line) => line.startsWith("{")).map((line) =>
-        JSON.parse(line.replace(/\b[0-9a-f]{14,16}\b/g, "ID")) as Line
+        JSON.parse(line.replace(/\b[0-9a-f]{11,16}\b/g, "ID")) as Line
       );
       for (const { level, ts, caller } of lines) {
         assert.match(`${level} ${ts} ${caller}`, /^(info|warn) \d{4}-\d\d-\d\dT[\d:]{8}\.\d+Z \w+/);

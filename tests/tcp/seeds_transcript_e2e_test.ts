@@ -67,10 +67,12 @@ etcdctlTest(
         return etcdctl(one, "member", "add", "infra4", "--peer-urls=http://127.0.0.1:42380");
       });
       const id = /^Member +([0-9a-f]+)/.exec(added)![1]!;
-      const told = added.replace(/^(Member +)[0-9a-f]+/, `$1${TUTORIAL_ID}`);
+      // etcdctl prints a blank for each leading zero of an id.
+      const padded = id.padStart(16);
+      const told = added.replace(padded, TUTORIAL_ID);
       const initial = /ETCD_INITIAL_CLUSTER="([^"]+)"/.exec(told)![1]!;
       assert.equal(
-        told.replace(initial, initial.split(",").sort(byTutorial).join(",")).replace("Member  ", "Member "),
+        told.replace(initial, initial.split(",").sort(byTutorial).join(",")),
         `Member ${TUTORIAL_ID} added to cluster ${CLUSTER_ID}
 
 ETCD_NAME="infra4"
@@ -92,7 +94,7 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
       assert.equal(await table(), tableOf(NARROW_RULE, NARROW_HEAD, [STARTED, ...NARROW_THREE], id));
 
       const removed = await etcdctl(one, "member", "remove", id);
-      assert.equal(removed.replace(/ +/g, " "), `Member ${id} removed from cluster ${CLUSTER_ID}\n`);
+      assert.equal(removed, `Member ${padded} removed from cluster ${CLUSTER_ID}\n`);
       assert.match((await fourth.ended).output, /permanently removed from the cluster/);
       assert.equal(await table(), narrow);
 
