@@ -110,3 +110,31 @@ browserTest(
     await page.locator("[data-exam-row]").getByText(/of 19 right/).waitFor();
   },
 );
+
+browserTest(
+  "an explanation that loads slowly does not call back a visitor who has left",
+  "room",
+  async ({ page, url }) => {
+    const items = closingExam(SEED);
+    const { promise: left, resolve } = Promise.withResolvers<void>();
+    const script = /show_explanation-.*\.js$/;
+    await page.route(script, (route) => left.then(() => route.continue()));
+    await page.goto(`${url}#/learn/exam?seed=${SEED}`);
+    for (const item of items) {
+      await page.locator(`[data-answer="${item.kind === "sizing" ? item.options[0] : "no"}"]`).click();
+    }
+    const excluded = items.findIndex((item) => item.kind === "picture" && item.verdict.kind === "impossible");
+    const [request] = await Promise.all([
+      page.waitForRequest(script),
+      page.locator(`[data-show="${excluded}"]`).click(),
+    ]);
+    await page.evaluate(() => location.hash = "#/logs");
+    await page.locator("[data-exam]").waitFor({ state: "detached" });
+
+    resolve();
+    // The page's own import began earlier, so it goes on first.
+    await page.evaluate(`import("${request.url()}").then(() => new Promise((done) => setTimeout(done)))`);
+
+    assert.equal(await page.evaluate(() => location.hash), "#/logs");
+  },
+);

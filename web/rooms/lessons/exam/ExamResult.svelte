@@ -40,9 +40,11 @@ const again = $derived(
 );
 
 async function show(item: Exclude<ExamItem, { kind: "sizing" }>): Promise<void> {
+  const { place } = page.router;
   const { showCase, showExplanation } = await import("./show_explanation.ts");
+  if (!page.router.isAt(place)) return;
   if (item.kind !== "case") await showExplanation(session, item, address);
-  else if (isScripted(item.asked)) await showCase(item.asked, address);
+  else if (isScripted(item.asked)) await showCase(page.router, item.asked, address);
 }
 </script>
 

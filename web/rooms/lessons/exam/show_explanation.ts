@@ -7,7 +7,7 @@ import { clusterOf } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { pictureText } from "#core/teaching/possible/picture.ts";
 import { runQuery } from "#workers/share/run_link.ts";
 import { playStory } from "../../possible/story.svelte.ts";
-import { hashOf } from "#web/router.ts";
+import type { Router } from "#web/router.svelte.ts";
 import type { Session } from "#web/state/session.svelte.ts";
 import type { Lane } from "#web/state/time/time_machine.svelte.ts";
 import type { LogsItem } from "./exam_words.ts";
@@ -26,11 +26,12 @@ export async function showExplanation(session: Session, item: LogsItem, exam: st
 }
 
 /** A case's own cluster, as a link that leads back to the exam. */
-export async function showCase(one: ScriptedCase, exam: string): Promise<void> {
+export async function showCase(router: Router, one: ScriptedCase, exam: string): Promise<void> {
+  const { place } = router;
   const run = caseRun(one);
   const query = await runQuery({ ...fileOf(run), actions: run.actions });
   query.set("exam", seedIn(exam));
-  location.hash = hashOf("run", query);
+  if (router.isAt(place)) router.go("run", query);
 }
 
 function seedIn(exam: string): string {
@@ -38,24 +39,24 @@ function seedIn(exam: string): string {
 }
 
 async function open(session: Session, item: LogsItem, exam: string): Promise<void> {
+  const { router } = session.page;
+  const { place } = router;
   if (item.kind === "picture") {
     const { picture, verdict } = item;
     // The room names the rule, and plays the nearest picture that is possible.
     if (verdict.kind === "impossible") {
-      location.hash = hashOf(
-        "possible",
-        new URLSearchParams({ logs: pictureText(picture), exam: seedIn(exam) }),
-      );
+      router.go("possible", new URLSearchParams({ logs: pictureText(picture), exam: seedIn(exam) }));
       return;
     }
     await playStory(session, picture, verdict.acts, exam);
-    location.hash = hashOf("playground");
+    if (router.isAt(place)) router.go("playground");
     return;
   }
   session.firstRun.leave();
   session.inspectorOpen = false;
   await session.time.machine.open(clusterOf(item.picture, item.acts));
-  location.hash = hashOf("playground");
+  if (!router.isAt(place)) return;
+  router.go("playground");
   const { questions } = session;
   await questions.ask(item.question);
   questions.exam = exam;
