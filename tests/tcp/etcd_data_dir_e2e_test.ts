@@ -2,8 +2,8 @@
 // ends when the next file of its log, which it has prepared under another name, is gone.
 
 import assert from "node:assert/strict";
-import { freePorts } from "#workers/tools/local_members/member_process.ts";
-import { type Bench, seatFlags, toolTest, withBench } from "../support/tools.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { type Bench, has, LINUX, seatFlags, toolTest, withBench } from "../support/tools.ts";
 
 interface Mistake {
   readonly name: string;
@@ -79,7 +79,7 @@ toolTest(
       const etcd = bench.run("etcd", flags);
       await etcd.printed(/ready to serve client requests/);
       // The running etcd holds its locks, and writes nothing by itself during the test.
-      Deno.kill(etcd.pid, "SIGSTOP");
+      await freeze(etcd.pid);
 
       await refuseAll(bench, place, WITH_RUNNING_ETCD);
       await etcd.kill();
@@ -100,6 +100,17 @@ toolTest(["etcd"], "a member that refuses an etcd whose log lies elsewhere chang
     await refuseAll(bench, place, WITH_LOG_ELSEWHERE);
   });
 });
+
+/** SIGSTOP takes effect one thread at a time on Linux, after `kill` has returned. Until then the others go on writing. */
+async function freeze(pid: number): Promise<void> {
+  Deno.kill(pid, "SIGSTOP");
+  if (!has(LINUX)) return;
+  await eventually("every thread has stopped", async () => {
+    const threads = await Array.fromAsync(Deno.readDir(`/proc/${pid}/task`));
+    const states = threads.map(({ name }) => Deno.readTextFileSync(`/proc/${pid}/task/${name}/status`));
+    return states.every((state) => /^State:\s+T/m.test(state)) || null;
+  });
+}
 
 async function refuseAll(bench: Bench, place: Place, mistakes: readonly Mistake[]): Promise<void> {
   const before = filesIn(bench.root);
