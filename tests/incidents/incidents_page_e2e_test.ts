@@ -197,6 +197,46 @@ browserTest(
 );
 
 browserTest(
+  "a report that is read slowly does not call back a visitor who has left",
+  "room",
+  async ({ page, url }) => {
+    const { slug, incident, ways } = readCases(["quota-full"])[0]!;
+    const drill = playWay(incident, ways[0]!, DAY);
+    const report = reportFileText(reportOf(drill, slug, { hints: 0, ring: false, solution: false }));
+    const input = page.locator("input[type=file]");
+    const file = { name: "drill.json", mimeType: "application/json", buffer: Buffer.from(report) };
+    await page.route("**/runs/drill.json", (route) => route.fulfill({ body: report }));
+    const openings = {
+      chosen: () => input.setInputFiles(file),
+      served: () => page.evaluate(() => location.hash = "#/incidents?file=drill.json"),
+    };
+    const addresses: Record<string, string> = {};
+
+    for (const [name, open] of Object.entries(openings)) {
+      await page.goto(`${url}?${name}#/incidents`);
+      await input.waitFor({ state: "attached" });
+      const reading = await page.evaluateHandle(() => {
+        const reading = { began: Promise.withResolvers<void>(), text: Promise.withResolvers<string>() };
+        File.prototype.text = Response.prototype.text = () => (reading.began.resolve(), reading.text.promise);
+        return reading;
+      });
+      await open();
+      await reading.evaluate(({ began }) => began.promise);
+      await page.evaluate(() => location.hash = "#/incidents/quota-full");
+      await input.waitFor({ state: "detached" });
+
+      addresses[name] = await reading.evaluate(async ({ text }, report) => {
+        text.resolve(report);
+        await new Promise((done) => setTimeout(done));
+        return location.hash;
+      }, report);
+    }
+
+    assert.deepEqual(addresses, { chosen: "#/incidents/quota-full", served: "#/incidents/quota-full" });
+  },
+);
+
+browserTest(
   "list, drill and report have no fault of layout or accessibility, in both languages and on small screens",
   "room",
   async ({ page, url }) => {

@@ -48,7 +48,10 @@ function nextAfter(slug: string) {
   );
   return others.find((one) => !records.has(one.slug)) ?? others[0] ?? null;
 }
-function take(reading: OpenedReport): void {
+async function take(pending: Promise<OpenedReport>): Promise<void> {
+  const from = router.place;
+  const reading = await pending;
+  if (!router.isAt(from)) return;
   opened = reading.kind === "report" ? reading.report : null;
   refusal = reading.kind === "report" ? null : reading;
   if (opened !== null && served === null) location.hash = hashOf("incidents", undefined, [REPORT]);
@@ -63,7 +66,7 @@ $effect(() => {
   });
 });
 $effect(() => {
-  if (served !== null) page.act(servedReport(served).then(take));
+  if (served !== null) page.act(take(servedReport(served)));
 });
 
 onDestroy(() => desk.leave());
@@ -106,6 +109,6 @@ onDestroy(() => desk.leave());
       isUnknown={asked !== null && asked !== REPORT}
       {error}
       onbegin={(slug) => desk.clear(slug)}
-      onopen={(file) => page.act(file.text().then((read) => take(readReportFile(read))))} />
+      onopen={(file) => page.act(take(file.text().then(readReportFile)))} />
   {/if}
 </div>
