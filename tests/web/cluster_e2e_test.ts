@@ -379,6 +379,38 @@ browserTest(
   },
 );
 
+browserTest("a browser that delivers messages late causes no election", "harness", async ({ page }) => {
+  await openFast(page);
+  await waitForLeader(page);
+  await page.evaluate(() => harness.put("k", "1"));
+  await waitForAgreement(page, { members: 3, revision: 2 });
+  const leader = await waitForLeader(page);
+
+  // As on a busy machine, where the process that carries all channels has to wait for a core.
+  const releases = await Promise.all(
+    page.workers().map((worker) =>
+      worker.evaluateHandle(() => {
+        const { postMessage } = BroadcastChannel.prototype;
+        const held: (() => void)[] = [];
+        BroadcastChannel.prototype.postMessage = function (this: BroadcastChannel, message) {
+          held.push(() => postMessage.call(this, message));
+        };
+        return () => {
+          BroadcastChannel.prototype.postMessage = postMessage;
+          for (const send of held) send();
+        };
+      })
+    ),
+  );
+  const untilMs = await page.evaluate(() => harness.cluster!.now()) + 1_500;
+  await page.waitForFunction((untilMs) => harness.cluster!.now() > untilMs, untilMs);
+  await Promise.all(releases.map((release) => release.evaluate((release) => release())));
+
+  const after = await waitForLeader(page);
+  await page.evaluate(() => harness.put("k", "2"));
+  assert.equal(after.view!.term, leader.view!.term);
+});
+
 browserTest(
   "messages of strangers on a member's channel are dropped and counted",
   "harness",

@@ -36,6 +36,9 @@ const HELD_FRAME_COUNT_MAX = 10_000;
 const HELD_BYTES_MAX = 64 * 1024 * 1024;
 /** No valid frame has a delivery time later than this after its arrival, in virtual milliseconds. */
 const FLIGHT_MS_MAX = 60_000;
+/** More than a heartbeat interval and less than an election timeout, in every profile. */
+const SILENT_TICKS_MAX = 3;
+const ECHO = "echo";
 
 export interface BroadcastNetworkOptions
   extends Pick<MemberStart, "incarnation" | "startId" | "plan" | "links"> {
@@ -66,6 +69,7 @@ interface OutboundLink {
 export class BroadcastNetwork implements Network {
   readonly #options: BroadcastNetworkOptions;
   readonly #inbox: BroadcastChannel;
+  readonly #toSelf: BroadcastChannel;
   readonly #outbound = new Map<MemberId, OutboundLink>();
   #links: NetworkState;
   #nextMessageNumber = 1;
@@ -73,11 +77,13 @@ export class BroadcastNetwork implements Network {
   #closed = false;
   #strangerCount = 0;
   #overflowCount = 0;
+  #silentTicks = 0;
 
   constructor(options: BroadcastNetworkOptions) {
     this.#options = options;
     this.#links = options.links;
     this.#inbox = new BroadcastChannel(inboxName(options.incarnation, options.self));
+    this.#toSelf = new BroadcastChannel(this.#inbox.name);
     this.#inbox.onmessage = (event: MessageEvent<unknown>) => this.#receive(event.data);
     // The message could not be deserialized here, so it is not from a member of this cluster.
     this.#inbox.onmessageerror = () => this.#strangerCount++;
@@ -91,6 +97,16 @@ export class BroadcastNetwork implements Network {
   /** Frames dropped because too many were already held. */
   get overflowCount(): number {
     return this.#overflowCount;
+  }
+
+  /**
+   * Asked before each tick. A busy browser can hold back all channels for longer than an election timeout. So a member
+   * that hears nothing writes to its own inbox, and its ticks wait until something arrives there.
+   */
+  admitsTick(): boolean {
+    this.#silentTicks += 1;
+    if (this.#silentTicks % SILENT_TICKS_MAX === 0 && !this.#closed) this.#toSelf.postMessage(ECHO);
+    return this.#silentTicks <= SILENT_TICKS_MAX;
   }
 
   setLinks(links: NetworkState): void {
@@ -135,18 +151,8 @@ export class BroadcastNetwork implements Network {
     const messageId = `${self}/${startId}/${this.#nextMessageNumber++}`;
     const { kind, reject } = message;
     const summary = summarize(message);
-    this.#options.onFlight({
-      messageId,
-      kind,
-      from: self,
-      to,
-      sentAtMs,
-      deliverAtMs,
-      dropped: dropped || lost,
-      reject,
-      summary,
-      sizeBytes: frame.length,
-    });
+    const flight = { kind, from: self, to, sentAtMs, deliverAtMs, reject, summary, sizeBytes: frame.length };
+    this.#options.onFlight({ messageId, ...flight, dropped: dropped || lost });
     if (dropped) return this.#lose(to, link, kind === "snapshot");
     if (lost) return;
     link.isBroken = false;
@@ -166,8 +172,7 @@ export class BroadcastNetwork implements Network {
       // The copy has the id of the original with a suffix, because the member numbers only the messages that it
       // sends.
       const again = `${messageId}/again`;
-      const flight = { kind, from: self, to, sentAtMs, deliverAtMs, dropped: false, reject, summary };
-      this.#options.onFlight({ messageId: again, ...flight, sizeBytes: frame.length });
+      this.#options.onFlight({ messageId: again, ...flight, dropped: false });
       link.channel.postMessage({ ...envelope, messageId: again });
     }
     if (kind !== "snapshot") return;
@@ -179,6 +184,7 @@ export class BroadcastNetwork implements Network {
   close(): void {
     this.#closed = true;
     this.#inbox.close();
+    this.#toSelf.close();
     for (const { channel } of this.#outbound.values()) channel.close();
     this.#outbound.clear();
   }
@@ -210,7 +216,8 @@ export class BroadcastNetwork implements Network {
   }
 
   #receive(data: unknown): void {
-    if (this.#closed) return;
+    this.#silentTicks = 0;
+    if (this.#closed || data === ECHO) return;
     const envelope = this.#asEnvelope(data);
     if (envelope === null) {
       this.#strangerCount += 1;

@@ -223,7 +223,9 @@ export class MemberRuntime implements MemberControl {
     this.#running = { member, log: new LightLog(member), recorder, driver, network, agenda, disk };
     // Members that tick at the same instant would campaign at the same instant, so each has its own phase.
     const phaseMs = seedFrom("phase", start.plan.seed, start.member.place) % options.timing.tickMs;
-    agenda.every(options.timing.tickMs, clock.now() + 1 + phaseMs, () => driver.tick());
+    agenda.every(options.timing.tickMs, clock.now() + 1 + phaseMs, () => {
+      if (network.admitsTick()) driver.tick();
+    });
     this.#report();
   }
 
