@@ -234,7 +234,7 @@ export function demandMember(frame: ClusterFrame, name: string): HostedMember {
   const member = memberByName(frame, name);
   if (member !== undefined) return member;
   const names = frame.members.map((one) => one.name).join(", ");
-  throw new Failure(REASONS.noMember(name, names));
+  throw new Failure(REASONS.noMember(String(name), names));
 }
 
 export function nameOf(frame: ClusterFrame, id: MemberId | null): string {

@@ -328,6 +328,9 @@ browserTest("the console's help lists every command that it offers", "site", asy
   }
   const refusal = await page.evaluate(() => flotilla.crash("nobody").catch((error: Error) => error.message));
   assert.match(String(refusal), /there is no member nobody; the members are infra1, infra2, infra3/);
+  // As in `flotilla.crash(flotilla.leader())` during an election.
+  const ofNull = await page.evaluate(() => flotilla.crash(null!).catch((error: Error) => error.message));
+  assert.match(String(ofNull), /^there is no member null;/);
 });
 
 async function waitForLeader(page: Page): Promise<void> {
