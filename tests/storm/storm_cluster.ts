@@ -10,10 +10,10 @@ import {
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
 import { LinkProxy } from "./link_proxy.ts";
+import { BRISK } from "../support/tools.ts";
 
 /** Printed by every release of etcd, and by Flotilla. */
 const READY = /ready to serve client requests/;
-export const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 const BROKEN_MAIN = fileURLToPath(new URL("broken_member.ts", import.meta.url));
 
 /** The first members are these programs instead of Flotilla's. */

@@ -5,6 +5,12 @@ import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
 
 export { has, LINUX, toolTest } from "./programs.ts";
 
+/**
+ * Short timers, for a single member and for tests that are ready for an election at any time. A busy machine can hold a
+ * member back for longer than this, and a write that was forwarded to a deposed leader times out.
+ */
+export const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
+
 /** Starts processes, and always ends them all; has a directory that is removed afterwards. */
 export async function withBench(body: (bench: Bench) => Promise<void>): Promise<void> {
   const bench = new Bench();

@@ -5,10 +5,9 @@ import assert from "node:assert/strict";
 import { etcdTest, RealEtcd } from "../support/real_etcd.ts";
 import { etcdctl, tryEtcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { aloneFlags, withBench } from "../support/tools.ts";
+import { aloneFlags, BRISK, withBench } from "../support/tools.ts";
 import { withCluster } from "../support/test_cluster.ts";
 
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 /** For tests that log in many times. The default cost takes 64 times as long. */
 const CHEAP_HASHES = ["--bcrypt-cost", "4"];
 
@@ -91,7 +90,7 @@ user list
 
 etcdTest("users, roles and permissions are answered by every member as by a real etcd", async (directory) => {
   await using etcd = await new RealEtcd("real", `${directory}/etcd`).start(...CHEAP_HASHES);
-  await withCluster(freePorts(3), { extra: [...BRISK, ...CHEAP_HASHES] }, async (cluster) => {
+  await withCluster(freePorts(3), { extra: CHEAP_HASHES }, async (cluster) => {
     for (const [at, line] of SCRIPT.entries()) {
       const [theirs, own] = await Promise.all([
         run(etcd.endpoint, line),
@@ -184,7 +183,7 @@ etcdTest(
 );
 
 Deno.test("a token of one member is valid at another that is behind, and a watch needs permission for its keys", async () => {
-  await withCluster(freePorts(3), { extra: [...BRISK, ...CHEAP_HASHES] }, async ({ endpoints }) => {
+  await withCluster(freePorts(3), { extra: CHEAP_HASHES }, async ({ endpoints }) => {
     const root = async (path: string, body: object) => void await json(endpoints[0]!, path, body);
     await root("auth/user/add", { name: "root", password: "rootpw" });
     await root("auth/user/grant", { user: "root", role: "root" });

@@ -6,7 +6,7 @@ import { Buffer } from "node:buffer";
 import { Authority } from "./certificates.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { aloneFlags, type Bench, toolTest, withBench } from "../support/tools.ts";
+import { aloneFlags, type Bench, BRISK, toolTest, withBench } from "../support/tools.ts";
 
 toolTest(["etcdctl", "openssl"], "signed tokens: whom they name, and when they end", async () => {
   await withBench(async (bench) => {
@@ -101,8 +101,7 @@ interface Answer {
 }
 
 function startAlone(bench: Bench, ports: readonly [number, number], authToken: string) {
-  const brisk = ["--heartbeat-interval", "20", "--election-timeout", "200"];
-  return bench.member([...aloneFlags(bench, "solo", ports), ...brisk, "--auth-token", authToken]);
+  return bench.member([...aloneFlags(bench, "solo", ports), ...BRISK, "--auth-token", authToken]);
 }
 
 async function tokenOf(endpoint: string): Promise<string> {

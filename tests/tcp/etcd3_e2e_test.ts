@@ -7,7 +7,6 @@ import { leaderOf } from "./leader.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { type TestCluster, withCluster } from "../support/test_cluster.ts";
 
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 /** The client tries a member again this soon; by default it would wait up to half a minute. */
 const WATCH_BACKOFF_MS = 50;
 
@@ -185,7 +184,7 @@ etcd3Test(
 );
 
 Deno.test("etcd3, the client for Node, does what its documentation shows", async (t) => {
-  await withCluster(freePorts(3), { extra: BRISK }, async (cluster) => {
+  await withCluster(freePorts(3), {}, async (cluster) => {
     for (const [name, body] of steps) await t.step(name, () => withEtcd3(cluster, body));
   });
 });

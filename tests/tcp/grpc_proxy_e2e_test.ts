@@ -16,10 +16,8 @@ import {
   type MemberProcess,
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
-import { type Bench, seatFlags, toolTest, withBench } from "../support/tools.ts";
+import { type Bench, BRISK, seatFlags, toolTest, withBench } from "../support/tools.ts";
 import { withCluster } from "../support/test_cluster.ts";
-
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 
 async function startProxy(bench: Bench, port: number, ...flags: readonly string[]): Promise<MemberProcess> {
   const proxy = bench.member([
@@ -50,7 +48,7 @@ Deno.test("the grpc-proxy forwards requests of up to --max-send-bytes", async ()
 });
 
 etcdctlTest("a grpc-proxy that syncs its endpoints outlives the member that it was given", async () => {
-  await withCluster(freePorts(3), { extra: BRISK }, async (cluster) => {
+  await withCluster(freePorts(3), {}, async (cluster) => {
     await withBench(async (bench) => {
       const [[door]] = freePorts(1) as [[number, number]];
       const flags = [`--endpoints=${cluster.endpoint(0)}`, "--endpoints-auto-sync-interval=100ms"];
@@ -143,7 +141,7 @@ etcdctlTest("watches, leases, locks, elections and snapshots go through the grpc
 });
 
 etcdctlTest("a watch through the grpc-proxy goes on at another member, and misses nothing", async () => {
-  await withCluster(freePorts(3), { extra: BRISK }, async (cluster) => {
+  await withCluster(freePorts(3), {}, async (cluster) => {
     await withBench(async (bench) => {
       const [[port]] = freePorts(1) as [[number, number]];
       // It uses the first endpoint that accepts its connection.

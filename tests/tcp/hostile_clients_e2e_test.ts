@@ -15,7 +15,7 @@ import {
   taskArguments,
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
-import { aloneFlags, has, LINUX, toolTest, withBench } from "../support/tools.ts";
+import { aloneFlags, BRISK, has, LINUX, toolTest, withBench } from "../support/tools.ts";
 
 const GROWTH_BYTES_MAX = 200 << 20;
 const IDLE_COUNT = 10_000;
@@ -238,8 +238,7 @@ interface Target {
 async function withMember(body: (target: Target) => Promise<void>): Promise<void> {
   await withBench(async (bench) => {
     const [ports] = freePorts(1) as [[number, number]];
-    const brisk = ["--heartbeat-interval", "20", "--election-timeout", "200"];
-    const member = await bench.member([...aloneFlags(bench, "solo", ports), ...brisk]).ready();
+    const member = await bench.member([...aloneFlags(bench, "solo", ports), ...BRISK]).ready();
     const endpoint = `127.0.0.1:${ports[0]}`;
     let count = 0;
     const served = async () => {

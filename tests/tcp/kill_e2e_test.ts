@@ -8,10 +8,9 @@ import { leaderOf } from "./leader.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
 import { assertAllThere, assertEqualHashes, WRITERS, Writers } from "./write_load.ts";
 import { withCluster } from "../support/test_cluster.ts";
+import { BRISK } from "../support/tools.ts";
 
 const KILLS = 8;
-/** Election timeouts short enough for many elections in one test; the rules are those of the defaults. */
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 
 Deno.test(`the leader is killed ${KILLS} times under writes and no acknowledged write is lost`, async () => {
   await withCluster(freePorts(3), { extra: BRISK }, async (cluster) => {

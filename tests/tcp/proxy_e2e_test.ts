@@ -6,10 +6,8 @@ import { utf8 } from "#core/base/bytes.ts";
 import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { etcdctl, EtcdctlSession, etcdctlTest, etcdctlWithInput, tryEtcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
-import { type Bench, seatFlags, toolTest, withBench } from "../support/tools.ts";
+import { type Bench, BRISK, seatFlags, toolTest, withBench } from "../support/tools.ts";
 import { type TestCluster, withCluster } from "../support/test_cluster.ts";
-
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 
 etcdctlTest("a proxy node passes HTTP and gRPC on, outlives a member, and can be readonly", async () => {
   await withClusterAndBench(3, async (cluster, bench) => {
@@ -241,7 +239,7 @@ async function withClusterAndBench(
 ): Promise<void> {
   await withCluster(
     freePorts(size),
-    { extra: BRISK },
+    {},
     (cluster) => withBench((bench) => body(cluster, bench)),
   );
 }

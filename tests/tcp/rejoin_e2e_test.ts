@@ -9,9 +9,9 @@ import type { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
 import { assertAllThere, assertEqualHashes, WRITERS, Writers } from "./write_load.ts";
 import { type TestCluster, withCluster } from "../support/test_cluster.ts";
+import { BRISK } from "../support/tools.ts";
 
 const ROUNDS = roundsWanted() ?? 3;
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 /** So few that a joining member is sent a snapshot, not only entries. */
 const SNAPSHOT_OFTEN = ["--snapshot-count", "500"];
 

@@ -7,8 +7,6 @@ import { eventually, freePorts } from "#workers/tools/local_members/member_proce
 import { aloneFlags, seatFlags, withBench } from "../support/tools.ts";
 import { withCluster } from "../support/test_cluster.ts";
 
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
-
 etcdctlTest("one dash and variables: the cluster of the Chinese tutorial", async () => {
   await withBench(async (bench) => {
     const seats = freePorts(3);
@@ -19,7 +17,7 @@ etcdctlTest("one dash and variables: the cluster of the Chinese tutorial", async
       return bench.member([
         "-name", `etcd${i}`, "-data-dir", `${bench.root}/etcd${i}`,
         "-initial-advertise-peer-urls", peerUrl, "-listen-peer-urls", peerUrl,
-        "-listen-client-urls", url, "-advertise-client-urls", url, ...BRISK,
+        "-listen-client-urls", url, "-advertise-client-urls", url,
       ], {
         ETCD_INITIAL_CLUSTER: cluster,
         ETCD_INITIAL_CLUSTER_STATE: "new",
@@ -37,7 +35,6 @@ etcdctlTest("one dash and variables: the cluster of the Chinese tutorial", async
       ...seatFlags(bench, "etcd0", seats[0]!, "--initial-cluster", `etcd0=http://127.0.0.1:${seats[0]![1]}`),
       "--initial-cluster-token=another",
       "--initial-cluster-state=existing",
-      ...BRISK,
     ]).ready();
     assert.match(again.output, /--initial-cluster, --initial-cluster-state, --initial-cluster-token ignored/);
     await eventually("the list as it was", async () => {
@@ -48,7 +45,7 @@ etcdctlTest("one dash and variables: the cluster of the Chinese tutorial", async
 
 etcdctlTest("a member joins with nothing but the variables that member add prints", async () => {
   const [joining, ...seats] = freePorts(4) as [[number, number], ...[number, number][]];
-  await withCluster(seats, { extra: BRISK }, async (cluster) => {
+  await withCluster(seats, {}, async (cluster) => {
     await withBench(async (bench) => {
       const peerUrl = `http://127.0.0.1:${joining[1]}`;
       const said = await etcdctl(cluster.endpoint(0), "member", "add", "infra4", `--peer-urls=${peerUrl}`);
@@ -64,7 +61,7 @@ etcdctlTest("a member joins with nothing but the variables that member add print
       const member = bench.member([
         "--data-dir", `${bench.root}/infra4`, "--listen-peer-urls", peerUrl,
         "--listen-client-urls", `http://127.0.0.1:${joining[0]}`,
-        "--advertise-client-urls", `http://127.0.0.1:${joining[0]}`, ...BRISK,
+        "--advertise-client-urls", `http://127.0.0.1:${joining[0]}`,
       ], env);
       await member.ready();
 
@@ -80,7 +77,7 @@ etcdctlTest("a member joins with nothing but the variables that member add print
 });
 
 etcdctlTest("--strict-reconfig-check=false lets an operator risk the quorum", async () => {
-  await withCluster(freePorts(3), { extra: [...BRISK, "--strict-reconfig-check=false"] }, async (cluster) => {
+  await withCluster(freePorts(3), { extra: ["--strict-reconfig-check=false"] }, async (cluster) => {
     const add = (name: string, port: number) => {
       return tryEtcdctl(cluster.endpoint(0), "member", "add", name, `--peer-urls=http://127.0.0.1:${port}`);
     };
@@ -92,7 +89,7 @@ etcdctlTest("--strict-reconfig-check=false lets an operator risk the quorum", as
 etcdctlTest("--force-new-cluster makes the last member a cluster of its own, which grows again", async () => {
   const ports = freePorts(4);
   const joining = ports[3]!;
-  await withCluster(ports.slice(0, 3), { extra: BRISK }, async (cluster) => {
+  await withCluster(ports.slice(0, 3), {}, async (cluster) => {
     await withBench(async (bench) => {
       for (let i = 0; i < 20; i++) await etcdctl(cluster.endpoint(i % 3), "put", `key${i}`, `value${i}`);
       const ids = (await etcdctl(cluster.endpoint(2), "member", "list")).match(/^[0-9a-f]+/gm)!;
@@ -127,7 +124,6 @@ etcdctlTest("--force-new-cluster makes the last member a cluster of its own, whi
       const all = `infra3=http://127.0.0.1:${spec.peerPort},infra4=${peerUrl}`;
       await bench.member([
         ...seatFlags(bench, "infra4", joining, "--initial-cluster", all, "--initial-cluster-state=existing"),
-        ...BRISK,
       ]).ready();
       assert.equal(await etcdctl(`127.0.0.1:${joining[0]}`, "get", "key7"), "key7\nvalue7\n");
 

@@ -10,9 +10,7 @@ import { commonNameOf, readTls, tlsServer } from "#workers/deno/secure/tls_files
 import { Authority, type Certificate } from "./certificates.ts";
 import { tryEtcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { aloneFlags, type Bench, toolTest, withBench } from "../support/tools.ts";
-
-const BRISK = ["--heartbeat-interval", "20", "--election-timeout", "200"];
+import { aloneFlags, type Bench, BRISK, toolTest, withBench } from "../support/tools.ts";
 
 toolTest(["etcdctl", "openssl"], "three members speak TLS with clients and with each other", async () => {
   await withBench(async (bench) => {
@@ -399,7 +397,7 @@ function secureFlags(
   return [
     "--name", name, "--data-dir", `${bench.root}/${name}`, "--listen-client-urls", url,
     "--advertise-client-urls", url, "--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl,
-    "--initial-cluster", all, ...BRISK,
+    "--initial-cluster", all,
   ];
 }
 
