@@ -18,9 +18,12 @@ export async function fill({ service, link }: RealMachine, share: number): Promi
   const command = service.unit.command();
   const config = parseCommandLine(command.kind === "command" ? command.argv : [], new Map());
   if (config.kind !== "config") return;
-  for (let written = 0;;) {
+  for (let written = 0; service.pid !== null && !link.hasEnded;) {
     await pause(SIZE_KNOWN_MS);
-    const freeBytes = share * config.quotaBackendBytes - Number((await link.status()).dbSize);
+    // On a busy machine, a member that is still writing the last values can answer too late.
+    const status = await link.status().catch(() => null);
+    if (status === null) continue;
+    const freeBytes = share * config.quotaBackendBytes - Number(status.dbSize);
     const value = fillingValue(freeBytes);
     if (value === null) return;
     for (let count = Math.floor(freeBytes / (2 * value.length)); count > 0; count--) {

@@ -1,0 +1,39 @@
+// Filling the database before a real drill begins.
+
+import assert from "node:assert/strict";
+import { fill } from "#workers/tools/incidents/preparation.ts";
+import type { RealMachine } from "#workers/tools/incidents/real_machine.ts";
+
+const QUOTA_BYTES = 1_000_000;
+
+/** A machine with a member that does not answer the first request for its status. */
+function slowMachine(pid: number | null) {
+  const database = { bytes: 0 };
+  let askedCount = 0;
+  const command = () => ({ kind: "command", argv: [`--quota-backend-bytes=${QUOTA_BYTES}`] });
+  const link = {
+    hasEnded: false,
+    status: () =>
+      askedCount++ === 0
+        ? Promise.reject(new Error("context deadline exceeded"))
+        : Promise.resolve({ dbSize: BigInt(database.bytes) }),
+    put: (_key: Uint8Array, value: Uint8Array) => Promise.resolve((database.bytes += value.length) > 0),
+  };
+  return { database, machine: { service: { pid, unit: { command } }, link } as unknown as RealMachine };
+}
+
+Deno.test("a member that reports its size late is asked again, and its database is filled", async () => {
+  const { database, machine } = slowMachine(1);
+
+  await fill(machine, 0.9);
+
+  assert.ok(database.bytes > 0.7 * QUOTA_BYTES && database.bytes <= 0.9 * QUOTA_BYTES, `${database.bytes}`);
+});
+
+Deno.test("a member that has ended is not asked for its size again", async () => {
+  const { database, machine } = slowMachine(null);
+
+  await fill(machine, 0.9);
+
+  assert.equal(database.bytes, 0);
+});
