@@ -12,6 +12,8 @@ import { ROOM_PAGES } from "#web/rooms.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { learnEn } from "#web/rooms/lessons/en.ts";
 import { learnZh } from "#web/rooms/lessons/zh.ts";
+import { PROGRESS } from "#workers/browser/record_store.ts";
+import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
@@ -94,7 +96,7 @@ async function playThrough(page: Page, lesson: Lesson, hands = MOUSE): Promise<v
       const show = () => hands.press(page, "[data-act=show]");
       if (wants.includes("deed setup saved")) await saveSetup(page, lesson, step);
       else if (wants.includes("deed page reloaded")) {
-        await page.reload();
+        await reloadWhenStored(page, PROGRESS);
         await page.waitForSelector("[data-condition=reload][data-met=true]");
         await page.evaluate((scale) => flotilla.speed(scale), FASTEST);
       } else if (step.conditions.some(({ impossible }) => impossible)) {
@@ -228,7 +230,7 @@ browserTest(
 
     await page.locator("[data-act=next]").click();
     await page.waitForSelector("[data-step=split][data-phase=asking]");
-    await page.reload();
+    await reloadWhenStored(page, PROGRESS);
     await page.waitForSelector("[data-lesson][data-step=split]");
     await page.goto(`${url}#/learn`);
     await page.waitForSelector("[data-lesson-row='02-election'][data-state=begun]");

@@ -4,6 +4,8 @@
 
 import type { Page } from "playwright-core";
 import type { Lesson, LessonStep } from "#core/teaching/lessons/mod.ts";
+import { PROGRESS } from "#workers/browser/record_store.ts";
+import { reloadWhenStored } from "../support/reload.ts";
 import { type Hands, phase } from "./hands.ts";
 
 /** What the reader has before them. */
@@ -87,7 +89,7 @@ async function nextMove(page: Page, before: string): Promise<SeenMove | null> {
 async function followText(page: Page, hands: Hands): Promise<number> {
   const names = await page.locator(".hint strong").allInnerTexts();
   if (names.length === 0) {
-    await page.reload();
+    await reloadWhenStored(page, PROGRESS);
     const sinceMs = performance.now();
     await phase(page, "revealed");
     return performance.now() - sinceMs;

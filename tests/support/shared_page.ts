@@ -65,8 +65,9 @@ export class SharedPages {
     const { page, context } = visit;
     if (!isDone || visit.isSpoiled) return await context.close();
     for (const name of EVENTS) page.removeAllListeners(name);
-    // An empty page has none.
-    await page.evaluate(() => sessionStorage.clear()).catch(() => {});
+    // The page clears local storage too, because its own writes can reach the browser after `take` has cleared it. An
+    // empty page has no storage.
+    await page.evaluate(() => (sessionStorage.clear(), localStorage.clear())).catch(() => {});
     // Now, not before the next test: until then this one's cluster would use the processor.
     await page.goto("about:blank");
     this.#free.push(visit);

@@ -2,7 +2,7 @@
 // Texts and controls of the page do not overlap, whatever is open on it and however small the window is.
 
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
@@ -74,14 +74,14 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
         }
         const language = await speak(sizeAt);
         await page.setViewportSize(PHONE);
-        for (const tab of await page.locator("nav.tabs button").all()) {
+        for (const tab of await phoneTabs(page)) {
           await tab.click();
           await look(size, language, "phone", await tab.innerText());
         }
         if (placeAt === 0) {
           for (const [width, height] of SMALL) {
             await page.setViewportSize({ width, height });
-            for (const tab of await page.locator("nav.tabs button").all()) {
+            for (const tab of await phoneTabs(page)) {
               await tab.click();
               await look(size, language, `${width} x ${height}`, await tab.innerText());
             }
@@ -160,6 +160,13 @@ async function split(page: Page, size: number): Promise<void> {
   });
   await page.locator("[data-role=candidate], [data-role=pre-candidate]").first().waitFor();
   await page.evaluate(() => flotilla.pauseClock());
+}
+
+/** They appear some frames after the window has become narrow, and `all` does not wait. */
+async function phoneTabs(page: Page): Promise<readonly Locator[]> {
+  const tabs = page.locator("nav.tabs button");
+  await tabs.first().waitFor();
+  return await tabs.all();
 }
 
 /** Selects a member, or none. */

@@ -24,9 +24,14 @@ browserTest(
     await page.setViewportSize({ width: 1366, height: 625 });
     const countdown = page.getByText("crash automatically");
     await page.waitForFunction(() => innerHeight === 625);
-    const bottom = await countdown.evaluate((line) => line.getBoundingClientRect().bottom);
-    const edge = await countdown.evaluate((line) => line.closest("main")!.getBoundingClientRect().bottom);
-    assert.ok(bottom <= edge, `the line ends at ${bottom}, and the stage at ${edge}`);
+    const overhang = () =>
+      countdown.evaluate((line) =>
+        Math.max(
+          0,
+          line.getBoundingClientRect().bottom - line.closest("main")!.getBoundingClientRect().bottom,
+        )
+      );
+    await assertShown(overhang, 0);
     await page.getByRole("button", { name: "Crash the leader" }).click();
     await page.locator(`[data-member=${first}][data-role=stopped]`).waitFor();
     await page.evaluate(() => flotilla.speed(1));

@@ -10,6 +10,8 @@ import { initialMembers } from "#core/cluster/identity.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { writeEn } from "#web/rooms/write_raft/en.ts";
 import { codeQuery } from "#web/rooms/write_raft/code_link.ts";
+import { CODE } from "#workers/browser/record_store.ts";
+import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
@@ -58,7 +60,7 @@ browserTest(
     await tabTo(page, "[data-next]");
 
     // The browser keeps the code and what is done.
-    await page.reload();
+    await reloadWhenStored(page, CODE);
     assert.equal(await page.locator(".cm-line").first().innerText(), RIGHT.split("\n")[0]);
     assert.equal(await page.locator("[data-done]").getAttribute("data-done"), "1");
   },

@@ -1,0 +1,20 @@
+/// <reference lib="dom" />
+// A reload that keeps what the page was still storing. A test reloads sooner after its last step than any visitor can.
+
+import type { Page } from "playwright-core";
+import type { RecordPlace } from "#workers/browser/record_store.ts";
+
+export async function reloadWhenStored(page: Page, place: RecordPlace): Promise<void> {
+  await page.evaluate(async ({ database, table }) => {
+    const resultOf = <T>(request: IDBRequest<T>) =>
+      new Promise<T>((resolve, reject) => {
+        request.onsuccess = () => resolve(request.result);
+        request.onerror = () => reject(request.error);
+      });
+    const opened = await resultOf(indexedDB.open(database));
+    // A transaction waits for those that began to write before it.
+    await resultOf(opened.transaction(table).objectStore(table).count());
+    opened.close();
+  }, place);
+  await page.reload();
+}
