@@ -6,26 +6,27 @@ import type { RealMachine } from "#workers/tools/incidents/real_machine.ts";
 
 const QUOTA_BYTES = 1_000_000;
 
-/** A machine with a member that does not answer the first request for its status. */
-function slowMachine(pid: number | null) {
+/** A machine with a member that does not answer the first requests for its status. */
+function slowMachine(pid: number | null, unansweredCount = 1) {
   const database = { bytes: 0 };
   let askedCount = 0;
   const command = () => ({ kind: "command", argv: [`--quota-backend-bytes=${QUOTA_BYTES}`] });
   const link = {
     hasEnded: false,
     status: () =>
-      askedCount++ === 0
+      askedCount++ < unansweredCount
         ? Promise.reject(new Error("context deadline exceeded"))
         : Promise.resolve({ dbSize: BigInt(database.bytes) }),
     put: (_key: Uint8Array, value: Uint8Array) => Promise.resolve((database.bytes += value.length) > 0),
   };
-  return { database, machine: { service: { pid, unit: { command } }, link } as unknown as RealMachine };
+  const machine = { name: "infra1", service: { pid, unit: { command } }, link } as unknown as RealMachine;
+  return { database, machine };
 }
 
 Deno.test("a member that reports its size late is asked again, and its database is filled", async () => {
   const { database, machine } = slowMachine(1);
 
-  await fill(machine, 0.9);
+  assert.equal(await fill(machine, 0.9), undefined);
 
   assert.ok(database.bytes > 0.7 * QUOTA_BYTES && database.bytes <= 0.9 * QUOTA_BYTES, `${database.bytes}`);
 });
@@ -36,4 +37,12 @@ Deno.test("a member that has ended is not asked for its size again", async () =>
   await fill(machine, 0.9);
 
   assert.equal(database.bytes, 0);
+});
+
+Deno.test("a member that runs but does not answer is named, and not asked without end", async () => {
+  const { machine } = slowMachine(1, 40);
+
+  const refused = await fill(machine, 0.9);
+
+  assert.equal(refused?.message, "etcd on infra1 has stopped answering");
 });

@@ -1,6 +1,7 @@
 // The values that are written before the operator of a real drill begins.
 
 import { utf8 } from "#core/base/bytes.ts";
+import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { fillingKey, fillingValue } from "#core/teaching/incidents/filling.ts";
 import type { RealMachine } from "./real_machine.ts";
@@ -12,16 +13,20 @@ const BALLAST_SCALE = 30;
 const BALLAST_VALUE_BYTES = 500_000;
 /** etcd writes its file, and knows its size, ten times a second. */
 const SIZE_KNOWN_MS = 150;
+/** A request for the status waits for about a second. */
+const UNANSWERED_COUNT_MAX = 30;
 
 /** Writes large values until the database has nearly this share of its quota: the clients' next writes fill it. */
-export async function fill({ service, link }: RealMachine, share: number): Promise<void> {
+export async function fill({ name, service, link }: RealMachine, share: number): Promise<Refusal | void> {
   const command = service.unit.command();
   const config = parseCommandLine(command.kind === "command" ? command.argv : [], new Map());
   if (config.kind !== "config") return;
-  for (let written = 0; service.pid !== null && !link.hasEnded;) {
+  for (let written = 0, unanswered = 0; service.pid !== null && !link.hasEnded;) {
     await pause(SIZE_KNOWN_MS);
     // On a busy machine, a member that is still writing the last values can answer too late.
     const status = await link.status().catch(() => null);
+    unanswered = status === null ? unanswered + 1 : 0;
+    if (unanswered === UNANSWERED_COUNT_MAX) return refusal(`etcd on ${name} has stopped answering`, "");
     if (status === null) continue;
     const freeBytes = share * config.quotaBackendBytes - Number(status.dbSize);
     const value = fillingValue(freeBytes);

@@ -268,7 +268,8 @@ export class RealDrill {
     if (!before.some(({ kind }) => kind === "clients")) this.#beginClients();
     this.#plan.onProgress("prepare");
     for (const happening of before) {
-      if (!this.#isOver) await this.#happen(happening);
+      const refused = this.#isOver ? null : await this.#happen(happening);
+      if (refused) return refused;
     }
     if (standInsOf(this.#incident).includes("cron")) {
       runCron(
@@ -286,7 +287,7 @@ export class RealDrill {
     return null;
   }
 
-  async #happen(happening: Happening): Promise<void> {
+  async #happen(happening: Happening): Promise<Refusal | void> {
     const { site } = this;
     const serving = site.machines.find(({ isServing }) => isServing);
     switch (happening.kind) {
