@@ -288,7 +288,9 @@ browserTest(
       for (const [scheme, width] of [["light", 1440], ["dark", 390]] as const) {
         await page.emulateMedia({ colorScheme: scheme });
         await page.setViewportSize({ width, height: 900 });
-        for (const pane of await page.getByRole("complementary").locator(".seg button").all()) {
+        const panes = page.getByRole("complementary").locator(".seg button");
+        await panes.first().waitFor();
+        for (const pane of await panes.all()) {
           await pane.click();
           await look(`${scheme} ${width} ${await pane.textContent()}`);
         }

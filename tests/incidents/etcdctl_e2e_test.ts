@@ -49,17 +49,17 @@ const SOUND: readonly string[] = [
   "etcdctl get orders/0000001 --rev 2",
   "etcdctl defrag --cluster",
 ];
-/** With one member of three. */
+/** With one member of three. Only the requests that get no answer have a short time limit. */
 const ALONE: readonly string[] = [
-  "etcdctl --command-timeout=1s member list",
+  "etcdctl member list",
   "etcdctl --command-timeout=1s put orders/0000003 paid",
   "etcdctl --command-timeout=1s get orders/0000001",
-  "etcdctl --command-timeout=1s get orders/0000001 --consistency=s",
-  "etcdctl --command-timeout=1s endpoint status --cluster",
+  "etcdctl get orders/0000001 --consistency=s",
+  "etcdctl --command-timeout=3s endpoint status --cluster",
   "etcdctl --command-timeout=1s endpoint health",
   "etcdctl --command-timeout=1s member remove $(etcdctl member list | grep infra2 | cut -d , -f 1)",
   "etcdctl --command-timeout=1s --endpoints=http://10.0.1.11:2379 member list",
-  "etcdctl --command-timeout=1s snapshot save alone.db",
+  "etcdctl snapshot save alone.db",
 ];
 
 interface Cluster {

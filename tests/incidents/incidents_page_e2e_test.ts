@@ -263,6 +263,7 @@ browserTest(
       await page.locator("[data-incident=quota-full] a").click();
       await page.locator("[data-drill]").waitFor();
       const tabs = page.locator("[data-drill-tabs] button:visible");
+      if (width < 500) await tabs.first().waitFor();
       for (const tab of await tabs.all()) {
         await tab.click();
         await look(...about, await tab.innerText());

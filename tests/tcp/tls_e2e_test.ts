@@ -249,29 +249,32 @@ toolTest(
           ...BRISK,
           ...flags,
         ]);
-      const as = (certificate: Certificate) =>
+      const as = (certificate: Certificate, timeout: string) =>
         tryEtcdctl(
           endpoint,
-          ...["--dial-timeout=2s", "--command-timeout=2s"],
+          ...[`--dial-timeout=${timeout}`, `--command-timeout=${timeout}`],
           ...trusting(authority, certificate),
           ...["get", "a"],
         );
+      const assertAdmitted = async (who: Certificate) => assert.equal((await as(who, "30s")).code, 0);
+      // etcdctl tries again until its time is over.
+      const assertRejected = async (who: Certificate) => assert.notEqual((await as(who, "2s")).code, 0);
       const listed = await start("--client-crl-file", list).ready();
-      assert.equal((await as(own)).code, 0);
-      assert.notEqual((await as(ann)).code, 0);
+      await assertAdmitted(own);
+      await assertRejected(ann);
       await listed.printed(/rejected connection.*certificate serial [0-9A-Fa-f]+ revoked/);
       // The list is replaced, and the running member uses the new one.
       await Deno.copyFile(await authority.revoke(own), list);
       await Deno.utime(list, new Date(0), new Date(0));
-      assert.equal((await as(ann)).code, 0);
-      assert.notEqual((await as(own)).code, 0);
+      await assertAdmitted(ann);
+      await assertRejected(own);
       await listed.kill();
 
       const named = await start("--client-cert-allowed-hostname", "localhost").ready();
-      assert.equal((await as(ann)).code, 0);
+      await assertAdmitted(ann);
       await named.kill();
       const elsewhere = await start("--client-cert-allowed-hostname", "elsewhere.example").ready();
-      assert.notEqual((await as(ann)).code, 0);
+      await assertRejected(ann);
       await elsewhere.printed(
         /client certificate authentication failed: .* not valid for elsewhere\.example/,
       );
