@@ -100,6 +100,12 @@ export interface WrittenState {
   readonly nextIndex: Readonly<Record<MemberName, LogIndex>>;
 }
 
+/** The state of a member that has just started from its disk. */
+export function stateAtStart({ currentTerm, votedFor, snapshot }: Saved): WrittenState {
+  const commitIndex = snapshot.lastIncludedIndex;
+  return { role: "follower", currentTerm, votedFor, commitIndex, matchIndex: {}, nextIndex: {} };
+}
+
 export interface Answer {
   readonly requests: readonly Request[];
   readonly state: WrittenState;

@@ -5,7 +5,13 @@
 // program only where it differs. The links that a run used are its recording, which plays without the program.
 
 import type { CodeFailure } from "../sandbox.ts";
-import type { Answer, MemberName, WrittenEntry, WrittenEvent } from "./interface.ts";
+import {
+  type Answer,
+  type MemberName,
+  stateAtStart,
+  type WrittenEntry,
+  type WrittenEvent,
+} from "./interface.ts";
 import { CodeProblem, type MemberMemory, type MemberProgram, type WatchedCall } from "./program.ts";
 import { eventLine, readAnswer, UnusableAnswer } from "./program_lines.ts";
 
@@ -156,17 +162,8 @@ export class RecordedProgram implements MemberProgram {
   }
 
   start(event: WrittenEvent & { name: "start" }): { readonly memory: MemberMemory; readonly answer: Answer } {
-    const { currentTerm, votedFor, snapshot: { lastIncludedIndex } } = event.saved;
-    const silent = {
-      role: "follower",
-      currentTerm,
-      votedFor,
-      commitIndex: lastIncludedIndex,
-      matchIndex: {},
-      nextIndex: {},
-    } as const;
     const number = linkNumber(event.id, eventLine(event));
-    const answer = this.#answers[number] ?? { requests: [], state: silent, log: null };
+    const answer = this.#answers[number] ?? { requests: [], state: stateAtStart(event.saved), log: null };
     return { memory: { number: null, packed: { number, state: answer.state as never } }, answer };
   }
 

@@ -21,7 +21,7 @@ import type { RaftStatus } from "#core/member/raft/status.ts";
 import type { ConfState, Entry, Role } from "#core/member/raft/types.ts";
 import { AnswerReader } from "./answer_reader.ts";
 import { commandTextOf } from "./command_text.ts";
-import type { WrittenEvent } from "./interface.ts";
+import { stateAtStart, type WrittenEvent } from "./interface.ts";
 import { fromRaftMessage, toWrittenEntry, toWrittenSnapshot } from "./message_codec.ts";
 import type { MemberFacts } from "./member_facts.ts";
 import { cutMark, entriesAfterChange, entryIn, lastIndexOf, withoutCutMark } from "./written_log.ts";
@@ -73,14 +73,7 @@ export class WrittenRaft implements Raft {
     const disk = { term, vote, log };
     return new WrittenRaft(options, host, cluster, {
       config: snapshot.confState,
-      state: {
-        role: "follower",
-        currentTerm: term,
-        votedFor,
-        commitIndex: snapshot.index,
-        matchIndex: {},
-        nextIndex: {},
-      },
+      state: stateAtStart(start.saved),
       log,
       snapshot: { index: snapshot.index, term: snapshot.term },
       saved: disk,

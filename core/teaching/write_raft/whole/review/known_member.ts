@@ -2,14 +2,15 @@
 // votes it got.
 
 import type { LogIndex, Term } from "#core/base/ids.ts";
-import type {
-  Answer,
-  LogChange,
-  MemberName,
-  TimerName,
-  WrittenEntry,
-  WrittenEvent,
-  WrittenState,
+import {
+  type Answer,
+  type LogChange,
+  type MemberName,
+  stateAtStart,
+  type TimerName,
+  type WrittenEntry,
+  type WrittenEvent,
+  type WrittenState,
 } from "#core/teaching/write_raft/host/member/interface.ts";
 
 export interface Ballot {
@@ -42,14 +43,7 @@ export function startedMember(
 ): KnownMember {
   const { currentTerm, votedFor, log, snapshot: { lastIncludedIndex, lastIncludedTerm } } = saved;
   return {
-    state: {
-      role: "follower",
-      currentTerm,
-      votedFor,
-      commitIndex: lastIncludedIndex,
-      matchIndex: {},
-      nextIndex: {},
-    },
+    state: stateAtStart(saved),
     log: [],
     snapshot: { index: lastIncludedIndex, term: lastIncludedTerm },
     saved: { term: currentTerm, vote: votedFor, log },
