@@ -110,6 +110,9 @@ export interface Flight {
   readonly sizeBytes?: number;
 }
 
+/** @param lost ids of messages that were reported earlier and lost after all. */
+export type MessageListener = (flights: readonly Flight[], lost: readonly string[]) => void;
+
 export interface ClusterFrame {
   readonly plan: ClusterPlan;
   readonly clock: ClockRecord;

@@ -5,7 +5,7 @@ import type { DiskImage, DiskOp } from "#core/base/disk.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterCommand, TimedAction } from "#core/cluster/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
@@ -111,11 +111,10 @@ export interface Cluster extends ClusterControls, ClusterMemory {
    */
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void;
   /**
-   * Reports every message, and the ids of messages that were lost after they were reported. Frames leave out messages
-   * that were delivered between two frames. Undefined for clusters with frames that include all messages. Returns the
-   * function that unsubscribes.
+   * Reports every message to one listener, and again if its flight changes. Frames leave out messages that were sent
+   * and delivered between two of them. Undefined for clusters with frames that include all messages.
    */
-  listen?(onMessages: (flights: readonly Flight[], lost: readonly string[]) => void): () => void;
+  listen?(onMessages: MessageListener): void;
   /**
    * Reports the requests of clients that are part of the run, such as a lesson's commands, with their responses; first
    * those before this call. Requests made through `request` are not among them. Undefined for clusters in which only

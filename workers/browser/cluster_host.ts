@@ -10,7 +10,7 @@ import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterCommand, TimedAction } from "#core/cluster/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { SOUND_LINKS } from "#core/cluster/link_changes.ts";
 import { operatorEvent } from "#core/cluster/operator_event.ts";
@@ -48,7 +48,7 @@ const SAME_MOMENT_MS = 1;
 export class ClusterHost implements Cluster {
   readonly #home: ClusterRegistry;
   readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
-  readonly #listeners = new Set<(flights: readonly Flight[], lost: readonly string[]) => void>();
+  #onMessages: MessageListener | null = null;
   readonly #eventLog = new EventLog();
   #clock: LeadingClock;
   #autoSpeed: AutoSpeed;
@@ -147,9 +147,8 @@ export class ClusterHost implements Cluster {
     return () => this.#subscribers.delete(onFrame);
   }
 
-  listen(onMessages: (flights: readonly Flight[], lost: readonly string[]) => void): () => void {
-    this.#listeners.add(onMessages);
-    return () => this.#listeners.delete(onMessages);
+  listen(onMessages: MessageListener): void {
+    this.#onMessages = onMessages;
   }
 
   /** Ends all workers. The disks stay. */
@@ -371,7 +370,7 @@ export class ClusterHost implements Cluster {
     for (const { atMs, event } of batch.events) this.#eventLog.addEvent(atMs, info.id, event);
     this.#eventLog.addFlights(batch.flights);
     this.#eventLog.markLost(batch.lost);
-    for (const onMessages of this.#listeners) onMessages(batch.flights, batch.lost);
+    this.#onMessages?.(batch.flights, batch.lost);
     this.#actions.follow(view!);
     const hasLeader = this.#memberSet.leader !== null;
     if (hasLeader) this.#memory.noteLeader();

@@ -189,9 +189,11 @@ export class ClusterSim {
 
   /** Handles the next event. False when no event is planned. */
   step(): boolean {
-    const event = this.#queue.take();
-    if (!event) return false;
+    const planned = this.#queue.take();
+    if (!planned) return false;
+    const { event } = planned;
     this.#eventCount += 1;
+    if (event.kind === "frame") this.#audience.onArrive(planned);
     const id = event.kind === "frame" ? event.to : event.member;
     const slot = this.#slots.get(id);
     if (!slot?.take(event)) return true;
@@ -454,7 +456,7 @@ export class ClusterSim {
         addTrace(this.#hash, record);
         this.#audience.onTrace(record);
       },
-      onSend: (from, to, frame) => this.#audience.onSend(from, to, frame),
+      onSend: (from, to, frame, isLost) => this.#audience.onSend(from, to, frame, isLost),
       onCrash: (member) => this.#audience.onCrash(this, member),
       onRestart: (member) => this.#audience.onRestart(this, member),
       onWipe: (member) => this.#audience.onWipe(member),

@@ -106,11 +106,11 @@ export class EventQueue {
   }
 
   /** Moves time to the next event and takes it. */
-  take(): SimEvent | null {
+  take(): PlannedEvent | null {
     const planned = this.#heap.pop();
     if (!planned) return null;
     this.#nowMs = planned.atMs;
-    return planned.event;
+    return planned;
   }
 
   /** Advances time without an event, at most up to the next one. */

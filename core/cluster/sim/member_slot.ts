@@ -51,7 +51,7 @@ export interface SlotHost {
   /** One generator for all slots. The order of draws is the same in every run. */
   readonly prng: Prng;
   onTrace(member: MemberId, event: TraceEvent): void;
-  onSend(from: MemberId, to: MemberId, frame: Frame): void;
+  onSend(from: MemberId, to: MemberId, frame: Frame, isLost: boolean): void;
   onCrash(member: MemberId): void;
   onRestart(member: MemberId): void;
   onWipe(member: MemberId): void;
@@ -326,7 +326,7 @@ export class MemberSlot {
       member,
       disk: this.#diskPort(),
       network: this.#host.network.portOf(id, {
-        onSend: (to, frame) => this.#host.onSend(id, to, frame),
+        onSend: (to, frame, isLost) => this.#host.onSend(id, to, frame, isLost),
         // The messages of a learner's algorithm may hold anything.
         sendsBytes: this.#host.algorithm !== null,
       }),

@@ -125,19 +125,19 @@ export class SimNetwork {
 
   /**
    * The network as one member uses it.
-   * @param onSend called with each frame before the network gets it.
+   * @param onSend called with each frame, and whether a cut or a loss keeps it from flying.
    * @param sendsBytes whether all messages are encoded.
    */
   portOf(
     id: MemberId,
     { onSend, sendsBytes }: {
-      readonly onSend: (to: MemberId, frame: Frame) => void;
+      readonly onSend: (to: MemberId, frame: Frame, isLost: boolean) => void;
       readonly sendsBytes: boolean;
     },
   ): Network {
     const send = (to: MemberId, frame: Frame): void => {
-      onSend(to, frame);
       const arrivesInMs = this.#send(id, to, frame);
+      onSend(to, frame, arrivesInMs === null);
       if (this.#base.bytesPerSecond === undefined || frame.read().kind !== "snapshot") return;
       const ok = arrivesInMs !== null;
       this.#queue.plan(arrivesInMs ?? 0, { kind: "snapshotSent", member: id, peer: to, ok });

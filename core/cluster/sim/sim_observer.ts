@@ -4,6 +4,7 @@ import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResponse } from "../../member/io.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { Step } from "../../member/raft/step_trace.ts";
+import type { PlannedEvent } from "./event_queue.ts";
 import type { Frame } from "./frame.ts";
 import type { SimMember } from "./member_slot.ts";
 
@@ -35,8 +36,10 @@ export interface SimObserver {
   onRequest?(requestId: number, member: MemberId, request: ClientRequest, atMs: number): void;
   /** `last` is false while more responses can follow. Only streams have more than one. */
   onResponse?(requestId: number, response: ClientResponse, last: boolean): void;
-  /** A member sends a frame. The network can still lose it. */
-  onSend?(from: MemberId, to: MemberId, frame: Frame): void;
+  /** A member has sent a frame. `isLost`: it never flies, because its link is cut or has lost it. */
+  onSend?(from: MemberId, to: MemberId, frame: Frame, isLost: boolean): void;
+  /** A frame's flight ends. Its link may have been cut meanwhile, or its member stopped. */
+  onArrive?(planned: PlannedEvent): void;
   /** A step of a member's Raft, at the time when it happens: see core/member/raft/step_trace.ts. */
   onStep?(step: Step): void;
 }
@@ -49,6 +52,7 @@ export class Audience implements Required<Omit<SimObserver, "checksRaft">> {
   readonly #tracing;
   readonly #stepping;
   readonly #sending;
+  readonly #arriving;
   readonly #asked;
   readonly #answered;
   readonly #all: readonly SimObserver[];
@@ -58,6 +62,7 @@ export class Audience implements Required<Omit<SimObserver, "checksRaft">> {
     this.#tracing = observers.filter((observer) => hears(observer, "onTrace"));
     this.#stepping = observers.filter((observer) => hears(observer, "afterStep"));
     this.#sending = observers.filter((observer) => hears(observer, "onSend"));
+    this.#arriving = observers.filter((observer) => hears(observer, "onArrive"));
     this.#asked = observers.filter((observer) => hears(observer, "onRequest"));
     this.#answered = observers.filter((observer) => hears(observer, "onResponse"));
   }
@@ -90,8 +95,12 @@ export class Audience implements Required<Omit<SimObserver, "checksRaft">> {
     for (const observer of this.#answered) observer.onResponse(requestId, response, last);
   }
 
-  onSend(from: MemberId, to: MemberId, frame: Frame): void {
-    for (const observer of this.#sending) observer.onSend(from, to, frame);
+  onSend(from: MemberId, to: MemberId, frame: Frame, isLost: boolean): void {
+    for (const observer of this.#sending) observer.onSend(from, to, frame, isLost);
+  }
+
+  onArrive(planned: PlannedEvent): void {
+    for (const observer of this.#arriving) observer.onArrive(planned);
   }
 
   onStep(step: Step): void {

@@ -12,7 +12,6 @@ import { ClusterInvariants, type ClusterInvariantsState } from "../check/cluster
 import { RealTimeOrder, type RealTimeOrderState } from "../check/real_time_order.ts";
 import { ServedOnce } from "../check/served_once.ts";
 import { type RunViolation, Violation } from "../violation.ts";
-import type { ClientResponse } from "../../member/io.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { ClusterAction, TimedAction } from "../actions.ts";
 import type { ClusterPlan } from "../plan.ts";
@@ -30,10 +29,9 @@ export interface RunEvent {
 }
 
 /** Receives the events of a run while it advances. It is not called while the past is replayed. */
-export interface RunListener {
+export interface RunListener extends Pick<SimObserver, "onArrive" | "onResponse"> {
   onEvent?(event: RunEvent): void;
-  onSend?(from: MemberId, to: MemberId, frame: Uint8Array, atMs: number): void;
-  onResponse?(requestId: number, response: ClientResponse, last: boolean): void;
+  onSend?(from: MemberId, to: MemberId, frame: Uint8Array, atMs: number, isLost: boolean): void;
 }
 
 interface Keyframe {
@@ -338,7 +336,9 @@ export class SimRun {
   #observer(): SimObserver {
     return {
       onTrace: (record: TraceRecord) => this.#tell(record.member, record.event),
-      onSend: (from, to, frame) => this.#listener.onSend?.(from, to, frame.bytes, this.#simNowMs),
+      onSend: (from, to, frame, isLost) =>
+        this.#listener.onSend?.(from, to, frame.bytes, this.#simNowMs, isLost),
+      onArrive: (planned) => this.#listener.onArrive?.(planned),
       onResponse: (requestId, response, last) => {
         const watcher = this.#watches.get(requestId);
         if (watcher !== undefined) {

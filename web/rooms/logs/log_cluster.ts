@@ -2,7 +2,7 @@
 // them.
 
 import type { PlayedLog } from "#core/teaching/logs/played_log.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { ShownCluster } from "../../state/time/shown_cluster.ts";
 import { Failure } from "#core/base/reason.ts";
@@ -35,9 +35,8 @@ export class LogCluster extends ShownCluster {
   }
 
   /** All messages are known at once. */
-  listen(onMessages: (flights: readonly Flight[], lost: readonly string[]) => void): () => void {
+  listen(onMessages: MessageListener): void {
     onMessages(this.#played.flights, []);
-    return () => {};
   }
 
   protected refusal(): Error {

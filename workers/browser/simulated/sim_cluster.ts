@@ -10,7 +10,7 @@ import type { ClusterAction, ClusterCommand, TimedAction } from "#core/cluster/a
 import { clientUrlsOf } from "#core/cluster/identity.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
+import type { ClusterFrame, HostedMember, MessageListener } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { additionTo, demandDelay, demandLeader, leaderRequest } from "../leader_requests.ts";
 import { type ClientCall, type Cluster, NotSent, type PastSpan } from "../cluster.ts";
@@ -53,6 +53,7 @@ export class SimCluster implements Cluster {
   #run: SimRun;
   #clock: LeadingClock;
   readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
+  #onMessages: MessageListener | null = null;
   readonly #archive: ClusterEvent[] = [];
   #events: ClusterEvent[] = [];
   #picture: SimPicture;
@@ -77,9 +78,11 @@ export class SimCluster implements Cluster {
       this.#noteRequest(event);
       this.#keep(eventOf(event, (id) => nameIn(this.#run, id)));
     },
-    onSend: (from, to, frame, atMs) => {
-      this.#picture.sent(frame, { from, to, atMs, isCut: this.#run?.sim.network.isCut(from, to) ?? false });
+    onSend: (from, to, frame, atMs, isLost) => {
+      const lost = this.#picture.sent(frame, { from, to, atMs, isLost });
+      if (lost !== null) this.#onMessages?.([lost], []);
     },
+    onArrive: (planned) => this.#onMessages?.(this.#picture.flightsOf(this.#run, [planned]), []),
     onResponse: (requestId, response, last) => this.#onResponse(requestId, response, last),
   };
 
@@ -133,6 +136,11 @@ export class SimCluster implements Cluster {
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void {
     this.#subscribers.add(onFrame);
     return () => this.#subscribers.delete(onFrame);
+  }
+
+  listen(onMessages: MessageListener): void {
+    this.#onMessages = onMessages;
+    onMessages(this.frame.flights, []);
   }
 
   /**
@@ -349,6 +357,7 @@ export class SimCluster implements Cluster {
     if (!this.#hasNews) return;
     this.#hasNews = false;
     const { frame } = this;
+    this.#onMessages?.(frame.flights, []);
     for (const onFrame of this.#subscribers) onFrame(frame);
   };
 

@@ -1,8 +1,8 @@
-// Makes the frames of a replayable run: its members, and the messages in flight or stopped by a cut.
+// Makes the frames of a replayable run: its members, and the messages in flight or lost.
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { SimMemberState } from "#core/cluster/sim/cluster_sim.ts";
-import { HELD_AT_MS } from "#core/cluster/sim/event_queue.ts";
+import { HELD_AT_MS, type PlannedEvent } from "#core/cluster/sim/event_queue.ts";
 import { withLogOnDisk } from "#core/member/view/stopped_view.ts";
 import { type LastView, lastViewOf, viewOnDisk } from "#core/cluster/timeline/last_view.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
@@ -22,7 +22,7 @@ interface FrameSent {
   readonly from: MemberId;
   readonly to: MemberId;
   readonly atMs: number;
-  readonly isCut: boolean;
+  readonly isLost: boolean;
 }
 
 export class SimPicture {
@@ -95,7 +95,7 @@ export class SimPicture {
       plan: run.plan,
       clock,
       members,
-      flights: [...this.#flightsOf(run), ...(isPresent ? this.#stopped : [])],
+      flights: [...this.flightsOf(run, run.sim.planned()), ...(isPresent ? this.#stopped : [])],
       cuts,
       troubles: faultsOf(run),
       ...(run.sim.network.layout !== undefined && { layout: run.sim.network.layout }),
@@ -131,8 +131,8 @@ export class SimPicture {
     return before?.view ? { view: before.view, viewAtMs: before.viewAtMs } : viewOnDisk(run, id);
   }
 
-  #flightsOf(run: SimRun): readonly Flight[] {
-    return run.sim.planned().flatMap(({ event, atMs, order }): Flight[] => {
+  flightsOf(run: SimRun, planned: readonly PlannedEvent[]): readonly Flight[] {
+    return planned.flatMap(({ event, atMs, order }): Flight[] => {
       if (event.kind !== "frame") return [];
       const flight = flightOf(
         event.from,
@@ -155,18 +155,15 @@ export class SimPicture {
     });
   }
 
-  /** Records a sent frame. A message that a cut link stops is recorded only here. */
-  sent(frame: Uint8Array, { from, to, atMs, isCut }: FrameSent): void {
+  /** Records a sent frame. @returns its flight if it is lost, because the run's queue never has that one. */
+  sent(frame: Uint8Array, { from, to, atMs, isLost }: FrameSent): Flight | null {
     this.#sentAtMs.set(frame, atMs);
-    if (!isCut) return;
-    const flight = flightOf(from, to, frame, atMs);
-    if (flight === null) return;
-    this.#stopped.push({
-      ...flight,
-      messageId: `${from}/stopped/${++this.#stoppedCount}`,
-      deliverAtMs: atMs + STOPPED_MS,
-      dropped: true,
-    });
+    const flight = isLost ? flightOf(from, to, frame, atMs) : null;
+    if (flight === null) return null;
+    const messageId = `${from}/stopped/${++this.#stoppedCount}`;
+    const stopped = { ...flight, messageId, deliverAtMs: atMs + STOPPED_MS, dropped: true };
+    this.#stopped.push(stopped);
+    return stopped;
   }
 }
 

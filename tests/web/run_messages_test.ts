@@ -1,0 +1,72 @@
+// The meters and the space-time diagram of a replayable run get every message, however much time one frame plays.
+
+import assert from "node:assert/strict";
+import type { ClusterAction } from "#core/cluster/actions.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { Recorder } from "#web/state/recorder.ts";
+import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+
+/** A cluster with a leader. The test draws its frames, and records them as the drawers do. */
+function begin() {
+  let drawFrame = () => {};
+  Object.assign(globalThis, { requestAnimationFrame: (draw: () => void) => drawFrame = draw });
+  let run!: SimRun;
+  const cluster = new SimCluster((listener) =>
+    run = new SimRun({ plan: { size: 5, seed: 3, profile: "teaching", rules: "etcd" } }, listener)
+  );
+  cluster.pauseClock();
+  const recorder = new Recorder();
+  recorder.isListening = true;
+  cluster.listen((flights, lost) => recorder.addFlights(flights, lost));
+  cluster.subscribe((frame) => recorder.take(frame, run.nowMs));
+  const play = (ms: number, frameMs: number) => {
+    for (let played = 0; played < ms; played += frameMs) {
+      run.advanceTo(run.nowMs + frameMs);
+      cluster.caughtUp();
+      drawFrame();
+    }
+  };
+  return { run, cluster, recorder, play };
+}
+
+/** Four seconds with an election, a cut link and a link that loses messages. */
+function troubledRun(frameMs: number) {
+  const { run, recorder, play } = begin();
+  play(2_000, frameMs);
+  const leader = run.sim.leader()!;
+  const [cutOff, lossy] = run.sim.ids.filter((id) => id !== leader);
+  const actions: ClusterAction[] = [
+    { kind: "cut", from: leader, to: cutOff! },
+    { kind: "link", from: leader, to: lossy!, settings: { lossPerMille: 500 } },
+  ];
+  for (const action of actions) assert.equal(run.act(action), null);
+  play(2_000, frameMs);
+  return { flights: recorder.flights, counts: run.sim.network.counts };
+}
+
+Deno.test("a run records each message once, and marks those that were cut or lost", () => {
+  const { flights, counts } = troubledRun(1_000);
+
+  assert.ok(counts.stopped > 10 && counts.lost > 10);
+  assert.equal(flights.length, counts.sent);
+  assert.equal(flights.filter(({ dropped }) => dropped).length, counts.stopped + counts.lost);
+});
+
+Deno.test("the record of a run is the same at every speed", () => {
+  const recordAt = (frameMs: number) =>
+    troubledRun(frameMs).flights.toSorted((a, b) => a.messageId < b.messageId ? -1 : 1);
+
+  const slow = recordAt(1);
+
+  for (const frameMs of [16, 400]) assert.deepEqual(recordAt(frameMs), slow, `${frameMs} ms a frame`);
+});
+
+Deno.test("a listener gets the messages that are in flight when it begins", () => {
+  const { cluster, play } = begin();
+  while (cluster.frame.flights.length === 0) play(1, 1);
+  const recorder = new Recorder();
+
+  cluster.listen((flights, lost) => recorder.addFlights(flights, lost));
+
+  assert.deepEqual(new Set(recorder.flights), new Set(cluster.frame.flights));
+});
