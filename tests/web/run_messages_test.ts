@@ -16,7 +16,6 @@ function begin() {
   );
   cluster.pauseClock();
   const recorder = new Recorder();
-  recorder.isListening = true;
   cluster.listen((flights, lost) => recorder.addFlights(flights, lost));
   cluster.subscribe((frame) => recorder.take(frame, run.nowMs));
   const play = (ms: number, frameMs: number) => {
@@ -61,12 +60,14 @@ Deno.test("the record of a run is the same at every speed", () => {
   for (const frameMs of [16, 400]) assert.deepEqual(recordAt(frameMs), slow, `${frameMs} ms a frame`);
 });
 
-Deno.test("a listener gets the messages that are in flight when it begins", () => {
-  const { cluster, play } = begin();
+Deno.test("a message that the user drops is recorded as lost", async () => {
+  const { cluster, recorder, play } = begin();
   while (cluster.frame.flights.length === 0) play(1, 1);
-  const recorder = new Recorder();
+  const { messageId, from, to } = cluster.frame.flights[0]!;
 
-  cluster.listen((flights, lost) => recorder.addFlights(flights, lost));
+  await cluster.act({ kind: "frame", order: Number(messageId.split("/")[1]), from, to, fate: "drop" });
+  play(100, 100);
 
-  assert.deepEqual(new Set(recorder.flights), new Set(cluster.frame.flights));
+  const lost = recorder.flights.filter(({ dropped }) => dropped);
+  assert.deepEqual(lost.map((flight) => flight.messageId), [messageId]);
 });

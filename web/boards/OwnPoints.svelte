@@ -16,8 +16,8 @@ const { clientRequests } = getSession();
 const history = $derived.by(() => {
   const [wanted, { clientShort }] = [key, panelStrings(page.language)];
   return untrack(() => {
-    const { operations, baseline, isCut } = clientRequests;
-    const verdict = judgeKey(wanted, operations, baseline, isCut);
+    const { operations, baseline, droppedUntilMs } = clientRequests;
+    const verdict = judgeKey(wanted, operations, baseline, droppedUntilMs !== null);
     const culprits = verdict.kind === "stale"
       ? [verdict.reads[0]!.missed.requestId, verdict.reads[0]!.read.requestId]
       : verdict.kind === "violation"

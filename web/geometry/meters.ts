@@ -1,5 +1,5 @@
 // Six figures over the last minute of cluster time, one value a second, all by the same clock. A second without a
-// leader is a gap and not a zero, because nothing could be measured.
+// leader is a gap and not a zero, because nothing could be measured. So is a second whose records were dropped.
 
 import type { LeaderSample } from "../state/recorder.ts";
 import type { ClientRequestRecord } from "../state/clients/client_requests.svelte.ts";
@@ -39,29 +39,29 @@ interface RecordedRun {
   readonly operations: readonly ClientRequestRecord[];
   /** The time at which the page began to record. */
   readonly startMs: number;
+  readonly droppedUntilMs?: Readonly<Partial<Record<"flights" | "events" | "requests", number | null>>>;
   readonly nowMs: number;
 }
 
 export function measure(recorded: RecordedRun): Meters {
-  const { nowMs, startMs } = recorded;
-  const endMs = nowMs;
+  const { nowMs: endMs, startMs, droppedUntilMs: dropped } = recorded;
   const place = (ms: number): number => METER_SECONDS - 1 - Math.floor((endMs - ms) / 1000);
   const outages = outagesOf(recorded);
-  const isKnown = (at: number): boolean => {
+  const isKnown = (at: number, droppedUntilMs?: number | null): boolean => {
     const fromMs = endMs - (METER_SECONDS - at) * 1000;
-    return fromMs + 1000 > startMs;
+    return fromMs + 1000 > startMs && fromMs >= (droppedUntilMs ?? -Infinity);
   };
   const isDark = (at: number): boolean => {
     const ago = METER_SECONDS - at;
     return outages.some(([from, to]) => from >= ago && to <= ago - 1);
   };
-  const series = (moments: Iterable<readonly [number, number]>): Series => {
+  const series = (moments: Iterable<readonly [number, number]>, droppedUntilMs?: number | null): Series => {
     const sums = new Array<number>(METER_SECONDS).fill(0);
     for (const [ms, amount] of moments) {
       const at = place(ms);
       if (at >= 0 && at < METER_SECONDS) sums[at]! += amount;
     }
-    return sums.map((sum, at) => (!isKnown(at) || (sum === 0 && isDark(at)) ? null : sum));
+    return sums.map((sum, at) => (!isKnown(at, droppedUntilMs) || (sum === 0 && isDark(at)) ? null : sum));
   };
 
   const leaderAt = leaderLookup(recorded.leaders);
@@ -69,6 +69,7 @@ export function measure(recorded: RecordedRun): Meters {
   const writes = recorded.operations.filter(({ outcome, request }) =>
     outcome === "ok" && request.kind !== "range"
   );
+  const syncs = recorded.events.filter(({ event }) => event.kind === "writeDurable");
   const latencies = commitLatencies(recorded);
   const quantile = (share: number): Series => {
     const buckets = Array.from({ length: METER_SECONDS }, (): number[] => []);
@@ -80,16 +81,12 @@ export function measure(recorded: RecordedRun): Meters {
     });
   };
   return {
-    writes: series(writes.map(({ returnedAtMs }) => [returnedAtMs ?? 0, 1] as const)),
+    writes: series(writes.map(({ returnedAtMs }) => [returnedAtMs ?? 0, 1] as const), dropped?.requests),
     commitHalf: quantile(0.5),
     commitMost: quantile(0.99),
-    messages: series(fromLeader.map(({ sentAtMs }) => [sentAtMs, 1] as const)),
-    bytes: series(fromLeader.map(({ sentAtMs, sizeBytes }) => [sentAtMs, (sizeBytes ?? 0) / 1000] as const)),
-    syncs: series(
-      recorded.events.flatMap((
-        { atMs, event },
-      ) => (event.kind === "writeDurable" ? [[atMs, 1] as const] : [])),
-    ),
+    messages: series(fromLeader.map(({ sentAtMs }) => [sentAtMs, 1] as const), dropped?.flights),
+    bytes: series(fromLeader.map((one) => [one.sentAtMs, (one.sizeBytes ?? 0) / 1000]), dropped?.flights),
+    syncs: series(syncs.map(({ atMs }) => [atMs, 1] as const), dropped?.events),
     elections: recorded.events.flatMap(({ atMs, member, event }) =>
       event.kind === "role" && event.role === "leader" && endMs - atMs <= METER_SECONDS * 1000
         ? [{ ago: (endMs - atMs) / 1000, member: member ?? "", term: event.term }]

@@ -77,7 +77,6 @@ export class Drawers {
     if (tools === undefined || tools.cluster !== cluster) {
       const recorder = new Recorder();
       tools = { cluster, recorder, clientRequests: new ClientRequests(cluster) };
-      recorder.isListening = cluster.listen !== undefined;
       cluster.listen?.((flights, lost) => recorder.addFlights(flights, lost));
       this.#lanes.set(id, tools);
     }
@@ -104,7 +103,9 @@ export class Drawers {
   /** The meters for the last minute of the lane on the stage. */
   measure(nowMs: number): Meters {
     const { flights, events, leaders, startMs } = this.recorder;
-    return measure({ flights, events, leaders, operations: this.clientRequests.operations, startMs, nowMs });
+    const { operations, droppedUntilMs: requests } = this.clientRequests;
+    const droppedUntilMs = { ...this.recorder.droppedUntilMs, requests };
+    return measure({ flights, events, leaders, operations, startMs, droppedUntilMs, nowMs });
   }
 
   /** Called when a new cluster replaces the old one. The old meters are kept for comparison if the size has changed. */

@@ -7,6 +7,7 @@ import { leaderOf } from "#core/cluster/reading.ts";
 
 const FLIGHTS_MAX = 24_000;
 const EVENTS_MAX = 24_000;
+const OLD_ROLES_MAX = 1_000;
 
 export interface LeaderSample {
   readonly atMs: number;
@@ -23,19 +24,16 @@ export class Recorder {
   readonly leaders: LeaderSample[] = [];
   /** Virtual time of the first frame. */
   startMs = 0;
+  /** The time of the newest record of each kind that was dropped to make room. */
+  droppedUntilMs: { flights?: number; events?: number } = {};
 
   #flightPlaces = new Map<string, Flight>();
   #lastNumber = 0;
-  #seen: readonly Flight[] = [];
-
-  /** True when the cluster delivers messages separately, through `addFlights`: then the messages in frames are ignored. */
-  isListening = false;
 
   take(frame: ClusterFrame, nowMs: number): void {
     if (this.leaders.length === 0) this.startMs = frame.events[0]?.atMs ?? nowMs;
     this.#takeEvents(frame.events);
-    if (!this.isListening && frame.flights !== this.#seen) this.addFlights(frame.flights, []);
-    this.#seen = frame.flights;
+    this.addFlights(frame.flights, []);
     const id = leaderOf(frame)?.id ?? null;
     const last = this.leaders[this.leaders.length - 1];
     if (last === undefined || last.id !== id) this.leaders.push({ atMs: nowMs, id });
@@ -49,7 +47,9 @@ export class Recorder {
       if (flight !== undefined && !flight.dropped) this.#put({ ...flight, dropped: true });
     }
     if (this.flights.length <= FLIGHTS_MAX) return;
-    for (const { messageId } of this.flights.splice(0, FLIGHTS_MAX / 4)) this.#flightPlaces.delete(messageId);
+    const gone = this.flights.splice(0, FLIGHTS_MAX / 4);
+    for (const { messageId } of gone) this.#flightPlaces.delete(messageId);
+    this.droppedUntilMs.flights = gone.at(-1)!.sentAtMs;
   }
 
   reset(): void {
@@ -58,6 +58,7 @@ export class Recorder {
     this.leaders.length = 0;
     this.#flightPlaces.clear();
     this.#lastNumber = 0;
+    this.droppedUntilMs = {};
   }
 
   #put(flight: Flight): void {
@@ -77,7 +78,11 @@ export class Recorder {
       this.#lastNumber = Math.max(this.#lastNumber, event.number);
       insertByTime(this.events, event, ({ atMs }) => atMs);
     }
-    if (this.events.length > EVENTS_MAX) this.events.splice(0, EVENTS_MAX / 4);
+    if (this.events.length <= EVENTS_MAX) return;
+    const gone = this.events.splice(0, EVENTS_MAX / 4);
+    this.droppedUntilMs.events = gone.at(-1)!.atMs;
+    // Changes of role stay longer: under load, the other events fill the record in a few seconds.
+    this.events.unshift(...gone.filter(({ event }) => event.kind === "role").slice(-OLD_ROLES_MAX));
   }
 }
 

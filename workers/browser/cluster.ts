@@ -111,7 +111,7 @@ export interface Cluster extends ClusterControls, ClusterMemory {
    */
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void;
   /**
-   * Reports every message to one listener, and again if its flight changes. Frames leave out messages that were sent
+   * Reports every message to one listener, at the latest when its flight ends. Frames leave out messages that were sent
    * and delivered between two of them. Undefined for clusters with frames that include all messages.
    */
   listen?(onMessages: MessageListener): void;

@@ -28,8 +28,8 @@ export class ClientRequests {
   operations: readonly ClientRequestRecord[] = $state.raw([]);
   /** The keys before the first operation; null: unknown, so nothing can be checked. */
   baseline: RangeResponse | null | "empty" = "empty";
-  /** Some operations were dropped: checking has to begin at a read. */
-  isCut = false;
+  /** When the last of the dropped operations returned; null: none was dropped. Otherwise checking has to begin at a read. */
+  droppedUntilMs: number | null = null;
 
   readonly #cluster: Cluster;
   #history = new ClientHistory();
@@ -56,7 +56,7 @@ export class ClientRequests {
     this.#clients = new Map();
     this.#readiness = null;
     this.baseline = "empty";
-    this.isCut = false;
+    this.droppedUntilMs = null;
     this.operations = [];
   }
 
@@ -177,7 +177,7 @@ export class ClientRequests {
     for (const { requestId, outcome } of gone) if (outcome !== "waiting") this.#clients.delete(requestId);
     this.#history = new ClientHistory({ operations: kept, nextPlace });
     this.#heldBytes = heldBytes(kept.map(({ request, response }) => [request, response]));
-    this.isCut = true;
+    this.droppedUntilMs = Math.max(this.droppedUntilMs ?? 0, ...gone.map((one) => one.returnedAtMs ?? 0));
   }
 }
 

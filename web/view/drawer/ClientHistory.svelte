@@ -84,9 +84,9 @@ $effect(() => {
   void keys;
   judgeTimer ??= setTimeout(() => {
     judgeTimer = null;
-    verdicts = new Map(
-      keys.map((one) => [one, judgeKey(one, clients.operations, clients.baseline, clients.isCut)]),
-    );
+    const { operations, baseline, droppedUntilMs } = clients;
+    const isCut = droppedUntilMs !== null;
+    verdicts = new Map(keys.map((one) => [one, judgeKey(one, operations, baseline, isCut)]));
   }, JUDGE_MS);
 });
 $effect(() => () => judgeTimer !== null && clearTimeout(judgeTimer));

@@ -76,6 +76,7 @@ export class SimCluster implements Cluster {
   readonly #listener: RunListener = {
     onEvent: (event) => {
       this.#noteRequest(event);
+      this.#noteDrop(event);
       this.#keep(eventOf(event, (id) => nameIn(this.#run, id)));
     },
     onSend: (from, to, frame, atMs, isLost) => {
@@ -140,7 +141,6 @@ export class SimCluster implements Cluster {
 
   listen(onMessages: MessageListener): void {
     this.#onMessages = onMessages;
-    onMessages(this.frame.flights, []);
   }
 
   /**
@@ -357,7 +357,6 @@ export class SimCluster implements Cluster {
     if (!this.#hasNews) return;
     this.#hasNews = false;
     const { frame } = this;
-    this.#onMessages?.(frame.flights, []);
     for (const onFrame of this.#subscribers) onFrame(frame);
   };
 
@@ -406,6 +405,11 @@ export class SimCluster implements Cluster {
     const requestId = this.#run.nextRequestId - 1;
     this.#openCalls.add(requestId);
     this.#onClientCall({ kind: "asked", requestId, member, request, atMs });
+  }
+
+  #noteDrop({ event }: RunEvent): void {
+    if (event.kind !== "action" || event.action.kind !== "frame" || event.action.fate !== "drop") return;
+    this.#onMessages?.([], [`${event.action.from}/${event.action.order}`]);
   }
 
   hearClients(onCall: (call: ClientCall) => void): boolean {

@@ -1,13 +1,12 @@
 // Makes the frames of a replayable run: its members, and the messages in flight or lost.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { SimMemberState } from "#core/cluster/sim/cluster_sim.ts";
 import { HELD_AT_MS, type PlannedEvent } from "#core/cluster/sim/event_queue.ts";
 import { withLogOnDisk } from "#core/member/view/stopped_view.ts";
 import { type LastView, lastViewOf, viewOnDisk } from "#core/cluster/timeline/last_view.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, Flight, HostedMember, HostedState } from "#core/cluster/frame.ts";
+import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame.ts";
 import type { LinkCut, LinkFault } from "#core/cluster/links.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { summarize } from "../message_summary.ts";
@@ -69,7 +68,7 @@ export class SimPicture {
       return {
         name: info.name,
         id,
-        state: hostedState(state),
+        state: state === "removed" ? "stopped" : state,
         why: state === "removed" || why === REASONS.removed().text ? REASONS.removed() : refusal,
         ...shown,
         ...(diskFault === null ? {} : { disk: diskFault }),
@@ -181,10 +180,6 @@ export function newcomersIn(run: SimRun, members: readonly HostedMember[]): read
   if (views.length === 0) return [];
   const newest = views.reduce((best, view) => view.applied > best.applied ? view : best);
   return newcomers(newest.members, placesIn(run));
-}
-
-function hostedState(state: SimMemberState): HostedState {
-  return state === "removed" ? "stopped" : state;
 }
 
 function flightOf(

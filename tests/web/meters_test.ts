@@ -1,0 +1,47 @@
+// The meters under a load that fills the drawers' records in less than their minute.
+
+import assert from "node:assert/strict";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import { measure, type Series } from "#web/geometry/meters.ts";
+import { Recorder } from "#web/state/recorder.ts";
+
+const NOW_MS = 60_000;
+
+/** One election, and then a message and a disk sync in every millisecond. */
+function busyMinute(): Recorder {
+  const recorder = new Recorder();
+  for (let atMs = 1; atMs <= NOW_MS; atMs++) {
+    const event = atMs === 1 ? { kind: "role", role: "leader", term: 2 } : { kind: "writeDurable" };
+    const events = [{ number: atMs, atMs, member: "a", event } as ClusterEvent];
+    const flights = [{ messageId: `a/${atMs}`, from: "a", sentAtMs: atMs, sizeBytes: 1000 } as Flight];
+    recorder.take({ events, flights, members: [] } as unknown as ClusterFrame, atMs);
+  }
+  return recorder;
+}
+
+function metersOf(recorder: Recorder) {
+  return measure({ ...recorder, leaders: [{ atMs: 0, id: "a" }], operations: [], nowMs: NOW_MS });
+}
+
+Deno.test("seconds whose records were dropped are gaps in the meters, and no second counts too little", () => {
+  const { messages, bytes, syncs } = metersOf(busyMinute());
+
+  for (const series of [messages, bytes, syncs] as Series[]) {
+    assert.deepEqual([...new Set(series)], [null, 1000]);
+    assert.ok(series.filter((value) => value !== null).length >= 17);
+  }
+});
+
+Deno.test("an election counts for a whole minute, however many events follow it", () => {
+  assert.deepEqual(metersOf(busyMinute()).elections.map(({ term }) => term), [2]);
+});
+
+Deno.test("a new cluster's meters have no gaps from the one before", () => {
+  const recorder = busyMinute();
+
+  recorder.reset();
+
+  const { messages, syncs } = metersOf(recorder);
+  assert.deepEqual([...new Set([...messages, ...syncs])], [0]);
+});
