@@ -34,7 +34,11 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
       "types of the page",
       "run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --tsgo --incremental",
     ),
-    check("types of the server and the tools", "check -q core workers/deno workers/tools workers/bundle"),
+    // The harness implements the page's interfaces, and only long browser tests run it.
+    check(
+      "types of the server and the tools",
+      "check -q core workers/deno workers/tools workers/bundle tests/support/harness",
+    ),
   ],
 };
 

@@ -26,7 +26,6 @@ export class LiveRun implements ScriptRun {
   readonly #cancels = new Map<number, () => void>();
   /** Called whenever the state may have changed. */
   readonly #sentries = new Set<() => void>();
-  #stopListening: () => void;
   #isClosed = false;
 
   /** @param cluster is complete, as `plan` describes, and no action was applied to it. */
@@ -35,14 +34,13 @@ export class LiveRun implements ScriptRun {
     this.#journal = journal;
     this.sim = new LiveSight(cluster, plan);
     // Each report is handled by itself: a frame may skip the moment at which a member has just read its disk. The report is
-    // in the cluster's frame only after the other listeners have run, hence the microtask.
-    this.#stopListening = cluster.listen!(() => queueMicrotask(() => this.#hear()));
+    // in the cluster's frame only after this listener has returned, hence the microtask.
+    cluster.listen!(() => queueMicrotask(() => this.#hear()));
     requestAnimationFrame(this.#onAnimationFrame);
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#stopListening();
   }
 
   // --- What happens --------------------------------------------------------------------------------------------
@@ -164,7 +162,7 @@ export class LiveRun implements ScriptRun {
       this.sim.hosted(member).name,
       create,
       (response) => hear(response, false),
-      (why) => hear(asError(new Error(why)), true),
+      (why) => hear(otherError(why.text, "unavailable"), true),
     );
     this.#cancels.set(requestId, cancel);
     // Changes before the member has confirmed the watch are not delivered.
@@ -212,6 +210,10 @@ class LiveSight implements ClusterReader {
     return this.#cluster.now();
   }
 
+  get unixSeconds(): number {
+    return Math.floor(Date.now() / 1000);
+  }
+
   get ids(): readonly MemberId[] {
     for (const member of this.#cluster.frame.members) this.#former.set(member.id, member);
     return [...this.#former.keys()].sort();
@@ -234,7 +236,13 @@ class LiveSight implements ClusterReader {
     const isGone = !this.#cluster.frame.members.some((each) => each.id === id);
     const view = this.view(id);
     const info: MemberInfo = { id, name, peerUrls: [], clientUrls: [], isLearner: view?.role === "learner" };
-    return { info, state: isGone ? "removed" : stateOf(state), why, member: view && readable(view) };
+    return {
+      info,
+      state: isGone ? "removed" : stateOf(state),
+      why: why?.text ?? null,
+      refusal: state === "refused" ? why : null,
+      member: view && readable(view),
+    };
   }
 
   view(id: MemberId): MemberView | null {
