@@ -4,9 +4,11 @@ import assert from "node:assert/strict";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
 import { measure, type Series } from "#web/geometry/meters.ts";
+import type { ClientRequestRecord } from "#web/state/clients/client_requests.svelte.ts";
 import { Recorder } from "#web/state/recorder.ts";
 
 const NOW_MS = 60_000;
+const LEADERS = [{ atMs: 0, id: "a" }];
 
 /** One election, and then a message and a disk sync in every millisecond. */
 function busyMinute(): Recorder {
@@ -21,7 +23,7 @@ function busyMinute(): Recorder {
 }
 
 function metersOf(recorder: Recorder) {
-  return measure({ ...recorder, leaders: [{ atMs: 0, id: "a" }], operations: [], nowMs: NOW_MS });
+  return measure({ ...recorder, leaders: LEADERS, operations: [], nowMs: NOW_MS });
 }
 
 Deno.test("seconds whose records were dropped are gaps in the meters, and no second counts too little", () => {
@@ -31,6 +33,26 @@ Deno.test("seconds whose records were dropped are gaps in the meters, and no sec
     assert.deepEqual([...new Set(series)], [null, 1000]);
     assert.ok(series.filter((value) => value !== null).length >= 17);
   }
+});
+
+Deno.test("write throughput has a gap up to the last dropped request, while the other meters go on", () => {
+  const operations = Array.from({ length: 105 }, (_, at) => ({
+    outcome: "ok",
+    request: { kind: "put" },
+    returnedAtMs: NOW_MS - 50 - at * 100,
+  })) as ClientRequestRecord[];
+  const droppedUntilMs = { requests: NOW_MS - 10_550 };
+
+  const { writes, messages } = measure({
+    ...new Recorder(),
+    leaders: LEADERS,
+    operations,
+    droppedUntilMs,
+    nowMs: NOW_MS,
+  });
+
+  assert.deepEqual(writes, [...Array(50).fill(null), ...Array(10).fill(10)]);
+  assert.deepEqual([...new Set(messages)], [0]);
 });
 
 Deno.test("an election counts for a whole minute, however many events follow it", () => {
