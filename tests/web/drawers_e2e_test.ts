@@ -58,6 +58,26 @@ browserTest("the load drives the meters, and an outage leaves a gap", "site", as
   await page.getByRole("button", { name: "Stop", exact: true }).click();
 });
 
+browserTest("the load's menus show the load that runs, and change it", "room", async ({ page, url }) => {
+  await openRun(page, url);
+  await page.locator("[data-drawer=meters]").click();
+  const menus = page.locator(".pane.meters .load select");
+  const chosen = () =>
+    menus.locator("option:checked").allInnerTexts().then((all) => all.map((one) => one.trim()));
+
+  await page.getByRole("button", { name: "Stress" }).click();
+  await assertShown(chosen, ["16", "0", "at full speed", "10", "linearizable", "the leader"]);
+
+  await page.locator("[data-answered]:not([data-answered='0'])").waitFor();
+  await page.evaluate(() => flotilla.pauseClock());
+  await menus.first().selectOption("0");
+  await page.locator("[data-answered='0']").waitFor();
+
+  await page.locator("[data-drawer=events]").click();
+  await page.locator("[data-drawer=meters]").click();
+  await assertShown(chosen, ["0", "0", "at full speed", "10", "linearizable", "the leader"]);
+});
+
 browserTest("a cluster of another size is compared with the previous one", "site", async ({ page }) => {
   await openPlayground(page);
   await page.keyboard.press("m");

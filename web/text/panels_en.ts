@@ -268,6 +268,7 @@ export const panelsEn = {
     readers: "Readers",
     rate: "Each",
     perSecond: (count: number) => `${count} per second`,
+    noLimit: "at full speed",
     keys: "Keys",
     reads: "Reads",
     linearizable: "linearizable",

@@ -258,6 +258,7 @@ export const panelsZh: PanelStrings = {
     readers: "读者",
     rate: "各",
     perSecond: (count) => `每秒 ${count} 次`,
+    noLimit: "不限速",
     keys: "键",
     reads: "读法",
     linearizable: "线性一致读",

@@ -8,18 +8,18 @@ import type { Session } from "../session.svelte.ts";
 
 export interface LoadPlan {
   /** 0 to 16 each. */
-  readonly writers: number;
-  readonly readers: number;
+  writers: number;
+  readers: number;
   /** Maximum requests of each client in a second of the cluster's time; 0: one after another without a pause. */
-  readonly perSecond: number;
+  perSecond: number;
   /** Number of keys that all clients share. */
-  readonly keys: number;
-  readonly serializable: boolean;
+  keys: number;
+  serializable: boolean;
   /** A member's name, "leader", or "any" for each member in turn. */
-  readonly endpoint: string;
+  endpoint: string;
 }
 
-export const FIRST_LOAD: LoadPlan = {
+const FIRST_LOAD: LoadPlan = {
   writers: 2,
   readers: 1,
   perSecond: 10,
@@ -44,7 +44,7 @@ const LOOK_MS = 8;
 const REFUSED_MS = 120;
 
 export class Load {
-  plan: LoadPlan = $state.raw(FIRST_LOAD);
+  plan: LoadPlan = $state({ ...FIRST_LOAD });
   running = $state(false);
   /** Requests since the start that succeeded, and that failed. */
   answered = $state(0);

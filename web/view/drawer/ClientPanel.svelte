@@ -2,7 +2,7 @@
 // Clients that write and read automatically: their number, their rate, the member that they use, and the consistency
 // of their reads.
 import { PROXY } from "../../state/clients/proxy.svelte.ts";
-import { FIRST_LOAD, loadOf, STRESS_LOAD } from "../../state/clients/load.svelte.ts";
+import { loadOf, STRESS_LOAD } from "../../state/clients/load.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import type { PanelStrings } from "../../text/panels_en.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -12,54 +12,51 @@ const page = getPage();
 const session = getSession();
 const text = $derived(strings.load);
 const load = loadOf(session);
-
-let writers = $state(load.plan.writers || FIRST_LOAD.writers);
-let readers = $state(load.plan.readers);
-let perSecond = $state(load.plan.perSecond || FIRST_LOAD.perSecond);
-let keys = $state(load.plan.keys);
-let serializable = $state(load.plan.serializable);
-let endpoint = $state(load.plan.endpoint);
 const COUNTS = [0, 1, 2, 3, 4, 8, 16];
 
 function toggle(): void {
   session.touched();
   if (load.running) load.stop();
-  else load.start({ writers, readers, perSecond, keys, serializable, endpoint });
+  else load.start(load.plan);
 }
 function stress(): void {
   session.touched();
-  load.start({ ...STRESS_LOAD, endpoint });
+  load.start({ ...STRESS_LOAD, endpoint: load.plan.endpoint });
+}
+function applyChange(): void {
+  if (load.running) load.start(load.plan);
 }
 </script>
 
-<div class="load hstack wrap" role="group" aria-label={text.label}>
+<div class="load hstack wrap" role="group" aria-label={text.label} onchange={applyChange}>
   <label>
-    {text.writers}<select class="bare-select" bind:value={writers}>
+    {text.writers}<select class="bare-select" bind:value={load.plan.writers}>
       {#each COUNTS as one (one)}<option value={one}>{one}</option>{/each}
     </select>
   </label>
   <label>
-    {text.readers}<select class="bare-select" bind:value={readers}>
+    {text.readers}<select class="bare-select" bind:value={load.plan.readers}>
       {#each COUNTS as one (one)}<option value={one}>{one}</option>{/each}
     </select>
   </label>
   <label>
-    {text.rate}<select class="bare-select" bind:value={perSecond}>
+    {text.rate}<select class="bare-select" bind:value={load.plan.perSecond}>
       {#each [1, 5, 10, 50, 200] as one (one)}<option value={one}>{text.perSecond(one)}</option>{/each}
+      <option value={0}>{text.noLimit}</option>
     </select>
   </label>
   <label>
-    {text.keys}<select class="bare-select" bind:value={keys}>
+    {text.keys}<select class="bare-select" bind:value={load.plan.keys}>
       {#each [1, 3, 10, 100] as one (one)}<option value={one}>{one}</option>{/each}
     </select>
   </label>
   <label>
-    {text.reads}<select class="bare-select" bind:value={serializable}>
+    {text.reads}<select class="bare-select" bind:value={load.plan.serializable}>
       <option value={false}>{text.linearizable}</option><option value={true}>{text.serializable}</option>
     </select>
   </label>
   <label>
-    {text.at}<select class="bare-select" bind:value={endpoint}>
+    {text.at}<select class="bare-select" bind:value={load.plan.endpoint}>
       <option value="leader">{text.leader}</option><option value="any">{text.any}</option><option
         value={PROXY}>
         {page.text.keys.proxy}
