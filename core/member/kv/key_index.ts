@@ -2,7 +2,7 @@
 // in the log.
 
 import type { Pace, Steps } from "../../base/steps.ts";
-import type { KeySpan, KeyText } from "./key_text.ts";
+import { isSingleKey, type KeySpan, type KeyText } from "./key_text.ts";
 import { fromSortedTexts, orderedByText, type OrderedMap } from "./ordered_map.ts";
 import type { ChangeNumber } from "./record_page.ts";
 import { UnsortedKeys } from "./unsorted_keys.ts";
@@ -15,7 +15,10 @@ export interface KeyIndexState {
 const BREAK = { break: true } as const;
 
 export class KeyIndex {
-  /** Unsorted until the order of the keys is first needed. */
+  /**
+   * Unsorted until the order of the keys is first needed. Comparing, deleting and compacting single keys, which
+   * is all that Kubernetes writes to the log, does not need it.
+   */
   #newest: OrderedMap<KeyText, ChangeNumber> | UnsortedKeys;
   #liveCount: number;
 
@@ -70,6 +73,7 @@ export class KeyIndex {
     pace: Pace,
     onFound: (key: KeyText, newest: ChangeNumber) => boolean | void,
   ): Steps<void> {
+    if (this.#skipsSorting(span)) return yield* this.#visit(span.from, pace, onFound);
     let rest: KeySpan | null = span;
     while (rest !== null) {
       yield* pace.rest();
@@ -99,6 +103,9 @@ export class KeyIndex {
     pace: Pace,
     change: (key: KeyText, newest: ChangeNumber) => ChangeNumber,
   ): Steps<void> {
+    if (this.#skipsSorting(span)) {
+      return yield* this.#visit(span.from, pace, (key, newest) => this.set(key, change(key, newest), newest));
+    }
     for (let rest: KeySpan | null = span; rest !== null;) {
       yield* pace.rest();
       const { from, end }: KeySpan = rest;
@@ -126,6 +133,19 @@ export class KeyIndex {
 
   /** Removes a key whose deletion is compacted. */
   remove(key: KeyText): void {
-    this.sort().delete(key);
+    this.#newest.delete(key);
+  }
+
+  #skipsSorting(span: KeySpan): boolean {
+    return this.#newest instanceof UnsortedKeys && isSingleKey(span);
+  }
+
+  /** Takes the same steps as a walk of the sorted index, so that recorded runs replay unchanged. */
+  *#visit(key: KeyText, pace: Pace, onFound: (key: KeyText, newest: ChangeNumber) => unknown): Steps<void> {
+    yield* pace.rest();
+    const newest = this.newest(key);
+    if (newest === 0) return;
+    pace.spend(1);
+    onFound(key, newest);
   }
 }

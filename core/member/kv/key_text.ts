@@ -47,6 +47,10 @@ export function keySpanOf(key: Uint8Array, rangeEnd: Uint8Array): KeySpan {
   return { from, end: keyTextOf(rangeEnd) };
 }
 
+export function isSingleKey({ from, end }: KeySpan): boolean {
+  return end.length === from.length + 1 && end.endsWith("\0") && end.startsWith(from);
+}
+
 export function spanHolds(span: KeySpan, key: KeyText): boolean {
   return span.from <= key && key < span.end;
 }

@@ -44,6 +44,19 @@ export class UnsortedKeys {
     if (4 * this.size > this.#slots.length) this.#grow();
   }
 
+  /** The last key takes the place of the deleted one. */
+  delete(key: KeyText): void {
+    const slot = this.#slotOf(this.#hash(key), key), place = this.#slots[slot + 1]!;
+    if (place === 0) return;
+    const last = this.keys.at(-1)!;
+    this.#slots[this.#slotOf(this.#hash(last), last) + 1] = place;
+    this.keys[place - 1] = last;
+    this.numbers[place - 1] = this.numbers.at(-1)!;
+    this.keys.pop();
+    this.numbers.pop();
+    this.#free(slot);
+  }
+
   /** The places of the keys, in key order. */
   order(): Uint32Array {
     const places = new Uint32Array(this.size).map((_, place) => place);
@@ -67,6 +80,18 @@ export class UnsortedKeys {
       const place = slots[slot + 1]!;
       if (place === 0 || (slots[slot] === hash && this.keys[place - 1] === key)) return slot;
     }
+  }
+
+  /** Backward-shift deletion: a gap would end the search for the keys that have probed past it. */
+  #free(gap: number): void {
+    const slots = this.#slots, mask = slots.length - 2;
+    for (let slot = (gap + 2) & mask; slots[slot + 1] !== 0; slot = (slot + 2) & mask) {
+      const home = slots[slot]! & mask;
+      if (((slot - home) & mask) < ((slot - gap) & mask)) continue;
+      slots.copyWithin(gap, slot, slot + 2);
+      gap = slot;
+    }
+    slots[gap + 1] = 0;
   }
 
   #grow(): void {

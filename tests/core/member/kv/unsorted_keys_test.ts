@@ -20,6 +20,8 @@ Deno.test("unsorted keys behave as a Map does, and end in the order of a plain s
       const key = keyOf();
       assert.equal(keys.get(key), model.get(key));
       for (const map of [keys, model]) map.set(key, number % 7 === 0 ? -number : number);
+      const deleted = prng.pick([key, keyOf(), prng.pick(keys.keys)]);
+      if (prng.chance(400)) { for (const map of [keys, model]) map.delete(deleted); }
     }
 
     assert.deepEqual(
