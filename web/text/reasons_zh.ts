@@ -44,7 +44,7 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
   headerBeforeWrite: () => "记录头已损坏，而后面还有更晚的写入",
   headerBeforeSegment: () => "记录头已损坏，而后面还有段",
   replaceMember: () =>
-    "请保留这些文件以便检查，把这个成员移出集群，再用空的数据目录重新添加：其他成员会把它缺的内容发给它。",
+    "请保留这些文件。如果其余成员仍能构成多数派，就把这个成员移出集群，再用空的数据目录重新添加。否则这可能是数据的最后一份副本：不要清空它，请从快照恢复。",
 
   noHash: () => "结尾没有 SHA-256：文件被截断，或是从数据目录里复制出来的",
   otherHash: (expected, actual) => `SHA-256 不一致：应为 ${expected}，实为 ${actual}。文件在途中被改动`,

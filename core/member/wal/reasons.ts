@@ -37,7 +37,7 @@ const ENGLISH = {
   headerBeforeSegment: () => "its header is damaged and a later segment exists",
   // What to do.
   replaceMember: () =>
-    "Keep these files for inspection, remove this member from the cluster, and add it again with an empty data directory: the others will send it what it missed.",
+    "Keep these files. If the cluster has a quorum without this member, remove this member from the cluster, and add it again with an empty data directory. Otherwise this may be the last copy of the data: do not empty it, but restore a snapshot.",
 };
 
 export const WAL_REASONS = reasonsOf(ENGLISH);

@@ -6,7 +6,8 @@ import { utf8 } from "#core/base/bytes.ts";
 import { type DiskFiles, type DiskImage, filesOf } from "#core/base/disk.ts";
 import { Prng } from "#core/base/prng.ts";
 import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
-import { putRequest } from "#core/member/kv/requests.ts";
+import { compare, deleteRangeRequest, putRequest, txnRequest } from "#core/member/kv/requests.ts";
+import { UnsortedKeys } from "#core/member/kv/unsorted_keys.ts";
 import { Member } from "#core/member/member.ts";
 import { SEEN_COUNT_MAX } from "#core/member/replication/proposals.ts";
 import { HEAD_RECORD_BYTES } from "#core/member/wal/segment.ts";
@@ -85,6 +86,37 @@ Deno.test("a member applies a long log as it reads it, and keeps only the newest
   assert.equal(files.largest, 65_536);
 });
 
+Deno.test("a log of conditional writes, deletions and compactions is replayed before its keys are sorted", () => {
+  const source = ManualMember.alone(), prng = new Prng(1);
+  const compact = () =>
+    source.ask({ kind: "compact", revision: source.instance.machine.kv.revision, physical: true });
+  for (let i = 1; i <= 600; i++) {
+    const key = utf8(`k${prng.below(200)}`);
+    source.ask(txnRequest({
+      compare: [compare({ key, result: "equal", target: { kind: "mod", value: 0 } })],
+      success: [putRequest({ key, value: utf8(`${i}`) })],
+      failure: [deleteRangeRequest({ key })],
+    }));
+    if (i % 100 === 0) compact();
+  }
+  // This write also saves the commit index.
+  source.ask(deleteRangeRequest({ key: utf8("none") }));
+  const { kv } = source.instance.machine, { order } = UnsortedKeys.prototype, sortedCounts: number[] = [];
+
+  UnsortedKeys.prototype.order = function () {
+    sortedCounts.push(this.size);
+    return order.call(this);
+  };
+  try {
+    const { member } = Member.recover({ ...source.options, sendsPresentState: true }, source.disk.image());
+
+    assert.deepEqual(sortedCounts, [kv.keyCount]);
+    assert.deepEqual([member.machine.kv.keyCount, member.machine.kv.encode()], [kv.keyCount, kv.encode()]);
+  } finally {
+    UnsortedKeys.prototype.order = order;
+  }
+});
+
 Deno.test("a member of a new cluster knows the others after a crash at any byte of its first write", () => {
   const first = memberOptions(3), options = { ...first, bootstrap: { ...first.bootstrap, resumes: true } };
   const [[file, bytes]] = new ManualMember(first).disk.image();
@@ -107,4 +139,14 @@ Deno.test("a simulated member does not resume its first write, as in the runs th
   const recovery = Member.recover(memberOptions(3), new Map([[file, bytes.slice(0, HEAD_RECORD_BYTES)]]));
 
   assert.equal(recovery.member.lastIndex, 0);
+});
+
+Deno.test("the advice for a damaged log warns against emptying the last copy", () => {
+  const source = ManualMember.alone();
+  source.ask(putRequest({ key: utf8("k") }));
+  const [[file, bytes]] = source.disk.image(), at = HEAD_RECORD_BYTES + 1;
+
+  const { remedy } = Member.recover(source.options, new Map([[file, bytes.with(at, bytes[at] ^ 1)]]));
+
+  assert.match(remedy, /If the cluster has a quorum without this member, remove.*last copy.*do not empty it/);
 });
