@@ -35,6 +35,7 @@ import type { ConsensusListener } from "./consensus_listener.ts";
 import { DiskWrites, type DiskWritesState } from "./disk_writes.ts";
 import { BufferedProposals } from "./buffered_proposals.ts";
 import { LogRetention } from "./log_retention.ts";
+import { trimByBytes, trimByCount } from "./log_trimming.ts";
 import { Proposals, type ProposalsState, type WaitingProposal } from "./proposals.ts";
 import { raftOptionsOf } from "./raft_settings.ts";
 import { Snapshots, type SnapshotsState } from "./snapshots.ts";
@@ -254,13 +255,16 @@ export class Consensus {
     return at === undefined ? null : this.#state.tick - at;
   }
 
+  readonly #silentElections = (peer: MemberId): number =>
+    (this.receivedTicksAgo(peer) ?? Infinity) / this.#options.timing.electionTicks;
+
   // --- Inputs
   // --------------------------------------------------------------------------------------------------
 
   tick(): void {
     this.#state.tick += 1;
     if (!this.#state.recovering) this.#raft.tick();
-    this.#snapshots.limitLogBytes(this.#machine.applied, this.#raft);
+    trimByBytes(this.#raft, this.#machine.applied, this.#silentElections, this.#options);
     for (const peer of this.#snapshots.takeLost(this.#state.tick)) this.#raft.reportSnapshot(peer, false);
     if (this.#removal.isDue(this.#state.tick)) this.#outbox.push({ kind: "removed" });
     // A leader needs no query, because its heartbeats ask already.
@@ -473,7 +477,7 @@ export class Consensus {
     const index = this.#machine.applied;
     this.#raft.applied(index);
     this.#outbox.trace({ kind: "applied", index, revision: this.#machine.kv.revision });
-    this.#snapshots.shortenLog(appliedBefore, index, this.#raft);
+    trimByCount(this.#raft, appliedBefore, index, this.#options);
     if (this.#options.snapshotsWaitForDisk && this.#writes.savesSnapshot) return;
     this.#snapshots.takeIfDue(this.#machine, this.#raft);
   }
@@ -576,8 +580,7 @@ export class Consensus {
     const keepFrom = this.#retention.compactionIndex(index - this.#options.catchUpEntries, {
       raft: this.#raft,
       stateBytes: this.#machine.kv.sizeBytes,
-      silentElections: (peer) =>
-        (this.receivedTicksAgo(peer) ?? Infinity) / this.#options.timing.electionTicks,
+      silentElections: this.#silentElections,
     });
     if (keepFrom >= this.#raft.firstIndex) this.#raft.compact(keepFrom);
     this.#writes.addLater(this.#wal.release(index));

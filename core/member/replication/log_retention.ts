@@ -12,9 +12,7 @@ import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { ProgressStatus } from "../raft/status.ts";
 
-/**
- * Retention ends after this many election timeouts of silence following a transfer (30 s with etcd's timers).
- */
+/** Retention ends after this many election timeouts of silence (30 s with etcd's timers). */
 const SILENT_ELECTIONS_MAX = 30;
 /**
  * Retained entries are limited to twice the state's size plus this. A link that can sustain the write rate
@@ -52,16 +50,20 @@ export class LogRetention {
     let index = wanted;
     for (const peer of this.followers) {
       const progress = leader.raft.status().progress.get(peer);
-      const isConnected = progress?.state === "snapshot" ||
-        leader.silentElections(peer) <= SILENT_ELECTIONS_MAX;
-      const kept = progress && isConnected ? indexKeptFor(progress, wanted, leader) : wanted;
+      const isAwaited = progress !== undefined && isConnected(progress, leader.silentElections(peer));
+      const kept = isAwaited ? indexKeptFor(progress, wanted, leader) : wanted;
       // A follower with a recent snapshot needs nothing yet, but it may when the transfer has lasted longer.
-      const isPending = progress !== undefined && isConnected && progress.match < wanted;
+      const isPending = isAwaited && progress.match < wanted;
       if (!isPending) this.#followers.delete(peer);
       index = Math.min(index, kept);
     }
     return index;
   }
+}
+
+/** A snapshot transfer may leave no bandwidth for heartbeats, so silence does not count during one. */
+export function isConnected({ state }: ProgressStatus, silentElections: number): boolean {
+  return state === "snapshot" || silentElections <= SILENT_ELECTIONS_MAX;
 }
 
 function indexKeptFor(

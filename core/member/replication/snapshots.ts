@@ -33,9 +33,6 @@ export interface SnapshotsState extends SavedOf<typeof STATE> {
   readonly snapshotSavingSteps?: number;
 }
 
-/** The log in memory is shortened each time that so many more entries are applied. */
-const SHORTENING_ENTRIES = 1_000;
-
 const NONE: readonly MemberId[] = [];
 
 export class Snapshots {
@@ -90,26 +87,6 @@ export class Snapshots {
     if (piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
     else this.#saving = new SnapshotSaving(snapshot, walIdentityOf(this.#options));
     this.#outbox.trace({ kind: "snapshot", index: applied, what: "taken", peer: null });
-  }
-
-  /**
-   * Removes applied entries from memory before the next snapshot on disk: the usual 100,000 would take a
-   * quarter of a member's memory. `catchUpEntries` of them stay, and on a leader all that a peer lacks.
-   */
-  shortenLog(appliedBefore: LogIndex, applied: LogIndex, raft: Raft): void {
-    const isDue = Math.floor(applied / SHORTENING_ENTRIES) > Math.floor(appliedBefore / SHORTENING_ENTRIES);
-    if (!isDue || !this.#options.sendsPresentState) return;
-    compactReplicated(raft, applied - this.#options.catchUpEntries);
-  }
-
-  /** Keeps only `catchUpBytes` of applied entries. Otherwise large values would be in memory twice. */
-  limitLogBytes(applied: LogIndex, raft: Raft): void {
-    const { catchUpBytes, catchUpEntries } = this.#options;
-    const first = Math.max(raft.firstIndex, applied - catchUpEntries - SHORTENING_ENTRIES);
-    if (catchUpBytes === undefined || first > applied) return;
-    let bytes = 0;
-    const excess = raft.entries(first, applied).findLast(({ data }) => (bytes += data.length) > catchUpBytes);
-    if (excess !== undefined) compactReplicated(raft, excess.index);
   }
 
   /** Takes out the snapshot that waits to be written. */
@@ -195,11 +172,6 @@ export class Snapshots {
     for (const peer of lost) this.#state.sentAtTick.delete(peer);
     return lost;
   }
-}
-
-/** Drops the entries up to `index` from memory, except those that a leader's peers still lack. */
-function compactReplicated(raft: Raft, index: LogIndex): void {
-  raft.compact(Math.min(index, ...Array.from(raft.status().progress.values(), ({ match }) => match)));
 }
 
 function presentMeta({ applied }: StateMachine, raft: Raft): SnapshotMeta {

@@ -9,14 +9,15 @@ import { LogRetention } from "#core/member/replication/log_retention.ts";
 import type { RaftStatus } from "#core/member/raft/status.ts";
 import { A, B, C, ManualMember, memberOptions } from "./manual_member.ts";
 
-/** Leader A, which has just begun to send C a snapshot. B acknowledges every write. */
-function sendingSnapshot() {
+/** Leader A. B acknowledges every write. */
+function leading(options = {}) {
   const leader = new ManualMember(memberOptions(3, {
     snapshotCount: 20,
     catchUpEntries: 5,
     sendsPresentState: true,
     reportsSnapshots: true,
     toleratesSlowLinks: true,
+    ...options,
   }));
   const receive = (from: MemberId, fields: Pick<Message, "kind"> & Partial<Message>) =>
     leader.receive(message({ from, to: A, term: leader.instance.term, ...fields }));
@@ -31,6 +32,12 @@ function sendingSnapshot() {
   leader.send({ kind: "campaign" });
   receive(B, { kind: "preVoteReply", term: leader.instance.term + 1 });
   receive(B, { kind: "voteReply" });
+  return { leader, receive, write };
+}
+
+/** Leader A, which has just begun to send C a snapshot. */
+function sendingSnapshot(options = {}) {
+  const { leader, receive, write } = leading(options);
   write(400);
   receive(C, { kind: "heartbeatReply" });
   const index = leader.sentTo(C).find(({ kind }) => kind === "snapshot")!.snapshot!.meta.index;
@@ -92,4 +99,31 @@ Deno.test("heartbeat replies repeat an unanswered probe without its entries", ()
 
   const appends = leader.sentTo(C).filter(({ kind }) => kind === "append");
   assert.deepEqual(appends.map(({ entries }) => entries.length), [0, 0, 0, 11]);
+});
+
+const SMALL_MEMORY = { snapshotCount: 100_000, catchUpEntries: 5_000, catchUpBytes: 1_000 };
+
+Deno.test("a leader exceeds its log's memory limit for a slow follower, but not for one that is down", () => {
+  const { leader, receive, write } = leading(SMALL_MEMORY);
+
+  for (let i = 0; i < 4; i++) {
+    receive(C, { kind: "heartbeatReply" });
+    write(100);
+  }
+  assert.equal(leader.instance.firstIndex, 1);
+
+  write(210);
+  assert(leader.instance.lastIndex - leader.instance.firstIndex < 100);
+});
+
+Deno.test("a follower that returns after the log was trimmed needs only one snapshot", () => {
+  const { leader, receive, write, index } = sendingSnapshot(SMALL_MEMORY);
+
+  write(400);
+  leader.handle({ kind: "snapshotSent", peer: C, ok: true });
+  write(100);
+  receive(C, { kind: "appendReply", index });
+
+  const sent = leader.sentTo(C).filter(({ kind }) => kind !== "heartbeat");
+  assert.deepEqual(sent.map((each) => [each.kind, each.index]), [["append", index]]);
 });
