@@ -117,6 +117,37 @@ toolTest(["etcd"], "after an observer's learner is removed, etcd accepts the nex
   });
 });
 
+Deno.test("an observer says which endpoint it is waiting for", async () => {
+  using silent = Deno.listen({ hostname: "127.0.0.1", port: 0 });
+  const endpoint = `http://127.0.0.1:${silent.addr.port}`;
+  await withBench(async (bench) => {
+    const observer = runObserver(bench, ["--endpoints", endpoint, "--data-dir", `${bench.root}/observer`]);
+
+    await observer.printed(new RegExp(`Waiting for a response from ${endpoint}`));
+  });
+});
+
+toolTest(["etcd"], "an observer says why the cluster does not add its learner", async () => {
+  await withBench(async (bench) => {
+    const [own, ...portPairs] = freePorts(4);
+    const cluster = portPairs.map(([, peer], i) => `m${i}=http://127.0.0.1:${peer}`).join(",");
+    // The third member never starts.
+    await Promise.all(
+      [0, 1].map((i) =>
+        bench.run("etcd", baseMemberFlags(bench, `m${i}`, portPairs[i], "--initial-cluster", cluster))
+          .printed(/ready to serve client requests/)
+      ),
+    );
+
+    const observer = runObserver(bench, [
+      ...["--endpoints", `127.0.0.1:${portPairs[0][0]}`, "--data-dir", `${bench.root}/observer`, "--yes"],
+      ...["--listen-peer-url", `http://127.0.0.1:${own[1]}`],
+    ]);
+
+    await observer.printed(/Waiting for the cluster to add the learner: etcdserver: unhealthy cluster/);
+  });
+});
+
 function runObserver(bench: Bench, flags: readonly string[]): MemberProcess {
   // Without the launcher, so that SIGKILL reaches the observer itself.
   return bench.run(Deno.execPath(), ["run", ...denoArguments("observe", Deno.execPath()), ...flags]);

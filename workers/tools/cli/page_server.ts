@@ -4,6 +4,7 @@
 import { isCheckout, pathOf, SITE } from "../../command/project.js";
 import { HOST, listen } from "../../command/serve.js";
 import { siteServer } from "../../command/site_server.js";
+import { withNotices } from "./notices.ts";
 import { killOnExit } from "./reaper.ts";
 
 export interface ServedPage {
@@ -15,7 +16,7 @@ export interface ServedPage {
 /** @param served the URL of a page that is already being served, or "" to start a server. */
 export async function servePage(served: string): Promise<ServedPage> {
   if (served !== "") return { url: served.endsWith("/") ? served : `${served}/`, close: () => {} };
-  if (isCheckout) return await serveSources();
+  if (isCheckout) return await withNotices(serveSources(), () => "the page's server to start");
   const server = siteServer(SITE);
   return { url: await listen(server, 0, HOST), close: () => server.close().closeAllConnections() };
 }

@@ -10,7 +10,7 @@ import { ClusterOperator } from "./cluster_operator.ts";
 import { HOST } from "./members.ts";
 import { END_SIGNALS, flagsOf } from "./start.ts";
 import { startTemporaryCluster, type TemporaryOptions } from "./temporary_cluster.ts";
-import { withNotices } from "./waiting.ts";
+import { withNotices } from "../cli/notices.ts";
 
 /** As in a shell. */
 const EXIT_CANNOT_RUN = 126;
@@ -67,7 +67,7 @@ async function run([program, ...args]: readonly string[], env: Record<string, st
     // The terminal has sent Ctrl-C to the command already, and an interactive one goes on.
     if (signal === "SIGINT" && !hasOwnGroup) return;
     signalIfRunning(target, signal);
-    void withNotices(child.status, () => `${program} to exit after ${signal}`, { onWait: console.error });
+    void withNotices(child.status, () => `${program} to exit after ${signal}`);
   });
   const { code } = await child.status;
   if (hasOwnGroup) signalIfRunning(target, "SIGTERM");

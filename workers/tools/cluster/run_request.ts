@@ -5,7 +5,7 @@ import type { ClusterOperator } from "./cluster_operator.ts";
 import type { CallOptions } from "./membership_calls.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { memberLines, statusLines } from "./status_text.ts";
-import { withNotices } from "./waiting.ts";
+import { withNotices } from "../cli/notices.ts";
 
 export const VERBS = [
   "start",

@@ -13,7 +13,7 @@ import { PageControl } from "./page_control.ts";
 import { alarmsOf } from "./probes.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
 import { unmanagedLines } from "./status_text.ts";
-import { withNotices } from "./waiting.ts";
+import { withNotices } from "../cli/notices.ts";
 
 export const END_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
 

@@ -1,34 +1,12 @@
-// Helpers for long waits. After a few seconds they report what they are waiting for and why.
+// Polls until a condition holds, and meanwhile reports what is in the way.
 
+import { type NoticeOptions, withNotices } from "../cli/notices.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { until } from "./gateway.ts";
 
-const FIRST_NOTICE_MS = 4_000;
-const NOTICE_EVERY_MS = 10_000;
-
-export interface WaitOptions {
-  /** Receives one line at a time. */
-  readonly onWait?: ((notice: string) => void) | undefined;
+export interface WaitOptions extends NoticeOptions {
   /** Default: no limit. */
   readonly timeoutMs?: number;
-}
-
-/** Reports `describe()` from time to time until the work has settled. */
-export async function withNotices<T>(
-  work: Promise<T>,
-  describe: () => string,
-  { onWait }: WaitOptions,
-): Promise<T> {
-  const notify = () => {
-    onWait?.(`Waiting for ${describe()}`);
-    timer = setTimeout(notify, NOTICE_EVERY_MS);
-  };
-  let timer = setTimeout(notify, FIRST_NOTICE_MS);
-  try {
-    return await work;
-  } finally {
-    clearTimeout(timer);
-  }
 }
 
 /**

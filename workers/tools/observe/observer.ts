@@ -14,6 +14,7 @@ import { waitForSignal } from "../../deno/signals.ts";
 import type { SubcommandFlags } from "../../deno/subcommand.ts";
 import { peerTlsArguments } from "./flags.ts";
 import { type FormerObserver, ObserverFolder } from "./observer_folder.ts";
+import { withNotices } from "../cli/notices.ts";
 import { servePage } from "../cli/page_server.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 
@@ -39,7 +40,11 @@ export async function observe(flags: SubcommandFlags, { endpoints, tls }: Cluste
   const login = name === "" ? null : { name: name!, password: password.join(":") };
   const admin = new ClusterAdmin(new ApiClient(endpoints, { tls, login }));
   try {
-    const { header, version } = await admin.status(), members = await admin.members();
+    const { header, version } = await admin.waitFor(
+      `a response from ${endpoints.join(", ")}`,
+      admin.status(),
+    );
+    const members = await admin.waitFor("the member list", admin.members());
     const clusterId = printedId(header!.clusterId), release = releaseFor(version);
     if (release === null) {
       return `this is a cluster of etcd ${version}, which Flotilla cannot join yet; nothing was changed`;
@@ -57,7 +62,9 @@ export async function observe(flags: SubcommandFlags, { endpoints, tls }: Cluste
       console.log("Nothing has been changed yet. Add --yes to proceed.");
       return null;
     }
-    if (forgotten !== null) await admin.removeAndFreeUrl(forgotten.ID);
+    if (forgotten !== null) {
+      await admin.waitFor("the cluster to remove the earlier learner", admin.removeAndFreeUrl(forgotten.ID));
+    }
     folder.remove();
     const others = members.filter((member) => member !== forgotten);
     return await run({ flags, folder, admin, others, release, leftover: { peerUrl, clusterId, endpoints } });
@@ -82,13 +89,16 @@ async function run({ flags, folder, admin, others, release, leftover }: {
   folder.begin(leftover);
   let own: Member;
   try {
-    own = await addWhenHealthy(admin, leftover.peerUrl);
+    own = await admin.waitFor("the cluster to add the learner", addWhenHealthy(admin, leftover.peerUrl));
   } catch (error) {
     // Without an answer the learner may have been added; the next start looks for it.
     if (!isUncertain(error)) folder.remove();
     throw error;
   }
-  const member = await start({ flags, folder, others, release, log });
+  const member = await withNotices(
+    start({ flags, folder, others, release, log }),
+    () => `the learner to reach ${others.flatMap(({ peerURLs }) => peerURLs).join(", ")}`,
+  );
   if (typeof member === "string") {
     await leave(admin, own.ID, folder);
     return member;
@@ -169,13 +179,18 @@ async function leave(
   folder: ObserverFolder,
   stop: () => Promise<void> = () => Promise.resolve(),
 ): Promise<boolean> {
+  const isGone = await admin.waitFor("the cluster to remove the learner", removeWithRetries(admin, id));
+  await stop();
+  if (isGone) folder.remove();
+  return isGone;
+}
+
+async function removeWithRetries(admin: ClusterAdmin, id: bigint): Promise<boolean> {
   let isGone = false;
   for (let i = 0; i < REMOVE_TRY_COUNT && !isGone; i++) {
     if (i > 0) await new Promise<void>((resolve) => setTimeout(resolve, REMOVE_WAIT_MS));
     isGone = await admin.remove(id).then(() => true, (error) => /member not found/.test(String(error)));
   }
-  await stop();
-  if (isGone) folder.remove();
   return isGone;
 }
 
