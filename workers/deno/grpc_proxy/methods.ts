@@ -112,12 +112,9 @@ class GrpcProxy {
     const isAnonymous = forwardedHeaders(metadata).length === 0;
     const cached = isSerializable && isAnonymous ? this.#cache.get(cacheKey) : null;
     if (cached !== null) return cached;
-    const answer = this.#stripNamespace(
-      KV.method.range,
-      await this.#forward(KV.method.range, forwardedBytes, metadata),
-    );
-    if (answer.kind === "message" && isAnonymous) this.#cache.add(cacheKey, request, answer);
-    return answer;
+    const read = async () =>
+      this.#stripNamespace(KV.method.range, await this.#forward(KV.method.range, forwardedBytes, metadata));
+    return await (isAnonymous ? this.#cache.load(cacheKey, request, read) : read());
   }
 
   #forward(method: DescMethodUnary, message: Uint8Array, metadata: Metadata): Promise<GrpcAnswer> {

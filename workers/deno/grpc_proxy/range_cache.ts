@@ -10,13 +10,15 @@ import type { KeyRange } from "#core/member/kv/txn.ts";
 const ENTRIES_MAX = 2048;
 
 interface Asked extends KeyRange {
-  /** 0 for the newest. */
+  /** 0 or less for the newest. */
   readonly revision: bigint;
 }
 
 export class RangeCache {
   /** By the request's bytes, the least recently used first. */
   readonly #answers = new Map<string, Asked & { readonly answer: GrpcAnswer }>();
+  /** Reads in flight that no write has overlapped so far. */
+  readonly #loading = new Set<Asked>();
 
   get(request: Uint8Array): GrpcAnswer | null {
     const key = toHex(request);
@@ -27,7 +29,19 @@ export class RangeCache {
     return found.answer;
   }
 
-  add(request: Uint8Array, { key, rangeEnd, revision }: Asked, answer: GrpcAnswer): void {
+  /** Caches the result of `read`, unless a write may have overtaken it. */
+  async load(request: Uint8Array, asked: Asked, read: () => Promise<GrpcAnswer>): Promise<GrpcAnswer> {
+    this.#loading.add(asked);
+    try {
+      const answer = await read();
+      if (answer.kind === "message" && this.#loading.has(asked)) this.#add(request, asked, answer);
+      return answer;
+    } finally {
+      this.#loading.delete(asked);
+    }
+  }
+
+  #add(request: Uint8Array, { key, rangeEnd, revision }: Asked, answer: GrpcAnswer): void {
     this.#answers.set(toHex(request), { key, rangeEnd, revision, answer });
     if (this.#answers.size <= ENTRIES_MAX) return;
     const [oldest] = this.#answers.keys();
@@ -38,17 +52,18 @@ export class RangeCache {
   invalidate(request: object): void {
     forEachPart(request, ({ key, rangeEnd = EMPTY_BYTES }) => {
       if (key === undefined) return;
-      for (const [name, cached] of this.#answers) {
-        if (cached.revision === 0n && overlap(cached, { key, rangeEnd })) this.#answers.delete(name);
-      }
+      this.#evict((asked) => asked.revision <= 0n && overlap(asked, { key, rangeEnd }));
     });
   }
 
   /** Removes the answers from before the compacted revision. */
   compact(revision: bigint): void {
-    for (const [key, cached] of this.#answers) {
-      if (cached.revision !== 0n && cached.revision < revision) this.#answers.delete(key);
-    }
+    this.#evict((asked) => asked.revision > 0n && asked.revision < revision);
+  }
+
+  #evict(isStale: (asked: Asked) => boolean): void {
+    for (const [name, cached] of this.#answers) if (isStale(cached)) this.#answers.delete(name);
+    for (const asked of this.#loading) if (isStale(asked)) this.#loading.delete(asked);
   }
 }
 
