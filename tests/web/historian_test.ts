@@ -137,3 +137,31 @@ Deno.test("a branch includes members that have not run in this visit, and member
   assert.equal(run.sim.member(added!).state, "running");
   assert.equal(historian.forkAt(10, { ...how, states: [{ id: unread!, ...running }] }), null);
 });
+
+Deno.test("a branch keeps a message that has been in flight for seconds", () => {
+  const historian = new Historian(), roster = founders(2), [from, to] = roster.map(({ info }) => info);
+  const port = live(historian, from!, 0, 2);
+  const steps = Array.from({ length: 900 }, (_, i) => ({
+    atMs: 10 * i,
+    inputs: [i === 0 ? { kind: "written", writeId: 1 } : { kind: "tick" }],
+    digest: 0,
+  }));
+  const flight = {
+    ...{ messageId: `${from!.id}/0/1`, kind: "preVote", from: from!.id, to: to!.id },
+    ...{ sentAtMs: 300, deliverAtMs: 9_000, dropped: false, reject: false },
+    summary: { term: 2, index: 2, entryCount: 0, commit: 0 },
+  };
+  tell(port, { kind: "page", steps, flights: [flight], lost: [] });
+
+  const { queue } = stateFromText(historian.forkAt(8_000, {
+    plan: { size: 2, profile: "teaching", rules: "etcd", seed: 1 },
+    roster,
+    states: [{ id: from!.id, state: "running", why: null }],
+    cuts: [],
+    troubles: [],
+  }));
+
+  assert.deepEqual(queue.planned.filter(({ event }) => event.kind === "frame").map(({ atMs }) => atMs), [
+    9_000,
+  ]);
+});

@@ -21,8 +21,8 @@ import type { JournalReport } from "./member_protocol.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
-/** Longest flight of a frame, in virtual milliseconds: a message in flight was sent at most this long ago. */
-const FLIGHT_MS_MAX = 1_060;
+/** A message is timed when it leaves, a little after the step that sent it. In virtual milliseconds. */
+const SEND_LAG_MS_MAX = 1_000;
 /**
  * Limit on the keys and disks in a branch, which is sent to the page as a string. Browsers allow about twice
  * this.
@@ -165,6 +165,10 @@ export class Historian implements HistorianControl {
     if (!this.#reaches(ms)) return null;
     const frames: ForkedFrame[] = [];
     const members: ForkedMember[] = [];
+    const oldestSentMs = this.#flights.at(ms).reduce(
+      (oldest, { sentAtMs }) => Math.min(oldest, sentAtMs),
+      ms,
+    );
     let sizeBytes = 0;
     for (const { info, bootstrap } of roster) {
       const { state, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) => id === info.id) ??
@@ -178,7 +182,7 @@ export class Historian implements HistorianControl {
         disk,
       };
       const journal = this.#journal.lifeAt(info.id, ms);
-      const replayed = journal?.at(ms, FLIGHT_MS_MAX) ?? null;
+      const replayed = journal?.at(ms, ms - oldestSentMs + SEND_LAG_MS_MAX) ?? null;
       if (journal === undefined || replayed === null) {
         if (lives) return null;
         // The content of a disk that was not read since the page was opened is unknown, and a member that
