@@ -23,7 +23,7 @@ import {
   PUT_FLAGS,
 } from "./kv_commands.ts";
 import { CtlFailure, type CtlRun, EXIT, readLine } from "./step.ts";
-import { bytesOfWord, splitWords } from "./words.ts";
+import { bytesOfWord, splitWords, unescapeGo } from "./words.ts";
 
 export const TXN_COMMAND: CtlCommand = {
   path: ["txn"],
@@ -66,7 +66,7 @@ export function parseCompare(line: string): Compare {
   const parts = /^([^(]*)\("((?:[^"\\]|\\.)*)"\)\s*(\S+)\s+"((?:[^"\\]|\\.)*)"\s*$/.exec(line);
   if (parts === null) throw invalid(`malformed comparison: ${line}`);
   const target = parts[1]!.trim();
-  const [key, value] = [unescape(parts[2]!), unescape(parts[4]!)];
+  const [key, value] = [unescapeGo(parts[2]!), unescapeGo(parts[4]!)];
   const targets = ["ver", "version", "c", "create", "m", "mod", "val", "value", "lease"];
   if (!targets.includes(target)) {
     throw invalid(`malformed comparison: ${line} (unknown target ${target})`);
@@ -91,7 +91,7 @@ export function parseCompare(line: string): Compare {
  * @throws CtlFailure with etcdctl's text.
  */
 export function parseOp(line: string): RequestOp {
-  const split = splitWords(line);
+  const split = splitWords(line, { hasGoStrings: true });
   if (split.kind === "open") throw invalid(`invalid txn request: ${line}`);
   const [verb = "", ...words] = split.words;
   switch (verb) {
@@ -115,14 +115,3 @@ function read(words: readonly string[], specs: readonly FlagSpec[]): ParsedOp {
 function invalid(message: string): CtlFailure {
   return new CtlFailure(message, EXIT.invalidInput);
 }
-
-/** The text of a Go string literal, given without its quotes. */
-function unescape(inside: string): string {
-  return inside.replace(
-    /\\(x[0-9a-fA-F]{2}|.)/g,
-    (_, code: string) =>
-      code.length === 3 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : ESCAPES[code] ?? code,
-  );
-}
-
-const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r" };

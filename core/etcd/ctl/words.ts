@@ -23,18 +23,21 @@ export type SplitLine =
   /** An opened quote is not closed. */
   | { readonly kind: "open"; readonly quote: string };
 
-/** @param line without a newline at its end. */
-export function splitWords(line: string): SplitLine {
+/**
+ * @param line without a newline at its end.
+ * @param hasGoStrings whether double quotes enclose Go's escapes, as in the lines that `etcdctl txn` reads.
+ */
+export function splitWords(line: string, { hasGoStrings = false } = {}): SplitLine {
   const words: string[] = [];
   let word: string | null = null;
   let quote: string | null = null;
   for (let at = 0; at < line.length; at++) {
     const character = line[at]!;
     if (quote !== null) {
-      if (quote === "$'" && character === "\\") {
-        const [escape, value] = escapeAt(line, at);
+      if (character === "\\" && (quote === "$'" || (hasGoStrings && quote === '"'))) {
+        const [escape] = ESCAPE.exec(line.slice(at))!;
         at += escape.length - 1;
-        word += value;
+        word += valueOfEscape(escape);
       } else if (character === quote.at(-1)) quote = null;
       else if (character === "\\" && quote === '"' && '"\\$`'.includes(line[at + 1] ?? " ")) {
         at += 1;
@@ -61,11 +64,27 @@ export function splitWords(line: string): SplitLine {
   return { kind: "words", words };
 }
 
-/** An escape sequence between $' and ', and its value. */
-function escapeAt(line: string, at: number): readonly [escape: string, value: string] {
-  const [escape, byte, unit] = /^\\(?:x([0-9a-f]{2})|u([0-9a-f]{4})|.)/i.exec(line.slice(at, at + 6)) ??
-    ["\\"];
-  if (byte === undefined && unit === undefined) return [escape, escape.slice(1)];
-  const code = parseInt(byte ?? unit!, 16);
-  return [escape, String.fromCharCode(byte !== undefined && code >= 0x80 ? RAW_BYTE_FROM + code : code)];
+/** The word for a Go string literal, given without its quotes. */
+export function unescapeGo(text: string): string {
+  return text.replace(new RegExp(ESCAPE, "g"), valueOfEscape);
+}
+
+/** The escape sequences that Go's strings and the shell's $'…' share. */
+const ESCAPE = /\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|U00(?:0[\da-fA-F]|10)[\da-fA-F]{4}|[0-3][0-7]{2}|[^]?)/;
+const CONTROLS: Readonly<Record<string, string>> = {
+  a: "\x07",
+  b: "\b",
+  f: "\f",
+  n: "\n",
+  r: "\r",
+  t: "\t",
+  v: "\v",
+};
+
+function valueOfEscape(escape: string): string {
+  const letter = escape.charAt(1);
+  if (escape.length <= 2) return CONTROLS[letter] ?? letter;
+  if (letter === "u" || letter === "U") return String.fromCodePoint(parseInt(escape.slice(2), 16));
+  const byte = letter === "x" ? parseInt(escape.slice(2), 16) : parseInt(escape.slice(1), 8);
+  return String.fromCharCode(byte >= 0x80 ? RAW_BYTE_FROM + byte : byte);
 }

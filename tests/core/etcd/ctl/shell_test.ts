@@ -174,6 +174,17 @@ Deno.test("a transaction is read from the following lines, up to its third empty
   );
 });
 
+Deno.test("escapes give the same bytes in a transaction's strings and in the shell's $'…'", () => {
+  const text = String.raw`\xff\n\t\a\303\u00e9\U0001F600\\\"`;
+  const bytes = String.raw`\xff\x0a\x09\x07\xc3\xc3\xa9\xf0\x9f\x98\x80\x5c\x22`;
+
+  shell.type(`put e1 $'${text}'`);
+  const { out } = shell.type("txn", [`value("e1") = "${text}"`, "", `put e2 "${text}"`, "", ""]);
+
+  assert.equal(out, "SUCCESS\n\nOK");
+  for (const key of ["e1", "e2"]) assert.equal(shell.type(`get ${key} --hex --print-value-only`).out, bytes);
+});
+
 Deno.test("a lease is granted, kept alive, listed and revoked", () => {
   const granted = shell.type("lease grant 500").out;
   const id = /^lease ([0-9a-f]{16}) granted with TTL\(500s\)$/.exec(granted)?.[1];
