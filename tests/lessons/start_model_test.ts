@@ -138,3 +138,22 @@ Deno.test("with DNS a member finds itself by its record, or refuses to start", (
   assert.match(outcomes[0]!.output[0]!, /cannot find local etcd member "m3" in SRV records/);
   assert.equal(outcomes[1]!.clusterId, outcomes[2]!.clusterId);
 });
+
+Deno.test("the table shows a machine however its flags are spelled", () => {
+  const spellings = [
+    ["--name=a", "a.etcd"],
+    ["-name=a --data-dir=/d", "/d"],
+    ["--name x --name a -data-dir /d", "/d"],
+  ];
+  for (const [words, dataDir] of spellings) {
+    const model = new StartModel();
+
+    model.start([...words.split(" "), ...flags("a").slice(2)]);
+
+    assert.deepEqual(model.table().map((row) => [row.name, row.dataDir, row.state]), [[
+      "a",
+      dataDir,
+      "runs",
+    ]]);
+  }
+});

@@ -83,7 +83,7 @@ Deno.test("runs of format 8 replay the actions that are now refused", () => {
 
 Deno.test("the proxy stays with an isolated member, and leaves a crashed one", () => {
   const play = clusterOf("3");
-  play("proxy start at=n2", "watch w x at=proxy");
+  play("proxy start at=n2", "watch w x at=proxy", "watch v y at=proxy");
 
   assert.match(play("partition n1,n3 | n2", "run for=5s", "proxy show"), /at n2/);
   assert.match(play("crash n2", "run for=1s", "proxy show"), /at n3/);

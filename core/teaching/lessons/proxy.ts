@@ -89,27 +89,25 @@ export class ScriptProxy {
   }
 
   #open(coalesced: CoalescedWatch): void {
+    const { member } = this;
     this.#streams.open({
       name: PROXY_STREAM,
-      member: this.member,
+      member,
       key: coalesced.key,
       isPrefix: coalesced.isPrefix,
       fromRevision: 0,
-      onNotice: (what, events) => this.#received(coalesced, what, events),
+      onNotice: (what, events) => {
+        if (!this.#isAlive) return;
+        if (what === "broken") return this.#failOver(coalesced, member);
+        if (what !== "events") return;
+        for (const name of coalesced.watchers.keys()) this.#notifyClient(name, what, events);
+      },
     });
   }
 
-  #received(coalesced: CoalescedWatch, what: WatchNotice["what"], events: WatchNotice["events"]): void {
-    if (!this.#isAlive) return;
-    if (what === "broken") return this.#failOver(coalesced);
-    // Events from the one stream at the cluster are copied to every client that watches the key.
-    if (what === "events") {
-      for (const name of coalesced.watchers.keys()) this.#notifyClient(name, what, events);
-    }
-  }
-
-  /** Reopens the watch at the next running member. */
-  #failOver(coalesced: CoalescedWatch): void {
+  /** Reopens a watch. The first one to break moves the proxy to the next running member, and the rest follow. */
+  #failOver(coalesced: CoalescedWatch, failed: MemberId): void {
+    if (failed !== this.member) return this.#open(coalesced);
     const { length } = this.#endpoints;
     const next = Array.from({ length }, (_, step) => (this.#endpointIndex + 1 + step) % length)
       .find((place) => this.#isRunning(this.#endpoints[place]!));

@@ -368,13 +368,15 @@ type Outcome = (
   more?: Partial<StartOutcome>,
 ) => StartOutcome;
 
+const FLAG = /^--?([a-z-]+)(?:=(.*))?$/;
+
 function takeDiscoveryFlags(
   argv: readonly string[],
 ): { readonly plain: readonly string[]; readonly discovery: ReadonlyMap<DiscoveryFlag, string> } {
   const plain: string[] = [];
   const discovery = new Map<DiscoveryFlag, string>();
   for (let at = 0; at < argv.length; at++) {
-    const [, name, value] = /^--?([a-z-]+)(?:=(.*))?$/.exec(argv[at]!) ?? [];
+    const [, name, value] = FLAG.exec(argv[at]!) ?? [];
     const flag = DISCOVERY_FLAGS.find((one) => one === name);
     if (flag === undefined) plain.push(argv[at]!);
     else discovery.set(flag, value ?? argv[++at] ?? "");
@@ -383,14 +385,20 @@ function takeDiscoveryFlags(
 }
 
 function nameIn(argv: readonly string[]): string {
-  const at = argv.findIndex((word) => /^--?name$/.test(word));
-  return at < 0 ? "default" : argv[at + 1] ?? "default";
+  return flagIn(argv, "name") ?? "default";
 }
 
 /** etcd's own default is the name followed by `.etcd`. */
 function dataDirIn(argv: readonly string[]): string {
-  const at = argv.findIndex((word) => /^--?data-dir$/.test(word));
-  return at < 0 ? `${nameIn(argv)}.etcd` : argv[at + 1] ?? "";
+  return flagIn(argv, "data-dir") || `${nameIn(argv)}.etcd`;
+}
+
+/** Reads one flag, even from a command line that etcd would refuse. As in Go, its last value counts. */
+function flagIn(argv: readonly string[], flag: string): string | undefined {
+  return argv.flatMap((word, at) => {
+    const [, name, value] = FLAG.exec(word) ?? [];
+    return name === flag ? value ?? argv[at + 1] ?? [] : [];
+  }).at(-1);
 }
 
 function stateOf(machine: Machine | undefined, outcome: StartOutcome | null): MachineView["state"] {
