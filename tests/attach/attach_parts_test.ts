@@ -23,6 +23,7 @@ import { EventObserver, type ObservedEvent } from "#web/rooms/attach/observed_ev
 import {
   decimalOf,
   type ListedMember,
+  readAddedId,
   readMembers,
   readStatus,
   type Status,
@@ -463,4 +464,10 @@ Deno.test("both languages have the same texts", () => {
       ? Object.entries(value).map(([key, inner]) => [key, shape(inner)]).sort()
       : typeof value;
   assert.deepEqual(shape(attachZh), shape(attachEn));
+});
+
+Deno.test("the added member is the one that the response names, whoever else has joined", () => {
+  const members = [{ ID: "1" }, { ID: "9372538179322589801" }];
+
+  assert.equal(readAddedId({ header: {}, member: members[1], members }), "8211f1d0f64f3269");
 });

@@ -101,3 +101,15 @@ browserTest(
     assert.equal(await page.evaluate(async () => (await flotilla.get("k/001"))?.value), "value 1");
   },
 );
+
+browserTest("choosing another file while one is being read shows no error", "room", async ({ page, url }) => {
+  await page.goto(`${url}#/snapshot`);
+  await page.evaluate(() => void (Blob.prototype.arrayBuffer = () => new Promise(() => {})));
+
+  await give(page, "first.db", FILE);
+  await give(page, "second.db", FILE);
+
+  assert.deepEqual(await page.locator("main :is(.wait, .warn)").allInnerTexts(), [
+    snapshotEn.reading("second.db"),
+  ]);
+});

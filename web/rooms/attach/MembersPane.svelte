@@ -9,7 +9,7 @@ import { mayStop, riskOfAdding, riskOfRemoving } from "./advice/may_stop.ts";
 import { roleOf } from "./member_reading.ts";
 import { failureSentence } from "./notice.ts";
 import type { AttachedNode } from "./attached_nodes.ts";
-import { readMembers } from "./responses.ts";
+import { readAddedId } from "./responses.ts";
 import { getWords } from "./words.svelte.ts";
 import CodeText from "../../kit/CodeText.svelte";
 
@@ -48,10 +48,9 @@ function add(event: SubmitEvent): void {
     notice = () => (isEmpty || typeof url === "string" ? text.needUrl : words.text.error(url));
     return;
   }
-  const known = new Set(attachment.members?.map(({ id }) => id));
   const isLearner = asLearner;
   void run(attachment.addMember(url, isLearner), (answer) => {
-    const id = readMembers(answer)?.find((one) => !known.has(one.id))?.id ?? "";
+    const id = readAddedId(answer);
     peerUrl = "";
     return () => (isLearner ? text.addedLearner(id) : text.added(id));
   });

@@ -109,6 +109,11 @@ export function readMembers(json: Json): readonly ListedMember[] | null {
   }));
 }
 
+/** /v3/cluster/member/add */
+export function readAddedId(json: Json): HexId {
+  return parseId(asObjects([json["member"]])[0]?.["ID"]);
+}
+
 export function readKeyPage(json: Json): KeyPage | null {
   const header = readHeader(json);
   if (header === null) return null;

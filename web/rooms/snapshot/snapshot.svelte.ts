@@ -57,7 +57,8 @@ export class SnapshotView {
       this.state = { kind: "open", file, summary: opening };
       await this.find("");
     } catch (error) {
-      this.state = { kind: "broken", why: reasonOf(error) };
+      // Choosing another file aborts this one.
+      if (!isAborted(error)) this.state = { kind: "broken", why: reasonOf(error) };
     }
   }
 
