@@ -290,8 +290,9 @@ Deno.test("mutating a node's output does not affect its internal state", () => {
 
   const ready = leader.takeReady();
   (ready.entries as unknown[]).length = 0;
-  (ready.messages as unknown[]).length = 0;
+  assert.equal(ready.messages.length, 2);
   for (const each of ready.messages) (each.entries as unknown[]).length = 0;
+  (ready.messages as unknown[]).length = 0;
   (leader.entries(1, 2) as unknown[]).length = 0;
   (leader.status().progress as Map<unknown, unknown>).clear();
 

@@ -53,13 +53,14 @@ class Trial {
     this.#lastTerm = this.cluster.nodes.map(() => 0);
     this.#lastVote = this.cluster.nodes.map(() => null);
     for (const node of this.cluster.nodes) {
-      node.onApply = ({ index, term, data }) => {
+      node.onApply = ({ index, term, kind, data }) => {
         const entry = `${term}:${data.join()}`;
         const chosen = this.#chosen.get(index);
         assert(
           chosen === undefined || chosen === entry,
           `${index} was ${chosen} and is ${entry} on ${node.id}`,
         );
+        if (chosen === undefined && kind !== "normal") this.totals.changes += 1;
         this.#chosen.set(index, entry);
         this.totals.committed = this.#chosen.size;
       };
@@ -140,7 +141,6 @@ class Trial {
       this.#lastVote[i] = vote;
       assert(status.applied <= status.commit && status.commit <= status.lastIndex);
       assert(status.durable <= status.lastIndex);
-      this.totals.changes = Math.max(this.totals.changes, status.config.voters.length);
     });
   }
 
@@ -211,7 +211,9 @@ Deno.test("a node restored from a keyframe continues exactly like the original",
   const state = node.options.prng.state();
   const restored = RaftNode.restore({ ...node.options, prng: new Prng(state) }, leader.capture(), node.host);
 
-  const incoming = cluster.bag.filter(({ to }) => to === memberIdOf(1));
+  for (const message of cluster.bag.splice(0)) cluster.deliver(message);
+  const incoming = [2, 3].flatMap((follower) => cluster.node(follower).work());
+  assert.deepEqual(incoming.map(({ to }) => to), [memberIdOf(1), memberIdOf(1)]);
   const play = (raft: RaftNode) => {
     const trace: unknown[] = [raft.status()];
     for (const message of incoming) raft.step(message);
