@@ -2,15 +2,11 @@
 // then gets its response. Replicated state lives in `Consensus`; the state here ends with the process, as
 // etcd's does.
 
-import { assert } from "../../base/assert.ts";
 import type { Credentials } from "../auth/requests.ts";
 import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME, isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId, Term } from "../../base/ids.ts";
-import type { LeaseGrantRequest } from "../kv/requests.ts";
 import type { ReadState } from "../raft/ready.ts";
-import { CONF_CHANGE_BYTES_MAX, confChangeCodec } from "../wire/conf_change_codec.ts";
 import type { ForwardedResponse, PeerRequest, PeerResponse } from "../wire/peer_request_codec.ts";
-import { encodeLogCommand, type LogRequest } from "../wire/request_codec.ts";
 import type {
   ClientRequest,
   ClientResponse,
@@ -19,25 +15,23 @@ import type {
   WatchCreate,
   WatchMessage,
 } from "../io.ts";
-import { confChangeOf } from "../membership/membership_entry.ts";
 import { MemberPublisher, type MemberPublisherState } from "../membership/member_publisher.ts";
 import type { MemberOptions } from "../options.ts";
-import { DEFAULT_RELEASE, entryVersion } from "../release.ts";
+import { DEFAULT_RELEASE } from "../release.ts";
 import type { Outbox } from "../outbox.ts";
 import type { Consensus } from "../replication/consensus.ts";
 import type { AppliedCommand, ConsensusListener } from "../replication/consensus_listener.ts";
 import { Authenticator, type AuthenticatorState, type TokenWait } from "./authenticator.ts";
 import { AutoCompactor, type AutoCompactorState } from "./auto_compactor.ts";
-import { downgradeTarget } from "../replication/downgrade.ts";
 import { BackendQuota } from "../replication/backend_quota.ts";
 import { Defragmentations, type DefragmentationsState } from "./defragmentations.ts";
 import { EntryIds } from "./entry_ids.ts";
 import { ForwardedRequests, type ForwardedRequestsState } from "./forwarded_requests.ts";
 import { LeaseKeeper, type LeaseKeeperState } from "./lease_keeper.ts";
-import { leaseTtlMin } from "./lease_times.ts";
 import { LocalRequests, type LongRead } from "./local_requests.ts";
 import { LongReads, type LongReadState } from "./long_reads.ts";
 import { type PendingRequest, PendingRequests } from "./pending_requests.ts";
+import { Proposer } from "./proposer.ts";
 import { ReadQueue, type ReadQueueState, roundContext, roundOf } from "./read_queue.ts";
 import {
   isForLeader,
@@ -46,7 +40,6 @@ import {
   isQuorumRead,
   isRead,
   type LeaderRequest,
-  membershipChangeOf,
 } from "./request_kinds.ts";
 import { WatchServer, type WatchServerOptions, type WatchServerState } from "./watch_server.ts";
 
@@ -93,6 +86,7 @@ export class ClientService implements ConsensusListener {
   readonly #quota: BackendQuota;
   readonly #publisher: MemberPublisher;
   readonly #local: LocalRequests;
+  readonly #proposer: Proposer;
   readonly #defragmentations: Defragmentations;
   /** Proposals that timed out or were given up. Only metrics read it, so it is not captured. */
   #failedCount = 0;
@@ -129,7 +123,12 @@ export class ClientService implements ConsensusListener {
     this.#compactor = new AutoCompactor(autoCompaction, timing.tickMs, from?.compactor);
     this.#quota = new BackendQuota(from?.fileBytes ?? kv.sizeBytes);
     this.#defragmentations = new Defragmentations(consensus, from?.defragmentations);
-    this.#publisher = new MemberPublisher(options, consensus, (request) => this.#propose(request), from);
+    this.#publisher = new MemberPublisher(
+      options,
+      consensus,
+      (request) => this.#proposer.proposeOwn(request),
+      from,
+    );
     this.#local = new LocalRequests(options, {
       consensus,
       auth: this.#auth,
@@ -137,6 +136,7 @@ export class ClientService implements ConsensusListener {
       quota: this.#quota,
       publisher: this.#publisher,
     });
+    this.#proposer = new Proposer(options, consensus, this.#entryIds, this.#local);
   }
 
   get fileBytes(): number {
@@ -169,7 +169,6 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Inputs
-  // --------------------------------------------------------------------------------------------------
 
   tick(): void {
     const { ticks, machine, raft } = this.#consensus;
@@ -307,7 +306,6 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Events of the log
-  // ---------------------------------------------------------------------------------------
 
   /**
    * Watches are served once a step, and one step may delete a key and then compact that deletion away. A
@@ -367,13 +365,12 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Requests
-  // ------------------------------------------------------------------------------------------------
 
   /** Proposes a request. Its client gets the response when the entry is applied. */
   #submit(incoming: IncomingRequest): void {
     this.#pending.take(incoming.requestId);
     const entryId = this.#entryIds.next();
-    const error = this.#enqueue(incoming, entryId);
+    const error = this.#proposer.submit(incoming, entryId);
     if (error) return this.#respond(incoming.requestId, error);
     this.#addPending(incoming, entryId);
   }
@@ -391,47 +388,6 @@ export class ClientService implements ConsensusListener {
   #waitForToken(requestId: number, input: TokenWait["input"], credentials: Credentials | null): boolean {
     const wait = { requestId, input, deadlineTick: this.#deadlineTick() };
     return this.#auth.waitForToken(wait, credentials, this.#consensus.machine);
-  }
-
-  /** Gives a request to Raft. @returns the error when that is not possible. */
-  #enqueue({ request, credentials }: IncomingRequest, entryId: string): EtcdError | null {
-    const change = membershipChangeOf(request, this.#consensus.machine.members);
-    if (change) {
-      const confChange = confChangeOf(change, entryId);
-      const { length } = confChangeCodec.encode(confChange, "confChangeV1");
-      if (length > CONF_CHANGE_BYTES_MAX) return ETCD_ERRORS.requestTooLarge;
-      return this.#consensus.proposeConfChange(confChange) ? null : ETCD_ERRORS.noLeader;
-    }
-    const logged = this.#logRequestOf(request);
-    const info = this.#local.authInfoOf(credentials);
-    if ("kind" in info) return info;
-    const payload = encodeLogCommand(entryId, logged, info, this.#consensus.machine.clusterVersion);
-    if (payload.length > this.#options.maxRequestBytes) return ETCD_ERRORS.requestTooLarge;
-    return this.#consensus.enqueue({ entryId, payload }) ? null : ETCD_ERRORS.tooManyRequests;
-  }
-
-  #logRequestOf(request: ClientRequest): LogRequest {
-    if (request.kind === "leaseGrant") return this.#completeGrant(request);
-    if (request.kind === "leaseKeepAlive") {
-      return { kind: "leaseCheckpoint", checkpoints: [{ id: request.id, remainingTtl: 0 }] };
-    }
-    if (request.kind !== "downgrade") return request as LogRequest;
-    return {
-      kind: "downgradeInfo",
-      target: request.action === "enable" ? downgradeTarget(request.version) : null,
-    };
-  }
-
-  /**
-   * Proposes a request of this member itself. It may get lost, so callers check the result and propose again.
-   */
-  #propose(request: LogRequest, leaderOnly?: true): void {
-    const entryId = this.#entryIds.next();
-    const info = this.#local.authInfoOf({ kind: "member" });
-    assert(!("kind" in info), "a member has no auth info of its own");
-    const version = entryVersion(this.#consensus.machine.clusterVersion, this.#options.release);
-    const payload = encodeLogCommand(entryId, request, info, version);
-    this.#consensus.enqueue({ entryId, payload, ...(leaderOnly && { leaderOnly }) });
   }
 
   #serveRead(pending: PendingRequest): void {
@@ -459,16 +415,6 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Leases
-  // --------------------------------------------------------------------------------------------------
-
-  /**
-   * Chooses the id and the time to live before the entry is proposed: members with other clocks must agree on
-   * them.
-   */
-  #completeGrant({ id, ttl }: LeaseGrantRequest): LeaseGrantRequest {
-    const chosen = id === "" || /^0+$/.test(id) ? positive(this.#entryIds.next()) : id;
-    return { kind: "leaseGrant", id: chosen, ttl: Math.max(ttl, leaseTtlMin(this.#options.timing)) };
-  }
 
   /**
    * Proposes to revoke expired leases. A lease ends when that entry is applied, at the same index on all
@@ -477,14 +423,13 @@ export class ClientService implements ConsensusListener {
   #watchLeases(): void {
     const { machine, elapsedTicks: ticks } = this.#consensus;
     for (const id of this.#leases.takeDue(ticks, (id) => machine.kv.lease(id) !== null)) {
-      this.#propose({ kind: "leaseRevoke", id }, true);
+      this.#proposer.proposeOwn({ kind: "leaseRevoke", id }, true);
     }
     const checkpoints = this.#leases.takeCheckpoints(ticks, (id) => machine.kv.lease(id));
-    if (checkpoints.length > 0) this.#propose({ kind: "leaseCheckpoint", checkpoints }, true);
+    if (checkpoints.length > 0) this.#proposer.proposeOwn({ kind: "leaseCheckpoint", checkpoints }, true);
   }
 
   // --- Forwarding to the leader
-  // --------------------------------------------------------------------------------
 
   #forward(requestId: number, request: LeaderRequest): void {
     const { raft, ticks } = this.#consensus;
@@ -550,7 +495,6 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Watches
-  // -------------------------------------------------------------------------------------------------
 
   #openStream(requestId: number, requireLeader: boolean, credentials: Credentials | null): void {
     if (requireLeader && this.#consensus.raft.leader === null) {
@@ -585,17 +529,15 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Automatic compaction
-  // ------------------------------------------------------------------------------------
 
   #autoCompact(): void {
     const { machine } = this.#consensus;
     const revision = this.#compactor.tick(machine.kv.revision, this.#leases.leads, this.#consensus.hostTicks);
     if (revision === null || revision <= machine.kv.compactRevision) return;
-    this.#propose({ kind: "compact", revision, physical: false });
+    this.#proposer.proposeOwn({ kind: "compact", revision, physical: false });
   }
 
   // --- Responses
-  // -----------------------------------------------------------------------------------------------
 
   /** Sends the response for an applied entry, if the request came from a client of this member. */
   #respondToEntry(entryId: string, answer: ClientResult | EtcdError): void {
@@ -643,9 +585,4 @@ export class ClientService implements ConsensusListener {
       ...(release === DEFAULT_RELEASE ? {} : { release }),
     };
   }
-}
-
-/** etcd chooses lease ids that are positive as signed numbers. */
-function positive(id: string): string {
-  return (Number.parseInt(id[0]!, 16) & 7).toString(16) + id.slice(1);
 }

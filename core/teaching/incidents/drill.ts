@@ -171,7 +171,6 @@ export class Drill {
   }
 
   // --- The operator's actions
-  // ----------------------------------------------------------------------------------------
 
   act(action: DrillAction): void {
     const input = this.#inputs.push({ ...action, atMs: this.nowMs }) - 1;
@@ -260,7 +259,6 @@ export class Drill {
   }
 
   // --- Before the operator begins
-  // ----------------------------------------------------------------------------------
 
   #prepare(): Clients {
     const { machines, spare, before, clients } = this.incident;

@@ -17,7 +17,7 @@
 import { ScenarioError, suggestion } from "../lessons/scenario_error.ts";
 import { ALERT_RULES, type AlertName, isAlertName } from "./alerts.ts";
 import type { ClientPlan } from "./clients.ts";
-import type { DiskSpeed } from "./machines/etcd_process.ts";
+import type { DiskSpeed } from "./machines/process_machine.ts";
 import { JOB_NAMES, type JobName } from "./machines/jobs.ts";
 import type { MachinePlan } from "./machines/machine.ts";
 

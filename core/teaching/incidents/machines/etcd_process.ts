@@ -2,78 +2,31 @@
 // as a real process.
 
 import { fromUtf8 } from "#core/base/bytes.ts";
-import { type DiskImage, withOps } from "#core/base/disk.ts";
 import { type ClusterId, type MemberId, shortId, type Term } from "#core/base/ids.ts";
 import { isNewer } from "#core/base/versions.ts";
-import type { Prng } from "#core/base/prng.ts";
-import { type Refusal, refusal } from "#core/base/refusal.ts";
-import {
-  type ClusterAnswer,
-  type FirstStart,
-  otherPeerUrls,
-  startInNewCluster,
-  startInRunningCluster,
-} from "#core/etcd/first_start.ts";
+import type { Refusal } from "#core/base/refusal.ts";
 import type { MemberConfig } from "#core/etcd/flags.ts";
-import { differs, type PeerHash, raiseCorrupt, refusalOfData } from "#core/etcd/corruption.ts";
+import { raiseCorrupt } from "#core/etcd/corruption.ts";
 import { successorOf } from "#core/etcd/successor.ts";
-import { forcedCluster } from "#core/etcd/force_cluster.ts";
 import { duration, quoted } from "#core/etcd/ctl/go_text.ts";
-import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
-import { memberOptions } from "#core/etcd/member_options.ts";
 import { MemberDriver, type OnResponse, type StopReason } from "#core/member/driver.ts";
-import type { ClientRequest, MemberAddress, Output, WatchMessage } from "#core/member/io.ts";
+import type { ClientRequest, MemberAddress, WatchMessage } from "#core/member/io.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
-import { Member } from "#core/member/member.ts";
+import type { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import type { Disk, Network } from "#core/member/ports.ts";
 import type { Message } from "#core/member/raft/message.ts";
 import { SimFrame } from "#core/cluster/sim/frame.ts";
 import type { SimDisk } from "#core/cluster/sim/sim_disk.ts";
-import { logIdentity } from "#core/member/wal/log_identity.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { ProcessCounts } from "./process_counts.ts";
-import type { VirtualTime } from "./virtual_time.ts";
+import type { ProcessMachine } from "./process_machine.ts";
+import { differingPeers, recoverMember, type Started } from "./process_start.ts";
 
-export interface DiskSpeed {
-  /** How long a write takes until it is durable. */
-  readonly syncMs: number;
-  /** The speed of defragmentation. */
-  readonly rewriteBytesPerMs: number;
-}
-
-/** What a process needs from its machine and the network. */
-export interface ProcessHost {
-  readonly time: VirtualTime;
-  readonly prng: Prng;
-  readonly diskSpeed: DiskSpeed;
-  readonly ballastBytes: number;
-  readonly isDiskFull: boolean;
-  /** Whether the data directory has lost its file snap/db. */
-  lacksDatabase(dataDir: string): boolean;
-  /** Reports increased memory use, which may trigger the OOM killer. */
-  onMemory(bytes: number): void;
-  /** @param line as journalctl shows it: "I | embed: ready to serve client requests". */
-  log(line: string): void;
-  /** The member list, as the member at this peer URL gives it. Null without an answer. */
-  membersAt(peerUrl: string): ClusterAnswer | null;
-  /** The release of the member at this peer URL; null if it is unreachable. */
-  releaseAt(peerUrl: string): ReleaseName | null;
-  /** The hash of the keys of the member at this peer URL. */
-  hashAt(peerUrl: string, revision: number): PeerHash | null;
+export interface ProcessHost extends ProcessMachine {
   /** Sends a message to whatever listens at one of these URLs. */
   send(from: EtcdProcess, to: MemberAddress, frame: SimFrame): void;
-  /** Called when the process exits on its own. */
-  onEnded(): void;
-}
-
-interface Started {
-  readonly config: MemberConfig;
-  readonly options: MemberOptions;
-  readonly member: Member;
-  readonly outputs: readonly Output[];
-  readonly disk: SimDisk;
 }
 
 const CHECK_MS = 50;
@@ -206,7 +159,6 @@ export class EtcdProcess {
   }
 
   // --- Inputs: they wait while the process is busy
-  // ----------------------------------------------------------------
 
   deliver(frame: SimFrame): void {
     this.#whenFree(() => {
@@ -330,7 +282,6 @@ export class EtcdProcess {
   }
 
   // --- What the process does by itself
-  // -----------------------------------------------------------------------------
 
   /** A busy process gets one tick afterwards, and not all that it has missed. */
   readonly #tick = (): void => {
@@ -418,7 +369,6 @@ export class EtcdProcess {
   }
 
   // --- Ports
-  // -------------------------------------------------------------------------------------------------------
 
   #diskPort(): Disk {
     const host = this.#host;
@@ -505,98 +455,4 @@ function panicText(why: string): string {
   return commit === undefined
     ? why
     : `tocommit(${commit}) is out of range [lastIndex(${last})]. Was the raft log corrupted, truncated, or lost?`;
-}
-
-function recoverMember(
-  config: MemberConfig,
-  disk: SimDisk,
-  host: ProcessHost,
-): ({ kind: "started" } & Started) | Refusal {
-  if (host.isDiskFull) {
-    return refusal(
-      `cannot access data directory: write ${config.dataDir}/.touch: no space left on device`,
-      "",
-    );
-  }
-  let image: DiskImage = disk.image();
-  const identity = logIdentity(image);
-  const first = identity === null ? firstStart(config, host) : null;
-  if (first?.kind === "refused") return first;
-  const options: MemberOptions = {
-    ...memberOptions(config, { identity, first, seed: host.prng.nextUint32(), startId: host.time.nowMs + 1 }),
-    // The simulated network does not report how a snapshot arrived.
-    reportsSnapshots: false,
-    // These settings are fixed so that saved reports replay identically.
-    sendsPresentState: false,
-    toleratesSlowLinks: false,
-    segmentBytesMax: 64 * 1024 * 1024,
-  };
-  const forced = identity !== null && config.start.forceNewCluster
-    ? forcedCluster(config, identity, image)
-    : null;
-  if (forced?.wasLearner) return refusal("panic: removed all voters", "");
-  if (forced !== null) image = withOps(image, forced.ops);
-  const recovery = Member.recover(options, image);
-  if (recovery.kind === "refused") {
-    return refusal(`data-dir ${config.dataDir}: ${recovery.message}`, recovery.remedy);
-  }
-  const { member, outputs } = recovery;
-  // Until its first snapshot, etcd makes the database anew from its log.
-  if (host.lacksDatabase(config.dataDir) && member.commit > config.snapshotCount) {
-    return refusal(
-      "recovering backend from snapshot error: failed to find database snapshot file (snap: snapshot file doesn't exist)",
-      "",
-    );
-  }
-  if (identity !== null && config.recent.corruptionChecks.atStart) {
-    const objection = refusalOfData(member.id, differingPeers(member, host));
-    if (objection !== null) return objection;
-  }
-  if (forced !== null) {
-    disk.begin({ writeId: 0, ops: forced.ops });
-    disk.complete(0);
-    host.log(
-      `W | etcdserver: forced a new cluster of this member alone: removed ${
-        forced.removed.map(shortId).join(", ")
-      }`,
-    );
-  }
-  logStart(config, identity !== null, host);
-  const { id, clusterId } = options;
-  host.log(`I | etcdserver: starting member ${shortId(id)} in cluster ${shortId(clusterId)}`);
-  return { kind: "started", config, options, member, outputs, disk };
-}
-
-/** Logs the member's settings at startup. (etcdmain, embed) */
-function logStart(config: MemberConfig, isRestart: boolean, { log }: ProcessHost): void {
-  log(`I | etcdmain: etcd Version: ${RELEASES[config.release].version}`);
-  if (isRestart) {
-    log("N | etcdmain: the server is already initialized as member before, starting as etcd member...");
-  }
-  log(`I | embed: name = ${config.name}`);
-  log(`I | embed: heartbeat = ${duration(config.heartbeatMs)}`);
-  log(`I | embed: election = ${duration(config.electionMs)}`);
-  log(`I | embed: advertise client URLs = ${config.advertiseClientUrls.join(",")}`);
-}
-
-function firstStart(config: MemberConfig, host: ProcessHost): FirstStart | Refusal {
-  const initial = readInitialCluster(config);
-  if (initial.kind === "errors") return refusal(initial.errors.join("; "), "");
-  const start = config.initialClusterState === "new" ? startInNewCluster : startInRunningCluster;
-  for (const url of otherPeerUrls(config, initial)) {
-    const answer = host.membersAt(url);
-    if (answer !== null) return start(config, initial, answer);
-  }
-  return start(config, initial, null);
-}
-
-/** The members that have another hash at the same revision. */
-function differingPeers({ id: self, machine }: Member, host: ProcessHost): readonly MemberId[] {
-  const { revision } = machine.kv;
-  const own = machine.kv.hashKv(revision);
-  if (own.kind !== "hashKv") return [];
-  return machine.members.list().filter(({ id }) => id !== self).flatMap(({ id, peerUrls }) => {
-    const theirs = peerUrls.map((url) => host.hashAt(url, revision)).find((answer) => answer !== null);
-    return theirs && differs(own, theirs) ? [id] : [];
-  });
 }

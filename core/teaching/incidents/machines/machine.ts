@@ -8,7 +8,8 @@ import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { APP_UNIT_FILE, appUnitText } from "./app_unit.ts";
 import { type FileError, FileTree, isError, parentOf, resolvePath } from "./file_tree.ts";
 import { CRONTAB, ETCD_PROGRAM, HOME } from "./home.ts";
-import type { DiskSpeed, EtcdProcess } from "./etcd_process.ts";
+import type { EtcdProcess } from "./etcd_process.ts";
+import type { DiskSpeed } from "./process_machine.ts";
 import type { LogLine, Service } from "./service.ts";
 import { Unit, type UnitCommand, type UnitFiles } from "./unit.ts";
 
