@@ -187,7 +187,7 @@ export function isStarting(member: HostedMember): boolean {
   return member.state === "starting" || (member.state === "running" && member.view === null);
 }
 
-// --- Each running member's connectivity. Sets of members are bitmasks: member 2 is 1 << 2. ---
+// --- Each running member's connectivity. Sets of members are bitmasks: member 2 is 1 << 2.
 
 const ALL = (1 << 30) - 1;
 

@@ -260,7 +260,6 @@ export class Member {
   }
 
   // --- Views
-  // ---------------------------------------------------------------------------------------------------
 
   get term(): Term {
     return this.#consensus.raft.term;

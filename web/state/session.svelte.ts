@@ -320,7 +320,6 @@ export class Session {
   }
 
   // --- the cluster's clients, and its disks
-  // ---------------------------------------------------------------------------
 
   /** A member's disk as it is now, whether or not the member runs. */
   diskImage(name: string): Promise<DiskImage> {
@@ -379,7 +378,6 @@ export class Session {
   }
 
   // --- time
-  // -----------------------------------------------------------------------------------------------------------
 
   speed(scale: number): void {
     this.touched();
@@ -484,7 +482,7 @@ export class Session {
     this.time.compare(null);
   }
 
-  // --- internals ---
+  // --- internals
 
   /** A page does not inherit the tools and panels of the one that had the stage before. */
   #resetTools(): void {

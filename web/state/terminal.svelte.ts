@@ -127,7 +127,6 @@ export class Terminal extends LineInput {
   }
 
   // --- Lines
-  // -------------------------------------------------------------------------------------------------------
 
   #handleLine(line: string): void {
     const job = this.#foreground;

@@ -164,7 +164,6 @@ export class ClusterHost implements Cluster {
   }
 
   // --- Operations
-  // ----------------------------------------------------------------------------------------------
 
   async act(command: ClusterCommand): Promise<void> {
     this.#requireOpen();
@@ -227,7 +226,6 @@ export class ClusterHost implements Cluster {
   }
 
   // --- Start
-  // ---------------------------------------------------------------------------------------------------
 
   /**
    * Starts the cluster. For a stored cluster, it also reports how many entries and members were read from
@@ -294,7 +292,6 @@ export class ClusterHost implements Cluster {
   }
 
   // --- Clock, links, frames
-  // ------------------------------------------------------------------------------------
 
   readonly #onVisibility = (): void => {
     if (document.hidden) this.#changeClock(this.#clock.pause("hidden"), "pauseClock", "hidden");

@@ -236,7 +236,6 @@ export class Hunt {
   }
 
   // --- One quorum
-  // ----------------------------------------------------------------------------------------------
 
   /**
    * The members that are disconnected while one quorum must converge; null when members were added or

@@ -91,7 +91,6 @@ function exhausted(stepsMax: number): { kind: "unknown"; why: string } {
 }
 
 // --- Parts
-// -----------------------------------------------------------------------------------------------------
 
 /**
  * Splits a history into sets of operations that share keys, directly or through others. Each set is in order
@@ -153,8 +152,7 @@ function mergeOrders<Operation extends TimedOperation>(
   return merged;
 }
 
-// --- The shortest violating prefix ---
-// ---------------------------------------------------------------------------
+// --- The shortest violating prefix
 
 /**
  * Every prefix of a linearizable history is linearizable, so a binary search finds the first response that
@@ -186,7 +184,6 @@ function firstViolation<State, Operation extends TimedOperation>(
 }
 
 // --- The search
-// ------------------------------------------------------------------------------------------------
 
 interface Budget {
   stepsLeft: number;

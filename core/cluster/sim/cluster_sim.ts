@@ -195,7 +195,6 @@ export class ClusterSim {
   }
 
   // --- Time
-  // ----------------------------------------------------------------------------------------------------
 
   /** Handles the next event. False when no event is planned. */
   step(): boolean {
@@ -237,7 +236,6 @@ export class ClusterSim {
   }
 
   // --- Actions
-  // -------------------------------------------------------------------------------------------------
 
   /** The number of the next request. */
   get nextRequestId(): number {
@@ -431,7 +429,6 @@ export class ClusterSim {
   }
 
   // --- Internals
-  // -----------------------------------------------------------------------------------------------
 
   #setForced(forced: readonly MemberId[]): void {
     this.#forced = forced;

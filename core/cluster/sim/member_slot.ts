@@ -234,7 +234,6 @@ export class MemberSlot {
   }
 
   // --- Starts and stops: each method returns why it changes nothing, or null when it was done
-  // --------------------
 
   /** Starts the member from its disk. The state becomes "refused" when the disk must not be used. */
   start(): void {
@@ -418,7 +417,6 @@ export class MemberSlot {
   }
 
   // --- Its disk
-  // ------------------------------------------------------------------------------------------------
 
   /** Sets how long each write takes. */
   slowDisk(delayMs: number): void {
@@ -483,7 +481,6 @@ export class MemberSlot {
   }
 
   // --- Events
-  // --------------------------------------------------------------------------------------------------
 
   /** @returns whether the member handled the event. */
   take(event: SimEvent): boolean {

@@ -148,7 +148,6 @@ export class WatchAndLeaseClients implements SimObserver, TurnTaker {
   }
 
   // --- Watchers
-  // ------------------------------------------------------------------------------------------------
 
   #openStream(watching: Watching): void {
     if (watching.requestId !== null) return;
@@ -241,7 +240,6 @@ export class WatchAndLeaseClients implements SimObserver, TurnTaker {
   }
 
   // --- Lessees
-  // -------------------------------------------------------------------------------------------------
 
   #stepLessee(lessee: Lessee): void {
     if (lessee.asked) return;
@@ -303,7 +301,6 @@ export class WatchAndLeaseClients implements SimObserver, TurnTaker {
   }
 
   // --- Shared
-  // --------------------------------------------------------------------------------------------------
 
   #compact(): void {
     const revision = this.#state.newestRevision - this.#prng.below(REVISIONS_LEFT_MAX);

@@ -14,7 +14,6 @@ export interface PrintOptions {
 }
 
 // --- json
-// ----------------------------------------------------------------------------------------------------------
 
 /** A response's header. Zeros are left out, as protobuf's JSON tags require. */
 export function headerJson(header: WireHeader): { readonly [name: string]: GoJson | undefined } {
@@ -84,7 +83,6 @@ export function memberJson(member: MemberInfo): GoJson {
 }
 
 // --- fields
-// --------------------------------------------------------------------------------------------------------
 
 export function field(name: string, value: string | number | bigint | boolean): string {
   return `"${name}" : ${typeof value === "string" ? quoted(value) : value}`;
@@ -139,7 +137,6 @@ export function leaseNumber(lease: LeaseId): bigint {
 }
 
 // --- simple
-// --------------------------------------------------------------------------------------------------------
 
 export function kvPlain(kv: KeyValue, { hex, valueOnly }: PrintOptions): string[] {
   const value = shownBytes(kv.value, hex);

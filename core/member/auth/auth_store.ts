@@ -153,7 +153,6 @@ export class AuthStore {
   }
 
   // --- Permission checks
-  // ---------------------------------------------------------------------------------------
 
   /** The error if this user may not read the whole range, or null. */
   refusalOfRead(info: AuthInfo, key: Uint8Array, rangeEnd: Uint8Array): EtcdError | null {
@@ -205,7 +204,6 @@ export class AuthStore {
   }
 
   // --- Applying requests
-  // ---------------------------------------------------------------------------------------
 
   /** @param index of the entry; it becomes part of a token. */
   apply(request: AuthRequest, info: AuthInfo, index: number): AuthAnswer {

@@ -50,7 +50,6 @@ export class ForwardedRequests {
   }
 
   // --- Sent to the leader
-  // --------------------------------------------------------------------------------------
 
   /** Adds a request that waits for a leader; `send` records where it went. */
   add(requestId: number): void {
@@ -97,7 +96,6 @@ export class ForwardedRequests {
   }
 
   // --- Received from other members
-  // -----------------------------------------------------------------------------
 
   /** Numbers a received request; null when the same one waits here already, or when too many do. */
   receive({ from, to, startId, requestNumber }: PeerRoute): number | null {

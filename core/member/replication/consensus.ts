@@ -259,7 +259,6 @@ export class Consensus {
     (this.receivedTicksAgo(peer) ?? Infinity) / this.#options.timing.electionTicks;
 
   // --- Inputs
-  // --------------------------------------------------------------------------------------------------
 
   tick(): void {
     this.#state.tick += 1;
@@ -387,7 +386,6 @@ export class Consensus {
   }
 
   // --- Processing a Ready
-  // --------------------------------------------------------------------------------------
 
   /**
    * Writes the Ready's data. Its messages and entries are released now if nothing must be written, or else
@@ -514,7 +512,6 @@ export class Consensus {
   }
 
   // --- Snapshots
-  // -----------------------------------------------------------------------------------------------
 
   /**
    * Takes a step towards replacing the log up to `index` by a snapshot, which has no compacted history.
@@ -587,7 +584,6 @@ export class Consensus {
   }
 
   // --- Peers and settings
-  // --------------------------------------------------------------------------------------
 
   #emitPeers(): void {
     const listed = this.#machine.members.list();

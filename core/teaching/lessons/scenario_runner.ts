@@ -212,7 +212,6 @@ export class ScenarioRunner {
   }
 
   // --- Verbs
-  // ---------------------------------------------------------------------------------------------------
 
   #act(name: string, args: Arguments, cluster: ScriptCluster): string {
     const actions = readActions(name, args, cluster);
@@ -248,7 +247,6 @@ export class ScenarioRunner {
   }
 
   // --- Time
-  // ----------------------------------------------------------------------------------------------------
 
   *#advanceTime(args: Arguments, cluster: ScriptCluster): Waits<string> {
     const forMs = args.namedDuration("for", 0);

@@ -31,7 +31,6 @@ import { mutateBytes, type Mutator } from "../mutate_bytes.ts";
 import { type Target } from "../target.ts";
 
 // --- A disk as one input: for each file | name length:1 | name | length:4 | bytes |
-// ------------------------------
 
 function packImage(image: DiskImage): Uint8Array {
   return concatBytes([...image].flatMap(([file, bytes]) => {
@@ -149,7 +148,6 @@ function recoverTwice(packed: Uint8Array): boolean {
 }
 
 // --- States
-// ------------------------------------------------------------------------------------------------------
 
 function someMachine(): StateMachine {
   const machine = new StateMachine();

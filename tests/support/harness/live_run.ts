@@ -43,7 +43,7 @@ export class LiveRun implements ScriptRun {
     this.#isClosed = true;
   }
 
-  // --- Events ---
+  // --- Events
 
   /** Time also passes without reports. */
   readonly #onAnimationFrame = (): void => {
@@ -96,7 +96,7 @@ export class LiveRun implements ScriptRun {
     return refusals;
   }
 
-  // --- Actions ---
+  // --- Actions
 
   act(action: OperatorAction): string | null {
     this.#await(this.#execute(action).catch((error: Error) => void this.#refusals.push(error.message)));

@@ -91,7 +91,6 @@ export class LessonSession implements StageOwner {
   }
 
   // --- Steps
-  // ---------------------------------------------------------------------------------------------------
 
   /** Acquires the stage until `signal` is aborted. The clusters of an earlier visit return to it. */
   enter(signal: AbortSignal): void {
@@ -181,7 +180,6 @@ export class LessonSession implements StageOwner {
   }
 
   // --- Goals
-  // ---------------------------------------------------------------------------------------------------
 
   /** The step's buttons are hidden until the reader asks for its hint. */
   get awaitsHint(): boolean {
@@ -277,7 +275,6 @@ export class LessonSession implements StageOwner {
   }
 
   // --- The reader's own actions
-  // --------------------------------------------------------------------------------
 
   /** Reports an action on a board or on another page. */
   reportPageAction(words: readonly string[]): void {

@@ -189,7 +189,7 @@ export class Operator {
     return demandMember(this.#session.newest, name).id;
   }
 
-  // --- Replacing the cluster, and undo ---
+  // --- Replacing the cluster, and undo
 
   /**
    * @param disks initial contents of the new members' disks, from a restored snapshot. Left out: empty disks.
@@ -251,7 +251,7 @@ export class Operator {
     this.#undoStack = [...known, { kind, lane, atMs, before: this.#actionsNow() }].slice(-UNDO_COUNT_MAX);
   }
 
-  // --- Internals ---
+  // --- Internals
 
   /** The clock of a simulated run is slightly ahead of its members. */
   get #nowMs(): number {

@@ -124,7 +124,6 @@ export class TimeMachine implements Cluster {
   }
 
   // --- Time
-  // ----------------------------------------------------------------------------------------------------
 
   /**
    * Puts a moment of the past on the stage. Rejects with a plain sentence when that moment is not available.
@@ -345,7 +344,6 @@ export class TimeMachine implements Cluster {
   }
 
   // --- Actions
-  // ---------------------------------------------------------------------------------------------------
 
   async act(command: ClusterCommand): Promise<void> {
     await this.#branchIfSimulatorOnly(command);

@@ -157,7 +157,6 @@ export class TimeTravel {
   }
 
   // --- Moving
-  // --------------------------------------------------------------------------------------------------
 
   seek(ms: number): void {
     this.#session.touched();
@@ -206,7 +205,6 @@ export class TimeTravel {
   }
 
   // --- Sharing
-  // -------------------------------------------------------------------------------------------------
 
   /**
    * Copies a link to this exact moment: with the run up to it if that is short enough, otherwise with the
@@ -267,7 +265,7 @@ export class TimeTravel {
     return fileOf(run);
   }
 
-  // --- Internals ---
+  // --- Internals
 
   #entered(lane: Lane): void {
     let line = this.#lines.get(lane);

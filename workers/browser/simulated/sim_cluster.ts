@@ -223,7 +223,6 @@ export class SimCluster implements Cluster {
   }
 
   // --- Operations
-  // ----------------------------------------------------------------------------------------------
 
   async act(command: ClusterCommand): Promise<void> {
     validateDelay(command);
@@ -338,7 +337,6 @@ export class SimCluster implements Cluster {
   }
 
   // --- Time
-  // ----------------------------------------------------------------------------------------------------
 
   readonly #onAnimationFrame = (): void => {
     if (this.#isClosed) return;
@@ -390,7 +388,6 @@ export class SimCluster implements Cluster {
   }
 
   // --- Frames
-  // --------------------------------------------------------------------------------------------------
 
   #onResponse(requestId: number, response: ClientResponse, last: boolean): void {
     if (this.#openCalls.delete(requestId)) {
@@ -433,7 +430,6 @@ export class SimCluster implements Cluster {
   }
 
   // --- Internals
-  // -----------------------------------------------------------------------------------------------
 
   #do(action: ClusterAction): void {
     if (this.#run.violation !== null) {

@@ -241,7 +241,6 @@ function clientHeadersOf({ headers }: http.IncomingMessage): ClientHeaders {
 }
 
 // --- Bodies in
-// -------------------------------------------------------------------------------------------------
 
 interface ValueListener {
   onValue(read: JsonRead, isFirst: boolean): void;

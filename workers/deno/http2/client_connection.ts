@@ -170,7 +170,6 @@ export class ClientStream extends Http2Stream {
   }
 
   // --- For the connection
-  // ------------------------------------------------------------------------------------
 
   takeHeaders(headers: ReadonlyMap<string, string>, endStream: boolean): void {
     if (this.over) return;

@@ -67,7 +67,6 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   }
 
   // --- What the sides do differently
-  // -------------------------------------------------------------------------
 
   protected abstract onHeaders(
     streamId: number,
@@ -88,7 +87,6 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   }
 
   // --- What a stream needs of its connection
-  // -----------------------------------------------------------------
 
   write(frames: Http2Frame | Uint8Array): void {
     if (this.closed) return;
@@ -118,7 +116,6 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   }
 
   // --- What arrives
-  // ------------------------------------------------------------------------------------------
 
   /** Whether frames wait for the next turn. */
   protected get isBehind(): boolean {
@@ -309,7 +306,6 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   }
 
   // --- What leaves
-  // -------------------------------------------------------------------------------------------
 
   /** Sends the initial SETTINGS and WINDOW_UPDATE frames. */
   protected sendInitialSettings(settings: readonly (readonly [id: number, value: number])[]): void {

@@ -224,7 +224,6 @@ export class ServerStream extends Http2Stream {
   }
 
   // --- For the connection
-  // ------------------------------------------------------------------------------------
 
   open(listener: StreamListener, endStream: boolean): void {
     this.#listener = listener;

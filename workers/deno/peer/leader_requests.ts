@@ -40,7 +40,7 @@ export function isForMember(pathname: string): boolean {
   return [LEASES, LEASES_INTERNAL, HASH_KV, DOWNGRADE].includes(pathname) || PROMOTE.test(pathname);
 }
 
-// --- Serving requests from etcd members ---
+// --- Serving requests from etcd members
 
 /** Serves a peer request through the local member. Never rejects. */
 export async function answerForLeader(
@@ -136,7 +136,7 @@ function json(text: string): LeaderAnswer {
   return { status: 200, contentType: JSON_TYPE, body: utf8(text) };
 }
 
-// --- Sending requests to an etcd leader ---
+// --- Sending requests to an etcd leader
 
 /** After this timeout the request is aborted. It may be retried, possibly on a new leader. */
 const RESPONSE_MS_MAX = 5_000;

@@ -245,7 +245,6 @@ export class PeerLink {
   }
 
   // --- The peer's stream
-  // ------------------------------------------------------------------------------------------
 
   #dial(): void {
     if (this.#closed) return;
@@ -335,7 +334,7 @@ export class PeerLink {
     this.#redialTimer = setTimeout(() => this.#dial(), waitMs);
   }
 
-  // --- Single requests ------------------------------------------------------------------------------------
+  // --- Single requests
 
   #postMessage(frame: Uint8Array): void {
     // While the peer is unreachable, only the dialling tests whether it is back. The peer dials this member,

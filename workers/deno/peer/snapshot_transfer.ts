@@ -30,7 +30,6 @@ export interface Body {
 }
 
 // --- Sending
-// ---------------------------------------------------------------------------------------------------
 
 export async function bodyForFlotilla(message: Message & { readonly snapshot: Snapshot }): Promise<Body> {
   const data = await dataOf(message.snapshot);
@@ -113,7 +112,6 @@ function* inLargeChunks(source: ByteSource): Generator<Uint8Array> {
 }
 
 // --- Receiving
-// -------------------------------------------------------------------------------------------------
 
 /**
  * Reads the body and passes the decoded message, or an error, to `onDone`. That is not called if the sender

@@ -84,7 +84,6 @@ export class V2KeyStore {
   }
 
   // --- Reading
-  // -----------------------------------------------------------------------------------------------
 
   /** @throws V2Error */
   async get(
@@ -132,7 +131,6 @@ export class V2KeyStore {
   }
 
   // --- Changing
-  // ----------------------------------------------------------------------------------------------
 
   /** @throws V2Error */
   put(put: V2Put): Promise<V2KeyAnswer> {
@@ -246,7 +244,6 @@ export class V2KeyStore {
   }
 
   // --- The v3 store
-  // ------------------------------------------------------------------------------------------
 
   #read(request: RangeRequest): RangeResponse {
     const answer = this.#member.read(request);

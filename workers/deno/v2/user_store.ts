@@ -72,7 +72,6 @@ export class V2UserStore {
   }
 
   // --- Users
-  // -------------------------------------------------------------------------------------------------
 
   userNames(): string[] {
     return this.#namesIn("users");
@@ -119,7 +118,6 @@ export class V2UserStore {
   }
 
   // --- Roles
-  // -------------------------------------------------------------------------------------------------
 
   roleNames(): string[] {
     return [ROOT, ...this.#namesIn("roles")].sort();
@@ -158,7 +156,6 @@ export class V2UserStore {
   }
 
   // --- The member's store
-  // ------------------------------------------------------------------------------------
 
   #find(name: string): { readonly value: string; readonly revision: number } | null {
     const [found] = this.#range({ key: keyOf(name) });

@@ -103,7 +103,6 @@ function missing(message: string): never {
 }
 
 // --- JSON from outside
-// -----------------------------------------------------------------------------------------
 
 type Fields = Readonly<Record<string, unknown>>;
 

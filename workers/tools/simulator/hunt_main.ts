@@ -30,7 +30,6 @@ async function main(command: HuntCommand): Promise<number> {
 }
 
 // --- Hunting
-// ---------------------------------------------------------------------------------------------------
 
 interface HuntOutcome {
   /** In the order of their seeds. */
@@ -102,7 +101,6 @@ function planOf({ broken }: HuntCommand, seed: number) {
 }
 
 // --- A finding
-// -------------------------------------------------------------------------------------------------
 
 /** Shrinks a finding, prints it, and saves the small run in place of the long one. */
 async function reportFinding(found: HuntResult, command: HuntCommand): Promise<void> {

@@ -56,7 +56,6 @@ function countOf(used: number, budget: Budget): number {
 }
 
 // --- What may happen
-// -------------------------------------------------------------------------------------------
 
 /** All possible actions, in a fixed order. */
 export function enabledActions(
@@ -97,7 +96,6 @@ function budgetOf({ input, stays }: Action): Budget | null {
 }
 
 // --- The state after it
-// ----------------------------------------------------------------------------------------
 
 /** @param counts whether this invariant counts. */
 export function successorOf(
@@ -176,7 +174,6 @@ function ascending(a: number, b: number): number {
 }
 
 // --- Symmetry
-// --------------------------------------------------------------------------------------------------
 
 /** The smallest of the states that renaming the members gives, and that renaming. */
 export function canonical(

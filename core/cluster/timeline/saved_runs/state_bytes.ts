@@ -173,7 +173,6 @@ export function savedStateFromBytes(bytes: Uint8Array, open: OpenPlan): SavedSta
 }
 
 // --- Events
-// ------------------------------------------------------------------------------------------------------
 
 function packEvent(event: SavedEvent): PackedEvent {
   if (event.kind !== "frame") return event;
@@ -189,7 +188,6 @@ function unpackEvent(event: PackedEvent): SavedEvent {
 }
 
 // --- Members
-// -----------------------------------------------------------------------------------------------------
 
 function packSlot({ member, disk, seed: _, requests: __, shelf: ___, ...facts }: Slot): PackedSlot {
   const packed = packDisk(disk);
@@ -289,7 +287,6 @@ function replayed(
 }
 
 // --- Disks
-// -------------------------------------------------------------------------------------------------------
 
 function packDisk(disk: SimDiskState): PackedDisk {
   const before = logOn(disk);
@@ -333,7 +330,6 @@ function unpackDisk(
 }
 
 // --- What the writer and the reader both have
-// ---------------------------------------------------------------------
 
 const HEADER_CONTEXT: SharedContext = { words: WORDS, entries: [] };
 

@@ -146,7 +146,6 @@ export class Classroom {
   }
 
   // --- Phones
-  // ----------------------------------------------------------------------------------------------------
 
   /** Registers a phone that joins or reconnects. */
   connect(phone: Phone): void {
@@ -198,7 +197,6 @@ export class Classroom {
   }
 
   // --- The teacher
-  // -----------------------------------------------------------------------------------------------
 
   /** Starts all clusters from the same state. Null returns to the lobby. */
   start(round: ClassRound | null): void {
@@ -262,7 +260,6 @@ export class Classroom {
   }
 
   // --- Time
-  // ------------------------------------------------------------------------------------------------------
 
   /** Advances the classroom by `ms` of real time. */
   advance(ms: number): void {

@@ -105,7 +105,7 @@ export function* replaced(): ConditionMonitor {
   }
 }
 
-// --- Configuration changes under the Raft paper's rules ---
+// --- Configuration changes under the Raft paper's rules
 
 export const twoMajorities = when(({ cluster }) => {
   const members = cluster?.members ?? [];

@@ -27,7 +27,6 @@ import {
 import type { ClientResult } from "#core/member/io.ts";
 
 // --- Histories that are correct by construction
-// ------------------------------------------------------------------
 
 /** The operations of a client, in a form that the generator and the second checker share. */
 type Operation =
@@ -222,7 +221,6 @@ function toKvOperation(recorded: RecordedOperation, requestId: number): KvOperat
 }
 
 // --- The second checker
-// ------------------------------------------------------------------------------------------
 
 /** A pair in the second checker; revisions of unknown writes stay unknown until an answer contains them. */
 interface InferredPair {
@@ -301,7 +299,6 @@ function assertValidOrder(recorded: readonly RecordedOperation[], order: readonl
 }
 
 // --- Tests
-// --------------------------------------------------------------------------------------------------------
 
 Deno.test("the checker agrees with a brute-force search on 6000 small histories", () => {
   const counts = { linearizable: 0, violation: 0 };

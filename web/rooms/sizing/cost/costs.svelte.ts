@@ -71,7 +71,6 @@ export class Costs {
   }
 
   // --- settings
-  // ----------------------------------------------------------------------------------------------------
 
   set(change: Partial<CostSettings>): void {
     this.settings = { ...this.settings, ...change };
@@ -81,7 +80,6 @@ export class Costs {
   }
 
   // --- derived values
-  // ----------------------------------------------------------------------------------------------
 
   readonly #links = $derived.by(() => linksOf(this.settings));
   readonly #yearsName = $derived.by(() => yearsNameOf(this.settings));
@@ -126,7 +124,6 @@ export class Costs {
   );
 
   // --- measuring
-  // ---------------------------------------------------------------------------------------------------
 
   /** Measures what is missing. When nothing is missing, everything is measured again with the next seed. */
   async measure(): Promise<void> {
