@@ -35,7 +35,7 @@ import type { ConsensusListener } from "./consensus_listener.ts";
 import { DiskWrites, type DiskWritesState } from "./disk_writes.ts";
 import { BufferedProposals } from "./buffered_proposals.ts";
 import { LogRetention } from "./log_retention.ts";
-import { trimByBytes, trimByCount } from "./log_trimming.ts";
+import { LogTrimmer } from "./log_trimmer.ts";
 import { Proposals, type ProposalsState, type WaitingProposal } from "./proposals.ts";
 import { raftOptionsOf } from "./raft_settings.ts";
 import { Snapshots, type SnapshotsState } from "./snapshots.ts";
@@ -110,6 +110,7 @@ export class Consensus {
   #writes: DiskWrites;
   #snapshots: Snapshots;
   #retention = new LogRetention();
+  readonly #trimmer: LogTrimmer;
   #machine: StateMachine;
   #state = STATE.first();
   /** The time since the start, if the host reports it. */
@@ -137,6 +138,7 @@ export class Consensus {
       snapshotSentAtTick: [],
     });
     this.#removal = new MemberRemoval(options.timing);
+    this.#trimmer = new LogTrimmer(options, this.#silentElections);
     this.#buffered = new BufferedProposals(2 * options.timing.electionTicks);
     this.#machine = from.machine ?? firstState(options.bootstrap);
     this.#prng = new Prng(options.seed);
@@ -263,7 +265,7 @@ export class Consensus {
   tick(): void {
     this.#state.tick += 1;
     if (!this.#state.recovering) this.#raft.tick();
-    trimByBytes(this.#raft, this.#machine.applied, this.#silentElections, this.#options);
+    this.#trimmer.trimByBytes(this.#raft, this.#machine.applied, this.#writes.written.bytes);
     for (const peer of this.#snapshots.takeLost(this.#state.tick)) this.#raft.reportSnapshot(peer, false);
     if (this.#removal.isDue(this.#state.tick)) this.#outbox.push({ kind: "removed" });
     // A leader needs no query, because its heartbeats ask already.
@@ -475,7 +477,7 @@ export class Consensus {
     const index = this.#machine.applied;
     this.#raft.applied(index);
     this.#outbox.trace({ kind: "applied", index, revision: this.#machine.kv.revision });
-    trimByCount(this.#raft, appliedBefore, index, this.#options);
+    this.#trimmer.trimByCount(this.#raft, appliedBefore, index);
     if (this.#options.snapshotsWaitForDisk && this.#writes.savesSnapshot) return;
     this.#snapshots.takeIfDue(this.#machine, this.#raft);
   }

@@ -6,6 +6,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { type Message, message } from "#core/member/raft/message.ts";
 import { LogRetention } from "#core/member/replication/log_retention.ts";
+import { LogTrimmer } from "#core/member/replication/log_trimmer.ts";
 import type { RaftStatus } from "#core/member/raft/status.ts";
 import { A, B, C, ManualMember, memberOptions } from "./manual_member.ts";
 
@@ -126,4 +127,18 @@ Deno.test("a follower that returns after the log was trimmed needs only one snap
 
   const sent = leader.sentTo(C).filter(({ kind }) => kind !== "heartbeat");
   assert.deepEqual(sent.map((each) => [each.kind, each.index]), [["append", index]]);
+});
+
+Deno.test("the log is measured again only when enough has been written to exceed its limit", () => {
+  const trimmer = new LogTrimmer(memberOptions(1, SMALL_MEMORY), () => 0), scans = new Set<number>();
+
+  for (const writtenBytes of [0, 1, 700, 701, 702]) {
+    const entries = () => {
+      scans.add(writtenBytes);
+      return [{ index: 1, data: new Uint8Array(300) }];
+    };
+    trimmer.trimByBytes({ firstIndex: 1, lastIndex: 1, entries }, 1, writtenBytes);
+  }
+
+  assert.deepEqual([...scans], [0, 701]);
 });

@@ -1,0 +1,55 @@
+// Drops applied entries from memory between two snapshots on disk. The usual 100,000 would take a quarter of a
+// member's memory, and large values would be held twice. Only for members with `sendsPresentState`.
+
+import type { LogIndex } from "../../base/ids.ts";
+import type { MemberOptions } from "../options.ts";
+import type { Raft } from "../raft/raft.ts";
+import type { Entry } from "../raft/types.ts";
+import { isConnected, type Leader } from "./log_retention.ts";
+
+/** `trimByCount` acts once per this many applied entries. */
+const TRIM_EVERY_ENTRIES = 1_000;
+
+export class LogTrimmer {
+  readonly #options: MemberOptions;
+  readonly #silentElections: Leader["silentElections"];
+  /** The log fits until more than this has been written. This only saves scans, so it is not captured. */
+  #fitsUntilWrittenBytes = -1;
+
+  constructor(options: MemberOptions, silentElections: Leader["silentElections"]) {
+    this.#options = options;
+    this.#silentElections = silentElections;
+  }
+
+  /** Keeps `catchUpEntries`, and on a leader all that a peer lacks. */
+  trimByCount(raft: Raft, appliedBefore: LogIndex, applied: LogIndex): void {
+    const isDue = Math.floor(applied / TRIM_EVERY_ENTRIES) > Math.floor(appliedBefore / TRIM_EVERY_ENTRIES);
+    if (!isDue || !this.#options.sendsPresentState) return;
+    const matches = Array.from(raft.status().progress.values(), ({ match }) => match);
+    raft.compact(Math.min(applied - this.#options.catchUpEntries, ...matches));
+  }
+
+  /**
+   * Keeps `catchUpBytes`, and on a leader all that a connected peer lacks. A peer that is down gets a
+   * snapshot when it returns, because waiting for it could exhaust the leader's memory.
+   *
+   * @param writtenBytes the size of all disk writes since the start.
+   */
+  trimByBytes(raft: Raft, applied: LogIndex, writtenBytes: number): void {
+    const { catchUpBytes, catchUpEntries } = this.#options;
+    if (catchUpBytes === undefined || writtenBytes <= this.#fitsUntilWrittenBytes) return;
+    const first = Math.max(raft.firstIndex, applied - catchUpEntries - TRIM_EVERY_ENTRIES);
+    this.#fitsUntilWrittenBytes = writtenBytes + catchUpBytes - sizeOf(raft.entries(first, raft.lastIndex));
+    let bytes = 0;
+    const excess = raft.entries(first, applied).findLast(({ data }) => (bytes += data.length) > catchUpBytes);
+    if (excess === undefined) return;
+    const matches = [...raft.status().progress]
+      .filter(([peer, progress]) => isConnected(progress, this.#silentElections(peer)))
+      .map(([, { match }]) => match);
+    raft.compact(Math.min(excess.index, ...matches));
+  }
+}
+
+function sizeOf(entries: readonly Entry[]): number {
+  return entries.reduce((sum, { data }) => sum + data.length, 0);
+}
