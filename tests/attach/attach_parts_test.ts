@@ -471,3 +471,25 @@ Deno.test("the added member is the one that the response names, whoever else has
 
   assert.equal(readAddedId({ header: {}, member: members[1], members }), "8211f1d0f64f3269");
 });
+
+Deno.test("a member that refuses this user is not reported as down, nor its cluster as leaderless", () => {
+  const member = { id: "a", name: "infra1", peerUrls: [], clientUrls: [], isLearner: false };
+  const nodesWith = (error) =>
+    nodesOf([member], [{
+      endpoint: "http://1",
+      status: { header: { memberId: "a" } },
+      error,
+      answers: error === null,
+    }]);
+  for (const message of ["user name is empty", "permission denied", "authentication failed"]) {
+    const observer = new EventObserver();
+    observer.take({ nodes: nodesWith(null), leader: { id: "a", term: 2 } }, 0);
+
+    for (const error of [{ kind: "refused", message }, { kind: "silent", why: "unreachable" }, null]) {
+      observer.take({ nodes: nodesWith(error), leader: null }, 1);
+    }
+
+    const kinds = observer.entries.slice(2).map(({ what }) => what.kind);
+    assert.deepEqual(kinds, ["needsLogin", "leaderUnknown", "silent", "back", "noLeader"]);
+  }
+});

@@ -87,6 +87,10 @@ liveViewTest(
       await page.getByLabel("Password").fill(password);
       await page.getByRole("button", { name: "Log in" }).click();
     };
+    const events = page.getByRole("log", { name: "What happened" });
+    await events.getByText("The leader is unknown.").waitFor();
+    assert.doesNotMatch(await events.innerText(), /stopped responding/);
+    await events.getByText("infra2 requires a login.").waitFor();
     await logIn("Log in to read from this cluster.", "wrong");
     await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
     await page.getByText("All 2 members respond.").waitFor();

@@ -30,6 +30,7 @@ $effect.pre(() => {
   untrack(() => cluster.show(newest));
 });
 
+let stageWidth = $state(0);
 const form = $derived(page.phone ? "phone" : page.narrow ? "tablet" : "desktop");
 const answering = $derived(frame.members.filter(({ view }) => view !== null));
 const withoutEntries = $derived(answering.find(({ report }) => report?.log !== null)?.name ?? null);
@@ -48,11 +49,11 @@ const text = $derived(words.text.log);
 
 <main class="region">
   <div class="centre region">
-    <div class="ring region relative">
+    <div class="ring region relative" bind:clientWidth={stageWidth}>
       <Stage {form}>
         {#snippet children(layout)}<LinkRates {layout} />{#if frame.reported?.actions && !page.phone}<ToolStrip />{/if}{/snippet}
       </Stage>
-      <AttachWords />
+      <AttachWords {stageWidth} />
     </div>
     <div class="log region relative" style:--members={frame.members.length}>
       <LogMatrix compact={page.phone} />

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The status text beside the stage: advice, a one-sentence summary, the legend and connection errors.
 import { arcPath } from "../../geometry/angles.ts";
+import { WORDS_LEFT, wordsWidth } from "../../geometry/ring_layout.ts";
 import { stalledMembers } from "./advice/availability.ts";
 import { labelsOf } from "./advice/situation.ts";
 import { getAttachment } from "./attachment.svelte.ts";
@@ -12,6 +13,7 @@ import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "./words.svelte.ts";
 import CodeText from "../../kit/CodeText.svelte";
 
+let { stageWidth }: { stageWidth: number } = $props();
 const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text);
@@ -93,7 +95,8 @@ const anyTraced = $derived(traced.includes(true));
 const anyUntraced = $derived(traced.includes(false));
 </script>
 
-<div class="words vstack gap-8 items-left overflows">
+<div class="words vstack gap-8 items-left overflows" style:left="{WORDS_LEFT}px"
+  style:--width="{wordsWidth(stageWidth)}px">
   {#each duties as advice, at (at)}
     <div class="duty full-width on-panel" role="alert" data-duty={advice.kind}>
       <p class="cap phrases text-xl size-lg bold">{text.duties.head(advice)}</p>
@@ -160,9 +163,8 @@ const anyUntraced = $derived(traced.includes(false));
 <style>
 .words {
   position: absolute;
-  left: 28px;
   top: 26px;
-  width: 264px;
+  width: var(--width);
   max-height: calc(100% - 40px);
 }
 .duty {

@@ -89,9 +89,7 @@ function causeOf(node: AttachedNode, attachment: Attachment, text: AttachStrings
   if (process?.running === false) {
     return text.local.states[status!.wiped.includes(process.name) ? "wiped" : "stopped"];
   }
-  return attachment.loginProblem !== null && attachment.of(node)?.error?.kind === "refused"
-    ? text.login.role
-    : null;
+  return node.state === "needsLogin" ? text.roles.needsLogin : null;
 }
 
 /** The cause replaces "no response" and the count of seconds. */
@@ -115,7 +113,8 @@ function reportOf(
   const status = watch?.status ?? null;
   const applied = status?.applied ?? status?.index ?? 0;
   const secondsSince = (ms: number | null = null) => Math.max(0, Math.floor((nowMs - (ms ?? nowMs)) / 1000));
-  const { state } = node;
+  // The stage draws both as a question mark.
+  const state = node.state === "needsLogin" ? "silent" : node.state;
   if (state === "answers" && status !== null) {
     const release = watch!.release ? text.release(watch!.release) : `etcd ${status.version}`;
     const isTraced = watch!.trace?.glance != null;
@@ -141,7 +140,7 @@ function reportOf(
 const LEADER = "leader" as MemberId;
 
 function eventOf({ number, atMs, what }: EventEntry): readonly ClusterEvent[] {
-  if (what.kind !== "leads" && what.kind !== "noLeader") {
+  if (what.kind !== "leads" && what.kind !== "noLeader" && what.kind !== "leaderUnknown") {
     return [{ number, atMs, member: null, event: { kind: "operator", verb: what.kind, names: [] } }];
   }
   const [role, term] = what.kind === "leads" ? ["leader", what.term] as const : ["follower", 0] as const;

@@ -4,6 +4,7 @@
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { type Endpoint, hostOf, readEndpoint } from "./endpoints.ts";
 import type { NoResponse, Refused } from "./gateway.ts";
+import { isAccessDenied } from "./login.ts";
 import type { HexId, ListedMember, Status } from "./responses.ts";
 
 /** The state of an endpoint, as a plain value. */
@@ -19,6 +20,8 @@ export type NodeState =
   | "answers"
   /** It does not answer requests: down, or only out of reach. */
   | "silent"
+  /** It runs, but shows its status only after a login. */
+  | "needsLogin"
   /** The first request is under way. */
   | "asking"
   /** On the list, at an address that the visitor did not name. */
@@ -38,6 +41,11 @@ export interface AttachedNode {
   /** The client URL that the member advertises, when it is not polled. */
   readonly offered: Endpoint | null;
   readonly state: NodeState;
+}
+
+/** Whether the page has no evidence that the member works, and none that it does not. */
+export function isHealthUnknown({ state }: Pick<AttachedNode, "state">): boolean {
+  return state === "notAsked" || state === "asking" || state === "needsLogin";
 }
 
 /** The largest number of nodes that fit on the ring. */
@@ -94,7 +102,9 @@ function shortened(id: HexId): string {
 }
 
 function stateOf({ answers, error }: EndpointReading): NodeState {
-  return answers ? "answers" : error === null ? "asking" : "silent";
+  if (answers) return "answers";
+  if (error === null) return "asking";
+  return isAccessDenied(error) ? "needsLogin" : "silent";
 }
 
 /** infra2 before infra10; those without a name last. */

@@ -75,6 +75,11 @@ export function needsLogin({ message }: Refused): boolean {
   return /user name is empty|authentication failed/.test(message);
 }
 
+/** Whether a member has responded, but not to this user. */
+export function isAccessDenied(error: Refused | NoResponse): boolean {
+  return loginProblemOf([error], null) !== null;
+}
+
 export type LoginProblem = "missing" | "wrong" | "notRoot";
 
 /** @param statusErrors of the requests for the members' status, which etcd 3.5 answers only for root. */

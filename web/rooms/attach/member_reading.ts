@@ -10,6 +10,7 @@ export type AttachedRole =
   | "candidate"
   | "preCandidate"
   | "silent"
+  | "needsLogin"
   | "asking"
   | "notAsked"
   | "unstarted";

@@ -9,6 +9,9 @@ export type ObservedEvent =
   | { readonly kind: "attached"; readonly members: number }
   | { readonly kind: "leads"; readonly name: string; readonly term: number }
   | { readonly kind: "noLeader" }
+  /** No member reports its status. The cluster may still have a leader. */
+  | { readonly kind: "leaderUnknown" }
+  | { readonly kind: "needsLogin"; readonly name: string }
   | { readonly kind: "silent"; readonly name: string }
   | { readonly kind: "back"; readonly name: string }
   | { readonly kind: "added"; readonly name: string; readonly isLearner: boolean }
@@ -52,12 +55,11 @@ export class EventObserver {
    */
   take(reading: Reading, nowMs: number): void {
     if (this.#last === null) {
-      if (!reading.nodes.some(({ state }) => state === "answers")) return;
+      if (!hasStatus(reading)) return;
       this.#add(nowMs, { kind: "attached", members: reading.nodes.filter(({ id }) => id !== null).length });
     }
-    const before = this.#last ?? { nodes: reading.nodes, leader: null };
-    this.#addMemberEvents(before.nodes, reading.nodes, nowMs);
-    this.#addLeaderEvent(this.#last === null ? undefined : before.leader, reading, nowMs);
+    this.#addMemberEvents((this.#last ?? reading).nodes, reading.nodes, nowMs);
+    this.#addLeaderEvent(this.#last, reading, nowMs);
     this.#last = reading;
   }
 
@@ -66,9 +68,11 @@ export class EventObserver {
     if (this.#last !== null) this.#add(atMs, what);
   }
 
-  #addLeaderEvent(before: Leadership | null | undefined, { leader, nodes }: Reading, nowMs: number): void {
-    if (before !== undefined && before?.id === leader?.id && before?.term === leader?.term) return;
-    if (leader === null) this.#add(nowMs, { kind: "noLeader" });
+  #addLeaderEvent(before: Reading | null, after: Reading, nowMs: number): void {
+    const { leader, nodes } = after;
+    const isSameLeader = before?.leader?.id === leader?.id && before?.leader?.term === leader?.term;
+    if (before !== null && isSameLeader && hasStatus(before) === hasStatus(after)) return;
+    if (leader === null) this.#add(nowMs, { kind: hasStatus(after) ? "noLeader" : "leaderUnknown" });
     else this.#add(nowMs, { kind: "leads", name: nameOf(nodes, leader.id), term: leader.term });
   }
 
@@ -90,7 +94,10 @@ export class EventObserver {
         this.#add(nowMs, { kind: "started", name });
       }
       if (old.isLearner && !node.isLearner) this.#add(nowMs, { kind: "promoted", name });
-      if (old.state === "answers" && node.state === "silent") this.#add(nowMs, { kind: "silent", name });
+      if (old.state === node.state) continue;
+      const didRespond = old.state === "answers" || old.state === "needsLogin";
+      if (node.state === "needsLogin") this.#add(nowMs, { kind: "needsLogin", name });
+      if (didRespond && node.state === "silent") this.#add(nowMs, { kind: "silent", name });
       if (old.state === "silent" && node.state === "answers") this.#add(nowMs, { kind: "back", name });
     }
     for (const { name } of known.values()) this.#add(nowMs, { kind: "removed", name });
@@ -99,6 +106,10 @@ export class EventObserver {
   #add(atMs: number, what: ObservedEvent): void {
     this.#entries = [...this.#entries, { number: this.#nextNumber++, atMs, what }].slice(-EVENT_COUNT_MAX);
   }
+}
+
+function hasStatus({ nodes }: Reading): boolean {
+  return nodes.some(({ state }) => state === "answers");
 }
 
 export function nameOf(nodes: readonly AttachedNode[], id: HexId): string {

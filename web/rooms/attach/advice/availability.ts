@@ -1,5 +1,6 @@
 // What to do about members that are down, cut off or not receiving entries.
 
+import { isHealthUnknown } from "../attached_nodes.ts";
 import type { HexId } from "../responses.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
 import { type Advice, stepsToReach } from "./steps.ts";
@@ -60,7 +61,7 @@ export function availabilityAdvice(
   const duties: Advice[] = [];
   const silent = members.filter(({ state }) => state === "silent");
   if (silent.length > 0) {
-    const unasked = absent.filter(({ state }) => state === "notAsked" || state === "asking");
+    const unasked = absent.filter(isHealthUnknown);
     const spare = silent.every(({ isLearner }) => isLearner)
       ? null
       : working.length + unasked.length - quorum;

@@ -2,6 +2,7 @@
 // cluster.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { isHealthUnknown } from "../attached_nodes.ts";
 import type { HexId } from "../responses.ts";
 import type { Findings } from "./corruption.ts";
 import { compare } from "./data_hashes.ts";
@@ -54,7 +55,7 @@ export function mayStop(id: HexId, situation: Situation, findings: Findings): St
     };
   }
   const rest = absent.filter((one) => one.id !== id);
-  const notAsked = rest.filter(({ state }) => state === "notAsked" || state === "asking");
+  const notAsked = rest.filter(isHealthUnknown);
   if (others.length + notAsked.length >= needed) return { kind: "unknown", names: labelsOf(notAsked) };
   return {
     kind: "no",

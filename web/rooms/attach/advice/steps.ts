@@ -70,7 +70,7 @@ export function stepsToReach(members: Situation["absent"]): readonly Step[] {
     const urls = members.flatMap(({ peerUrls }) => peerUrls);
     return [{ kind: "checkPeers", names: labelsOf(members), urls, command: null }];
   }
-  return ([["bringBack", ["silent"]], ["askToo", ["notAsked", "asking"]]] as const).flatMap(
+  return ([["bringBack", ["silent"]], ["askToo", ["notAsked", "asking", "needsLogin"]]] as const).flatMap(
     ([kind, states]) => {
       const names = labelsOf(members.filter(({ state }) => states.some((one) => one === state)));
       return names.length === 0 ? [] : [{ kind, names, command: null }];
