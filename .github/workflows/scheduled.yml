@@ -26,4 +26,13 @@ jobs:
           persist-credentials: false
       - run: chown -R root . "$HOME"
       - run: .ci/install
+      - if: matrix.task == 'test soak'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - if: matrix.task == 'test soak'
+        name: Install the Kubernetes control plane
+        run: |
+          micromamba create -y -p /opt/kubernetes -c conda-forge kubernetes-server=1.34
+          echo /opt/kubernetes/bin >> "$GITHUB_PATH"
       - run: npx -y deno@2.9.6 task ${{ matrix.task }}
