@@ -188,6 +188,34 @@ Deno.test("a large file disappears at once, and its contents soon after", async 
   });
 });
 
+for (const backup of ["a hard link", "a copy in progress", "the target of a symbolic link"] as const) {
+  Deno.test(`removing a snapshot or a segment leaves ${backup} whole`, async () => {
+    for (const folder of ["snap", "wal"]) {
+      await withDirectory(async (root) => {
+        const { disk } = opened(openFileDisk({ dataDir: root, walDir: null }));
+        const file = `${folder}/large`, path = `${root}/member/${file}`, bytes = new Uint8Array(20_000_000);
+        await written(disk, 1, [{ kind: "append", file, offsetBytes: 0, bytes }]);
+        if (backup === "a hard link") Deno.linkSync(path, `${root}/backup`);
+        if (backup === "the target of a symbolic link") {
+          Deno.renameSync(path, `${root}/backup`);
+          Deno.symlinkSync(`${root}/backup`, path);
+        }
+        using reader = backup === "a copy in progress" ? Deno.openSync(path) : null;
+
+        await written(disk, 2, [{ kind: "remove", file }]);
+        const entries = () => [...Deno.readDirSync(`${root}/member/${folder}`)];
+        await eventually(
+          "the removal",
+          async () => !entries().some(({ name }) => /large/.test(name)) || null,
+        );
+        disk.close();
+
+        assert.equal((reader?.statSync() ?? Deno.statSync(`${root}/backup`)).size, bytes.length);
+      });
+    }
+  });
+}
+
 Deno.test("unfinished replacements and removals left by a crash are removed, and files of other programs stay", async () => {
   await withDirectory((root) => {
     opened(openFileDisk({ dataDir: root, walDir: null })).disk.close();

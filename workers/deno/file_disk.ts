@@ -41,8 +41,6 @@ const REMOVED_SUFFIX = ".removed.tmp";
  * Other temporary files belong to other programs.
  */
 const OWN_TEMPORARY = /^[0-9a-f]{16}-[0-9a-f]{16}\.(?:wal|snap)(?:\.removed)?\.tmp$/;
-/** A removed file is truncated by this much per step. */
-const RELEASED_BYTES = 8 * 1024 * 1024;
 /** Recovery reads segments in chunks of this size. */
 const PIECE_BYTES = 256 * 1024;
 
@@ -241,7 +239,10 @@ export class FileDisk implements Disk {
     }
   }
 
-  /** Removes the file's name at once, and its contents in the background. */
+  /**
+   * Renames the file at once, and unlinks it in the background, because freeing a large file takes a while.
+   * It is never truncated: a backup may have linked it, or may still be reading it.
+   */
   async #remove(name: string): Promise<void> {
     const path = this.#path(name), removed = path + REMOVED_SUFFIX;
     try {
@@ -251,7 +252,7 @@ export class FileDisk implements Disk {
     }
     await syncDirectory(this.#directory(name));
     // Left over after a crash, it is removed when the disk is opened.
-    removeInSteps(removed).catch(() => {});
+    Deno.remove(removed).catch(() => {});
   }
 
   async #replace(name: string, bytes: Uint8Array): Promise<void> {
@@ -283,21 +284,6 @@ export class FileDisk implements Disk {
     assert(/^[^/]+$/.test(base) && !base.endsWith(TEMPORARY_SUFFIX), `not a file name: ${name}`);
     return `${this.#directory(name)}/${base}`;
   }
-}
-
-/**
- * Shrinks a file in steps before removing it. Freeing a large file at once takes about 100 ms and blocks all
- * other syncs on the file system, including the WAL's.
- */
-async function removeInSteps(path: string): Promise<void> {
-  const file = await openWithRetry(path, { write: true });
-  try {
-    const { size } = await file.stat();
-    for (let left = size - RELEASED_BYTES; left > 0; left -= RELEASED_BYTES) await file.truncate(left);
-  } finally {
-    file.close();
-  }
-  await Deno.remove(path);
 }
 
 function folderOf(name: string): keyof Folders {
