@@ -40,7 +40,6 @@ const idOf = (name = "") => `$(etcdctl member list | grep ', ${name}, ' | cut -d
 // earlier ACCEPT would hide it.
 const rule = (change: "-I" | "-D", source: string, where: string) =>
   `iptables ${change} INPUT -s ${source} -j DROP   # on ${where}`;
-const oneWay = (change: "-I" | "-D") => (a = "", b = "") => rule(change, a, b);
 const bothWays = (change: "-I" | "-D") => (a = "", b = "") =>
   rule(change, a, `${b}, and the reverse on ${a}`);
 
@@ -193,9 +192,10 @@ const ROWS = {
   alignTimers: {},
   spreadTimers: {},
   cut: { hint: "iptables … DROP", command: bothWays("-I") },
-  "cut one way": { hint: "iptables … DROP", command: oneWay("-I") },
+  /** No packet filter does this: a one-way rule also drops TCP's acknowledgements, so both directions stall. */
+  "cut one way": {},
   mend: { hint: "iptables -D …", command: bothWays("-D") },
-  "mend one way": { hint: "iptables -D …", command: oneWay("-D") },
+  "mend one way": {},
   partition: {
     hint: "iptables … DROP",
     command: () => rule("-I", "…", "each side, for every member of the other"),

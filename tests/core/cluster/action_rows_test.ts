@@ -43,7 +43,7 @@ Deno.test("a slow network card delays outgoing messages but not incoming ones", 
 });
 
 Deno.test("the command that heals a real network deletes the rule that was added, and nothing else", () => {
-  const pairs = [["cut", "mend"], ["cut one way", "mend one way"], ["partition", "heal"]] as const;
+  const pairs = [["cut", "mend"], ["partition", "heal"]] as const;
   const shellCommand = (verb: string) => equivalentCommand(verb, ["infra1", "infra2"]).split("#")[0]!;
 
   for (const [fault, repair] of pairs) {

@@ -108,7 +108,6 @@ export function groupActions(
     }),
     // A one-way partition: the group's outgoing messages are dropped.
     actionRow("hush", t.hushThem, "drop", {
-      equivalentCommand: cut,
       disabledReason: noOthersReason ??
         (links.every((state) => state === "cut" || state === "cutOut") ? t.off.unheard : null),
       commands: pairs

@@ -41,7 +41,6 @@ export const REPLAYED_STEPS: readonly string[] = [
   "moving-members/move",
   "moving-members/replace",
   "committed-gone/only",
-  "longest-outage/only",
   "no-leader/only",
   "guide/two",
   "guide/even",
