@@ -1,52 +1,78 @@
 // Broken Raft: sixteen rules of safety and three rules of progress. All members of a cluster lack one of
 // them, and the invariant that breaks in the run shows why the rule is needed.
 
-import { CORRECT_RULES, type RaftRules } from "../member/raft/rules.ts";
+import type { Term } from "../base/ids.ts";
+import {
+  CORRECT_RULES,
+  mustPersistBefore,
+  type RaftRules,
+  recordVote,
+  type Server,
+  stepDownOnHigherTerm,
+} from "../member/raft/rules.ts";
+
+/** Adopts a higher term without stepping down. */
+export function keepRole(server: Server, term: Term): void {
+  if (term <= server.term) return;
+  server.term = term;
+  server.vote = null;
+}
+
+/** Votes are tallied by member, so a repeated reply is credited to a member that has not replied yet. */
+export const countEveryReply: RaftRules["recordVote"] = (votes, voterId, voteGranted, voters) => {
+  const credited = votes.has(voterId) ? voters.find((id) => !votes.has(id)) : voterId;
+  recordVote(votes, credited ?? voterId, voteGranted);
+};
 
 /** By group and key, in the order of their numbers: the decisions that replace the rule. */
 const WITHOUT = {
   votes: {
-    oneVotePerTerm: { voteIsFree: () => true },
-    voteOnDiskFirst: { voteWaitsForDisk: () => false },
-    candidateNotBehind: { mayHaveVote: () => true },
-    lastTermBeforeLength: { compareLogs: (a, b) => a.index - b.index },
-    // Count a repeated response as the vote of a member that has not responded yet.
-    oneVotePerMember: {
-      ballotOf: (voter, counted, voters) =>
-        counted.has(voter) ? voters.find((id) => !counted.has(id)) ?? voter : voter,
+    oneVotePerTerm: { canVoteFor: () => true },
+    voteOnDiskFirst: { mustPersistBefore: (kind) => kind === "appendReply" },
+    candidateNotBehind: { isUpToDate: () => true },
+    lastTermBeforeLength: { isUpToDate: (candidateLast, ownLast) => candidateLast.index >= ownLast.index },
+    oneVotePerMember: { recordVote: countEveryReply },
+    moreThanHalf: {
+      quorumOf: (voterCount) => Math.ceil(voterCount / 2),
+      readQuorumOf: (voterCount) => Math.ceil(voterCount / 2),
     },
-    moreThanHalf: { quorumOf: (voterCount) => Math.ceil(voterCount / 2) },
   },
   terms: {
-    higherTermEndsLeadership: { higherTermEnds: (role) => role !== "leader" },
+    higherTermEndsLeadership: {
+      stepDownOnHigherTerm: (server, term, leaderId) =>
+        server.role === "leader" ? keepRole(server, term) : stepDownOnHigherTerm(server, term, leaderId),
+    },
     // In the paper, a voter only checks that its vote is free, and the members of this run do the same. etcd
     // also checks whether the voter already has a leader, which would hide the forgotten vote most of the
     // time.
     stepDownKeepsVote: {
-      forgetsVote: () => true,
-      voteIsFree: (vote, candidate) => vote === null || vote === candidate,
+      clearsVotedFor: () => true,
+      canVoteFor: (vote, candidate) => vote === null || vote === candidate,
     },
   },
   log: {
     // Accept any previous entry. Only a gap is refused.
-    appendNamesPrevious: { fitsBehind: (_named, any) => any },
-    cutOnlyWhereTermsDiffer: { keptCount: () => 0 },
-    countOnlyOwnTerm: { mayCount: () => true },
+    appendNamesPrevious: { prevLogMatches: (log, { prevLogIndex }) => log.termAt(prevLogIndex) !== null },
+    cutOnlyWhereTermsDiffer: { entriesToAppend: (_log, { entries }) => entries },
+    countOnlyOwnTerm: { canCommitByCounting: () => true },
     commitWhatWasCompared: {
-      commitUpTo: (leaderCommit, _comparedLast, ownLast) => Math.min(leaderCommit, ownLast),
+      followerCommitIndex: (leaderCommit, _lastNewIndex, lastLogIndex) =>
+        Math.min(leaderCommit, lastLogIndex),
     },
   },
   disk: {
-    onDiskBeforeAcknowledged: { acknowledgementWaitsForDisk: () => false },
-    snapshotBeforeCut: { cutWaitsForSnapshot: () => false },
+    onDiskBeforeAcknowledged: {
+      mustPersistBefore: (kind) => kind !== "appendReply" && mustPersistBefore(kind),
+    },
+    snapshotBeforeCut: { canDiscardLog: () => true },
   },
-  clients: { readAsksQuorum: { readAsksQuorum: () => false } },
-  members: { oneChangeAtATime: { mayChangeMembers: () => true } },
+  clients: { readAsksQuorum: { mustConfirmLeadership: () => false } },
+  members: { oneChangeAtATime: { canChangeMembership: () => true } },
   // Without these no invariant breaks, but the cluster can stop making progress.
   progress: {
-    randomTimeouts: { electionDeadline: (electionTicks) => electionTicks },
-    askBeforeTerm: { asksBeforeTerm: () => false },
-    onlyPresentLeaderHoldsOff: { holdsElectionOff: () => true },
+    randomTimeouts: { randomizedElectionTimeout: (electionTicks) => electionTicks },
+    askBeforeTerm: { firstCampaignPhase: () => "election" },
+    onlyPresentLeaderHoldsOff: { resetsElectionTimer: () => true },
   },
 } satisfies Readonly<Record<string, Readonly<Record<string, Partial<RaftRules>>>>>;
 

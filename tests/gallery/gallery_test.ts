@@ -12,6 +12,8 @@ import { type ProgressRuleKey, scriptProgress } from "./progress.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
 import { GLYPHS } from "#web/rooms/gallery/glyphs.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
+import * as raftRules from "#core/member/raft/rules.ts";
 import { RULE_FACTS } from "#web/rooms/gallery/rule_facts.ts";
 import { galleryEn } from "#web/rooms/gallery/en.ts";
 import { galleryZh } from "#web/rooms/gallery/zh.ts";
@@ -101,14 +103,14 @@ Deno.test("a link to a run without a rule opens that run, and an unknown rule is
   assert.equal((await readRunQuery(foreign)).kind, "broken");
 });
 
-Deno.test("every rule has texts in both languages, a drawing, and a line of code that is in the core", async () => {
-  const read = async (path: string) =>
-    (await Deno.readTextFile(new URL(`../../${path}`, import.meta.url))).replace(/\s+/g, " ");
-  const kept = await read("core/member/raft/rules.ts");
-  const out = await read("core/cluster/broken_rules.ts");
-  for (const { key } of BROKEN_RULES) {
-    assert(kept.includes(RULE_FACTS[key].kept), `${key}: ${RULE_FACTS[key].kept}`);
-    assert(out.includes(RULE_FACTS[key].out), `${key}: ${RULE_FACTS[key].out}`);
+Deno.test("every rule has texts in both languages, a drawing, and a line of code that is in the core", () => {
+  const functions: Record<string, unknown> = { ...raftRules, majorityOf };
+  // Compiled functions keep neither their layout nor redundant parentheses.
+  const bare = (code: unknown) => String(code).replace(/\breturn\b|[\s;()]/g, "");
+  for (const { key, without } of BROKEN_RULES) {
+    const { name, kept, out } = RULE_FACTS[key];
+    assert(bare(functions[name]).endsWith(`{${bare(kept)}}`), `${key}: ${kept}`);
+    assert(bare(Object.values(without)[0]).includes(bare(out)), `${key}: ${out}`);
     assert(GLYPHS[key].length > 0);
     for (const { rules } of [galleryEn, galleryZh]) {
       assert.equal(rules[key].options.length, 3);

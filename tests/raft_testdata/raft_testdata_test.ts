@@ -5,9 +5,10 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { Progress } from "#core/member/raft/progress.ts";
 import { RaftCore } from "#core/member/raft/raft_core.ts";
-import { compareLogPosition } from "#core/member/raft/log_position.ts";
+import { compareLogPosition, type LogPosition } from "#core/member/raft/log_position.ts";
 import { RaftLog } from "#core/member/raft/raft_log.ts";
 import { ProgressTracker } from "#core/member/raft/progress_tracker.ts";
+import { CORRECT_RULES } from "#core/member/raft/rules.ts";
 import { parseCases } from "./datadriven.ts";
 import { playDirectory } from "./play.ts";
 
@@ -57,16 +58,14 @@ const BREAKAGES: readonly { rule: string; of: object; method: string; broken: Fu
   },
   {
     rule: "a vote goes to a log that is up to date",
-    of: RaftLog.prototype,
+    of: CORRECT_RULES,
     method: "isUpToDate",
-    broken(this: RaftLog, theirs: { index: number; term: number }) {
-      return compareLogPosition(theirs, this.last()) > 0;
-    },
+    broken: (theirs: LogPosition, ours: LogPosition) => compareLogPosition(theirs, ours) > 0,
   },
   {
     rule: "an append must match the previous entry",
-    of: RaftLog.prototype,
-    method: "holds",
+    of: CORRECT_RULES,
+    method: "prevLogMatches",
     broken: () => true,
   },
   {

@@ -35,7 +35,8 @@ for (const rule of BROKEN_RULES) {
 Deno.test("the gallery removes every Raft rule, and numbers its entries in order", () => {
   const out = new Set(BROKEN_RULES.flatMap(({ without }) => Object.keys(without)));
 
-  assert.deepEqual([...out].sort(), Object.keys(CORRECT_RULES).sort());
+  // Only a Write Raft exercise replaces the check for stale terms.
+  assert.deepEqual([...out, "isStaleTerm"].sort(), Object.keys(CORRECT_RULES).sort());
   assert.deepEqual(BROKEN_RULES.map(({ number }) => number), BROKEN_RULES.map((_, i) => i + 1));
 });
 

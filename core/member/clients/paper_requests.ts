@@ -68,7 +68,7 @@ function changeVoters(
   if (changes.length === 0) return refusal("these are the voters already");
   const open = commit < lastIndex ? raft.entries(commit + 1, lastIndex) : [];
   const lastChange = open.findLast(({ kind }) => kind !== "normal")?.index ?? 0;
-  if (isJoint(config) || !(options.raft?.rules ?? CORRECT_RULES).mayChangeMembers(lastChange, commit)) {
+  if (isJoint(config) || !(options.raft?.rules ?? CORRECT_RULES).canChangeMembership(lastChange, commit)) {
     return refusal("the change before is not committed yet");
   }
   // Another member's log may hold a change of an earlier leader. An entry of this term rules that out.

@@ -6,43 +6,56 @@ import type { LogIndex, MemberId } from "../../base/ids.ts";
 import { normalizeConfig } from "./membership.ts";
 import type { Message } from "./message.ts";
 import type { RaftCore } from "./raft_core.ts";
+import type { AppendEntries } from "./rules.ts";
 import type { Snapshot } from "./types.ts";
 
-export function handleAppend(core: RaftCore, append: Message): void {
-  const previous = { index: append.index, term: append.logTerm };
-  if (previous.index < core.log.commit) {
-    // A late append: everything up to the commit index matches already.
-    acknowledge(core, append.from, core.log.commit);
-    return;
-  }
-  if (core.appendReceived(previous, append.entries)) {
-    // The follower's log may continue beyond this append, with entries that the leader does not have. Neither
-    // commit nor acknowledge those. (Paper figure 2, AppendEntries 5)
-    const lastCovered = previous.index + append.entries.length;
-    core.commitTo(core.rules.commitUpTo(append.commit, lastCovered, core.log.lastIndex));
-    acknowledge(core, append.from, lastCovered);
-    return;
-  }
-  const hint = core.log.findConflictByTerm(Math.min(previous.index, core.log.lastIndex), previous.term);
+/** The receiver of AppendEntries, steps 2 to 5. `stepMessage` has done step 1, the term check. (§5.3) */
+export function handleAppendEntries(core: RaftCore, request: Message): void {
+  const { log, rules } = core;
+  const { from: leaderId, index: prevLogIndex, logTerm: prevLogTerm, entries, commit: leaderCommit } =
+    request;
+  const append = { prevLogIndex, prevLogTerm, entries };
+  // A late request: everything up to the commit index matches already.
+  if (prevLogIndex < log.commit) return acknowledge(core, leaderId, log.commit);
+
+  // 2. Check that the logs agree up to the new entries.
+  if (!rules.prevLogMatches(log, append)) return rejectAppend(core, leaderId, append);
+  // 3 and 4. Delete a conflicting tail, and append what is new.
+  core.truncateAndAppend(rules.entriesToAppend(log, append));
+  // 5. Follow the leader's commit index.
+  const lastNewIndex = prevLogIndex + entries.length;
+  core.commitTo(rules.followerCommitIndex(leaderCommit, lastNewIndex, log.lastIndex));
+  acknowledge(core, leaderId, lastNewIndex);
+}
+
+/** Replies false, with a hint that lets the leader skip a whole term of conflicting entries. (§5.3) */
+function rejectAppend(
+  core: RaftCore,
+  leaderId: MemberId,
+  { prevLogIndex, prevLogTerm }: AppendEntries,
+): void {
+  const hint = core.log.findConflictByTerm(Math.min(prevLogIndex, core.log.lastIndex), prevLogTerm);
   core.send({
     kind: "appendReply",
-    to: append.from,
-    index: previous.index,
+    to: leaderId,
+    index: prevLogIndex,
     reject: true,
     rejectHint: hint.index,
     logTerm: hint.term,
   });
 }
 
+/** The paper's empty AppendEntries. As in etcd, it carries a commit index but no log position. (§5.2) */
 export function handleHeartbeat(core: RaftCore, heartbeat: Message): void {
   // The leader never sends a commit index beyond what it knows to match here.
-  core.commitTo(core.rules.commitUpTo(heartbeat.commit, heartbeat.commit, core.log.lastIndex));
+  core.commitTo(core.rules.followerCommitIndex(heartbeat.commit, heartbeat.commit, core.log.lastIndex));
   const reply = core.draft("heartbeatReply", heartbeat.from);
   reply.context = heartbeat.context;
   core.post(reply);
 }
 
-export function handleSnapshot(core: RaftCore, message: Message): void {
+/** The receiver of InstallSnapshot. (§7, Figure 13) */
+export function handleInstallSnapshot(core: RaftCore, message: Message): void {
   if (message.snapshot === null) {
     core.refuse("snapshot", "the message carries none");
     return;
@@ -51,7 +64,7 @@ export function handleSnapshot(core: RaftCore, message: Message): void {
   acknowledge(core, message.from, core.log.commit);
 }
 
-/** This log equals the leader's up to `index`. */
+/** Replies true: this log equals the leader's up to `index`. */
 function acknowledge(core: RaftCore, leader: MemberId, index: LogIndex): void {
   const reply = core.draft("appendReply", leader);
   reply.index = index;

@@ -4,14 +4,15 @@ import type { MemberId } from "../../base/ids.ts";
 import { campaign } from "./election.ts";
 import type { Message } from "./message.ts";
 import type { RaftCore } from "./raft_core.ts";
-import { handleAppend, handleHeartbeat, handleSnapshot } from "./append_entries.ts";
+import { handleAppendEntries, handleHeartbeat, handleInstallSnapshot } from "./append_entries.ts";
 import { broadcastAppend } from "./replication.ts";
 
+/** A candidate counts replies, and gives up when it hears from a leader of its term. (§5.2) */
 export function stepCandidate(core: RaftCore, message: Message): void {
   switch (message.kind) {
     case "append":
       core.becomeFollower(message.term, message.from);
-      handleAppend(core, message);
+      handleAppendEntries(core, message);
       return;
     case "heartbeat":
       core.becomeFollower(message.term, message.from);
@@ -19,7 +20,7 @@ export function stepCandidate(core: RaftCore, message: Message): void {
       return;
     case "snapshot":
       core.becomeFollower(message.term, message.from);
-      handleSnapshot(core, message);
+      handleInstallSnapshot(core, message);
       return;
     case "voteReply":
     case "preVoteReply":
@@ -34,7 +35,7 @@ export function stepCandidate(core: RaftCore, message: Message): void {
   }
 }
 
-/** Counts one answer and acts on the result. Answers to another kind of campaign do not count. */
+/** Counts one reply. A majority of votes makes a leader; a majority of pre-votes, a candidate. (§5.2) */
 export function countVote(
   core: RaftCore,
   vote: { readonly from: MemberId; readonly granted: boolean; readonly pre: boolean },

@@ -58,15 +58,15 @@ export function isHeldOffByLease(core: RaftCore, request: Message): boolean {
 }
 
 /**
- * Answers a vote request. Learners vote as well: a promoted learner may not have applied its promotion yet,
- * and its vote may be the one that is missing.
+ * The receiver of RequestVote, step 2. `stepMessage` has done step 1, the term check. (§5.2, §5.4.1)
+ * Learners vote too: one may have been promoted without knowing it yet.
  */
-export function castVote(core: RaftCore, request: Message): void {
+export function handleRequestVote(core: RaftCore, request: Message): void {
   const pre = request.kind === "preVote";
   const candidate = { index: request.index, term: request.logTerm };
-  const mayVote = core.rules.voteIsFree(core.vote, request.from, core.leader) ||
+  const mayVote = core.rules.canVoteFor(core.vote, request.from, core.leader) ||
     (pre && request.term > core.term); // does not commit this member to anything
-  const upToDate = core.log.isUpToDate(candidate);
+  const upToDate = core.rules.isUpToDate(candidate, core.log.last());
   const granted = mayVote && upToDate;
   const reason = granted
     ? "log is up to date"

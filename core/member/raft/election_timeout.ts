@@ -21,5 +21,5 @@ export function drawElectionTimeout(
   slowWriteTicks: number,
 ): number {
   const spread = slowWriteTicks > 0 ? prng.below(SLOW_WRITE_SPREAD * slowWriteTicks) : 0;
-  return rules.electionDeadline(electionTicks, prng.below(electionTicks)) + spread;
+  return rules.randomizedElectionTimeout(electionTicks, prng.below(electionTicks)) + spread;
 }

@@ -4,13 +4,14 @@
 import { startCampaign } from "./election.ts";
 import type { Message } from "./message.ts";
 import type { RaftCore } from "./raft_core.ts";
-import { handleAppend, handleHeartbeat, handleSnapshot } from "./append_entries.ts";
+import { handleAppendEntries, handleHeartbeat, handleInstallSnapshot } from "./append_entries.ts";
 
+/** A follower answers its leader, and forwards clients' requests to it. (§5.2) */
 export function stepFollower(core: RaftCore, message: Message): void {
   switch (message.kind) {
     case "append":
       followLeader(core, message);
-      handleAppend(core, message);
+      handleAppendEntries(core, message);
       return;
     case "heartbeat":
       followLeader(core, message);
@@ -18,7 +19,7 @@ export function stepFollower(core: RaftCore, message: Message): void {
       return;
     case "snapshot":
       followLeader(core, message);
-      handleSnapshot(core, message);
+      handleInstallSnapshot(core, message);
       return;
     case "propose":
     case "readIndex":
@@ -42,7 +43,7 @@ export function stepFollower(core: RaftCore, message: Message): void {
 
 /** Only the leader of the present term resets the election timer. Messages of older terms do not get here. */
 function followLeader(core: RaftCore, message: Message): void {
-  if (core.rules.holdsElectionOff(message.term, core.term)) core.electionElapsed = 0;
+  if (core.rules.resetsElectionTimer(message.term, core.term)) core.electionElapsed = 0;
   core.leader = message.from;
 }
 

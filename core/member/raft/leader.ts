@@ -17,6 +17,7 @@ import {
 } from "./replication.ts";
 import type { ConfChange } from "./types.ts";
 
+/** A leader handles clients' requests and its followers' replies. (§5.3) */
 export function stepLeader(core: RaftCore, message: Message): void {
   switch (message.kind) {
     case "propose": {
@@ -120,7 +121,7 @@ export function proposeAsLeader(core: RaftCore, proposals: readonly Proposal[]):
  * Configuration changes happen one at a time: the next one must wait until the last is applied. (Thesis §4.1)
  */
 function rejectionReason(core: RaftCore, change: ConfChange, pendingConfIndex: number): string | null {
-  if (!core.rules.mayChangeMembers(pendingConfIndex, core.log.applied)) {
+  if (!core.rules.canChangeMembership(pendingConfIndex, core.log.applied)) {
     return `a change at or below ${pendingConfIndex} may not be applied yet, applied is ${core.log.applied}`;
   }
   if (isJoint(core.config) && !leavesJoint(change)) return "the joint configuration must be left first";
@@ -274,7 +275,7 @@ function releasePostponedReads(core: RaftCore): void {
 }
 
 function beginRead(core: RaftCore, request: ReadIndexRequest): void {
-  if (core.options.readOnly === "leaseBased" || !core.rules.readAsksQuorum()) {
+  if (!core.rules.mustConfirmLeadership(core.options.readOnly)) {
     grantRead(core, request, core.log.commit);
     return;
   }
@@ -285,7 +286,7 @@ function beginRead(core: RaftCore, request: ReadIndexRequest): void {
 }
 
 function grantConfirmedReads(core: RaftCore): void {
-  for (const grant of core.reads.takeConfirmed(core.config, core.rules.readQuorumOf ?? core.rules.quorumOf)) {
+  for (const grant of core.reads.takeConfirmed(core.config, core.rules.readQuorumOf)) {
     grantRead(core, grant, grant.index);
   }
 }

@@ -54,6 +54,19 @@ export interface Message {
   readonly context: Uint8Array;
 }
 
+export function isReply(kind: MessageKind): boolean {
+  switch (kind) {
+    case "appendReply":
+    case "heartbeatReply":
+    case "voteReply":
+    case "preVoteReply":
+    case "readIndexReply":
+      return true;
+    default:
+      return false;
+  }
+}
+
 /** A message in which all other fields are zero. */
 export function message(
   fields: Partial<Message> & Pick<Message, "kind" | "from" | "to" | "term">,

@@ -89,8 +89,7 @@ export class ProgressTracker {
 
   /** Only the first answer of a voter counts. */
   recordVote(id: MemberId, granted: boolean): void {
-    const name = this.#rules.ballotOf(id, this.votes, this.config.voters);
-    if (!this.votes.has(name)) this.votes.set(name, granted);
+    this.#rules.recordVote(this.votes, id, granted, this.config.voters);
   }
 
   /** In a joint configuration, `needed` is the votes so far and the fewest that are still missing. */

@@ -13,7 +13,6 @@ import { Batch } from "../../base/batch.ts";
 import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
 import type { ConfChangeCodec, Proposal } from "./conf_change_codec.ts";
 import { drawElectionTimeout } from "./election_timeout.ts";
-import type { LogPosition } from "./log_position.ts";
 import { type Draft, draftOf, type Message, type MessageKind, messageOf } from "./message.ts";
 import type { RaftOptions } from "./options.ts";
 import { RaftLog } from "./raft_log.ts";
@@ -120,13 +119,7 @@ export class RaftCore {
   // ── roles
   // ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-  /** Follows a newer term, whatever role this member had. (Paper §5.1) */
-  enterTerm(term: Term, leader: MemberId | null): void {
-    if (this.rules.higherTermEnds(this.role, this.term, term)) return this.becomeFollower(term, leader);
-    this.term = term;
-    this.vote = null;
-  }
-
+  /** Follows `leader`, or waits for one, in this term or a later one. (§5.1) */
   becomeFollower(term: Term, leader: MemberId | null): void {
     if (term < this.term) violated(`term falls from ${this.term} to ${term}`);
     this.#reset(term);
@@ -140,6 +133,7 @@ export class RaftCore {
     this.#setRole("preCandidate", null);
   }
 
+  /** Starts a new term, votes for itself and resets the election timer. (§5.2) */
   becomeCandidate(): void {
     assert(this.role !== "leader", "a leader does not campaign");
     this.#reset(this.term + 1);
@@ -178,7 +172,7 @@ export class RaftCore {
 
   #reset(term: Term): void {
     // The vote belongs to the term: a member that forgot it within the term could vote twice. (Thesis §3.8)
-    if (this.rules.forgetsVote(this.term, term)) this.vote = null;
+    if (this.rules.clearsVotedFor(this.term, term)) this.vote = null;
     this.term = term;
     this.leader = null;
     this.electionElapsed = 0;
@@ -249,18 +243,17 @@ export class RaftCore {
     return true;
   }
 
-  /** Inserts a leader's entries; false when the log lacks `previous`. */
-  appendReceived(previous: LogPosition, entries: readonly Entry[]): boolean {
-    const effect = this.log.maybeAppend(previous, entries);
-    if (effect === null) return false;
-    if (effect === "nothingNew") return true;
+  /** Writes a leader's entries, deleting whatever the log holds from the first one's index on. (§5.3) */
+  truncateAndAppend(entries: readonly Entry[]): void {
+    if (entries.length === 0) return;
+    const effect = this.log.truncateAndAppend(entries);
     if (effect.overwrittenLast > 0) {
       this.emit({ kind: "overwritten", first: effect.first, last: effect.overwrittenLast });
     }
     this.emit({ kind: "appended", first: effect.first, last: effect.last, term: this.term });
-    return true;
   }
 
+  /** Raises commitIndex, which never falls. False when it is at `index` or beyond already. */
   commitTo(index: LogIndex): boolean {
     const moved = this.log.commitTo(index);
     if (moved) this.emit({ kind: "committed", index });
@@ -275,7 +268,7 @@ export class RaftCore {
   maybeCommit(): boolean {
     const index = this.tracker.quorumMatch();
     const term = this.log.termAt(index);
-    const moved = term !== null && this.rules.mayCount(term, this.term) && this.commitTo(index);
+    const moved = term !== null && this.rules.canCommitByCounting(term, this.term) && this.commitTo(index);
     if (moved) this.note("Commit");
     return moved;
   }
@@ -301,22 +294,8 @@ export class RaftCore {
   }
 
   #outboxFor(kind: MessageKind): Batch<Message> {
-    switch (kind) {
-      case "vote":
-      case "preVote":
-        return this.rules.voteWaitsForDisk("vote") ? this.voteRequests : this.messages;
-      case "voteReply":
-      case "preVoteReply":
-        // A promise is sent only when it is on disk. A member that forgot its vote could vote twice in one
-        // term, and one that forgot an entry could undo a commit. (Thesis §3.8)
-        return this.rules.voteWaitsForDisk("voteReply") ? this.replies : this.messages;
-      case "appendReply":
-        return this.rules.acknowledgementWaitsForDisk() ? this.replies : this.messages;
-      case "heartbeatReply":
-        return this.rules.heartbeatReplyWaitsForDisk?.() ? this.replies : this.messages;
-      default:
-        return this.messages;
-    }
+    if (!this.rules.mustPersistBefore(kind)) return this.messages;
+    return kind === "vote" || kind === "preVote" ? this.voteRequests : this.replies;
   }
 
   emit(event: RaftEvent): void {
@@ -389,7 +368,7 @@ export class RaftCore {
   static restore(options: RaftOptions, host: RaftHost, capture: RaftCoreCapture): RaftCore {
     const { log, tracker, reads, messages, voteRequests, replies, readStates, ...plain } = capture;
     const { committedBytesMax, inflightMessagesMax, rules } = options;
-    const core = new RaftCore(options, host, RaftLog.restore(log, committedBytesMax, rules));
+    const core = new RaftCore(options, host, RaftLog.restore(log, committedBytesMax));
     core.tracker = ProgressTracker.restore(inflightMessagesMax, tracker, rules);
     core.reads = ReadIndexQueue.restore(reads);
     core.onStep = options.onStep ?? null;

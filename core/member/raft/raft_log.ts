@@ -16,7 +16,6 @@
 import { violated } from "../../base/assert.ts";
 import type { LogIndex, Term } from "../../base/ids.ts";
 import type { LogPosition } from "./log_position.ts";
-import { CORRECT_RULES, type RaftRules } from "./rules.ts";
 import type { Entry, Snapshot } from "./types.ts";
 
 /** The result of `truncateAndAppend`: the entries that were added, and those that were removed. */
@@ -57,15 +56,9 @@ export class RaftLog {
   #batchesBytes = 0;
   #applyPaused = false;
   readonly #committedBytesMax: number;
-  readonly #rules: RaftRules;
 
   /** A log that was read from disk: `entries` follow `base`, and all of it is durable. */
-  constructor(
-    base: LogPosition,
-    entries: readonly Entry[],
-    committedBytesMax: number,
-    rules: RaftRules = CORRECT_RULES,
-  ) {
+  constructor(base: LogPosition, entries: readonly Entry[], committedBytesMax: number) {
     assertFollows(base, entries);
     this.#base = base;
     this.#entries = entries.slice();
@@ -75,7 +68,6 @@ export class RaftLog {
     this.#durable = base.index + entries.length;
     this.#nextUnwritten = this.#durable + 1;
     this.#committedBytesMax = committedBytesMax;
-    this.#rules = rules;
   }
 
   get commit(): LogIndex {
@@ -119,14 +111,6 @@ export class RaftLog {
   }
 
   /**
-   * True when a log that ends at `theirs` is at least as up to date as this one, so that its member may get
-   * the vote. (Paper §5.4.1)
-   */
-  isUpToDate(theirs: LogPosition): boolean {
-    return this.#rules.mayHaveVote(this.#rules.compareLogs(theirs, this.last()));
-  }
-
-  /**
    * Entries `from` to `to`, both included, but no more than fit in `bytesMax`. The first one is always
    * included.
    * @throws InvariantViolation when a part of the range is not in memory.
@@ -147,30 +131,6 @@ export class RaftLog {
       }
     }
     return this.#entries.slice(start, end);
-  }
-
-  /**
-   * Inserts a leader's entries after `previous`. Returns null, without a change, when this log lacks
-   * `previous`.
-   *
-   * Entries that are here already stay: a late or repeated append must not remove entries that a newer append
-   * has added. Only a conflict of terms removes the rest of the log. (Paper §5.3, figure 2)
-   */
-  maybeAppend(previous: LogPosition, entries: readonly Entry[]): AppendEffect | "nothingNew" | null {
-    const append = { previous, entries, termAt: this.#termAt };
-    const any = this.termAt(previous.index) !== null;
-    if (!this.#rules.fitsBehind(this.holds(previous), any, append)) return null;
-    const kept = this.#rules.keptCount(this.#findConflict(entries), append);
-    return kept === entries.length ? "nothingNew" : this.truncateAndAppend(entries.slice(kept));
-  }
-
-  readonly #termAt = (index: LogIndex): Term | null => this.termAt(index);
-
-  /** How many of `entries` are in the log already. */
-  #findConflict(entries: readonly Entry[]): number {
-    let count = 0;
-    while (count < entries.length && this.termAt(entries[count]!.index) === entries[count]!.term) count += 1;
-    return count;
   }
 
   /** Inserts `entries` at the index of the first one, and removes everything that was there and after it. */
@@ -377,12 +337,8 @@ export class RaftLog {
     };
   }
 
-  static restore(
-    capture: RaftLogCapture,
-    committedBytesMax: number,
-    rules: RaftRules = CORRECT_RULES,
-  ): RaftLog {
-    const log = new RaftLog(capture.base, capture.entries, committedBytesMax, rules);
+  static restore(capture: RaftLogCapture, committedBytesMax: number): RaftLog {
+    const log = new RaftLog(capture.base, capture.entries, committedBytesMax);
     log.#commit = capture.commit;
     log.#applied = capture.applied;
     log.#handed = capture.handed;

@@ -99,7 +99,7 @@ export class RaftNode {
   /** @throws InvariantViolation when the options or the recovered state contradict themselves. */
   constructor(options: RaftOptions, recovered: Recovered, host: RaftHost) {
     const { hardState, snapshot } = recovered;
-    const log = new RaftLog(snapshot, recovered.entries, options.committedBytesMax, options.rules);
+    const log = new RaftLog(snapshot, recovered.entries, options.committedBytesMax);
     if (hardState.commit > log.lastIndex) {
       violated(`recovered commit ${hardState.commit} is beyond the log's end ${log.lastIndex}`);
     }
@@ -130,7 +130,7 @@ export class RaftNode {
   // ── ticks and messages ─────
   // ───────────────────────────────────────────────────────────────────────────────
 
-  /** One tick of this member's clock passed. */
+  /** One tick of the clock. A follower or candidate whose election timeout elapses campaigns. (§5.2) */
   tick(): void {
     const core = this.#core;
     if (core.role === "leader") {
@@ -170,7 +170,7 @@ export class RaftNode {
    */
   campaign(): void {
     const { rules, options } = this.#core;
-    startCampaign(this.#core, rules.asksBeforeTerm(options.preVote) ? "preElection" : "election");
+    startCampaign(this.#core, rules.firstCampaignPhase(options.preVote));
   }
 
   /**

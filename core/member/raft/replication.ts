@@ -22,9 +22,9 @@ export function broadcastAppend(core: RaftCore): void {
 export function maybeSendAppend(core: RaftCore, to: MemberId, evenEmpty: boolean): boolean {
   const progress = core.tracker.progress.get(to);
   if (progress === undefined || progress.isPaused()) return false;
-  const previousIndex = progress.next - 1;
-  const previousTerm = core.log.termAt(previousIndex);
-  if (previousTerm === null) return maybeSendSnapshot(core, to);
+  const prevLogIndex = progress.next - 1;
+  const prevLogTerm = core.log.termAt(prevLogIndex);
+  if (prevLogTerm === null) return maybeSendSnapshot(core, to);
 
   // With a full window, only appends without entries are sent. If all appends in flight were lost, the answer
   // to one of these empties the window.
@@ -32,28 +32,28 @@ export function maybeSendAppend(core: RaftCore, to: MemberId, evenEmpty: boolean
     ? NO_ENTRIES
     : core.log.slice(progress.next, core.log.lastIndex, core.options.messageBytesMax);
   if (entries.length === 0 && !evenEmpty) return false;
-  sendAppend(core, to, progress, previousTerm, entries);
+  sendAppend(core, to, progress, prevLogTerm, entries);
   return true;
 }
 
 /** Asks again where the logs agree, without sending entries. */
 export function repeatProbe(core: RaftCore, to: MemberId, progress: Progress): void {
-  const previousTerm = core.log.termAt(progress.next - 1);
-  if (previousTerm === null) return void maybeSendSnapshot(core, to);
+  const prevLogTerm = core.log.termAt(progress.next - 1);
+  if (prevLogTerm === null) return void maybeSendSnapshot(core, to);
   progress.flowPaused = true;
-  sendAppend(core, to, progress, previousTerm, NO_ENTRIES);
+  sendAppend(core, to, progress, prevLogTerm, NO_ENTRIES);
 }
 
 function sendAppend(
   core: RaftCore,
   to: MemberId,
   progress: Progress,
-  previousTerm: Term,
+  prevLogTerm: Term,
   entries: readonly Entry[],
 ): void {
   const append = core.draft("append", to);
   append.index = progress.next - 1;
-  append.logTerm = previousTerm;
+  append.logTerm = prevLogTerm;
   append.entries = entries;
   append.commit = core.log.commit;
   core.post(append);
@@ -80,7 +80,11 @@ export function broadcastHeartbeat(core: RaftCore): void {
   for (const [id, progress] of core.tracker.progress) {
     if (id === core.id) continue;
     // Not beyond the last match: the member may hold other entries after it.
-    const commit: LogIndex = core.rules.commitUpTo(core.log.commit, progress.match, core.log.lastIndex);
+    const commit: LogIndex = core.rules.followerCommitIndex(
+      core.log.commit,
+      progress.match,
+      core.log.lastIndex,
+    );
     const heartbeat = core.draft("heartbeat", id);
     heartbeat.commit = commit;
     heartbeat.context = context;

@@ -1,159 +1,170 @@
-// The rules that Raft depends on, one function each. Each is a small decision without state, called at the
-// place in the code where the rule applies. Members always run with `CORRECT_RULES`.
-// core/cluster/broken_rules.ts replaces single rules and shows what happens to a cluster then.
+// Raft's rules, one function each, in the order of the paper's Figure 2 and with its names for their inputs.
+// The handlers call them through `core.rules`, so that a simulation can replace one and show what goes wrong.
+// Real members always run `CORRECT_RULES`.
 
 import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
-import { compareLogPosition, type LogPosition } from "./log_position.ts";
+import type { LogPosition } from "./log_position.ts";
+import type { MessageKind } from "./message.ts";
 import { majorityOf } from "./quorum.ts";
-import type { Role } from "./types.ts";
+import type { Entry, Role } from "./types.ts";
 
-/** An append and the log that it is compared with, for rules that look at more than the result. */
-export interface ComparedAppend {
-  readonly previous: LogPosition;
-  readonly entries: readonly LogPosition[];
-  /** The term of this log's entry at `index`; null when there is none. */
-  readonly termAt: (index: LogIndex) => Term | null;
+export interface Log {
+  /** The paper's log[index].term; null when there is no such entry. */
+  termAt(index: LogIndex): Term | null;
 }
 
-export interface RaftRules {
-  // ── votes
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+export interface AppendEntries {
+  readonly prevLogIndex: LogIndex;
+  readonly prevLogTerm: Term;
+  readonly entries: readonly Entry[];
+}
 
-  /**
-   * A member votes once per term, but may repeat the same vote. A member with a leader does not vote. (Paper
-   * §5.2)
-   */
-  voteIsFree(vote: MemberId | null, candidate: MemberId, leader: MemberId | null): boolean;
-  /**
-   * A vote is on disk before it is sent, and a candidate's own vote before it requests others. (Paper figure
-   * 2, thesis §3.8)
-   */
-  voteWaitsForDisk(kind: "vote" | "voteReply"): boolean;
-  /**
-   * A candidate's log must not be behind the voter's. `lead`: how far it is ahead, negative when behind.
-   * (§5.4.1)
-   */
-  mayHaveVote(lead: number): boolean;
-  /**
-   * The last term decides before the length: negative, zero, positive when `a` is behind, level, ahead of
-   * `b`. (§5.4.1)
-   */
-  compareLogs(a: LogPosition, b: LogPosition): number;
-  /**
-   * One vote per member, not per message. Returns the member under which the answer of `voter` is counted.
-   * (§5.2)
-   */
-  ballotOf(voter: MemberId, counted: ReadonlyMap<MemberId, boolean>, voters: readonly MemberId[]): MemberId;
-  /** A quorum is more than half, never half. Returns how many of `voterCount` that is. (§5.2, §5.3) */
-  quorumOf(voterCount: number): number;
+export interface Server {
+  /** The paper's currentTerm. */
+  term: Term;
+  /** The paper's votedFor. */
+  vote: MemberId | null;
+  readonly role: Role;
+  becomeFollower(term: Term, leaderId: MemberId | null): void;
+}
 
-  // ── terms
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── State ──
 
-  /** A higher term ends a leadership or a candidacy. (§5.1) */
-  higherTermEnds(role: Role, term: Term, messageTerm: Term): boolean;
-  /**
-   * For students' rules only: whether a message of the same or a lower term makes the member step down.
-   * Default: never.
-   */
-  lowerTermEnds?(role: Role, term: Term, messageTerm: Term): boolean;
-  /** A member that steps down within a term keeps its vote. (§5.2, thesis §3.8) */
-  forgetsVote(before: Term, after: Term): boolean;
+/** Votes, vote requests and acknowledgements wait until the state behind them is on disk. (Figure 2) */
+export function mustPersistBefore(kind: MessageKind): boolean {
+  return kind === "appendReply" || kind === "vote" || kind === "voteReply" ||
+    kind === "preVote" || kind === "preVoteReply";
+}
 
-  /**
-   * For students' rules only: whether a reply of this or a lower term is processed. Default: this term only.
-   */
-  usesAnswer?(messageTerm: Term, term: Term): boolean;
+/** A vote lasts for its whole term, even if the member steps down. (§5.2) */
+export function clearsVotedFor(currentTerm: Term, newTerm: Term): boolean {
+  return newTerm > currentTerm;
+}
 
-  // ── log
-  // ────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── AppendEntries ──
 
-  /**
-   * The log consistency check: the previous entry must match in index and term (`named`). It is not enough
-   * that `any` entry exists at that index. (§5.3)
-   */
-  fitsBehind(named: boolean, any: boolean, append: ComparedAppend): boolean;
-  /**
-   * The log is truncated only at a term conflict. Returns how many of the append's entries are already in
-   * place. (§5.3)
-   */
-  keptCount(alikeCount: number, append: ComparedAppend): number;
-  /**
-   * A leader commits by counting replicas only for entries of its own term. Older ones commit indirectly.
-   * (§5.4.2, figure 8)
-   */
-  mayCount(entryTerm: Term, term: Term): boolean;
-  /**
-   * A follower commits only up to the append's last entry, because later entries may be another leader's.
-   * (Figure 2)
-   */
-  commitUpTo(leaderCommit: LogIndex, comparedLast: LogIndex, ownLast: LogIndex): LogIndex;
+/** AppendEntries 1, RequestVote 1: a message from an earlier term is not obeyed. (§5.1) */
+export function isStaleTerm(term: Term, currentTerm: Term): boolean {
+  return term < currentTerm;
+}
 
-  // ── disk
-  // ───────────────────────────────────────────────────────────────────────────────────────────────────
+/** AppendEntries 2, the consistency check: the log must hold the entry before the new ones. (§5.3) */
+export function prevLogMatches(log: Log, { prevLogIndex, prevLogTerm }: AppendEntries): boolean {
+  return log.termAt(prevLogIndex) === prevLogTerm;
+}
 
-  /** An entry is on disk before it is acknowledged. (Figure 2, thesis §3.8) */
-  acknowledgementWaitsForDisk(): boolean;
-  /** For students' rules only: whether a heartbeat reply waits for the disk. Default: no. */
-  heartbeatReplyWaitsForDisk?(): boolean;
+/** AppendEntries 3 and 4: write from the first entry that conflicts or is missing, never earlier. (§5.3) */
+export function entriesToAppend(log: Log, { entries }: AppendEntries): readonly Entry[] {
+  const first = entries.findIndex((entry) => log.termAt(entry.index) !== entry.term);
+  return first === -1 ? [] : entries.slice(first);
+}
+
+/** AppendEntries 5: commit no further than this append reached; later entries may be stale. (§5.3) */
+export function followerCommitIndex(leaderCommit: LogIndex, lastNewIndex: LogIndex): LogIndex {
+  return Math.min(leaderCommit, lastNewIndex);
+}
+
+// ── RequestVote ──
+
+/** RequestVote 2: one vote per term. (§5.2) As in etcd, no new vote once the term has a known leader. */
+export function canVoteFor(
+  votedFor: MemberId | null,
+  candidateId: MemberId,
+  leaderId: MemberId | null,
+): boolean {
+  return votedFor === candidateId || (votedFor === null && leaderId === null);
+}
+
+/** RequestVote 2, the election restriction: compare the last entries by term, then by index. (§5.4.1) */
+export function isUpToDate(candidateLast: LogPosition, ownLast: LogPosition): boolean {
+  if (candidateLast.term !== ownLast.term) return candidateLast.term > ownLast.term;
+  return candidateLast.index >= ownLast.index;
+}
+
+// ── Rules for Servers ──
+
+/** All servers: a higher term makes any member a follower in that term. (§5.1) */
+export function stepDownOnHigherTerm(server: Server, term: Term, leaderId: MemberId | null): void {
+  if (term > server.term) server.becomeFollower(term, leaderId);
+}
+
+/** Followers: the current leader's messages reset the election timer; a deposed leader's do not. (§5.2) */
+export function resetsElectionTimer(leaderTerm: Term, currentTerm: Term): boolean {
+  return leaderTerm >= currentTerm;
+}
+
+/** Followers and candidates: a random wait makes split votes rare. 0 ≤ randomTicks < electionTicks. (§5.2) */
+export function randomizedElectionTimeout(electionTicks: number, randomTicks: number): number {
+  return electionTicks + randomTicks;
+}
+
+/** Candidates: each voter counts once, however often its reply arrives. (§5.2) */
+export function recordVote(votes: Map<MemberId, boolean>, voterId: MemberId, voteGranted: boolean): void {
+  if (!votes.has(voterId)) votes.set(voterId, voteGranted);
+}
+
+/** Leaders: a majority commits only an entry of the current term. Older ones commit with it. (§5.4.2) */
+export function canCommitByCounting(entryTerm: Term, currentTerm: Term): boolean {
+  return entryTerm === currentTerm;
+}
+
+// ── Beyond Figure 2 ──
+
+/** One membership change at a time: the last is applied before the next is proposed. (Thesis §4.1) */
+export function canChangeMembership(lastChangeIndex: LogIndex, lastApplied: LogIndex): boolean {
+  return lastChangeIndex <= lastApplied;
+}
+
+/** Entries are discarded only once the snapshot that replaces them is on disk. (§7) */
+export function canDiscardLog(snapshot: "writing" | "durable"): boolean {
+  return snapshot === "durable";
+}
+
+/** Before a read, a leader checks with a majority that it still leads, unless it trusts a lease. (§8) */
+export function mustConfirmLeadership(readOnly: "safe" | "leaseBased"): boolean {
+  return readOnly === "safe";
+}
+
+/** With pre-vote, a member asks whether it could win before it starts a new term. (Thesis §9.6) */
+export function firstCampaignPhase(preVote: boolean): "preElection" | "election" {
+  return preVote ? "preElection" : "election";
+}
+
+// ── Replacing a rule ──
+
+const RULES = {
+  mustPersistBefore,
+  clearsVotedFor,
+  isStaleTerm: isStaleTerm as WithInput<typeof isStaleTerm, [kind: MessageKind]>,
+  prevLogMatches,
+  entriesToAppend,
+  followerCommitIndex: followerCommitIndex as WithInput<typeof followerCommitIndex, [lastLogIndex: LogIndex]>,
+  canVoteFor,
+  isUpToDate,
+  stepDownOnHigherTerm,
+  resetsElectionTimer,
+  randomizedElectionTimeout,
+  recordVote: recordVote as WithInput<typeof recordVote, [voters: readonly MemberId[]]>,
+  quorumOf: majorityOf,
+  readQuorumOf: majorityOf,
+  canCommitByCounting,
+  canChangeMembership,
+  canDiscardLog,
+  mustConfirmLeadership,
+  firstCampaignPhase,
+};
+
+/** A rule with one more input, which only its replacements need. */
+type WithInput<Rule, Input extends unknown[]> = Rule extends (...inputs: infer Inputs) => infer Result
+  ? (...inputs: [...Inputs, ...Input]) => Result
+  : never;
+
+export interface RaftRules extends Readonly<typeof RULES> {
   /**
-   * The log is compacted only after the snapshot that replaces it is durable. (§7) The host of a `RaftNode`
-   * applies this rule.
-   */
-  cutWaitsForSnapshot(): boolean;
-
-  // ── clients, members
-  // ───────────────────────────────────────────────────────────────────────────────────────
-
-  /** For a read, a leader first confirms with a quorum that it still leads. (§8, thesis §6.4) */
-  readAsksQuorum(): boolean;
-  /** For students' rules only: how many of `voterCount` must confirm a read. Default: `quorumOf`. */
-  readQuorumOf?(voterCount: number): number;
-  /**
-   * For students' rules only: whether the state machine executes a client command with this serial number.
-   * `last` is the last number executed, or 0. Default: commands are not numbered. (Thesis §6.3)
+   * Whether the state machine executes the command with this serial number; `last` is the last one executed,
+   * or 0. Only an exercise sets this: etcd does not number commands. (Thesis §6.3)
    */
   servesCommand?(number: number, last: number): boolean;
-  /** One membership change at a time: the last one is applied before the next is proposed. (Thesis §4.1) */
-  mayChangeMembers(lastChange: LogIndex, applied: LogIndex): boolean;
-
-  // ── liveness: without these, Raft stays safe but may make no progress ──────────────────────────────
-
-  /**
-   * Election timeouts are random, so that candidates do not collide for ever. `draw`: 0 to electionTicks - 1.
-   * (§5.2)
-   */
-  electionDeadline(electionTicks: number, draw: number): number;
-  /**
-   * With pre-vote, a member requests pre-votes before it enters a new term, so that a bad link ends no
-   * leadership. (Thesis §9.6)
-   */
-  asksBeforeTerm(preVote: boolean): boolean;
-  /**
-   * Only the leader of the present term resets the election timer. `messageTerm` < `term`: an earlier leader.
-   * (§5.2)
-   */
-  holdsElectionOff(messageTerm: Term, term: Term): boolean;
 }
 
-export const CORRECT_RULES: RaftRules = {
-  voteIsFree: (vote, candidate, leader) => vote === candidate || (vote === null && leader === null),
-  voteWaitsForDisk: () => true,
-  mayHaveVote: (lead) => lead >= 0,
-  compareLogs: compareLogPosition,
-  ballotOf: (voter) => voter,
-  quorumOf: majorityOf,
-  higherTermEnds: () => true,
-  forgetsVote: (before, after) => before !== after,
-  fitsBehind: (named) => named,
-  keptCount: (alikeCount) => alikeCount,
-  mayCount: (entryTerm, term) => entryTerm === term,
-  commitUpTo: (leaderCommit, comparedLast) => Math.min(leaderCommit, comparedLast),
-  acknowledgementWaitsForDisk: () => true,
-  cutWaitsForSnapshot: () => true,
-  readAsksQuorum: () => true,
-  mayChangeMembers: (lastChange, applied) => lastChange <= applied,
-  electionDeadline: (electionTicks, draw) => electionTicks + draw,
-  asksBeforeTerm: (preVote) => preVote,
-  holdsElectionOff: (messageTerm, term) => messageTerm >= term,
-};
+export const CORRECT_RULES: RaftRules = RULES;

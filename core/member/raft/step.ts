@@ -2,28 +2,15 @@
 // Then the role decides. (Paper §5.1; Step in etcd-io/raft)
 
 import { stepCandidate } from "./candidate.ts";
-import { castVote, isHeldOffByLease } from "./election.ts";
+import { handleRequestVote, isHeldOffByLease } from "./election.ts";
 import { stepFollower } from "./follower.ts";
 import { stepLeader } from "./leader.ts";
-import type { Message, MessageKind } from "./message.ts";
+import { isReply, type Message, type MessageKind } from "./message.ts";
 import type { RaftCore } from "./raft_core.ts";
 import { isContiguous } from "./raft_log.ts";
 
 /** The reason for refusing answers of members outside the configuration. */
 export const PEER_NOT_FOUND = "the sender is not in the configuration";
-
-function isReply(kind: MessageKind): boolean {
-  switch (kind) {
-    case "appendReply":
-    case "heartbeatReply":
-    case "voteReply":
-    case "preVoteReply":
-    case "readIndexReply":
-      return true;
-    default:
-      return false;
-  }
-}
 
 /** Whether it is a forwarded request, which has no term. It may return to the member that sent it. */
 function isTermless(kind: MessageKind): boolean {
@@ -41,19 +28,9 @@ export function stepMessage(core: RaftCore, message: Message): void {
     return;
   }
   if (core.onStep !== null) core.note("Receive", { message });
-  if (message.term > core.term && message.term !== 0) {
-    if (!entersTerm(core, message)) return;
-  } else {
-    if (message.term !== 0 && core.rules.lowerTermEnds?.(core.role, core.term, message.term)) {
-      core.becomeFollower(core.term, null);
-    }
-    if (isStale(core, message)) {
-      answerOldTerm(core, message);
-      return;
-    }
-  }
+  if (message.term !== 0 && !checkTerm(core, message)) return;
   if (message.kind === "vote" || message.kind === "preVote") {
-    castVote(core, message);
+    handleRequestVote(core, message);
     return;
   }
   switch (core.role) {
@@ -67,11 +44,24 @@ export function stepMessage(core: RaftCore, message: Message): void {
   }
 }
 
-/** Whether the message is stale: a request or reply from an earlier term. (Paper §5.1) */
-function isStale(core: RaftCore, { kind, term }: Message): boolean {
-  if (term === 0) return false;
-  const isUsed = isReply(kind) ? core.rules.usesAnswer?.(term, core.term) : undefined;
-  return isUsed === undefined ? term < core.term : !isUsed;
+/** Adopts a higher term and turns away a lower one. False when the message goes no further. (§5.1) */
+function checkTerm(core: RaftCore, message: Message): boolean {
+  const { kind, term } = message;
+  const currentTerm = core.term;
+  if (term > currentTerm) {
+    // etcd's two exceptions. A member that hears from its leader ignores candidates. (Thesis §4.2.3)
+    if ((kind === "vote" || kind === "preVote") && isHeldOffByLease(core, message)) {
+      core.refuse(kind, `${core.leader} was heard from ${core.electionElapsed} ticks ago`);
+      return false;
+    }
+    // And a pre-vote, requested or granted, is for a term that has not begun. (Thesis §9.6)
+    if (kind === "preVote" || (kind === "preVoteReply" && !message.reject)) return true;
+  }
+  const isFromLeader = kind === "append" || kind === "heartbeat" || kind === "snapshot";
+  core.rules.stepDownOnHigherTerm(core, term, isFromLeader ? message.from : null);
+  if (!core.rules.isStaleTerm(term, currentTerm, kind)) return true;
+  answerStaleTerm(core, message);
+  return false;
 }
 
 /** The reason for refusing a message without handling it; null when it is valid. */
@@ -91,36 +81,10 @@ function rejectionReason(core: RaftCore, message: Message): string | null {
   return null;
 }
 
-/** Handles a message with a newer term. False when the message is to be ignored. (Paper §5.1) */
-function entersTerm(core: RaftCore, message: Message): boolean {
-  switch (message.kind) {
-    case "vote":
-    case "preVote":
-      if (isHeldOffByLease(core, message)) {
-        core.refuse(message.kind, `${core.leader} was heard from ${core.electionElapsed} ticks ago`);
-        return false;
-      }
-      // A pre-vote request does not change the term.
-      if (message.kind === "vote") core.enterTerm(message.term, null);
-      return true;
-    case "preVoteReply":
-      // A grant carries the term of the planned campaign; a refusal carries the voter's own term.
-      if (message.reject) core.enterTerm(message.term, null);
-      return true;
-    case "append":
-    case "heartbeat":
-    case "snapshot":
-      core.enterTerm(message.term, message.from);
-      return true;
-    default:
-      core.enterTerm(message.term, null);
-      return true;
-  }
-}
-
-function answerOldTerm(core: RaftCore, message: Message): void {
+/** The paper replies false to every stale request. Like etcd, we reply only where progress needs it. */
+function answerStaleTerm(core: RaftCore, message: Message): void {
   const fromOldLeader = message.kind === "append" || message.kind === "heartbeat";
-  if (fromOldLeader && core.rules.holdsElectionOff(message.term, core.term)) core.electionElapsed = 0;
+  if (fromOldLeader && core.rules.resetsElectionTimer(message.term, core.term)) core.electionElapsed = 0;
   const mayBeStuck = core.options.checkQuorum || core.options.preVote || !core.tracker.isVoter(core.id);
   if (fromOldLeader && mayBeStuck) {
     // A member that campaigned alone in a partition has a newer term than the leader. With leases or pre-vote

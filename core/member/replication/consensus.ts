@@ -550,8 +550,8 @@ export class Consensus {
     const snapshot = this.#snapshots.takeUnsaved();
     if (!snapshot) return;
     const saving = this.#wal.saveSnapshot(snapshot);
-    const waits = this.#options.raft?.rules?.cutWaitsForSnapshot() ?? true;
-    const cutting = waits ? [] : this.#wal.release(snapshot.meta.index);
+    const discardsEarly = this.#options.raft?.rules?.canDiscardLog("writing");
+    const cutting = discardsEarly ? this.#wal.release(snapshot.meta.index) : [];
     this.#writes.issue([...cutting, ...saving], this.#raft.lastIndex, { ready: null, snapshot });
   }
 

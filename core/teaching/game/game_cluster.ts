@@ -56,8 +56,8 @@ export class GameCluster {
   constructor() {
     const own: RaftRules = {
       ...CORRECT_RULES,
-      electionDeadline: (ticks, draw) =>
-        this.#isReleased ? CORRECT_RULES.electionDeadline(ticks, draw) : HELD_TICKS,
+      randomizedElectionTimeout: (ticks, draw) =>
+        this.#isReleased ? CORRECT_RULES.randomizedElectionTimeout(ticks, draw) : HELD_TICKS,
     };
     const rules = new Proxy(own, {
       get: (_, name: keyof RaftRules) => this.#ruleOverrides[name] ?? own[name],

@@ -7,6 +7,8 @@ let { facts, text }: { readonly facts: RuleFacts; readonly text: GalleryStrings 
 </script>
 
 <dl class="fact-list size-xs" aria-label={text.code}>
+  <dt>{text.function}</dt>
+  <dd><code>{facts.name}</code></dd>
   <dt>{text.kept}</dt>
   <dd><code>{facts.kept}</code></dd>
   <dt>{text.out}</dt>
@@ -22,5 +24,6 @@ dl {
 }
 code {
   font-family: var(--font-mono);
+  white-space: pre-wrap;
 }
 </style>

@@ -42,6 +42,7 @@ export const galleryEn = {
   unknown: (name: string) => `There is no rule called “${name}”. Here are all of them.`,
   failed: (why: string) => `This run could not be opened: ${why}.`,
   code: "The rule in the code, and the code without it",
+  function: "function",
   kept: "kept",
   out: "removed",
   groups: {

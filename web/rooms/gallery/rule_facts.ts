@@ -7,6 +7,8 @@ import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 export interface RuleFacts {
   /** The index of the correct option. */
   readonly right: 0 | 1 | 2;
+  /** The function that enforces the rule, its body, and what replaces the body. */
+  readonly name: string;
   readonly kept: string;
   readonly out: string;
 }
@@ -16,85 +18,122 @@ export const GUESSES = ["A", "B", "C"] as const;
 export const RULE_FACTS: Readonly<Record<BrokenRuleKey, RuleFacts>> = {
   oneVotePerTerm: {
     right: 1,
-    kept: "voteIsFree: (vote, candidate, leader) => vote === candidate || (vote === null && leader === null)",
-    out: "voteIsFree: () => true",
+    name: "canVoteFor",
+    kept: "return votedFor === candidateId || (votedFor === null && leaderId === null);",
+    out: "return true;",
   },
-  voteOnDiskFirst: { right: 0, kept: "voteWaitsForDisk: () => true", out: "voteWaitsForDisk: () => false" },
-  candidateNotBehind: { right: 2, kept: "mayHaveVote: (lead) => lead >= 0", out: "mayHaveVote: () => true" },
+  voteOnDiskFirst: {
+    right: 0,
+    name: "mustPersistBefore",
+    kept: 'return kind === "appendReply" || kind === "vote" || kind === "voteReply" ||\n' +
+      '  kind === "preVote" || kind === "preVoteReply";',
+    out: 'return kind === "appendReply";',
+  },
+  candidateNotBehind: {
+    right: 2,
+    name: "isUpToDate",
+    kept: "if (candidateLast.term !== ownLast.term) return candidateLast.term > ownLast.term;\n" +
+      "return candidateLast.index >= ownLast.index;",
+    out: "return true;",
+  },
   lastTermBeforeLength: {
     right: 0,
-    kept: "compareLogs: compareLogPosition",
-    out: "compareLogs: (a, b) => a.index - b.index",
+    name: "isUpToDate",
+    kept: "if (candidateLast.term !== ownLast.term) return candidateLast.term > ownLast.term;\n" +
+      "return candidateLast.index >= ownLast.index;",
+    out: "return candidateLast.index >= ownLast.index;",
   },
   oneVotePerMember: {
     right: 1,
-    kept: "ballotOf: (voter) => voter",
-    out: "counted.has(voter) ? voters.find((id) => !counted.has(id)) ?? voter : voter",
+    name: "recordVote",
+    kept: "if (!votes.has(voterId)) votes.set(voterId, voteGranted);",
+    out: "const credited = votes.has(voterId) ? voters.find((id) => !votes.has(id)) : voterId;\n" +
+      "recordVote(votes, credited ?? voterId, voteGranted);",
   },
   moreThanHalf: {
     right: 0,
-    kept: "quorumOf: majorityOf",
-    out: "quorumOf: (voterCount) => Math.ceil(voterCount / 2)",
+    name: "majorityOf",
+    kept: "return Math.floor(voterCount / 2) + 1;",
+    out: "return Math.ceil(voterCount / 2);",
   },
   higherTermEndsLeadership: {
     right: 1,
-    kept: "higherTermEnds: () => true",
-    out: 'higherTermEnds: (role) => role !== "leader"',
+    name: "stepDownOnHigherTerm",
+    kept: "if (term > server.term) server.becomeFollower(term, leaderId);",
+    out: 'server.role === "leader" ? keepRole(server, term) : stepDownOnHigherTerm(server, term, leaderId)',
   },
   stepDownKeepsVote: {
     right: 2,
-    kept: "forgetsVote: (before, after) => before !== after",
-    out: "forgetsVote: () => true",
+    name: "clearsVotedFor",
+    kept: "return newTerm > currentTerm;",
+    out: "return true;",
   },
   appendNamesPrevious: {
     right: 1,
-    kept: "fitsBehind: (named) => named",
-    out: "fitsBehind: (_named, any) => any",
+    name: "prevLogMatches",
+    kept: "return log.termAt(prevLogIndex) === prevLogTerm;",
+    out: "return log.termAt(prevLogIndex) !== null;",
   },
   cutOnlyWhereTermsDiffer: {
     right: 0,
-    kept: "keptCount: (alikeCount) => alikeCount",
-    out: "keptCount: () => 0",
+    name: "entriesToAppend",
+    kept: "const first = entries.findIndex((entry) => log.termAt(entry.index) !== entry.term);\n" +
+      "return first === -1 ? [] : entries.slice(first);",
+    out: "return entries;",
   },
   countOnlyOwnTerm: {
     right: 2,
-    kept: "mayCount: (entryTerm, term) => entryTerm === term",
-    out: "mayCount: () => true",
+    name: "canCommitByCounting",
+    kept: "return entryTerm === currentTerm;",
+    out: "return true;",
   },
   commitWhatWasCompared: {
     right: 1,
-    kept: "commitUpTo: (leaderCommit, comparedLast) => Math.min(leaderCommit, comparedLast)",
-    out: "commitUpTo: (leaderCommit, _comparedLast, ownLast) => Math.min(leaderCommit, ownLast)",
+    name: "followerCommitIndex",
+    kept: "return Math.min(leaderCommit, lastNewIndex);",
+    out: "return Math.min(leaderCommit, lastLogIndex);",
   },
   onDiskBeforeAcknowledged: {
     right: 2,
-    kept: "acknowledgementWaitsForDisk: () => true",
-    out: "acknowledgementWaitsForDisk: () => false",
+    name: "mustPersistBefore",
+    kept: 'return kind === "appendReply" || kind === "vote" || kind === "voteReply" ||\n' +
+      '  kind === "preVote" || kind === "preVoteReply";',
+    out: 'return kind !== "appendReply" && mustPersistBefore(kind);',
   },
   snapshotBeforeCut: {
     right: 0,
-    kept: "cutWaitsForSnapshot: () => true",
-    out: "cutWaitsForSnapshot: () => false",
+    name: "canDiscardLog",
+    kept: 'return snapshot === "durable";',
+    out: "return true;",
   },
-  readAsksQuorum: { right: 1, kept: "readAsksQuorum: () => true", out: "readAsksQuorum: () => false" },
+  readAsksQuorum: {
+    right: 1,
+    name: "mustConfirmLeadership",
+    kept: 'return readOnly === "safe";',
+    out: "return false;",
+  },
   oneChangeAtATime: {
     right: 2,
-    kept: "mayChangeMembers: (lastChange, applied) => lastChange <= applied",
-    out: "mayChangeMembers: () => true",
+    name: "canChangeMembership",
+    kept: "return lastChangeIndex <= lastApplied;",
+    out: "return true;",
   },
   randomTimeouts: {
     right: 1,
-    kept: "electionDeadline: (electionTicks, draw) => electionTicks + draw",
-    out: "electionDeadline: (electionTicks) => electionTicks",
+    name: "randomizedElectionTimeout",
+    kept: "return electionTicks + randomTicks;",
+    out: "return electionTicks;",
   },
   askBeforeTerm: {
     right: 0,
-    kept: "asksBeforeTerm: (preVote) => preVote",
-    out: "asksBeforeTerm: () => false",
+    name: "firstCampaignPhase",
+    kept: 'return preVote ? "preElection" : "election";',
+    out: 'return "election";',
   },
   onlyPresentLeaderHoldsOff: {
     right: 1,
-    kept: "holdsElectionOff: (messageTerm, term) => messageTerm >= term",
-    out: "holdsElectionOff: () => true",
+    name: "resetsElectionTimer",
+    kept: "return leaderTerm >= currentTerm;",
+    out: "return true;",
   },
 };

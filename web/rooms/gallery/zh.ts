@@ -26,6 +26,7 @@ export const galleryZh: GalleryStrings = {
   unknown: (name) => `没有叫“${name}”的规则。这里是全部规则。`,
   failed: (why) => `这次运行打不开：${why}。`,
   code: "代码里的这条规则，以及拿掉之后的样子",
+  function: "函数",
   kept: "保留",
   out: "拿掉",
   groups: {

@@ -3,7 +3,15 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { isQuorum, majorityOf } from "#core/member/raft/quorum.ts";
-import type { ComparedAppend, RaftRules } from "#core/member/raft/rules.ts";
+import { isReply, type MessageKind } from "#core/member/raft/message.ts";
+import {
+  type AppendEntries,
+  isStaleTerm,
+  type Log,
+  type RaftRules,
+  stepDownOnHigherTerm,
+} from "#core/member/raft/rules.ts";
+import { countEveryReply, keepRole } from "#core/cluster/broken_rules.ts";
 import type { DecisionKey, RuleCode } from "#core/cluster/student_code.ts";
 import type { PlainValue } from "./sandbox.ts";
 
@@ -41,13 +49,23 @@ export function referenceCodeFor(code: RuleCode): RuleCode | null {
   return { ...code, source };
 }
 
+/** The messages that the disk exercise asks about, by its names for them. */
+const MESSAGE_NAMES: Partial<Record<MessageKind, string>> = {
+  vote: "voteRequest",
+  preVote: "voteRequest",
+  voteReply: "vote",
+  preVoteReply: "vote",
+  appendReply: "entriesStored",
+  heartbeatReply: "heartbeatAnswer",
+};
+
 export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
   vote: {
     arguments: ["votedFor", "candidate"],
     returns: "boolean",
     reference: (votedFor, candidate) => votedFor === null || votedFor === candidate,
     rules: (ask, nameOf) => ({
-      voteIsFree: (vote, candidate) => ask(vote === null ? null : nameOf(vote), nameOf(candidate)) === true,
+      canVoteFor: (vote, candidate) => ask(vote === null ? null : nameOf(vote), nameOf(candidate)) === true,
     }),
   },
   newerLog: {
@@ -58,29 +76,29 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
       return a.term > b.term || (a.term === b.term && a.index >= b.index);
     },
     rules: (ask) => ({
-      compareLogs: ({ term, index }, own) =>
-        ask({ term, index }, { term: own.term, index: own.index }) === true ? 0 : -1,
+      isUpToDate: ({ term, index }, own) =>
+        ask({ term, index }, { term: own.term, index: own.index }) === true,
     }),
   },
   quorum: {
     arguments: ["memberCount"],
     returns: "number",
     reference: (memberCount) => majorityOf(memberCount as number),
-    rules: (ask) => ({ quorumOf: (voterCount) => ask(voterCount) as number }),
+    rules: (ask) => {
+      const quorumOf = (voterCount: number) => ask(voterCount) as number;
+      return { quorumOf, readQuorumOf: quorumOf };
+    },
   },
   ballot: {
     arguments: ["from", "counted"],
     returns: "boolean",
     reference: (from, counted) => !(counted as readonly string[]).includes(from as string),
     rules: (ask, nameOf) => ({
-      // Raft tallies votes by member, so a double-counted vote is credited to a member that has not voted.
-      ballotOf: (voter, counted, voters) => {
+      recordVote: (votes, voterId, voteGranted, voters) => {
         // The candidate's own vote always counts. It is the first item in the list that the function gets.
-        if (counted.size === 0) return voter;
-        if (ask(nameOf(voter), [...counted.keys()].map(nameOf)) !== true) {
-          return counted.has(voter) ? voter : [...counted.keys()][0] ?? voter;
+        if (votes.size === 0 || ask(nameOf(voterId), [...votes.keys()].map(nameOf)) === true) {
+          countEveryReply(votes, voterId, voteGranted, voters);
         }
-        return counted.has(voter) ? voters.find((id) => !counted.has(id)) ?? voter : voter;
       },
     }),
   },
@@ -89,10 +107,10 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     returns: "boolean",
     reference: (oldTerm, newTerm) => oldTerm !== newTerm,
     rules: (ask) => ({
-      forgetsVote: (before, after) => ask(before, after) === true,
+      clearsVotedFor: (before, after) => ask(before, after) === true,
       // As in the paper, a voter only checks its vote. etcd also refuses while it has a leader, which hides a
       // forgotten vote most of the time.
-      voteIsFree: (vote, candidate) => vote === null || vote === candidate,
+      canVoteFor: (vote, candidate) => vote === null || vote === candidate,
     }),
   },
   stepDown: {
@@ -101,8 +119,12 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     reference: (myTerm, messageTerm) => (messageTerm as number) > (myTerm as number),
     // A follower has nothing to step down from.
     rules: (ask) => ({
-      higherTermEnds: (role, term, messageTerm) => role === "follower" || ask(term, messageTerm) === true,
-      lowerTermEnds: (role, term, messageTerm) => role !== "follower" && ask(term, messageTerm) === true,
+      stepDownOnHigherTerm: (server, term, leaderId) => {
+        if (server.role === "follower") stepDownOnHigherTerm(server, term, leaderId);
+        else if (ask(server.term, term) !== true) keepRole(server, term);
+        else if (term > server.term) server.becomeFollower(term, leaderId);
+        else server.becomeFollower(server.term, null);
+      },
     }),
   },
   append: {
@@ -116,11 +138,11 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
       return differs < 0 ? theirs.length : differs;
     },
     rules: (ask) => {
-      const sharedCount = ({ previous, entries, termAt }: ComparedAppend): number => {
-        const theirs = [previous, ...entries];
+      const sharedCount = (log: Log, { prevLogIndex, prevLogTerm, entries }: AppendEntries): number => {
+        const theirs = [{ index: prevLogIndex, term: prevLogTerm }, ...entries];
         const mine: number[] = [];
         for (const { index } of theirs) {
-          const term = termAt(index);
+          const term = log.termAt(index);
           if (term === null) break;
           mine.push(term);
         }
@@ -129,8 +151,9 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
       };
       return {
         // A log has no gaps, so an append past its end is rejected without calling the function.
-        fitsBehind: (_named, any, append) => any && sharedCount(append) >= 1,
-        keptCount: (_alikeCount, append) => Math.max(0, sharedCount(append) - 1),
+        prevLogMatches: (log, append) =>
+          log.termAt(append.prevLogIndex) !== null && sharedCount(log, append) >= 1,
+        entriesToAppend: (log, append) => append.entries.slice(Math.max(0, sharedCount(log, append) - 1)),
       };
     },
   },
@@ -139,7 +162,7 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     returns: "boolean",
     hasChoice: true,
     reference: (entryTerm, currentTerm) => entryTerm === currentTerm,
-    rules: (ask) => ({ mayCount: (entryTerm, term) => ask(entryTerm, term) === true }),
+    rules: (ask) => ({ canCommitByCounting: (entryTerm, term) => ask(entryTerm, term) === true }),
   },
   followerCommit: {
     arguments: ["leaderCommit", "lastCompared", "myLast"],
@@ -147,7 +170,7 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     reference: (leaderCommit, lastCompared) => Math.min(leaderCommit as number, lastCompared as number),
     rules: (ask) => ({
       // What is not in the log cannot be committed.
-      commitUpTo: (leaderCommit, comparedLast, ownLast) =>
+      followerCommitIndex: (leaderCommit, comparedLast, ownLast) =>
         Math.min(Math.floor(ask(leaderCommit, comparedLast, ownLast) as number), ownLast),
     }),
   },
@@ -157,9 +180,10 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     hasChoice: true,
     reference: (message) => message !== "heartbeatAnswer",
     rules: (ask) => ({
-      voteWaitsForDisk: (kind) => ask(kind === "vote" ? "voteRequest" : "vote") === true,
-      acknowledgementWaitsForDisk: () => ask("entriesStored") === true,
-      heartbeatReplyWaitsForDisk: () => ask("heartbeatAnswer") === true,
+      mustPersistBefore: (kind) => {
+        const name = MESSAGE_NAMES[kind];
+        return name !== undefined && ask(name) === true;
+      },
     }),
   },
   read: {
@@ -178,13 +202,18 @@ export const DECISIONS: Readonly<Record<DecisionKey, Decision>> = {
     arguments: ["leaderTerm", "myTerm"],
     returns: "boolean",
     reference: (leaderTerm, myTerm) => (leaderTerm as number) >= (myTerm as number),
-    rules: (ask) => ({ holdsElectionOff: (messageTerm, term) => ask(messageTerm, term) === true }),
+    rules: (ask) => ({ resetsElectionTimer: (messageTerm, term) => ask(messageTerm, term) === true }),
   },
   lateAnswer: {
     arguments: ["answerTerm", "myTerm"],
     returns: "boolean",
     reference: (answerTerm, myTerm) => answerTerm === myTerm,
-    rules: (ask) => ({ usesAnswer: (messageTerm, term) => ask(messageTerm, term) === true }),
+    rules: (ask) => ({
+      isStaleTerm: (term, currentTerm, kind) =>
+        isReply(kind) && term <= currentTerm
+          ? ask(term, currentTerm) !== true
+          : isStaleTerm(term, currentTerm),
+    }),
   },
   retry: {
     arguments: ["number", "lastNumber"],

@@ -8,6 +8,7 @@ import { Prng } from "#core/base/prng.ts";
 import { type SpecEntry as SpecEntry, SpecLog } from "#workers/tools/simulator/spec/spec_log.ts";
 import { EMPTY_CONFIG, type Entry, entryBytes } from "#core/member/raft/mod.ts";
 import { RaftLog } from "#core/member/raft/raft_log.ts";
+import { entriesToAppend, prevLogMatches } from "#core/member/raft/rules.ts";
 import { EntrySchema } from "#core/member/wire/gen/raft_pb.ts";
 import { entryOf } from "./cluster.ts";
 
@@ -65,8 +66,10 @@ function playLog(prng: Prng): void {
       );
       const entries = [...kept, ...newEntries];
       const fits = log.termAt(at) === previous.term;
-      const effect = log.maybeAppend(previous, entries);
-      assert.equal(effect === null, !fits);
+      const append = { prevLogIndex: at, prevLogTerm: previous.term, entries };
+      assert.equal(prevLogMatches(log, append), fits);
+      const missing = entriesToAppend(log, append);
+      if (fits && missing.length > 0) log.truncateAndAppend(missing);
       if (fits) model.merge(at, entries.map(factory.twinOf));
     }
     if (operation === "write" && !isWriting && log.hasUnwritten()) {
