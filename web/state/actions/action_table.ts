@@ -57,7 +57,7 @@ function hintOf(command: ClusterCommand): string {
       return ACTION_ROWS.mend.hint!;
     case "cut":
     case "mend":
-      return ACTION_ROWS[`${command.kind} one way`].hint!;
+      return "";
     case "add":
       return ACTION_ROWS[command.learner ? "add learner" : "add"].hint!;
     default:
