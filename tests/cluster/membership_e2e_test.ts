@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { askMember } from "#workers/tools/cluster/gateway.ts";
-import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { baseMemberFlags, withBench } from "../support/tools.ts";
 import { enableAuth, put, retryRequest, ROOT_LOGIN, Terminal, writes } from "./terminal.ts";
 
@@ -89,3 +89,30 @@ Deno.test("a member that is removed by hand stays out, and one that is added by 
     await terminal.ok("remove", "own");
     await terminal.ok("isolate", "infra1");
   }));
+
+for (const strangers of [[1], [1, 2, 3]]) {
+  Deno.test(`another cluster's data in ${strangers.length} of 3 directories is named, and no member is dropped`, () =>
+    withBench(async (bench) => {
+      const terminal = new Terminal(bench), folder = `${bench.root}/cluster-3-${terminal.firstPort}.flotilla`;
+      const ports = freePorts(1)[0]!;
+      for (const name of strangers.map((number) => `infra${number}`)) {
+        const lone = bench.member(baseMemberFlags(bench, name, ports, `--data-dir=${folder}/${name}.etcd`));
+        await lone.printed(/ready to serve/);
+        await lone.kill("SIGINT");
+      }
+
+      const runner = terminal.start();
+      await runner.printed(/is ready|error: /);
+
+      assert.doesNotMatch(runner.output, /was removed|is ready/);
+      const { code, output } = await runner.ended;
+      assert.equal(code, 1);
+      const named = [...output.split("\nerror: ")[1]!.matchAll(/[Rr]ename (\S+\.etcd)/g)].map(([, path]) =>
+        `${bench.root}/${path}`
+      );
+      assert.deepEqual(named, strangers.map((number) => `${folder}/infra${number}.etcd`));
+      for (const path of named) Deno.renameSync(path, `${path}.old`);
+      await terminal.ready();
+      assert.deepEqual(await membersOf(terminal), ["infra1 A", "infra2 A", "infra3 A"]);
+    }));
+}

@@ -1,12 +1,13 @@
 // Keeps a local cluster in step with its membership, which etcdctl can change at any time.
 
-import { type MemberId, shortId } from "#core/base/ids.ts";
+import { type ClusterId, type MemberId, shortId } from "#core/base/ids.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { exists } from "../../deno/files.ts";
+import { findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { LocalMember } from "./members.ts";
 import { findContact } from "./membership_calls.ts";
-import { knownLeader, memberListOf, raftStatusOf, whyNotServing } from "./probes.ts";
+import { clusterOf, knownLeader, memberListOf, raftStatusOf, whyNotServing } from "./probes.ts";
 import { saveRoster } from "./roster_file.ts";
 
 export class MembershipWatch {
@@ -16,6 +17,7 @@ export class MembershipWatch {
   readonly #onRemoved: (member: LocalMember) => void;
   /** A member that is removed and added again keeps its URL, but not its ID. */
   readonly #ids = new WeakMap<LocalMember, MemberId>();
+  readonly #clusterIds = new WeakMap<LocalMember, ClusterId | undefined>();
   #list: readonly MemberInfo[] = [];
   #latest: Promise<unknown> = Promise.resolve();
 
@@ -63,16 +65,17 @@ export class MembershipWatch {
     const leader = contact && await knownLeader(contact);
     this.leader = leader ? labelOf(leader) : null;
     const list = contact && await this.#currentList(contact);
-    if (list === null) return;
+    if (contact === null || list === null) return;
     this.#list = list;
     let hasChanged = false;
     for (const member of cluster.members) {
       const entry = this.#entryOf(member);
       if (entry !== undefined) {
         this.#ids.set(member, entry.id);
+        this.#clusterIds.set(member, this.#clusterIds.get(member) ?? (await clusterOf(contact))?.clusterId);
         hasChanged ||= member.isLearner !== entry.isLearner;
         member.isLearner = entry.isLearner;
-      } else if (joined.includes(member)) {
+      } else if (joined.includes(member) && await this.#wasListedBy(contact, member)) {
         await cluster.release(member.name);
         this.#onRemoved(member);
         hasChanged = true;
@@ -88,7 +91,15 @@ export class MembershipWatch {
     if (await whyNotServing(contact) !== null) return null;
     const [before, after] = [await raftStatusOf(contact), await raftStatusOf(contact)];
     if (typeof before === "string" || typeof after === "string" || after.applied < before.commit) return null;
+    if ((await findForeign(this.#cluster)).some(({ member }) => member === contact)) return null;
     return await memberListOf(contact);
+  }
+
+  /** A member that a list lacks was removed only if it has belonged to that list's cluster. */
+  async #wasListedBy(contact: LocalMember, member: LocalMember): Promise<boolean> {
+    if (this.#cluster.exitOf(member.name)?.wasRemoved) return true;
+    const theirs = this.#clusterIds.get(member) ?? (await clusterOf(member))?.clusterId;
+    return theirs !== undefined && theirs === (await clusterOf(contact))?.clusterId;
   }
 
   #entryOf(member: LocalMember): MemberInfo | undefined {

@@ -1,13 +1,15 @@
 // What the runner asks its members. None of it needs a login, so it keeps working after `auth enable`.
 
 import { shortId } from "#core/base/ids.ts";
+import type { ClusterAnswer } from "#core/etcd/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
-import { membersFromJson } from "../../deno/peer/members_json.ts";
-import { askMember, request } from "./gateway.ts";
+import { fetchMembers } from "../../deno/peer/ask_peer.ts";
+import { askMember } from "./gateway.ts";
 import { type LocalMember, urlAt } from "./members.ts";
 
 /** A read through a follower takes two round trips of up to 2 s. */
 const READ_TIMEOUT_MS = 5_000;
+const LIST_TIMEOUT_MS = 1_500;
 
 export interface RaftStatus {
   readonly id: string;
@@ -50,12 +52,13 @@ export async function whyNotAllServing(members: readonly LocalMember[]): Promise
     .join("; ") || null;
 }
 
-/** The membership as this member has applied it; null if it does not respond. */
-export function memberListOf({ relay }: LocalMember): Promise<readonly MemberInfo[] | null> {
-  return request(`${urlAt(relay!.innerPort)}/members`).then(
-    ({ content }) => membersFromJson(content),
-    () => null,
-  );
+/** The cluster's ID, and the membership as this member has applied it; null if it does not respond. */
+export function clusterOf({ relay }: LocalMember): Promise<ClusterAnswer | null> {
+  return fetchMembers([urlAt(relay!.innerPort)], null, LIST_TIMEOUT_MS);
+}
+
+export async function memberListOf(member: LocalMember): Promise<readonly MemberInfo[] | null> {
+  return (await clusterOf(member))?.members ?? null;
 }
 
 /** The names of the active alarms, as far as the member tells them without a login. */

@@ -1,6 +1,8 @@
 // Brings a local cluster up: first its founders and the members with data, then new learners one by one.
 
 import { exists } from "../../deno/files.ts";
+import { ClusterError } from "./cluster_error.ts";
+import { describeForeign, findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { LocalMember } from "./members.ts";
 import { addToMembership } from "./membership_calls.ts";
@@ -40,6 +42,8 @@ export async function startProcesses(
   const allServe = () =>
     waitFor("the cluster", async () => {
       const problem = isOver() ? null : await whyNotAllServing(cluster.awake);
+      const foreign = isOver() ? [] : await findForeign(cluster);
+      if (foreign.length > 0) throw new ClusterError(describeForeign(foreign));
       return problem && problem + quorumNote(cluster);
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>
