@@ -134,8 +134,6 @@ browserTest(
           await visitor.getByLabel("User").fill(name);
           await visitor.getByLabel("Password").fill(password);
           await connect(visitor, url, [secure]);
-          // The member's name and the leader are visible without a user.
-          await visitor.locator("[data-member=alone][data-role=leader]").waitFor();
         };
         await logInAs("", "");
         await visitor.getByText(/user name is empty\. Log in first/).waitFor();
@@ -144,6 +142,7 @@ browserTest(
         await visitor.getByText(/authentication failed, .*\. Log in first/).waitFor();
         await detach(visitor);
         await logInAs("ann", "annpw");
+        await visitor.locator("[data-member=alone][data-role=leader]").waitFor();
         await visitor.getByText("permission denied").waitFor();
         await visitor.getByLabel("Key prefix").fill("ann/");
         await row(visitor, "ann/1").getByText("hers").waitFor();

@@ -58,7 +58,7 @@ ann:annpw user get root
 ann:annpw role get reader
 ann:annpw role get root
 ann:annpw role add more
-ann:annpw compaction 2
+root:rootpw compaction 2
 ann:annpw lease list
 ann:annpw defrag
 ann:annpw endpoint hashkv

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import type http from "node:http";
 import type { TraceLine } from "#core/member/view/trace_line.ts";
+import { StateMachine } from "#core/member/replication/state_machine.ts";
 import { TRACE_PATH, TraceStream } from "#workers/deno/client/trace_stream.ts";
 import { SELF, WATCHED_VIEW } from "../core/member/watched_view.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
@@ -42,7 +43,7 @@ function read(stream: TraceStream, response = new StubResponse()): StubResponse 
 
 Deno.test("a stalled reader misses trace lines, is told how many, and is eventually disconnected", async () => {
   let viewCount = 0;
-  const member = { view: () => (viewCount += 1, WATCHED_VIEW) };
+  const member = { view: () => (viewCount += 1, WATCHED_VIEW), machine: new StateMachine() };
   const stream = new TraceStream(member, SELF, 2);
   try {
     const stuck = read(stream);

@@ -1,7 +1,8 @@
 // Checks which permissions a request on keys needs. (etcdserver/apply_auth.go)
 
-import { EMPTY_BYTES } from "../../base/bytes.ts";
+import { compareBytes, EMPTY_BYTES } from "../../base/bytes.ts";
 import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
+import type { KvStore } from "../kv/kv_store.ts";
 import type { AttachedKeys } from "../kv/lease_store.ts";
 import {
   type KvWriteRequest,
@@ -11,7 +12,7 @@ import {
   type TxnRequest,
 } from "../kv/requests.ts";
 import type { AuthStore } from "./auth_store.ts";
-import type { AuthInfo } from "./requests.ts";
+import type { AuthInfo, Permission } from "./requests.ts";
 
 /**
  * Returns the error if this user may not make the request, or null.
@@ -51,6 +52,22 @@ export function refusalOfLeaseKeys(
 ): EtcdError | null {
   if (info.username === "") return ETCD_ERRORS.userEmpty;
   return refusalOfAll(attached, (key, rangeEnd) => auth.refusalOfRead(info, key, rangeEnd));
+}
+
+/** Listing leases needs read permission for every key that has one. */
+export function refusalOfLeaseList(
+  auth: AuthStore,
+  info: AuthInfo,
+  store: Pick<KvStore, "leases" | "attachedKeys">,
+): EtcdError | null {
+  if (auth.refusalOfAdmin(info) === null) return null;
+  return firstRefusal(store.leases(), ({ id }) => refusalOfLeaseKeys(auth, info, store.attachedKeys(id)));
+}
+
+/** Whether a permission covers any key. etcd refuses to grant the others since 3.4.25. */
+export function isValidRange({ key, rangeEnd }: Permission): boolean {
+  const isOpenEnded = rangeEnd.length === 1 && rangeEnd[0] === 0;
+  return key.length > 0 && (rangeEnd.length === 0 || isOpenEnded || compareBytes(key, rangeEnd) < 0);
 }
 
 function refusalOfLease(auth: AuthStore, info: AuthInfo, attached: AttachedKeys): EtcdError | null {

@@ -18,6 +18,8 @@ export const NO_USER: AuthInfo = { username: "", revision: 0 };
 
 /** What a client authenticates with. */
 export type Credentials =
+  /** A client that has not logged in. A request without any credentials comes from the host itself. */
+  | { readonly kind: "anonymous" }
   /** From a response to `authenticate`. */
   | { readonly kind: "token"; readonly token: string }
   /** A signed token that the host has verified. `revision` is that of users and roles when it was signed. */

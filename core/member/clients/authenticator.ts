@@ -77,6 +77,7 @@ export class Authenticator {
     if (!auth.enabled && !this.#alwaysChecks) return NO_USER;
     switch (credentials?.kind) {
       case undefined:
+      case "anonymous":
         return NO_USER;
       case "commonName":
         return { username: credentials.name, revision: auth.revision };

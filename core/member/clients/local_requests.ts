@@ -2,7 +2,12 @@
 // leader, the time of leases. `ClientService` handles everything that must go through the log or wait for a
 // quorum.
 
-import { needsCheckBeforeLog, refusalOfLeaseKeys } from "../auth/permissions.ts";
+import {
+  isValidRange,
+  needsCheckBeforeLog,
+  refusalOfLeaseKeys,
+  refusalOfLeaseList,
+} from "../auth/permissions.ts";
 import { type AuthInfo, type Credentials, isAuthRequest } from "../auth/requests.ts";
 import { assert } from "../../base/assert.ts";
 import { ETCD_ERRORS, type EtcdError, otherError } from "../../base/etcd_error.ts";
@@ -169,6 +174,9 @@ export class LocalRequests {
       case "memberUpdate":
         return this.#refusalOfAdmin(credentials) ??
           this.#refusalOf(membershipChangeOf(request, machine.members)!);
+      case "roleGrantPermission":
+        if (isValidRange(request.permission)) return null;
+        return this.#refusalOfAdmin(credentials) ?? ETCD_ERRORS.invalidAuthManagement;
       default:
         assert(isAuthRequest(request), () => `a request of kind ${request.kind}`);
         return null;
@@ -275,7 +283,7 @@ export class LocalRequests {
     return "kind" in info ? info : refusalOfLeaseKeys(auth, info, kv.attachedKeys(id));
   }
 
-  /** Requests without credentials are internal, because the host has already rejected anonymous clients. */
+  /** Requests without credentials are the host's own. */
   #refusalOfGuard(request: ClientRequest, credentials: Credentials | null): EtcdError | null {
     const { auth } = this.#consensus.machine;
     if (credentials === null || !auth.enabled) return null;
@@ -284,6 +292,8 @@ export class LocalRequests {
     const info = this.authInfoOf(credentials);
     if ("kind" in info) return info;
     if (guard === "root") return auth.refusalOfAdmin(info);
+    if (info.username === "") return ETCD_ERRORS.userEmpty;
+    if (request.kind === "leaseLeases") return refusalOfLeaseList(auth, info, this.#consensus.machine.kv);
     if (request.kind !== "leaseKeepAlive") return null;
     // Renewing a lease requires the same permissions as revoking it.
     return this.#consensus.machine.refusalOfKeys({ kind: "leaseRevoke", id: request.id }, info);

@@ -1,5 +1,6 @@
-// Which requests need a logged-in user or root, apart from key permissions. Before etcd 3.5.28, anyone could
-// list members, compact or use leases. (v3rpc/maintenance.go, etcdserver/v3_server.go)
+// Which requests need a logged-in user or root, apart from key permissions. Every emulated release has these
+// guards, which etcd added in 3.4.42 and 3.5.28 (CVE-2026-33413). They run before a request is proposed, so
+// committed entries apply as they always did. (v3rpc/maintenance.go, etcdserver/v3_server.go)
 
 import type { ReleaseName } from "../release.ts";
 
@@ -10,7 +11,6 @@ export function guardOf(
   request: { readonly kind: string; readonly action?: string },
   release: ReleaseName,
 ): RequestGuard | null {
-  if (release === "3.4") return null;
   switch (request.kind) {
     case "compact":
     case "moveLeader":

@@ -185,7 +185,7 @@ Deno.test("only a user that may read all keys of a lease sees which keys it has"
   ]);
 });
 
-Deno.test("since etcd 3.5, member-wide operations and lease renewals require permission", () => {
+Deno.test("in every release, member-wide operations and lease renewals require permission", () => {
   const ann: Credentials = { kind: "commonName", name: "ann" };
   const outcomesFor = (release: ReleaseName) => {
     const member = withUsers({ release });
@@ -201,7 +201,7 @@ Deno.test("since etcd 3.5, member-wide operations and lease renewals require per
     return requests.map((request) => outcomeText(member.ask(request, ann)));
   };
 
-  assert.deepEqual(outcomesFor("3.4"), ["ok", "ok", "ok", "ok", "ok"]);
+  assert.deepEqual(outcomesFor("3.4"), ["ok", "ok", DENIED, DENIED, "ok"]);
   assert.deepEqual(outcomesFor("3.5"), [DENIED, "ok", DENIED, DENIED, "ok"]);
   assert.deepEqual(outcomesFor("3.6"), ["ok", "ok", DENIED, DENIED, "ok"]);
 });

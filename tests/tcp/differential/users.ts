@@ -36,10 +36,16 @@ export function* usersScript(prng: Prng, writer: ScriptWriter, callCount: number
     const call = writer.next();
     // While an alarm is active, etcd 3.4 does not check permissions: its applier for alarms replaces the one
     // that checks users.
-    if (call.method !== Maintenance.method.alarm) yield { ...call, as };
+    if (call.method !== Maintenance.method.alarm) yield { ...call, as: isGuarded(call, as) ? "root" : as };
   }
   for (const call of writer.closing()) yield { ...call, as: "root" };
   yield { ...auth("authDisable", "disable", {}), as: "root" };
+}
+
+/** Whether Flotilla may refuse a call that etcd allowed before 3.4.42. auth_guards_e2e_test.ts covers those. */
+function isGuarded({ method: { name } }: Call, user: string | null): boolean {
+  return /Compact|LeaseLeases|LeaseKeepAlive/.test(name) ||
+    (user === null && /Lease|Member|Status/.test(name));
 }
 
 class UserCalls {

@@ -5,10 +5,8 @@ import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/unary_method.ts";
 import type { Steps } from "#core/base/steps.ts";
-import { LEASE_KEEP_ALIVE } from "#core/etcd/keep_alive_stream.ts";
 import { ETCD_CALLS, type EtcdCall, withCredentials } from "#core/etcd/stream_services.ts";
 import { refusalAtLearner } from "#core/etcd/services.ts";
-import { guardOf } from "#core/member/clients/request_guards.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
@@ -23,6 +21,8 @@ import type { SignedTokens } from "../secure/signed_tokens.ts";
 import { runCooperatively } from "../turns.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { snapshotCall } from "./snapshot_stream.ts";
+
+const ANONYMOUS: Credentials = { kind: "anonymous" };
 
 export class ApiHost {
   readonly driver: MemberDriver;
@@ -117,16 +117,7 @@ export class ApiHost {
   /** The error for a request that is refused without asking the member, or null. */
   #refusalOf(request: ClientRequest | PasswordRequest, headers: ClientHeaders): EtcdError | null {
     const atLearner = this.#member.isLearner ? refusalAtLearner(request) : null;
-    return atLearner ?? this.#refusalWithoutLeader(headers.requireLeader) ??
-      this.#refusalWithoutUser(request.kind, headers);
-  }
-
-  /**
-   * Anonymous requests must be rejected here: the member treats a request without credentials as internal.
-   */
-  #refusalWithoutUser(kind: string, headers: ClientHeaders): EtcdError | null {
-    const isOpen = headers.credentials !== undefined || !this.#member.machine.auth.enabled;
-    return isOpen || guardOf({ kind }, this.release) === null ? null : ETCD_ERRORS.userEmpty;
+    return atLearner ?? this.#refusalWithoutLeader(headers.requireLeader);
   }
 
   /** Opens a streaming or blocking call, or returns an error. */
@@ -136,7 +127,6 @@ export class ApiHost {
     const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
     if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
     return this.#refusalWithoutLeader(requireLeader) ??
-      (call === LEASE_KEEP_ALIVE ? this.#refusalWithoutUser("leaseKeepAlive", headers) : null) ??
       call.open({ member: withCredentials(this.driver, this.#verified(credentials)), requireLeader }, sink);
   }
 
@@ -145,8 +135,8 @@ export class ApiHost {
     this.#passwords.close();
   }
 
-  #verified(credentials: Credentials | undefined): Credentials | undefined {
-    if (this.#tokens === null || credentials?.kind !== "token") return credentials;
+  #verified(credentials: Credentials = ANONYMOUS): Credentials {
+    if (this.#tokens === null || credentials.kind !== "token") return credentials;
     return this.#tokens.credentialsOf(credentials.token);
   }
 

@@ -8,6 +8,7 @@
 import http from "node:http";
 import type { Input, Output } from "#core/member/io.ts";
 import { TraceCollector } from "#core/member/view/trace_line.ts";
+import type { LogCell } from "#core/member/view/view.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberId } from "#core/base/ids.ts";
 
@@ -19,20 +20,22 @@ const WAITING_BYTES_MAX = 256 * 1024;
 /** Missed lines in a row after which a reader is disconnected: half a minute. */
 const MISSED_BEATS_MAX = 300;
 
+type TracedMember = Pick<Member, "view" | "machine">;
+
 interface Reader {
   readonly response: http.ServerResponse;
   missed: number;
 }
 
 export class TraceStream {
-  readonly #member: Pick<Member, "view">;
+  readonly #member: TracedMember;
   readonly #collector: TraceCollector;
   readonly #readers = new Set<Reader>();
   #timer: ReturnType<typeof setInterval> | null = null;
 
   readonly #beatMs: number;
 
-  constructor(member: Pick<Member, "view">, self: MemberId, beatMs = BEAT_MS) {
+  constructor(member: TracedMember, self: MemberId, beatMs = BEAT_MS) {
     this.#member = member;
     this.#beatMs = beatMs;
     this.#collector = new TraceCollector(self);
@@ -84,7 +87,9 @@ export class TraceStream {
 
   #beat(): void {
     // Without the hash of the keys, which would walk over all of them.
-    const beat = JSON.stringify(this.#collector.takeLine(this.#member.view({ hashed: false })));
+    const view = this.#member.view({ hashed: false });
+    const log = this.#member.machine.auth.enabled ? view.log.map(withoutData) : view.log;
+    const beat = JSON.stringify(this.#collector.takeLine({ ...view, log }));
     for (const reader of this.#readers) {
       const { response } = reader;
       if (response.writableLength > WAITING_BYTES_MAX) {
@@ -96,4 +101,12 @@ export class TraceStream {
       reader.missed = 0;
     }
   }
+}
+
+/** Readers do not log in, so with authentication on, a label keeps neither key nor value. */
+function withoutData(cell: LogCell): LogCell {
+  if (cell.kind !== "normal") return cell;
+  if (cell.label.startsWith("del ")) return { ...cell, label: "del" };
+  // A long key is cut off before the "=".
+  return /[=…]/.test(cell.label) ? { ...cell, label: "put" } : cell;
 }
