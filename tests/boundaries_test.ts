@@ -51,7 +51,7 @@ const SHARED_FOLDERS: Readonly<Record<string, string>> = {
   "core": "base cluster etcd member teaching",
   "core/cluster": "check sentences sim timeline",
   "core/cluster/timeline": "saved_runs",
-  "core/etcd": "ctl",
+  "core/etcd": "ctl procedures",
   "workers": "browser bundle command deno jobs share tools",
   "workers/command": "build",
   "web": "addresses embed geometry kit offline palette plain public rooms state text view",

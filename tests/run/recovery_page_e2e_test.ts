@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import assert from "node:assert/strict";
-import { recoverySteps } from "#core/etcd/recovery_steps.ts";
+import { printProcedure } from "#core/etcd/procedures/procedures.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 
@@ -38,7 +38,7 @@ browserTest(
   "room",
   async ({ page, url }) => {
     await page.goto(new URL("sizing/#recover", url).href);
-    const steps = page.locator("details", { hasText: "Restore from a surviving voter" });
+    const steps = page.locator("details", { hasText: "restore from a running voter" });
     const evidence = page.locator(".evidence", { hasText: "lesson:guide/recover" });
 
     await steps.locator("summary").click();
@@ -46,7 +46,7 @@ browserTest(
 
     assert.deepEqual(
       await steps.locator("pre").allInnerTexts(),
-      recoverySteps("restore").map(({ command }) => command),
+      printProcedure("restore", "en").steps.map(({ command }) => command),
     );
     assert.match(
       await evidence.locator("pre").innerText(),

@@ -9,7 +9,14 @@ import { releaseTests } from "../support/etcd_releases.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { newer } from "../tcp/newer_etcd.ts";
 import { has, withBench } from "../support/tools.ts";
-import { loopbackForm, type Machine, type Programs, refused, succeeded, TestDeployment } from "./machines.ts";
+import {
+  loopbackForm,
+  type Machine,
+  programsBeside,
+  refused,
+  succeeded,
+  TestDeployment,
+} from "./machines.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 
 const NAME = IS_LONG_FORM
@@ -36,23 +43,13 @@ if (Deno.build.os !== "linux" || !has("openssl") || !existsSync(newer("etcdutl")
     }), IS_LONG_FORM ? undefined : ["3.5"]);
 }
 
-/** The tools of a server's own release where they are beside it, and otherwise those of 3.5. */
-function programsBeside(etcd: string): Programs {
-  if (etcd === "etcd") return { etcd, etcdctl: "etcdctl" };
-  const tool = (name: "etcdctl" | "etcdutl") => {
-    const own = etcd.replace(/[^/]*$/, name);
-    return existsSync(own) ? own : newer(name);
-  };
-  return { etcd, etcdctl: tool("etcdctl"), etcdutl: tool("etcdutl") };
-}
-
 async function firstStart(site: TestDeployment, ids: readonly string[]): Promise<void> {
   const first = site.machines[0]!;
   await succeeded(site.run("./certificates.sh"));
   for (const machine of site.machines) await machine.install();
   await refused(first.service("etcd"), /No data in/);
 
-  for (const { root } of site.machines) Deno.writeTextFileSync(`${root}/run/etcd-first-start.env`, "");
+  for (const machine of site.machines) machine.allowEmptyStart();
   await Promise.all(site.machines.map((machine) => machine.start()));
 
   const members = await succeeded(first.run("etcd-ctl endpoint health; etcd-ctl member list"));
@@ -117,15 +114,6 @@ async function alarms(site: TestDeployment): Promise<void> {
       ${machine.clientUrl}/v3/maintenance/alarm -d '{"action":"ACTIVATE","memberID":1,"alarm":"${alarm}"}'`,
       ),
     );
-
-  await raise("NOSPACE");
-  await refused(machine.ctl("put a b"), /database space exceeded/);
-  const [, revision] = /(\d+)/.exec(
-    await succeeded(machine.ctl("get health -w fields | grep '\"Revision'")),
-  )!;
-  const steps =
-    `etcd-ctl compact --physical ${revision}; etcd-defrag --all; etcd-ctl alarm disarm; etcd-ctl put a b`;
-  await succeeded(machine.run(steps, { PAUSE_SECONDS: "0" }));
 
   await raise("CORRUPT");
   await refused(machine.ctl("put a b"), /corrupt cluster/);
@@ -204,7 +192,8 @@ async function lostMachine(site: TestDeployment, machine: Machine): Promise<void
   await rejoin.printed(/asked: systemctl enable --now etcd/);
   await machine.start();
 
-  assert.equal((await succeeded(rejoin)).match(/started .* false/g)?.length, 3, rejoin.output);
+  await succeeded(rejoin);
+  assert.equal((await succeeded(machine.ctl("member list"))).match(/ started.* false/g)?.length, 3);
   assert.equal(await valueAt(machine, "late"), "yes");
   const metrics = await metricsOf(other);
   assert.match(metrics, /^etcd_network_peer_sent_failures_total\{To=/m);
@@ -220,10 +209,12 @@ async function lostCluster(
   for (const machine of lost) await machine.lose();
   await survivor.stop();
   for (const machine of lost) await machine.install();
-  await refused(survivor.run(`head -c 9000 ${snapshot} >cut.db; etcd-restore cut.db`), /./);
+  await refused(survivor.run(`head -c 9000 ${snapshot} >cut.db; etcd-restore cut.db again`), /./);
   assert(existsSync(`${survivor.root}/var/lib/etcd/member/wal`), "a damaged snapshot changes nothing");
 
-  for (const machine of site.machines) await succeeded(machine.run(`etcd-restore ${snapshot}`));
+  for (const machine of site.machines) await succeeded(machine.run(`etcd-restore ${snapshot} again`));
+  await refused(survivor.run(`etcd-restore ${snapshot} again`), /was used before/);
+  await refused(survivor.run(`etcd-restore ${snapshot}`), /usage: etcd-restore SNAPSHOT TOKEN/);
   await Promise.all(site.machines.map((machine) => machine.start()));
 
   for (const machine of site.machines) assert.equal(await valueAt(machine, "greeting"), "hello");
@@ -232,7 +223,10 @@ async function lostCluster(
   const [, revision] = /"Revision" : (\d+)/.exec(await succeeded(survivor.ctl("get restored -w fields")))!;
   assert.equal(Number(revision) > 1e9, canBump);
   if (canBump) await refused(survivor.ctl("get greeting --rev 2"), /compacted/);
-  assert.match(await succeeded(survivor.run("ls $ROOT/var/lib/etcd")), /^member\nmember\.\d{8}T\d{6}Z\n$/);
+  assert.match(
+    await succeeded(survivor.run("ls $ROOT/var/lib/etcd")),
+    /^member\nmember\.\d{10}\nmember\.tokens\n$/,
+  );
 }
 
 /** An election may come between. */

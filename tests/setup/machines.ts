@@ -1,15 +1,16 @@
 // Fake machines for testing the setup page's production files. Each is a folder and a loopback address. The
-// files run unchanged, except that absolute paths are prefixed with the folder. Stubs replace ssh, sudo, file
-// ownership and systemd, so no user or service is created.
+// files run unchanged, except that absolute paths are prefixed with the folder, and that nothing listens beyond
+// loopback. Stubs replace ssh, sudo, file ownership and systemd, so no user or service is created.
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { tar } from "#core/base/tar.ts";
 import { utf8 } from "#core/base/bytes.ts";
-import { type SetupForm, TUTORIALS } from "#core/etcd/setup/form.ts";
+import { type SetupForm, type SetupMachine, TUTORIALS } from "#core/etcd/setup/form.ts";
 import { reviewOf } from "#core/etcd/setup/review/review.ts";
 import { type Ended, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
+import { newer } from "../tcp/newer_etcd.ts";
 
 const STAND_INS: Readonly<Record<string, string>> = {
   ssh: `[ -d "$BENCH/$1" ] || { echo "ssh: $1 is down" >&2; exit 255; }
@@ -17,7 +18,7 @@ ROOT=$BENCH/$1 exec sh -c "$2"`,
   // sudo -n sh FOLDER/install.sh NAME
   sudo: `set -e
 cd "$(dirname "$3")"
-find . -type f ! -name '*.crt' ! -name '*.key' -exec sed -i -E "s#/(etc/etcd|var/lib|var/backups|usr/local|run)/#$ROOT&#g" {} +
+find . -type f ! -name '*.crt' ! -name '*.key' -exec sed -i -E "s#/(etc/etcd|var/lib|var/backups|usr/local|run)/#$ROOT&#g; s#//0.0.0.0:#//127.0.0.1:#g" {} +
 for tree in all "machines/$4"; do
   [ -d "$tree" ] || continue
   mv "$tree" moved && mkdir -p "$tree$(dirname "$ROOT")" && mv moved "$tree$ROOT"
@@ -35,6 +36,16 @@ export interface Programs {
   readonly etcd: string;
   readonly etcdctl: string;
   readonly etcdutl?: string;
+}
+
+/** The tools of a server's own release where they are beside it, and otherwise those of 3.5. */
+export function programsBeside(etcd: string): Programs {
+  if (etcd === "etcd") return { etcd, etcdctl: "etcdctl" };
+  const tool = (name: "etcdctl" | "etcdutl") => {
+    const own = etcd.replace(/[^/]*$/, name);
+    return existsSync(own) ? own : newer(name);
+  };
+  return { etcd, etcdctl: tool("etcdctl"), etcdutl: tool("etcdutl") };
 }
 
 /** Three machines with TLS, with the same ports on three addresses. */
@@ -70,16 +81,14 @@ export class TestDeployment {
 
   private constructor(readonly bench: Bench, form: SetupForm, programs: Programs) {
     this.folder = `${bench.root}/etcd-setup`;
-    this.machines = form.machines.map(({ name, clientUrl }) =>
-      new Machine(this, { name, clientUrl, programs })
-    );
+    this.machines = form.machines.map((machine) => new Machine(this, { ...machine, programs }));
   }
 
   static async unpack(bench: Bench, form: SetupForm, programs: Programs): Promise<TestDeployment> {
     const review = reviewOf(form, "en");
     assert(review.kind === "files", JSON.stringify(review));
     const site = new TestDeployment(bench, form, programs);
-    for (const folder of [site.folder, `${bench.root}/bin`]) Deno.mkdirSync(folder);
+    for (const folder of [site.folder, `${bench.root}/bin`]) Deno.mkdirSync(folder, { recursive: true });
     for (const [name, text] of Object.entries(STAND_INS)) {
       Deno.writeTextFileSync(`${bench.root}/bin/${name}`, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
     }
@@ -104,15 +113,17 @@ export class TestDeployment {
 export class Machine {
   readonly name: string;
   readonly clientUrl: string;
+  readonly peerUrl: string;
   readonly root: string;
   process: MemberProcess | null = null;
   readonly #programs: Programs;
 
-  constructor(readonly site: TestDeployment, spec: { name: string; clientUrl: string; programs: Programs }) {
+  constructor(readonly site: TestDeployment, spec: SetupMachine & { programs: Programs }) {
     this.name = spec.name;
     this.clientUrl = spec.clientUrl;
+    this.peerUrl = spec.peerUrl;
     this.#programs = spec.programs;
-    this.root = `${site.bench.root}/${new URL(spec.clientUrl).hostname}`;
+    this.root = `${site.bench.root}/${/\/\/(.*):/.exec(spec.clientUrl)![1]}`;
   }
 
   /** A new machine that has the programs gets its files. */
@@ -147,6 +158,10 @@ export class Machine {
     return this.run(commands.join("\n"), { PAUSE_SECONDS: "0" });
   }
 
+  allowEmptyStart(settings = ""): void {
+    Deno.writeTextFileSync(`${this.root}/run/etcd-first-start.env`, settings);
+  }
+
   /** `systemctl start etcd` */
   start(): Promise<void> {
     this.launch();
@@ -163,8 +178,8 @@ export class Machine {
     await succeeded(this.run(this.#values("etcd", "ExecStartPost").join("\n").replace(/^\+/gm, "")));
   }
 
-  async stop(): Promise<Ended | undefined> {
-    const ended = await this.process?.kill();
+  async stop(signal: Deno.Signal = "SIGKILL"): Promise<Ended | undefined> {
+    const ended = await this.process?.kill(signal);
     this.#setState("inactive");
     return ended;
   }

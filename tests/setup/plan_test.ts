@@ -53,7 +53,7 @@ Deno.test("etcd's own flag reader accepts the flags from every tutorial's form",
   }
 });
 
-Deno.test("the commands for three machines are those of the tutorial", () => {
+Deno.test("the commands for three machines are those of the tutorial, with compaction and a quota", () => {
   const { machines, procfile } = planSetup(TUTORIALS.tenNet);
 
   assert.equal(
@@ -67,6 +67,9 @@ Deno.test("the commands for three machines are those of the tutorial", () => {
       "--initial-cluster-token my-etcd-cluster",
       "--initial-cluster etcd0=http://10.0.1.10:2380,etcd1=http://10.0.1.11:2380,etcd2=http://10.0.1.12:2380",
       "--initial-cluster-state new",
+      "--auto-compaction-mode periodic",
+      "--auto-compaction-retention 1h",
+      "--quota-backend-bytes 4294967296",
     ].join(" \\\n  "),
   );
   assert.deepEqual(procfile.split("\n").map((line) => line.split(" ")[0]), [

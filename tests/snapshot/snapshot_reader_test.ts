@@ -55,10 +55,15 @@ Deno.test("bytes are shown as text where they are text, and a character that is 
 });
 
 Deno.test("commands quote a file name that a shell would split", () => {
-  const [first] = restoreCommands("etcd", "it's a backup.db", 3).split("\n\n");
+  const [first] = restoreCommands("etcd", { fileName: "it's a backup.db", size: 3, token: "new" }).split(
+    "\n\n",
+  );
   assert.match(first!, /snapshot restore 'it'\\''s a backup\.db' \\\n/);
   assert.match(first!, /--name infra1 .*\n.*infra3=http:\/\/127\.0\.0\.1:32380/);
-  assert.match(restoreCommands("flotilla", "-rf.db", 1), /^flotilla restore \.\/-rf\.db /);
+  assert.match(
+    restoreCommands("flotilla", { fileName: "-rf.db", size: 1, token: "new" }),
+    /^flotilla restore \.\/-rf\.db /,
+  );
 });
 
 Deno.test("both languages have the same texts", () => {

@@ -31,7 +31,8 @@ export function releaseTests(
   }
 }
 
-function programOf(release: string): string | null {
+/** Null if that release is not installed. */
+export function programOf(release: string): string | null {
   if (release === "3.4") return has("etcd") ? "etcd" : null;
   const program = release === "3.5"
     ? newer("etcd")

@@ -2,6 +2,7 @@
 // The blocks of a plain page. It is rendered only at build time.
 import type { Inline } from "#core/teaching/lessons/mod.ts";
 import type { Words } from "#core/teaching/sizing/essay/figure.ts";
+import Procedure from "../kit/Procedure.svelte";
 import Evidence from "../rooms/lessons/Evidence.svelte";
 import type { PlainBlock } from "./documents.ts";
 
@@ -47,6 +48,8 @@ let { blocks, app, figure }: Props = $props();
 </table>
     {:else if block.kind === "evidence"}
       <Evidence evidence={block.evidence} language={block.language} />
+    {:else if block.kind === "commands"}
+      <Procedure name={block.procedure} language={block.language} />
     {:else if block.kind === "lesson"}
       <div class="text-md mb-4"><a href={app + block.address}>{block.text}</a></div>
     {:else if block.kind === "cost-table"}

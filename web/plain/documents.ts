@@ -4,7 +4,7 @@ import type { Language } from "#core/base/language.ts";
 import { siteLetter } from "#core/cluster/placement.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { Block, GlossaryTerm, Inline, Lesson, LessonStep } from "#core/teaching/lessons/mod.ts";
-import { recoverySteps } from "#core/etcd/recovery_steps.ts";
+import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
 import { type Evidence, evidenceForSection, evidenceForStep } from "#core/teaching/lessons/evidence/mod.ts";
 import { shuffledOptions } from "#core/teaching/lessons/mod.ts";
 import { plainText, proseOf, withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
@@ -35,6 +35,7 @@ export type PlainBlock =
   | Block
   | Exclude<EssayBlock, { readonly kind: "commands" }>
   | { readonly kind: "evidence"; readonly evidence: Evidence; readonly language: Language }
+  | { readonly kind: "commands"; readonly procedure: ProcedureName; readonly language: Language }
   | { readonly kind: "lesson"; readonly address: string; readonly text: string }
   | { readonly kind: "folded"; readonly summary: string; readonly blocks: readonly PlainBlock[] };
 
@@ -110,7 +111,7 @@ function tableDocument(language: Language, say: Translate): PlainDocument {
   return { path: TABLE_PATH, heading: say("table"), description: say("table-about"), blocks };
 }
 
-/** Expands the recovery commands, and ends each section with its evidence. */
+/** Ends each section with its lesson and its evidence. */
 function guideBlocks(
   { blocks }: Essay,
   { lessons, language, say }: { lessons: readonly Lesson[]; language: Language; say: Translate },
@@ -130,13 +131,7 @@ function guideBlocks(
         });
       }
     }
-    if (block.kind === "commands") {
-      const steps = recoverySteps(block.recovery).flatMap(({ text, command }, at): PlainBlock[] => [
-        paragraph(`${at + 1}. ${text[language]}`),
-        { kind: "code", text: command },
-      ]);
-      expanded.push({ kind: "folded", summary: block.summary, blocks: steps });
-    } else expanded.push(block);
+    expanded.push(block.kind === "commands" ? { ...block, language } : block);
   }
   return [...expanded, ...ending];
 }

@@ -1,15 +1,21 @@
-// Derives each member's etcd flags from the setup form.
+// Derives each member's etcd flags from the setup form. Every tab of the setup page prints this one list.
 
 import { parseUrl } from "../urls.ts";
 import { certificateFlags } from "./certificates.ts";
-import type { SetupForm, SetupMachine } from "./form.ts";
+import type { ReviewPart, SetupForm, SetupMachine } from "./form.ts";
 import { hostOf, isAddress, isLoopback } from "./hosts.ts";
 
 /** The flags of one member, in the order of etcd's tutorials. */
-export type FlagValues = readonly { readonly flag: string; readonly value: string }[];
+export type FlagValues = readonly {
+  readonly flag: string;
+  readonly value: string;
+  /** The optional feature that the flag belongs to. */
+  readonly part?: ReviewPart;
+}[];
 
 /** These flags are switches: their value must not follow after a blank. */
 export const SWITCHES: ReadonlySet<string> = new Set([
+  "pre-vote",
   "peer-auto-tls",
   "client-cert-auth",
   "peer-client-cert-auth",
@@ -50,14 +56,24 @@ export function flagsOf(
       );
       break;
   }
+  return [...flags, ...tuningFlags(form), ...certificateFlags(machine, form, peerAutoTls)];
+}
+
+/** The flags that are the same on every member. */
+export function tuningFlags(form: SetupForm): FlagValues {
   const { timeouts } = form;
-  if (timeouts !== null) {
-    flags.push(
-      { flag: "heartbeat-interval", value: String(timeouts.heartbeatMs) },
-      { flag: "election-timeout", value: String(timeouts.electionMs) },
-    );
-  }
-  return [...flags, ...certificateFlags(machine, form, peerAutoTls)];
+  const flags: FlagValues = [
+    ...(timeouts === null ? [] : [
+      { flag: "heartbeat-interval", value: `${timeouts.heartbeatMs}` },
+      { flag: "election-timeout", value: `${timeouts.electionMs}` },
+    ]),
+    // PreVote is the default from 3.5 on.
+    ...(form.release === "3.4" ? [{ flag: "pre-vote", value: "true" }] : []),
+    { flag: "auto-compaction-mode", value: "periodic", part: "compaction" },
+    { flag: "auto-compaction-retention", value: form.retention, part: "compaction" },
+    { flag: "quota-backend-bytes", value: `${form.quotaBytes}`, part: "quota" },
+  ];
+  return flags.filter(({ part }) => part === undefined || !form.without.includes(part));
 }
 
 /** etcd cannot listen on a host name, so the machine listens on all of its addresses. */

@@ -8,7 +8,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
   tolerated: "最大容错",
   quorumOf: (quorum, voters) => `${quorum} / ${voters}`,
   quorumNote: "写入需要法定人数：超过半数的投票成员。已宕机的成员也计入总数。",
-  loss: "如果失去",
+  loss: "故障场景",
   losses: {
     "none": "无故障",
     "member": "任意一个成员",
@@ -34,7 +34,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
   notes: {
     latency: [
       "时延",
-      "按空闲集群计算：到领导者的往返、领导者到法定人数的往返，再加一次 fsync。范围涵盖故障成员和下一任领导者的所有可能。" +
+      "按空闲集群计算：到领导者的往返、复制到多数派的往返，再加一次 fsync。范围涵盖故障成员和下一任领导者的所有可能。" +
       "客户端连接本站点的投票成员；如果领导者就在本站点，或本站点没有运行中的投票成员，则直接连接领导者。",
     ],
     writes: [

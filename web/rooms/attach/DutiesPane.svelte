@@ -4,6 +4,8 @@
 import { getPage } from "../../state/page.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import CopyBlock from "../../kit/CopyBlock.svelte";
+import Procedure from "../../kit/Procedure.svelte";
+import { type Fallback, fallbacksFor } from "./advice/procedures.ts";
 import { getAttachment } from "./attachment.svelte.ts";
 import { getWords } from "./words.svelte.ts";
 import CodeText from "../../kit/CodeText.svelte";
@@ -14,6 +16,15 @@ const words = getWords();
 const text = $derived(words.text.duties);
 const copy = $derived(panelStrings(page.language).copy);
 const hasTls = $derived(adviser.situation.members.some(({ endpoint }) => endpoint?.startsWith("https:")));
+
+const offered = $derived(adviser.duties.flatMap((advice) => fallbacksFor(adviser.situation, advice)));
+/** A procedure stops and removes members, which ends the advice. So it stays as it was while it is open. */
+let opened: readonly Fallback[] = $state.raw([]);
+const fallbacks = $derived([...new Map([...offered, ...opened].map((one) => [one.name, one])).values()]);
+
+function keep(fallback: Fallback, isOpen: boolean): void {
+  opened = [...opened.filter(({ name }) => name !== fallback.name), ...(isOpen ? [fallback] : [])];
+}
 </script>
 
 {#each adviser.duties as advice, at (at)}
@@ -38,6 +49,14 @@ const hasTls = $derived(adviser.situation.members.some(({ endpoint }) => endpoin
     <p>{text.howTo}</p>
     {#if hasTls}<p><CodeText text={text.tls} /></p>{/if}
     {#if adviser.situation.user !== null}<p>{text.root}</p>{/if}
+  </section>
+{/if}
+{#if fallbacks.length > 0}
+  <section class="vstack gap-8">
+    {#if offered.length > 0}<p class="h3">{text.otherwise}</p>{/if}
+    {#each fallbacks as fallback (fallback.name)}
+      <Procedure {...fallback} language={page.language} {copy} ontoggle={(isOpen) => keep(fallback, isOpen)} />
+    {/each}
   </section>
 {/if}
 

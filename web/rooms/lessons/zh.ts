@@ -171,7 +171,7 @@ export const learnZh: LearnStrings = {
     error: "出错",
   },
   ways: {
-    title: "还可以接着",
+    title: "延伸学习",
     titleAtEnd: "接下来可以",
     "committed-gone": "挑战：让已提交的条目消失",
     "longest-outage": "挑战：只切断一次，停机最久",

@@ -168,7 +168,7 @@ export const sizingZh: SizingStrings = {
   speed: {
     leaderIn: (site) => `领导者在 ${site}`,
     worstCase: "最坏情况",
-    parts: { disk: "fsync", quorum: "领导者到法定人数", trip: "客户端到领导者" },
+    parts: { disk: "fsync", quorum: "复制到多数派", trip: "客户端到领导者" },
     moveBack: "怎样迁回来",
     measureDisk: "测量你的磁盘",
     change: "修改",

@@ -75,7 +75,7 @@ async function restore(): Promise<void> {
     </span>
   </div>
   <CopyBlock
-    command={restoreCommands(program, fileName, size)}
+    command={restoreCommands(program, { fileName, size, token: `restored-${Date.now()}` })}
     text={panelStrings(page.language).copy} />
 </section>
 

@@ -2,13 +2,19 @@
 // cluster.
 
 import { shellWord } from "#core/base/shell_word.ts";
-import { CLUSTER_TOKEN, initialMembers } from "#core/cluster/identity.ts";
+import { initialMembers } from "#core/cluster/identity.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 
 export type RestoreProgram = "etcd" | "flotilla";
 
-/** One command for each member, in the order of their names. */
-export function restoreCommands(program: RestoreProgram, fileName: string, size: number): string {
+/**
+ * One command for each member, in the order of their names.
+ * @param token new for each restore, so that a member with other data cannot join.
+ */
+export function restoreCommands(
+  program: RestoreProgram,
+  { fileName, size, token }: { readonly fileName: string; readonly size: number; readonly token: string },
+): string {
   const members = initialMembers(size);
   const cluster = members.map(({ name, peerUrls }) => `${name}=${peerUrls[0]}`).join(",");
   // etcd 3.4 has no etcdutl, and since 3.6 etcdctl does not restore.
@@ -20,7 +26,7 @@ export function restoreCommands(program: RestoreProgram, fileName: string, size:
       begin,
       `--name ${name}`,
       `--initial-cluster ${cluster}`,
-      `--initial-cluster-token ${CLUSTER_TOKEN}`,
+      `--initial-cluster-token ${token}`,
       `--initial-advertise-peer-urls ${peerUrls[0]}`,
       `--data-dir ${name}.etcd`,
     ].join(" \\\n  ")

@@ -1,8 +1,9 @@
 // Generates the deployment's README: the bootstrap steps and the recovery runbooks.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { FIRST_START, METRIC_FILES, SCRIPTS, SNAPSHOTS } from "./draft.ts";
-import { canRejoin } from "./repair.ts";
+import { FIRST_START, METRIC_FILES, SCRIPTS } from "./draft.ts";
+import type { PrintedProcedure } from "../../procedures/procedures.ts";
+import { runbooksOf } from "./runbooks.ts";
 import type { Deployment } from "./deployment.ts";
 import { timersOf } from "./timers.ts";
 import type { ReviewWords } from "./words_en.ts";
@@ -10,7 +11,8 @@ import type { ReviewWords } from "./words_en.ts";
 /** An instruction and its commands; false if the deployment omits that feature. */
 type Step = readonly [sentence: string, ...commands: readonly string[]] | false;
 
-export function guideText(deployment: Deployment, { guide }: ReviewWords): string {
+export function guideText(deployment: Deployment, words: ReviewWords): string {
+  const { guide } = words;
   const { parts, isEncrypted, machines, form } = deployment;
   const timers = timersOf(deployment);
   const enableTimers: Step = timers.length > 0 &&
@@ -45,59 +47,32 @@ export function guideText(deployment: Deployment, { guide }: ReviewWords): strin
       linkMetrics,
       parts.has("metrics") && [guide.monitoring],
     ]),
-    ...runbooks(deployment, guide),
-    `## ${guide.changes}\n\n${guide.howToChange}\n`,
+    section(guide.expired, [isEncrypted && [guide.renewNow, "./certificates.sh", "./send.sh NAME"]]),
+    ...runbooksOf(deployment, words).map(runbook),
+    `## ${guide.changes}\n\n${guide.howToChange}\n\n${guide.howToUpgrade}\n`,
   ].filter((text) => text !== "").join("\n");
 }
 
-function runbooks(deployment: Deployment, guide: ReviewWords["guide"]): readonly string[] {
-  const { parts, isEncrypted } = deployment;
-  const ctl = `${SCRIPTS}/etcd-ctl`;
-  return [
-    section(guide.expired, [
-      isEncrypted && [guide.renewNow, "./certificates.sh", "./send.sh NAME"],
-    ]),
-    section(
-      guide.lostMachine,
-      parts.has("repair") && canRejoin(deployment)
-        ? [
-          [guide.newMachine, "./send.sh NAME"],
-          [guide.rejoin, "systemctl stop etcd", `${SCRIPTS}/etcd-rejoin`],
-          [guide.afterwards],
-        ]
-        : [],
-    ),
-    section(
-      guide.lostMajority,
-      parts.has("repair")
-        ? [
-          [guide.stopAll, "systemctl stop etcd"],
-          [guide.restore(SNAPSHOTS), `${SCRIPTS}/etcd-restore SNAPSHOT`],
-          [guide.startAll, "systemctl enable --now --no-block etcd"],
-        ]
-        : [],
-    ),
-    section(
-      guide.noSpace,
-      parts.has("defragmentation")
-        ? [
-          [
-            guide.compact,
-            `${ctl} get health -w fields | grep Revision`,
-            `${ctl} compact --physical REVISION`,
-          ],
-          [guide.disarm, `${SCRIPTS}/etcd-defrag --all`, `${ctl} alarm disarm`],
-        ]
-        : [],
-    ),
-  ];
+function runbook({ title, purpose, variables, steps }: PrintedProcedure): string {
+  const items = steps.map(({ place, text, settings, command }, at) =>
+    listItem(at, [`**${place}** ${text}`, ...fenced("ini", settings ?? ""), ...fenced("sh", command)])
+  );
+  const legend = variables.map((line) => `- ${line}`).join("\n");
+  return `${[`## ${title}`, purpose, legend, items.join("\n")].filter(Boolean).join("\n\n")}\n`;
 }
 
 function section(title: string, steps: readonly Step[]): string {
-  const items = steps.filter((step) => step !== false).map(([sentence, ...commands], at) => {
-    const number = `${at + 1}. `;
-    const block = commands.length === 0 ? [] : ["```sh", ...commands, "```"];
-    return [number + sentence, ...block.map((line) => " ".repeat(number.length) + line)].join("\n");
-  });
+  const items = steps.filter((step) => step !== false).map(([sentence, ...commands], at) =>
+    listItem(at, [sentence, ...fenced("sh", commands.join("\n"))])
+  );
   return items.length === 0 ? "" : `## ${title}\n\n${items.join("\n")}\n`;
+}
+
+function listItem(index: number, lines: readonly string[]): string {
+  const number = `${index + 1}. `;
+  return number + lines.join(`\n${" ".repeat(number.length)}`);
+}
+
+function fenced(syntax: string, code: string): readonly string[] {
+  return code === "" ? [] : ["```" + syntax, ...code.split("\n"), "```"];
 }

@@ -1,6 +1,6 @@
 // Generates a member's system user, systemd unit and settings, and a drop-in for each optional feature.
 
-import { flagsOf, listenUrl } from "../flags.ts";
+import { flagsOf, type FlagValues, listenUrl, tuningFlags } from "../flags.ts";
 import type { ReviewPart, SetupRelease } from "../form.ts";
 import { type Draft, FIRST_START, lines, MEMBER_SETTINGS, PROGRAMS, SCRIPTS, UNITS } from "./draft.ts";
 import type { Purpose } from "./purposes_en.ts";
@@ -25,7 +25,7 @@ SystemCallErrorNumber=EPERM
 `;
 
 export function memberFiles(deployment: Deployment): readonly Draft[] {
-  const { dataDir, release, quotaBytes, retention } = deployment.form;
+  const { dataDir, release } = deployment.form;
   const needed = (path: string, purpose: Purpose, body: string): Draft => {
     return { path, purpose, part: null, format: purpose === "ctl" ? "script" : "settings", body };
   };
@@ -37,12 +37,13 @@ export function memberFiles(deployment: Deployment): readonly Draft[] {
     needed(`all${UNITS}/etcd.service`, "unit", unit(deployment)),
     dropIn("sandbox", "sandbox", `${SANDBOX}ReadWritePaths=${dataDir}\nUMask=0077\n`),
     dropIn("empty-data", "emptyData", emptyDataGuard(dataDir)),
-    dropIn(
-      "compaction",
-      "compaction",
-      set("AUTO_COMPACTION_MODE=periodic", `AUTO_COMPACTION_RETENTION=${retention}`),
+    ...(["compaction", "quota"] as const).map((part) =>
+      dropIn(
+        part,
+        part,
+        set(...tuningFlags(deployment.form).filter((flag) => flag.part === part).map(variableOf)),
+      )
     ),
-    dropIn("quota", "quota", set(`QUOTA_BACKEND_BYTES=${quotaBytes}`)),
     dropIn("corruption-check", "corruption", `# etcd ${release}\n${corruptionChecks(release)}`),
     needed(`all${SCRIPTS}/etcd-ctl`, "ctl", ctl(deployment)),
   ];
@@ -51,8 +52,8 @@ export function memberFiles(deployment: Deployment): readonly Draft[] {
 /** Writes the setup page's flags as environment variables, so the member gets the id that the page shows. */
 function settings(machine: DeploymentMachine, { form, machines, isEncrypted, parts }: Deployment): string {
   const initialCluster = machines.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");
-  const flags = flagsOf(machine, form, initialCluster, false).filter(({ flag }) =>
-    !/-(file|auth)$/.test(flag)
+  const flags = flagsOf(machine, form, initialCluster, false).filter(({ flag, part }) =>
+    part === undefined && !/-(file|auth)$/.test(flag)
   );
   const tls = (prefix: string, name: string, authority: string) => [
     `ETCD_${prefix}CERT_FILE=${form.certificateDir}/${name}.crt`,
@@ -61,16 +62,18 @@ function settings(machine: DeploymentMachine, { form, machines, isEncrypted, par
     `ETCD_${prefix}CLIENT_CERT_AUTH=true`,
   ];
   return lines(
-    ...flags.map(({ flag, value }) => `ETCD_${flag.toUpperCase().replaceAll("-", "_")}=${value}`),
+    ...flags.map((flag) => `ETCD_${variableOf(flag)}`),
     "# etcd warns when HTTP and gRPC share a port. They share one here because kubeadm requests /version on it.",
     ...(isEncrypted ? [...tls("", "server", "ca"), ...tls("PEER_", "peer", "peer-ca")] : []),
     parts.has("metrics") &&
       "# Only /metrics and health checks, without TLS. Open this port only to Prometheus.",
     parts.has("metrics") && `ETCD_LISTEN_METRICS_URLS=${listenUrl(`http://${machine.metricsAddress}`)}`,
-    ...(form.release === "3.4"
-      ? ["# These are the defaults since etcd 3.5.", "ETCD_PRE_VOTE=true", "ETCD_LOGGER=zap"]
-      : []),
+    ...(form.release === "3.4" ? ["# The default since etcd 3.5.", "ETCD_LOGGER=zap"] : []),
   );
+}
+
+function variableOf({ flag, value }: FlagValues[number]): string {
+  return `${flag.toUpperCase().replaceAll("-", "_")}=${value}`;
 }
 
 function unit({ form }: Deployment): string {

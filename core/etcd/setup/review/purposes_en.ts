@@ -82,11 +82,11 @@ export const PURPOSES_EN = {
     "Without it: run etcd-defrag by hand.",
   ],
   rejoin: [
-    "Replaces a member whose data is lost or corrupt, while the others still have quorum. Run it as root on that member's machine. It removes the member, adds it as a learner, starts it and promotes it.",
+    "Replaces a member whose data is lost or corrupt, while the others still have quorum. Run it as root on that member's machine. It removes the member, adds it again and starts it.",
     "Without it: do these steps with etcdctl.",
   ],
   restore: [
-    "Restores this member from a snapshot, as part of a new cluster. Writes after the snapshot are lost. Stop all members, then run it as root on every machine with the same file.",
+    "Restores this member from a snapshot, as part of a new cluster. Writes after the snapshot are lost. Follow README.md: a survivor's snapshot must be saved before the members are stopped.",
     "Without it: run snapshot restore on each machine, with that member's flags.",
   ],
   scrape: [

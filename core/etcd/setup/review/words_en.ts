@@ -1,5 +1,6 @@
 // The English text of the generated deployment files. In an alert, MEMBER stands for the member's name.
 
+import type { Language } from "#core/base/language.ts";
 import type { SetupRelease } from "../form.ts";
 import { type Purposes, PURPOSES_EN } from "./purposes_en.ts";
 
@@ -11,6 +12,7 @@ const TOOLS: Readonly<Record<SetupRelease, string>> = {
 };
 
 export const WORDS_EN = {
+  language: "en" as Language,
   purposes: PURPOSES_EN as Purposes,
   guide: {
     title: (release: SetupRelease) => `An etcd ${release} cluster`,
@@ -40,25 +42,19 @@ export const WORDS_EN = {
     monitoring: "Load `monitoring/` into Prometheus and Grafana, and open the scrape ports to Prometheus.",
     expired: "A certificate has expired",
     renewNow: "Renew and deploy it. The member keeps its data, and reconnects without a restart.",
-    lostMachine: "A machine or its data is lost",
     newMachine:
-      "Make sure that the old machine stays off. Prepare a new one with the same address, as in bootstrap steps 1 and 2, and install its files. Skip this step if only the data was lost.",
-    rejoin: "On that machine, replace the member. The others keep serving requests.",
-    afterwards:
-      "On a new machine, also do the bootstrap steps that follow the health check. If this member raised the CORRUPT alarm, clear it with `etcd-ctl alarm disarm`.",
-    lostMajority: "Quorum is permanently lost, or the data is wrong",
-    stopAll:
-      "If the members can be restarted with their data, do that instead: it loses nothing. Otherwise, install the files on any new machines, and stop every member.",
-    restore: (folder: string) =>
-      `Copy the same snapshot to every machine, and restore it on each. Scheduled snapshots are in \`${folder}\`. A surviving member has more recent data, so take a snapshot from it before you stop it, with \`ENDPOINTS=URL etcd-ctl snapshot save FILE\`.`,
-    startAll: "Once every machine has printed the same token, start the members.",
-    noSpace: 'Writes fail with "database space exceeded"',
-    compact:
-      "Stop whatever is filling the database, delete unneeded keys, and compact to the latest revision.",
-    disarm: "Defragment to reclaim the space, and clear the alarm.",
+      "Give a replacement machine the lost one's address, prepare it as in bootstrap steps 1 and 2, and run `./send.sh NAME`. Once it has joined, do the bootstrap steps that follow the health check.",
+    rejoin:
+      "Make sure that the old machine stays off. The script removes the old member, moves any data aside, then adds and starts the new one. If the old member raised the CORRUPT alarm, clear it afterwards with `etcd-ctl alarm disarm`.",
+    backups: (folder: string) => `Scheduled snapshots are in \`${folder}\`.`,
+    defragment: "Defragment the voters. The script takes one at a time, and the leader last.",
+    quotaFile: (path: string) =>
+      `The setting is in \`all${path}\`: edit it here, and run \`./send.sh NAME\` before each restart.`,
     changes: "Making changes",
     howToChange:
-      "Edit the file here and deploy it with `send.sh`. Restart one member at a time, the leader last, and continue only when `etcd-ctl endpoint health` passes for all of them. Deleting a file here does not delete it from the machines. To change the etcd release or the members, generate new files and unpack them over this folder. In a running cluster, a membership change also needs `member add` or `member remove`.",
+      "Edit the file here and deploy it with `send.sh`. Restart one member at a time, the leader last, and continue only when `etcd-ctl endpoint health` passes for all of them. Deleting a file here does not delete it from the machines. To change the members, generate new files and unpack them over this folder. In a running cluster, a membership change also needs `member add` or `member remove`.",
+    howToUpgrade:
+      "Upgrade one minor release at a time, and only from the latest patch of the current one. Read etcd's upgrade guide for that step, and take a snapshot. Generate the files for the next release. Then, one member at a time, install its programs, deploy its files and restart it.",
   },
   alerts: {
     EtcdNoQuorum: "No quorum reports a leader. Writes are failing, unless only scraping is broken.",

@@ -12,6 +12,7 @@ const TOOLS: Readonly<Record<SetupRelease, string>> = {
 };
 
 export const WORDS_ZH: ReviewWords = {
+  language: "zh",
   purposes: PURPOSES_ZH,
   guide: {
     title: (release) => `etcd ${release} 集群`,
@@ -39,24 +40,18 @@ export const WORDS_ZH: ReviewWords = {
     monitoring: "把 `monitoring/` 里的文件交给 Prometheus 和 Grafana，并对 Prometheus 开放其中的端口。",
     expired: "证书过期了",
     renewNow: "续期并传过去。成员会自己重新连上，数据还在，不需要重启。",
-    lostMachine: "丢失了一台机器，或它的数据",
     newMachine:
-      "确保旧机器不会再开机。按首次启动的第 1、2 步准备一台地址相同的新机器，并安装文件。只丢了数据的机器跳过这一步。",
-    rejoin: "在这台机器上替换成员。其间其他成员照常服务。",
-    afterwards:
-      "如果是新机器，再完成首次启动中“确认”之后的各步。如果这个成员触发过 CORRUPT 告警，用 `etcd-ctl alarm disarm` 解除。",
-    lostMajority: "多数成员永久丢失，或数据错了",
-    stopAll:
-      "如果成员还能带着数据恢复运行，就先恢复它们，这样不丢数据。否则在新机器上安装文件，并停止每个成员。",
-    restore: (folder) =>
-      `把同一份快照复制到每台机器，分别恢复。定时器把快照存在 \`${folder}\`。幸存的成员有更新的写入：停止它之前，可用 \`ENDPOINTS=URL etcd-ctl snapshot save FILE\` 保存一份。`,
-    startAll: "所有机器都输出同一个令牌后，逐台启动。",
-    noSpace: "写入报错“database space exceeded”",
-    compact: "先停掉写满集群的来源，删除不需要的键，再压缩到当前的修订版本。",
-    disarm: "归还空间，解除告警。",
+      "替换用的机器沿用原来的地址，按首次启动的第 1、2 步准备好，再运行 `./send.sh NAME`。它加入集群后，补做首次启动中“确认”之后的各步。",
+    rejoin:
+      "确保旧机器不会再开机。脚本会移除旧成员，把旧数据移到一旁，再添加并启动新成员。如果旧成员触发过 CORRUPT 告警，之后用 `etcd-ctl alarm disarm` 解除。",
+    backups: (folder) => `定时快照保存在 \`${folder}\`。`,
+    defragment: "对投票成员做碎片整理。脚本一次只处理一个，领导者最后。",
+    quotaFile: (path) => `配额写在 \`all${path}\` 里：请在本目录修改，每次重启前先运行 \`./send.sh NAME\`。`,
     changes: "变更",
     howToChange:
-      "在这里修改文件，再传过去。一次重启一个成员，领导者最后；`etcd-ctl endpoint health` 全部通过后再继续。在这里删掉的文件仍留在机器上，需要到机器上删除。换版本或换成员时，把新文件解压到本目录覆盖。运行中的集群增减成员，还需要 `member add` 或 `member remove`。",
+      "在这里修改文件，再传过去。一次重启一个成员，领导者最后；`etcd-ctl endpoint health` 全部通过后再继续。在这里删掉的文件仍留在机器上，需要到机器上删除。更换成员时，把新文件解压到本目录覆盖。运行中的集群增减成员，还需要 `member add` 或 `member remove`。",
+    howToUpgrade:
+      "升级时一次只能跨一个次版本，而且要先升到当前版本的最新补丁。请先阅读 etcd 对应的升级指南，并保存快照。生成下一个版本的文件，然后逐个成员安装程序、部署文件并重启。",
   },
   alerts: {
     EtcdNoQuorum: "报告有领导者的成员不到多数。除非只是抓取失败，否则已经无法写入。",

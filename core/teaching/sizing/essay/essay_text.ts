@@ -1,6 +1,6 @@
 // Reads the essay's Markdown. lessons/essay/README.md has the format.
 
-import { RECOVERIES, type Recovery } from "#core/etcd/recovery_steps.ts";
+import { type ProcedureName, PROCEDURES } from "#core/etcd/procedures/procedures.ts";
 import type { Inline } from "../../lessons/course/lesson.ts";
 import { parseInline, type Problem } from "../../lessons/course/lesson_prose.ts";
 import type { Words } from "./figure.ts";
@@ -17,7 +17,7 @@ export type EssayBlock =
   | { readonly kind: "code"; readonly text: string }
   /** `id` is its permanent anchor. */
   | { readonly kind: "heading"; readonly id: string; readonly text: string; readonly words?: Words }
-  | { readonly kind: "commands"; readonly recovery: Recovery; readonly summary: string }
+  | { readonly kind: "commands"; readonly procedure: ProcedureName }
   | { readonly kind: "cost-table"; readonly words: Words }
   | { readonly kind: "figure"; readonly name: string; readonly words: Words };
 
@@ -43,12 +43,12 @@ export function parseEssay(text: string): { readonly essay: Essay; readonly prob
     const [, name] = /^### figure (\w+)$/.exec(first) ?? [];
     if (name) return { kind: "figure", name, words: { ...top!.words, ...words } };
     if (first === "### cost table") return { kind: "cost-table", words: { ...top!.words, ...words } };
-    const [, recovery] = /^### commands (\w+)$/.exec(first) ?? [];
-    if (recovery) {
-      if (!Object.hasOwn(RECOVERIES, recovery)) {
-        problems.push({ line, message: `unknown recovery "${recovery}"` });
+    const [, procedure] = /^### commands (\w+)$/.exec(first) ?? [];
+    if (procedure) {
+      if (!Object.hasOwn(PROCEDURES, procedure)) {
+        problems.push({ line, message: `unknown procedure "${procedure}"` });
       }
-      return { kind: "commands", recovery: recovery as Recovery, summary: words["summary"] ?? recovery };
+      return { kind: "commands", procedure: procedure as ProcedureName };
     }
     const [, id, question] = /^## ([\w-]+): (.+)$/.exec(first) ?? [];
     if (id) return { kind: "heading", id, text: question!, words };

@@ -1,12 +1,13 @@
 // Advice for a CORRUPT alarm, and for replacing a corrupt member. It recommends removing a member only if a
 // majority agrees on a hash and that member's hash differs.
 
-import { shellWord } from "#core/base/shell_word.ts";
+import { LONG_TIMEOUT } from "#core/etcd/procedures/steps.ts";
 import type { ListedMember } from "../responses.ts";
 import type { AppliedHistory } from "./availability.ts";
 import { comparable, compare, type Comparison, type Hashes } from "./data_hashes.ts";
+import { stepCommand } from "./procedures.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
-import { type Advice, etcdctl, LONG_TIMEOUT, moveLeader, type Step, stepsToReach } from "./steps.ts";
+import { type Advice, etcdctl, moveLeader, type Step, stepsToReach } from "./steps.ts";
 
 /** What earlier polls have established. */
 export interface Findings {
@@ -65,14 +66,14 @@ function majorityAdvice(
   const toRemove = [...differing, ...wasDamaged];
   const unknown = uncompared.filter((one) => !toRemove.includes(one));
   const leader = differing.filter(isAnswering).find(({ id }) => id === situation.leader);
-  const disarm = etcdctl(situation, sound, "alarm disarm");
+  const disarm = stepCommand(situation, "disarm", { at: sound });
   const steps: readonly Step[] = [
     hashStep("confirmHashes", situation, comparable(situation)),
     ...(toRemove.length === 0 ? [] : [saveSnapshot(situation, sound[0]!)]),
     // A damaged leader would send its data to any member that needs a snapshot.
     ...(leader === undefined ? [] : [moveLeader(situation, leader, sound[0]!)]),
-    ...toRemove.map(({ id, label }): Step => (
-      { kind: "remove", name: label, command: etcdctl(situation, sound, `member remove ${id}`) }
+    ...toRemove.map((member): Step => (
+      { kind: "remove", name: member.label, command: stepCommand(situation, "remove", { at: sound, member }) }
     )),
     ...(unknown.length === 0 ? [{ kind: "disarm", command: disarm } as const] : [
       ...stepsToReach(unknown.filter(({ status }) => status === null)),
@@ -117,15 +118,15 @@ function saveSnapshot(situation: Situation, member: AnsweringMember): Step {
 
 /** Advises replacing a corrupt member that was removed and has no replacement yet. */
 export function replacementAdvice(situation: Situation, { damaged }: Findings): readonly Advice[] {
-  const { members, working, absent } = situation;
+  const { members, absent } = situation;
   const isListed = ({ peerUrls }: ListedMember) =>
     members.some((one) => one.peerUrls.some((url) => peerUrls.includes(url)));
   // One at a time: etcd adds no member while another one is missing.
-  return damaged.filter((one) => !isListed(one)).slice(0, 1).map(({ name, peerUrls }) => {
-    const add = `member add ${shellWord(name)} --peer-urls=${shellWord(peerUrls.join(","))}`;
+  return damaged.filter((one) => !isListed(one)).slice(0, 1).map((member) => {
+    const { name } = member;
     const steps: readonly Step[] = absent.length > 0 ? stepsToReach(absent) : [
       { kind: "keepData", name, command: null },
-      { kind: "add", name, command: etcdctl(situation, working, add) },
+      { kind: "add", name, command: stepCommand(situation, "add", { member }) },
     ];
     return { kind: "replace", name, steps };
   });

@@ -4,10 +4,11 @@
 import { FSYNC_P99_MS_MAX } from "#core/teaching/sizing/model/disk.ts";
 import { availabilityAdvice } from "./availability.ts";
 import { corruptionAdvice, type Findings, replacementAdvice } from "./corruption.ts";
+import { stepCommand } from "./procedures.ts";
 import type { Situation } from "./situation.ts";
 import { spaceAdvice } from "./space.ts";
 import { startCommand } from "./start_command.ts";
-import { type Advice, etcdctl, moveLeader, type Step } from "./steps.ts";
+import { type Advice, moveLeader, type Step } from "./steps.ts";
 
 /** Any slow disk gets a note. A leader whose mean sync is ten times over the limit needs action now. */
 const SLOW_SYNC_MS = 10 * FSYNC_P99_MS_MAX;
@@ -39,7 +40,7 @@ function unstartedAdvice(situation: Situation, { damaged }: Findings): readonly 
   const { members, working } = situation;
   return members.filter(({ state }) => state === "unstarted").map((member) => {
     const name = member.label;
-    const remove = etcdctl(situation, working, `member remove ${member.id}`);
+    const remove = stepCommand(situation, "remove", { member });
     const steps: readonly Step[] = [
       { kind: "start", name, command: startCommand(situation, member, damaged) },
       ...(working.length === 0 ? [] : [{ kind: "removeUnstarted", name, command: remove } as const]),

@@ -1,6 +1,7 @@
 // The advice at an attached cluster, in English. `zh.ts` has the same shape.
 
 import { byKind } from "#core/base/by_kind.ts";
+import { PROCEDURES_EN } from "#core/etcd/procedures/en.ts";
 import type { ChangeRisk, StopAnswer } from "./may_stop.ts";
 import type { Advice, Step } from "./steps.ts";
 
@@ -8,10 +9,12 @@ const listed = (names: readonly string[]) => new Intl.ListFormat("en-GB").format
 const form = (names: readonly string[], one: string, many: string) => (names.length === 1 ? one : many);
 const notCompared = (names: readonly string[]) =>
   names.length === 0 ? "" : ` ${listed(names)} could not be compared.`;
+const SHARED = PROCEDURES_EN.steps;
 
 export const adviceEn = {
   show: "Show the steps",
   none: "The members report no problems.",
+  otherwise: "If that is not possible, or not enough:",
   howTo: "Run these one at a time, on a machine that can reach these addresses. Stop if one fails.",
   tls: "Give etcdctl your certificates: --cacert, --cert and --key.",
   root: "Most of these commands need a user with the root role.",
@@ -77,13 +80,12 @@ export const adviceEn = {
         "Only your application can tell which data is right. Check these snapshots and your last backup, then restore the same file on all members.",
       saveSnapshot: ({ name }) => `Save a snapshot of ${name}.`,
       moveLeader: ({ name }) => `Transfer leadership to ${name}.`,
-      remove: ({ name }) => `Remove ${name}. Its process will exit; keep its data directory.`,
-      disarm: () => "Disarm the alarm. Writes are rejected until then.",
+      remove: ({ name }) => `${name}: ${SHARED.remove} Keep its data directory.`,
+      disarm: () => SHARED.disarm,
       disarmWithout: () =>
         "Only if the members that were not compared are stopped: disarm the alarm without them. Compare their hashes before clients use them again.",
-      keepData: ({ name }) =>
-        `On ${name}’s machine, stop the service and move the data directory aside. Look for the cause: disk, memory, a restore.`,
-      add: ({ name }) => `Add a new member to replace ${name}. Its start command will then appear here.`,
+      keepData: ({ name }) => `${name}: ${SHARED.keepData} Look for the cause: disk, memory, a restore.`,
+      add: ({ name }) => `${name}: ${SHARED.add} Its start command will then appear here.`,
       bringBack: ({ names }) =>
         `Bring ${listed(names)} back, with the data that ${
           form(names, "it has", "they have")
@@ -101,20 +103,17 @@ export const adviceEn = {
           listed(names)
         } only if that is not possible: reads will then also block during each defragmentation.`,
       compact: () =>
-        "Compact the history. This discards old values, and watchers that are behind must read the keys again. If “in use” under Members stays near the quota, the keys themselves fill it: delete keys and compact again, or raise --quota-backend-bytes on one member at a time.",
+        `${SHARED.compact} If “in use” under Members stays near the quota, the keys themselves fill it: delete keys and compact again, or raise the quota.`,
       defragment: ({ name, pausesCluster }) =>
-        `Defragment ${name}. ` +
-        (pausesCluster
-          ? "It serves no requests meanwhile, and the cluster has no quorum without it."
-          : "It serves no requests meanwhile: wait until it is back."),
+        `${name}: ${SHARED.defragment}` + (pausesCluster ? " The cluster has no quorum without it." : ""),
       defragmentLearner: ({ name }) =>
-        `${name} is a learner and rejects defrag. Stop it, run etcdutl defrag --data-dir (in 3.4: etcdctl) on its machine, and start it.`,
+        `${name}: ${SHARED.defragmentLearner} Run this on its machine, with DATA_DIR set to its data directory.`,
       defragmentLater: ({ names }) =>
         `A member that was left out can raise the alarm again with its full file. Defragment ${
           listed(names)
         } as soon as you can.`,
       start: () =>
-        "Start it on its machine, or put these flags into its service. Name and client URL are suggestions. Add the other members’ flags for certificates and timeouts.",
+        "Start it on its machine, or put these flags into its service. Name and client URL are suggestions. Add the other members’ flags for certificates, timeouts, quota and compaction.",
       removeUnstarted: () => "Only if it was added by mistake, or with a wrong URL: remove it instead.",
       checkDisks: () =>
         "Find what else uses the disk (iostat -x 1, iotop), or give etcd a faster one. Moving the leader helps only while a quorum of members has fast disks.",

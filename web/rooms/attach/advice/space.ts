@@ -1,8 +1,9 @@
 // What to do about a database that is full, or nearly so. A member answers nothing while it defragments, so
 // that step needs the same care as a stop: one member at a time, and the leader last.
 
+import { stepCommand } from "./procedures.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
-import { type Advice, etcdctl, LONG_TIMEOUT, moveLeader, type Step, stepsToReach } from "./steps.ts";
+import { type Advice, moveLeader, type Step, stepsToReach } from "./steps.ts";
 
 /** A database is nearly full once it uses this fraction of its quota. */
 const NEARLY_FULL = 0.8;
@@ -40,7 +41,7 @@ function noSpaceAdvice(situation: Situation, full: readonly AnsweringMember[]): 
     ...(isTight ? [{ kind: "goOnWithout", names: labelsOf(absent), command: null } as const] : []),
     ...compaction(situation, full),
     ...defragmentation(situation, full),
-    { kind: "disarm", command: etcdctl(situation, working, "alarm disarm") },
+    { kind: "disarm", command: stepCommand(situation, "disarm") },
     ...(names.length === 0 ? [] : [{ kind: "defragmentLater", names, command: null } as const]),
   ];
   return { kind: full.length === 0 ? "alarmLeft" : "noSpace", steps };
@@ -54,26 +55,24 @@ function compaction(situation: Situation, full: readonly AnsweringMember[]): rea
   const isWorth = full.some((member) =>
     (quotaFraction(member, member.status.dbBytesInUse ?? Infinity) ?? 1) >= WORTH_COMPACTING
   );
-  if (!isWorth) return [];
-  const { working } = situation;
-  const revision = Math.max(...working.map(({ status }) => status.header.revision));
-  // Without --physical the command returns before the pages are free, and the defragmentation would copy
-  // them.
-  return [{
-    kind: "compact",
-    command: etcdctl(situation, working, `${LONG_TIMEOUT} compact ${revision} --physical`),
-  }];
+  return isWorth ? [{ kind: "compact", command: stepCommand(situation, "compact") }] : [];
 }
 
 function defragmentation(situation: Situation, full: readonly AnsweringMember[]): readonly Step[] {
   const { working, quorum, leader, alarms } = situation;
   const stepOf = (member: AnsweringMember): Step =>
-    member.isLearner ? { kind: "defragmentLearner", name: member.label, command: null } : {
-      kind: "defragment",
-      name: member.label,
-      pausesCluster: working.filter(({ id }) => id !== member.id).length < quorum,
-      command: etcdctl(situation, [member], `${LONG_TIMEOUT} defrag`),
-    };
+    member.isLearner
+      ? {
+        kind: "defragmentLearner",
+        name: member.label,
+        command: stepCommand(situation, "defragmentLearner", { at: [member] }),
+      }
+      : {
+        kind: "defragment",
+        name: member.label,
+        pausesCluster: working.filter(({ id }) => id !== member.id).length < quorum,
+        command: stepCommand(situation, "defragment", { at: [member] }),
+      };
   const last = full.find(({ id }) => id === leader);
   const successor = working.find(({ id }) => id !== leader);
   // A leadership transfer gains nothing while writes are rejected anyway.

@@ -41,19 +41,17 @@ export type Step =
     | { readonly kind: "defragmentLearner" | "start" | "removeUnstarted" } & Name
   );
 
-/**
- * By default etcdctl times out after 5 s while the member keeps working, so the next step would start too
- * early.
- */
-export const LONG_TIMEOUT = "--command-timeout=10m";
-
 /** @param words must be safe in a shell. */
 export function etcdctl(
-  { user }: Situation,
+  situation: Situation,
   at: readonly Pick<AnsweringMember, "endpoint">[],
   words: string,
 ): string {
-  const endpoints = shellWord(at.map(({ endpoint }) => endpoint).join(","));
+  return etcdctlAt(situation, shellWord(at.map(({ endpoint }) => endpoint).join(",")), words);
+}
+
+/** @param endpoints must be safe in a shell, like `words`. */
+export function etcdctlAt({ user }: Situation, endpoints: string, words: string): string {
   return `etcdctl --endpoints=${endpoints}${user === null ? "" : ` --user=${shellWord(user)}`} ${words}`;
 }
 

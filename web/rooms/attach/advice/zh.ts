@@ -1,16 +1,19 @@
 // 对已连接集群的处置建议：中文。
 
 import { byKind } from "#core/base/by_kind.ts";
+import { PROCEDURES_ZH } from "#core/etcd/procedures/zh.ts";
 import type { AdviceStrings } from "./en.ts";
 
 const listed = (names: readonly string[]) => names.join("、");
 const notCompared = (
   names: readonly string[],
 ) => (names.length === 0 ? "" : `${listed(names)} 没能参与比较。`);
+const SHARED = PROCEDURES_ZH.steps;
 
 export const adviceZh: AdviceStrings = {
   show: "查看处理步骤",
   none: "成员没有报告需要处理的问题。",
+  otherwise: "如果做不到，或者还不够：",
   howTo: "请在能通过这些地址访问本集群的机器上，逐条运行命令。有一条失败，就不要继续。",
   tls: "请给 etcdctl 指定证书：--cacert、--cert 和 --key。",
   root: "这些命令大多需要有 root 角色的用户。",
@@ -68,13 +71,12 @@ export const adviceZh: AdviceStrings = {
         "哪份数据正确，只能按业务判断。检查这些快照和最近的备份，再用同一个文件恢复所有成员。",
       saveSnapshot: ({ name }) => `保存 ${name} 的数据。`,
       moveLeader: ({ name }) => `把领导权移交给 ${name}。`,
-      remove: ({ name }) => `移除 ${name}。它的进程会退出；请保留它的数据目录。`,
-      disarm: () => "解除告警。解除之前，写入一直会被拒绝。",
+      remove: ({ name }) => `${name}：${SHARED.remove}请保留它的数据目录。`,
+      disarm: () => SHARED.disarm,
       disarmWithout: () =>
         "只有确认没参与比较的成员都已停止，才可以直接解除告警。它们重新服务客户端之前，要先比较哈希。",
-      keepData: ({ name }) =>
-        `在 ${name} 的机器上停止服务，把数据目录挪到别处。查一查原因：磁盘、内存，或者某次恢复。`,
-      add: ({ name }) => `添加一个新成员接替 ${name}。之后这里会给出它的启动命令。`,
+      keepData: ({ name }) => `${name}：${SHARED.keepData}查一查原因：磁盘、内存，或者某次恢复。`,
+      add: ({ name }) => `${name}：${SHARED.add}之后这里会给出它的启动命令。`,
       bringBack: ({ names }) =>
         `让 ${listed(names)} 带着原有的数据回到集群。如果那里正在做碎片整理，等它做完即可。`,
       checkPeers: ({ names, urls }) =>
@@ -85,18 +87,15 @@ export const adviceZh: AdviceStrings = {
       goOnWithout: ({ names }) =>
         `实在做不到，才撇开 ${listed(names)} 继续：这样每次碎片整理期间，读取也要等待。`,
       compact: () =>
-        "压缩（compact）历史。已被覆盖的旧值会被删除，落后的监听方需要重新读取。如果“成员”页里“在用”的大小仍接近配额，说明是键本身占满了空间：删除一些键再压缩，或者逐个成员调高 --quota-backend-bytes。",
+        `${SHARED.compact}如果“成员”页里“在用”的大小仍接近配额，说明是键本身占满了空间：删除一些键再压缩，或者调大配额。`,
       defragment: ({ name, pausesCluster }) =>
-        `对 ${name} 做碎片整理（defrag）。` +
-        (pausesCluster
-          ? "期间它不响应任何请求，而少了它，集群就达不到法定人数。"
-          : "期间它不响应任何请求：等它恢复再继续。"),
+        `${name}：${SHARED.defragment}` + (pausesCluster ? "少了它，集群就达不到法定人数。" : ""),
       defragmentLearner: ({ name }) =>
-        `${name} 是学习者，不接受 defrag。先停止它，在它的机器上运行 etcdutl defrag --data-dir（3.4 用 etcdctl），再启动。`,
+        `${name}：${SHARED.defragmentLearner}请在它的机器上运行，并把 DATA_DIR 设为它的数据目录。`,
       defragmentLater: ({ names }) =>
         `漏掉的成员文件还是满的，可能再次触发告警。请尽快对 ${listed(names)} 做碎片整理。`,
       start: () =>
-        "在它的机器上启动，或者把这些参数写进它的服务配置。名字和客户端地址只是建议。证书、超时等参数请照其他成员补上。",
+        "在它的机器上启动，或者把这些参数写进它的服务配置。名字和客户端地址只是建议。证书、超时、配额和压缩等参数请照其他成员补上。",
       removeUnstarted: () => "只有在加错了成员或写错了地址时，才改为移除它。",
       checkDisks: () =>
         "查一查还有什么在用这块磁盘（iostat -x 1、iotop），或者给 etcd 换一块更快的。磁盘快的成员达到法定人数时，换领导者才有用。",

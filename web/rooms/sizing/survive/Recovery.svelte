@@ -1,18 +1,18 @@
 <script lang="ts">
 // The ways to recover once writes have stopped, best first. Only a voter can be forced.
-import { recoverySteps } from "#core/etcd/recovery_steps.ts";
 import type { ForcedRestart } from "#core/teaching/sizing/tolerance_table.ts";
 import { ESSAY_PATH, plainPath } from "#web/addresses/plain.ts";
-import CopyBlock from "#web/kit/CopyBlock.svelte";
 import { getPage } from "#web/state/page.svelte.ts";
-import { panelStrings } from "#web/text/panels.ts";
 import Dialog from "../Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
+import SizingProcedure from "../SizingProcedure.svelte";
 
 let { risk, force, text }: { risk: ForcedRestart; force: () => void; text: SizingStrings } = $props();
 const page = getPage();
 const words = $derived(text.recovery);
-const source = $derived(risk === "backup-only" ? "backup" : risk === "restore-only" ? "learner" : "restore");
+const source = $derived(
+  risk === "backup-only" ? "restoreBackup" : risk === "restore-only" ? "restoreCopy" : "restore",
+);
 let showsSteps = $state(false);
 </script>
 
@@ -31,12 +31,8 @@ let showsSteps = $state(false);
 </div>
 {#if showsSteps}
   <Dialog title={words.stepsTitle} close={() => (showsSteps = false)} {text}>
-    {#each recoverySteps(source) as step, index (index)}
-      <div>
-        <p class="mb-8"><b>{index + 1}.</b> {step.text[page.language]}</p>
-        <CopyBlock command={step.command} text={panelStrings(page.language).copy} />
-      </div>
-    {/each}
+  <SizingProcedure name={source} startsOpen />
+    {#if source === "restore"}<SizingProcedure name="restoreCopy" />{/if}
     <p><a href="{plainPath(ESSAY_PATH, page.language)}#recover">{words.guide}</a></p>
-  </Dialog>
+</Dialog>
 {/if}

@@ -1,0 +1,145 @@
+// Each disaster breaks a cluster, has the reader follow a manual, and checks the outcome.
+
+import assert from "node:assert/strict";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { type Machine, refused, succeeded } from "../machines.ts";
+import type { Manual } from "./printed.ts";
+import { follow } from "./reader.ts";
+import { ask, assertServes, QUOTA_BYTES, type RepairedCluster, write } from "./repaired_cluster.ts";
+
+export const DISASTERS = {
+  "the quorum is lost twice": async (cluster, manual) => {
+    const [first, second, survivor] = cluster.voters;
+    await write("early", { via: first, witness: first });
+    await replaceMachines(first);
+    await write("last", { via: survivor, witness: survivor });
+    await replaceMachines(second);
+
+    await follow(cluster, await manual("restore from a running voter"));
+
+    await assertServes(cluster, ["early", "last"]);
+    await assertRevisionRaised(cluster);
+    await assertCannotRejoin(cluster.learner, survivor);
+
+    // The second time, one machine is only switched off, and returns with the data of the first restore.
+    await second.stop();
+    await write("between", { via: survivor, witness: survivor });
+    await replaceMachines(first);
+    await follow(cluster, await manual("restore from a running voter"), { away: second });
+
+    assert.deepEqual((await ask(first, "get / --prefix --keys-only")).match(/\w+/g), [
+      "between",
+      "early",
+      "last",
+    ]);
+    await assertCannotRejoin(second, first);
+  },
+
+  "only the learner survives": async (cluster, manual) => {
+    await write("last", { via: cluster.voters[0], witness: cluster.learner });
+    await replaceMachines(...cluster.voters);
+
+    await follow(cluster, await manual("restore from a database file"), { subject: cluster.learner });
+
+    await assertServes(cluster, ["last"]);
+    await assertRevisionRaised(cluster);
+    await assertCannotRejoin(cluster.learner, cluster.voters[0]);
+  },
+
+  "one backup is restored twice": async (cluster, manual) => {
+    const [first, , third] = cluster.voters;
+    await write("saved", { via: first, witness: first });
+    await succeeded(first.ctl("snapshot save snapshot.db"));
+    await write("wrong", { via: first, witness: first });
+
+    await follow(cluster, await manual("restore a backup"));
+    await assertServes(cluster, ["saved"]);
+    await write("wrong", { via: first, witness: third });
+    await third.stop();
+    await follow(cluster, await manual("restore a backup"), { away: third });
+
+    assert.equal(await ask(first, "get / --prefix --keys-only"), "/saved");
+    await assertCannotRejoin(third, first);
+  },
+
+  "a survivor is forced and the cluster regrown": async (cluster, manual) => {
+    const [first, second, survivor] = cluster.voters;
+    await write("last", { via: survivor, witness: survivor });
+    await replaceMachines(first, second);
+
+    await follow(cluster, await manual("force a new cluster"));
+    for (const subject of [first, second]) await follow(cluster, await manual("Add a member"), { subject });
+
+    await survivor.stop("SIGTERM");
+    await survivor.start();
+    await assertServes(cluster, ["last"]);
+  },
+
+  "a member is lost": async (cluster, manual) => {
+    const [first, subject] = cluster.voters;
+    await subject.stop();
+    await write("meanwhile", { via: first, witness: first });
+
+    await follow(cluster, await manual("Replace a member"), { subject });
+
+    await assertServes(cluster, ["meanwhile"]);
+    await subject.stop();
+    await succeeded(subject.run("cd $ROOT/var/lib/etcd; rm -r member; mv member.* member"));
+    subject.launch();
+    await subject.process!.printed(/permanently removed/);
+  },
+
+  "history fills the database": async (cluster, manual) => {
+    await fill(cluster);
+
+    await follow(cluster, await manual("Free a full database"));
+
+    await assertHasRoom(cluster);
+    await assertServes(cluster, ["kept"]);
+  },
+
+  "the quota is too small": async (cluster, manual) => {
+    await fill(cluster);
+
+    await follow(cluster, await manual("Raise the quota"));
+
+    await assertHasRoom(cluster);
+    await assertServes(cluster, ["kept"], 2 * QUOTA_BYTES);
+  },
+} satisfies Record<string, (cluster: RepairedCluster, manual: Manual) => Promise<void>>;
+
+const PUT_LARGE = "yes | head -c 200000 | etcd-ctl put large";
+
+async function replaceMachines(...machines: readonly Machine[]): Promise<void> {
+  await Promise.all(machines.map((machine) => machine.lose()));
+  for (const machine of machines) await machine.install();
+}
+
+async function fill({ voters: [first] }: RepairedCluster): Promise<void> {
+  await write("kept", { via: first, witness: first });
+  await eventually(
+    "NOSPACE",
+    () => refused(first.run(`while :; do ${PUT_LARGE}; done`), /database space exceeded/),
+  );
+}
+
+/** A member that is still full raises the alarm only after it has applied a write. */
+async function assertHasRoom({ voters: [first], learner }: RepairedCluster): Promise<void> {
+  for (let round = 0; round < 4; round++) {
+    await eventually("a large put", () => succeeded(first.run(PUT_LARGE)));
+  }
+  await ask(first, "put marker yes");
+  await eventually("the learner", async () => await ask(learner, "get marker --consistency=s") || null);
+  assert.equal(await ask(first, "alarm list"), "");
+}
+
+async function assertRevisionRaised({ voters, release }: RepairedCluster): Promise<void> {
+  if (release !== "3.4") assert(JSON.parse(await ask(voters[0], "get any -w json")).header.revision > 1e9);
+}
+
+async function assertCannotRejoin(old: Machine, restored: Machine): Promise<void> {
+  old.launch();
+  await Promise.any([old, restored].map(({ process }) => process!.printed(/cluster ID mismatch/i)));
+  await refused(old.ctl("--command-timeout=2s get any"), /deadline exceeded|not supported for learner/);
+  await old.stop();
+}

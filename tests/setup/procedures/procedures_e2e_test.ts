@@ -1,0 +1,58 @@
+// Reads each repair procedure where a user would, and runs it on real etcd in the printed order.
+
+import type { Page } from "playwright-core";
+import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
+import { browserTest } from "../../support/browser.ts";
+import { programOf } from "../../support/etcd_releases.ts";
+import { IS_LONG_FORM } from "../../support/long_form.ts";
+import { has, withBench } from "../../support/tools.ts";
+import { DISASTERS } from "./disasters.ts";
+import { type Manual, stepsInMarkdown, stepsOnPage } from "./printed.ts";
+import { type RepairedCluster, startCluster } from "./repaired_cluster.ts";
+
+type Disaster = keyof typeof DISASTERS;
+
+interface Source {
+  readonly name: string;
+  readonly disasters: readonly Disaster[];
+  readonly scheme: "http" | "https";
+  open(page: Page, url: string, cluster: RepairedCluster): Manual | Promise<Manual>;
+}
+
+const ALL = Object.keys(DISASTERS) as readonly Disaster[];
+
+const SOURCES: readonly Source[] = [{
+  name: "the guide",
+  disasters: ALL,
+  scheme: "https",
+  open: async (page, url) => {
+    await page.goto(`${url}sizing/`);
+    return (title) => stepsOnPage(page, title);
+  },
+}, {
+  name: "the production README",
+  disasters: ALL.filter((disaster) => !disaster.includes("forced")),
+  scheme: "https",
+  open: (_page, _url, { site }) => async (title) =>
+    stepsInMarkdown(await Deno.readTextFile(`${site.folder}/README.md`), title),
+}];
+
+const CASES = IS_LONG_FORM
+  ? SETUP_RELEASES.flatMap((release) =>
+    SOURCES.flatMap((source) => source.disasters.map((disaster) => ({ release, source, disaster })))
+  )
+  : [{ release: "3.5", source: SOURCES[0]!, disaster: "the quorum is lost twice" } as const];
+
+for (const { release, source, disaster } of CASES) {
+  const name = `${source.name} repairs etcd ${release} when ${disaster}`;
+  const program = programOf(release);
+  if (program === null || Deno.build.os !== "linux" || !has("openssl")) {
+    console.log(`skipped, for lack of Linux, openssl or etcd ${release} (see CONTRIBUTING.md): ${name}`);
+    continue;
+  }
+  browserTest(name, "room", ({ page, url }) =>
+    withBench(async (bench) => {
+      const cluster = await startCluster(bench, { program, release, scheme: source.scheme });
+      await DISASTERS[disaster](cluster, await source.open(page, url, cluster));
+    }));
+}

@@ -1,0 +1,87 @@
+// The etcd cluster that the procedures repair: three voters and a learner, with host names, TLS and a small
+// quota, installed from the production files.
+
+import assert from "node:assert/strict";
+import { type SetupForm, type SetupRelease, TUTORIALS } from "#core/etcd/setup/form.ts";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import type { Bench } from "../../support/tools.ts";
+import { type Machine, programsBeside, succeeded, TestDeployment } from "../machines.ts";
+
+export const QUOTA_BYTES = 4_000_000;
+/** They resolve without DNS. But as with any host name, etcd refuses to listen on them. */
+const HOSTS = ["Localhost", "lOcalhost", "loCalhost", "locAlhost"];
+
+export interface RepairedCluster {
+  readonly site: TestDeployment;
+  readonly release: SetupRelease;
+  readonly voters: readonly [Machine, Machine, Machine];
+  readonly learner: Machine;
+  readonly members: readonly Machine[];
+}
+
+export async function startCluster(
+  bench: Bench,
+  { program, release, scheme }: { program: string; release: SetupRelease; scheme: "http" | "https" },
+): Promise<RepairedCluster> {
+  const machines = freePorts(HOSTS.length).map(([client, peer], at) => ({
+    name: `etcd${at}`,
+    clientUrl: `${scheme}://${HOSTS[at]}:${client}`,
+    peerUrl: `${scheme}://${HOSTS[at]}:${peer}`,
+  }));
+  const form: SetupForm = {
+    ...TUTORIALS.tenNet,
+    machines,
+    release,
+    quotaBytes: QUOTA_BYTES,
+    without: ["metrics"],
+  };
+  // The learner gets the files of a cluster of four, and the voters those of a cluster of three.
+  const four = await TestDeployment.unpack(bench, form, programsBeside(program));
+  if (scheme === "https") await succeeded(four.run("./certificates.sh"));
+  const learner = four.machines[3]!;
+  await learner.install();
+  const site = await TestDeployment.unpack(
+    bench,
+    { ...form, machines: machines.slice(0, 3) },
+    programsBeside(program),
+  );
+  const voters = site.machines as RepairedCluster["voters"];
+  for (const voter of voters) await voter.install();
+
+  for (const voter of voters) voter.allowEmptyStart();
+  await Promise.all(voters.map((voter) => voter.start()));
+  await ask(voters[0], `member add ${learner.name} --learner --peer-urls=${learner.peerUrl}`);
+  for (const voter of voters) await ask(voter, "get any");
+  learner.allowEmptyStart("ETCD_INITIAL_CLUSTER_STATE=existing");
+  await learner.start();
+  return { site, release, voters, learner, members: [...voters, learner] };
+}
+
+/** Retries, because an election may come between. */
+export async function ask(machine: Machine, words: string): Promise<string> {
+  return (await eventually(words, () => succeeded(machine.ctl(`--command-timeout=2s ${words} 2>/dev/null`))))
+    .trim();
+}
+
+/** Returns once `witness` has applied the write. */
+export async function write(
+  key: string,
+  { via, witness }: { via: Machine; witness: Machine },
+): Promise<void> {
+  await ask(via, `put /${key} yes`);
+  await eventually(key, async () => await ask(witness, `get /${key} --consistency=s`) || null);
+}
+
+/** Every voter takes writes, and has exactly these keys and this quota. */
+export async function assertServes(
+  { voters }: RepairedCluster,
+  keys: readonly string[],
+  quotaBytes = QUOTA_BYTES,
+): Promise<void> {
+  for (const voter of voters) {
+    await ask(voter, "put writable yes");
+    assert.deepEqual((await ask(voter, "get / --prefix --keys-only")).match(/\w+/g), keys.toSorted());
+    assert.equal((await ask(voter, "member list")).match(/ started.*false/g)?.length, voters.length);
+    assert.match(voter.process!.output, new RegExp(`"quota-size-bytes":${quotaBytes}\\b`));
+  }
+}

@@ -1,0 +1,67 @@
+<script lang="ts">
+// A repair procedure for one cluster, folded under its title.
+import type { Language } from "#core/base/language.ts";
+import {
+  type KnownCluster,
+  printProcedure,
+  type ProcedureName,
+  procedureWords,
+} from "#core/etcd/procedures/procedures.ts";
+import type { ComponentProps } from "svelte";
+import CodeText from "./CodeText.svelte";
+import CopyBlock from "./CopyBlock.svelte";
+
+interface Props {
+  readonly name: ProcedureName;
+  readonly language: Language;
+  readonly cluster?: KnownCluster;
+  readonly startsOpen?: boolean;
+  readonly ontoggle?: (isOpen: boolean) => void;
+  /** The words of the copy buttons. A static page has none. */
+  readonly copy?: ComponentProps<typeof CopyBlock>["text"];
+}
+let { name, language, cluster, startsOpen = false, ontoggle, copy }: Props = $props();
+const printed = $derived(printProcedure(name, language, cluster));
+// svelte-ignore state_referenced_locally
+let open = $state(startsOpen);
+</script>
+
+<details bind:open ontoggle={(event) => ontoggle?.(event.currentTarget.open)} data-procedure={name}>
+  <summary>{printed.title}</summary>
+  <div class="vstack gap-12 mt-8 mb-12" data-nosnippet>
+    <div>{printed.purpose}</div>
+    <div class="sub"><CodeText text={procedureWords(language).assumptions} /></div>
+    {#if printed.variables.length > 0}
+      <ul class="sub">{#each printed.variables as line (line)}<li><CodeText text={line} /></li>{/each}</ul>
+    {/if}
+    <ol>
+      {#each printed.steps as { place, text, settings, command }, at (at)}
+        <li class="mb-12">
+          <b>{place}</b> <CodeText {text} />
+          {#each settings === null ? [command] : [settings, command] as code, index (index)}
+            <div class="mt-8">
+              {#if copy}<CopyBlock command={code} text={copy} />{:else}<pre class="code-block">{code}</pre>{/if}
+            </div>
+          {/each}
+        </li>
+      {/each}
+    </ol>
+  </div>
+</details>
+
+<style>
+summary {
+  cursor: pointer;
+}
+ol,
+ul {
+  margin: 0;
+  padding-left: var(--s-24);
+}
+ol {
+  list-style: decimal;
+}
+ul {
+  list-style: disc;
+}
+</style>

@@ -1,0 +1,78 @@
+// Fills in the shared repair procedures with what the attached cluster reports.
+
+import { shellWord } from "#core/base/shell_word.ts";
+import {
+  commandContext,
+  type KnownCluster,
+  type ProcedureName,
+  raisedQuotaBytes,
+} from "#core/etcd/procedures/procedures.ts";
+import { type StepName, STEPS } from "#core/etcd/procedures/steps.ts";
+import type { ListedMember } from "../responses.ts";
+import { isAnswering, type KnownMember, type Situation } from "./situation.ts";
+import { type Advice, etcdctlAt } from "./steps.ts";
+
+interface Subject {
+  /** The members that commands are sent to. Default: the working voters. */
+  readonly at?: readonly KnownMember[];
+  /** The member that is being repaired. */
+  readonly member?: ListedMember;
+}
+
+/** A whole procedure, for when the advice's own steps are not enough. */
+export interface Fallback {
+  readonly name: ProcedureName;
+  readonly cluster: KnownCluster;
+}
+
+export function stepCommand(situation: Situation, step: StepName, subject: Subject = {}): string {
+  return STEPS[step].command(commandContext(knownCluster(situation, subject)));
+}
+
+export function fallbacksFor(situation: Situation, { kind }: Advice): readonly Fallback[] {
+  const voters = situation.members.filter(({ isLearner }) => !isLearner);
+  const cluster = knownCluster(situation, { at: voters });
+  switch (kind) {
+    case "noLeader":
+      return [...(voters.some(isAnswering) ? ["restore"] as const : []), "restoreCopy" as const]
+        .map((name) => ({ name, cluster }));
+    case "corruptNoMajority":
+      return [{ name: "restoreBackup", cluster }];
+    case "noSpace":
+    case "nearlyFull":
+      return [{ name: "raiseQuota", cluster }];
+    case "down": {
+      // With several members down, only the reader knows which one is lost.
+      const [member, ...others] = situation.members.filter(({ state }) => state === "silent");
+      const isKnown = member !== undefined && others.length === 0;
+      return [{
+        name: "replace",
+        cluster: isKnown ? knownCluster(situation, { at: voters, member }) : cluster,
+      }];
+    }
+    default:
+      return [];
+  }
+}
+
+function knownCluster(situation: Situation, { at = situation.working, member }: Subject): KnownCluster {
+  const { members, working } = situation;
+  // Only addresses at which a member has answered: an advertised localhost may be another cluster.
+  const endpoints = shellWord(at.flatMap(({ endpoint }) => endpoint ?? []).join(","));
+  const peers = members.filter(({ isLearner, name }) => !isLearner && name !== "")
+    .flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
+  const quotaBytes = Math.max(0, ...members.map(({ figures }) => figures?.quotaBytes ?? 0));
+  const release = [...at, ...members].find(isAnswering)?.status.version.match(/^\d+\.\d+/)?.[0];
+  return {
+    ...(release !== undefined && { release }),
+    ...(working.length > 0 && { revision: Math.max(...working.map(({ status }) => status.header.revision)) }),
+    etcdctl: (endpoints, words) => etcdctlAt(situation, endpoints, words),
+    values: {
+      ...(at.some(({ endpoint }) => endpoint !== null) && { VOTERS: endpoints, CLIENT_URL: endpoints }),
+      MEMBERS: shellWord(peers.join(",")),
+      ...(quotaBytes > 0 && { QUOTA: `${raisedQuotaBytes(quotaBytes)}` }),
+      ...(member &&
+        { ID: member.id, NAME: shellWord(member.name), PEER_URL: shellWord(member.peerUrls.join(",")) }),
+    },
+  };
+}
