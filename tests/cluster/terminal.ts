@@ -17,7 +17,12 @@ export const writes = (url: string) =>
   eventually(`a write at ${url}`, async () => (await put(url)).error === undefined || null);
 
 /** Repeats a request until it succeeds, or fails with `done` because an earlier attempt has. */
-export function retryRequest(url: string, path: string, body: object, done = /already exist/): Promise<true> {
+export function retryRequest(
+  url: string,
+  path: string,
+  body: object,
+  done = /already exist/,
+): Promise<boolean> {
   return eventually(path, async () => {
     const { error } = await askMember(url, path, body, { timeoutMs: 8_000 });
     if (error === undefined || done.test(error)) return true;
@@ -48,7 +53,7 @@ export class Terminal {
   }
 
   cluster(...words: string[]): MemberProcess {
-    const task = denoJson.tasks.cluster.split(" ").slice(1);
+    const task = denoJson.tasks.cluster.command.split(" ").slice(1);
     const process = new MemberProcess(Deno.execPath(), [...task, ...words], this.#env);
     this.#bench.keep({ kill: () => process.kill("SIGTERM") });
     return process;

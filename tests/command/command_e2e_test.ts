@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
+import { COMMAND_NAMES } from "#workers/command/commands.js";
 import denoJson from "../../deno.json" with { type: "json" };
 import packageJson from "../../package.json" with { type: "json" };
 import { headersOf } from "#workers/command/site_headers.js";
@@ -71,7 +72,9 @@ Deno.test("every subcommand is a task that starts from any folder, and is offere
   const names = [...(await flotilla(["--help"])).stdout.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name!);
   const completion = await flotilla(["completion", "bash"]);
 
-  assert(names.length > 20);
+  assert.deepEqual(names.slice(0, 3), ["play", "sizing", "cluster"]);
+  assert.deepEqual(names.toSorted(), [...COMMAND_NAMES, "play", "class", "site", "completion"].sort());
+  for (const [name, { description }] of Object.entries(denoJson.tasks)) assert.ok(description, name);
   await withBench(async ({ root }) => {
     for (const name of names) {
       assert(name in denoJson.tasks, name);

@@ -77,7 +77,7 @@ toolTest(
   async () => {
     await drillsEnded();
     const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
-    const command = `${Deno.execPath()} ${denoJson.tasks.incident.replace(/^deno /, "")} quota-full`;
+    const command = `${Deno.execPath()} ${denoJson.tasks.incident.command.replace(/^deno /, "")} quota-full`;
     const drill = new MemberProcess("script", ["-qec", command, "/dev/null"], {
       INIT_CWD: folder,
       TMPDIR: folder,
@@ -129,7 +129,7 @@ if (canHaveOwnMounts()) {
     async () => {
       await drillsEnded();
       const folder = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
-      const command = [...denoJson.tasks.incident.split(" ").slice(1), "disk-full", "--etcd", "etcd"];
+      const command = [...denoJson.tasks.incident.command.split(" ").slice(1), "disk-full", "--etcd", "etcd"];
       const drill = new MemberProcess(Deno.execPath(), command, { INIT_CWD: folder, TMPDIR: folder }, {
         stdin: "piped",
       });

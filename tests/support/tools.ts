@@ -76,7 +76,7 @@ export function singleMemberFlags(bench: Bench, name: string, ports: readonly [n
  * children.
  */
 export function runCluster(bench: Bench, ...args: readonly string[]): MemberProcess {
-  const command = denoJson.tasks.cluster.split(" ").slice(1);
+  const command = denoJson.tasks.cluster.command.split(" ").slice(1);
   const runner = new MemberProcess(Deno.execPath(), [...command, ...args], { INIT_CWD: bench.root });
   bench.keep({ kill: () => runner.kill("SIGTERM") });
   return runner;

@@ -289,7 +289,7 @@ Deno.test("a member waits for a service that is down or slow, and joins when it 
 async function startService(bench: Bench, etcdPort: number, port: number): Promise<MemberProcess> {
   // The task's own command: `deno task` itself would not forward SIGKILL.
   const service = bench.run(Deno.execPath(), [
-    ...denoJson.tasks.discovery.split(" ").slice(1),
+    ...denoJson.tasks.discovery.command.split(" ").slice(1),
     "start",
     "--etcd",
     `http://127.0.0.1:${etcdPort}`,

@@ -139,7 +139,7 @@ newerEtcdTest(
       assert.equal(JSON.parse(status).revision, 2);
       const tools = {
         etcdutl: [newer("etcdutl"), "snapshot", "restore"],
-        flotilla: [Deno.execPath(), ...denoJson.tasks.restore.split(" ").slice(1)],
+        flotilla: [Deno.execPath(), ...denoJson.tasks.restore.command.split(" ").slice(1)],
         etcd: [newer("etcdutl"), "snapshot", "restore"],
       };
       const hashes: string[] = [];
@@ -202,7 +202,7 @@ newerEtcdTest(
       await ctl(theirs[0], "snapshot", "save", file);
       const peer = `http://127.0.0.1:${restored[1]}`;
       // deno-fmt-ignore
-      await outputOf(Deno.execPath(), ...denoJson.tasks.restore.split(" ").slice(1), file, "--data-dir", dataDir,
+      await outputOf(Deno.execPath(), ...denoJson.tasks.restore.command.split(" ").slice(1), file, "--data-dir", dataDir,
       "--name", "restored", "--initial-cluster", `restored=${peer}`, "--initial-advertise-peer-urls", peer);
       await bench.member([...singleMemberFlags(bench, "restored", restored), ...RELEASE]).printed(
         /ready to serve/,

@@ -30,7 +30,7 @@ export function launch(name, args) {
       ...environmentOf(name),
       // `deno task` keeps an inherited value, which would mislead a task that the subcommand starts.
       INIT_CWD: undefined,
-      FLOTILLA_COMMAND: typedCommand(),
+      FLOTILLA_COMMAND: encodeURIComponent(typedCommand()),
       DENO_NO_UPDATE_CHECK: "1",
       // The package's bundles import nothing, so a package.json around the user's folder is irrelevant.
       ...(isCheckout ? {} : { DENO_NO_PACKAGE_JSON: "1" }),

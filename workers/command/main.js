@@ -35,6 +35,16 @@ const SUBCOMMANDS = {
   completion: { about: `print a shell completion script: ${SHELLS.join(", ")}`, run: complete },
 };
 
+/** The sections of --help. */
+const GROUPS = {
+  "Watch, size and run a cluster": ["play", "sizing", "cluster"],
+  "Run and operate etcd's servers": ["member", "grpc-proxy", "gateway", "discovery", "restore", "observe"],
+  "Learn and teach": ["run", "incident", "possible", "class", "site"],
+  "Test your own Raft": ["check", "go", "logs", "write-raft"],
+  "Test Flotilla itself": ["hunt", "worlds", "trace", "bench"],
+  "Set up your shell": ["completion"],
+};
+
 /**
  * @param {readonly string[]} args
  * @returns {Promise<number>} the exit code
@@ -94,8 +104,11 @@ function usage() {
     "",
     "usage: flotilla [SUBCOMMAND] [FLAGS]",
     "",
-    ...Object.entries(SUBCOMMANDS).map(([name, { about }]) => `  ${name.padEnd(width)}  ${about}`),
-    "",
+    ...Object.entries(GROUPS).flatMap(([heading, names]) => [
+      `${heading}:`,
+      ...names.map((name) => `  ${name.padEnd(width)}  ${SUBCOMMANDS[name]?.about}`),
+      "",
+    ]),
     "Run flotilla SUBCOMMAND --help for its flags, or flotilla --version for the version.",
   ].join("\n");
 }
