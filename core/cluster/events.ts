@@ -3,6 +3,8 @@
 
 import type { MemberId } from "../base/ids.ts";
 import type { TraceEvent } from "../member/trace.ts";
+import type { ReadConfirmed } from "../member/facts/event_facts.ts";
+import type { OperatorEvent } from "./operator_event.ts";
 
 export interface ClusterEvent {
   /**
@@ -19,5 +21,12 @@ export interface ClusterEvent {
      * the clock pauses or resumes without a user's action, `verb` is "pauseClock" or "resumeClock" and
      * `names` has the reason: "hidden", or "late" when the page hung or the machine slept.
      */
-    | { readonly kind: "operator"; readonly verb: string; readonly names: readonly string[] };
+    | OperatorEvent;
+  /** In a simulated run: what was reported since the event before, without a number of its own. */
+  readonly unnumbered?: readonly UnnumberedEvent[];
+}
+
+export interface UnnumberedEvent {
+  readonly member: MemberId;
+  readonly event: ReadConfirmed;
 }

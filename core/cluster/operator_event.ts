@@ -5,13 +5,15 @@
 import { keyText, valueText } from "../base/printed_key.ts";
 import type { MemberId } from "../base/ids.ts";
 import type { ClientRequest } from "../member/io.ts";
-import type { ClusterAction } from "./actions.ts";
+import type { ClusterAction, OperatorAction } from "./actions.ts";
 import { nameAt } from "./identity.ts";
 
 export interface OperatorEvent {
   readonly kind: "operator";
   readonly verb: string;
   readonly names: readonly string[];
+  /** The action itself, unless a client did it: a request can be large, and its member reports it. */
+  readonly facts?: Exclude<OperatorAction, { readonly kind: "request" }>;
 }
 
 export function operatorEvent(action: ClusterAction, nameOf: (id: MemberId) => string): OperatorEvent {
@@ -19,6 +21,8 @@ export function operatorEvent(action: ClusterAction, nameOf: (id: MemberId) => s
     kind: "operator",
     verb,
     names,
+    ...(action.kind !== "request" && action.kind !== "watch" && !("requestId" in action) &&
+      { facts: action }),
   });
   switch (action.kind) {
     case "cut":

@@ -32,6 +32,7 @@ import { type Refusal, refusal } from "../base/refusal.ts";
 import type { Reason } from "../base/reason.ts";
 import type { DamagedWal } from "./wal/recovery_verdict.ts";
 import { WAL_REASONS } from "./wal/reasons.ts";
+import { RaftFacts } from "./facts/raft_facts.ts";
 
 export type Recovery =
   | { readonly kind: "running"; readonly member: Member; readonly outputs: readonly Output[] }
@@ -182,6 +183,10 @@ export class Member {
     this.#consensus = consensus;
     this.#service = service;
     this.#recovered = recovered;
+    // Another algorithm reports its events only after its step, when their facts are gone.
+    if (options.tracesFacts && !options.algorithm) {
+      outbox.facts = new RaftFacts(consensus.raft, options.timing);
+    }
     consensus.listen(service);
   }
 
@@ -200,6 +205,7 @@ export class Member {
    */
   handle(inputs: readonly Input[]): readonly Output[] {
     for (const input of inputs) this.#handleInput(input);
+    this.#outbox.facts?.before(null);
     this.#consensus.propose();
     this.#advance();
     if (this.#consensus.recovering) return this.#outbox.take();
@@ -217,6 +223,7 @@ export class Member {
   }
 
   #handleInput(input: Input): void {
+    this.#outbox.facts?.before(input);
     switch (input.kind) {
       case "tick":
         this.#consensus.tick();

@@ -156,6 +156,8 @@ export interface MemberOptions {
   readonly defragmentsDisk?: boolean;
   /** Whether the member makes `trace` outputs. */
   readonly trace: boolean;
+  /** Whether trace events carry the facts that explain them. Searches leave this off, for speed. */
+  readonly tracesFacts?: boolean;
 }
 
 /** etcd's limits. A host overrides those that its user has set. */

@@ -3,8 +3,21 @@
 
 import type { LogIndex, MemberId, Revision, Term } from "../base/ids.ts";
 import type { RaftEvent } from "./raft/ready.ts";
+import type { EventFacts, ReadConfirmed } from "./facts/event_facts.ts";
 
-export type TraceEvent =
+/** `facts` and `readConfirmed` are reported only with the option `tracesFacts`. */
+export type TraceEvent = WithFacts<PlainEvent> | ReadConfirmed;
+
+type WithFacts<Event> = Event extends { readonly kind: infer Kind extends keyof EventFacts }
+  ? Event & { readonly facts?: EventFacts[Kind] | undefined }
+  : Event;
+
+/** The part of an event that identifies it, as text. */
+export function eventKey(event: object): string {
+  return JSON.stringify({ ...event, facts: undefined });
+}
+
+type PlainEvent =
   | RaftEvent
   | {
     readonly kind: "recovered";

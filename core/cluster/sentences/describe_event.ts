@@ -46,6 +46,10 @@ export function describeEvent(event: TraceEvent, context: EventContext): Descrip
       values: { member, index, revision },
     }),
     snapshot: (event) => describeSnapshot(event, context),
+    readConfirmed: ({ reader }) => ({
+      key: "read.confirmed",
+      values: { member, reader: context.nameOf(reader) },
+    }),
     requested: ({ what }) => ({ key: "client.asked", values: { member, what } }),
     responded: ({ outcome }) => ({ key: "client.answered", values: { member, outcome } }),
     stopped: ({ why }) => ({ key: "stopped", values: { member, why } }),

@@ -112,6 +112,7 @@ export interface SentenceValues {
   "snapshot.taken": MemberValues & { readonly index: number };
   "snapshot.sent": MemberValues & { readonly index: number; readonly peer: string };
   "snapshot.installed": MemberValues & { readonly index: number };
+  "read.confirmed": MemberValues & { readonly reader: string };
   "client.asked": MemberValues & { readonly what: string };
   "client.answered": MemberValues & { readonly outcome: string };
   "stopped": MemberValues & { readonly why: string };

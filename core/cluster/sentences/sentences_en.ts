@@ -124,6 +124,7 @@ export const ENGLISH: Sentences = {
   "snapshot.sent": ({ member, index, peer }) => `${member} sends ${peer} its snapshot up to entry ${index}.`,
   "snapshot.installed": ({ member, index }) =>
     `${member} installs the leader's snapshot up to entry ${index}.`,
+  "read.confirmed": ({ member, reader }) => `The leader ${member} allows a read at ${reader}.`,
   "client.asked": ({ member, what }) => `A client asks ${member}: ${what}.`,
   "client.answered": ({ member, outcome }) => `${member} answers its client: ${outcome}.`,
   "stopped": ({ member, why }) => [`${member} stops:`, ` ${why}.`],

@@ -109,6 +109,7 @@ export const CHINESE: Sentences = {
   "snapshot.taken": ({ member, index }) => `${member} 为前 ${index} 条日志生成快照。`,
   "snapshot.sent": ({ member, index, peer }) => `${member} 给 ${peer} 发送快照，到第 ${index} 条为止。`,
   "snapshot.installed": ({ member, index }) => `${member} 安装领导者的快照，到第 ${index} 条为止。`,
+  "read.confirmed": ({ member, reader }) => `领导者 ${member} 允许 ${reader} 响应读取。`,
   "client.asked": ({ member, what }) => `客户端请求 ${member}：${what}。`,
   "client.answered": ({ member, outcome }) => `${member} 响应客户端：${outcome}。`,
   "stopped": ({ member, why }) => [`${member} 停止：`, `${phraseReason(why, REASONS)}。`],

@@ -470,7 +470,9 @@ export class ClusterSim {
       raftRules: (id) => this.#raftRules(id),
       algorithm: this.#algorithm(),
       prng: this.#prng,
+      tracesFacts: this.#observers.needsFacts,
       onTrace: (member, event) => {
+        if (event.kind === "readConfirmed") return this.#observers.onReadConfirmed(member, event);
         const record = { number: ++this.#traceCount, atMs: this.nowMs, member, event };
         addTrace(this.#hash, record);
         this.#observers.onTrace(record);

@@ -50,6 +50,7 @@ export interface SlotHost {
   readonly algorithm: RaftAlgorithm | null;
   /** One generator for all slots. The order of draws is the same in every run. */
   readonly prng: Prng;
+  readonly tracesFacts: boolean;
   onTrace(member: MemberId, event: TraceEvent): void;
   onSend(from: MemberId, to: MemberId, frame: SimFrame, isLost: boolean): void;
   onCrash(member: MemberId): void;
@@ -413,6 +414,7 @@ export class MemberSlot {
       }),
       ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
       trace: true,
+      tracesFacts: this.#host.tracesFacts,
     };
   }
 

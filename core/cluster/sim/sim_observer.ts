@@ -7,6 +7,7 @@ import type { Step } from "../../member/raft/step_trace.ts";
 import type { PlannedEvent } from "./event_queue.ts";
 import type { SimFrame } from "./frame.ts";
 import type { SimMember } from "./member_slot.ts";
+import type { ReadConfirmed } from "../../member/facts/event_facts.ts";
 
 export interface TraceRecord {
   /** Number of this trace event in the whole run, from 1. */
@@ -26,6 +27,11 @@ export interface SimObserver {
   /** It checks that all members share one history, which a forced restart ends. */
   readonly checksRaft?: true;
   onTrace?(record: TraceRecord): void;
+  /**
+   * Makes the members add facts to their events, and receives the one kind of event that they report only then.
+   * That kind is neither numbered nor hashed, because links name events by number.
+   */
+  onReadConfirmed?(leader: MemberId, event: ReadConfirmed): void;
   /** After each event that a member handled. @param slot `sim.member(member)`. */
   afterStep?(sim: ObservedCluster, member: MemberId, slot: SimMember): void;
   /** Just before a member crashes, and just after it has recovered. */
@@ -105,6 +111,14 @@ export class ObserverGroup implements Required<Omit<SimObserver, "checksRaft">> 
 
   onStep(step: Step): void {
     for (const observer of this.#all) observer.onStep?.(step);
+  }
+
+  onReadConfirmed(leader: MemberId, event: ReadConfirmed): void {
+    for (const observer of this.#all) observer.onReadConfirmed?.(leader, event);
+  }
+
+  get needsFacts(): boolean {
+    return this.#all.some((observer) => implementsHook(observer, "onReadConfirmed"));
   }
 
   withoutCheckers(): ObserverGroup {

@@ -47,7 +47,9 @@ function addEvent(hash: StateHash, event: TraceEvent): void {
 const NOTHING = -1;
 
 function addFields(hash: StateHash, fields: object): void {
-  for (const name in fields) addValue(hash, (fields as Readonly<Record<string, unknown>>)[name]);
+  for (const name in fields) {
+    if (name !== "facts") addValue(hash, (fields as Readonly<Record<string, unknown>>)[name]);
+  }
 }
 
 function addValue(hash: StateHash, value: unknown): void {

@@ -20,9 +20,10 @@ import { ClusterSim, type ClusterSimState, type SimObserver, type TraceRecord } 
 import type { Reason } from "../../base/reason.ts";
 import { etcdRefusal } from "../etcd_refusals.ts";
 import { REASONS } from "../reasons.ts";
+import type { ClusterEvent, UnnumberedEvent } from "../events.ts";
 
 /** One event, counted from 1 through the whole run. A link's `at` names this number. */
-export interface RunEvent {
+export interface RunEvent extends Pick<ClusterEvent, "unnumbered"> {
   readonly number: number;
   readonly atMs: number;
   readonly member: MemberId | null;
@@ -43,6 +44,7 @@ interface Keyframe {
   readonly nowMs: number;
   readonly eventNumber: number;
   readonly actionCount: number;
+  readonly unnumbered: readonly UnnumberedEvent[];
 }
 
 export interface RunOrigin {
@@ -83,6 +85,7 @@ export class SimRun {
   #nowMs: number;
   #eventNumber: number;
   #events: RunEvent[] = [];
+  readonly #unnumbered: UnnumberedEvent[];
   #violation: RunViolation | null = null;
 
   constructor(origin: RunOrigin, listener: RunListener = {}, at?: Keyframe) {
@@ -95,6 +98,7 @@ export class SimRun {
     this.#actionCount = at?.actionCount ?? 0;
     this.#eventNumber = at?.eventNumber ?? this.eventsBefore;
     this.#nowMs = at?.nowMs ?? Math.floor(this.from?.queue.nowMs ?? 0);
+    this.#unnumbered = [...at?.unnumbered ?? []];
     const watched = invariantsFor(this.plan);
     this.#invariants = new ClusterInvariants(at?.invariants, watched);
     this.#order = watched?.has("linearizable") === false ? null : new RealTimeOrder(at?.order);
@@ -345,6 +349,7 @@ export class SimRun {
   #observer(): SimObserver {
     return {
       onTrace: (record: TraceRecord) => this.#emit(record.member, record.event),
+      onReadConfirmed: (member, event) => this.#unnumbered.push({ member, event }),
       onSend: (from, to, frame, isLost) =>
         this.#listener.onSend?.(from, to, frame.bytes, this.#simNowMs, isLost),
       onArrive: (planned) => this.#listener.onArrive?.(planned),
@@ -360,7 +365,14 @@ export class SimRun {
   }
 
   #emit(member: MemberId | null, event: RunEvent["event"]): void {
-    const entry: RunEvent = { number: ++this.#eventNumber, atMs: this.#simNowMs, member, event };
+    const unnumbered = this.#unnumbered.length > 0 && { unnumbered: this.#unnumbered.splice(0) };
+    const entry: RunEvent = {
+      number: ++this.#eventNumber,
+      atMs: this.#simNowMs,
+      member,
+      event,
+      ...unnumbered,
+    };
     this.#events.push(entry);
     if (this.#events.length > EVENT_COUNT_MAX) this.#events = this.#events.slice(EVENT_COUNT_MAX / 4);
     this.#listener.onEvent?.(entry);
@@ -393,6 +405,7 @@ export class SimRun {
       nowMs: this.#nowMs,
       eventNumber: this.#eventNumber,
       actionCount: this.#actionCount,
+      unnumbered: [...this.#unnumbered],
     };
   }
 

@@ -42,6 +42,7 @@ import {
   type LeaderRequest,
 } from "./request_kinds.ts";
 import { WatchServer, type WatchServerOptions, type WatchServerState } from "./watch_server.ts";
+import { requestFacts, responseFacts } from "../facts/request_facts.ts";
 
 /** A response may be this much larger than a request: etcd's grpcOverheadBytes. */
 const RESPONSE_OVERHEAD_BYTES = 512 * 1024;
@@ -204,7 +205,9 @@ export class ClientService implements ConsensusListener {
   }
 
   request(requestId: number, request: ClientRequest, credentials: Credentials | null): void {
-    this.#outbox.trace({ kind: "requested", requestId, what: request.kind });
+    const facts = this.#options.tracesFacts &&
+      requestFacts(this.#consensus, { request, entryId: this.#entryIds.peek() });
+    this.#outbox.trace({ kind: "requested", requestId, what: request.kind, ...(facts && { facts }) });
     if (request.kind === "watch") return this.#openStream(requestId, request.requireLeader, credentials);
     if (this.#waitForToken(requestId, { kind: "request", request }, credentials)) return;
     const answer = this.#local.answerLocally(request, credentials);
@@ -561,7 +564,8 @@ export class ClientService implements ConsensusListener {
 
   #send(requestId: number, answer: ClientResult | EtcdError, last: boolean): void {
     const outcome = isEtcdError(answer) ? answer.message : "ok";
-    this.#outbox.trace({ kind: "responded", requestId, outcome });
+    const facts = this.#options.tracesFacts && responseFacts(this.#consensus, answer);
+    this.#outbox.trace({ kind: "responded", requestId, outcome, ...(facts && { facts }) });
     const returnRoute = this.#forwarded.takeReturnRoute(requestId);
     if (returnRoute) {
       // Only a `LeaderRequest` is ever forwarded, and each of its results is a `ForwardedResponse`.

@@ -28,6 +28,13 @@ export class EntryIds {
     return this.#suffix;
   }
 
+  /** The ID that `next` will return. */
+  peek(): string {
+    const suffix = this.#suffix, id = this.next();
+    this.#suffix = suffix;
+    return id;
+  }
+
   /** 16 hex digits, never all zero (zero means "no request" in an entry). */
   next(): string {
     this.#suffix = (this.#suffix + 1) % SUFFIX_VALUES;

@@ -1,6 +1,7 @@
 // Summarizes outputs as short strings, for the digest that compares a replay with the live member.
 
 import type { Output } from "../io.ts";
+import { eventKey } from "../trace.ts";
 
 /** Differs for any two outputs that could make a difference to the run. */
 export function outputText(output: Output): string {
@@ -16,7 +17,7 @@ export function outputText(output: Output): string {
     case "respond":
       return `r${output.requestId}${output.response.kind}${output.last}`;
     case "trace":
-      return JSON.stringify(output.event);
+      return eventKey(output.event);
     case "peerRequest":
     case "peerResponse":
     case "peers":

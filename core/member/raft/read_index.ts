@@ -97,6 +97,11 @@ export class ReadIndexQueue {
     return grants;
   }
 
+  confirmers(): readonly MemberId[] {
+    if (this.#confirmedCount === 0) return NONE;
+    return [...this.#acks].filter(([, number]) => number >= this.#confirmedCount).map(([id]) => id);
+  }
+
   readonly #ackOf = (id: MemberId): number | undefined => this.#acks.get(id);
 
   capture() {

@@ -38,6 +38,8 @@ export interface RaftStatus {
   readonly progress: ReadonlyMap<MemberId, ProgressStatus>;
   /** The votes of the present campaign. */
   readonly votes: ReadonlyMap<MemberId, boolean>;
+  /** On a leader: the members that acknowledged its latest confirmed read. */
+  readonly readConfirmers?: readonly MemberId[];
   readonly transferee: MemberId | null;
   readonly electionElapsed: number;
   readonly heartbeatElapsed: number;
@@ -76,6 +78,7 @@ export function statusOf(core: RaftCore): RaftStatus {
     config: core.config,
     progress,
     votes: new Map(core.tracker.votes),
+    readConfirmers: core.reads.confirmers(),
     transferee: core.transferee,
     electionElapsed: core.electionElapsed,
     heartbeatElapsed: core.heartbeatElapsed,

@@ -8,7 +8,17 @@ import { entryLabel } from "./entry_labels.ts";
 import type { MemberInfo } from "../io.ts";
 import type { MemberOptions } from "../options.ts";
 import type { StateMachine } from "../replication/state_machine.ts";
-import { type EntrySafety, LOG_CELLS_MAX, type LogCell, type MemberView, type ShownRole } from "./view.ts";
+import {
+  type EntrySafety,
+  LOG_CELLS_MAX,
+  type LogCell,
+  type MemberView,
+  SHOWN_KEY,
+  type ShownRole,
+} from "./view.ts";
+import { utf8 } from "../../base/bytes.ts";
+import { shortText } from "../facts/request_facts.ts";
+import { rangeRequest } from "../kv/requests.ts";
 
 export interface ViewParts {
   /** Whether to compute `kvHash`. */
@@ -70,6 +80,7 @@ export function viewOf(parts: ViewParts): MemberView {
     revision: machine.kv.revision,
     compactRevision: machine.kv.compactRevision,
     keyCount: machine.kv.keyCount,
+    ...(options.tracesFacts && { shownValue: shownValueOf(machine) }),
     kvHash: parts.hashed ? kvHashOf(machine) : "",
     recovered: parts.recovered,
     disk: {
@@ -78,6 +89,13 @@ export function viewOf(parts: ViewParts): MemberView {
       writeInFlight: parts.writeInFlight,
     },
   };
+}
+
+const SHOWN_RANGE = rangeRequest({ key: utf8(SHOWN_KEY) });
+
+function shownValueOf({ kv }: StateMachine): string | null {
+  const found = kv.range(SHOWN_RANGE);
+  return isEtcdError(found) || found.kvs[0] === undefined ? null : shortText(found.kvs[0].value);
 }
 
 function newestCells({ raft, machine }: ViewParts, durable: LogIndex, commit: LogIndex): readonly LogCell[] {

@@ -67,6 +67,8 @@ export interface MemberView {
   readonly revision: Revision;
   readonly compactRevision: Revision;
   readonly keyCount: number;
+  /** The beginning of the applied value of `SHOWN_KEY`; null if there is no such key. */
+  readonly shownValue?: string | null;
   /**
    * Hash of all keys at `revision`, 8 hex digits. Members with the same keys have the same hash. Empty when
    * it was not computed.
@@ -85,3 +87,6 @@ export interface MemberView {
 }
 
 export const LOG_CELLS_MAX = 256;
+
+/** The key that the page writes, and whose value it shows at each member. */
+export const SHOWN_KEY = "x";

@@ -17,6 +17,7 @@ import type { Strings } from "../../text/en.ts";
 import type { StageHandle } from "../../state/stage.svelte.ts";
 import { ensureSandbox } from "../../state/time/sandbox.ts";
 import { Failure } from "#core/base/reason.ts";
+import { eventKey } from "#core/member/trace.ts";
 
 /** An event that followed from the wrong decision. */
 export interface Consequence {
@@ -136,6 +137,6 @@ function firstDifference(mine: readonly RunEvent[], other: readonly RunEvent[]):
   return mine.find((event, at) => {
     const same = other[at];
     return same === undefined || same.atMs !== event.atMs || same.member !== event.member ||
-      JSON.stringify(same.event) !== JSON.stringify(event.event);
+      eventKey(same.event) !== eventKey(event.event);
   }) ?? null;
 }

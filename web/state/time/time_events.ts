@@ -5,6 +5,7 @@ import type { Role } from "#core/member/raft/types.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { TrackMark } from "../../geometry/time_track.ts";
 import type { Lane } from "./time_machine.svelte.ts";
+import { eventKey } from "#core/member/trace.ts";
 
 /** Internal events at which no step stops. */
 const SKIPPED_KINDS: ReadonlySet<string> = new Set([
@@ -13,6 +14,7 @@ const SKIPPED_KINDS: ReadonlySet<string> = new Set([
   "progress",
   "electionTimer",
   "responded",
+  "readConfirmed",
   "config",
 ]);
 
@@ -102,5 +104,5 @@ function reached({ cluster }: Lane): number {
 }
 
 function sameEvent(a: ClusterEvent, b: ClusterEvent): boolean {
-  return a.atMs === b.atMs && a.member === b.member && JSON.stringify(a.event) === JSON.stringify(b.event);
+  return a.atMs === b.atMs && a.member === b.member && eventKey(a.event) === eventKey(b.event);
 }

@@ -343,6 +343,7 @@ function memberOptions(
     ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
     quotaBackendBytes,
     trace: true,
+    tracesFacts: true,
   };
 }
 

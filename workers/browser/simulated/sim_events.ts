@@ -14,9 +14,8 @@ export function nameIn(run: SimRun | undefined, id: MemberId): string {
 }
 
 export function eventOf(
-  { number, atMs, member, event }: RunEvent,
+  { event, ...rest }: RunEvent,
   nameOf: (id: MemberId) => string,
 ): ClusterEvent {
-  if (event.kind !== "action") return { number, atMs, member, event };
-  return { number, atMs, member: null, event: operatorEvent(event.action, nameOf) };
+  return { ...rest, event: event.kind === "action" ? operatorEvent(event.action, nameOf) : event };
 }

@@ -1,0 +1,98 @@
+// What a member knew at the moment of a trace event, by kind of event. An explanation that is built from
+// these stays true when the run goes on. They are not part of a run's hash, so they may change between
+// releases.
+
+import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
+import type { LogPosition } from "../raft/log_position.ts";
+import type { ConfState } from "../raft/types.ts";
+
+export interface EventFacts {
+  role: { readonly cause: RoleCause; readonly last: LogPosition; readonly config: ConfState };
+  /** The voter's state before it answers. */
+  voteCast: {
+    readonly last: LogPosition;
+    readonly term: Term;
+    readonly votedFor: MemberId | null;
+    readonly leader: MemberId | null;
+  };
+  refused:
+    | {
+      readonly kind: "hasLeader";
+      readonly candidate: MemberId;
+      readonly term: Term;
+      readonly leader: MemberId;
+    }
+    | { readonly kind: "noQuorum"; readonly heard: readonly MemberId[]; readonly withinMs: number };
+  /** `leaderCommit` is null for a leader's own entries. */
+  appended: {
+    readonly entries: readonly LoggedRequest[];
+    readonly leader: MemberId;
+    readonly leaderCommit: LogIndex | null;
+  };
+  /** The two terms are those at the first overwritten index. */
+  overwritten: {
+    readonly oldTerm: Term;
+    readonly newTerm: Term;
+    readonly leader: MemberId;
+    readonly writes: readonly string[];
+  };
+  /** Only on a leader. */
+  committed: {
+    /** Committed, and not applied yet. */
+    readonly entries: readonly LoggedRequest[];
+    /** The highest index that each member has acknowledged. */
+    readonly match: Readonly<Record<MemberId, LogIndex>>;
+    readonly config: ConfState;
+    /** The last entry, such as "x=1", if it is a client's write. */
+    readonly write: string | null;
+  };
+  /** The newest entries on disk. */
+  recovered: { readonly entries: readonly LoggedRequest[] };
+  /** Only when sent: the oldest entry that the leader still has. */
+  snapshot: { readonly firstIndex: LogIndex };
+  requested: RequestFacts;
+  responded: {
+    readonly applied: LogIndex;
+    readonly leader: MemberId | null;
+    readonly config: ConfState;
+    /** What a read found: how many keys, and the beginning of the first value. */
+    readonly found?: { readonly count: number; readonly value: string | null };
+  };
+}
+
+export type RoleCause =
+  | { readonly kind: "timer"; readonly waitedMs: number }
+  | { readonly kind: "message" | "transfer"; readonly from: MemberId }
+  | { readonly kind: "operator" | "other" };
+
+/** A request's entry in a log. */
+export interface LoggedRequest extends LogPosition {
+  readonly entryId: string;
+}
+
+export interface RequestFacts {
+  readonly summary: RequestSummary;
+  /** The ID that its entry gets, if it is a write. */
+  readonly entryId: string;
+  readonly leader: MemberId | null;
+  readonly config: ConfState;
+}
+
+/** Keys and values are shortened. */
+export type RequestSummary =
+  | { readonly kind: "put"; readonly key: string; readonly value: string }
+  | { readonly kind: "delete"; readonly key: string }
+  /** Another request that goes through the log, by the name of its etcdctl command. */
+  | { readonly kind: "command"; readonly name: string }
+  /** `key` is null for a transaction. */
+  | { readonly kind: "read"; readonly key: string | null; readonly isSerializable: boolean }
+  | { readonly kind: "add"; readonly isLearner: boolean }
+  | { readonly kind: "remove" | "promote" | "transfer"; readonly member: MemberId };
+
+/** A leader has allowed a linearizable read at `reader`, after heartbeat replies from `by`. */
+export interface ReadConfirmed {
+  readonly kind: "readConfirmed";
+  readonly reader: MemberId;
+  readonly by: readonly MemberId[];
+  readonly config: ConfState;
+}

@@ -1,0 +1,142 @@
+// Adds facts to Raft's events by looking at the node while it emits them, so Raft itself does no bookkeeping
+// for explanations. Nothing is kept from one input to the next, so a restored member reports the same facts.
+
+import type { LogIndex } from "../../base/ids.ts";
+import type { Input } from "../io.ts";
+import type { Timing } from "../options.ts";
+import type { LogPosition } from "../raft/log_position.ts";
+import type { Message } from "../raft/message.ts";
+import type { Raft } from "../raft/raft.ts";
+import type { Entry } from "../raft/types.ts";
+import type { TraceEvent } from "../trace.ts";
+import { entryLabel } from "../view/entry_labels.ts";
+import { idOfLogCommand } from "../wire/request_codec.ts";
+import type { EventFacts, LoggedRequest, ReadConfirmed, RoleCause } from "./event_facts.ts";
+import type { Ready } from "../raft/ready.ts";
+
+/** An event lists at most this many entries: the newest ones. */
+const ENTRY_COUNT_MAX = 128;
+const CLIENT_WRITE = /=|^(del|compact) |^txn$/;
+
+export class RaftFacts {
+  readonly #raft: Raft;
+  readonly #timing: Timing;
+  #cause: RoleCause = { kind: "other" };
+  #message: Message | null = null;
+  /** The entries that the append being handled may overwrite. */
+  #tail: readonly Entry[] = [];
+
+  constructor(raft: Raft, timing: Timing) {
+    this.#raft = raft;
+    this.#timing = timing;
+  }
+
+  /** Call this before each input, and with null after the last input of a step. */
+  before(input: Input | null): void {
+    const message = input?.kind === "receive" ? input.message : null;
+    this.#message = message;
+    this.#cause = this.#causeOf(input);
+    this.#tail = message?.kind === "append" ? this.#entries(message.index + 1, this.#raft.lastIndex) : [];
+  }
+
+  addTo(event: TraceEvent): TraceEvent {
+    const raft = this.#raft, message = this.#message;
+    switch (event.kind) {
+      case "role":
+        return { ...event, facts: { cause: this.#cause, last: this.#last(), config: raft.status().config } };
+      case "voteCast":
+        return {
+          ...event,
+          facts: { last: this.#last(), term: raft.term, votedFor: raft.vote, leader: raft.leader },
+        };
+      case "refused":
+        return { ...event, facts: this.#refusal(event) };
+      case "appended": {
+        const entries = this.#requests(event.first, event.last);
+        const leaderCommit = message?.kind === "append" ? message.commit : null;
+        return { ...event, facts: { entries, leader: raft.leader!, leaderCommit } };
+      }
+      case "overwritten": {
+        const gone = this.#tail.filter(({ index }) => index >= event.first);
+        const newTerm = raft.termAt(event.first);
+        if (gone[0] === undefined || newTerm === null) return event;
+        const writes = gone.slice(-ENTRY_COUNT_MAX).flatMap((entry) => writeIn(entry) ?? []);
+        return { ...event, facts: { oldTerm: gone[0].term, newTerm, leader: message!.from, writes } };
+      }
+      case "committed":
+        return raft.role === "leader" ? { ...event, facts: this.#commit(event.index) } : event;
+      case "recovered":
+        return { ...event, facts: { entries: this.#requests(raft.firstIndex, raft.lastIndex) } };
+      case "snapshot":
+        return event.what === "sent" ? { ...event, facts: { firstIndex: raft.firstIndex } } : event;
+      default:
+        return event;
+    }
+  }
+
+  /** The reads that a leader allows with this Ready. */
+  confirmationsIn({ messages, reads }: Ready): readonly ReadConfirmed[] {
+    const readers = messages.filter(({ kind }) => kind === "readIndexReply").map(({ to }) => to);
+    if (this.#raft.role !== "leader" || readers.length + reads.length === 0) return [];
+    const { id, readConfirmers: by = [], config } = this.#raft.status();
+    if (reads.length > 0) readers.push(id);
+    return readers.map((reader) => ({ kind: "readConfirmed", reader, by, config }));
+  }
+
+  #causeOf(input: Input | null): RoleCause {
+    if (input?.kind === "receive") {
+      return { kind: input.message.kind === "timeoutNow" ? "transfer" : "message", from: input.message.from };
+    }
+    if (input?.kind === "tick" && this.#raft.role !== "leader") {
+      return { kind: "timer", waitedMs: (this.#raft.status().electionElapsed + 1) * this.#timing.tickMs };
+    }
+    return { kind: input?.kind === "request" ? "operator" : "other" };
+  }
+
+  #refusal(
+    { what, why }: { readonly what: string; readonly why: string },
+  ): EventFacts["refused"] | undefined {
+    if (what === "lead") {
+      const heard = [...this.#raft.status().progress].flatMap(([id, peer]) => peer.recentActive ? [id] : []);
+      return { kind: "noQuorum", heard, withinMs: this.#timing.electionTicks * this.#timing.tickMs };
+    }
+    const { leader } = this.#raft;
+    if ((what !== "vote" && what !== "preVote") || leader === null || !why.startsWith(leader)) {
+      return undefined;
+    }
+    return { kind: "hasLeader", candidate: this.#message!.from, term: this.#message!.term, leader };
+  }
+
+  #commit(index: LogIndex): EventFacts["committed"] {
+    const { applied, progress, config } = this.#raft.status();
+    const [last] = this.#entries(index, index);
+    return {
+      entries: this.#requests(applied + 1, index),
+      match: Object.fromEntries([...progress].map(([id, { match }]) => [id, match])),
+      config,
+      write: last ? writeIn(last) : null,
+    };
+  }
+
+  #last(): LogPosition {
+    const index = this.#raft.lastIndex;
+    return { index, term: this.#raft.termAt(index) ?? 0 };
+  }
+
+  #requests(first: LogIndex, last: LogIndex): readonly LoggedRequest[] {
+    return this.#entries(Math.max(first, last - ENTRY_COUNT_MAX + 1), last).flatMap((entry) => {
+      const entryId = entry.kind === "normal" && entry.data.length > 0 ? idOfLogCommand(entry.data) : null;
+      return entryId === null ? [] : [{ entryId, index: entry.index, term: entry.term }];
+    });
+  }
+
+  #entries(first: LogIndex, last: LogIndex): readonly Entry[] {
+    const from = Math.max(first, this.#raft.firstIndex), to = Math.min(last, this.#raft.lastIndex);
+    return from > to ? [] : this.#raft.entries(from, to);
+  }
+}
+
+function writeIn(entry: Entry): string | null {
+  const label = entry.kind === "normal" ? entryLabel(entry, []) : "";
+  return CLIENT_WRITE.test(label) ? label : null;
+}
