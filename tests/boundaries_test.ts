@@ -49,12 +49,12 @@ const SHARED = ["ask", "boards", "cli", "grading", "local_members", "maelstrom"]
 /** The folders in these that belong to no feature. */
 const SHARED_FOLDERS: Readonly<Record<string, string>> = {
   "core": "base cluster etcd member teaching",
-  "core/cluster": "check sentences sim timeline",
+  "core/cluster": "account check sentences sim timeline",
   "core/cluster/timeline": "saved_runs",
   "core/etcd": "ctl procedures",
   "workers": "browser bundle command deno jobs share tools",
   "workers/command": "build",
-  "web": "addresses embed geometry kit offline palette plain public rooms state text view",
+  "web": "account addresses embed geometry kit offline palette plain public rooms state text view",
   "tests":
     "command contracts core embed fuzz golden jobs mutation out paper raft_testdata runner scenarios " +
     "smoke storm support tcp web",

@@ -1,0 +1,73 @@
+// One round of votes or pre-votes: what each voter answered and why, and which answers the candidate counted.
+
+import type { MemberId, Term } from "../../base/ids.ts";
+import type { EventFacts } from "../../member/facts/event_facts.ts";
+import type { TraceEvent } from "../../member/trace.ts";
+import { type KnownCluster, tallyOf } from "./known_cluster.ts";
+import type { Election, Part } from "./lines.ts";
+
+export type Campaign = EventFacts["role"] & {
+  readonly member: MemberId;
+  readonly term: Term;
+  readonly isPreVote: boolean;
+};
+
+export class Ballot {
+  readonly campaign: Campaign;
+  readonly #cluster: KnownCluster;
+  /** The voters that could not be reached when the campaign began. */
+  readonly #absent = new Map<MemberId, Part>();
+  readonly #answers = new Map<MemberId, Part>();
+  readonly #lostReplies = new Set<MemberId>();
+  readonly #counted = new Map<MemberId, boolean>();
+
+  constructor(campaign: Campaign, cluster: KnownCluster) {
+    this.campaign = campaign;
+    this.#cluster = cluster;
+    for (const voter of campaign.config.voters) {
+      const kind = cluster.obstacle(campaign.member, voter);
+      if (kind !== null) this.#absent.set(voter, { kind });
+    }
+  }
+
+  answer(voter: MemberId, answer: Part): void {
+    if (this.#counted.has(voter)) return;
+    this.#answers.set(voter, answer);
+    if (this.#cluster.obstacle(voter, this.campaign.member) === "cut") this.#lostReplies.add(voter);
+  }
+
+  count(voter: MemberId, isGranted: boolean): void {
+    if (!this.#counted.has(voter)) this.#counted.set(voter, isGranted);
+  }
+
+  outcome(result: Election["result"]): Election {
+    const { config, ...campaign } = this.campaign;
+    const tally = tallyOf(config, (voter) => this.#partOf(voter));
+    return { kind: "election", ...campaign, tally, count: 1, result };
+  }
+
+  #partOf(voter: MemberId): Part {
+    const { member, term } = this.campaign;
+    const [answer, isGranted] = [this.#answers.get(voter), this.#counted.get(voter)];
+    if (voter === member) return { kind: isGranted ? "ownVote" : "ownVoteUnsaved" };
+    // A counted reply can be to an earlier round, or come from a worker that crashed before it reported.
+    if (isGranted) return answer?.kind === "granted" ? answer : { kind: "granted", last: null };
+    if (answer !== undefined && answer.kind !== "granted") return answer;
+    if (isGranted === false) return { kind: "rejected" };
+    if (answer !== undefined) return { kind: this.#lostReplies.has(voter) ? "replyLost" : "replyLate" };
+    const obstacle = this.#cluster.obstacle(member, voter);
+    const absence = this.#absent.get(voter) ?? (obstacle && { kind: obstacle });
+    const voterTerm = this.#cluster.members.get(voter)?.term ?? 0;
+    return absence ?? (voterTerm > term ? { kind: "newerTerm", term: voterTerm } : { kind: "unanswered" });
+  }
+}
+
+/** A voter's answer, with the reason that Raft gave for it. */
+export function answerIn({ granted, reason, facts }: Extract<TraceEvent, { kind: "voteCast" }>): Part {
+  if (granted) return { kind: "granted", last: facts?.last ?? null };
+  if (facts === undefined) return { kind: "rejected" };
+  if (reason.startsWith("log ends")) return { kind: "newerLog", last: facts.last };
+  if (reason.startsWith("is in term")) return { kind: "newerTerm", term: facts.term };
+  if (facts.votedFor !== null) return { kind: "votedFor", other: facts.votedFor };
+  return facts.leader === null ? { kind: "rejected" } : { kind: "follows", other: facts.leader };
+}

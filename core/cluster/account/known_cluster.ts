@@ -1,0 +1,129 @@
+// What the events so far reveal about a cluster: its members' roles, which of them run, and which links work.
+
+import type { MemberId, Term } from "../../base/ids.ts";
+import { majorityOf } from "../../member/raft/quorum.ts";
+import type { ConfState, Role } from "../../member/raft/types.ts";
+import type { TraceEvent } from "../../member/trace.ts";
+import type { OperatorAction } from "../actions.ts";
+import type { ClusterFrame } from "../frame.ts";
+import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../link_changes.ts";
+import { isCut } from "../links.ts";
+import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
+import { counts, type Obstacle, type Part, type Tally } from "./lines.ts";
+
+/** The state before the first event of a recording that begins in the middle of a run. */
+export type Origin = Pick<ClusterFrame, "members" | "cuts" | "troubles" | "forced">;
+
+interface KnownMember {
+  role: Role;
+  term: Term;
+  state: "running" | "paused" | "down";
+}
+
+export class KnownCluster {
+  readonly plan: ClusterPlan;
+  readonly members = new Map<MemberId, KnownMember>();
+  links: ClusterLinks = HEALTHY_LINKS;
+  /** The configuration that a leader reported last. */
+  config: ConfState | null = null;
+  /** Whether every fault is known. */
+  isComplete = true;
+  /** False once a rule is missing or a disk has lost data. */
+  isSafe: boolean;
+  /** After a forced restart, there can be two clusters. */
+  isForced: boolean;
+
+  constructor(plan: ClusterPlan, origin: Origin | null) {
+    this.plan = plan;
+    this.isForced = origin?.forced !== undefined;
+    this.isSafe = plan.broken === undefined && plan.learner === undefined && !this.isForced;
+    if (origin === null) return;
+    this.links = { cuts: origin.cuts, troubles: origin.troubles ?? [] };
+    for (const { id, state, view } of origin.members) {
+      const isAlive = state === "running" || state === "paused";
+      const role = !isAlive || view === null || view.role === "learner" ? "follower" : view.role;
+      this.members.set(id, { role, term: view?.term ?? 0, state: isAlive ? state : "down" });
+    }
+    this.config = origin.members.find(({ id }) => id === this.leader)?.view?.config ?? null;
+  }
+
+  /** The running leader of the newest term that has one. */
+  get leader(): MemberId | null {
+    return [...this.members].filter(([, { role, state }]) => role === "leader" && state === "running")
+      .sort(([, a], [, b]) => b.term - a.term)[0]?.[0] ?? null;
+  }
+
+  act(action: OperatorAction): void {
+    if (isLinkAction(action)) {
+      const base = { ...linkDelaysOf(this.plan), lossPerMille: 0, duplicatePerMille: 0 };
+      this.links = linksAfter(this.links, action, { members: [...this.members.keys()], base });
+    }
+    if (action.kind === "crash") this.#stop(action.member);
+    if (action.kind === "pause") this.#member(action.member).state = "paused";
+    if (action.kind === "resume") this.#member(action.member).state = "running";
+    this.isForced ||= action.kind === "force" || action.kind === "restoreSnapshot";
+    if (this.isForced || action.kind === "wipe" || action.kind === "corruptDisk") this.isSafe = false;
+  }
+
+  take(id: MemberId, event: TraceEvent): void {
+    if (event.kind === "stopped") this.#stop(id);
+    if (event.kind === "recovered") this.#member(id).state = "running";
+    if (event.kind === "config" && id === this.leader) this.config = event.config;
+    if (event.kind !== "role") return;
+    Object.assign(this.#member(id), { role: event.role, term: event.term });
+    if (event.role === "leader") this.config = event.facts?.config ?? null;
+  }
+
+  /** What keeps a message from arriving; null if nothing is known to. */
+  obstacle(from: MemberId, to: MemberId): Obstacle | null {
+    // A member that was added and never started has reported nothing.
+    const state = this.members.get(to)?.state ?? (this.isComplete ? "down" : "running");
+    if (state !== "running") return state;
+    const loss = this.links.troubles.find((link) => link.from === from && link.to === to)?.lossPerMille ?? 0;
+    return isCut(this.links.cuts, from, to) || loss >= 1000 ? "cut" : loss > 0 ? "lossy" : null;
+  }
+
+  /** What keeps a message or its reply from arriving. */
+  roundTripObstacle(from: MemberId, to: MemberId): Obstacle | null {
+    const [out, back] = [this.obstacle(from, to), this.obstacle(to, from)];
+    return back === "cut" && (out === null || out === "lossy") ? back : out;
+  }
+
+  /** The voters that can exchange messages with a member. */
+  contactsOf(member: MemberId, config: ConfState): Tally {
+    return tallyOf(config, (voter) => {
+      const obstacle = this.roundTripObstacle(member, voter);
+      if (obstacle !== null && obstacle !== "lossy") return { kind: obstacle };
+      return { kind: voter === member ? "itself" : "reachable" };
+    });
+  }
+
+  /** The voters that replied to a leader, and what is known about the others. */
+  repliesTo(
+    leader: MemberId,
+    { by, config }: { readonly by: readonly MemberId[]; readonly config: ConfState },
+  ): Tally {
+    return tallyOf(config, (voter) => ({
+      kind: voter === leader
+        ? "itself"
+        : by.includes(voter)
+        ? "replied"
+        : this.roundTripObstacle(leader, voter) ?? "unanswered",
+    }));
+  }
+
+  #stop(id: MemberId): void {
+    Object.assign(this.#member(id), { state: "down", role: "follower" });
+  }
+
+  #member(id: MemberId): KnownMember {
+    if (!this.members.has(id)) this.members.set(id, { role: "follower", term: 0, state: "running" });
+    return this.members.get(id)!;
+  }
+}
+
+export function tallyOf({ voters, votersOutgoing }: ConfState, partOf: (voter: MemberId) => Part): Tally {
+  const parts = [...new Set([...voters, ...votersOutgoing])].map((member) => ({ member, ...partOf(member) }));
+  const needed = votersOutgoing.length > 0 ? null : majorityOf(voters.length);
+  return { parts, count: parts.filter(counts).length, needed };
+}

@@ -1,0 +1,101 @@
+// The lines about members' logs: entries that are discarded, and members that catch up.
+
+import type { LogIndex, MemberId } from "../../base/ids.ts";
+import type { ConfState } from "../../member/raft/types.ts";
+import type { TraceEvent } from "../../member/trace.ts";
+import type { KnownCluster } from "./known_cluster.ts";
+import type { Ledger, LineRef } from "./ledger.ts";
+import type { CatchUp, Discard, MembershipChange } from "./lines.ts";
+
+export class LogChanges {
+  readonly #ledger: Ledger;
+  readonly #cluster: KnownCluster;
+  /** Why a member has missed a commit. A follower that is only a moment behind gets no line. */
+  readonly #absences = new Map<MemberId, CatchUp["absence"]>();
+  readonly #catchingUp = new Map<MemberId, { readonly line: LineRef; readonly first: LogIndex }>();
+  readonly #snapshots = new Map<MemberId, Pick<CatchUp, "leader" | "leaderFirst">>();
+
+  constructor(ledger: Ledger, cluster: KnownCluster) {
+    this.#ledger = ledger;
+    this.#cluster = cluster;
+  }
+
+  take(member: MemberId, event: TraceEvent): void {
+    switch (event.kind) {
+      case "overwritten":
+        return this.#ledger.add(discardIn({ member, event }, this.#cluster));
+      case "committed":
+        for (const [peer, match] of Object.entries(event.facts?.match ?? {}) as [MemberId, LogIndex][]) {
+          const obstacle = this.#cluster.obstacle(member, peer);
+          if (match >= event.index) this.#absences.delete(peer);
+          else if (obstacle !== null && obstacle !== "lossy" && this.#cluster.members.has(peer)) {
+            this.#absences.set(peer, obstacle);
+          }
+        }
+        return;
+      case "appended":
+        return this.#append(member, event);
+      case "snapshot":
+        if (event.what === "installed") this.#install(member, event.index);
+        if (event.what !== "sent" || event.peer === null) return;
+        this.#snapshots.set(event.peer, { leader: member, leaderFirst: event.facts?.firstIndex ?? null });
+    }
+  }
+
+  join(member: MemberId): void {
+    this.#absences.set(member, "new");
+  }
+
+  stop(member: MemberId): void {
+    const open = this.#catchingUp.get(member);
+    if (open) this.#ledger.close(open.line);
+    this.#catchingUp.delete(member);
+  }
+
+  #append(member: MemberId, { first, last, facts }: Extract<TraceEvent, { kind: "appended" }>): void {
+    const absence = this.#absences.get(member);
+    if (absence === undefined || facts?.leaderCommit == null) return this.stop(member);
+    const open = this.#catchingUp.get(member) ?? { line: this.#ledger.newLine(), first };
+    const { leader, leaderCommit } = facts;
+    const range = { first: Math.min(first, open.first), last };
+    const outcome = { kind: "catchUp", member, leader, ...range, absence, leaderFirst: null } as const;
+    this.#catchingUp.set(member, open);
+    if (last < leaderCommit) return this.#ledger.update(open.line, outcome);
+    this.#ledger.finish(open.line, outcome);
+    this.#catchingUp.delete(member);
+    this.#absences.delete(member);
+  }
+
+  #install(member: MemberId, last: LogIndex): void {
+    const sent = this.#snapshots.get(member) ?? { leader: null, leaderFirst: null };
+    this.stop(member);
+    const absence = this.#absences.get(member) ?? null;
+    this.#absences.delete(member);
+    this.#ledger.add({ kind: "catchUp", member, first: null, last, absence, ...sent });
+  }
+}
+
+export function discardIn(
+  { member, event }: { member: MemberId; event: Extract<TraceEvent, { kind: "overwritten" }> },
+  { isSafe }: KnownCluster,
+): Discard {
+  const { first, last, facts } = event;
+  return {
+    kind: "discard",
+    member,
+    first,
+    last,
+    writes: facts?.writes ?? [],
+    conflict: facts ?? null,
+    isSafe,
+  };
+}
+
+export function membershipChange(before: ConfState, after: ConfState): MembershipChange {
+  return {
+    kind: "membership",
+    before: before.votersOutgoing.length > 0 ? before.votersOutgoing : before.voters,
+    after: after.voters,
+    isJoint: after.votersOutgoing.length > 0,
+  };
+}

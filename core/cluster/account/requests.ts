@@ -1,0 +1,183 @@
+// The lines about clients' requests. Each request has a section, with one line that is open until its client
+// has an answer, and a further line if a write is committed or discarded after that.
+
+import { ETCD_ERRORS } from "../../base/etcd_error.ts";
+import type { LogIndex, MemberId } from "../../base/ids.ts";
+import type { EventFacts, RequestFacts } from "../../member/facts/event_facts.ts";
+import type { TraceEvent } from "../../member/trace.ts";
+import { EntryCopies } from "./entry_copies.ts";
+import type { KnownCluster } from "./known_cluster.ts";
+import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";
+import type { Obstacle, Outcome, Progress, Tally } from "./lines.ts";
+import { discardIn, membershipChange } from "./log_changes.ts";
+
+interface Request extends Omit<RequestFacts, "leader"> {
+  readonly member: MemberId;
+  readonly requestId: number;
+  readonly line: LineRef;
+  /** Null unless it is a write. */
+  readonly copies: EntryCopies | null;
+  /** The leader that its member relies on, and what has kept messages from getting there. */
+  leader: MemberId | null;
+  obstacle: Obstacle | null;
+  confirmation: { readonly leader: MemberId; readonly tally: Tally } | null;
+  isAnswered: boolean;
+}
+
+const { timeout, neverProposed, timeoutLeaderTransfer } = ETCD_ERRORS;
+const TIMEOUTS = [timeout, neverProposed, timeoutLeaderTransfer].map(({ message }) => message);
+
+export class Requests {
+  readonly #ledger: Ledger;
+  readonly #cluster: KnownCluster;
+  /** Requests without an answer, and writes whose fate is undecided. */
+  readonly #open = new Set<Request>();
+  /** The latest committed puts, by which a read can be recognised as stale. */
+  readonly #puts: { readonly key: string; readonly value: string; readonly index: LogIndex }[] = [];
+
+  constructor(ledger: Ledger, cluster: KnownCluster) {
+    this.#ledger = ledger;
+    this.#cluster = cluster;
+  }
+
+  get awaitsMembershipChange(): boolean {
+    return [...this.#open].some(({ summary }) => ["add", "remove", "promote"].includes(summary.kind));
+  }
+
+  take(member: MemberId, event: TraceEvent): void {
+    if (event.kind === "requested") return this.#begin(member, event);
+    for (const request of this.#open) {
+      if (request.copies?.commit === null && request.copies.take(member, event)) {
+        this.#followEntry(request, { member, event });
+      }
+      if (request.isAnswered) continue;
+      if (event.kind === "readConfirmed" && event.reader === request.member) {
+        request.confirmation = { leader: member, tally: this.#cluster.repliesTo(member, event) };
+      }
+      if (member !== request.member) continue;
+      if (event.kind === "responded" && event.requestId === request.requestId) this.#answer(request, event);
+      // A read is retried with each new leader. A write is sent once.
+      if (event.kind === "role" && (request.summary.kind === "read" || request.leader === null)) {
+        this.#route(request, event.leader);
+      }
+    }
+  }
+
+  /** Brings the open lines up to date after a fault or a repair. */
+  refresh(): void {
+    for (const request of this.#open) if (!request.isAnswered) this.#showWaiting(request);
+  }
+
+  stop(member: MemberId): void {
+    for (const request of this.#open) {
+      if (request.member === member && !request.isAnswered) this.#fail(request, "disconnected");
+    }
+  }
+
+  wipe(member: MemberId): void {
+    for (const { copies } of this.#open) copies?.erase(member);
+  }
+
+  #begin(member: MemberId, { requestId, facts }: Extract<TraceEvent, { kind: "requested" }>): void {
+    // Members use negative numbers for requests that a peer forwarded.
+    if (facts === undefined || requestId < 0) return;
+    let line: LineRef | undefined;
+    for (const request of this.#open) {
+      // A member takes a request up again after it has waited for a token or become the leader.
+      const isSame = request.member === member && request.requestId === requestId && !request.isAnswered;
+      if (isSame) line = request.line;
+      if (isSame || !this.#ledger.has(request.line.section)) this.#open.delete(request);
+    }
+    line ??= this.#ledger.newLine(this.#ledger.begin({ kind: "request", member, request: facts.summary }));
+    const isWrite = ["put", "delete", "command"].includes(facts.summary.kind);
+    const copies = isWrite ? new EntryCopies(facts.entryId, this.#cluster) : null;
+    const unanswered = { obstacle: null, confirmation: null, isAnswered: false };
+    const request = { ...facts, member, requestId, line, copies, ...unanswered };
+    this.#open.add(request);
+    this.#route(request, facts.leader);
+  }
+
+  #route(request: Request, leader: MemberId | null): void {
+    request.leader = leader;
+    request.obstacle = leader && this.#cluster.obstacle(request.member, leader);
+    this.#showWaiting(request);
+  }
+
+  #followEntry(request: Request, { member, event }: { member: MemberId; event: TraceEvent }): void {
+    const { summary, line } = request;
+    const { commit, isGone } = request.copies!;
+    if (commit !== null && summary.kind === "put") {
+      if (this.#puts.push({ ...summary, index: commit.entry.index }) > REQUEST_COUNT_MAX) this.#puts.shift();
+    }
+    if (!request.isAnswered) return this.#showWaiting(request);
+    if (commit !== null) {
+      const outcome = { kind: "committed", commit, isLate: true } as const;
+      this.#ledger.finish(this.#ledger.newLine(line.section, line.fromMs), outcome);
+      this.#open.delete(request);
+    } else if (isGone && event.kind === "overwritten") {
+      this.#ledger.finish(this.#ledger.newLine(line.section), discardIn({ member, event }, this.#cluster));
+    }
+  }
+
+  #showWaiting(request: Request): void {
+    request.obstacle ??= request.leader && this.#cluster.obstacle(request.member, request.leader);
+    this.#ledger.update(request.line, { kind: "waiting", progress: this.#progressOf(request) });
+  }
+
+  #progressOf({ member, summary, copies, leader, obstacle, config }: Request): Progress {
+    const cluster = this.#cluster;
+    if (copies?.commit) return { kind: "unapplied", ...copies.commit };
+    if (copies?.isGone) return { kind: "discarded", entry: copies.appended!.entry };
+    const spread = copies?.spread(cluster.isForced ? config : cluster.config ?? config);
+    if (spread) return { kind: "replicating", ...spread };
+    if (cluster.plan.learner !== undefined && cluster.plan.learner.kind !== "rule") {
+      return { kind: "unknown" };
+    }
+    if (leader === null) return { kind: "noLeader", member, tally: cluster.contactsOf(member, config) };
+    if (leader !== member && (copies || obstacle)) return { kind: "forwarded", member, leader, obstacle };
+    const kind = summary.kind === "read" ? "unconfirmed" : "undecided";
+    return { kind, leader, tally: cluster.contactsOf(leader, config) };
+  }
+
+  #answer(request: Request, { outcome, facts }: Extract<TraceEvent, { kind: "responded" }>): void {
+    const { member, line, config, summary } = request;
+    if (TIMEOUTS.includes(outcome)) {
+      // A follower learns of its leader without an event, so the response has the last word.
+      const leader = facts?.leader ?? null;
+      const wasKept = outcome === neverProposed.message;
+      if (summary.kind === "read" || wasKept || request.leader === null) this.#route(request, leader);
+      return this.#fail(request, "timeout");
+    }
+    this.#open.delete(request);
+    if (outcome === "ok") return this.#ledger.finish(line, this.#successOf(request, facts!));
+    const tally = this.#cluster.contactsOf(member, config);
+    this.#ledger.finish(line, { kind: "refused", member, error: outcome, tally });
+  }
+
+  #fail(request: Request, how: "timeout" | "disconnected"): void {
+    const isUncertain = request.summary.kind !== "read";
+    this.#ledger.finish(request.line, {
+      kind: "failed",
+      how,
+      isUncertain,
+      progress: this.#progressOf(request),
+    });
+    request.isAnswered = true;
+    if (request.copies?.commit !== null) this.#open.delete(request);
+  }
+
+  #successOf(request: Request, { applied, config, found }: EventFacts["responded"]): Outcome {
+    const { member, summary, copies, confirmation } = request;
+    if (copies) return { kind: "committed", commit: copies.commit, isLate: false };
+    if (summary.kind === "transfer") return { kind: "transferred", member: summary.member };
+    if (summary.kind !== "read") return membershipChange(request.config, config);
+    const read = { kind: "read", member, key: summary.key, found: found ?? null, applied } as const;
+    if (!summary.isSerializable) {
+      return { ...read, basis: confirmation ? { kind: "confirmed", ...confirmation } : { kind: "unknown" } };
+    }
+    // Two shortened keys can look alike, and the indexes of two clusters cannot be compared.
+    const canCompare = !summary.key?.endsWith("…") && !this.#cluster.isForced;
+    const put = this.#puts.findLast(({ key, index }) => canCompare && key === summary.key && index > applied);
+    return { ...read, basis: { kind: "local", newer: put ? { index: put.index, value: put.value } : null } };
+  }
+}

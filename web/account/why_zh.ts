@@ -1,0 +1,198 @@
+// “为什么？”的中文回答，与 `why_en.ts` 一一对应。
+
+import { byKind } from "#core/base/by_kind.ts";
+import type {
+  CatchUp,
+  Election,
+  Obstacle,
+  Outcome,
+  Part,
+  Progress,
+  Tally,
+} from "#core/cluster/account/lines.ts";
+import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
+import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
+import type { LogPosition } from "#core/member/raft/log_position.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
+import { type Names, refusalOf } from "./words.ts";
+
+const UNKNOWN = "这个集群或这份记录没有给出原因。";
+const OBSTACLES: Readonly<Record<Obstacle, string>> = {
+  down: "停止运行",
+  paused: "被暂停",
+  cut: "链路中断",
+  lossy: "链路丢包",
+};
+const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
+  noSpace: "数据库达到了配额。先压缩、整理碎片并解除告警，才能继续写入。",
+  unhealthy: "保持连接的成员太少，无法保证变更后仍能达到法定人数。",
+  noLeader: "这个请求必须经过领导者，而该成员不知道谁是领导者。",
+  notLeader: "只有领导者接受这个请求。",
+  learnerBehind: "学习者追上日志后才能获得投票权，否则提交可能要等它。",
+  other: "",
+};
+
+const position = ({ index, term }: LogPosition) => `任期 ${term} 的条目 ${index}`;
+const quorum = ({ needed, parts }: Tally) =>
+  needed === null ? "新旧配置各自的多数派" : `多数派（${parts.length} 个中的 ${needed} 个）`;
+
+export function why(outcome: Outcome, n: Names): string {
+  return byKind({
+    election: (one) => election(one, n),
+    leads: ({ parts }) =>
+      `这个集群或这份记录没有给出选举的起因，${
+        parts.length > 0 ? "只能看到下面这些选票，看不到投票理由。" : "也没有给出谁投了票。"
+      }`,
+    stepDown: ({ term, why }) =>
+      byKind({
+        higherTerm: (seen) =>
+          `它是任期 ${term} 的领导者，而 ${
+            n.one(seen.from)
+          } 的消息带着任期 ${seen.term}。任期更高的一方总是优先。`,
+        noQuorum: ({ withinMs, tally }) =>
+          `领导者每 ${withinMs} 毫秒检查一次是否收到过${quorum(tally)}的回复。这次只有 ${tally.count} 个。`,
+        unknown: () => UNKNOWN,
+      }, why),
+    stillLeads: ({ tally }) =>
+      `不需要重新选举：领导者仍能连通${quorum(tally)}，而收得到心跳的跟随者不会发起选举。`,
+    heldOff: () =>
+      "心跳不断重置跟随者的计时器，它们不会发起选举。教科书式的 Raft 没有 CheckQuorum，领导者也不会退位。",
+    noQuorum: ({ member, tally }) =>
+      `当选和提交都需要${quorum(tally)}。` +
+      (member === null
+        ? "当时没有一个在运行。"
+        : `任何成员最多只能凑到 ${tally.count} 个。以 ${n.one(member)} 为例：`),
+    recovered: ({ lastIndex }) =>
+      `任期、选票和日志（到条目 ${lastIndex}）都保存在磁盘上。角色不保存：每个成员启动时都是跟随者。`,
+    stopped: ({ member, why }) =>
+      sentenceOf({ key: "stopped", values: { member: n.one(member), why } }, CHINESE),
+    discard: ({ member, first, conflict, isSafe }) =>
+      conflict === null
+        ? UNKNOWN
+        : `在索引 ${first} 处，${n.one(member)} 的条目属于任期 ${conflict.oldTerm}，领导者 ${
+          n.one(conflict.leader)
+        } 的属于任期 ${conflict.newTerm}，以领导者的为准。` +
+          (isSafe
+            ? "被丢弃的条目没有提交，所以没有客户端收到过写入成功的响应。"
+            : "这次运行不在 Raft 的保证范围内，这些条目可能已经提交。"),
+    catchUp: (one) => catchUp(one, n),
+    membership: ({ before, after, isJoint }) =>
+      `${before}` === `${after}`
+        ? "有投票权的成员没有变化。学习者接收日志，但不计入法定人数。"
+        : `之前需要 ${n.all(before)} 中的 ${majorityOf(before.length)} 个，之后需要 ${n.all(after)} 中的 ${
+          majorityOf(after.length)
+        } 个。` +
+          (isJoint ? "变更期间，两个条件要同时满足。" : "有投票权的成员即使没在运行，也计入总数。"),
+    waiting: (one) => progress(one.progress, n),
+    failed: (one) =>
+      (one.how === "timeout" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
+    committed: ({ commit, isLate }) =>
+      commit === null
+        ? "这份记录没有给出哪些磁盘保存了该条目。"
+        : `领导者 ${n.one(commit.leader)} 得知${
+          quorum(commit.tally)
+        }已写入磁盘后，提交了条目 ${commit.entry.index}。` +
+          (isLate ? "那时客户端已经放弃等待：报错不代表写入失败。" : ""),
+    read: ({ member, applied, basis }) =>
+      byKind({
+        confirmed: ({ leader, tally }) =>
+          tally.count < (tally.needed ?? 0)
+            ? `${n.one(leader)} 没有得到多数派的确认就允许了读取，结果可能已过期。`
+            : `${n.one(leader)} 先向${
+              quorum(tally)
+            }确认了自己仍是领导者，所以读取开始前完成的写入都已包含在结果中。`,
+        local: ({ newer }) =>
+          `串行化读不询问其他成员。${n.one(member)} 只应用到条目 ${applied}，` +
+          (newer ? `而新值在条目 ${newer.index} 中。` : "无法知道之后是否还有提交。"),
+        unknown: () => "这份记录没有给出是谁确认了领导者。",
+      }, basis),
+    refused: ({ member, error }) => `${n.one(member)} 返回了“${error}”。${REFUSALS[refusalOf(error)]}`,
+    transferred: ({ member }) => `转移领导权时，领导者先补齐 ${n.one(member)} 的日志，再让它立即发起选举。`,
+  }, outcome);
+}
+
+function election({ member, cause, isPreVote, last, tally, result }: Election, n: Names): string {
+  const start = cause.kind === "timer"
+    ? `${n.one(member)} 连续 ${cause.waitedMs} 毫秒没有收到心跳，选举计时器到期。`
+    : cause.kind === "transfer"
+    ? `领导者 ${n.one(cause.from)} 让 ${n.one(member)} 接任。`
+    : cause.kind === "operator"
+    ? `你让 ${n.one(member)} 发起了选举。`
+    : "";
+  return [
+    start,
+    isPreVote && "预投票只试探能否当选，不增加任期。",
+    `它需要${quorum(tally)}的支持。它的日志止于${position(last)}。`,
+    result.kind === "split" && `${n.all(result.rivals)} 也在竞选，而每个成员在一个任期内只有一票。`,
+    result.kind === "yielded" &&
+    `随后它收到了${result.isLeader ? "领导者" : ""} ${n.one(result.to)} 的消息。`,
+  ].filter(Boolean).join("");
+}
+
+function catchUp({ leader, first, last, absence, leaderFirst }: CatchUp, n: Names): string {
+  const missed = absence === "new"
+    ? "它加入时日志是空的。"
+    : absence === null
+    ? ""
+    : `它${OBSTACLES[absence]}期间，集群提交了新的条目。`;
+  if (leader === null || (first === null && leaderFirst === null)) return missed || UNKNOWN;
+  return `${missed}领导者 ${n.one(leader)} ` +
+    (first === null
+      ? `已压缩掉条目 ${leaderFirst} 之前的日志，所以发送了截至条目 ${last} 的完整状态。`
+      : "的日志里还有它缺少的条目，所以不需要快照。");
+}
+
+function progress(progress: Progress, n: Names): string {
+  return byKind({
+    noLeader: ({ member, tally }) =>
+      `${n.one(member)} 不知道谁是领导者，只能暂存请求，没有写入任何内容。选出领导者需要${quorum(tally)}。`,
+    forwarded: ({ member, leader, obstacle }) =>
+      `${n.one(member)} 把请求转发给了它所知的领导者 ${n.one(leader)}，` +
+      (obstacle ? `但对方当时${OBSTACLES[obstacle]}。` : "但还没有领导者把它写入日志。"),
+    unconfirmed: ({ leader, tally }) =>
+      `线性一致读之前，${n.one(leader)} 必须向${quorum(tally)}确认自己仍是领导者。`,
+    undecided: ({ leader, tally }) => `请求交给了 ${n.one(leader)}，它需要${quorum(tally)}才能执行。`,
+    replicating: ({ leader, entry, tally }) =>
+      `${n.one(leader)} 把它追加为${position(entry)}。领导者得知${
+        quorum(tally)
+      }已写入磁盘后才会提交，在此之前它仍可能被丢弃。`,
+    unapplied: ({ leader, entry }) =>
+      `${
+        n.one(leader)
+      } 已提交条目 ${entry.index}，写入是有效的。但收到请求的成员要等自己应用该条目后才响应。`,
+    discarded: ({ entry }) =>
+      `它曾是${position(entry)}，但从未提交，已不在任何日志中。客户端不会收到通知，只能等到超时。`,
+    unknown: () => UNKNOWN,
+  }, progress);
+}
+
+export function part(part: Part, outcome: Outcome, n: Names): string {
+  const voted = outcome.kind === "election" && outcome.isPreVote ? "愿意投给" : "投给了";
+  return byKind({
+    down: () => "已停止运行。",
+    paused: () => "被暂停了。",
+    cut: () => outcome.kind === "election" ? "没有收到请求：链路已切断。" : "联系不上：链路已切断。",
+    lossy: () => "没有回复；它的链路会丢包。",
+    ownVote: () => `${voted}自己。`,
+    ownVoteUnsaved: () => "还在把自己的选票写入磁盘。",
+    unanswered: () => "还没有回复。",
+    rejected: () => "拒绝了，原因没有记录。",
+    replyLost: () => "同意了，但链路已切断，回复丢失。",
+    replyLate: () => "同意了，但回复还没送达。",
+    granted: ({ last }) =>
+      `${voted}它` +
+      (last === null ? "。" : `：该任期没投给过别人，自己的日志也不比它新（${position(last)}）。`),
+    newerLog: ({ last }) => `拒绝：自己的日志更新（${position(last)}）。`,
+    newerTerm: ({ term }) => `已进入任期 ${term}。`,
+    votedFor: ({ other }) => `拒绝：已经投给了 ${n.one(other)}。`,
+    hasLeader: ({ other }) => `忽略了请求：在它看来，领导者 ${n.one(other)} 仍然在线。`,
+    follows: ({ other }) => `拒绝：${n.one(other)} 已在该任期当选。`,
+    stored: () => "已写入磁盘。",
+    unacknowledged: () => "也已写入磁盘，但领导者还不知道。",
+    writing: () => "还在写入磁盘。",
+    notReceived: () => "没有这个条目。",
+    itself: () => "自己算一个。",
+    reachable: () => "可以连通。",
+    replied: () => "回复了。",
+  }, part);
+}

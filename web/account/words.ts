@@ -1,0 +1,80 @@
+// What each language provides to phrase an account, and the parts of a line that need no language.
+
+import type { MemberId } from "#core/base/ids.ts";
+import type { Heading, Line, Outcome, Part, Parts } from "#core/cluster/account/lines.ts";
+import type { LogPosition } from "#core/member/raft/log_position.ts";
+import type { Rich } from "../text/rich.ts";
+
+export interface Names {
+  one(member: MemberId): string;
+  /** As a list, in the order of the names. */
+  all(members: readonly MemberId[]): string;
+}
+
+export interface AccountWords {
+  /** Null for an action that is phrased like its event. */
+  heading(heading: Heading, names: Names): string | null;
+  line(line: Line, names: Names): Rich;
+  /** The paragraph under "Why?". */
+  why(outcome: Outcome, names: Names): string;
+  /** What follows a member's name in the table under it. */
+  part(part: Part, outcome: Outcome, names: Names): string;
+  readonly labels: {
+    readonly why: string;
+    readonly hide: string;
+    readonly replay: string;
+    readonly nextStep: string;
+    readonly backToNow: string;
+    readonly rule: string;
+    readonly empty: string;
+    readonly newest: string;
+    dropped(count: number): string;
+    moreRequests(count: number): string;
+  };
+}
+
+export function partsOf(outcome: Outcome): Parts {
+  // Only a refusal for want of contacts is explained by them.
+  if (outcome.kind === "refused" && !["unhealthy", "noLeader"].includes(refusalOf(outcome.error))) return [];
+  const detail = detailOf(outcome);
+  return "tally" in detail ? detail.tally.parts : "parts" in detail ? detail.parts : [];
+}
+
+/** The entry that a line is about. */
+export function entryOf(outcome: Outcome): LogPosition | null {
+  if (outcome.kind === "election") return outcome.last;
+  if (outcome.kind === "discard") {
+    return outcome.conflict && { index: outcome.first, term: outcome.conflict.newTerm };
+  }
+  const detail = detailOf(outcome);
+  return "entry" in detail ? detail.entry : null;
+}
+
+function detailOf(outcome: Outcome) {
+  if (outcome.kind === "stepDown") return outcome.why;
+  if (outcome.kind === "committed") return outcome.commit ?? outcome;
+  if (outcome.kind === "read") return outcome.basis;
+  return "progress" in outcome ? outcome.progress : outcome;
+}
+
+const REFUSALS = {
+  noSpace: /space exceeded/,
+  unhealthy: /unhealthy cluster|not enough started/,
+  noLeader: /no leader/,
+  notLeader: /not leader/,
+  learnerBehind: /in sync with leader/,
+};
+
+export function refusalOf(error: string): keyof typeof REFUSALS | "other" {
+  return (Object.keys(REFUSALS) as (keyof typeof REFUSALS)[]).find((kind) => REFUSALS[kind].test(error)) ??
+    "other";
+}
+
+/** Whether any voter other than the candidate is known to have answered. */
+export function hasAnswers(parts: Parts): boolean {
+  return parts.some(({ kind }) => !/^(ownVote.*|down|paused|cut|lossy|unanswered|reply.*)$/.test(kind));
+}
+
+export function durationMs({ fromMs, atMs }: Line): number {
+  return Math.max(1, Math.round(atMs - fromMs));
+}

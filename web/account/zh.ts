@@ -1,0 +1,174 @@
+// 运行经过的中文标题和条目，与 `en.ts` 一一对应。
+
+import { byKind } from "#core/base/by_kind.ts";
+import type { Election, Heading, Line, Outcome, Progress, Tally } from "#core/cluster/account/lines.ts";
+import type { RequestSummary } from "#core/member/facts/event_facts.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
+import type { Rich } from "../text/rich.ts";
+import { list, term } from "../text/situation_zh.ts";
+import { part, why } from "./why_zh.ts";
+import { type AccountWords, durationMs, hasAnswers, type Names, refusalOf } from "./words.ts";
+
+export const accountZh: AccountWords = {
+  heading,
+  line: (one, names) => [line(one, names)].flat(),
+  why,
+  part,
+  labels: {
+    why: "为什么？",
+    hide: "收起",
+    replay: "回放",
+    nextStep: "下一步",
+    backToNow: "回到现在",
+    rule: "规则与代码",
+    empty: "还没有记录。",
+    newest: "查看最新",
+    dropped: (count) => `更早的 ${count} 条记录未保留。`,
+    moreRequests: (count) => `显示另外 ${count} 个请求`,
+  },
+};
+
+const VERBS = { restart: "重启", pause: "暂停", resume: "恢复", isolate: "隔离" };
+
+const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
+  silent: (name) => `${name} 不再响应。`,
+  back: (name) => `${name} 恢复了响应。`,
+  added: (name) => `${name} 被加入集群。`,
+  started: (name) => `${name} 启动了。`,
+  promoted: (name) => `${name} 获得了投票权。`,
+  removed: (name) => `${name} 被移除了。`,
+  noLeader: () => "各成员都报告没有领导者。",
+  elect: (name) => `你让 ${name} 发起了选举。`,
+  join: (name) => `${name} 以空磁盘启动了。`,
+};
+
+function heading(heading: Heading, n: Names): string | null {
+  switch (heading.kind) {
+    case "start":
+      return heading.isPartial ? "记录从这里开始。" : "集群启动了。";
+    case "request":
+      return request(heading.request, n.one(heading.member), n);
+    case "partition":
+      return `你制造了网络分区：${heading.sides.map(n.all).sort().join(" | ")}。`;
+    case "cut":
+    case "mend":
+      return `你${heading.kind === "cut" ? "切断" : "恢复"}了 ${heading.linkCount} 条链路。`;
+    case "heal":
+      return "你恢复了网络。";
+    case "other":
+      return OBSERVED[heading.verb]?.(heading.names[0]) ?? null;
+    default: {
+      const { kind, members, leader } = heading;
+      const note = !members.includes(leader!) ? "" : members.length > 1 ? "包括领导者在内的" : "领导者";
+      const whom = `${note} ${n.all(members)}`;
+      return kind === "crash" ? `你让${whom} 崩溃了。` : `你${VERBS[kind]}了${whom}。`;
+    }
+  }
+}
+
+function request(summary: RequestSummary, at: string, n: Names): string {
+  return byKind({
+    put: ({ key, value }) => `你通过 ${at} 写入 ${key}=${value}。`,
+    delete: ({ key }) => `你通过 ${at} 删除 ${key}。`,
+    command: ({ name }) => `你向 ${at} 发送了“${name}”。`,
+    read: ({ key, isSerializable }) =>
+      `你从 ${at} 读取${key === null ? "数据" : ` ${key}`}${isSerializable ? "（串行化读）" : ""}。`,
+    add: ({ isLearner }) => `你请求 ${at} 添加一个${isLearner ? "学习者" : "成员"}。`,
+    remove: ({ member }) => `你请求 ${at} 移除 ${n.one(member)}。`,
+    promote: ({ member }) => `你请求 ${at} 提升 ${n.one(member)}。`,
+    transfer: ({ member }) => `你请求 ${at} 把领导权转移给 ${n.one(member)}。`,
+  }, summary);
+}
+
+const disks = ({ count, parts }: Tally) => `${parts.length} 块磁盘中有 ${count} 块已写入`;
+const entries = (first: number, last: number) =>
+  first === last ? `条目 ${first}` : `条目 ${first} 至 ${last}`;
+
+function line(line: Line, n: Names): Rich | string {
+  return byKind<Outcome, [], Rich | string>({
+    election: (one) => election(one, n),
+    leads: (one) => [`${n.one(one.member)} 在`, term(one.term), "当选。"],
+    stepDown: ({ member, why }) =>
+      why.kind === "higherTerm"
+        ? [`${n.one(member)} 看到`, term(why.term), "后退位。"]
+        : `${n.one(member)} ${why.kind === "noQuorum" ? "联系不上多数派，主动退位" : "退位了"}。`,
+    stillLeads: ({ member, tally }) =>
+      `领导者 ${n.one(member)} 仍有多数派：${tally.parts.length} 个成员中的 ${tally.count} 个。`,
+    heldOff: ({ member }) => `${n.one(member)} 失去了多数派，但它的心跳仍能送达。`,
+    noQuorum: () => "任何成员都凑不够法定人数。",
+    recovered: (one) => [`${n.one(one.member)} 从磁盘读回了`, term(one.term), "和日志。"],
+    stopped: ({ member }) => `${n.one(member)} 退出了。`,
+    discard: ({ member, writes, first, last }) =>
+      `${n.one(member)} 丢弃了${
+        writes.length > 0 && writes.length < 4 ? ` ${list(writes)}` : entries(first, last)
+      }。`,
+    catchUp: ({ member, first, last }) =>
+      first === null
+        ? `${n.one(member)} 通过快照追上了进度。`
+        : `${n.one(member)} 补上了${entries(first, last)}。`,
+    membership: ({ before, after, isJoint }) =>
+      isJoint
+        ? "集群进入联合配置。"
+        : `变更完成：${after.length} 个成员有投票权，法定人数${`${before}` === `${after}` ? "仍" : ""}为 ${
+          majorityOf(after.length)
+        }。`,
+    waiting: ({ progress }) => `仍在等待${holdUp(progress, n)}。`,
+    committed: ({ commit, isLate }) =>
+      `${isLate ? "后来还是提交了" : "已提交"}${commit ? `：${disks(commit.tally)}` : ""}${
+        isLate ? "" : `，用时 ${durationMs(line)} 毫秒`
+      }。`,
+    read: ({ key, found, basis }) =>
+      (found === null
+        ? "已响应。"
+        : found.count === 0
+        ? `${key} 不存在。`
+        : key!.endsWith("*") || found.value === null
+        ? `读到 ${found.count} 个键。`
+        : `读到 ${key}=${found.value}。`) +
+      (basis.kind === "local" && basis.newer ? `结果已过期：${key}=${basis.newer.value} 当时已经提交。` : ""),
+    failed: ({ how, isUncertain, progress }) =>
+      `${how === "timeout" ? "请求超时" : "连接中断"}${holdUp(progress, n)}。${
+        isUncertain ? "客户端无法知道它是否生效。" : ""
+      }`,
+    refused: ({ error }) =>
+      `被拒绝：${refusalOf(error) === "noSpace" ? "数据库已满" : error.replace("etcdserver: ", "")}。`,
+    transferred: ({ member }) => `${n.one(member)} 已接任。`,
+  }, line.outcome);
+}
+
+function election({ member, isPreVote, tally, count, result, ...one }: Election, n: Names): Rich | string {
+  const [name, chip, vote] = [n.one(member), term(one.term), isPreVote ? "预投票" : "投票"];
+  const votes = `${tally.count} 票（共 ${tally.parts.length} 票）`;
+  switch (result.kind) {
+    case "running":
+      return [`${name} 正在为`, chip, `请求${vote}，已得 ${tally.count} 票。`];
+    case "won":
+      return [`${name} 在`, chip, `以 ${votes}当选。`];
+    case "split":
+      return [chip, `的选票被瓜分：${name} 只得到 ${votes}。`];
+    case "yielded":
+      return `${name} 停止竞选${
+        result.isLeader ? `，转而跟随 ${n.one(result.to)}` : `：${n.one(result.to)} 的任期更高`
+      }。`;
+    case "interrupted":
+      return `${name} 在竞选途中停止了运行。`;
+    case "lost":
+      return `${name} 发起了${count === 1 ? "" : ` ${count} 次`}${vote}，${
+        hasAnswers(tally.parts) ? `只得到 ${votes}` : "没有收到回复"
+      }。`;
+  }
+}
+
+function holdUp(progress: Progress, n: Names): string {
+  return byKind({
+    noLeader: () => "：找不到领导者",
+    forwarded: ({ leader, obstacle }) =>
+      `：${obstacle === "cut" || obstacle === "down" ? "联系不上" : "已转发给"} ${n.one(leader)}`,
+    unconfirmed: () => "：领导者身份未获确认",
+    undecided: () => "",
+    replicating: ({ tally }) => `：${disks(tally)}`,
+    unapplied: () => "：已提交，但没有响应",
+    discarded: () => "：条目已被丢弃",
+    unknown: () => "",
+  }, progress);
+}
