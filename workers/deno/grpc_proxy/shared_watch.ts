@@ -16,6 +16,8 @@ import type { GrpcCall, GrpcListener } from "../grpc/grpc_channel.ts";
 
 /** Time between two attempts to continue. */
 const REOPEN_MS = 200;
+/** How long a joining client waits for the cluster's revision. */
+const JOIN_MS_MAX = 500;
 /** The watch id of responses about a whole stream. */
 export const WHOLE_STREAM = -1n;
 
@@ -33,6 +35,8 @@ export interface WatchListener {
   /** @param bytes the size of the message with these events. */
   onEvents(header: ResponseHeader, events: readonly Event[], bytes: number): void;
   onProgress(header: ResponseHeader): void;
+  /** It has joined but cannot be created here, and needs another watch. */
+  onTurnedAway(): void;
   /** The cluster has cancelled the watch. */
   onCancelled(response: WatchResponse): void;
   /** The stream of this watch has ended. */
@@ -59,6 +63,11 @@ export class SharedWatch {
   #header: ResponseHeader = create(ResponseHeaderSchema);
   #call: GrpcCall;
   #timer: ReturnType<typeof setTimeout> | null = null;
+  /**
+   * etcd ignores progress requests while a watch is behind, or starts after the newest revision, as a reopened
+   * one does until the next write. (mvcc: progressIfSync)
+   */
+  #reportsProgress = true;
   #isHeld = false;
   #isOver = false;
 
@@ -75,19 +84,29 @@ export class SharedWatch {
     const isAlike = startRevision === this.#span.startRevision;
     if (this.#nextRevision === null || startRevision === 0n) {
       if (!isAlike) return false;
+      if (this.#nextRevision !== null && !this.#reportsProgress) return false;
       this.#listeners.add(listener);
-      if (this.#nextRevision === null) return true;
-      // "From now on" means after the cluster's newest revision, not after the last one that this watch has
-      // got.
-      this.requestProgress((header) => {
-        if (this.#listeners.has(listener)) listener.onCreated(header);
-      });
+      if (this.#nextRevision !== null) this.#createFromNow(listener);
       return true;
     }
     if (startRevision < this.#nextRevision) return false;
     this.#listeners.add(listener);
     listener.onCreated(this.#header);
     return true;
+  }
+
+  /** "From now on" means after the cluster's newest revision, not after the last one that this watch has got. */
+  #createFromNow(listener: WatchListener): void {
+    const timer = setTimeout(() => {
+      if (!this.#listeners.has(listener)) return;
+      this.#reportsProgress = false;
+      this.leave(listener);
+      listener.onTurnedAway();
+    }, JOIN_MS_MAX);
+    this.requestProgress((header) => {
+      clearTimeout(timer);
+      if (this.#listeners.has(listener)) listener.onCreated(header);
+    });
   }
 
   /** The watch ends with its last client. */
@@ -98,7 +117,8 @@ export class SharedWatch {
 
   /** Asks the cluster for its progress. All events up to it have been reported when `onAnswer` is called. */
   requestProgress(onAnswer: (header: ResponseHeader) => void): void {
-    if (this.#progressListeners.size === 0) this.#send({ case: "progressRequest", value: {} });
+    // An earlier request may have been ignored.
+    this.#send({ case: "progressRequest", value: {} });
     this.#progressListeners.add(onAnswer);
   }
 
@@ -171,6 +191,7 @@ export class SharedWatch {
   #onStreamError(code: GrpcCode, message: string): void {
     if (this.#isOver) return;
     if (code === "unavailable" && !this.#options.isImpatient) {
+      if (this.#nextRevision !== null) this.#reportsProgress = false;
       this.#timer = setTimeout(() => this.#open(), REOPEN_MS);
       return;
     }

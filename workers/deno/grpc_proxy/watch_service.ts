@@ -178,7 +178,11 @@ class WatchClient implements CallHandler<WatchRequest> {
     while (this.#watches.has(id)) id += 1n;
     const watch = new ClientWatch(this, { id, request, namespace: this.#service.namespace });
     this.#watches.set(id, watch);
-    const keys = { key: request.key, rangeEnd: request.rangeEnd };
+    this.join(watch, request);
+  }
+
+  join(watch: ClientWatch, { key, rangeEnd }: WatchCreateRequest): void {
+    const keys = { key, rangeEnd };
     this.#service.namespace.enter(keys);
     watch.shared = this.#service.join(this.#metadata, keys, watch);
   }
@@ -228,6 +232,10 @@ class ClientWatch implements WatchListener {
 
   leave(): void {
     this.shared?.leave(this);
+  }
+
+  onTurnedAway(): void {
+    this.#client.join(this, this.#request);
   }
 
   onCreated(header: ResponseHeader): void {
