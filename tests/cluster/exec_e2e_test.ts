@@ -80,3 +80,15 @@ async function assertClosedToPages(url: string): Promise<void> {
   });
   assert.equal(header?.revision, "1");
 }
+
+Deno.test('a repair of "leader" applies to the member that was broken under that name', () =>
+  withBench(async (bench) => {
+    const terminal = new Terminal(bench);
+    await terminal.ready();
+
+    for (const [fault, repair] of [["fail", "recover"], ["pause", "resume"], ["stop", "start"]] as const) {
+      await terminal.ok(fault, "leader");
+      await terminal.ok(repair, "Leader");
+      assert.doesNotMatch(await terminal.ok("status"), /stopped|paused/, fault);
+    }
+  }));

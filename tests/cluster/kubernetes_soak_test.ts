@@ -19,7 +19,7 @@ toolTest(
   () =>
     withBench(async (bench) => {
       await using cluster = await startTemporaryCluster(placementOf([3]), {
-        flags: ["--experimental-flotilla-release=3.5"],
+        flags: ["--etcd-release=3.5"],
       });
       const operator = new ClusterOperator(cluster), urls = cluster.members.map(({ clientUrl }) => clientUrl);
       const run = async (...commands: string[]) => {

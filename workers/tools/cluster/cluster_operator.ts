@@ -26,6 +26,8 @@ export class ClusterOperator {
   readonly cluster: LocalCluster;
   /** The members that have lost their data. */
   readonly wiped = new WeakSet<LocalMember>();
+  /** The members that commands have meant by the word "leader", oldest first. */
+  readonly formerLeaders = new Set<string>();
   readonly #watch: MembershipWatch;
   #isChanging = false;
   #log: (line: string) => void = () => {};

@@ -2,6 +2,7 @@
 
 import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
+import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
 import type { CallOptions } from "./membership_calls.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { memberLines, statusLines } from "./status_text.ts";
@@ -26,7 +27,7 @@ export async function perform(
   options: CallOptions,
 ): Promise<readonly string[]> {
   const { runner } = operator.cluster;
-  const [verb = "", ...names] = words;
+  const [verb = "", ...names] = withFormerLeader(operator, words);
   switch (verb) {
     case "list":
       return runner.names;
@@ -48,7 +49,7 @@ export async function perform(
   }
   await refreshForNames(operator, names, options);
   if (Object.hasOwn(COMMAND_USAGES, verb)) {
-    await operator.act(commandsOf(operator.status, words), options);
+    await operator.act(commandsOf(operator.status, [verb, ...names]), options);
     return memberLines(operator.status);
   }
   if (names.length === 0) throw new ClusterError(`${verb} needs the name of a member or a process`);
@@ -69,8 +70,10 @@ async function refreshForNames(
     ...operator.status.members.flatMap(({ name, site }) => [name, site]),
   ];
   const others = names.filter((name) => !known.includes(name));
-  if (others.some((name) => name.toLowerCase() === "leader")) await operator.waitForLeader(options);
-  else if (others.length > 0) await operator.refresh();
+  if (others.some(isLeaderWord)) {
+    await operator.waitForLeader(options);
+    rememberLeader(operator);
+  } else if (others.length > 0) await operator.refresh();
 }
 
 function processesNamed(
