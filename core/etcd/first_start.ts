@@ -7,7 +7,7 @@ import { type Refusal, refusal } from "../base/refusal.ts";
 import { isNewer } from "../base/versions.ts";
 import type { MemberInfo } from "../member/io.ts";
 import type { Bootstrap } from "../member/options.ts";
-import { releaseFor, RELEASES } from "../member/release.ts";
+import { releaseFor, type ReleaseName, RELEASES } from "../member/release.ts";
 import type { MemberConfig } from "./flags.ts";
 import type { InitialCluster } from "./initial_cluster.ts";
 
@@ -114,6 +114,23 @@ export function startInRunningCluster(
   return { kind: "identity", id, clusterId: found.clusterId, bootstrap: { kind: "join", members } };
 }
 
+/** What a running member reports at /version. */
+export interface PeerVersions {
+  readonly server: string;
+  readonly cluster: string;
+}
+
+/**
+ * The release for a member that joins without --etcd-release: the cluster's, or its oldest member's while the
+ * cluster has not decided on one. Null if there is none.
+ */
+export function releaseToAdopt(peers: readonly PeerVersions[]): ReleaseName | null {
+  const sorted = (versions: string[]) => versions.sort((a, b) => isNewer(a, b) ? 1 : -1);
+  const version = sorted(peers.map(({ cluster }) => cluster).filter((one) => isNewer(one, "3.0"))).at(-1) ??
+    sorted(peers.map(({ server }) => server))[0];
+  return version === undefined ? null : releaseFor(version);
+}
+
 /**
  * Refuses to join a newer cluster. Log entries are incompatible in both directions: an older release's
  * entries can make every etcd 3.7 member panic. (isCompatibleWithCluster)
@@ -155,7 +172,7 @@ function releaseRemedy(version: string): string {
   const fitting = releaseFor(version);
   return fitting === null
     ? "Flotilla has no later release than this yet"
-    : `add --experimental-flotilla-release ${fitting}, at this and each later start`;
+    : `start it with --etcd-release ${fitting}`;
 }
 
 function byId(a: MemberInfo, b: MemberInfo): number {

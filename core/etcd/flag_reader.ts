@@ -11,6 +11,7 @@ import {
   nearestFlag,
 } from "./flag_table.ts";
 import { integerOf } from "./integer.ts";
+import { strayCharacterAdvice, visible } from "./stray_characters.ts";
 import { type Endpoint, parseUrls } from "./urls.ts";
 
 interface Value {
@@ -34,7 +35,9 @@ export function readArguments(argv: readonly string[]): GivenFlags {
     if (argument === "--" && at === argv.length - 1) break;
     const parts = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(argument);
     if (parts === null) {
-      given.errors.push(`'${argument}' is not a valid flag; flags begin with "--", see --help`);
+      given.errors.push(
+        `'${visible(argument)}' is not a valid flag; ${strayWordAdvice(argument, argv[at - 1] ?? "")}`,
+      );
       continue;
     }
     const name = parts[1]!;
@@ -55,13 +58,27 @@ export function readArguments(argv: readonly string[]): GivenFlags {
       if (flag === undefined) {
         const meant = nearestFlag(name);
         const advice = meant === null ? "--help lists the flags" : `did you mean --${meant}?`;
-        given.errors.push(`flag provided but not defined: -${name}; ${advice}`);
+        given.errors.push(
+          `flag provided but not defined: -${visible(name)}; ${strayCharacterAdvice(name) ?? advice}`,
+        );
       } else if (text === undefined) {
         given.errors.push(`flag needs an argument: -${name}; write --${name}=VALUE`);
       } else given.values.set(name, { text, source: `--${name}` });
     }
   }
   return given;
+}
+
+/** Why a word may stand where a flag is expected. */
+function strayWordAdvice(word: string, before: string): string {
+  const flag = before.startsWith("-") ? FLAGS_BY_NAME.get(before.replace(/^--?/, "")) : undefined;
+  if (flag !== undefined && isBoolean(flag) && parseBoolean(word) !== null) {
+    return `write --${flag.name}=${word}`;
+  }
+  if (before.endsWith(",") || word.startsWith(",")) return "remove the space next to the comma";
+  if (before.endsWith("=")) return 'remove the space next to "="';
+  if (word === " ") return "remove the space after the backslash that ends a line";
+  return strayCharacterAdvice(word) ?? 'flags begin with "--", see --help';
 }
 
 export function readEnvironment(env: ReadonlyMap<string, string>, { values, warnings }: GivenFlags): void {
@@ -85,16 +102,14 @@ export function readEnvironment(env: ReadonlyMap<string, string>, { values, warn
   }
 }
 
-export function checkSupport(flag: Flag, source: string, { values, errors, warnings }: GivenFlags): void {
+export function checkSupport(flag: Flag, source: string, { values, warnings }: GivenFlags): void {
   const { support } = flag;
   if (support.kind === "served") return;
   const value = values.get(flag.name)!.text;
   const isDefault = isBoolean(flag)
     ? parseBoolean(value) === (flag.default === "true")
     : value === flag.default;
-  if (isDefault) return;
-  if (support.kind === "refused") errors.push(`${source} is not supported: ${support.why}`);
-  else warnings.push(`${source} has no effect: ${support.why}`);
+  if (!isDefault) warnings.push(`${source} has no effect: ${support.why}`);
 }
 
 /**
@@ -114,6 +129,13 @@ export class FlagReader {
 
   fail(error: string): void {
     this.#given.errors.push(error);
+  }
+
+  /** Of two names of one flag, the one that counts: the command line precedes the environment. */
+  either(name: string, alias: string): string {
+    const rank = (one: string) =>
+      !this.isGiven(one) ? 0 : this.#given.values.get(one)!.source === `--${one}` ? 2 : 1;
+    return rank(alias) > rank(name) ? alias : name;
   }
 
   text(name: string): string {
@@ -156,7 +178,8 @@ export class FlagReader {
   /** Reports the flag's value as invalid, with the reason. */
   invalid(name: string, why: string): void {
     const { text, source } = this.#given.values.get(name) ?? { text: this.text(name), source: `--${name}` };
-    this.fail(`invalid value "${text}" for ${source}: ${why}`);
+    const stray = strayCharacterAdvice(text);
+    this.fail(visible(`invalid value "${text}" for ${source}: ${why}${stray === null ? "" : `; ${stray}`}`));
   }
 }
 

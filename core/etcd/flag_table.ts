@@ -10,6 +10,8 @@ Member:
     Human-readable name for this member; unique in the cluster.
   --data-dir ''
     Directory of this member's data. Empty: \${name}.etcd in the current directory.
+  --etcd-release '3.4'
+    The etcd release to emulate: 3.4, 3.5, 3.6 or 3.7. The data directory remembers it, and a joining member adopts its cluster's. Not an etcd flag.
   --wal-dir ''
     Directory of the write-ahead log. Empty: inside the data directory.
   --snapshot-count '100000'
@@ -121,11 +123,11 @@ Logging:
   --logger 'capnslog'
     'zap' for JSON lines, 'capnslog' for text.
   --log-outputs 'default'
-    Outputs of the log: stderr, stdout or (zap) files; comma-separated.
+    Outputs of the log: stderr, stdout or files; comma-separated. A file or a list implies --logger=zap.
   --log-output 'default'
     Older name of --log-outputs.
   --log-format 'json'
-    'json' or 'console', for --logger=zap.
+    'json' or 'console'. Implies --logger=zap.
 
 Security:
   --cert-file ''
@@ -215,7 +217,7 @@ Experimental:
   --experimental-flotilla-trace 'false'
     Serve a live trace of votes, messages, timers and log at GET /flotilla/trace on the client port. Not an etcd flag.
   --experimental-flotilla-release '3.4'
-    The etcd release to answer and to log like: 3.4, 3.5, 3.6 or 3.7. Not an etcd flag.
+    Older name of --etcd-release.
   --experimental-enable-lease-checkpoint 'false'
     Write the remaining time of long leases to the log, so that a new leader does not give them all of it again.
   --experimental-initial-corrupt-check 'false'
@@ -283,12 +285,15 @@ const IGNORED: Readonly<Record<string, Defaults>> = {
     "downgrade-check-time": "5s",
     "experimental-downgrade-check-time": "5s",
   },
-  "log files are not rotated": {
+  "log files are not rotated; use logrotate or the journal": {
+    "enable-log-rotation": "false",
     "log-rotation-config-json":
       '{"maxsize": 100, "maxage": 0, "maxbackups": 0, "localtime": false, "compress": false}',
   },
   "the JSON gateway needs no connection of its own": { "client-cert-file": "", "client-key-file": "" },
   "no traces are sent": {
+    "enable-distributed-tracing": "false",
+    "experimental-enable-distributed-tracing": "false",
     "distributed-tracing-address": "localhost:4317",
     "distributed-tracing-service-name": "etcd",
     "distributed-tracing-instance-id": "",
@@ -300,24 +305,12 @@ const IGNORED: Readonly<Record<string, Defaults>> = {
   },
 };
 
-/**
- * Flags that are accepted only at their defaults, because operators would rely on their effect. Grouped by
- * reason.
- */
-const REFUSED: Readonly<Record<string, Defaults>> = {
-  "let logrotate do it, or the journal": { "enable-log-rotation": "false" },
-  "no traces are sent to a collector; see --experimental-flotilla-trace": {
-    "enable-distributed-tracing": "false",
-    "experimental-enable-distributed-tracing": "false",
-  },
-};
-
 export interface Flag {
   readonly name: string;
   readonly default: string;
   readonly support:
     | { readonly kind: "served" }
-    | { readonly kind: "ignored" | "refused"; readonly why: string };
+    | { readonly kind: "ignored"; readonly why: string };
 }
 
 /** In the order of --help. */
@@ -327,15 +320,14 @@ export const FLAGS: readonly Flag[] = [
     default: value,
     support: { kind: "served" },
   })),
-  ...unsupportedFlags("ignored", IGNORED),
-  ...unsupportedFlags("refused", REFUSED),
+  ...Object.entries(IGNORED).flatMap(([why, defaults]) =>
+    Object.entries(defaults).map(([name, value]): Flag => ({
+      name,
+      default: value,
+      support: { kind: "ignored", why },
+    }))
+  ),
 ];
-
-function unsupportedFlags(kind: "ignored" | "refused", table: typeof IGNORED): Flag[] {
-  return Object.entries(table).flatMap(([why, defaults]) =>
-    Object.entries(defaults).map(([name, value]) => ({ name, default: value, support: { kind, why } }))
-  );
-}
 
 export const FLAGS_BY_NAME: ReadonlyMap<string, Flag> = new Map(FLAGS.map((flag) => [flag.name, flag]));
 
@@ -358,10 +350,9 @@ export function envNameOf(flagName: string): string {
 
 /** The text of --help. */
 export function helpText(): string {
-  const listOf = (kind: "ignored" | "refused") =>
-    FLAGS.map(({ name, support }) => support.kind === kind ? `  --${name}: ${support.why}\n` : "").join(
-      "",
-    );
+  const ignored = FLAGS.map(({ name, support }) =>
+    support.kind === "ignored" ? `  --${name}: ${support.why}\n` : ""
+  );
   return `Usage:
   member [flags]     Start a member. Flags are etcd's: --flag value, --flag=value or -flag.
   member --version   Print the version.
@@ -370,7 +361,5 @@ export function helpText(): string {
 Each flag can also be set by an environment variable: ETCD_DATA_DIR for --data-dir. The command line takes precedence.
 ${SUPPORTED_HELP}
 Accepted, without effect:
-${listOf("ignored")}
-Refused:
-${listOf("refused")}`;
+${ignored.join("")}`;
 }

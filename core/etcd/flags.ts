@@ -8,7 +8,7 @@ import { mayBeProxy, readStartFlags } from "./start_flags.ts";
 import { integerOf, integerOfYaml } from "./integer.ts";
 import { readRecentConfig, type RecentConfig } from "./recent_config.ts";
 import { durationOfNumber } from "./duration.ts";
-import { readRelease, readSnapshotCount } from "./release_flag.ts";
+import { givenRelease, readSnapshotCount } from "./release_flag.ts";
 import { isNewer } from "../base/versions.ts";
 import { DEFAULT_RELEASE, type ReleaseName } from "../member/release.ts";
 import { MEMBER_DEFAULTS, REQUEST_BYTES_MAX } from "../member/options.ts";
@@ -39,13 +39,22 @@ export type CommandLine =
 /**
  * @param argv the arguments without the program's name.
  * @param env the environment; variables without the prefix ETCD_ are ignored.
+ * @param release applies unless a flag names one.
  */
-export function parseCommandLine(argv: readonly string[], env: ReadonlyMap<string, string>): CommandLine {
+export function parseCommandLine(
+  argv: readonly string[],
+  env: ReadonlyMap<string, string>,
+  release = DEFAULT_RELEASE,
+): CommandLine {
   const given = readArguments(argv);
   if (given.asked?.kind === "help") return given.asked;
   readEnvironment(env, given);
-  if (given.asked !== null) return { ...given.asked, release: readRelease(new FlagReader(given)) };
-  return validateConfig(given);
+  if (given.asked !== null) {
+    return { ...given.asked, release: givenRelease(new FlagReader(given)) ?? release };
+  }
+  const misspelt = given.warnings.filter((warning) => warning.includes("did you mean"));
+  const config = validateConfig(given, release);
+  return config.kind === "errors" ? { ...config, errors: [...config.errors, ...misspelt] } : config;
 }
 
 /** The file of --config-file or ETCD_CONFIG_FILE; "" for none. */
@@ -64,6 +73,7 @@ export function parseConfigValues(
   path: string,
   values: ReadonlyMap<string, string>,
   remarks: readonly string[] = [],
+  release = DEFAULT_RELEASE,
 ): CommandLine {
   const given: GivenFlags = { values: new Map(), errors: [], warnings: [], asked: null };
   const unknownKeys: string[] = [];
@@ -79,14 +89,14 @@ export function parseConfigValues(
   given.warnings.push(...unknownKeys, ...remarks);
   // Before 3.6, the default compaction mode applies only to flags: a file that sets just a numeric retention
   // compacts nothing.
-  const hasDefaultMode = isNewer(values.get("experimental-flotilla-release") ?? DEFAULT_RELEASE, "3.5");
+  const hasDefaultMode = isNewer(givenRelease(new FlagReader(given)) ?? release, "3.5");
   if (!hasDefaultMode && /^\d+$/.test(values.get(RETENTION) ?? "") && !values.has(COMPACTION_MODE)) {
     given.values.delete(RETENTION);
     if (values.get(RETENTION) !== "0") {
       given.warnings.push(`${RETENTION} in ${path} has no effect without ${COMPACTION_MODE}`);
     }
   }
-  const config = validateConfig(given);
+  const config = validateConfig(given, release);
   // Report unknown keys too: a missing setting may just be misspelt.
   return config.kind === "errors" ? { ...config, errors: [...config.errors, ...unknownKeys] } : config;
 }
@@ -112,12 +122,12 @@ function adviceFor(name: string): string {
   return meant === null ? "" : `; did you mean ${meant}?`;
 }
 
-function validateConfig(given: GivenFlags): CommandLine {
+function validateConfig(given: GivenFlags, release: ReleaseName): CommandLine {
   const { errors, warnings, values } = given;
   for (const [name, { source }] of values) checkSupport(FLAGS_BY_NAME.get(name)!, source, given);
   const reader = new FlagReader(given);
   warnings.push(...deprecations(reader));
-  const config = buildConfig(reader, warnings);
+  const config = buildConfig(reader, givenRelease(reader) ?? release, warnings);
   // Clients and peers share some flags, and their errors.
   return errors.length > 0 ? { kind: "errors", errors: [...new Set(errors)] } : config;
 }
@@ -129,13 +139,13 @@ const DEPRECATED_IN_35 = [
 ];
 
 function deprecations(reader: FlagReader): string[] {
-  if (reader.text("experimental-flotilla-release") !== "3.5") return [];
+  if (givenRelease(reader) !== "3.5") return [];
   return DEPRECATED_IN_35.filter((name) => reader.isGiven(name))
     .map((name) => `--${name} is deprecated in 3.5 and will be decommissioned in 3.6.`);
 }
 
-function buildConfig(reader: FlagReader, warnings: readonly string[]) {
-  const release = readRelease(reader), name = readName(reader);
+function buildConfig(reader: FlagReader, release: ReleaseName, warnings: readonly string[]) {
+  const name = readName(reader);
   const advertisePeerUrls = advertisedUrls(reader, "initial-advertise-peer-urls");
   const byDefault = reader.text("initial-cluster") === FLAGS_BY_NAME.get("initial-cluster")!.default;
   const recent = readRecentConfig(reader);
@@ -174,7 +184,7 @@ function buildConfig(reader: FlagReader, warnings: readonly string[]) {
     traceServed: reader.boolean("experimental-flotilla-trace"),
     /** The member answers like this etcd release. */
     release,
-    isReleaseGiven: reader.isGiven("experimental-flotilla-release"),
+    isReleaseGiven: givenRelease(reader) !== null,
     v2: readV2Flags(reader, release),
     ...authentication(reader),
     strictReconfigCheck: reader.boolean("strict-reconfig-check"),

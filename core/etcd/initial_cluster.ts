@@ -5,6 +5,7 @@ import type { ClusterId, MemberId } from "../base/ids.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { clusterIdFor, memberIdFor } from "../member/wire/etcd_ids.ts";
 import type { MemberConfig } from "./flags.ts";
+import { strayCharacterAdvice, visible } from "./stray_characters.ts";
 import { parseUrl } from "./urls.ts";
 
 export interface InitialCluster {
@@ -32,7 +33,9 @@ export function readInitialCluster(
     const name = split < 0 ? part : part.slice(0, split);
     const endpoint = parseUrl(split < 0 ? "" : part.slice(split + 1));
     if ("why" in endpoint) {
-      errors.push(`--initial-cluster: "${part}": ${endpoint.why}; write name=http://host:2380`);
+      const advice = strayCharacterAdvice(part) ??
+        (/:\d+[;\s]+\S+=/.test(part) ? "separate the members with commas" : "write name=http://host:2380");
+      errors.push(visible(`--initial-cluster: "${part}": ${endpoint.why}; ${advice}`));
       continue;
     }
     if (name === "") {
@@ -71,6 +74,13 @@ export function readInitialCluster(
   };
 }
 
+/** The list without the checks against the other flags, which a restart skips. Null if it cannot be read. */
+export function listedMembers(config: MemberConfig): InitialCluster | null {
+  const peerTls = { ...config.peerTls, auto: true };
+  const initial = readInitialCluster({ ...config, peerTls, initialClusterState: "existing" });
+  return initial.kind === "errors" ? null : initial;
+}
+
 function localMemberErrors(
   config: MemberConfig,
   urlsByName: ReadonlyMap<string, readonly string[]>,
@@ -78,6 +88,14 @@ function localMemberErrors(
   const { name, advertisePeerUrls } = config;
   const listed = urlsByName.get(name);
   if (listed === undefined) {
+    const bare = (text: string) => text.replace(/[\s\p{Cf}]/gu, "");
+    const near = [...urlsByName.keys()].find((other) => bare(other) === bare(name));
+    if (near !== undefined) {
+      return [visible(
+        `couldn't find local name "${name}" in the initial cluster configuration, which has "${near}"; ` +
+          (strayCharacterAdvice(name + near) ?? "remove the space, which counts as part of the name"),
+      )];
+    }
     return [
       `couldn't find local name "${name}" in the initial cluster configuration; add ${name}=${
         advertisePeerUrls[0]
@@ -97,7 +115,9 @@ function localMemberErrors(
     // should have.
     const meant = [...urlsByName].find(([, urls]) => urls.some((url) => includesUrl(advertisePeerUrls, url)))
       ?.[0];
-    const copied = meant === undefined ? "" : `, or start it with --name ${meant}, as the list calls it`;
+    const copied = meant === undefined || meant === name
+      ? ""
+      : `, or start it with --name ${meant}, as the list calls it`;
     return [
       `--initial-cluster has ${missing.map((url) => `${name}=${url}`).join(",")} but missing from ` +
       `--initial-advertise-peer-urls=${advertisePeerUrls.join(",")}; make the two agree${copied}${orName}`,
@@ -130,7 +150,7 @@ function tlsErrors(
     );
 }
 
-/** etcd resolves host names before comparing. Without a resolver, only localhost can be compared. */
+/** etcd resolves host names before comparing. The server has resolved all but localhost by now. */
 function includesUrl(urls: readonly string[], url: string): boolean {
   const resolved = (text: string) => text.replace("//localhost:", "//127.0.0.1:");
   return urls.some((other) => resolved(other) === resolved(url));

@@ -3,14 +3,16 @@
 import { type Refusal, refusal } from "../base/refusal.ts";
 import { isNewer, withoutPatch } from "../base/versions.ts";
 import type { StateMachine } from "../member/replication/state_machine.ts";
-import { type ReleaseName, RELEASES } from "../member/release.ts";
+import { DEFAULT_RELEASE, type ReleaseName, RELEASES } from "../member/release.ts";
 import type { FlagReader } from "./flag_reader.ts";
 
 const LONG_SNAPSHOT_COUNT = 100_000;
 const SHORT_SNAPSHOT_COUNT = 10_000;
 
-export function readRelease(reader: FlagReader): ReleaseName {
-  return reader.choice("experimental-flotilla-release", Object.keys(RELEASES)) as ReleaseName;
+/** Null if no flag names a release. */
+export function givenRelease(reader: FlagReader): ReleaseName | null {
+  const flag = reader.either("etcd-release", "experimental-flotilla-release");
+  return reader.isGiven(flag) ? reader.choice(flag, Object.keys(RELEASES)) as ReleaseName : null;
 }
 
 /**
@@ -36,8 +38,13 @@ export function readSnapshotCount(reader: FlagReader, release: ReleaseName): num
   return given || (isNewer(release, "3.5") ? SHORT_SNAPSHOT_COUNT : LONG_SNAPSHOT_COUNT);
 }
 
-/** "zap" or "capnslog". Since 3.5 etcd writes JSON lines unless told otherwise. */
+/**
+ * Since 3.5 etcd writes JSON lines unless told otherwise. Only flags decide this, never a remembered or adopted
+ * release, so that one command line always logs in one format.
+ */
 export function readLogger(reader: FlagReader): "zap" | "capnslog" {
-  if (!reader.isGiven("logger") && reader.text("experimental-flotilla-release") !== "3.4") return "zap";
-  return reader.choice("logger", ["zap", "capnslog"]);
+  if (reader.isGiven("logger")) return reader.choice("logger", ["zap", "capnslog"]);
+  const outputs = reader.text(reader.either("log-outputs", "log-output")).trim();
+  const needsZap = reader.isGiven("log-format") || !["default", "stderr", "stdout"].includes(outputs);
+  return needsZap || isNewer(givenRelease(reader) ?? DEFAULT_RELEASE, "3.4") ? "zap" : "capnslog";
 }

@@ -7,7 +7,7 @@ export interface Endpoint {
   /** As given, with the scheme in lower case and without blanks around it. */
   readonly url: string;
   readonly scheme: UrlScheme;
-  /** Without the brackets of an IPv6 address. Empty means every address. */
+  /** Without the brackets of an IPv6 address. Empty means every address. For unix:///PATH, the path. */
   readonly host: string;
   /** 0 to 65535; 0 means any free port. */
   readonly port: number;
@@ -27,6 +27,10 @@ export function parseUrl(text: string): Endpoint | { readonly why: string } {
   if (!SCHEMES.includes(scheme)) return { why: `URL scheme must be http, https, unix, or unixs: ${url}` };
   const parts = HOST_PORT_PATTERN.exec(authority);
   const port = Number(parts?.[3]);
+  // Since etcd 3.5, a socket may have any path.
+  if (scheme === "unix" && parts === null && /^[^?#\0]+$/.test(authority + rest)) {
+    return { url, scheme, host: authority + rest, port: 0 };
+  }
   if (parts === null) return { why: `URL address does not have the form "host:port": ${url}` };
   if (port > 65_535) return { why: `port ${port} is beyond 65535: ${url}` };
   if (rest !== "" && rest !== "/") return { why: `URL must not contain a path: ${url}` };
@@ -47,6 +51,14 @@ export function parseUrls(text: string): readonly Endpoint[] | { readonly why: s
     found.set(endpoint.url, endpoint);
   }
   return [...found.keys()].sort().map((url) => found.get(url)!);
+}
+
+/** Whether listening on one of them takes the other's port. */
+export function overlap(one: Endpoint, other: Endpoint): boolean {
+  if (one.scheme === "unix" || other.scheme === "unix") return one.url === other.url;
+  const hosts = [one, other].map(({ host }) => host === "localhost" ? "127.0.0.1" : host);
+  return one.port === other.port && one.port !== 0 &&
+    (hosts[0] === hosts[1] || hosts.some((host) => ["", "0.0.0.0", "::"].includes(host)));
 }
 
 /** True for hosts to listen on: an address, `localhost`, or nothing for every address. */

@@ -220,7 +220,7 @@ Deno.test("Kubernetes gets the cluster's addresses, and certificates where clien
     clientUrl: machine.clientUrl.replace("http:", "https:"),
   }));
   const secure = planSetup({ ...TUTORIALS.tenNet, program: "flotilla", machines }).kubernetes;
-  assert.match(secure.kubeadm, /^# Start .* --experimental-flotilla-release 3\.5/);
+  assert.match(secure.kubeadm, /^# Start .* --etcd-release 3\.5/);
   assert.match(secure.kubeadm, /\n {4}certFile: "\/etc\/etcd\/tls\/client\.crt"\n/);
   assert.match(
     secure.apiServer,

@@ -68,7 +68,7 @@ async function memberWithUsers(bench: Bench, release: string) {
   const ports = freePorts(1)[0]!;
   const url = `http://127.0.0.1:${ports[0]}`;
   const flags = [
-    `--experimental-flotilla-release=${release}`,
+    `--etcd-release=${release}`,
     "--experimental-flotilla-trace",
     "--bcrypt-cost=4",
   ];

@@ -34,7 +34,7 @@ Deno.test("a member does not join a cluster of a later version than its own", as
   await withBench(async (bench) => {
     const [ports, [, theirPort]] = freePorts(2) as [[number, number], [number, number]];
     const cluster = `other=http://127.0.0.1:${theirPort},m=http://127.0.0.1:${ports[1]}`;
-    const flags = ["--initial-cluster", cluster, "--initial-cluster-state", "existing"];
+    const flags = ["--initial-cluster", cluster, "--initial-cluster-state", "existing", "--etcd-release=3.4"];
     for (
       const [version, remedy] of Object.entries({
         "3.5.0": /-release 3\.5/,
@@ -73,7 +73,7 @@ Deno.test("a new member of release 3.4 exits when it dials etcd 3.7, and again a
 
     for (const start of ["first", "second"]) {
       const member = bench.member(flagsOf(0));
-      await member.printed(/runs etcd 3\.7\.1, .* release 3\.4; add --experimental-flotilla-release 3\.7/);
+      await member.printed(/runs etcd 3\.7\.1, .* release 3\.4; start it with --etcd-release 3\.7/);
       assert.equal((await member.ended).code, 1, start);
     }
   });

@@ -5,7 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { successorOf } from "#core/etcd/successor.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { ServedMember } from "./client/member_services.ts";
-import { fetchClusterVersions } from "./peer/ask_peer.ts";
+import { fetchVersions } from "./peer/ask_peer.ts";
 import type { PeerTls } from "./peer/peer_target.ts";
 
 /** Takes an election timeout at most. A member that does not lead returns at once. */
@@ -19,7 +19,7 @@ export async function handOver(
     await new Promise((done) => driver.request({ kind: "moveLeader", target }, done, { kind: "member" }));
     // A follower forwards writes here until it hears of the new leader. By the time it answers a request, it
     // has.
-    await fetchClusterVersions(member.machine.members.list().filter(({ id }) => id !== options.id), peerTls);
+    await fetchVersions(member.machine.members.list().filter(({ id }) => id !== options.id), peerTls);
     await pause(options.timing.tickMs);
   };
   const limit = new AbortController();

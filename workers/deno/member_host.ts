@@ -11,6 +11,7 @@ import { memberOptions } from "#core/etcd/member_options.ts";
 import { refusalOfDowngradedStart } from "#core/etcd/release_flag.ts";
 import { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
+import { DEFAULT_RELEASE, type ReleaseName } from "#core/member/release.ts";
 import { ClientPort } from "./client/client_port.ts";
 import type { ClientPorts } from "./client/member_services.ts";
 import { refusalOfCorruptData } from "./corruption_checks.ts";
@@ -28,8 +29,10 @@ import type { TlsSides } from "./secure/tls_files.ts";
 import { refusalOfOwner } from "#core/etcd/data_dir_owner.ts";
 import { refusalOfDamagedLog } from "./start/damaged_log.ts";
 import { findCluster, findMembersToServe, mustFindCluster } from "./start/find_cluster.ts";
-import { firstStart } from "./start/first_start.ts";
+import { firstStart, type OtherRelease } from "./start/first_start.ts";
 import { completeImport, readEtcdMember } from "./start/import_etcd.ts";
+import { saveRelease, storedRelease } from "./start/release_file.ts";
+import { withListedSpelling } from "./start/url_aliases.ts";
 import { openOwnMember, type StoredMember } from "./start/stored_member.ts";
 import { notifySystemd } from "./systemd_notify.ts";
 import { refusalOfV2Keys } from "./v2/removal.ts";
@@ -41,6 +44,8 @@ export interface SpecialSettings {
   readonly raft?: MemberOptions["raft"];
   /** How long the leader may batch entries for this member, which must be a learner. */
   readonly entriesEveryMs?: number;
+  /** Reads the flags again, with the defaults of a release that the data directory or the cluster implies. */
+  readonly configFor?: (release: ReleaseName) => MemberConfig;
 }
 
 /**
@@ -53,6 +58,18 @@ export async function startMember(
   log: Log,
   special: SpecialSettings = {},
 ): Promise<RunningMember | Refusal> {
+  const started = await startAsConfigured(config, log, special);
+  if (started.kind !== "otherRelease") return started;
+  const { release, why } = started;
+  log.info("etcdmain", `emulating etcd ${release}, ${why}; --etcd-release chooses another`);
+  return await startMember(special.configFor?.(release) ?? { ...config, release }, log, special);
+}
+
+async function startAsConfigured(
+  config: MemberConfig,
+  log: Log,
+  special: SpecialSettings,
+): Promise<RunningMember | OtherRelease | Refusal> {
   const places = diskPaths(config);
   const incomplete = completeImport(config.dataDir);
   if (incomplete) return incomplete;
@@ -62,8 +79,16 @@ export async function startMember(
     return await startAsProxy(config, storedPeerUrls(config.dataDir), log);
   }
   const isFirst = content === "empty" || content === "unfinished";
+  if (content === "member" && !config.isReleaseGiven && config.release === DEFAULT_RELEASE) {
+    const release = storedRelease(config.dataDir);
+    if (typeof release !== "string") return release;
+    if (release !== config.release) {
+      return { kind: "otherRelease", release, why: "as at this member's last start" };
+    }
+  }
   // The flags of a first start are checked before anything is changed. A restart ignores them.
   if (isFirst && !mustFindCluster(config)) {
+    config = await withListedSpelling(config);
     const initial = readInitialCluster(config);
     if (initial.kind === "errors") return refusalOfErrors(initial.errors);
   }
@@ -78,9 +103,10 @@ export async function startMember(
   const started = opened.kind === "opened" ? await runStored(start, opened) : opened;
   if (started.kind === "running") return started;
   if (opened.kind === "opened") opened.stored.close();
+  await network.closePorts();
   network.close();
   await Promise.all(Object.values(ports).map((port) => port.close()));
-  return started.kind === "refused" ? started : await startAsProxy(config, started.peerUrls, log);
+  return started.kind !== "proxy" ? started : await startAsProxy(config, started.peerUrls, log);
 }
 
 function diskPaths({ dataDir, walDir }: MemberConfig): DiskPaths {
@@ -127,7 +153,10 @@ interface Opened {
 }
 
 /** Opens the ports and the log, and determines whose log it is. */
-async function openStored(start: Start, isEtcds: boolean): Promise<Opened | FullCluster | Refusal> {
+async function openStored(
+  start: Start,
+  isEtcds: boolean,
+): Promise<Opened | FullCluster | OtherRelease | Refusal> {
   const { config, log, places, isFirst, network, ports, peerTls } = start;
   const refused = await openPorts(config, { network, ...ports });
   if (refused) return refused;
@@ -185,6 +214,8 @@ async function runStored(
     disk.close();
     return unsaved;
   }
+  const forgotten = saveRelease(config.dataDir, config.release);
+  if (forgotten !== null) log.warn("etcdmain", forgotten);
   const isRestart = identity !== null, namesUsers = clientTls?.namesUsers ?? false;
   return runMember({
     ...{ config, log, network, peerTls, namesUsers, tokens, disk, options, isRestart },
@@ -262,7 +293,7 @@ async function identify(
   config: MemberConfig,
   tls: TlsSides | null,
   log: Log,
-): Promise<FirstStart | FullCluster | Refusal> {
+): Promise<FirstStart | FullCluster | OtherRelease | Refusal> {
   const found = await findCluster(config, log);
   if (found.kind !== "config") return found;
   const initial = readInitialCluster(found.config);

@@ -1,9 +1,14 @@
 // Starts a member as a process: `deno task member --name infra1 …`, with etcd's flags.
 
 import process from "node:process";
-import { envNameOf, FLAGS } from "#core/etcd/flag_table.ts";
-import { type CommandLine, configFileOf, parseCommandLine, parseConfigValues } from "#core/etcd/flags.ts";
-import { RELEASES } from "#core/member/release.ts";
+import {
+  type CommandLine,
+  configFileOf,
+  type MemberConfig,
+  parseCommandLine,
+  parseConfigValues,
+} from "#core/etcd/flags.ts";
+import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { isConsoleJson, openLog, writeFatal } from "./log.ts";
 import { startMember } from "./member_host.ts";
 import type { Refusal } from "#core/base/refusal.ts";
@@ -17,7 +22,7 @@ const EXIT_FAILED = 1;
 async function main(): Promise<number> {
   const subcommand = SUBCOMMANDS[Deno.args[0] ?? ""];
   if (subcommand !== undefined) return await subcommand(Deno.args.slice(1));
-  const command = await readCommandLine();
+  const parse = await readCommandLine(), command = parse();
   switch (command.kind) {
     case "help":
       console.log(command.text.trimEnd());
@@ -34,7 +39,10 @@ async function main(): Promise<number> {
   const opened = openLog(command.logLevel, command.start);
   if (opened.kind === "refused") return refuse(opened);
   const { log } = opened;
-  const started = await startMember(command, log);
+  // Before the start, because a misspelt variable may be the reason why it fails.
+  for (const line of command.warnings) log.warn("etcdmain", line);
+  // A release changes only defaults, so the flags stay valid.
+  const started = await startMember(command, log, { configFor: (release) => parse(release) as MemberConfig });
   if (started.kind === "refused") return refuse(started);
   if (Deno.stdout.isTerminal() && !isConsoleJson()) console.log(usageHints(command.advertiseClientUrls));
   const reason = await Promise.race([started.ended, waitForSignal(log)]);
@@ -67,14 +75,15 @@ const SUBCOMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<
   "grpc-proxy": async (args) => (await import("./grpc_proxy/command.ts")).runGrpcProxy(args),
 };
 
-async function readCommandLine(): Promise<CommandLine> {
-  const env = etcdEnvironment();
+async function readCommandLine(): Promise<(release?: ReleaseName) => CommandLine> {
+  // Deno lists only the variables that the member may read.
+  const env = new Map(Object.entries(Deno.env.toObject()));
   const path = configFileOf(Deno.args, env);
-  if (path === "") return parseCommandLine(Deno.args, env);
+  if (path === "") return (release) => parseCommandLine(Deno.args, env, release);
   const { readConfigFile } = await import("./start/config_file.ts");
   const file = readConfigFile(path);
-  if (file.kind === "values") return parseConfigValues(path, file.values, file.remarks);
-  return { kind: "errors", errors: [`${file.message}; ${file.remedy}`] };
+  if (file.kind === "values") return (release) => parseConfigValues(path, file.values, file.remarks, release);
+  return () => ({ kind: "errors", errors: [`${file.message}; ${file.remedy}`] });
 }
 
 function describeWriteFailure(error: string): string {
@@ -87,16 +96,6 @@ function describeWriteFailure(error: string): string {
 function refuse({ message, remedy }: Refusal): number {
   writeFatal(remedy === "" ? message : `${message}; ${remedy}`);
   return EXIT_FAILED;
-}
-
-/** Reads each flag's variable by name, because the task has permission only for these. */
-function etcdEnvironment(): Map<string, string> {
-  const env = new Map<string, string>();
-  for (const { name } of FLAGS) {
-    const value = Deno.env.get(envNameOf(name));
-    if (value !== undefined) env.set(envNameOf(name), value);
-  }
-  return env;
 }
 
 process.exit(await main());

@@ -6,8 +6,7 @@ import { clientCertificateFiles } from "./certificates.ts";
 import type { SetupForm } from "./form.ts";
 
 /** Kubernetes asks for features of etcd 3.5, which Flotilla's members have with this flag. */
-const RELEASE_NOTE =
-  "# Start Flotilla's members with --experimental-flotilla-release 3.5: Kubernetes requires it.\n";
+const RELEASE_NOTE = "# Start Flotilla's members with --etcd-release 3.5: Kubernetes requires it.\n";
 
 export interface KubernetesFiles {
   /** For `kubeadm init --config`. */

@@ -306,7 +306,6 @@ Deno.test("every invalid flag gets one line with the cause and the remedy", () =
       ["--enable-v2", "--v2-deprecation=gone"],
       /^--enable-v2 and --v2-deprecation=gone are mutually exclusive/,
     ],
-    [["--enable-log-rotation"], /^--enable-log-rotation is not supported: let logrotate do it/],
     [["--feature-gates=Turbo=true"], /"Turbo=true" is not NAME=true with one of AllAlpha, /],
     [["--corrupt-check-time=often"], /must be a duration such as 30s or 5m$/],
     [["--tls-min-version=TLS1.1"], /must be TLS1.2 or TLS1.3$/],
@@ -331,7 +330,10 @@ Deno.test("every invalid flag gets one line with the cause and the remedy", () =
     [["--discovery-fallback=wait"], /must be one of exit, proxy/],
     [["--proxy=yes"], /must be one of off, readonly, on/],
     [["--logger=printf"], /must be one of zap, capnslog/],
-    [["--log-outputs=a.log"], /^unknown log-output "a.log" .*--logger=zap writes to files$/],
+    [
+      ["--logger=capnslog", "--log-outputs=a.log"],
+      /^unknown log-output "a.log" .*--logger=zap writes to files$/,
+    ],
     [["--logger=zap", "--log-outputs=systemd/journal"], /use stderr, which systemd hands/],
     [["--listen-peer-urls=unixs://a:1"], /unix sockets are not served over TLS/],
   ];

@@ -1,7 +1,7 @@
 // Opens a TCP port or a Unix socket, and explains errors in plain words.
 
 import net from "node:net";
-import type { Endpoint } from "#core/etcd/urls.ts";
+import { type Endpoint, overlap } from "#core/etcd/urls.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { probeWhenIdle } from "./keep_alive.ts";
 
@@ -20,6 +20,9 @@ const WAKE_MS = 1_000;
  * request just when this side closes.
  */
 export const KEEP_IDLE = { keepAliveTimeout: 0 } as const;
+
+/** The addresses that this process listens on. */
+const listening = new Map<net.Server, ListenAddress>();
 
 /** Null when the server listens. */
 export function listenOn(server: net.Server, address: ListenAddress): Promise<Refusal | null> {
@@ -42,6 +45,8 @@ function listenAt(
     server.once("error", onError);
     server.listen(options, () => {
       server.off("error", onError);
+      listening.set(server, address);
+      server.once("close", () => listening.delete(server));
       resolve(null);
     });
   });
@@ -67,7 +72,7 @@ async function listenOnSocket(server: net.Server, address: ListenAddress): Promi
   const path = socketPathOf(address.endpoint);
   try {
     if (!Deno.lstatSync(path).isSocket || await isServed(path)) {
-      return refusal(
+      return refusalOfOverlap(address) ?? refusal(
         `cannot listen on ${address.endpoint.url} (--${address.flag}): ${path} is taken`,
         "stop the process that has it, or choose another name",
       );
@@ -89,9 +94,9 @@ function isServed(path: string): Promise<boolean> {
   });
 }
 
-/** As in etcd, the whole "host:port" of a unix URL is the name of a file in the current directory. */
-export function socketPathOf({ host, port }: Pick<Endpoint, "host" | "port">): string {
-  return `${host}:${port}`;
+/** As in etcd, all that follows "unix://" is the file's path, even "host:port". */
+export function socketPathOf({ url }: Endpoint): string {
+  return url.slice("unix://".length);
 }
 
 /**
@@ -107,11 +112,19 @@ export function closeServer(server: net.Server): Promise<void> {
   return new Promise((resolve) => server.close(() => resolve()));
 }
 
+function refusalOfOverlap({ endpoint, flag }: ListenAddress): Refusal | null {
+  const own = [...listening.values()].find((other) => overlap(other.endpoint, endpoint));
+  return own === undefined ? null : refusal(
+    `cannot listen on ${endpoint.url} (--${flag}): it overlaps with this member's own ${own.endpoint.url} (--${own.flag})`,
+    own.flag === flag ? "keep only one of the two" : "give each of the two flags a port of its own",
+  );
+}
+
 function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: string }): Refusal {
   const at = `cannot listen on ${endpoint.url} (--${flag})`;
   switch (error.code) {
     case "EADDRINUSE":
-      return refusal(
+      return refusalOfOverlap({ endpoint, flag }) ?? refusal(
         `${at}: the port is taken`,
         "stop the process that uses it, or choose another port",
       );

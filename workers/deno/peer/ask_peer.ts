@@ -6,7 +6,7 @@ import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { clusterId, type Revision } from "#core/base/ids.ts";
 import { parsedJson } from "#core/base/json.ts";
-import type { ClusterAnswer } from "#core/etcd/first_start.ts";
+import type { ClusterAnswer, PeerVersions } from "#core/etcd/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { readBody } from "../net/read_body.ts";
 import { membersFromJson } from "./members_json.ts";
@@ -37,19 +37,16 @@ export async function fetchMembers(
   return await Promise.any(answers).catch(() => null);
 }
 
-/**
- * The cluster version that each of these members reports, such as "3.5.0". Members without an answer are left
- * out.
- */
-export async function fetchClusterVersions(
+/** Members without an answer are left out. */
+export async function fetchVersions(
   members: readonly Pick<MemberInfo, "peerUrls">[],
   tls: PeerTls | null,
-): Promise<readonly string[]> {
+): Promise<readonly PeerVersions[]> {
   const answers = await Promise.all(
     members.flatMap(({ peerUrls }) => peerUrls).map(async (url) => {
       const answer = await askPeer(url, { path: "/version", tls, msMax: LONG_RESPONSE_MS_MAX });
-      const { etcdcluster } = fieldsOf(answer?.text ?? "");
-      return typeof etcdcluster === "string" ? [etcdcluster] : [];
+      const { etcdserver, etcdcluster } = fieldsOf(answer?.text ?? "");
+      return typeof etcdcluster === "string" ? [{ server: String(etcdserver), cluster: etcdcluster }] : [];
     }),
   );
   return answers.flat();

@@ -6,29 +6,48 @@ import {
   type FirstStart,
   otherPeerUrls,
   refusalOfNewerCluster,
+  releaseToAdopt,
   startInNewCluster,
   startInRunningCluster,
 } from "#core/etcd/first_start.ts";
 import type { MemberConfig } from "#core/etcd/flags.ts";
 import type { InitialCluster } from "#core/etcd/initial_cluster.ts";
-import { fetchClusterVersions, fetchMembers, LONG_RESPONSE_MS_MAX } from "../peer/ask_peer.ts";
+import { DEFAULT_RELEASE, type ReleaseName } from "#core/member/release.ts";
+import { fetchMembers, fetchVersions, LONG_RESPONSE_MS_MAX } from "../peer/ask_peer.ts";
 import type { TlsSides } from "../secure/tls_files.ts";
+import { respell } from "./url_aliases.ts";
+
+/** The start must be repeated as another release, whose defaults differ. Nothing has been written. */
+export interface OtherRelease {
+  readonly kind: "otherRelease";
+  readonly release: ReleaseName;
+  /** For the log. */
+  readonly why: string;
+}
 
 /** Determines the member's id and cluster. */
 export async function firstStart(
   config: MemberConfig,
   initial: InitialCluster,
   tls: TlsSides | null,
-): Promise<FirstStart | Refusal> {
+): Promise<FirstStart | OtherRelease | Refusal> {
   const urls = otherPeerUrls(config, initial);
   if (config.initialClusterState === "new") {
     return startInNewCluster(config, initial, await fetchMembers(urls, tls));
   }
   const found = await fetchMembers(urls, tls, LONG_RESPONSE_MS_MAX);
-  const start = startInRunningCluster(config, initial, found);
-  if (start.kind === "refused") return start;
-  const others = found!.members.filter(({ peerUrls }) =>
-    !peerUrls.some((url) => config.advertisePeerUrls.includes(url))
+  const known = found?.members.flatMap(({ peerUrls }) => peerUrls) ?? [];
+  const members = await Promise.all(
+    initial.members.map(async (member) => ({ ...member, peerUrls: await respell(member.peerUrls, known) })),
   );
-  return refusalOfNewerCluster(config, await fetchClusterVersions(others, tls)) ?? start;
+  const start = startInRunningCluster(config, { ...initial, members }, found);
+  if (start.kind === "refused") return start;
+  const versions = await fetchVersions(found!.members.filter(({ id }) => id !== start.id), tls);
+  const release = config.isReleaseGiven || config.release !== DEFAULT_RELEASE
+    ? null
+    : releaseToAdopt(versions);
+  if (release !== null && release !== config.release) {
+    return { kind: "otherRelease", release, why: "like the cluster that this member joins" };
+  }
+  return refusalOfNewerCluster(config, versions.map(({ cluster }) => cluster)) ?? start;
 }

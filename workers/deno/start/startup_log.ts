@@ -1,13 +1,14 @@
 // The log lines of a member's start.
 
 import { shortId } from "#core/base/ids.ts";
+import { isNewer } from "#core/base/versions.ts";
+import { releaseFor } from "#core/member/release.ts";
 import type { ServedMember } from "../client/member_services.ts";
 import { mustFindCluster } from "./find_cluster.ts";
 
 type StartedMember = ServedMember & { readonly isRestart: boolean };
 
 export function logStart({ config, log, options, isRestart, member }: StartedMember): void {
-  for (const line of config.warnings) log.warn("etcdmain", line);
   const id = shortId(options.id), clusterId = shortId(options.clusterId);
   log.info("etcdserver", `starting member ${id} in cluster ${clusterId}`, {
     msg: `${isRestart ? "re" : ""}starting local member`,
@@ -19,6 +20,13 @@ export function logStart({ config, log, options, isRestart, member }: StartedMem
     log.info("etcdserver", "Skipping defragmentation: there is no database file that could shrink");
   }
   if (!isRestart) return;
+  const fitting = releaseFor(member.machine.clusterVersion ?? config.release);
+  if (!config.isReleaseGiven && fitting !== null && isNewer(fitting, config.release)) {
+    log.warn(
+      "etcdmain",
+      `this member emulates etcd ${config.release} in a cluster of version ${fitting}; start it once with --etcd-release ${fitting}`,
+    );
+  }
   const { entryCount, snapshotIndex, tornBytes } = member.view({ hashed: false }).recovered;
   log.info(
     "etcdserver",

@@ -144,7 +144,7 @@ async function start({ flags, folder, others, release, log }: {
       // The learner's data is only for this visit, and its syncs would slow down members on the same disk.
       "--unsafe-no-fsync",
       "--experimental-flotilla-trace",
-      "--experimental-flotilla-release",
+      "--etcd-release",
       release,
     ],
     // The cluster does not report its limit, but it has accepted this many.
