@@ -159,8 +159,7 @@ export class RaftLog {
     //
     //   1. A (term 2) sends this member entry 5, and its write begins.
     //   2. B (term 3) overwrites entry 5; the new entry waits for the first write.
-    //   3. A leads again (term 4) and sends entry 5 of term 2 once more, with the same index and term as in
-    //      1.
+    //   3. A leads again (term 4) and sends entry 5 of term 2 once more.
     //   4. The first write completes. With several writes in flight, B's entry 5 could still be written over
     //      it, although this member acknowledges A's.
     //

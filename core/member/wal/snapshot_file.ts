@@ -6,17 +6,17 @@
 //   0 | magic "FSNP"                      | version                           |
 //     +-----------------------------------+-----------------------------------+
 //   8 | cluster id                                                            |
-// 16 | member id |
-// 24 | index |
-// 32 | term |
+//  16 | member id                                                             |
+//  24 | index                                                                 |
+//  32 | term                                                                  |
 //     +-----------------------------------+-----------------------------------+
-// 40 | configuration bytes | configuration check |
+//  40 | configuration bytes               | configuration check               |
 //     +-----------------------------------+-----------------------------------+
-// 48 | data bytes |
+//  48 | data bytes                                                            |
 //     +-----------------------------------+-----------------------------------+
-// 56 | data check | header check (bytes 0 to 59) |
+//  56 | data check                        | header check (bytes 0 to 59)      |
 //     +-----------------------------------+-----------------------------------+
-// 64 | configuration, then data, to the end of the file |
+//  64 | configuration, then data, to the end of the file                      |
 
 import { assert } from "../../base/assert.ts";
 import { concatBytes, fromHex, toHex } from "../../base/bytes.ts";
