@@ -11,7 +11,11 @@ import { writeRaft } from "./lessons/write-raft/vite_plugin.ts";
 import { serviceWorker } from "./web/offline/vite_plugin.ts";
 import { plainPages } from "./web/plain/vite_plugin.ts";
 import { addressWhenBundled } from "./web/vite_plugin.ts";
+import { licenses } from "./workers/command/build/licenses.ts";
 import { NPX_DENO } from "./workers/command/runtimes.js";
+
+/** Slow machines would trigger warnings about the time spent in plugins. */
+const checks = { pluginTimings: false };
 
 export default defineConfig({
   root: "web",
@@ -23,6 +27,7 @@ export default defineConfig({
     writeRaft(),
     incidents(),
     plainPages(),
+    licenses(),
     serviceWorker(),
     addressWhenBundled(),
     // Only a clone runs the development server, so its page prints the commands for a clone.
@@ -41,14 +46,24 @@ export default defineConfig({
   // Otherwise Vite searches for a PostCSS configuration at each start.
   css: { postcss: {} },
   // A member is a module worker: it shares the page's own modules.
-  worker: { format: "es" },
+  worker: { format: "es", rolldownOptions: { checks } },
   build: {
     outDir: "../dist",
     emptyOutDir: true,
     // The oldest supported browsers. workers/browser/polyfills.ts has the functions that they lack.
     target: ["safari16.4", "firefox115", "chrome109"],
-    license: { fileName: "licenses.md" },
-    // The first screen is one chunk, because on a slow connection twenty small requests add latency.
-    rolldownOptions: { output: { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } } },
+    rolldownOptions: {
+      checks,
+      output: {
+        codeSplitting: {
+          groups: [
+            // The first screen is one chunk, because on a slow connection twenty small requests add latency.
+            { name: "first", tags: ["$initial"] },
+            // The code editor is most of the Write Raft page, and changes less often than the rest.
+            { name: "editor", test: /node_modules[\\/]@(codemirror|lezer)/ },
+          ],
+        },
+      },
+    },
   },
 });

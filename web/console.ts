@@ -4,7 +4,7 @@ import { MEMBER_ACTIONS } from "#core/cluster/action_rows.ts";
 import type { ClusterCommand } from "#core/cluster/actions.ts";
 import { HEALTHY_LINK } from "#core/cluster/links.ts";
 import { changedPlan } from "#core/cluster/plan.ts";
-import type { SiteVerb } from "#core/cluster/site_commands.ts";
+import { profileFor, siteCommands, type SiteVerb } from "#core/cluster/site_commands.ts";
 import { bySite, ONE_SITE, placedPlan } from "#core/cluster/sites.ts";
 import type { FlotillaConsole, MemberFunctions } from "./console_api.ts";
 import { linkCommands } from "./state/actions/action_table.ts";
@@ -108,14 +108,12 @@ function actionsOf(session: Session): Actions {
 
 async function planFor({ newest: frame }: Session, sites: string, rtt = "") {
   const { parsePlacement } = await import("#core/cluster/placement_text.ts");
-  const { profileFor } = await import("#core/cluster/site_commands.ts");
   const parsed = parsePlacement(sites, rtt);
   if (!parsed.ok) throw new Failure(parsed.error);
   return { ...placedPlan(parsed.placement), profile: profileFor(parsed.placement, frame.plan.profile) };
 }
 
 async function actOnSite(session: Session, verb: SiteVerb): Promise<void> {
-  const { siteCommands } = await import("#core/cluster/site_commands.ts");
   await session.operator.act(...siteCommands(session.newest, verb));
 }
 

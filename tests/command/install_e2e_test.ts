@@ -38,6 +38,11 @@ packageTest("the README's command installs a package with licences and without s
   const others = paths.filter((path) => !path.startsWith("lessons/write-raft/languages/"));
   assert.deepEqual(others.filter((path) => /^tests|^node_modules|\.ts$|\.svelte$|build\//.test(path)), []);
   for (const path of ["dist/licenses.md", "lib/licenses.md", "LICENSE"]) assert(paths.includes(path), path);
+  const notices = await machine.run("tar xzOf flotilla-*.tgz package/dist/licenses.md");
+  // Only workers bundle the last two.
+  for (const name of ["svelte", "unbash", "@gabrielbryk/jq-ts"]) {
+    assert(notices.includes(`## ${name} - `), name);
+  }
   assert.match(await machine.run("flotilla sizing 3+2"), /^Survives losing any two members/m);
 });
 
