@@ -4,10 +4,11 @@ import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/
 import { recordDurations } from "./runner/durations.ts";
 import { jobsOf } from "./runner/jobs.ts";
 import { runAll } from "./runner/pool.ts";
-import { INSTALL_COMMAND, missingPrerequisites } from "./runner/prerequisites.ts";
+import { missingPrerequisites } from "./runner/prerequisites.ts";
 import { Report } from "./runner/report.ts";
 import { featureNames, GROUP_NAMES, opensPages, select } from "./runner/selection.ts";
 import { TEST_BROWSER } from "./support/chromium.ts";
+import { INSTALL_COMMAND } from "./support/skipped.ts";
 import { taskArguments } from "#workers/tools/local_members/member_command.ts";
 
 const COMMAND = defineCommand({

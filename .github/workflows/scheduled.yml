@@ -1,5 +1,6 @@
-# The long runs and the core's line coverage, once a week, in the same container as tests.yml.
-name: Soak and coverage
+# Once a week, in the same container as tests.yml: all tests with etcd 3.6, 3.7 and etcd-io/raft's scenarios,
+# the long runs, and the core's line coverage. This workflow has not run on GitHub yet.
+name: Weekly
 
 on:
   schedule:
@@ -14,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: [test soak, coverage]
+        task: [test all, test soak, coverage]
     runs-on: ubuntu-latest
     timeout-minutes: 360
     container:
@@ -26,6 +27,25 @@ jobs:
           persist-credentials: false
       - run: chown -R root . "$HOME"
       - run: .ci/install
+      - name: Check out etcd-io/raft
+        run: |
+          git clone --quiet https://github.com/etcd-io/raft /opt/etcd-raft
+          git -C /opt/etcd-raft checkout --quiet cdfbeed3149e6dd1c7881853d8ed5993ffcd6be2
+          echo FLOTILLA_ETCD_RAFT=/opt/etcd-raft >> "$GITHUB_ENV"
+      - if: matrix.task != 'coverage'
+        name: Download etcd's official 3.6 and 3.7 releases
+        shell: bash
+        working-directory: /opt
+        run: |
+          for version in 3.6.14 3.7.1; do
+            url=https://github.com/etcd-io/etcd/releases/download/v$version
+            name=etcd-v$version-linux-amd64
+            curl -fsSLO "$url/$name.tar.gz"
+            curl -fsSL "$url/SHA256SUMS" | sha256sum --check --ignore-missing
+            tar xzf "$name.tar.gz" --no-same-owner
+            release=${version%.*}
+            echo "FLOTILLA_ETCD_${release/./_}=/opt/$name/etcd" >> "$GITHUB_ENV"
+          done
       - if: matrix.task == 'test soak'
         uses: mamba-org/setup-micromamba@v2
         with:

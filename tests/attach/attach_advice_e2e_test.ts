@@ -8,6 +8,7 @@ import { eventually, freePorts } from "#workers/tools/local_members/member_proce
 import { outputOf } from "../tcp/newer_etcd.ts";
 import { baseMemberFlags, type Bench, has, singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const ETCD = Deno.args.find((arg) => arg.startsWith("--etcd="))?.slice("--etcd=".length) ?? "etcd";
 const READY = /ready to serve client requests/;
@@ -56,7 +57,7 @@ async function commandsOf(page: Page, duty: string): Promise<readonly string[]> 
 }
 
 if (!has("etcd") || !has("etcdctl")) {
-  console.log("skipped, for lack of etcd: the advice for a damaged leader");
+  reportSkipped("the advice for a damaged leader", install("etcd", "etcdctl"));
 } else {
   browserTest(
     "a damaged leader of real etcd is replaced by the page's commands",

@@ -20,6 +20,7 @@ import {
   row,
 } from "./attach_steps.ts";
 import { TestCluster } from "../support/test_cluster.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 /** Puts and gets from both sides, then a leader that is killed, its successor, and its return. */
 async function checkFailover(
@@ -134,7 +135,7 @@ for (
   ] as const
 ) {
   if (kind === "etcd" && !has("etcd")) {
-    console.log("skipped, for lack of etcd: attaching to a real etcd");
+    reportSkipped("attaching to a real etcd", install("etcd"));
     continue;
   }
   browserTest(

@@ -5,10 +5,11 @@ import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { startGoClient } from "#workers/tools/bench/go_client.ts";
 import { freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../support/test_cluster.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const NAME = "the benchmark's Go client counts exactly the puts that the server has applied";
 const ignore = !existsSync("/usr/share/gocode/src/go.etcd.io/etcd");
-if (ignore) console.log(`skipped, for lack of golang-etcd-server-dev: ${NAME}`);
+if (ignore) reportSkipped(NAME, install("golang-etcd-server-dev"));
 
 Deno.test(NAME, { ignore }, async () => {
   const go = await startGoClient();

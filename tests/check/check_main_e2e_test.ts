@@ -4,12 +4,13 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { runTask } from "../support/task.ts";
 import { playShared } from "#workers/tools/run/main.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const LANGUAGES = `${ROOT}lessons/write-raft/languages`;
 const hasPython = await new Deno.Command("python3", { args: ["-c", "match 1:\n case 1: pass"] }).output()
   .then(({ success }) => success, () => false);
-if (!hasPython) console.log("skipped: programs are judged in any language: there is no Python 3.10 here");
+if (!hasPython) reportSkipped("grading programs in any language", install("Python 3.10 or later"));
 
 async function check(folder: string, ...args: readonly string[]) {
   const { code, stdout, stderr } = await runTask(["check", ...args], { cwd: folder });

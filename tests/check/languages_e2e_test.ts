@@ -11,6 +11,7 @@ import { CPP_JSON_HEADER, DEBIAN_CRATES } from "../support/programs.ts";
 import { GO_MISTAKES } from "./languages/go_mistakes.ts";
 import type { FromPlay, PlayTask } from "./languages/play_worker.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const STARTS = new URL("../../lessons/write-raft/languages/", import.meta.url);
 const ANSWERS = new URL("./languages/", import.meta.url);
@@ -51,7 +52,7 @@ const present = Object.entries(TOOLS).filter(([, [command, ...args]]) => {
 );
 const missing = Object.keys(TOOLS).filter((name) => !present.includes(name));
 if (missing.length > 0) {
-  console.log(`skipped, for lack of their compilers: the starters in ${missing.join(", ")}`);
+  reportSkipped(`the starters in ${missing.join(", ")}`, install("their compilers"));
 }
 
 const compared = present.filter((name) => IS_LONG_FORM || ["go", "python"].includes(name));

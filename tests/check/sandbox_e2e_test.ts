@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { Sandbox } from "#workers/tools/check/sandbox.ts";
 import { LineProgram } from "#workers/tools/check/line_program.ts";
+import { reportSkipped } from "../support/skipped.ts";
 
 const STAND_IN = `
 tried() { if (eval "$1") >/dev/null 2>&1; then printf 'yes '; else printf 'no '; fi; }
@@ -28,7 +29,10 @@ for (const isolation of ["namespaces", "user"] as const) {
       await Deno.writeTextFile(`${folder}/results.json`, "0");
       await sandbox.enter();
       if (sandbox.isolation !== isolation) {
-        return console.log(`skipped: this system has no ${isolation} sandbox`);
+        return reportSkipped(
+          `the ${isolation} sandbox`,
+          "use Linux, as root and with user namespaces allowed",
+        );
       }
       const variables = [`RESULTS=${folder}/results.json`, `PORT=${listener.addr.port}`];
       const { command, surroundings } = sandbox.launch(["env", ...variables, "bash", "-c", STAND_IN]);

@@ -17,12 +17,13 @@ import { WORDS } from "#workers/tools/logs/words.ts";
 import { checkLog } from "#workers/jobs/logs/checked_log.ts";
 import { buildOwnLab, CORRECT_VARIANTS, failureName, LAB_FOLDER, MISTAKES, withVariant } from "./variants.ts";
 import { runTask } from "../support/task.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const hasGo = await Promise.try(() => new Deno.Command("go", { args: ["version"] }).output()).then(
   () => true,
   () => false,
 );
-if (!hasGo) console.log("skipped: the tests of `go test` need Go");
+if (!hasGo) reportSkipped("the tests of `go test`", install("Go"));
 
 let building: Promise<BuiltLab> | undefined;
 

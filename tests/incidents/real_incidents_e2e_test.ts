@@ -14,6 +14,7 @@ import { newer, newerEtcdTest } from "../tcp/newer_etcd.ts";
 import { LINUX, toolTest } from "../support/tools.ts";
 import { drillsEnded, playHere } from "./incident_way.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";
+import { reportSkipped } from "../support/skipped.ts";
 
 const isWhole = Deno.args.includes("--all");
 const MEMBERS = ["our members", "etcd"] as const;
@@ -154,7 +155,7 @@ if (canHaveOwnMounts()) {
       Deno.removeSync(folder, { recursive: true });
     },
   );
-} else console.log("skipped, for lack of user namespaces: a drill fills disks of its own");
+} else reportSkipped("a drill fills disks of its own", "use Linux with user namespaces allowed");
 
 toolTest([LINUX, "etcdctl", "bash"], "a drill that is killed leaves nothing either", async () => {
   await drillsEnded();

@@ -1,6 +1,6 @@
 // Compares core/member/raft with the scenario files of etcd-io/raft.
 //
-//   deno run --allow-read tests/raft_testdata/main.ts [DIR]      DIR defaults to ../shared/raft-testdata
+//   deno task raft-testdata [DIR]      DIR is a checkout of etcd-io/raft; default: $FLOTILLA_ETCD_RAFT
 //
 // Plays every *.txt in DIR/interaction, DIR/quorum and DIR/confchange (or the reference's own testdata,
 // quorum/testdata, confchange/testdata), prints a line per file, and exits with 1 unless all agree.
@@ -16,7 +16,6 @@
 // it installs a snapshot), and in quorum files the chart above the answer. Files that use the reference's
 // asynchronous storage messages are named and skipped.
 
-import { fileURLToPath } from "node:url";
 import { existsSync } from "node:fs";
 import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
 import { playDirectory } from "./play.ts";
@@ -30,8 +29,8 @@ const COMMAND = defineCommand({
 });
 
 if (import.meta.main) {
-  const directory = readArguments(COMMAND).operands[0] ??
-    fileURLToPath(new URL("../../../shared/raft-testdata", import.meta.url));
+  const directory = readArguments(COMMAND).operands[0] ?? Deno.env.get("FLOTILLA_ETCD_RAFT");
+  if (!directory) exitWithUsage(COMMAND, "name a checkout of etcd-io/raft, or set FLOTILLA_ETCD_RAFT");
   if (!existsSync(directory)) exitWithUsage(COMMAND, `there is no folder ${directory}`);
   const played = playDirectory(directory);
   let okCount = 0;

@@ -18,7 +18,7 @@ export interface Played {
   readonly verdict: Verdict;
 }
 
-/** The possible folders of each suite: in this project's collection, and in the reference's repository. */
+/** The possible folders of each suite: in a folder of scenario files alone, and in a checkout. */
 const FOLDERS: Readonly<Record<Suite, readonly string[]>> = {
   interaction: ["interaction", "testdata"],
   quorum: ["quorum", "quorum/testdata"],
@@ -53,7 +53,7 @@ function textFilesIn(folder: string): readonly string[] {
 export function playText(suite: Suite, text: string): Verdict {
   const cases = parseCases(text);
   if (cases.some(({ args }) => args.some(({ key }) => key === "async-storage-writes"))) {
-    return { kind: "skipped", why: "it writes by asynchronous storage messages, which this core has not" };
+    return { kind: "skipped", why: "it needs etcd's asynchronous storage messages, which this Raft lacks" };
   }
   const { run, canonical } = playerFor(suite);
   for (const each of cases) {

@@ -2,28 +2,24 @@
 // broken on purpose, files fail.
 
 import assert from "node:assert/strict";
-import { fileURLToPath } from "node:url";
 import { Progress } from "#core/member/raft/progress.ts";
 import { RaftCore } from "#core/member/raft/raft_core.ts";
 import { compareLogPosition, type LogPosition } from "#core/member/raft/log_position.ts";
 import { RaftLog } from "#core/member/raft/raft_log.ts";
 import { ProgressTracker } from "#core/member/raft/progress_tracker.ts";
 import { CORRECT_RULES } from "#core/member/raft/rules.ts";
+import { reportSkipped } from "../support/skipped.ts";
 import { parseCases } from "./datadriven.ts";
 import { playDirectory } from "./play.ts";
 
-const DIRECTORY = fileURLToPath(new URL("../../../shared/raft-testdata", import.meta.url));
-
-function hasTestData(): boolean {
-  try {
-    return Deno.statSync(DIRECTORY).isDirectory;
-  } catch {
-    return false;
-  }
+const DIRECTORY = Deno.env.get("FLOTILLA_ETCD_RAFT") ?? "";
+const ignore = DIRECTORY === "";
+if (ignore) {
+  reportSkipped(
+    "the scenarios of etcd-io/raft",
+    "set FLOTILLA_ETCD_RAFT to a checkout of it (see CONTRIBUTING.md)",
+  );
 }
-
-const ignore = !hasTestData();
-if (ignore) console.log(`raft_testdata: skipped, there is no ${DIRECTORY}`);
 
 function failures(): readonly string[] {
   return playDirectory(DIRECTORY).filter(({ verdict }) => verdict.kind === "differs").map(({ name }) => name);
@@ -35,7 +31,7 @@ Deno.test({
   fn() {
     const played = playDirectory(DIRECTORY);
 
-    assert(played.some(({ verdict }) => verdict.kind === "ok"), "nothing was played");
+    assert(played.some(({ verdict }) => verdict.kind === "ok"), `no scenario in ${DIRECTORY} was played`);
     for (const { name, verdict } of played) {
       const details = verdict.kind === "differs"
         ? `line ${verdict.line}, ${verdict.command}\n${verdict.details}`

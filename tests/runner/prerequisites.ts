@@ -6,8 +6,6 @@ import { CJK_FONT, TEST_BROWSER } from "../support/chromium.ts";
 import { newer } from "../tcp/newer_etcd.ts";
 import { CPP_JSON_HEADER, DEBIAN_CRATES, has } from "../support/programs.ts";
 
-export const INSTALL_COMMAND = "sudo .ci/install";
-
 // deno-fmt-ignore
 const PROGRAMS = [
   "c++", "cargo", "curl", "discovery.etcd.io", "dnsmasq", "etcd", "etcdctl", "firefox-esr", "git", "go", "javac",

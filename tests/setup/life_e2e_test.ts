@@ -18,13 +18,14 @@ import {
   TestDeployment,
 } from "./machines.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const NAME = IS_LONG_FORM
   ? "the production files start etcd RELEASE, maintain it, and recover it from each loss"
   : "the production files start etcd RELEASE";
 
 if (Deno.build.os !== "linux" || !has("openssl") || !existsSync(newer("etcdutl"))) {
-  console.log(`skipped, for lack of Linux, openssl or etcdutl (.ci/newer-etcd fetches it): ${NAME}`);
+  reportSkipped(NAME, `use Linux and ${install("openssl", "etcd 3.5")}`);
 } else {
   releaseTests(NAME, ({ release, program }) =>
     withBench(async (bench) => {

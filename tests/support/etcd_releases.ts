@@ -4,6 +4,7 @@
 import { existsSync } from "node:fs";
 import { newer } from "../tcp/newer_etcd.ts";
 import { has } from "./programs.ts";
+import { install, reportSkipped } from "./skipped.ts";
 
 export interface EtcdRelease {
   readonly release: string;
@@ -21,7 +22,7 @@ export function releaseTests(
   for (const release of releases) {
     const program = has("etcdctl") ? programOf(release) : null;
     const named = name.replace("RELEASE", release);
-    if (program === null) console.log(`skipped, for lack of etcd ${release} or etcdctl: ${named}`);
+    if (program === null) reportSkipped(named, remedyFor(release));
     const ourFlags = ["--experimental-flotilla-release", release];
     Deno.test({
       name: named,
@@ -31,11 +32,19 @@ export function releaseTests(
   }
 }
 
+function variableOf(release: string): string {
+  return `FLOTILLA_ETCD_${release.replace(".", "_")}`;
+}
+
+function remedyFor(release: string): string {
+  if (!has("etcdctl")) return install("etcdctl");
+  if (release === "3.4" || release === "3.5") return install(`etcd ${release}`);
+  return `set ${variableOf(release)} to the path of an etcd ${release} binary`;
+}
+
 /** Null if that release is not installed. */
 export function programOf(release: string): string | null {
   if (release === "3.4") return has("etcd") ? "etcd" : null;
-  const program = release === "3.5"
-    ? newer("etcd")
-    : Deno.env.get(`FLOTILLA_ETCD_${release.replace(".", "_")}`);
+  const program = release === "3.5" ? newer("etcd") : Deno.env.get(variableOf(release));
   return program !== undefined && existsSync(program) ? program : null;
 }

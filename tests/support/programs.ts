@@ -3,6 +3,7 @@
 
 import { statSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { install, reportSkipped } from "./skipped.ts";
 
 /** Where Debian's packages put crates. The Rust starter needs two of them, and a test downloads nothing. */
 export const DEBIAN_CRATES = "/usr/share/cargo/registry";
@@ -16,8 +17,16 @@ export const LINUX = "Linux";
 /** A test that needs these programs. */
 export function toolTest(tools: readonly string[], name: string, run: () => void | Promise<void>): void {
   const missing = tools.filter((tool) => !has(tool));
-  if (missing.length > 0) console.log(`skipped, for lack of ${missing.join(", ")}: ${name}`);
+  if (missing.length > 0) reportSkipped(name, remedyFor(missing));
   Deno.test({ name, ignore: missing.length > 0, fn: run });
+}
+
+function remedyFor(missing: readonly string[]): string {
+  if (missing.includes(LINUX)) return "use Linux";
+  if (missing.some((program) => program.startsWith("kube"))) {
+    return "install Kubernetes (see docs/kubernetes.md)";
+  }
+  return install(...missing);
 }
 
 export function has(program: string): boolean {

@@ -17,6 +17,7 @@ import {
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
 import { has, LINUX, SHORT_TIMER_FLAGS, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
+import { reportSkipped } from "../support/skipped.ts";
 
 const GROWTH_BYTES_MAX = 200 << 20;
 const IDLE_COUNT = 10_000;
@@ -208,7 +209,7 @@ toolTest([LINUX], "the system sends keep-alive probes to silent clients", async 
 
 const hasEnoughDescriptors = openFilesMax() > IDLE_COUNT + 500;
 if (!hasEnoughDescriptors) {
-  console.log(`skipped, for this system allows ${openFilesMax()} open files: ${IDLE_COUNT} connections`);
+  reportSkipped(`${IDLE_COUNT} connections`, `raise ulimit -n, which is ${openFilesMax()}`);
 }
 Deno.test({
   name: `a member withstands ${IDLE_COUNT} idle connections`,

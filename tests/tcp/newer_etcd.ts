@@ -2,6 +2,7 @@
 // with a message.
 
 import assert from "node:assert/strict";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 const HOME = Deno.env.get("XDG_CACHE_HOME") ?? `${Deno.env.get("HOME")}/.cache`;
 const FOLDER = `${HOME}/flotilla/etcd-3.5/usr/bin`;
@@ -14,7 +15,7 @@ export function newer(program: "etcd" | "etcdctl" | "etcdutl"): string {
 /** A test that needs etcd 3.5. */
 export function newerEtcdTest(name: string, run: () => Promise<void>): void {
   const isHere = isFile(newer("etcd"));
-  if (!isHere) console.log(`skipped, for lack of etcd 3.5 (.ci/newer-etcd fetches it): ${name}`);
+  if (!isHere) reportSkipped(name, install("etcd 3.5"));
   Deno.test({ name, ignore: !isHere, fn: run });
 }
 

@@ -11,6 +11,7 @@ import { sampleSnapshot } from "../snapshot/sample_snapshot.ts";
 import { buildSite, serveFolder } from "../support/browser.ts";
 import { ENGINES, type Tab } from "../support/engines.ts";
 import { has, singleMemberFlags, withBench } from "../support/tools.ts";
+import { install, reportSkipped } from "../support/skipped.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -224,7 +225,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
 
 for (const { name, programs, start } of ENGINES) {
   const missing = programs.filter((program) => !has(program));
-  if (missing.length > 0) console.log(`skipped, for lack of ${missing.join(", ")}: ${name}`);
+  if (missing.length > 0) reportSkipped(name, install(...missing));
   Deno.test(`every page works in ${name}`, {
     ignore: missing.length > 0,
     sanitizeOps: false,
