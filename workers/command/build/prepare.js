@@ -14,6 +14,8 @@ if (!existsSync(pathOf("node_modules/vite"))) {
   console.error("flotilla: the build tools are missing; run `npm install` in this folder first");
   process.exit(1);
 }
+// Skip Vite's slow check that the configuration could be loaded natively: `deno task build` does load it so.
+process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING = "true";
 const { build } = await import("vite");
 // Suppress the timing warnings that slow machines trigger.
 const quiet = { rolldownOptions: { checks: { pluginTimings: false } } };
