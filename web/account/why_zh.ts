@@ -20,11 +20,11 @@ const UNKNOWN = "这个集群或这份记录没有给出原因。";
 const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   down: "停止运行",
   paused: "被暂停",
-  cut: "链路中断",
-  lossy: "链路丢包",
+  cut: "连接中断",
+  lossy: "连接丢包",
 };
 const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
-  noSpace: "数据库达到了配额。先压缩、整理碎片并解除告警，才能继续写入。",
+  noSpace: "数据库达到了配额。完成压缩和碎片整理，再解除告警，才能继续写入。",
   unhealthy: "保持连接的成员太少，无法保证变更后仍能达到法定人数。",
   noLeader: "这个请求必须经过领导者，而该成员不知道谁是领导者。",
   notLeader: "只有领导者接受这个请求。",
@@ -32,10 +32,11 @@ const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
   other: "",
 };
 
-const position = ({ index, term }: LogPosition) => `任期 ${term} 的条目 ${index}`;
+const position = ({ index, term }: LogPosition) => `任期 ${term} 的第 ${index} 条`;
 const quorum = ({ needed, parts }: Tally) =>
   needed === null ? "新旧配置各自的多数派" : `多数派（${parts.length} 个中的 ${needed} 个）`;
 
+// Long: one entry for each kind of outcome.
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),
@@ -50,7 +51,7 @@ export function why(outcome: Outcome, n: Names): string {
             n.one(seen.from)
           } 的消息带着任期 ${seen.term}。任期更高的一方总是优先。`,
         noQuorum: ({ withinMs, tally }) =>
-          `领导者每 ${withinMs} 毫秒检查一次是否收到过${quorum(tally)}的回复。这次只有 ${tally.count} 个。`,
+          `领导者每 ${withinMs} 毫秒检查一次是否收到过${quorum(tally)}的响应。这次只有 ${tally.count} 个。`,
         unknown: () => UNKNOWN,
       }, why),
     stillLeads: ({ tally }) =>
@@ -63,7 +64,7 @@ export function why(outcome: Outcome, n: Names): string {
         ? "当时没有一个在运行。"
         : `任何成员最多只能凑到 ${tally.count} 个。以 ${n.one(member)} 为例：`),
     recovered: ({ lastIndex }) =>
-      `任期、选票和日志（到条目 ${lastIndex}）都保存在磁盘上。角色不保存：每个成员启动时都是跟随者。`,
+      `任期、选票和日志（到第 ${lastIndex} 条）都保存在磁盘上。角色不保存：每个成员启动时都是跟随者。`,
     stopped: ({ member, why }) =>
       sentenceOf({ key: "stopped", values: { member: n.one(member), why } }, CHINESE),
     discard: ({ member, first, conflict, isSafe }) =>
@@ -91,7 +92,7 @@ export function why(outcome: Outcome, n: Names): string {
         ? "这份记录没有给出哪些磁盘保存了该条目。"
         : `领导者 ${n.one(commit.leader)} 得知${
           quorum(commit.tally)
-        }已写入磁盘后，提交了条目 ${commit.entry.index}。` +
+        }已写入磁盘后，提交了第 ${commit.entry.index} 条。` +
           (isLate ? "那时客户端已经放弃等待：报错不代表写入失败。" : ""),
     read: ({ member, applied, basis }) =>
       byKind({
@@ -102,8 +103,8 @@ export function why(outcome: Outcome, n: Names): string {
               quorum(tally)
             }确认了自己仍是领导者，所以读取开始前完成的写入都已包含在结果中。`,
         local: ({ newer }) =>
-          `串行化读不询问其他成员。${n.one(member)} 只应用到条目 ${applied}，` +
-          (newer ? `而新值在条目 ${newer.index} 中。` : "无法知道之后是否还有提交。"),
+          `串行读不询问其他成员。${n.one(member)} 只应用到第 ${applied} 条，` +
+          (newer ? `而新值在第 ${newer.index} 条中。` : "无法知道之后是否还有提交。"),
         unknown: () => "这份记录没有给出是谁确认了领导者。",
       }, basis),
     refused: ({ member, error }) => `${n.one(member)} 返回了“${error}”。${REFUSALS[refusalOf(error)]}`,
@@ -138,7 +139,7 @@ function catchUp({ leader, first, last, absence, leaderFirst }: CatchUp, n: Name
   if (leader === null || (first === null && leaderFirst === null)) return missed || UNKNOWN;
   return `${missed}领导者 ${n.one(leader)} ` +
     (first === null
-      ? `已压缩掉条目 ${leaderFirst} 之前的日志，所以发送了截至条目 ${last} 的完整状态。`
+      ? `已压缩掉第 ${leaderFirst} 条之前的日志，所以发送了截至第 ${last} 条的完整状态。`
       : "的日志里还有它缺少的条目，所以不需要快照。");
 }
 
@@ -159,7 +160,7 @@ function progress(progress: Progress, n: Names): string {
     unapplied: ({ leader, entry }) =>
       `${
         n.one(leader)
-      } 已提交条目 ${entry.index}，写入是有效的。但收到请求的成员要等自己应用该条目后才响应。`,
+      } 已提交第 ${entry.index} 条，写入是有效的。但收到请求的成员要等自己应用该条目后才响应。`,
     discarded: ({ entry }) =>
       `它曾是${position(entry)}，但从未提交，已不在任何日志中。客户端不会收到通知，只能等到超时。`,
     unknown: () => UNKNOWN,
@@ -171,14 +172,14 @@ export function part(part: Part, outcome: Outcome, n: Names): string {
   return byKind({
     down: () => "已停止运行。",
     paused: () => "被暂停了。",
-    cut: () => outcome.kind === "election" ? "没有收到请求：链路已切断。" : "联系不上：链路已切断。",
-    lossy: () => "没有回复；它的链路会丢包。",
+    cut: () => outcome.kind === "election" ? "没有收到请求：连接已切断。" : "联系不上：连接已切断。",
+    lossy: () => "没有响应；它的连接会丢包。",
     ownVote: () => `${voted}自己。`,
     ownVoteUnsaved: () => "还在把自己的选票写入磁盘。",
-    unanswered: () => "还没有回复。",
+    unanswered: () => "还没有响应。",
     rejected: () => "拒绝了，原因没有记录。",
-    replyLost: () => "同意了，但链路已切断，回复丢失。",
-    replyLate: () => "同意了，但回复还没送达。",
+    replyLost: () => "同意了，但连接已切断，响应丢失。",
+    replyLate: () => "同意了，但响应还没送达。",
     granted: ({ last }) =>
       `${voted}它` +
       (last === null ? "。" : `：该任期没投给过别人，自己的日志也不比它新（${position(last)}）。`),
@@ -193,6 +194,6 @@ export function part(part: Part, outcome: Outcome, n: Names): string {
     notReceived: () => "没有这个条目。",
     itself: () => "自己算一个。",
     reachable: () => "可以连通。",
-    replied: () => "回复了。",
+    replied: () => "响应了。",
   }, part);
 }

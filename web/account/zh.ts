@@ -52,7 +52,7 @@ function heading(heading: Heading, n: Names): string | null {
       return `你制造了网络分区：${heading.sides.map(n.all).sort().join(" | ")}。`;
     case "cut":
     case "mend":
-      return `你${heading.kind === "cut" ? "切断" : "恢复"}了 ${heading.linkCount} 条链路。`;
+      return `你${heading.kind === "cut" ? "切断" : "恢复"}了 ${heading.linkCount} 条连接。`;
     case "heal":
       return "你恢复了网络。";
     case "other":
@@ -72,7 +72,7 @@ function request(summary: RequestSummary, at: string, n: Names): string {
     delete: ({ key }) => `你通过 ${at} 删除 ${key}。`,
     command: ({ name }) => `你向 ${at} 发送了“${name}”。`,
     read: ({ key, isSerializable }) =>
-      `你从 ${at} 读取${key === null ? "数据" : ` ${key}`}${isSerializable ? "（串行化读）" : ""}。`,
+      `你从 ${at} 读取${key === null ? "数据" : ` ${key}`}${isSerializable ? "（串行读）" : ""}。`,
     add: ({ isLearner }) => `你请求 ${at} 添加一个${isLearner ? "学习者" : "成员"}。`,
     remove: ({ member }) => `你请求 ${at} 移除 ${n.one(member)}。`,
     promote: ({ member }) => `你请求 ${at} 提升 ${n.one(member)}。`,
@@ -82,7 +82,7 @@ function request(summary: RequestSummary, at: string, n: Names): string {
 
 const disks = ({ count, parts }: Tally) => `${parts.length} 块磁盘中有 ${count} 块已写入`;
 const entries = (first: number, last: number) =>
-  first === last ? `条目 ${first}` : `条目 ${first} 至 ${last}`;
+  first === last ? `第 ${first} 条日志` : `第 ${first} 至 ${last} 条日志`;
 
 function line(line: Line, n: Names): Rich | string {
   return byKind<Outcome, [], Rich | string>({
@@ -154,7 +154,7 @@ function election({ member, isPreVote, tally, count, result, ...one }: Election,
       return `${name} 在竞选途中停止了运行。`;
     case "lost":
       return `${name} 发起了${count === 1 ? "" : ` ${count} 次`}${vote}，${
-        hasAnswers(tally.parts) ? `只得到 ${votes}` : "没有收到回复"
+        hasAnswers(tally.parts) ? `只得到 ${votes}` : "没有收到响应"
       }。`;
   }
 }
