@@ -33,6 +33,8 @@ export async function askMember<T extends object = StatusResponse>(
     const { status, content } = await request(clientUrl + path, body, options);
     if (!content.startsWith("{")) return failure(`HTTP ${status}: ${content.trim().slice(0, 200)}`);
     const answer = JSON.parse(content);
+    // A stream, such as a lease's keep-alive, reports its error as an object.
+    if (answer.error?.message) return failure(answer.error.message);
     return status === 200
       ? answer
       : failure(String(answer.message ?? answer.error ?? answer.reason ?? status));

@@ -40,6 +40,7 @@ export class RelayNetwork {
       host: HOST,
       ...ports,
       linkTo: (peer) => this.#link(name as MemberId, peer),
+      hasCuts: () => this.links.cuts.some(({ from, to }) => from === name || to === name),
       peerAtPort: async (port) => {
         const pids = await processesAtPort(port);
         return this.#nodes.values().find((node) => pids.includes(node.pid() ?? 0))?.address ?? null;
@@ -62,7 +63,8 @@ export class RelayNetwork {
 
   apply(action: LinkAction): void {
     this.links = linksAfter(this.links, action, { members: [...this.#nodes.keys()], base: NO_DELAY });
-    for (const { relay } of this.#nodes.values()) relay.refresh();
+    // A partition that replaces another one first mends every link. Nothing may slip through in between.
+    queueMicrotask(() => this.#nodes.forEach(({ relay }) => relay.refresh()));
   }
 
   /** Puts a new member on a neighbour's side of every fault. Otherwise it would bridge a partition. */
