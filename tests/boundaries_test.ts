@@ -26,6 +26,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   "workers/jobs": [
     "core",
     "workers/share",
+    "workers/browser/deadline.ts",
     "workers/browser/reasons.ts",
     "workers/browser/polyfills.ts",
   ],
@@ -242,6 +243,17 @@ Deno.test("components read the drawn frame, load through Lazy, and open runs thr
   assert.deepEqual(violations, []);
 });
 
+Deno.test("no page reads a letter shortcut from event.key, which depends on the keyboard layout", async () => {
+  const violations: string[] = [];
+  for await (const { path, text } of sources("web")) {
+    if (/event\.key(?:\.to(?:Lower|Upper)Case| [!=]== "\w")/.test(text)) {
+      violations.push(`${path}: use shortcutKey`);
+    }
+  }
+
+  assert.deepEqual(violations, []);
+});
+
 /** The features of the table in ARCHITECTURE.md. */
 function documentedFeatures(): readonly string[] {
   const [, table] = /## Features\n([^]*?)\n## /.exec(
@@ -319,7 +331,9 @@ Deno.test("there are no import cycles", async () => {
   const importsByFile = new Map<string, readonly string[]>();
   for (const root of ["core", "workers", "web"]) {
     for await (const { path, text } of sources(root)) {
-      const relative = importsOf(text).filter(isOwn);
+      // Pages load each other lazily, but a lazy import within the state is a dependency like any other.
+      const lazy = path.startsWith("web/state/") ? [...text.matchAll(/\bimport\("([^"]+)"/g)] : [];
+      const relative = [...importsOf(text), ...lazy.map((match) => match[1]!)].filter(isOwn);
       importsByFile.set(path, relative.map((specifier) => targetOf(specifier, path)));
     }
   }

@@ -1,6 +1,7 @@
 <script lang="ts">
 // Shows the page that the router has committed, and what all pages share: keys, search and update notices.
 import { tick } from "svelte";
+import Boundary from "./kit/Boundary.svelte";
 import NewerVersion from "./offline/NewerVersion.svelte";
 import { SiteCopy } from "./offline/site_copy.svelte.ts";
 import { type Page, setPage } from "./state/page.svelte.ts";
@@ -58,7 +59,9 @@ $effect(() => {
 
 <button type="button" class="skip" onclick={focusView}>{page.text.nav.skip}</button>
 {#if shown !== null && "component" in shown}
+  {#key shown.component}<Boundary>
   <shown.component {...shown.props} />
+</Boundary>{/key}
 {:else}
   <div class="room-page">
     <RoomBar />

@@ -1,10 +1,12 @@
 // The page's entry point. It starts either the full site or an embedded cluster.
 import "#workers/browser/polyfills.ts";
+import { keepTranslationsCurrent } from "./kit/translated_text.ts";
 import { keepImeKeys } from "./kit/typing.ts";
 import { start } from "./start.ts";
 import { isEmbedded } from "./state/embed.ts";
 import { openOwnCluster } from "./state/own_cluster.ts";
 
 addEventListener("keydown", keepImeKeys, { capture: true });
+keepTranslationsCurrent();
 if (isEmbedded) void import("./embed/start_embed.ts").then(({ startEmbed }) => startEmbed());
 else void start(openOwnCluster);

@@ -20,7 +20,7 @@ import {
   rulerTicks,
   timeRuler,
 } from "#web/geometry/space_time.ts";
-import type { ClientRequestRecord } from "#web/state/clients/client_requests.svelte.ts";
+import type { ClientRequestRecord } from "#web/geometry/history_lanes.ts";
 import { Recorder } from "#web/state/recorder.ts";
 import { checkKey } from "#web/state/clients/linearizability.ts";
 

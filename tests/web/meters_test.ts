@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
 import { measure, type Series } from "#web/geometry/meters.ts";
-import type { ClientRequestRecord } from "#web/state/clients/client_requests.svelte.ts";
+import type { ClientRequestRecord } from "#web/geometry/history_lanes.ts";
 import { Recorder } from "#web/state/recorder.ts";
 
 const NOW_MS = 60_000;

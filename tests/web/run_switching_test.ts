@@ -46,7 +46,7 @@ Deno.test("seeking to an unavailable time leaves the view unchanged", async () =
   assert.deepEqual([machine.lookingAtMs, isRunning], [50, false]);
 });
 
-Deno.test("only hidden runs are evicted, however long the chain of branches is", async () => {
+Deno.test("six runs stay open, among them those in sight, however long the chain of branches is", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
   const { TimeMachine } = await import("#web/state/time/time_machine.svelte.ts");
   const closed = new Set<Cluster>();
@@ -79,6 +79,7 @@ Deno.test("only hidden runs are evicted, however long the chain of branches is",
     await machine.branch();
     assert.equal(closed.has(machine.lane.cluster), false, `branch ${count + 1}`);
     assert.ok(machine.lanes.includes(machine.lane));
+    assert.equal(machine.lanes.length, 6);
   }
 });
 

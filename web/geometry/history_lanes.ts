@@ -1,7 +1,13 @@
 // Lays out the client history: a row for each client, and a bar from each request to its response. The
 // linearization is a line (the thread) through one point in each bar.
 
-import type { ClientRequestRecord } from "../state/clients/client_requests.svelte.ts";
+import type { ClientOperation } from "#core/cluster/check/history.ts";
+
+/** An operation and the client that sent it. */
+export interface ClientRequestRecord extends ClientOperation {
+  /** "you", "shell", "w1", "r2". */
+  readonly client: string;
+}
 
 export interface OpPicture {
   readonly operation: ClientRequestRecord;

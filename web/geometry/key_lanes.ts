@@ -1,7 +1,17 @@
 // Lays out the key history chart, with keys as rows and revisions as columns. Each version is a cell, joined
 // to the next by a line while the key exists.
 
-import type { KeyVersion } from "../state/clients/key_watch.svelte.ts";
+/** One version of a key, or its deletion. */
+export interface KeyVersion {
+  /** As keys are displayed. */
+  readonly key: string;
+  readonly revision: number;
+  /** Null: the key was deleted at this revision. */
+  readonly value: string | null;
+  readonly createRevision: number;
+  readonly version: number;
+  readonly lease: string;
+}
 
 export interface KeyLane {
   readonly key: string;

@@ -1,10 +1,15 @@
 // Computes six per-second metrics over the last minute of cluster time. A second without a leader, or whose
 // records were dropped, is a gap rather than a zero.
 
-import type { LeaderSample } from "../state/recorder.ts";
-import type { ClientRequestRecord } from "../state/clients/client_requests.svelte.ts";
+import type { ClientRequestRecord } from "./history_lanes.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame.ts";
+
+export interface LeaderSample {
+  readonly atMs: number;
+  /** Id of the leader; null while there was none. */
+  readonly id: string | null;
+}
 
 export const METER_SECONDS = 60;
 

@@ -1,6 +1,7 @@
 // Directs typed text to its field. Single letters act on the cluster, so a letter that is meant as text must
 // reach its field.
 
+import { isChord, shortcutKey } from "./shortcuts.ts";
 import type { Attachment } from "svelte/attachments";
 
 const TEXT_FIELDS =
@@ -31,9 +32,9 @@ export const typesIntoItsField: Attachment<HTMLElement> = (around) => {
     if (isDoneByMouse(event)) field()?.focus({ preventScroll: true });
   };
   const type = (event: KeyboardEvent): void => {
-    const { target, key } = event;
+    const { target } = event, key = shortcutKey(event);
     if (!(target instanceof Element) || target.matches(`${TEXT_FIELDS}, select`)) return;
-    if (key.length !== 1 || key === " " || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (key.length !== 1 || key === " " || isChord(event)) return;
     // The browser then puts the letter into the focused field.
     field()?.focus({ preventScroll: true });
     event.stopPropagation();

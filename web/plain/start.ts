@@ -2,6 +2,7 @@
 
 import { hydrate } from "svelte";
 import EssayFigure from "../rooms/sizing/essay/EssayFigure.svelte";
+import { keepTranslationsCurrent } from "../kit/translated_text.ts";
 import { loadWhenOpened } from "./cost_table.ts";
 import "../kit/style/kit.css";
 import "./plain.css";
@@ -15,6 +16,8 @@ try {
 
 // Search engines need whole addresses here, and the build does not know the host.
 for (const link of document.querySelectorAll("link")) if (link.hreflang) link.setAttribute("href", link.href);
+
+keepTranslationsCurrent();
 
 // One task for each figure, so that a slow phone can scroll between them.
 for (const target of document.querySelectorAll<HTMLElement>("[data-props]")) {

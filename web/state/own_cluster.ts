@@ -10,9 +10,13 @@ export interface OwnCluster {
   readonly problem?: HostingProblem;
 }
 
-export async function openOwnCluster(): Promise<OwnCluster> {
+/** @param onDisksDeleted called when the live cluster has started over because the browser deleted its disks. */
+export async function openOwnCluster(onDisksDeleted: () => void): Promise<OwnCluster> {
   const opened = await ClusterHost.open();
-  if (opened.kind === "open") return opened;
+  if (opened.kind === "open") {
+    opened.cluster.onDisksDeleted = onDisksDeleted;
+    return opened;
+  }
   const { SimCluster, SimRun } = await import("./time/run_modules.ts");
   return { cluster: SimCluster.of(new SimRun({ plan: defaultPlan() })), problem: opened.error };
 }

@@ -7,9 +7,17 @@ import { MediaQuery } from "svelte/reactivity";
 import { BROWSER_ADDRESS, Router } from "../router.svelte.ts";
 import type { Settings } from "./settings.svelte.ts";
 import { reasonOf } from "#core/base/reason.ts";
+import { reloadMayHelp } from "#workers/browser/reasons.ts";
 import { isAbortError } from "../abortable.ts";
 import { isDownloadError } from "../kit/download.ts";
 import { viewName } from "../router.ts";
+
+/** Returns a plain sentence in the page's current language. */
+export interface Notice {
+  (): string;
+  /** The label of a button that reloads the page, where that is the way on. */
+  readonly reloadLabel?: () => string;
+}
 
 export class Page {
   readonly settings: Settings;
@@ -17,7 +25,7 @@ export class Page {
     if (viewName(from) !== viewName(to)) this.notice = null;
   });
   /** A plain sentence about the last failure, in the page's language whenever it is shown. */
-  notice: (() => string) | null = $state.raw(null);
+  notice: Notice | null = $state.raw(null);
   /** Whether the command palette is open. */
   paletteOpen = $state(false);
   /**
@@ -53,11 +61,17 @@ export class Page {
 
   report(error: unknown): void {
     if (isAbortError(error)) return;
-    this.notice = isDownloadError(error) ? this.notLoaded : () => this.text.reason(reasonOf(error));
+    const reason = reasonOf(error);
+    const sentence = () => this.text.reason(reason);
+    if (isDownloadError(error)) this.offerReload(() => this.text.nav.notLoaded);
+    else if (reloadMayHelp(reason)) this.offerReload(sentence);
+    else this.notice = sentence;
   }
 
-  /** The notice about a failed download, which comes with a button that reloads the page. */
-  readonly notLoaded = (): string => this.text.nav.notLoaded;
+  /** Shows a notice with a button that reloads the page. */
+  offerReload(sentence: () => string, reloadLabel = () => this.text.nav.reload): Notice {
+    return this.notice = Object.assign(() => sentence(), { reloadLabel });
+  }
 }
 
 export const [getPage, setPage] = createContext<Page>();

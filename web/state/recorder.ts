@@ -1,6 +1,7 @@
 // The recent messages and events that the drawers show, collected from the frames, each once. Recording
 // starts with the page, because a drawer that is opened after a crash has to show the crash.
 
+import type { LeaderSample } from "../geometry/meters.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
 import { leaderOf } from "#core/cluster/reading.ts";
@@ -8,12 +9,6 @@ import { leaderOf } from "#core/cluster/reading.ts";
 const FLIGHTS_MAX = 24_000;
 const EVENTS_MAX = 24_000;
 const OLD_ROLES_MAX = 1_000;
-
-export interface LeaderSample {
-  readonly atMs: number;
-  /** Id of the leader; null while there was none. */
-  readonly id: string | null;
-}
 
 export class Recorder {
   /** Sorted by the time at which they were sent. */

@@ -28,6 +28,7 @@ import { CaptionChooser } from "./captions/caption_chooser.svelte.ts";
 import { Operator } from "./actions/operator.svelte.ts";
 import { Proxy } from "./clients/proxy.svelte.ts";
 import { type Connectivity, demandMember, leaderOf, memberByName, timingOf } from "#core/cluster/reading.ts";
+import { reportHostFailure, reportSimulated } from "./hosting_notices.ts";
 import type { OwnCluster } from "./own_cluster.ts";
 import type { Page } from "./page.svelte.ts";
 import { NoCluster } from "./time/shown_cluster.ts";
@@ -55,7 +56,7 @@ export type MenuTarget =
   | { readonly kind: "link"; readonly a: string; readonly b: string; readonly x: number; readonly y: number };
 
 /** Starts the visitor's own cluster. */
-export type OpenCluster = () => Promise<OwnCluster>;
+export type OpenCluster = (onDisksDeleted: () => void) => Promise<OwnCluster>;
 
 export type PanelName = "raft" | "disk" | "keys" | "flags";
 export type PhoneTab = "lesson" | "stage" | "log" | "member" | "keys" | "time";
@@ -204,6 +205,7 @@ export class Session {
     this.page = page;
     this.ticker = new Ticker(() => cluster.now(), {
       calm: () => this.still,
+      paused: () => this.clock.paused,
       creepMs: () => {
         const { electionTicks, tickMs } = timingOf(this.#newest);
         return electionTicks * tickMs / HAND_STEPS;
@@ -346,9 +348,9 @@ export class Session {
     quiet = false,
   ): Promise<ClientResponse> {
     this.touched();
-    if (DESTRUCTIVE_REQUESTS.has(request.kind)) this.operator.markUndoPoint();
     const { client: asking } = this;
     await this.#cluster.present();
+    if (DESTRUCTIVE_REQUESTS.has(request.kind)) this.operator.markUndoPoint();
     // This client's request has caused the branch, so the client stays on it and shows the response.
     this.client = asking;
     const response = await this.clientRequests.ask(
@@ -497,9 +499,13 @@ export class Session {
   }
 
   async #start(open: OpenCluster): Promise<void> {
-    const opened = await open().catch((cause: Error) => Promise.reject(this.error = cause));
+    const onDisksDeleted = (): void => {
+      this.#cluster.ownWasReplaced();
+      this.page.notice = () => this.page.text.hosting.disksDeleted;
+    };
+    const opened = await open(onDisksDeleted).catch((cause: Error) => Promise.reject(this.error = cause));
     const { problem, cluster: { frame } } = opened;
-    if (problem !== undefined) this.page.notice = () => this.page.text.simulated(problem);
+    if (problem !== undefined) reportSimulated(this.page, problem);
     const hasReturned = frame.returned !== null;
     if (hasReturned || problem === "otherTab") this.firstRun.phase = "done";
     const wasVacant = this.isVacant;
@@ -536,6 +542,7 @@ export class Session {
   #updateStage(): void {
     this.frame = this.#newest;
     this.topology = keepEqual(this.topology, topologyOf(this.#newest));
+    if (this.clock.paused) this.ticker.touch();
     this.clock = this.#newest.clock;
   }
 
@@ -558,6 +565,7 @@ export class Session {
       return this.time.handlePastFrame(frame);
     }
     this.#recordFirstViews(frame);
+    reportHostFailure(this.page, { before, after: frame });
     const captions = this.captionChooser.take(frame);
     const loss = this.#elections.take(frame);
     if (loss !== null && this.questions.asked === null && this.#open !== null) {

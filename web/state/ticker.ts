@@ -1,6 +1,6 @@
 // The one animation loop of the page. Frames from the cluster redraw what has changed. Between frames only
 // message marks and timer hands move, and each of them registers a callback with the ticker. Without
-// callbacks the loop stops.
+// callbacks, or while the clock is paused, the loop stops.
 //
 // Messages move in every animation frame. Slow parts, such as timer hands and the time bar, move only in
 // steps of half a pixel, and all of them in the same animation frame: any change, however small, makes the
@@ -15,6 +15,8 @@ const CALM_INTERVAL_MS = 250;
 export interface Pace {
   /** Whether marks move in steps: the visitor prefers reduced motion, or the clock is paused. */
   calm(): boolean;
+  /** Whether time stands still until the next `touch`. */
+  paused(): boolean;
   /** Virtual milliseconds in which slow parts move by half a pixel. */
   creepMs(): number;
 }
@@ -52,6 +54,9 @@ export class Ticker {
    */
   touch(): void {
     this.#lastCallMs = Number.NEGATIVE_INFINITY;
+    if (this.#frameListeners.size + this.#slowListeners.size > 0) {
+      this.#request ??= requestAnimationFrame(this.#frame);
+    }
   }
 
   #add(listeners: Set<OnTick>, onTick: OnTick): () => void {
@@ -68,10 +73,11 @@ export class Ticker {
       this.#request = null;
       return;
     }
-    this.#request = requestAnimationFrame(this.#frame);
+    const isPaused = this.#pace.paused();
+    this.#request = isPaused ? null : requestAnimationFrame(this.#frame);
     const now = this.#now();
     const isCalm = this.#pace.calm();
-    if (isCalm && realMs - this.#lastCallMs < CALM_INTERVAL_MS) return;
+    if (isCalm && !isPaused && realMs - this.#lastCallMs < CALM_INTERVAL_MS) return;
     this.#lastCallMs = realMs;
     for (const listener of this.#frameListeners) listener(now);
     const creep = Math.floor(now / this.#pace.creepMs());

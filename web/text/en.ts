@@ -482,12 +482,22 @@ export const en = {
         noIndexedDb: "this browser blocks storage (IndexedDB), as private windows often do.",
         noBroadcastChannel: "this browser has no BroadcastChannel.",
         plainHttp: "browsers run live members only over https or on localhost, not over plain http.",
+        storageSilent: "the browser’s storage is not responding. Close this site’s other tabs, then reload.",
         noLocks: "this browser has no Web Locks.",
         quota: "the browser’s storage for this site is full.",
       }[problem]
     }`,
 
+  hosting: {
+    disksDeleted:
+      "The browser deleted this site’s data, including the members’ disks. This is a new, empty cluster.",
+    otherTabClosed:
+      "The other tab no longer runs your saved cluster. This one is still simulated, and is not saved.",
+    takeOver: "Open the saved cluster",
+  },
+
   error: {
+    notDrawn: "This panel could not be drawn because of an error in Flotilla.",
     title: "The cluster cannot run here.",
     unknown: (message: string) => `An error in Flotilla: ${message}`,
     again: "Try again",

@@ -7,8 +7,18 @@ import type { MessageKind } from "#core/member/raft/message.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 import type { OperationOutcome } from "#core/cluster/check/history.ts";
 import type { MessageShape } from "../geometry/marks.ts";
-import type { SuggestionReason } from "../state/actions/suggested_commands.ts";
-import type { KeyVersion } from "../state/clients/key_watch.svelte.ts";
+import type { KeyVersion } from "../geometry/key_lanes.ts";
+
+export type SuggestionReason =
+  | "whoLeads"
+  | "failsHere"
+  | "reads"
+  | "ownCopy"
+  | "history"
+  | "health"
+  | "handOver"
+  | "add"
+  | "back";
 
 const plural = (count: number, one: string, many: string) => (count === 1 ? `1 ${one}` : `${count} ${many}`);
 

@@ -76,10 +76,11 @@ export const runsEn = {
     broken: (why: string) =>
       `This run cannot be opened: ${why}. Ask the sender to share it again. Your cluster is unchanged.`,
   },
-  held: (count: number) => `${count} invariants hold`,
+  held: (count: number) => plural(count, "invariant holds", "invariants hold"),
+  noneChecked: "No invariant is checked while this run plays",
   notChecked: "Invariants are not checked after restoring or forcing a new cluster",
   heldOver: (count: number) => `over ${plural(count, "check", "checks")}`,
-  broken: (count: number) => `1 of ${count} invariants violated`,
+  broken: (count: number) => count === 1 ? "1 invariant violated" : `1 of ${count} invariants violated`,
   atEvent: (event: number) => `at event ${event}`,
   proof: "Invariants",
   invariants: {

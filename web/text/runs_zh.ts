@@ -68,6 +68,7 @@ export const runsZh: typeof runsEn = {
     broken: (why) => `这次运行打不开：${why}。请向分享者再要一次。这里什么都没有变。`,
   },
   held: (count) => `${count} 条不变式成立`,
+  noneChecked: "这次运行过程中不检查不变式",
   notChecked: "重建集群后不再检查不变式",
   heldOver: (count) => `已检查 ${count} 次`,
   broken: (count) => `${count} 条不变式中有 1 条被违反`,

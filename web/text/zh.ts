@@ -439,12 +439,20 @@ export const zh: Strings = {
         noIndexedDb: "浏览器禁用了存储（IndexedDB），隐私窗口常常如此。",
         noBroadcastChannel: "浏览器不支持 BroadcastChannel。",
         plainHttp: "只有通过 https 或 localhost 访问，浏览器才允许运行真实成员，普通 http 不行。",
+        storageSilent: "浏览器的存储没有响应。请关闭本站的其他标签页，然后重新加载。",
         noLocks: "浏览器不支持 Web Locks。",
         quota: "浏览器分给本站的存储空间已满。",
       }[problem]
     }`,
 
+  hosting: {
+    disksDeleted: "浏览器删除了本站的数据，其中包括各成员的磁盘。现在是一个全新的空集群。",
+    otherTabClosed: "另一个标签页已不再运行你保存的集群。这里的集群仍是模拟的，不会保存。",
+    takeOver: "打开保存的集群",
+  },
+
   error: {
+    notDrawn: "Flotilla 出错，这个面板无法显示。",
     title: "集群无法在这里运行。",
     unknown: (message) => `Flotilla 出错：${message}`,
     again: "再试一次",

@@ -148,6 +148,7 @@ export type HostingProblem =
   | "otherTab"
   | "noWorkers"
   | "noIndexedDb"
+  | "storageSilent"
   | "noBroadcastChannel"
   | "plainHttp"
   | "noLocks"

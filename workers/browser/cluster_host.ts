@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // The page's side of a cluster in a tab. It starts a worker for each member of the cluster in this browser,
-// owns the clock and the links, and makes the frames. The actions on members are in live_actions.ts.
+// owns the clock and the links, and makes the frames. The actions on members are in live_actions.ts, and
+// changes of the stored cluster in lifecycle.ts.
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { DiskImage } from "#core/base/disk.ts";
@@ -23,6 +24,7 @@ import { readDisk } from "./disk/disk_reader.ts";
 import { EventLog } from "./event_log.ts";
 import { findHostingProblem, hostingProblemOf } from "./hosting_problem.ts";
 import type { NetworkState } from "./live/link_state.ts";
+import { Lifecycle } from "./live/lifecycle.ts";
 import { LiveMemory } from "./live/live_memory.ts";
 import type { Batch, MemberHandle } from "./live/member_handle.ts";
 import type { DroppedCounts } from "./live/member_protocol.ts";
@@ -42,7 +44,10 @@ const PAINTED_MS_MAX = 500;
 const SAME_MOMENT_MS = 1;
 
 export class ClusterHost implements Cluster {
+  /** Called when a new cluster has replaced the one whose disks the browser deleted. */
+  onDisksDeleted: () => void = () => {};
   readonly #registry: ClusterRegistry;
+  readonly #lifecycle: Lifecycle;
   readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
   #onMessages: MessageListener | null = null;
   readonly #eventLog = new EventLog();
@@ -52,7 +57,6 @@ export class ClusterHost implements Cluster {
   readonly #actions: LiveActions;
   #memory = new LiveMemory();
   #returned: ClusterFrame["returned"] = null;
-  #isClosed = false;
   /** Subscribers have not received the newest frame yet, even if another caller has read it. */
   #hasNewFrame = true;
   /** An animation frame is requested. */
@@ -67,28 +71,39 @@ export class ClusterHost implements Cluster {
   static async open(plan: Partial<ClusterPlan> = {}): Promise<OpenedCluster> {
     const error = findHostingProblem();
     if (error !== null) return { kind: "error", error };
+    const home = new ClusterRegistry(newCluster({ ...defaultPlan(), ...plan }));
+    let host: ClusterHost | null = null;
     try {
-      const home = await ClusterRegistry.open(newCluster({ ...defaultPlan(), ...plan }));
       if (!await home.claim()) {
         home.close();
         return { kind: "error", error: "otherTab" };
       }
-      const host = new ClusterHost(home);
+      host = new ClusterHost(home);
       await host.#startStored();
       return { kind: "open", cluster: host };
     } catch (cause) {
-      if (!(cause instanceof DOMException)) throw cause;
-      return { kind: "error", error: hostingProblemOf(cause) };
+      (host ?? home).close();
+      const error = hostingProblemOf(cause);
+      if (error === null) throw cause;
+      return { kind: "error", error };
     }
   }
 
   private constructor(home: ClusterRegistry) {
     this.#registry = home;
+    this.#lifecycle = new Lifecycle({
+      registry: home,
+      memberSet: this.#memberSet,
+      startCluster: () => this.#startMembers(),
+      startMember: (handle) => this.#startMember(handle),
+      onDisksDeleted: () => this.onDisksDeleted(),
+    });
     this.#actions = new LiveActions({
       home,
       memberSet: this.#memberSet,
       clock: () => this.#clock,
       start: (handle) => this.#startMember(handle),
+      wipe: (handle) => this.#lifecycle.wipe(handle),
       record: (action) => this.#memory.noteAction(this.#clock.now(), action),
       report: (action) => this.#report(operatorEvent(action, (id) => this.#nameOf(id))),
       joined: (member) => this.#noteJoin(member),
@@ -134,7 +149,7 @@ export class ClusterHost implements Cluster {
   }
 
   async branchAt(ms: number, isExact = false): Promise<SimRun> {
-    this.#requireOpen();
+    this.#lifecycle.requireSettled();
     const { plan, roster } = this.#registry.cluster;
     // A worker learns late that the clock has slowed down or stopped, so it can be ahead of the page.
     const isPresent = !isExact && ms > this.now() - SAME_MOMENT_MS;
@@ -153,31 +168,29 @@ export class ClusterHost implements Cluster {
 
   /** Ends all workers. The disks stay. */
   close(): void {
-    if (this.#isClosed) return;
-    this.#isClosed = true;
+    if (this.#lifecycle.isClosed) return;
     document.removeEventListener("visibilitychange", this.#onVisibility);
     removeEventListener("pagehide", this.#onPageHide);
-    this.#memberSet.halt();
+    this.#lifecycle.close();
     this.#memory.close();
     this.#subscribers.clear();
-    this.#registry.close();
   }
 
   // --- Operations
 
   async act(command: ClusterCommand): Promise<void> {
-    this.#requireOpen();
+    this.#lifecycle.requireSettled();
     await this.#actions.act(command);
   }
 
   async request(at: string | null, request: ClientRequest, quiet = false): Promise<ClientResponse> {
-    this.#requireOpen();
+    this.#lifecycle.requireSettled();
     const handle = at === null ? this.#memberSet.anyone : this.#localMember(at);
     return await this.#actions.request(handle, request, quiet);
   }
 
   watch(...[at, create, onResponse, onEnd]: Parameters<Cluster["watch"]>): () => void {
-    this.#requireOpen();
+    this.#lifecycle.requireSettled();
     const handle = at === null ? this.#memberSet.anyone : this.#localMember(at);
     requireRunning(handle);
     return handle.watch(create, ({ response }) => onResponse(response), onEnd);
@@ -203,14 +216,11 @@ export class ClusterHost implements Cluster {
   }
 
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    this.#requireOpen();
     const followed = livePlan(plan);
     if (!isPlan(followed)) {
       throw new Failure(TAB_REASONS.noPlan(MEMBER_COUNT_MAX));
     }
-    this.#memberSet.halt();
-    await this.#registry.replace(newCluster(followed), disks);
-    this.#restart();
+    await this.#lifecycle.startOver(followed, disks);
   }
 
   get canTakeBack(): boolean {
@@ -218,11 +228,7 @@ export class ClusterHost implements Cluster {
   }
 
   async takeBack(): Promise<void> {
-    this.#requireOpen();
-    if (!this.canTakeBack) throw new Failure(TAB_REASONS.formerGone());
-    this.#memberSet.halt();
-    await this.#registry.takeBack();
-    this.#restart();
+    await this.#lifecycle.takeBack();
   }
 
   // --- Start
@@ -232,9 +238,7 @@ export class ClusterHost implements Cluster {
    * disk.
    */
   async #startStored(): Promise<void> {
-    const hasReturned = await this.#registry.loadOrStore();
-    this.#startMembers();
-    this.#registry.removeStaleDisks();
+    const hasReturned = await this.#lifecycle.open();
     if (!hasReturned) return;
     await this.#memberSet.started();
     const found = this.#memberSet.all.flatMap(({ view }) => view?.recovered ?? []);
@@ -245,13 +249,9 @@ export class ClusterHost implements Cluster {
     this.#changed();
   }
 
-  #restart(): void {
-    this.#returned = null;
-    this.#startMembers();
-  }
-
   #startMembers(): void {
     const { plan, roster } = this.#registry.cluster;
+    this.#returned = null;
     this.#actions.links = HEALTHY_LINKS;
     this.#memory.close();
     this.#memory = new LiveMemory();
@@ -312,8 +312,8 @@ export class ClusterHost implements Cluster {
 
   readonly #onAnimationFrame = (): void => {
     // A paused cluster needs no animation frames until something changes.
-    this.#isAnimated = !this.#isClosed && !this.#clock.record.paused;
-    if (this.#isClosed) return;
+    this.#isAnimated = !this.#lifecycle.isClosed && !this.#clock.record.paused;
+    if (this.#lifecycle.isClosed) return;
     if (this.#isAnimated) requestAnimationFrame(this.#onAnimationFrame);
     const { notice, late } = this.#clock.frame();
     if (late) this.#changeClock(notice, "resumeClock", "late");
@@ -351,7 +351,10 @@ export class ClusterHost implements Cluster {
   }
 
   /** Handles a member's batch of events or, without a batch, its start or stop. */
-  #onMemberUpdate({ info, view }: MemberHandle, batch: Batch | null): void {
+  #onMemberUpdate(handle: MemberHandle, batch: Batch | null): void {
+    const { info, view, why, member } = handle;
+    // Stored as a wipe, so that the member does not start empty after a reload either.
+    if (why?.kind === "diskDeleted" && !member.wiped) this.#lifecycle.wipe(handle).catch(() => {});
     if (batch === null) return this.#sendLinks();
     for (const { atMs, event } of batch.events) this.#eventLog.addEvent(atMs, info.id, event);
     this.#eventLog.addFlights(batch.flights);
@@ -409,14 +412,9 @@ export class ClusterHost implements Cluster {
 
   /** The member with this name. Throws when another tab runs it. */
   #localMember(name: string): MemberHandle {
-    this.#requireOpen();
     const handle = this.#memberSet.named(name);
     if (handle.state === "elsewhere") throw new NotSent(TAB_REASONS.memberElsewhere(name));
     return handle;
-  }
-
-  #requireOpen(): void {
-    if (this.#isClosed) throw new NotSent(TAB_REASONS.closed());
   }
 }
 

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 // Checks whether a cluster can run in this tab.
 
+import { reasonOf } from "#core/base/reason.ts";
 import type { HostingProblem } from "./cluster.ts";
 
 /**
@@ -15,7 +16,9 @@ export function findHostingProblem(): HostingProblem | null {
   return null;
 }
 
-/** Derives the problem from an error of IndexedDB. */
-export function hostingProblemOf(error: unknown): HostingProblem {
-  return error instanceof DOMException && error.name === "QuotaExceededError" ? "quota" : "noIndexedDb";
+/** Derives the problem from an error of the browser's storage; null for any other error. */
+export function hostingProblemOf(error: unknown): HostingProblem | null {
+  if (reasonOf(error).kind === "storageSilent") return "storageSilent";
+  if (!(error instanceof DOMException)) return null;
+  return error.name === "QuotaExceededError" ? "quota" : "noIndexedDb";
 }

@@ -8,6 +8,9 @@ const ENGLISH = {
   diskUnreadable: (why: string) => `Its disk cannot be read: ${why}.`,
   workerFailed: (why: string) => `Its worker failed: ${why}.`,
   notLoaded: () => "the worker could not be loaded",
+  workerSilent: (seconds: number) => `the worker did not respond within ${seconds} seconds`,
+  diskDeleted: () =>
+    "The browser deleted its disk, so it has forgotten its votes. Remove it and add a new member, or start over.",
   wasRemoved: () => "It was removed from its cluster.",
   runsElsewhere: (name: string) => `${name} is running in another tab. It starts here once that tab closes.`,
   refusesToStart: (why: string) => `It refuses to start: ${why}.`,
@@ -19,6 +22,7 @@ const ENGLISH = {
   noneRuns: () => "no member is running; restart one first",
   crashFirst: (name: string) => `${name} is running: crash it first`,
   runsAlready: (name: string) => `${name} is already running`,
+  startFirst: (name: string) => `${name} was added but has not started: start it first`,
   notPaused: (name: string) => `${name} is not paused`,
   noAnswer: (name: string) => `${name} is not responding`,
   answersLater: (name: string) => `${name} is paused: it will respond once it is resumed`,
@@ -46,6 +50,8 @@ const ENGLISH = {
   afterViolation: () => "the run ends here with an invariant violation; rewind to act before it",
   restoreNeedsLive: () => "a snapshot cannot be restored here, because this tab's cluster is simulated",
   formerGone: () => "the previous cluster and its disks no longer exist",
+  beingReplaced: () => "the cluster is being replaced; try again in a moment",
+  historyFailed: (why: string) => `the history cannot be read: ${why}`,
   closed: () => "this cluster was closed",
   memberElsewhere: (name: string) => `${name} is running in another tab`,
   // Storage.
@@ -56,6 +62,7 @@ const ENGLISH = {
   notRemembered: (why: string) => `the browser could not save it: ${why}`,
   storageFull: () => "the browser's storage is full",
   storageClosed: () => "its storage was closed by the browser",
+  storageSilent: () => "the browser's storage is not responding",
   storageEmptied: () => "it was emptied",
   storageDenied: () => "the browser does not allow this page to store anything",
   storageFailed: (error: string) => `the browser's storage failed (${error})`,
@@ -75,4 +82,12 @@ export type TabPhrases = typeof ENGLISH;
 /** The error event of a worker whose script could not be loaded has no message. */
 export function workerError({ message }: { readonly message?: string }): Reason {
   return message ? verbatim(message) : TAB_REASONS.notLoaded();
+}
+
+const CURED_BY_RELOAD: readonly string[] = ["notLoaded", "workerSilent", "storageSilent", "storageClosed"];
+
+/** Whether the cause lies with the browser or a download, so that reloading the page is worth a try. */
+export function reloadMayHelp({ kind, values }: Reason): boolean {
+  return CURED_BY_RELOAD.includes(kind) ||
+    values.some((value) => typeof value === "object" && reloadMayHelp(value));
 }

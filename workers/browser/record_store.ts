@@ -4,7 +4,8 @@
 import { type IDBPDatabase, openDB } from "idb";
 import { describeStorageError } from "./disk/indexeddb_disk.ts";
 import { askToKeep } from "./keep_storage.ts";
-import type { Reason } from "#core/base/reason.ts";
+import { openedInTime, withStorageDeadline } from "./deadline.ts";
+import { Failure, type Reason } from "#core/base/reason.ts";
 
 /** The store for lesson progress. */
 export const PROGRESS = { database: "flotilla-learn", table: "progress" } as const;
@@ -26,14 +27,16 @@ export class RecordStore {
 
   static async open({ database: name, table }: RecordPlace): Promise<OpenedRecords> {
     try {
-      const database = await openDB(name, 1, {
+      const database = await openedInTime(openDB(name, 1, {
         upgrade: (fresh) => {
           fresh.createObjectStore(table);
         },
         blocking: (_current, _blocked, event) => (event.target as IDBDatabase).close(),
-      });
-      const keys = await database.getAllKeys(table, null, RECORD_COUNT_MAX);
-      const values = await database.getAll(table, null, RECORD_COUNT_MAX);
+      }));
+      const { store } = database.transaction(table);
+      const [keys, values] = await withStorageDeadline(
+        Promise.all([store.getAllKeys(null, RECORD_COUNT_MAX), store.getAll(null, RECORD_COUNT_MAX)]),
+      );
       const records = new Map<string, unknown>(keys.map((key, at) => [String(key), values[at]]));
       return { kind: "open", store: new RecordStore(database, table), records };
     } catch (error) {
@@ -46,9 +49,13 @@ export class RecordStore {
     this.#table = table;
   }
 
-  /** Rejects with a DOMException when the browser cannot store it. */
+  /** Rejects with the reason when the browser cannot store it. */
   async save(key: string, record: unknown): Promise<void> {
-    await this.#database.put(this.#table, record, key);
+    try {
+      await withStorageDeadline(this.#database.put(this.#table, record, key));
+    } catch (error) {
+      throw new Failure(describeStorageError(error));
+    }
     void askToKeep();
   }
 }

@@ -2,7 +2,11 @@
 
 import { type Remote, wrap } from "comlink";
 import { Failure, verbatim } from "#core/base/reason.ts";
+import { startDeadline } from "../browser/deadline.ts";
 import { TAB_REASONS } from "../browser/reasons.ts";
+
+/** Enough to download the largest worker over a slow connection. */
+const LOAD_SECONDS_MAX = 60;
 
 export interface JobOptions<Progress> {
   /** Receives the worker's reports while the job runs, in order and before its result. */
@@ -46,6 +50,7 @@ interface PendingJob<Progress> {
 export class JobWorker<Api, Progress = never> {
   readonly #start: () => Worker;
   readonly #pending = new Set<PendingJob<Progress>>();
+  #endLoadDeadline = (): void => {};
   #running: { readonly worker: Worker; readonly api: Remote<Api> } | null = null;
 
   /**
@@ -102,6 +107,8 @@ export class JobWorker<Api, Progress = never> {
     } catch {
       throw new JobError("notLoaded");
     }
+    this.#endLoadDeadline = startDeadline(LOAD_SECONDS_MAX, () => this.#end(new JobError("notLoaded")));
+    worker.addEventListener("message", this.#endLoadDeadline, { once: true });
     // Progress shares the port of the results, so that it arrives before them. Comlink ignores messages
     // without an id.
     worker.addEventListener("message", ({ data }) => {
@@ -119,6 +126,7 @@ export class JobWorker<Api, Progress = never> {
   }
 
   #end(error: JobError): void {
+    this.#endLoadDeadline();
     this.#running?.worker.terminate();
     this.#running = null;
     for (const job of this.#pending) job.fail(error);

@@ -1,11 +1,16 @@
 // The worker's side of job_worker.ts: `serveJobs({ … })` offers its functions to the page or the tool.
 
+import { expose } from "comlink";
 import { runToEnd } from "#core/base/steps.ts";
-
-export { expose as serveJobs } from "comlink";
 
 /** Often enough for a smooth progress bar, and rarely enough to cost nothing. */
 const REPORT_EVERY_MS = 80;
+
+export function serveJobs(jobs: object): void {
+  expose(jobs);
+  // Ends the caller's deadline for loading this worker.
+  (globalThis as unknown as Pick<Worker, "postMessage">).postMessage({ loaded: true });
+}
 
 export function report<Progress>(progress: Progress): void {
   (globalThis as unknown as Pick<Worker, "postMessage">).postMessage({ progress });

@@ -34,6 +34,8 @@ interface Committed {
   readonly term: Term;
   readonly label: string;
   readonly by: MemberId;
+  /** The entry was committed in this term at the latest, which can be later than its own. (Figure 8) */
+  readonly seenInTerm: Term;
 }
 
 type Seen = Pick<MemberView, "term" | "votedFor" | "commit" | "applied" | "role" | "lastIndex">;
@@ -129,7 +131,7 @@ export class ViewInvariants {
     this.#recordLeader(view.id, view.term);
     const committed = this.#committed.get(this.#lastCommitted);
     // Committed by a leader of an earlier term, so this leader must have had it when it was elected.
-    if (committed === undefined || committed.term >= view.term) return;
+    if (committed === undefined || committed.seenInTerm >= view.term) return;
     if (this.#lastCommitted < view.firstIndex) return;
     const own = view.log.find(({ index }) => index === this.#lastCommitted);
     const isOutOfSight = own === undefined && this.#lastCommitted <= view.lastIndex;
@@ -147,7 +149,7 @@ export class ViewInvariants {
       if (index <= from || index > view.commit) continue;
       const first = this.#committed.get(index);
       if (first === undefined) {
-        this.#committed.set(index, { term, label, by: view.id });
+        this.#committed.set(index, { term, label, by: view.id, seenInTerm: view.term });
         this.#lastCommitted = Math.max(this.#lastCommitted, index);
       } else if (first.term !== term) {
         this.#reportViolation(

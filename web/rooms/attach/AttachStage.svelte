@@ -1,6 +1,7 @@
 <script lang="ts">
 // An attached cluster on a stage of its own: the ring, the log as far as the members report it, and the time
 // since the page attached. The pane is beside them.
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import { untrack } from "svelte";
 import CodeText from "../../kit/CodeText.svelte";
 import { isSingleKey } from "../../state/actions/keyboard.ts";
@@ -44,7 +45,7 @@ const text = $derived(words.text.log);
 
 <!-- The button that heals the network names this key. -->
 <svelte:window onkeydown={(event) => {
-  if (event.key.toLowerCase() === "h" && frame.cuts.length > 0 && isSingleKey(event, page)) page.act(session.operator.act({ kind: "heal" }));
+  if (shortcutKey(event) === "h" && frame.cuts.length > 0 && isSingleKey(event, page)) page.act(session.operator.act({ kind: "heal" }));
 }} />
 
 <main class="region">

@@ -1,5 +1,6 @@
 <script lang="ts">
 // One question: what is asked, what the member knows, what it cannot know, and two answers that look alike.
+import { isChord, shortcutKey } from "../../kit/shortcuts.ts";
 import type { AskedDecision, Question } from "#core/teaching/game/question.ts";
 import { getPage } from "../../state/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
@@ -33,8 +34,8 @@ const rows = $derived(questionLogRows(question));
 const counted = $derived(countedIn(question));
 
 function press(event: KeyboardEvent): void {
-  const key = event.key.toLowerCase();
-  if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || page.paletteOpen) return;
+  const key = shortcutKey(event);
+  if (isChord(event) || event.repeat || page.paletteOpen) return;
   if (key === "y" || key === "n") onanswer(key === "y");
 }
 </script>

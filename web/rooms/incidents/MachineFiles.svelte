@@ -1,6 +1,7 @@
 <script lang="ts">
 // The flags with which a machine starts etcd, as its unit file has them. Any file that a command opens is
 // edited here, too.
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import { untrack } from "svelte";
 import type { MachineState } from "#workers/jobs/incidents/drill_protocol.ts";
 import type { IncidentsStrings } from "./en.ts";
@@ -50,7 +51,7 @@ function cancel(): void {
 }
 
 function press(event: KeyboardEvent): void {
-  const isSave = (event.ctrlKey || event.metaKey) && (event.key === "s" || event.key === "Enter");
+  const isSave = (event.ctrlKey || event.metaKey) && (shortcutKey(event) === "s" || event.key === "Enter");
   if (!isSave && event.key !== "Escape") return;
   event.preventDefault();
   if (isSave) save();

@@ -1,5 +1,6 @@
 <script lang="ts">
 // A lesson's text panel, shown beside its picture or beside the full playground.
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import { course } from "virtual:lessons";
 import { lessonPosition } from "../../addresses/lessons.ts";
 import { hashOf } from "../../router.ts";
@@ -49,7 +50,7 @@ function onkeydown(event: KeyboardEvent): void {
     event.preventDefault();
     document.querySelector<HTMLElement>("[data-prediction] :enabled, .btn.primary.big")?.focus();
   } else if (
-    event.key.toLowerCase() === "n" && isSingleKey(event, page) && !session.time.isPast &&
+    shortcutKey(event) === "n" && isSingleKey(event, page) && !session.time.isPast &&
     lessonSession.canShow
   ) {
     page.act(lessonSession.showMe());

@@ -1,5 +1,6 @@
 <script lang="ts">
 // An editable grid of logs. The keyboard and the term buttons write into the selected cell.
+import { isChord, shortcutKey } from "../../kit/shortcuts.ts";
 import { ENTRIES_MAX } from "#core/teaching/possible/picture.ts";
 import type { Cell } from "#core/teaching/possible/contradictions.ts";
 import type { Reason } from "#core/teaching/possible/verdict.ts";
@@ -47,15 +48,15 @@ const MOVES: Readonly<Record<string, readonly [number, number]>> = {
 
 function press(event: KeyboardEvent): void {
   const move = MOVES[event.key];
-  if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "z") drawing.undo();
-  else if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if ((event.ctrlKey || event.metaKey) && shortcutKey(event) === "z") drawing.undo();
+  else if (isChord(event)) return;
   else if (move !== undefined) drawing.choose(drawing.row + move[0], drawing.column + move[1]);
-  else if (/^[1-9]$/.test(event.key)) drawing.write(Number(event.key));
+  else if (/^[1-9]$/.test(shortcutKey(event))) drawing.write(Number(shortcutKey(event)));
   else if (event.key === "Backspace" || event.key === "Delete") drawing.erase();
-  else if (event.key.toLowerCase() === "l") drawing.toggle("leads");
-  else if (event.key.toLowerCase() === "x") drawing.toggle("stopped");
-  else if (/^[?？]$/.test(event.key)) drawing.toggleHidden();
-  else if (event.key === "_") drawing.leaveHole();
+  else if (shortcutKey(event) === "l") drawing.toggle("leads");
+  else if (shortcutKey(event) === "x") drawing.toggle("stopped");
+  else if (shortcutKey(event) === "?") drawing.toggleHidden();
+  else if (shortcutKey(event) === "_") drawing.leaveHole();
   else return;
   event.preventDefault();
   event.stopPropagation();

@@ -14,7 +14,8 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
       if (!isKnown) scope.replace(hashOf("gallery", undefined, [name]));
     };
   }
-  const [{ loadRun, readRunQuery }, words] = await Promise.all([
+  const [{ loadRun }, { readRunQuery }, words] = await Promise.all([
+    import("../../state/time/open_run.ts"),
     import("../../state/time/run_modules.ts"),
     query.has("m") || query.has("exam") ? download(() => import("../moments/RunWords.svelte")) : null,
   ]);

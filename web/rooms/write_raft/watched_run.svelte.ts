@@ -59,7 +59,10 @@ export class WatchedRun {
     stage: StageHandle,
     { run: text, atMs: endMs, fromStart, call }: ShownRun,
   ): Promise<WatchedRun> {
-    const { openRun, paused, readRunText, SimRun } = await import("../../state/time/run_modules.ts");
+    const [{ paused }, { openRun, readRunText, SimRun }] = await Promise.all([
+      import("../../state/time/open_run.ts"),
+      import("../../state/time/run_modules.ts"),
+    ]);
     await stage.wait(ensureSandbox());
     const reading = readRunText(text);
     if (reading.kind !== "run") {

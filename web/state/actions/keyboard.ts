@@ -2,6 +2,7 @@
 // They do nothing during text input, and letters work only if the visitor has left them on in the settings
 // (WCAG 2.1.4).
 
+import { isChord, shortcutKey } from "../../kit/shortcuts.ts";
 import { leaderOf, memberByName } from "#core/cluster/reading.ts";
 import type { DrawerName } from "../drawers.svelte.ts";
 import type { Page } from "../page.svelte.ts";
@@ -25,26 +26,28 @@ const REPEATING_KEYS: ReadonlySet<string> = new Set([
 
 /** Performs the stage action of a key. Returns whether the key has one. */
 export function pressKey(event: KeyboardEvent, session: Session): boolean {
-  if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return false;
+  if (isChord(event) || isTyping(event)) return false;
+  const key = shortcutKey(event);
   // Ignore auto-repeat, or a long press would crash a member and restart it. Space counts as handled so that
   // it does not scroll.
-  if (event.repeat && !REPEATING_KEYS.has(event.key)) return event.key === " ";
+  if (event.repeat && !REPEATING_KEYS.has(key)) return event.key === " ";
   if (event.key === "Escape") return close(session) || pressTimeKey(event, session) || deselect(session);
-  if (event.key.length === 1 && !session.page.settings.singleKeys) return false;
+  if (key.length === 1 && !session.page.settings.singleKeys) return false;
   // The keys are meant for the form, even while it is still loading.
   if (session.menu?.kind === "placement") return false;
   if (pressTimeKey(event, session)) return true;
   // With Shift, a digit key produces another character, and which one depends on the keyboard layout.
   const digit = /^(?:Digit|Numpad)([1-9])$/.exec(event.code)?.[1];
-  if (digit !== undefined) return choose(session, Number(digit) - 1, event.shiftKey);
-  const handler = KEY_HANDLERS[event.key.toLowerCase()];
+  const typesSign = event.altKey || event.getModifierState("AltGraph");
+  if (digit !== undefined && !typesSign) return choose(session, Number(digit) - 1, event.shiftKey);
+  const handler = KEY_HANDLERS[key];
   return handler !== undefined && handler(session, event) !== false;
 }
 
 /** Whether this key press opens the command palette, which works in every room. */
 export function isPaletteKey(event: KeyboardEvent, page: Page): boolean {
-  const isChord = (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === "k";
-  return isChord || (event.key === "/" && isSingleKey(event, page));
+  const isControlK = (event.ctrlKey || event.metaKey) && !event.altKey && shortcutKey(event) === "k";
+  return isControlK || (shortcutKey(event) === "/" && isSingleKey(event, page));
 }
 
 /**
@@ -52,8 +55,7 @@ export function isPaletteKey(event: KeyboardEvent, page: Page): boolean {
  * switched on.
  */
 export function isSingleKey(event: KeyboardEvent, page: Page): boolean {
-  return event.key.length === 1 && page.settings.singleKeys && !event.ctrlKey && !event.metaKey &&
-    !event.altKey && !isTyping(event);
+  return shortcutKey(event).length === 1 && page.settings.singleKeys && !isChord(event) && !isTyping(event);
 }
 
 /** True when the key press belongs to a field, or to a control that handles the key itself. */

@@ -135,7 +135,9 @@ function diskAndClockRows(context: MenuContext): ActionRow[] {
 }
 
 function networkRows(context: MenuContext): ActionRow[] {
-  const { frame, member, text, others, away } = context;
+  const { frame, member, text, away } = context;
+  // In the simulator, a member has no links before its first start.
+  const others = context.others.filter(({ why }) => frame.run === undefined || why?.kind !== "notStarted");
   const { id } = member;
   if (others.length === 0) {
     return [row(context, "isolate", "wall", { key: "I", disabledReason: text.off.alone })];

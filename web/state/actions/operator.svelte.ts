@@ -59,8 +59,8 @@ export class Operator {
   #latestActions: Undoable["before"] = [];
   #latestActionTime: Pick<Undoable, "lane" | "atMs"> | null = null;
   /**
-   * Settles when the undo in progress does. A second undo waits for it, so pressing twice undoes two actions
-   * in order.
+   * Settles when the undo or the start over in progress does. An undo waits for it, so pressing twice undoes
+   * two actions in order.
    */
   #undoing: Promise<void> = Promise.resolve();
 
@@ -78,7 +78,11 @@ export class Operator {
 
   /** Carries out all commands as one action, which is undone as one. */
   act(...commands: readonly ClusterCommand[]): Promise<void> {
-    const { lane, lookingAtMs, signal } = this.#cluster;
+    const { lane, lookingAtMs, branching, signal } = this.#cluster;
+    // The action belongs to the branch that it begins, and is undone there.
+    if (lookingAtMs !== null || branching !== null) {
+      return this.#try(() => this.#cluster.present()).then(() => this.act(...commands));
+    }
     const run = async () => {
       try {
         for (const command of commands) await abortable(this.#cluster.act(command), signal);
@@ -93,9 +97,7 @@ export class Operator {
       isHarmless(command) || (command.kind === "heal" && this.#session.newest.cuts.length === 0)
     );
     if (!needsNoUndo) this.markUndoPoint();
-    if (lookingAtMs === null) {
-      this.#latestActions = [...this.#actionsNow(), commands].slice(-MOMENT_COUNT_MAX);
-    }
+    this.#latestActions = [...this.#actionsNow(), commands].slice(-MOMENT_COUNT_MAX);
     return this.#try(run);
   }
 
@@ -195,10 +197,13 @@ export class Operator {
    * @param disks initial contents of the new members' disks, from a restored snapshot. Left out: empty disks.
    */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    await this.#session.anew(() => this.#try(() => this.#cluster.startOver(plan, disks)));
-    // An undo that was still running in the previous cluster never settles.
-    this.#undoing = Promise.resolve();
-    if (this.#cluster.canTakeBack) this.#pushUndo("startOver", 0);
+    const started = this.#session.anew(() => this.#try(() => this.#cluster.startOver(plan, disks))).then(
+      () => {
+        if (this.#cluster.canTakeBack) this.#pushUndo("startOver", 0);
+      },
+    );
+    this.#undoing = started.catch(() => {});
+    await started;
   }
 
   /**
@@ -236,18 +241,16 @@ export class Operator {
     });
   }
 
-  /**
-   * Called before an action that can be undone. Actions in the past are not noted: they begin a branch, and
-   * the run stays as it was.
-   */
+  /** Called in the present, before an action that can be undone. */
   markUndoPoint(): void {
-    const { lookingAtMs } = this.#cluster;
-    if (lookingAtMs === null) this.#pushUndo("deed", this.#nowMs);
+    this.#pushUndo("deed", this.#nowMs);
   }
 
   #pushUndo(kind: Undoable["kind"], atMs: number): void {
     const { lane, lanes } = this.#cluster;
-    const known = this.#undoStack.filter((entry) => lanes.includes(entry.lane));
+    const known = this.#undoStack.filter((entry) =>
+      lanes.includes(entry.lane) || this.#cluster.isBehind(entry)
+    );
     this.#undoStack = [...known, { kind, lane, atMs, before: this.#actionsNow() }].slice(-UNDO_COUNT_MAX);
   }
 

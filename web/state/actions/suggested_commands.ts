@@ -1,19 +1,9 @@
 // Commands that are worth running at the moment, each with its reason. The terminal's suggestions change with
 // the cluster.
 
+import type { SuggestionReason } from "../../text/panels_en.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { connectivity, isUp, memberByName, workingLeader } from "#core/cluster/reading.ts";
-
-export type SuggestionReason =
-  | "whoLeads"
-  | "failsHere"
-  | "reads"
-  | "ownCopy"
-  | "history"
-  | "health"
-  | "handOver"
-  | "add"
-  | "back";
 
 export interface CommandSuggestion {
   readonly command: string;

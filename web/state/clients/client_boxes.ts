@@ -8,7 +8,7 @@ import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/i
 import { brief } from "#core/base/brief.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Strings } from "../../text/en.ts";
-import type { ClientRequestRecord } from "./client_requests.svelte.ts";
+import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 
 export interface ClientBoxData {
   readonly who: "you" | "shell" | "load";

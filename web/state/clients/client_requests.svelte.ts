@@ -1,10 +1,11 @@
 // The requests of every client of this page: the key form, the terminal, the load. Requests and responses are
 // recorded as a history, and the checker decides from it whether all responses are consistent.
 
+import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { ClientHistory, type ClientOperation } from "#core/cluster/check/history.ts";
+import { ClientHistory } from "#core/cluster/check/history.ts";
 import { learnerRefusal } from "#core/cluster/etcd_refusals.ts";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { isUp, leaderOf } from "#core/cluster/reading.ts";
@@ -12,12 +13,6 @@ import { FROM_KEY_END, rangeRequest, type RangeResponse } from "#core/member/kv/
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { type ClientCall, type Cluster, NotSent } from "#workers/browser/cluster.ts";
 import { heldBytes } from "./held_bytes.ts";
-
-/** An operation and the client that sent it. */
-export interface ClientRequestRecord extends ClientOperation {
-  /** "you", "shell", "w1", "r2". */
-  readonly client: string;
-}
 
 /** Limit of recorded operations; beyond it the oldest quarter is dropped. */
 const OPERATIONS_MAX = 4_000;

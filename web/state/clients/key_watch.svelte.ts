@@ -2,23 +2,12 @@
 // from the oldest revision that is not compacted, so it shows exactly what a client watching there would
 // receive.
 
+import type { KeyVersion } from "../../geometry/key_lanes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { FROM_KEY_END } from "#core/member/kv/requests.ts";
 import type { ClientResponse } from "#core/member/io.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Session } from "../session.svelte.ts";
-
-/** One version of a key, or its deletion. */
-export interface KeyVersion {
-  /** As keys are displayed. */
-  readonly key: string;
-  readonly revision: number;
-  /** Null: the key was deleted at this revision. */
-  readonly value: string | null;
-  readonly createRevision: number;
-  readonly version: number;
-  readonly lease: string;
-}
 
 const VERSIONS_MAX = 400;
 

@@ -5,7 +5,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import { kvModel, type KvOperation, kvOperations } from "#core/cluster/check/kv_model.ts";
 import { checkLinearizable } from "#core/cluster/check/linearizability.ts";
 import type { KeyValue, RangeResponse } from "#core/member/kv/requests.ts";
-import type { ClientRequestRecord } from "./client_requests.svelte.ts";
+import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 
 export type KeyVerdict =
   /** `order`: request ids in one order in which every response is correct. */

@@ -3,6 +3,5 @@
 
 export { SimRun } from "#core/cluster/timeline/run.ts";
 export { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-export { loadRun, paused } from "./open_run.ts";
 export { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 export { readRunQuery, shortestQuery } from "#workers/share/run_link.ts";

@@ -1,12 +1,13 @@
 // The keys for time: one event back or forward, with Shift to the next event that has a mark; to the present;
 // a new branch.
 
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import type { Session } from "../session.svelte.ts";
 
 /** Performs the time action of a key. Returns whether the key has one. */
 export function pressTimeKey(event: KeyboardEvent, session: Session): boolean {
   const { time } = session;
-  switch (event.key) {
+  switch (shortcutKey(event)) {
     case ",":
     case "<":
     case "ArrowLeft":
@@ -20,12 +21,10 @@ export function pressTimeKey(event: KeyboardEvent, session: Session): boolean {
       time.step(1, event.shiftKey);
       return true;
     case "n":
-    case "N":
       if (!time.isPast) return false;
       time.now();
       return true;
     case "f":
-    case "F":
       time.branch();
       return true;
     case "Escape":

@@ -45,13 +45,15 @@ export interface Lane {
   /** The lane it branched from, and when; null for a lane that is not a branch. */
   readonly parent: Lane | null;
   readonly branchedAtMs: number;
+  /** Where its own record begins: near `branchedAtMs`, on one of the simulator's whole milliseconds. */
+  readonly startMs: number;
 }
 
 /** Tolerance in virtual milliseconds for finding a message on a branch, which rounds the time of arrival. */
 const LANDS_WITHIN_MS = 1.5;
 /**
- * Beyond this many lanes, the oldest branch is closed. The first lane, visible lanes and parents are never
- * closed, so a long chain of branches can exceed the limit.
+ * Beyond this many lanes, the oldest is closed, preferably one without branches. The first lane stays.
+ * A closed lane remains the `parent` of its branches, because it holds their past.
  */
 const LANE_COUNT_MAX = 6;
 
@@ -77,6 +79,8 @@ export class TimeMachine implements Cluster {
   /** Seeks can finish out of order: only the result of the newest is shown. */
   #seekNumber = 0;
   #ranBefore = false;
+  /** Aborted when the own cluster is replaced, which cancels pending branches. */
+  #generation = new AbortController();
   #pendingBranch: { readonly done: Promise<void>; readonly signal: AbortSignal } | null = null;
 
   constructor(cluster: Cluster) {
@@ -200,19 +204,20 @@ export class TimeMachine implements Cluster {
     const { members } = this.frame;
     // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
     const [run, { SimCluster }] = await abortable(
-      Promise.all([
-        parent.cluster.branchAt(atMs, isExact),
-        import("./run_modules.ts"),
-      ]),
+      abortable(
+        Promise.all([parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
+        this.#generation.signal,
+      ),
       this.signal,
     );
     parent.cluster.pauseClock();
-    const before = parent.cluster.archive.filter((event) => event.atMs <= atMs);
+    const startMs = run.nowMs;
+    const before = eventsBefore(run, parent, atMs);
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
       new SimCluster((listener) => run.branch(listener), before, members);
     cluster.speed(scale);
     if (isExact) cluster.pauseClock();
-    this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs }));
+    this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs, startMs }));
   }
 
   /** Opens a scripted continuation of the current moment as a branch, ready to play. */
@@ -221,10 +226,10 @@ export class TimeMachine implements Cluster {
     const { members, clock: { scale } } = this.frame;
     const { SimCluster } = await abortable(import("./run_modules.ts"), this.signal);
     this.lane.cluster.pauseClock();
-    const before = parent.cluster.archive.filter((event) => event.atMs <= run.nowMs);
+    const before = eventsBefore(run, parent, run.nowMs);
     const cluster = new SimCluster((listener) => run.copy(listener), before, members);
     cluster.speed(scale);
-    this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs }));
+    this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs, startMs: run.nowMs }));
   }
 
   /** Puts another run on the stage and pauses the previous one. */
@@ -246,7 +251,8 @@ export class TimeMachine implements Cluster {
 
   /** Closes a run that is no longer needed, unless it is on the stage or has branches. */
   drop(gone: Lane): void {
-    const isNeeded = gone === this.lane || gone.id === 0 || this.lanes.some(({ parent }) => parent === gone);
+    const isNeeded = gone === this.lane || gone.id === 0 ||
+      this.lanes.some((lane) => openParentOf(lane, this.lanes) === gone);
     if (isNeeded || !this.lanes.includes(gone)) return;
     if (this.beside === gone) this.beside = null;
     this.lanes = this.lanes.filter((lane) => lane !== gone);
@@ -265,6 +271,7 @@ export class TimeMachine implements Cluster {
     this.lanes = [...this.lanes, ...this.#parked];
     this.#parked = [];
     this.show(lane);
+    this.#evict(lane);
   }
 
   /** Puts a cluster on the stage, on a new lane. Pages call `StageHandle.open` instead. */
@@ -293,20 +300,27 @@ export class TimeMachine implements Cluster {
     return false;
   }
 
-  #add(cluster: Cluster, of: Partial<Pick<Lane, "stageOwner" | "parent" | "branchedAtMs">> = {}): Lane {
+  #add(cluster: Cluster, of: Partial<Omit<Lane, "id" | "letter" | "cluster">> = {}): Lane {
     const id = Math.max(-1, ...[...this.lanes, ...this.#parked].map(({ id }) => id)) + 1;
     const letter = String.fromCharCode(65 + id % 26);
-    const lane = { id, letter, cluster, stageOwner: null, parent: null, branchedAtMs: 0, ...of };
-    const lanes = [...this.lanes, lane];
-    if (lanes.length > LANE_COUNT_MAX) {
-      const inSight = [lane, this.lane, this.beside];
-      const gone = lanes.find((one) =>
-        one.id !== 0 && !inSight.includes(one) && !lanes.some((other) => other.parent === one)
-      );
-      gone?.cluster.close();
-      this.lanes = lanes.filter((one) => one !== gone);
-    } else this.lanes = lanes;
+    const lane = { id, letter, cluster, stageOwner: null, parent: null, branchedAtMs: 0, startMs: 0, ...of };
+    this.lanes = [...this.lanes, lane];
+    this.#evict(lane);
     return lane;
+  }
+
+  /** @param next is about to take the stage. */
+  #evict(next: Lane): void {
+    const hasBranches = (lane: Lane) => this.lanes.some((other) => openParentOf(other, this.lanes) === lane);
+    while (this.lanes.length > LANE_COUNT_MAX) {
+      const hidden = this.lanes.filter((lane) =>
+        lane.id !== 0 && ![next, this.lane, this.beside].includes(lane)
+      );
+      const gone = hidden.find((lane) => !hasBranches(lane)) ?? hidden.find(({ parent }) => parent !== null);
+      if (gone === undefined) return;
+      this.lanes = this.lanes.filter((lane) => lane !== gone);
+      gone.cluster.close();
+    }
   }
 
   #enter(lane: Lane): void {
@@ -447,14 +461,32 @@ export class TimeMachine implements Cluster {
   async #renew(begin: (first: Cluster) => Promise<void>): Promise<void> {
     this.lookNow();
     const first = this.lanes[0]!;
-    for (const lane of this.lanes) if (lane !== first) lane.cluster.close();
-    this.lanes = [first];
-    this.beside = null;
-    if (this.lane !== first) this.#enter(first);
+    this.#closeLanes(this.lanes.slice(1));
     await begin(first.cluster);
     first.cluster.resumeClock();
     this.onRenew(first.cluster);
   }
+
+  /** Called when the own cluster has started over by itself. Its branches go, and other pages' runs stay. */
+  ownWasReplaced(): void {
+    const first = this.lanes[0]!;
+    this.#closeLanes(this.lanes.filter((lane) => lane !== first && rootOf(lane) === first));
+    this.onRenew(first.cluster);
+  }
+
+  #closeLanes(gone: readonly Lane[]): void {
+    this.#generation.abort();
+    this.#generation = new AbortController();
+    for (const { cluster } of gone) cluster.close();
+    this.lanes = this.lanes.filter((lane) => !gone.includes(lane));
+    this.beside = null;
+    if (gone.includes(this.lane)) this.#enter(this.lanes[0]!);
+  }
+}
+
+/** The events that a branch inherits. One that arrived after the fork has a number that the branch will use. */
+function eventsBefore(run: SimRun, parent: Lane, untilMs: number): readonly ClusterEvent[] {
+  return parent.cluster.archive.filter(({ atMs, number }) => atMs <= untilMs && number <= run.eventNumber);
 }
 
 /** The run that a lane originally branched from. */
@@ -462,9 +494,14 @@ export function rootOf(lane: Lane): Lane {
   return lane.parent === null ? lane : rootOf(lane.parent);
 }
 
+/** The nearest run that a lane descends from, among those that are still open. */
+export function openParentOf({ parent }: Lane, open: readonly Lane[]): Lane | null {
+  return parent === null || open.includes(parent) ? parent : openParentOf(parent, open);
+}
+
 /** The lane that has recorded a moment: a branch has no record of the time before it began. */
 function laneAt(lane: Lane, ms: number): Lane {
-  return lane.parent !== null && ms < lane.branchedAtMs ? laneAt(lane.parent, ms) : lane;
+  return lane.parent !== null && ms < lane.startMs ? laneAt(lane.parent, ms) : lane;
 }
 
 export async function frameOf(lane: Lane, ms: number): Promise<ClusterFrame> {

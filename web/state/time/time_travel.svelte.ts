@@ -1,11 +1,8 @@
 // The functions of the time bar: seek, step, stop at events, branch, share. `TimeMachine` holds the runs
 // themselves.
 
-import {
-  SHOWN_INVARIANTS,
-  type ShownInvariant,
-  ViewInvariants,
-} from "#core/cluster/check/view_invariants.ts";
+import type { ShownInvariant } from "#core/cluster/check/view_invariants.ts";
+import { FrameInvariants } from "#core/cluster/check/frame_invariants.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
@@ -63,8 +60,6 @@ export interface InvariantStatus {
   } | null;
 }
 
-export const INVARIANT_COUNT = SHOWN_INVARIANTS.length;
-
 /** The parts of the session that time travel needs. */
 export interface TimeSession {
   readonly page: Page;
@@ -85,7 +80,7 @@ export class TimeTravel {
   readonly machine: TimeMachine;
   readonly #session: TimeSession;
   readonly #lines = new WeakMap<Lane, TimeLine>();
-  readonly #checkers = new WeakMap<Lane, ViewInvariants>();
+  readonly #checkers = new WeakMap<Lane, FrameInvariants>();
   /** The event under the playhead; null in the present. */
   event: ClusterEvent | null = $state.raw(null);
   /** A run from a link or a file that holds code. It plays only after the visitor has allowed it. */
@@ -131,7 +126,7 @@ export class TimeTravel {
   /** Takes every frame of the present, with the events in it that are worth a caption. */
   handleFrame(frame: ClusterFrame, captions: readonly Description[]): void {
     const fresh = frame.events.filter(({ number }) => number > this.#lastEventNumber);
-    this.#checkInvariants(frame, fresh);
+    this.#checkInvariants(frame);
     if (this.#hitsBreakpoint(fresh, captions)) {
       const { stopAt } = this;
       const { page } = this.#session;
@@ -313,17 +308,11 @@ export class TimeTravel {
     }
   }
 
-  #checkInvariants(frame: ClusterFrame, fresh: readonly ClusterEvent[]): void {
+  #checkInvariants(frame: ClusterFrame): void {
     const { lane } = this;
     let checker = this.#checkers.get(lane);
-    if (checker === undefined) this.#checkers.set(lane, checker = new ViewInvariants());
-    for (const { member, event } of fresh) {
-      if (member !== null && event.kind !== "operator") checker.takeEvent(member, event);
-    }
-    for (const { id: member, state, view } of frame.members) {
-      if (state === "running" && view !== null) checker.takeView(view);
-      else if (state === "stopped") checker.forget(member);
-    }
+    if (checker === undefined) this.#checkers.set(lane, checker = new FrameInvariants());
+    checker.takeFrame(frame);
     // With a rule removed from the core, these checks do not apply: the invariant that the rule protects and
     // the simulator's own checkers find the violation. A forced restart ends all checks.
     const isCorrectRaft = frame.plan.broken === undefined && frame.plan.learner === undefined;

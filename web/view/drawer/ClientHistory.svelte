@@ -7,7 +7,7 @@ import { nameOf } from "#core/cluster/reading.ts";
 import { valueOf as wholeValueOf } from "#core/teaching/boards/own_history.ts";
 import { historyPicture, labelsOver } from "../../geometry/history_lanes.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import type { ClientRequestRecord } from "../../state/clients/client_requests.svelte.ts";
+import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 import { checkKey, keyOf, keysOf, type KeyVerdict } from "../../state/clients/linearizability.ts";
 import { panelStrings } from "../../text/panels.ts";
 import ClientPanel from "./ClientPanel.svelte";

@@ -1,7 +1,6 @@
 <script lang="ts">
-// Shows the status of the six continuously checked invariants, and the number of checks. Violations are
-// vermilion.
-import { INVARIANT_COUNT } from "../../state/time/time_travel.svelte.ts";
+// Shows the invariants that are checked in this run, and the number of checks. Violations are vermilion.
+import { checkedInvariants } from "#core/cluster/check/frame_invariants.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { closedByEscape } from "../../kit/escape.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -10,6 +9,9 @@ const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
 const proof = $derived(session.time.proof);
+const names = $derived([
+  ...new Set([...checkedInvariants(session.frame), ...proof.broken ? [proof.broken.invariant] : []]),
+]);
 let open = $state(false);
 </script>
 
@@ -18,28 +20,29 @@ let open = $state(false);
     type="button"
     class="hstack inline gap-6 sub"
     class:broken={proof.broken}
+    disabled={names.length === 0}
     aria-expanded={open}
     data-invariants={proof.broken ? "broken" : "held"}
     data-checks={proof.checkCount}
     onclick={() => (open = !open)}>
     {#if proof.broken}
-      <span class="mark failed status-mark" aria-hidden="true">!</span><b class="ink-text">{text.broken(INVARIANT_COUNT)}</b>
+      <span class="mark failed status-mark" aria-hidden="true">!</span><b class="ink-text">{text.broken(names.length)}</b>
       {text.atEvent(proof.broken.eventNumber)}
-    {:else if session.frame.forced}
-      {text.notChecked}
+    {:else if names.length === 0}
+      {session.frame.forced ? text.notChecked : text.noneChecked}
     {:else}
       <svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
         <path d="M2 6.5l2.8 2.8L10 3.4" />
-      </svg><b class="ink-text">{text.held(INVARIANT_COUNT)}</b>
+      </svg><b class="ink-text">{text.held(names.length)}</b>
       {text.heldOver(proof.checkCount)}
     {/if}
   </button>
-  {#if open}
+  {#if open && names.length > 0}
     <ul class="float plain-list vstack gap-6 nowrap" aria-label={text.proof} {@attach closedByEscape(() => void (open = false))}>
-      {#each Object.entries(text.invariants) as [name, sentence] (name)}
+      {#each names as name (name)}
         <li class:broken={proof.broken?.invariant === name}>
-          {proof.broken?.invariant === name ? "!" : session.frame.forced ? "–" : "✓"}
-          {sentence}
+          {proof.broken?.invariant === name ? "!" : "✓"}
+          {text.invariants[name]}
         </li>
       {/each}
     </ul>

@@ -1,5 +1,6 @@
 <script lang="ts" generics="Line extends { readonly id: number }">
 // A terminal's output and input line, shared by the playground and the incidents.
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import type { Snippet } from "svelte";
 import type { LineInput } from "../../state/line_input.svelte.ts";
 import Completion from "./Completion.svelte";
@@ -61,11 +62,11 @@ function press(event: KeyboardEvent): void {
   else if (event.key === "ArrowDown") menu ? terminal.moveChoice(1) : terminal.recallLine(1);
   else if (event.key === "Escape" && menu) terminal.completion = null;
   else if (event.key === "Escape" && onleave) onleave();
-  else if (event.key === "c" && event.ctrlKey && field?.selectionStart === field?.selectionEnd) {
+  else if (shortcutKey(event) === "c" && event.ctrlKey && field?.selectionStart === field?.selectionEnd) {
     terminal.interrupt();
-  } else if (event.key === "l" && event.ctrlKey) terminal.clear();
-  else if (event.key === "r" && event.ctrlKey) terminal.searchHistory();
-  else if (event.key === "u" && event.ctrlKey) {
+  } else if (shortcutKey(event) === "l" && event.ctrlKey) terminal.clear();
+  else if (shortcutKey(event) === "r" && event.ctrlKey) terminal.searchHistory();
+  else if (shortcutKey(event) === "u" && event.ctrlKey) {
     terminal.input = terminal.input.slice(field?.selectionStart ?? 0);
   } else {
     if (menu && event.key.length === 1) terminal.completion = null;

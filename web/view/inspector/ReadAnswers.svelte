@@ -2,7 +2,7 @@
 // The answers that three kinds of read would get for a key at this member now, shown without sending a
 // request. Each kind gives another guarantee.
 import { shellWord } from "#core/base/shell_word.ts";
-import type { KeyVersion } from "../../state/clients/key_watch.svelte.ts";
+import type { KeyVersion } from "../../geometry/key_lanes.ts";
 import { brief } from "#core/base/brief.ts";
 import { bytesOfKeyText } from "#core/base/printed_key.ts";
 import type { PanelStrings } from "../../text/panels_en.ts";

@@ -2,7 +2,7 @@
 // Keys by revisions, as one member has applied them. A line marks the member's own revision.
 import { keyLanes } from "../../geometry/key_lanes.ts";
 import { fitLabel } from "../../geometry/log_window.ts";
-import type { KeyVersion } from "../../state/clients/key_watch.svelte.ts";
+import type { KeyVersion } from "../../geometry/key_lanes.ts";
 import type { PanelStrings } from "../../text/panels_en.ts";
 
 interface Props {

@@ -5,6 +5,7 @@ import type { Snippet } from "svelte";
 import { areasOf, roomAtLeft, wordsWidth } from "../../geometry/ring_layout.ts";
 import { isEmbedded } from "../../state/embed.ts";
 import { getSession } from "../../state/session.svelte.ts";
+import Boundary from "../../kit/Boundary.svelte";
 import Drawer from "../drawer/Drawer.svelte";
 import DrawerTabs from "../drawer/DrawerTabs.svelte";
 import FirstRun from "./FirstRun.svelte";
@@ -42,13 +43,13 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   style:--matrix-rows="{70 + session.members.length * 24}px">
   {#if !isEmbedded}<TopBar />{/if}
   <div class="under">
-    <Banners />
+    <Boundary><Banners /></Boundary>
   </div>
-  {#if lesson}<div class="lesson-column region">{@render lesson()}</div>{/if}
+  {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
   <main class="main relative on-panel" class:first class:inspected={!first && session.inspectorOpen}>
     {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>{#snippet children(ComparedStages)}<ComparedStages />{/snippet}</Lazy>{:else}
       <div class="centre region" class:first={first || isEmbedded}>
-        <Stage {form} reserve={form === "tablet" ? 104 : 0}>
+        <Boundary><Stage {form} reserve={form === "tablet" ? 104 : 0}>
           {#snippet children(layout, box)}
             {#if first}
               <FirstRun {layout} width={box.width} height={box.height} />
@@ -57,7 +58,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
                 class="words click-through"
                 class:report={session.reportOpen}
                 style:--words-width="{wordsWidth(box.width)}px">
-                {#if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else}<StageWords />{/if}
+                {#if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else}<Boundary><StageWords /></Boundary>{/if}
               </div>
               <!-- The report of what was read from disk is shown in the key's place until the reader continues. -->
               {#if !isEmbedded && !session.reportOpen}<div class="key">
@@ -70,18 +71,18 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
             {/if}
             <Notice />
           {/snippet}
-        </Stage>
-        {#if !first && !isEmbedded}<LogMatrix />{/if}
+        </Stage></Boundary>
+        {#if !first && !isEmbedded}<Boundary><LogMatrix /></Boundary>{/if}
       </div>
     {/if}
-    {#if !first && session.inspectorOpen}<div class="dock region no-shrink"><Inspector /></div>{/if}
+    {#if !first && session.inspectorOpen}<div class="dock region no-shrink"><Boundary><Inspector /></Boundary></div>{/if}
     <!-- A lesson that leaves out a rule explains what breaks. -->
     {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy load={() => import("./ViolationFreeze.svelte")}>{#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}</Lazy>{/if}
   </main>
   {#if first}<FirstRunFoot />{:else}
-    <TimeBar />
+    <Boundary><TimeBar /></Boundary>
     {#if drawer}<Drawer />{/if}
-    {#if !isEmbedded}<DrawerTabs />{/if}
+    {#if !isEmbedded}<Boundary><DrawerTabs /></Boundary>{/if}
   {/if}
 </div>
 

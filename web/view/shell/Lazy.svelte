@@ -3,6 +3,7 @@
 import type { Snippet } from "svelte";
 import { download } from "../../kit/download.ts";
 import { closedByEscape } from "../../kit/escape.ts";
+import Boundary from "../../kit/Boundary.svelte";
 import IconButton from "../../kit/IconButton.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import LoadFailure from "./LoadFailure.svelte";
@@ -26,7 +27,7 @@ void attempt();
 </script>
 
 {#if result === null}{@render pending?.()}
-{:else if "default" in result}{@render children(result.default)}
+{:else if "default" in result}<Boundary>{@render children(result.default)}</Boundary>
 {:else}
   <div class="failure" class:float={onclose} {@attach onclose && closedByEscape(() => void onclose())}>
     <LoadFailure error={result.error} retry={attempt} />

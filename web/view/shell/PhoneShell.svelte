@@ -5,6 +5,7 @@ import { timingOf, workingLeader } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { siteViewFor } from "../site_view.svelte.ts";
 import type { Snippet } from "svelte";
+import Boundary from "../../kit/Boundary.svelte";
 import BottomSheet from "./BottomSheet.svelte";
 import BottomTabs from "./BottomTabs.svelte";
 import BrandMark from "../../kit/BrandMark.svelte";
@@ -91,10 +92,10 @@ const primary = $derived.by(() => {
       onclick={() => (menuOpen = true)} />
   </header>
   <div class="under">
-    <Banners />
+    <Boundary><Banners /></Boundary>
   </div>
   <Later>
-    <Stage form={tab === "stage" ? "phone" : "strip"}>
+    <Boundary><Stage form={tab === "stage" ? "phone" : "strip"}>
       {#snippet children(_)}
         {#if tab === "stage" && !first}
           {@const tools = page.text.stage.tools}
@@ -118,15 +119,15 @@ const primary = $derived.by(() => {
         {/if}
         <Notice />
       {/snippet}
-    </Stage>
+    </Stage></Boundary>
   </Later>
   {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy load={() => import("./ViolationFreeze.svelte")}>{#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}</Lazy>{/if}
   <main class="half scrolls ruled" class:say={tab === "stage"}>
     {#if tab === "lesson"}
-      {@render lesson?.()}
+      <Boundary>{@render lesson?.()}</Boundary>
     {:else if tab === "stage"}
       <div class="words">
-        {#if first}<FirstRunWords />{:else if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else if card}<card.component {...card.props} />{:else}<StageWords />{/if}
+        {#if first}<FirstRunWords />{:else if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else if card}<card.component {...card.props} />{:else}<Boundary><StageWords /></Boundary>{/if}
       </div>
       <!-- The first visit and the report of a return have their own buttons. -->
       {#if !(first && session.firstRun.phase === "after") && !session.reportOpen}
@@ -148,7 +149,7 @@ const primary = $derived.by(() => {
         </div>
       {/if}
     {:else if tab === "log"}
-      <LogMatrix compact />
+      <Boundary><LogMatrix compact /></Boundary>
     {:else if tab === "member" && member}
       <h2 class="title">{member.name}</h2>
       <div class="verbs">
@@ -170,9 +171,9 @@ const primary = $derived.by(() => {
             {page.text.inspector.tabs[name]}
           </button>{/each}
       </div>
-      {#if memberPanel === "raft"}<RaftPanel {member} />{:else}<LazyPanel name={memberPanel} {member} />{/if}
+      {#if memberPanel === "raft"}<Boundary><RaftPanel {member} /></Boundary>{:else}<LazyPanel name={memberPanel} {member} />{/if}
     {:else if tab === "time"}
-      <PhoneTime />
+      <Boundary><PhoneTime /></Boundary>
     {:else}
       <LazyPanel name="keys" {member} />
     {/if}
@@ -180,7 +181,7 @@ const primary = $derived.by(() => {
   <footer class="columns middle bottom-bar" aria-label={page.text.time.label}>
     <Transport large />
     <Later>
-      <EventTrack height={76} {spanMs} />
+      <Boundary><EventTrack height={76} {spanMs} /></Boundary>
     </Later>
   </footer>
   <Later>

@@ -3,6 +3,7 @@
 import { onMount } from "svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
+import Boundary from "../../kit/Boundary.svelte";
 import ActionMenu from "../stage/ActionMenu.svelte";
 import Lazy from "./Lazy.svelte";
 import Narration from "./Narration.svelte";
@@ -18,7 +19,9 @@ onMount(() => {
 });
 </script>
 
-<ActionMenu />
+<Boundary>
+  <ActionMenu />
+</Boundary>
 {#if session.drawers.message}
   <Lazy load={() => import("../stage/MessagePopover.svelte")} onclose={() => session.closePopovers()}>
     {#snippet children(MessagePopover)}<MessagePopover />{/snippet}
@@ -29,4 +32,6 @@ onMount(() => {
     {#snippet children(HelpSheet)}<HelpSheet />{/snippet}
   </Lazy>
 {/if}
-<Narration />
+<Boundary>
+  <Narration />
+</Boundary>

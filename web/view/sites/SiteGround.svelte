@@ -1,6 +1,7 @@
 <script lang="ts">
 // The background of a multi-site stage: a box for each site and a link between each pair. Those in the quorum
 // are shaded. Clicking a site's name or a link opens its menu.
+import { shortcutKey } from "../../kit/shortcuts.ts";
 import { areSitesCut, siteCommands } from "#core/cluster/site_commands.ts";
 import { roundTripMs } from "#core/cluster/sites.ts";
 import { steady } from "#workers/browser/keep_equal.ts";
@@ -97,7 +98,7 @@ function opens(target: SiteTarget) {
   const onkeydown = (event: KeyboardEvent & { currentTarget: Element }) => {
     const { right, top } = event.currentTarget.getBoundingClientRect();
     if (event.key === "Enter" || event.key === " ") return open(event, right, top);
-    const row = menuOf(target)?.rows.find(({ key }) => key === event.key.toUpperCase());
+    const row = menuOf(target)?.rows.find(({ key }) => key === shortcutKey(event).toUpperCase());
     if (row === undefined || !isSingleKey(event, page)) return;
     event.stopPropagation();
     if (!event.repeat) {

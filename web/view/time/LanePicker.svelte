@@ -1,5 +1,6 @@
 <script lang="ts">
 // The list of runs, with the one on the stage and the one beside it.
+import { openParentOf } from "../../state/time/time_machine.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { getPage } from "../../state/page.svelte.ts";
 
@@ -9,7 +10,8 @@ const text = $derived(page.text.runs);
 const machine = session.time.machine;
 const seconds = (ms: number) => (ms / 1000).toFixed(2);
 const other = $derived(
-  machine.lane.parent ?? machine.lanes.find((lane) => lane.parent === machine.lane) ?? null,
+  openParentOf(machine.lane, machine.lanes) ??
+    machine.lanes.find((lane) => openParentOf(lane, machine.lanes) === machine.lane) ?? null,
 );
 </script>
 

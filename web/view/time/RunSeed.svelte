@@ -26,7 +26,10 @@ function close(): void {
 
 async function openFile(file: File): Promise<void> {
   const { handle } = session.stage;
-  const { loadRun, readRunText } = await import("../../state/time/run_modules.ts");
+  const [{ loadRun }, { readRunText }] = await Promise.all([
+    import("../../state/time/open_run.ts"),
+    import("../../state/time/run_modules.ts"),
+  ]);
   const stageRun = await handle.wait(loadRun(readRunText(await file.text())));
   stageRun(session, handle);
   open = false;

@@ -7,6 +7,8 @@ import { diskName } from "../live/cluster_store.ts";
 import { describeStorageError } from "./indexeddb_disk.ts";
 import { holdLock, memberLock } from "../live/locks.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
+import { openedInTime, withStorageDeadline } from "../deadline.ts";
+import { storageEstimate } from "./member_quota.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
@@ -29,7 +31,7 @@ export async function waitForDisksClosed(
 
 /** Whether the browser's quota has enough space for the disks of two clusters. */
 export async function hasRoomForTwo(): Promise<boolean> {
-  const { usage = 0, quota = Infinity } = await navigator.storage?.estimate?.() ?? {};
+  const { usage = 0, quota = Infinity } = await storageEstimate();
   return usage * 2 < quota;
 }
 
@@ -41,11 +43,11 @@ export async function hasRoomForTwo(): Promise<boolean> {
 export async function blankDisks(members: readonly ListedMember[], incarnation: string): Promise<void> {
   await waitForDisksClosed(members, incarnation);
   await Promise.all(members.map(async ({ info }) => {
-    const blank = await openDB(diskName(incarnation, info.name), BLANK_VERSION, {
+    const blank = await openedInTime(openDB(diskName(incarnation, info.name), BLANK_VERSION, {
       upgrade: (database) => {
         for (const store of database.objectStoreNames) database.deleteObjectStore(store);
       },
-    });
+    }));
     blank.close();
   }));
 }
@@ -53,7 +55,7 @@ export async function blankDisks(members: readonly ListedMember[], incarnation: 
 /** Deletes a member's disk. No worker has it open, because its lock is free. */
 export async function emptyDisk(name: string): Promise<void> {
   try {
-    await deleteDB(name);
+    await withStorageDeadline(deleteDB(name));
   } catch (error) {
     throw new Failure(TAB_REASONS.notEmptied(describeStorageError(error)));
   }

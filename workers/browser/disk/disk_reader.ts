@@ -6,6 +6,7 @@ import { openDB } from "idb";
 import type { DiskImage } from "#core/base/disk.ts";
 import { assembleFiles } from "./chunk_files.ts";
 import { describeStorageError } from "./indexeddb_disk.ts";
+import { withDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
@@ -13,7 +14,15 @@ import { TAB_REASONS } from "../reasons.ts";
  * Every file of the disk called `databaseName`, by name; no files when there is no such disk.
  * @throws Error with a plain sentence when the browser refuses, or when the database is not a member's disk.
  */
-export async function readDisk(databaseName: string): Promise<DiskImage> {
+export function readDisk(databaseName: string): Promise<DiskImage> {
+  return withDeadline(
+    readFiles(databaseName),
+    WORK_SECONDS_MAX,
+    TAB_REASONS.notRead(TAB_REASONS.storageSilent()),
+  );
+}
+
+async function readFiles(databaseName: string): Promise<DiskImage> {
   let isMissing = false;
   try {
     const database = await openDB(databaseName, undefined, {

@@ -17,7 +17,8 @@ import { EMPTY_BYTES } from "#core/base/bytes.ts";
 import type { DiskImage, DiskOp, DiskWrite } from "#core/base/disk.ts";
 import type { Disk } from "#core/member/ports.ts";
 import { type AssembledFile, assembleFiles } from "./chunk_files.ts";
-import type { Reason } from "#core/base/reason.ts";
+import { Failure, type Reason } from "#core/base/reason.ts";
+import { startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
 export type OpenedDisk =
@@ -69,7 +70,9 @@ export class IndexedDbDisk implements Disk {
 
   write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void {
     assert(!this.#failed, () => `write ${write.writeId} after a failed one`);
+    const endDeadline = startDeadline(WORK_SECONDS_MAX, () => fail(new Failure(TAB_REASONS.storageSilent())));
     const fail = (error: unknown) => {
+      endDeadline();
       if (this.#closed || this.#failed) return;
       this.#failed = true;
       onFailed(describeStorageError(error));
@@ -77,7 +80,8 @@ export class IndexedDbDisk implements Disk {
     try {
       const transaction = unwrap(this.#database).transaction("chunks", "readwrite", { durability: "strict" });
       transaction.oncomplete = () => {
-        if (!this.#closed) onWritten();
+        endDeadline();
+        if (!this.#closed && !this.#failed) onWritten();
       };
       // Every failed request also ends here: no request handles its own error, so the transaction aborts.
       transaction.onabort = () => fail(transaction.error);
@@ -85,6 +89,7 @@ export class IndexedDbDisk implements Disk {
       for (const op of write.ops) this.#apply(store, op);
       transaction.commit();
     } catch (error) {
+      endDeadline();
       // An assertion that failed in our code is not a disk error.
       if (!(error instanceof DOMException)) throw error;
       queueMicrotask(() => fail(error));
@@ -151,6 +156,7 @@ export function isStorageFull(error: unknown): boolean {
 
 /** Describes a storage error for the user, as a clause without a full stop. */
 export function describeStorageError(error: unknown): Reason {
+  if (error instanceof Failure) return error.reason;
   const { name, message } = error instanceof Error || error instanceof DOMException
     ? error
     : { name: "UnknownError", message: String(error) };

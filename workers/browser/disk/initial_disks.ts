@@ -4,6 +4,7 @@
 import type { FirstDisks } from "../cluster.ts";
 import { diskName, type StoredCluster } from "../live/cluster_store.ts";
 import { IndexedDbDisk } from "./indexeddb_disk.ts";
+import { withStorageDeadline } from "../deadline.ts";
 import { Failure } from "#core/base/reason.ts";
 
 /**
@@ -17,7 +18,7 @@ export async function writeInitialDisks(
   for (const { place, info: { name } } of roster) {
     const ops = disks[place];
     if (ops === undefined) throw new Error(`no disk was given for ${name}`);
-    const opened = await IndexedDbDisk.open(diskName(incarnation, name));
+    const opened = await withStorageDeadline(IndexedDbDisk.open(diskName(incarnation, name)));
     if (opened.kind === "failed") throw new Failure(opened.why);
     const { disk } = opened;
     try {

@@ -3,6 +3,7 @@
 // as long as its disks still exist.
 //
 // One tab is the host and runs the whole cluster. It holds the host lock. Other tabs simulate a cluster.
+// Methods that await must not overlap; `Lifecycle` calls them one at a time.
 
 import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
@@ -23,7 +24,7 @@ const HOST_CHANNEL = "flotilla/host";
 const LOCK_WAIT_MS = 4_000;
 
 export class ClusterRegistry {
-  readonly #store: ClusterStore;
+  readonly #store = new ClusterStore();
   readonly #channel = new BroadcastChannel(HOST_CHANNEL);
   #cluster: StoredCluster;
   #previous: StoredCluster | null = null;
@@ -31,17 +32,13 @@ export class ClusterRegistry {
   #hostLock: HeldLock | null = null;
   #isClosed = false;
 
-  /**
-   * @param fallback the new cluster when none is stored here.
-   * Rejects with a DOMException when the browser does not let pages store anything.
-   */
-  static async open(fallback: StoredCluster): Promise<ClusterRegistry> {
-    return new ClusterRegistry(await ClusterStore.open(), fallback);
+  /** @param fallback the new cluster when none is stored here. */
+  constructor(fallback: StoredCluster) {
+    this.#cluster = fallback;
   }
 
-  private constructor(store: ClusterStore, fallback: StoredCluster) {
-    this.#store = store;
-    this.#cluster = fallback;
+  set onDisconnected(listener: () => void) {
+    this.#store.onDisconnected = listener;
   }
 
   get cluster(): StoredCluster {
@@ -83,9 +80,19 @@ export class ClusterRegistry {
     return stored !== null;
   }
 
-  /** Removes what an interrupted `startOver` left behind. Callers need not wait for it. */
-  removeStaleDisks(): void {
-    this.#store.sweep(this.#cluster.incarnation).catch(() => {});
+  /** Whether the browser still has this cluster. */
+  async isStored(): Promise<boolean> {
+    return (await this.#store.load())?.incarnation === this.#cluster.incarnation;
+  }
+
+  /** Removes the disks of older clusters. Those that cannot be removed now are tried again the next time. */
+  async removeStaleDisks(current = this.#cluster): Promise<void> {
+    const kept = this.#previous === null ? [current] : [current, this.#previous];
+    await this.#store.sweep(...kept.map(({ incarnation }) => incarnation)).catch(() => {});
+  }
+
+  forgetPrevious(): void {
+    this.#previous = null;
   }
 
   /**
@@ -174,7 +181,7 @@ export class ClusterRegistry {
     }
     await waitForDisksClosed(before.roster, before.incarnation);
     this.#previous = !isEmptied && await hasRoomForTwo() ? before : null;
-    await this.#store.sweep(next.incarnation, ...(this.#previous === null ? [] : [before.incarnation]));
+    await this.removeStaleDisks(next);
     this.#cluster = next;
   }
 
@@ -189,7 +196,7 @@ export class ClusterRegistry {
     }
     this.#previous = null;
     await waitForDisksClosed(gone.roster, gone.incarnation);
-    await this.#store.sweep(previous.incarnation);
+    await this.removeStaleDisks(previous);
     this.#cluster = previous;
   }
 

@@ -8,6 +8,9 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { founders, isMemberList, type ListedMember } from "#core/cluster/member_list.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { hasValidSites, isSiteLayout, type SiteLayout, sitesOfPlan } from "#core/cluster/sites.ts";
+import { Failure } from "#core/base/reason.ts";
+import { openedInTime, withStorageDeadline } from "../deadline.ts";
+import { TAB_REASONS } from "../reasons.ts";
 
 export interface StoredCluster {
   readonly plan: ClusterPlan;
@@ -34,37 +37,38 @@ export function newCluster(plan: ClusterPlan): StoredCluster {
   return { plan, incarnation: crypto.randomUUID(), roster: founders(plan.size, plan.nonVoters) };
 }
 
+/** Its methods reject with a DOMException when the browser refuses, and with a `Failure` when it is silent. */
 export class ClusterStore {
-  readonly #database: IDBPDatabase<StoreSchema>;
+  /** Called when the browser has closed the database, as it does when the site's data is cleared. */
+  onDisconnected: () => void = () => {};
+  /** Null until the first use, and after the browser has closed it. */
+  #database: Promise<IDBPDatabase<StoreSchema>> | null = null;
+  #isClosed = false;
   /** The disks of the clusters that were loaded or saved here. Firefox before 126 cannot list databases. */
   readonly #knownDisks = new Set<string>();
 
-  private constructor(database: IDBPDatabase<StoreSchema>) {
-    this.#database = database;
-  }
-
-  /** Rejects with a DOMException when the browser does not let pages store anything. */
-  static async open(): Promise<ClusterStore> {
-    const database = await openDB<StoreSchema>(DATABASE, 1, {
-      upgrade: (fresh) => {
-        fresh.createObjectStore("cluster");
-      },
-      blocking: (_current, _blocked, event) => (event.target as IDBDatabase).close(),
-    });
-    return new ClusterStore(database);
-  }
-
   /** The stored cluster; null when there is none, or when the stored value is not valid. */
   async load(): Promise<StoredCluster | null> {
-    const cluster = asStoredCluster(await this.#database.get("cluster", "current"));
+    const database = await this.#connect();
+    const cluster = asStoredCluster(await withStorageDeadline(database.get("cluster", "current")));
     if (cluster !== null) this.#noteDisks(cluster);
     return cluster;
   }
 
   async save(cluster: StoredCluster): Promise<void> {
     this.#noteDisks(cluster);
-    const transaction = this.#database.transaction("cluster", "readwrite", { durability: "strict" });
-    await Promise.all([transaction.store.put(cluster, "current"), transaction.done]);
+    const transaction = (await this.#connect()).transaction("cluster", "readwrite", { durability: "strict" });
+    try {
+      await withStorageDeadline(Promise.all([transaction.store.put(cluster, "current"), transaction.done]));
+    } catch (error) {
+      try {
+        // A save that is reported as failed must not take effect when the storage responds again.
+        transaction.abort();
+      } catch {
+        // It has already ended, or is being committed.
+      }
+      throw error;
+    }
   }
 
   /**
@@ -73,19 +77,45 @@ export class ClusterStore {
    */
   async sweep(...incarnations: readonly string[]): Promise<void> {
     const kept = incarnations.map((incarnation) => `${DISK_PREFIX}${incarnation}/`);
-    const names = (await indexedDB.databases?.())?.map(({ name }) => name ?? "") ?? [...this.#knownDisks];
+    const names = indexedDB.databases === undefined
+      ? [...this.#knownDisks]
+      : (await withStorageDeadline(indexedDB.databases())).map(({ name }) => name ?? "");
+    // Another tab may be the host by now, with disks that this one does not know.
+    if (this.#isClosed) return;
     const stale = names.filter((name) =>
       name.startsWith(DISK_PREFIX) && !kept.some((prefix) => name.startsWith(prefix))
     );
-    await Promise.all(
+    await withStorageDeadline(Promise.all(
       stale.map((name) =>
         new Promise((resolve, reject) => deleteDB(name, { blocked: resolve }).then(resolve, reject))
       ),
-    );
+    ));
   }
 
   close(): void {
-    this.#database.close();
+    this.#isClosed = true;
+    this.#database?.then((database) => database.close(), () => {});
+  }
+
+  #connect(): Promise<IDBPDatabase<StoreSchema>> {
+    if (this.#isClosed) throw new Failure(TAB_REASONS.closed());
+    const disconnected = (): void => {
+      this.#database = null;
+      this.onDisconnected();
+    };
+    return this.#database ??= openedInTime(openDB<StoreSchema>(DATABASE, 1, {
+      upgrade: (fresh) => {
+        fresh.createObjectStore("cluster");
+      },
+      blocking: (_current, _blocked, event) => {
+        (event.target as IDBDatabase).close();
+        disconnected();
+      },
+      terminated: disconnected,
+    })).catch((error: unknown) => {
+      this.#database = null;
+      throw error;
+    });
   }
 
   #noteDisks({ incarnation, roster }: StoredCluster): void {

@@ -171,8 +171,14 @@ export class Historian implements HistorianControl {
     );
     let sizeBytes = 0;
     for (const { info, bootstrap } of roster) {
-      const { state, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) => id === info.id) ??
+      const { state: shown, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) =>
+        id === info.id
+      ) ??
         { state: "stopped", why: null };
+      const journal = this.#journal.lifeAt(info.id, ms);
+      const replayed = journal?.at(ms, ms - oldestSentMs + SEND_LAG_MS_MAX) ?? null;
+      // A worker takes its first steps before the page hears of them.
+      const state = shown === "starting" && replayed !== null ? "running" : shown;
       const lives = state === "running" || state === "paused";
       const place = {
         info,
@@ -181,8 +187,6 @@ export class Historian implements HistorianControl {
         why: why?.text ?? null,
         disk,
       };
-      const journal = this.#journal.lifeAt(info.id, ms);
-      const replayed = journal?.at(ms, ms - oldestSentMs + SEND_LAG_MS_MAX) ?? null;
       if (journal === undefined || replayed === null) {
         if (lives) return null;
         // The content of a disk that was not read since the page was opened is unknown, and a member that

@@ -18,7 +18,6 @@ import { NotSent } from "../cluster.ts";
 import type { ClusterRegistry } from "./cluster_registry.ts";
 import { diskName } from "./cluster_store.ts";
 import type { MemberSet } from "./member_set.ts";
-import { emptyDisk, waitForDisksClosed } from "../disk/disk_keeping.ts";
 import { additionTo, leaderRequest, requireLeader, validateDelay } from "../leader_requests.ts";
 import type { MemberHandle } from "./member_handle.ts";
 import { withTimeout } from "./request_timeout.ts";
@@ -33,6 +32,7 @@ export interface LiveActionsHost {
   readonly clock: () => LeadingClock;
   /** Starts the worker of a member that has none. */
   readonly start: (handle: MemberHandle) => void;
+  readonly wipe: (handle: MemberHandle) => Promise<void>;
   /** Records an action, for replays of the same plan. */
   readonly record: (action: ClusterAction) => void;
   /** Reports an action as an event. */
@@ -158,7 +158,7 @@ export class LiveActions {
       }
       case "wipe":
         if (!isDown) throw new Failure(TAB_REASONS.crashFirst(name));
-        await this.#wipe(handle);
+        await this.#host.wipe(handle);
         this.#recordAndReport(action);
     }
     this.#host.changed();
@@ -189,22 +189,6 @@ export class LiveActions {
     return handle;
   }
 
-  async #wipe(handle: MemberHandle): Promise<void> {
-    const { home } = this.#host;
-    const { member } = handle;
-    // From now on the member cannot start while its disk is deleted. If the browser fails to store that, it
-    // can start again.
-    handle.member = { ...member, wiped: true };
-    try {
-      await home.markWiped(member.info.id);
-    } catch (error) {
-      handle.member = member;
-      throw error;
-    }
-    await waitForDisksClosed([member], home.cluster.incarnation);
-    await emptyDisk(diskName(home.cluster.incarnation, handle.name));
-  }
-
   async #add(learner: boolean): Promise<void> {
     const { home, memberSet, start, report } = this.#host;
     const unixSeconds = Math.floor(Date.now() / 1000);
@@ -216,7 +200,8 @@ export class LiveActions {
       await this.act({ kind: "cutBoth", a: handle.info.id, b });
     }
     report({ kind: "join", info: handle.info, members: [] });
-    start(handle);
+    // The member is listed before the response arrives, so it may have been started meanwhile.
+    if (handle.state === "stopped") start(handle);
   }
 
   /** @throws Error with the member's own message when it refuses. */

@@ -2,7 +2,7 @@
 // The page's side of a live cluster's past. A historian runs in a worker of its own. This class adds what
 // only the page has for each moment: which members ran and which links were cut.
 
-import { type Remote, transfer, wrap } from "comlink";
+import type { Remote } from "comlink";
 import type { NetworkState } from "./link_state.ts";
 import type { ClusterAction, TimedAction } from "#core/cluster/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
@@ -13,6 +13,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { EVENT_COUNT_MAX } from "../event_log.ts";
 import type { HistorianControl } from "./historian.ts";
+import { HistorianClient } from "./historian_client.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
@@ -36,20 +37,11 @@ const BUSY_MS_MAX = 1_000;
 /** States of a member that has a worker. */
 const LIVING: ReadonlySet<HostedState> = new Set<HostedState>(["starting", "running", "paused"]);
 
-interface Historian {
-  readonly worker: Worker;
-  readonly control: Remote<HistorianControl>;
-}
-
 export class LiveMemory {
-  #historian: Historian | null = null;
+  readonly #historian = new HistorianClient();
   #starting: ReturnType<typeof setTimeout> | null = null;
   #hasLeader = false;
   #isClosed = false;
-  /** Members that started before the historian did. Their ports hold all reports until then. */
-  #pendingListeners: (() => void)[] = [];
-  /** Settles when the historian has received all ports so far. */
-  #listening: Promise<unknown> = Promise.resolve();
   #statusHistory: ClusterStatus[] = [];
   /** All actions except client requests. */
   #actions: TimedAction[] = [];
@@ -61,8 +53,7 @@ export class LiveMemory {
     this.#isClosed = true;
     if (this.#starting !== null) clearTimeout(this.#starting);
     if (this.#spanPollTimer !== null) clearInterval(this.#spanPollTimer);
-    this.#historian?.worker.terminate();
-    this.#historian = null;
+    this.#historian.close();
   }
 
   /** Virtual time of the oldest moment that can be shown; null before there is one. */
@@ -85,21 +76,16 @@ export class LiveMemory {
   /** The port on which a member's worker reports a new start and its steps. */
   openJournalPort(member: MemberId): MessagePort {
     const { port1, port2 } = new MessageChannel();
-    const listen = (): void => {
-      const heard = this.#historian?.control.listen(member, transfer(port1, [port1])).catch(() => {});
-      this.#listening = Promise.all([this.#listening, heard]);
-    };
-    if (this.#historian !== null) listen();
-    else this.#pendingListeners.push(listen);
+    this.#historian.listen(member, port1);
     this.#starting ??= setTimeout(() => this.#start(), START_MS_MAX);
     return port2;
   }
 
   /** Starts the historian after the first election. Before it, the members need the CPU more. */
   noteLeader(): void {
-    if (this.#historian !== null || this.#hasLeader) return;
+    if (this.#hasLeader) return;
     this.#hasLeader = true;
-    const start = () => void (this.#isClosed || this.#start());
+    const start = () => this.#start();
     // Safari lacks requestIdleCallback.
     if ("requestIdleCallback" in globalThis) requestIdleCallback(start, { timeout: BUSY_MS_MAX });
     else setTimeout(start, BUSY_MS_MAX);
@@ -161,8 +147,10 @@ export class LiveMemory {
     const standing = this.#statusAt(ms);
     if (standing === null) throw new Failure(TAB_REASONS.tooLongAgo());
     const { members, links: { cuts, troubles, layout } } = standing;
+    // The first members must have read their disks. One that is added later can start in the branch instead.
+    const isEarly = ms < (this.#startedMs ?? Infinity);
     const states = members.map((member) =>
-      member.state === "starting" ? { ...member, state: "running" as const } : member
+      member.state === "starting" && isEarly ? { ...member, state: "running" as const } : member
     );
     // Load the simulator with the first branch. Pages without a branch do not need it.
     const [{ SimRun }, { stateFromText }] = await Promise.all([
@@ -179,8 +167,18 @@ export class LiveMemory {
       );
     }
     if (typeof text !== "string") throw new Failure(text);
-    const eventsBefore = archive.findLast(({ atMs }) => atMs <= ms)?.number ?? 0;
-    return new SimRun({ plan, from: stateFromText(text), eventsBefore });
+    // Events are numbered by arrival and sorted by time, so the last one need not have the highest number.
+    const eventsBefore = archive.reduce(
+      (most, { atMs, number }) => atMs <= ms ? Math.max(most, number) : most,
+      0,
+    );
+    const run = new SimRun({ plan, from: stateFromText(text), eventsBefore });
+    for (const { id, state } of states) {
+      if (state === "starting" && run.sim.member(id).state === "stopped") {
+        run.act({ kind: "restart", member: id });
+      }
+    }
+    return run;
   }
 
   #statusAt(ms: number): ClusterStatus | null {
@@ -192,27 +190,18 @@ export class LiveMemory {
    * just started, they report all of them.
    */
   async #ask<T>(question: (control: Remote<HistorianControl>) => Promise<T>): Promise<T> {
-    const control = this.#start();
-    await this.#listening;
-    const members = this.#statusHistory.at(-1)?.members ?? [];
-    await control.catchUp(members.filter(({ state }) => LIVING.has(state)).map(({ id }) => id));
-    return await question(control);
+    return await this.#historian.ask(async (control) => {
+      const members = this.#statusHistory.at(-1)?.members ?? [];
+      await control.catchUp(members.filter(({ state }) => LIVING.has(state)).map(({ id }) => id));
+      return await question(control);
+    });
   }
 
-  #start(): Remote<HistorianControl> {
-    if (this.#historian === null) {
-      const worker = new Worker(new URL("./historian_worker.ts", import.meta.url), {
-        type: "module",
-        name: "historian",
-      });
-      this.#historian = { worker, control: wrap<HistorianControl>(worker) };
-      this.#spanPollTimer = setInterval(() => this.#askSpan(), SPAN_MS);
-      for (const listen of this.#pendingListeners) listen();
-      this.#pendingListeners = [];
-      // Fast members can have elected their leader before the last member had started.
-      this.#askSpan();
-    }
-    return this.#historian.control;
+  #start(): void {
+    if (this.#isClosed || this.#spanPollTimer !== null) return;
+    this.#spanPollTimer = setInterval(() => this.#askSpan(), SPAN_MS);
+    // Fast members can have elected their leader before the last member had started.
+    this.#askSpan();
   }
 
   #askSpan(): void {

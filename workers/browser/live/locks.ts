@@ -34,3 +34,15 @@ export async function holdLock(name: string, waitMs: number): Promise<HeldLock |
     });
   });
 }
+
+const HOST_POLL_MS = 1_000;
+
+/** For a tab that is not the host: reports whenever the host has gone, or another has come. */
+export function watchHost(onChange: (hasHost: boolean) => void): void {
+  let hadHost = true;
+  setInterval(async () => {
+    const { held = [] } = await navigator.locks.query();
+    const hasHost = held.some(({ name }) => name === HOST_LOCK);
+    if (hasHost !== hadHost) onChange(hadHost = hasHost);
+  }, HOST_POLL_MS);
+}

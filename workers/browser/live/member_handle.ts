@@ -15,6 +15,7 @@ import type {
   MemberStart,
   WatchUpdate,
 } from "./member_protocol.ts";
+import { startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
 import { applyViewChange } from "./view_change.ts";
 import { TAB_REASONS, workerError } from "../reasons.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
@@ -38,6 +39,8 @@ interface LiveWorker {
   readonly worker: Worker;
   readonly control: Remote<MemberControl>;
   readonly reports: MessagePort;
+  /** Ends the wait for the worker's first report. */
+  readonly endDeadline: () => void;
 }
 
 export class MemberHandle {
@@ -53,6 +56,7 @@ export class MemberHandle {
   #dropped: DroppedCounts = { strangers: 0, malformed: 0, overflow: 0 };
   #disk: DiskFault = HEALTHY_DISK;
   #startCount = 0;
+  #hadData = false;
   #nextAskId = 1;
 
   constructor(member: ListedMember, watcher: MemberWatcher) {
@@ -70,6 +74,10 @@ export class MemberHandle {
 
   get state(): HostedState {
     return this.#state;
+  }
+
+  get why(): Reason | null {
+    return this.#why;
   }
 
   get view(): MemberView | null {
@@ -123,17 +131,24 @@ export class MemberHandle {
    * Starts a worker for this member, which must have none.
    * @param journal the port to the historian. It is transferred to the worker.
    */
-  start(start: Omit<MemberStart, "member" | "startId" | "startCount" | "disk">, journal: MessagePort): void {
+  start(
+    start: Omit<MemberStart, "member" | "startId" | "startCount" | "hadData" | "disk">,
+    journal: MessagePort,
+  ): void {
     assert(this.#live === null, () => `${this.name} has a worker already`);
     const worker = new Worker(new URL("./member_worker.ts", import.meta.url), {
       type: "module",
       name: this.name,
     });
     const { port1: reports, port2 } = new MessageChannel();
-    const live: LiveWorker = { worker, control: wrap<MemberControl>(worker), reports };
+    const endDeadline = startDeadline(WORK_SECONDS_MAX, () => {
+      this.halt("stopped", TAB_REASONS.workerFailed(TAB_REASONS.workerSilent(WORK_SECONDS_MAX)));
+    });
+    const live: LiveWorker = { worker, control: wrap<MemberControl>(worker), reports, endDeadline };
     this.#live = live;
     reports.onmessage = (event: MessageEvent<MemberReport>) => {
       if (this.#live !== live) return;
+      endDeadline();
       // Confirm each report before the worker sends the next one. Otherwise reports would pile up at a slow
       // page.
       reports.postMessage("taken");
@@ -150,6 +165,7 @@ export class MemberHandle {
       member: this.member,
       startId: Date.now(),
       startCount: this.#startCount++,
+      hadData: this.#hadData,
       disk: this.#disk,
     };
     this.send((control) =>
@@ -164,6 +180,7 @@ export class MemberHandle {
     if (this.#live !== null) {
       this.#live.worker.terminate();
       this.#live.reports.close();
+      this.#live.endDeadline();
       this.#live = null;
     }
     this.#set(state, why);
@@ -252,6 +269,7 @@ export class MemberHandle {
     switch (report.kind) {
       case "batch":
         this.#view = applyViewChange(this.#view, report.view);
+        this.#hadData ||= this.#view.durableIndex > 0;
         this.#viewAtMs = report.viewAtMs;
         this.#dropped = report.dropped;
         if (!this.isReachable) this.#set("running", null);

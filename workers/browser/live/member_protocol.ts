@@ -22,6 +22,8 @@ export interface MemberStart {
   readonly startId: number;
   /** How often this tab has started this member before. */
   readonly startCount: number;
+  /** Whether this tab has seen data on the member's disk, so that an empty disk means a deleted one. */
+  readonly hadData: boolean;
   readonly clock: ClockNotice;
   readonly links: NetworkState;
   readonly disk: DiskFault;

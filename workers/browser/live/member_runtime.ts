@@ -20,7 +20,7 @@ import { type DiskFault, type Flight, HEALTHY_DISK } from "#core/cluster/frame.t
 import { TIMING } from "#core/cluster/plan.ts";
 import { clientUrlsOf, clusterIdOf, initialMembers } from "#core/cluster/identity.ts";
 import { diskName } from "./cluster_store.ts";
-import { IndexedDbDisk } from "../disk/indexeddb_disk.ts";
+import { IndexedDbDisk, type OpenedDisk } from "../disk/indexeddb_disk.ts";
 import { type NetworkState, seedFrom } from "./link_state.ts";
 import { holdLock, memberLock } from "./locks.ts";
 import type {
@@ -180,10 +180,8 @@ export class MemberRuntime implements MemberControl {
       this.#post({ kind: "elsewhere" });
       await holdLock(lockName, Infinity);
     }
-    const opened = await IndexedDbDisk.open(diskName(start.incarnation, name));
-    if (opened.kind === "failed") {
-      return this.#end({ kind: "refused", why: TAB_REASONS.diskUnreadable(opened.why) });
-    }
+    const opened = await openOwnDisk(start);
+    if (opened.kind === "failed") return this.#end({ kind: "refused", why: opened.why });
     const options = memberOptions(start, await quota);
     const recovery = Member.recover(options, opened.image);
     if (recovery.kind === "refused") {
@@ -317,6 +315,14 @@ export class MemberRuntime implements MemberControl {
     this.#unackedReportCount += 1;
     this.#reports?.postMessage(report);
   }
+}
+
+async function openOwnDisk({ incarnation, member, hadData }: MemberStart): Promise<OpenedDisk> {
+  const opened = await IndexedDbDisk.open(diskName(incarnation, member.info.name));
+  if (opened.kind === "failed") return { kind: "failed", why: TAB_REASONS.diskUnreadable(opened.why) };
+  if (!hadData || opened.image.size > 0) return opened;
+  opened.disk.close();
+  return { kind: "failed", why: TAB_REASONS.diskDeleted() };
 }
 
 function memberOptions(

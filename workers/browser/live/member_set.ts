@@ -8,7 +8,7 @@ import type { ListedMember } from "#core/cluster/member_list.ts";
 import { NotSent } from "../cluster.ts";
 import { MemberHandle, type MemberWatcher } from "./member_handle.ts";
 import type { DroppedCounts } from "./member_protocol.ts";
-import { Failure } from "#core/base/reason.ts";
+import { Failure, type Reason } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
 
@@ -105,8 +105,8 @@ export class MemberSet {
   }
 
   /** Ends all workers. */
-  halt(): void {
-    for (const handle of this.#handles) handle.halt("stopped", null);
+  halt(why: Reason | null = null): void {
+    for (const handle of this.#handles) handle.halt("stopped", why);
   }
 
   /** Calls every worker. */

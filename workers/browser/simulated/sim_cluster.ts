@@ -72,6 +72,8 @@ export class SimCluster implements Cluster {
   /** The action that is being carried out comes from this page. */
   #isPageActing = false;
   #isClosed = false;
+  /** An animation frame is requested. */
+  #isAnimated = false;
   #waiter: ConditionWaiter | null = null;
   readonly #listener: RunListener = {
     onEvent: (event) => {
@@ -102,7 +104,7 @@ export class SimCluster implements Cluster {
     this.#run = begin(this.#listener);
     this.#hasFullHistory = this.#run.from === null && this.#run.nowMs === 0;
     this.#clock = this.#newClock(1 / 80);
-    requestAnimationFrame(this.#onAnimationFrame);
+    this.#animate();
   }
 
   /**
@@ -155,6 +157,7 @@ export class SimCluster implements Cluster {
   waitFor(done: (() => boolean) | null, limitMs: number): Promise<boolean> {
     this.endWait();
     if (done?.()) return Promise.resolve(true);
+    this.#animate();
     return new Promise((resolve) => this.#waiter = { done, untilMs: this.#run.nowMs + limitMs, resolve });
   }
 
@@ -340,7 +343,9 @@ export class SimCluster implements Cluster {
 
   readonly #onAnimationFrame = (): void => {
     if (this.#isClosed) return;
-    requestAnimationFrame(this.#onAnimationFrame);
+    // A paused run needs no animation frames until something changes.
+    this.#isAnimated = false;
+    if (!this.#clock.record.paused) this.#animate();
     const before = this.#run.eventNumber;
     this.#clock.frame();
     if (!this.#clock.record.paused) {
@@ -385,6 +390,12 @@ export class SimCluster implements Cluster {
   #changed(): void {
     this.#frame = null;
     this.#hasNewFrame = true;
+    this.#animate();
+  }
+
+  #animate(): void {
+    if (!this.#isAnimated) requestAnimationFrame(this.#onAnimationFrame);
+    this.#isAnimated = true;
   }
 
   // --- Frames
@@ -439,7 +450,10 @@ export class SimCluster implements Cluster {
     const why = this.#run.act(action);
     this.#isPageActing = false;
     this.#changed();
-    if (why !== null) throw new Failure(why);
+    if (why === null) return;
+    const newcomer = why.kind === "noMemberId" &&
+      this.#newcomers.find(({ info }) => info.id === why.values[0]);
+    throw new Failure(newcomer ? TAB_REASONS.startFirst(newcomer.info.name) : why);
   }
 
   /**

@@ -1,0 +1,99 @@
+// Branches a recorded live run at each of its events, as "rewind, then act" does. Correct Raft violates
+// nothing, so any violation is the page's own mistake.
+
+import assert from "node:assert/strict";
+import { Prng } from "#core/base/prng.ts";
+import { FrameInvariants } from "#core/cluster/check/frame_invariants.ts";
+import { TimeMachine } from "#web/state/time/time_machine.svelte.ts";
+import { IS_LONG_FORM } from "../support/long_form.ts";
+import { SimulatedTab } from "../support/simulated_tab/tab.ts";
+
+for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 2); seed++) {
+  Deno.test(`a branch at any event of a live run has no violation and no exception, seed ${seed}`, async () => {
+    using tab = new SimulatedTab(seed);
+    const prng = new Prng(seed);
+    await record(tab, prng);
+    const { archive, span } = tab.host;
+    const moments = new Set(archive.map(({ atMs }) => atMs).filter((atMs) => atMs >= span!.startedMs!));
+    assert(moments.size > 30, `only ${moments.size} moments`);
+    assert(
+      archive.some(({ number }, at) => number < (archive[at - 1]?.number ?? 0)),
+      "no event was overtaken",
+    );
+
+    const machine = new TimeMachine(tab.host);
+    for (const atMs of moments) {
+      await branchAndAct(tab, { machine, atMs, prng }).catch((cause) => {
+        throw new Error(`the branch at ${atMs} ms`, { cause });
+      });
+    }
+  });
+}
+
+/** Writes, faults and membership changes, some of them while the clock is paused or changes its speed. */
+async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
+  await tab.load({
+    size: prng.pick([3, 3, 5]),
+    rules: prng.pick(["etcd", "textbook"] as const),
+    seed: prng.below(99),
+  });
+  await tab.untilLed();
+  const { host, loop } = tab, checker = new FrameInvariants();
+  const stop = host.subscribe((frame) => checker.takeFrame(frame));
+  for (let step = 0; step < (IS_LONG_FORM ? 14 : 6); step++) {
+    const { members } = host.frame, { id: member, state } = prng.pick(members);
+    const other = prng.pick(members.filter(({ id }) => id !== member)).id;
+    const actions = [
+      () => host.act({ kind: "crash", member }),
+      () => host.act({ kind: "crash", member }).then(() => host.act({ kind: "restart", member })),
+      () => host.act({ kind: "pause", member }),
+      () => host.act({ kind: "elect", member }),
+      () => host.act({ kind: "cutBoth", a: member, b: other }),
+      () => host.act({ kind: "heal" }),
+      () => host.act({ kind: "slowDisk", member, delayMs: 40 }),
+      () => host.act({ kind: "add", learner: true }),
+    ];
+    tab.put(`k${step}`).catch(() => {});
+    await loop.pass(prng.below(40));
+    host.speed(prng.pick([1, 1, 0.2]));
+    if (prng.chance(200)) host.pauseClock();
+    const repair = () => host.act({ kind: state === "paused" ? "resume" : "restart", member });
+    (state === "running" ? prng.pick(actions) : repair)().catch(() => {});
+    await loop.pass(prng.below(300));
+    host.resumeClock();
+  }
+  host.pauseClock();
+  await loop.pass(500);
+  stop();
+  assert.equal(checker.violation, null);
+}
+
+async function branchAndAct(
+  { loop }: SimulatedTab,
+  { machine, atMs, prng }: { readonly machine: TimeMachine; readonly atMs: number; readonly prng: Prng },
+): Promise<void> {
+  machine.show(machine.lanes[0]!);
+  await loop.settle(machine.lookAt(atMs));
+  assert(machine.frame.past?.agrees, "the replay differs from the recording");
+  const inherited = machine.archive.filter((event) => event.atMs <= machine.now());
+  const branch = await loop.settle(machine.present());
+  assert.equal(branch.archive.length, inherited.length);
+  const checker = new FrameInvariants();
+  checker.takeFrame(branch.frame);
+  branch.subscribe((frame) => checker.takeFrame(frame));
+
+  // Newest first: an added member is listed only while some member remembers the addition.
+  const { id: victim } = prng.pick(branch.frame.members), crashesAll = prng.chance(300);
+  for (const { id: member, state } of branch.frame.members.toReversed()) {
+    const isUp = state === "running" || state === "paused",
+      crashes = isUp && (crashesAll || member === victim);
+    if (crashes) await machine.act({ kind: "crash", member });
+    if (crashes || !isUp) await machine.act({ kind: "restart", member });
+  }
+  machine.speed(6);
+  await loop.pass(100);
+
+  assert.deepEqual([branch.frame.violation, checker.violation], [null, null]);
+  assert.equal(new Set(branch.archive.map(({ number }) => number)).size, branch.archive.length);
+  await loop.settle(machine.lookAt(atMs));
+}

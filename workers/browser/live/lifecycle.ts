@@ -1,0 +1,149 @@
+/// <reference lib="dom" />
+// Decides which cluster a tab runs, and on which disks. Starting over, taking that back, wiping a disk and
+// recovering from cleared storage each take several turns of the event loop, so they run in one queue. That
+// keeps the cluster on the page equal to the one that a reload brings back.
+
+import { Failure, type Reason } from "#core/base/reason.ts";
+import type { ClusterPlan } from "#core/cluster/plan.ts";
+import { type FirstDisks, NotSent } from "../cluster.ts";
+import { emptyDisk, waitForDisksClosed } from "../disk/disk_keeping.ts";
+import { describeStorageError } from "../disk/indexeddb_disk.ts";
+import { TAB_REASONS } from "../reasons.ts";
+import type { ClusterRegistry } from "./cluster_registry.ts";
+import { diskName, newCluster } from "./cluster_store.ts";
+import type { MemberHandle } from "./member_handle.ts";
+import type { MemberSet } from "./member_set.ts";
+
+export interface LifecycleHost {
+  readonly registry: ClusterRegistry;
+  readonly memberSet: MemberSet;
+  /** Starts the registry's cluster, with a new clock and an empty history. */
+  readonly startCluster: () => void;
+  readonly startMember: (handle: MemberHandle) => void;
+  /** Called when a new cluster has replaced the one whose disks the browser deleted. */
+  readonly onDisksDeleted: () => void;
+}
+
+export class Lifecycle {
+  readonly #host: LifecycleHost;
+  #queue: Promise<unknown> = Promise.resolve();
+  /** Queued or running tasks that may replace the cluster. */
+  #replacementCount = 0;
+  #isClosed = false;
+
+  constructor(host: LifecycleHost) {
+    this.#host = host;
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  /**
+   * An action is refused during a replacement instead of waiting for it, because it was meant for the old
+   * cluster, whose member IDs the new one shares.
+   */
+  requireSettled(): void {
+    this.#requireOpen();
+    if (this.#replacementCount > 0) throw new NotSent(TAB_REASONS.beingReplaced());
+  }
+
+  /** Starts the stored cluster, or a new one. @returns whether one was stored. */
+  async open(): Promise<boolean> {
+    const { registry, startCluster } = this.#host;
+    const wasStored = await registry.loadOrStore();
+    registry.onDisconnected = () => this.#checkStorage();
+    this.#requireOpen();
+    startCluster();
+    this.#queue = registry.removeStaleDisks();
+    return wasStored;
+  }
+
+  startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
+    const { registry } = this.#host;
+    return this.#enqueueReplacement(() => this.#replace(() => registry.replace(newCluster(plan), disks)));
+  }
+
+  takeBack(): Promise<void> {
+    const { registry } = this.#host;
+    return this.#enqueueReplacement(async () => {
+      if (!registry.canTakeBack) throw new Failure(TAB_REASONS.formerGone());
+      await this.#replace(() => registry.takeBack());
+    });
+  }
+
+  /** Deletes the disk of a member that has no worker. */
+  async wipe(handle: MemberHandle): Promise<void> {
+    this.requireSettled();
+    const { registry } = this.#host;
+    const { member } = handle;
+    // The member must not start while it waits for its turn. If the wipe cannot be stored, it may again.
+    handle.member = { ...member, wiped: true };
+    await this.#enqueue(async () => {
+      try {
+        await registry.markWiped(member.info.id);
+      } catch (error) {
+        handle.member = { ...handle.member, wiped: member.wiped };
+        throw error;
+      }
+      const { incarnation } = registry.cluster;
+      await waitForDisksClosed([member], incarnation);
+      await emptyDisk(diskName(incarnation, handle.name));
+    });
+  }
+
+  /** Ends all workers, and rejects the queued tasks. The disks stay. */
+  close(): void {
+    this.#isClosed = true;
+    this.#host.memberSet.halt();
+    this.#host.registry.close();
+  }
+
+  /** Members without their disks would break Raft's guarantees, so a new cluster takes their place. */
+  #checkStorage(): void {
+    const { registry, memberSet, startCluster, onDisksDeleted } = this.#host;
+    const haltAll = (why: Reason) => memberSet.halt(TAB_REASONS.diskFailed(why));
+    this.#enqueueReplacement(async () => {
+      if (await registry.isStored()) return;
+      haltAll(TAB_REASONS.storageEmptied());
+      await registry.replace(newCluster(registry.cluster.plan));
+      registry.forgetPrevious();
+      this.#requireOpen();
+      startCluster();
+      onDisksDeleted();
+    }).catch((error: unknown) => haltAll(describeStorageError(error)));
+  }
+
+  /** @param store makes another cluster the stored one. If it rejects, the old cluster runs again. */
+  async #replace(store: () => Promise<void>): Promise<void> {
+    const { memberSet, startCluster, startMember } = this.#host;
+    const running = memberSet.all.filter(({ state }) => state !== "stopped" && state !== "refused");
+    memberSet.halt();
+    try {
+      await store();
+    } catch (error) {
+      if (!this.#isClosed) memberSet.all.filter((handle) => running.includes(handle)).forEach(startMember);
+      throw error;
+    }
+    this.#requireOpen();
+    startCluster();
+  }
+
+  #enqueueReplacement(task: () => Promise<void>): Promise<void> {
+    this.#replacementCount += 1;
+    return this.#enqueue(task).finally(() => this.#replacementCount -= 1);
+  }
+
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(() => {
+      this.#requireOpen();
+      return task();
+    });
+    this.#queue = done.catch(() => {});
+    return done;
+  }
+
+  #requireOpen(): void {
+    if (this.#isClosed) throw new NotSent(TAB_REASONS.closed());
+  }
+}
