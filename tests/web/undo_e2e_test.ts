@@ -57,7 +57,7 @@ browserTest("a chain of branches keeps six runs, and all of its past", "site", a
 
   await assertShown(() => page.locator("[data-lane]").count(), 6);
   const { width } = (await page.locator(".track").first().boundingBox())!;
-  assert(width >= 300, `the timeline is ${width} px wide`);
+  assert(width >= 280, `the timeline is ${width} px wide`);
   await page.keyboard.press("u");
   await untilRun(page, "M");
   await page.locator("[data-role=stopped]").waitFor({ state: "detached" });

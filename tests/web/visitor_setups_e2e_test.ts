@@ -133,7 +133,11 @@ browserTest("no page requests animation frames while nothing moves", "site", asy
   await page.evaluate(() => flotilla.resumeClock());
 
   for (const address of ["learn/tolerance", ...Object.keys(PAGES)]) {
-    await page.evaluate((address) => location.hash = `#/${address}`, address);
+    await page.evaluate((address) =>
+      new Promise((changed) => {
+        addEventListener("hashchange", changed, { once: true });
+        location.hash = `#/${address}`;
+      }), address);
     await committed(page);
     // These play by themselves.
     if (/^(run|moments)/.test(address)) await page.evaluate(() => flotilla.pauseClock());

@@ -16,7 +16,7 @@ const other = $derived(
 </script>
 
 {#if machine.lanes.length > 1}
-  <div class="lanes hstack gap-4" role="group" aria-label={text.lanes}>
+  <div class="lanes hstack gap-2" role="group" aria-label={text.lanes}>
     {#each machine.lanes as lane (lane.id)}
       <button
         type="button"
@@ -45,7 +45,8 @@ const other = $derived(
 
 <style>
 .chip {
-  min-width: 26px;
+  min-width: 24px;
+  padding-inline: 0;
   justify-content: center;
 }
 </style>

@@ -70,7 +70,7 @@ const clock = (_node: HTMLElement) =>
 /* The clock changes all the time. With a size of its own it causes no layout of the page. */
 .clock {
   contain: size layout;
-  width: 250px;
+  width: 160px;
   height: 20px;
   white-space: nowrap;
 }

@@ -22,6 +22,8 @@ import { TAB_REASONS } from "../reasons.ts";
 const HOST_CHANNEL = "flotilla/host";
 /** How long to wait for a lock whose holder does not answer, such as the page before a reload. */
 const LOCK_WAIT_MS = 4_000;
+const RECONNECT_MS = 250;
+const RECONNECT_COUNT_MAX = 20;
 
 export class ClusterRegistry {
   readonly #store = new ClusterStore();
@@ -82,7 +84,15 @@ export class ClusterRegistry {
 
   /** Whether the browser still has this cluster. */
   async isStored(): Promise<boolean> {
-    return (await this.#store.load())?.incarnation === this.#cluster.incarnation;
+    for (let attempt = 1;; attempt++) {
+      try {
+        return (await this.#store.load())?.incarnation === this.#cluster.incarnation;
+      } catch (error) {
+        // Chromium aborts new connections until it has finished clearing the site's data.
+        if (!(error instanceof DOMException) || attempt === RECONNECT_COUNT_MAX) throw error;
+        await new Promise((resume) => setTimeout(resume, RECONNECT_MS));
+      }
+    }
   }
 
   /** Removes the disks of older clusters. Those that cannot be removed now are tried again the next time. */
