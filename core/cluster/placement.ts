@@ -28,6 +28,9 @@ export const SITE_COUNT_MAX = 5;
 export const SITE_NAME_LENGTH_MAX = 30;
 export const ROUND_TRIP_MS_MAX = 2_000;
 
+/** Typical round trips between the availability zones of one region, and between regions. */
+export const DISTANCES_MS = { zones: 2, regions: 70 } as const;
+
 export const siteLetter = (index: number): string => String.fromCharCode(65 + index);
 
 /** Two data centres in one city, and any others far away. */

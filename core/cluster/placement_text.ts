@@ -5,6 +5,7 @@ import type { Reason } from "../base/reason.ts";
 import { MEMBER_COUNT_MAX } from "./identity.ts";
 import {
   defaultRoundTripMs,
+  DISTANCES_MS,
   isSiteName,
   memberCountOf,
   type Placement,
@@ -33,6 +34,9 @@ const SITE = /^(?:([^\d=+,/; ][^=+,/;]*|\d+\p{L}[^=+,/; ]*)=)?(\d+)( ?l)?(?:,(\d
 const ROUND_TRIP = /^(?:([^=,; ]+)=)?(\d+(?:\.\d*)?|\.\d+)(?: ?(?:ms|毫秒|(s|秒)))?(?:[,; ]|$)/i;
 /** "3 nodes", "3个节点" */
 const MEMBERS_NOUN = /(?<=\d)[ -]?(?:(?:node|member|server|voter|master)s?|个?(?:节点|成员)|台)(?=$|[+,])/giu;
+/** "5 nodes in 3 zones", "5个节点3个机房" */
+const SPREAD =
+  /^([1-9]) ?(?:(?:node|member|server)s?|个?(?:节点|成员))[ ,]?(?:(?:in|across|over) )?([1-9]) ?(?:(?:zone|site|az)s?|个?(?:可用区|机房|站点))$/iu;
 
 /**
  * Milliseconds by "0-1" for a pair of sites, "local" for the inside of every site, or "all" for other pairs.
@@ -49,7 +53,10 @@ export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
   }
   const sites: Partial<Site>[] = [];
   const separators = new Set<string>();
-  let rest = normalized(text).replace(MEMBERS_NOUN, "");
+  let rest = normalized(text).replace(SPREAD, (_, members, sites) => spread(+members, +sites)).replace(
+    MEMBERS_NOUN,
+    "",
+  );
   const [, left, right] = /^([1-9]) ?[x×*] ?([1-9])$/i.exec(rest) ?? [];
   if (left && right) {
     const repeated = (count: string, times: string) => new Array(+times).fill(count).join("+");
@@ -80,7 +87,8 @@ export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
 
 /**
  * The placement with these round trips. Sites go by name or by letter. "local=1" is the round trip inside
- * every site, and a bare number the one between all sites that have no entry of their own.
+ * every site, and a bare number the one between all sites that have no entry of their own; with one
+ * site, it is the round trip between the members. "zones" and "regions" stand for a bare number.
  */
 export function parseRoundTrips(text: string, placement: Placement): ParsedPlacement {
   const read = readRoundTrips(text, placement);
@@ -103,7 +111,11 @@ export function readRoundTrips(
 ): { readonly ok: true; readonly stated: StatedRoundTrips } | ReturnType<typeof failed> {
   if (text.length > TEXT_LENGTH_MAX) return failed(REASONS.roundTripsUnreadable());
   const given = new Map<string, number>();
-  for (let rest = normalized(text); rest !== "";) {
+  const numeric = normalized(text).replace(
+    /^(zones|regions)(?=$|[,; ])/i,
+    (word) => `${DISTANCES_MS[word.toLowerCase() as keyof typeof DISTANCES_MS]}`,
+  );
+  for (let rest = numeric; rest !== "";) {
     const [whole, label, number, inSeconds] = ROUND_TRIP.exec(rest) ?? [];
     // A bare number after another entry is probably a decimal comma, as in "A-B=1,5".
     if (!whole || (label === undefined && given.size > 0)) return failed(REASONS.roundTripsUnreadable());
@@ -119,6 +131,8 @@ export function readRoundTrips(
     given.set(key, ms);
     rest = rest.slice(whole.length);
   }
+  const bare = given.get("all");
+  if (placement.sites.length === 1 && bare !== undefined && !given.has("local")) given.set("local", bare);
   return { ok: true, stated: given };
 }
 
@@ -153,6 +167,13 @@ export function printRoundTrips(
 function normalized(text: string): string {
   return text.replace(/\p{Cf}/gu, "").normalize("NFKC").replace(/[\p{Pd}−]/gu, "-").replaceAll("、", ",")
     .replaceAll(":", "=").replace(/\s+/g, " ").replace(/ ?([-+,/;=]) ?/g, "$1").trim();
+}
+
+/** As evenly as possible: "2+2+1". */
+function spread(memberCount: number, siteCount: number): string {
+  return Array.from({ length: siteCount }, (_, site) => Math.ceil((memberCount - site) / siteCount)).join(
+    "+",
+  );
 }
 
 function errorIn(placement: Placement): Reason | null {

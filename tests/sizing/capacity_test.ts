@@ -1,7 +1,9 @@
 // The capacity model against runs of `sizing --measure 100s` on etcd 3.4.23 and 3.5.16.
 
 import assert from "node:assert/strict";
-import { advisedWorkload, capacityOf, memoryBytesAfter } from "#core/teaching/sizing/model/capacity.ts";
+import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
+import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
+import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { presetWorkload } from "#core/teaching/sizing/model/workload.ts";
 
 /** Release, keys, key bytes, value bytes, writes per second, retention; then live size, peak and memory. */
@@ -40,7 +42,7 @@ Deno.test("with compaction, live size, peak and memory are as on etcd", () => {
     assertNear(liveBytes, live, 0.03);
     assertNear(peakBytes, peak, 0.2);
     assert.equal(secondsUntilQuota, null);
-    assert.ok(memory <= memoryBytesAfter(workload, 100).max);
+    assert.ok(memory <= footprintOf(workload, 100).memoryBytes.max);
   }
 });
 
@@ -49,20 +51,21 @@ Deno.test("without compaction, the quota fills when it does on etcd", () => {
     const [release, keys, keyBytes, valueBytes, writesPerSecond, quotaBytes, live, seconds, memory] of FILLED
   ) {
     const load = { release, keys, keyBytes, valueBytes, writesPerSecond, quotaBytes };
+    const workload = { ...presetWorkload(), ...load, retention: "none" } as const;
 
-    const capacity = capacityOf({ ...presetWorkload(), ...load, retention: "none" });
+    const capacity = capacityOf(workload);
 
     assertNear(capacity.liveBytes, live, 0.03);
     assertNear(capacity.secondsUntilQuota, seconds, 0.1);
-    assert.ok(memory <= capacity.memoryBytes.max);
+    assert.ok(memory <= footprintOf(workload).memoryBytes.max);
   }
 });
 
-Deno.test("the advised flags make a workload fit, or there are none", () => {
+Deno.test("the advised flags make a workload fit, unless nothing can", () => {
   const verdicts = [0, 1, 300, 3_000, 30_000].map((writesPerSecond) => {
     const advised = advisedWorkload({ ...presetWorkload(), writesPerSecond, retention: "none" });
-    return advised && capacityOf(advised).verdict;
+    return capacityOf(advised).verdict;
   });
 
-  assert.deepEqual(verdicts, ["fits", "fits", "fits", "fits", null]);
+  assert.deepEqual(verdicts, ["fits", "fits", "fits", "fits", "full"]);
 });

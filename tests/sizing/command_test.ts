@@ -63,7 +63,14 @@ Deno.test("--json has each site's clients, the pause, the timeouts and the capac
   assert.deepEqual(rows[6].clients, { A: null, B: { min: 204, max: 204 }, C: { min: 404, max: 404 } });
   assert.deepEqual([rows[3].pauseMs, rows[4].pauseMs], [null, { min: 1_800, max: 6_816 }]);
   assert.deepEqual(timeouts, { heartbeatMs: 200, electionMs: 2_000 });
-  assert.deepEqual(Object.keys(capacity), ["liveBytes", "peakBytes", "secondsUntilQuota", "memoryBytes"]);
+  assert.deepEqual(Object.keys(capacity), [
+    "liveBytes",
+    "peakBytes",
+    "secondsUntilQuota",
+    "memoryBytes",
+    "diskBytes",
+    "peakRangeBytes",
+  ]);
   assert.equal(capacity.peakBytes, 8 * 2 ** 30);
 });
 

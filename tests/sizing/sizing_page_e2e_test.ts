@@ -109,7 +109,7 @@ browserTest(
 
     await page.getByRole("link", { name: "Set it up" }).click();
     await page.getByText(/--heartbeat-interval 190 \\\n {2}--election-timeout 1900/).first().waitFor();
-    assert.match(page.url(), /quota=6442450944&retention=30m/);
+    assert.match(page.url(), /quota=8589934592&retention=30m/);
   },
 );
 
@@ -145,7 +145,7 @@ browserTest(
     await press(page, /Edit$/);
     await press(page, "Help me choose");
     await page.getByRole("dialog").getByRole("button", { name: "Use 1+1+1" }).click();
-    await assertRow(page, "none", "3 ms | 5 ms | 33 ms");
+    await assertRow(page, "none", "3 ms | 5 ms | 5 ms");
 
     await page.evaluate(() => void (location.hash = "#/lab/questions"));
     await page.waitForURL(`${url}sizing/#kubernetes`);

@@ -55,11 +55,13 @@ Deno.test("Set up's files get the quota and retention that the workload needs", 
     const form = formFromQuery(parseHash(setupHash(describeText("3", fields))).query);
     const review = reviewOf(formFromQuery(setupQueryOf(form)), "en");
     assert.ok(review.kind === "files");
-    return review.files.flatMap(({ text }) => text.match(/(?<=RETENTION=|QUOTA_BACKEND_BYTES=).*/g) ?? []);
+    return review.files.filter(({ path }) => path.endsWith(".conf")).flatMap(({ text }) =>
+      text.match(/(?<=RETENTION=|QUOTA_BACKEND_BYTES=).*/g) ?? []
+    );
   };
 
   assert.deepEqual(settingsFor({ retention: "30 s", quota: "3Gi" }), ["30s", `${3 * 2 ** 30}`]);
-  assert.deepEqual(settingsFor({ retention: "none", writes: "500" }), ["30m", `${6 * 2 ** 30}`]);
+  assert.deepEqual(settingsFor({ retention: "none", writes: "500" }), ["30m", `${8 * 2 ** 30}`]);
   assert.deepEqual(settingsFor({ workload: "kubernetes" }), [`${2 * 2 ** 30}`]);
   const { quotaBytes, retention } = formFromQuery(new URLSearchParams("quota=-1&retention=1h%0AUser=root"));
   assert.deepEqual([quotaBytes, retention], [4 * 2 ** 30, "1h"]);

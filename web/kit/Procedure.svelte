@@ -28,7 +28,7 @@ let open = $state(startsOpen);
 
 <details bind:open ontoggle={(event) => ontoggle?.(event.currentTarget.open)} data-procedure={name}>
   <summary>{printed.title}</summary>
-  <div class="vstack gap-12 mt-8 mb-12" data-nosnippet>
+  <div class="steps vstack gap-12 mb-12" data-nosnippet>
     <div>{printed.purpose}</div>
     <div class="sub"><CodeText text={procedureWords(language).assumptions} /></div>
     {#if printed.variables.length > 0}
@@ -51,7 +51,13 @@ let open = $state(startsOpen);
 
 <style>
 summary {
+  padding: var(--s-8) 0;
+  color: var(--accent);
   cursor: pointer;
+}
+.steps {
+  grid-template-columns: minmax(0, 1fr);
+  max-width: 700px;
 }
 ol,
 ul {

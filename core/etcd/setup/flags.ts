@@ -2,7 +2,7 @@
 
 import { parseUrl } from "../urls.ts";
 import { certificateFlags } from "./certificates.ts";
-import type { ReviewPart, SetupForm, SetupMachine } from "./form.ts";
+import type { ReviewPart, SetupForm, SetupMachine, Tuning } from "./form.ts";
 import { hostOf, isAddress, isLoopback } from "./hosts.ts";
 
 /** The flags of one member, in the order of etcd's tutorials. */
@@ -60,8 +60,8 @@ export function flagsOf(
 }
 
 /** The flags that are the same on every member. */
-export function tuningFlags(form: SetupForm): FlagValues {
-  const { timeouts } = form;
+export function tuningFlags(form: Tuning): FlagValues {
+  const { timeouts, snapshotCount, requestBytesMax } = form;
   const flags: FlagValues = [
     ...(timeouts === null ? [] : [
       { flag: "heartbeat-interval", value: `${timeouts.heartbeatMs}` },
@@ -69,9 +69,15 @@ export function tuningFlags(form: SetupForm): FlagValues {
     ]),
     // PreVote is the default from 3.5 on.
     ...(form.release === "3.4" ? [{ flag: "pre-vote", value: "true" }] : []),
-    { flag: "auto-compaction-mode", value: "periodic", part: "compaction" },
+    {
+      flag: "auto-compaction-mode",
+      value: /\d$/.test(form.retention) ? "revision" : "periodic",
+      part: "compaction",
+    },
     { flag: "auto-compaction-retention", value: form.retention, part: "compaction" },
     { flag: "quota-backend-bytes", value: `${form.quotaBytes}`, part: "quota" },
+    ...(snapshotCount === null ? [] : [{ flag: "snapshot-count", value: `${snapshotCount}` }]),
+    ...(requestBytesMax === null ? [] : [{ flag: "max-request-bytes", value: `${requestBytesMax}` }]),
   ];
   return flags.filter(({ part }) => part === undefined || !form.without.includes(part));
 }

@@ -28,15 +28,29 @@ export interface SetupForm {
   readonly machines: readonly SetupMachine[];
   /** The etcd release that the generated deployment files (see review/) target. */
   readonly release: SetupRelease;
-  /** The quota and the compaction retention (a Go duration) in the deployment files. */
   readonly quotaBytes: number;
+  /** The history that compaction keeps: a Go duration, or a number of revisions. */
   readonly retention: string;
+  /** Null for etcd's default, like `requestBytesMax`. */
+  readonly snapshotCount: number | null;
+  readonly requestBytesMax: number | null;
   /** Optional features to omit from the deployment files, in the order of `REVIEW_PARTS`. */
   readonly without: readonly ReviewPart[];
 }
 
 export const SETUP_RELEASES = ["3.4", "3.5", "3.6", "3.7"] as const;
 export type SetupRelease = (typeof SETUP_RELEASES)[number];
+
+/** Whether etcd still publishes fixes for it. Support for 3.4 ended in May 2026. */
+export function isSupported(release: SetupRelease): boolean {
+  return release !== "3.4";
+}
+
+/** What is the same on every member, and what Sizing advises. */
+export type Tuning = Pick<
+  SetupForm,
+  "release" | "timeouts" | "quotaBytes" | "retention" | "snapshotCount" | "requestBytesMax" | "without"
+>;
 
 /** The optional production features of the deployment files. */
 export const REVIEW_PARTS = [
@@ -99,6 +113,8 @@ function formOf(token: string, dataDir: string, machines: readonly SetupMachine[
     release: "3.6",
     quotaBytes: 4 * 2 ** 30,
     retention: "1h",
+    snapshotCount: null,
+    requestBytesMax: null,
     without: [],
   };
 }

@@ -119,10 +119,12 @@ function startable(form: SetupForm): { readonly form: SetupForm; readonly peerAu
  */
 function identityOf(
   flags: FlagValues,
-  { machines, method }: SetupForm,
+  { machines, method, program }: SetupForm,
   initialCluster: string,
 ): { readonly self: string; readonly clusterId: string } | { readonly error: string } {
-  const plain = flags.filter(({ flag }) => flag !== "discovery-srv");
+  // etcd accepts larger requests than Flotilla does.
+  const skipped = ["discovery-srv", ...(program === "etcd" ? ["max-request-bytes"] : [])];
+  const plain = flags.filter(({ flag }) => !skipped.includes(flag));
   const config = parseCommandLine(plain.map(({ flag, value }) => `--${flag}=${value}`), new Map());
   if (config.kind === "errors") return { error: config.errors[0]! };
   if (config.kind !== "config" || machines.length === 0) return { error: "no member" };

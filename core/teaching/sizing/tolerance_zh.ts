@@ -27,7 +27,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
     "can-lose": "可能丢失写入",
     "copy-survives": "仍有副本*",
     "one-side": "只能重建一侧*",
-    "restore-only": "从 learner 的数据恢复",
+    "restore-only": "从学习者的数据恢复",
     "backup-only": "只能靠备份",
   },
 

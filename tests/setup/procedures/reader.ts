@@ -52,6 +52,8 @@ class Reader {
   async #machinesFor(text: string): Promise<readonly Machine[]> {
     const { voters, learner, members } = this.#cluster;
     const place = text.split(".")[0]!;
+    // The learner's files would count it as a fourth voter.
+    if (/any machine/.test(place) && this.#subject === learner) return [voters[0]];
     if (/any machine|the survivor|the new member/.test(place)) return [this.#subject];
     if (/each learner/.test(place)) return [learner];
     assert.match(place, /(each|every) (voter|(old )?member)/);

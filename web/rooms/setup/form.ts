@@ -5,13 +5,12 @@ import { isPlacement, placementOf, type Site, siteLetter } from "#core/cluster/p
 import { parsePlacement } from "#core/cluster/placement_text.ts";
 import {
   MACHINE_COUNT_MAX,
-  REVIEW_PARTS,
-  SETUP_RELEASES,
   type SetupForm,
   type SetupMachine,
   type SetupMethod,
   TUTORIALS,
 } from "#core/etcd/setup/mod.ts";
+import { tuningIn, tuningQuery } from "../../addresses/setup.ts";
 
 export type TutorialName = keyof typeof TUTORIALS;
 export const TUTORIAL_NAMES = Object.keys(TUTORIALS) as readonly TutorialName[];
@@ -38,11 +37,16 @@ export function resized(form: SetupForm, size: number, spare: readonly SetupMach
   return { ...form, machines };
 }
 
-/** The tutorial that equals this form exactly; null when a field was changed. */
+/** The tutorial's machines, with the settings of this form: Sizing's advice outlasts a change of preset. */
+export function withTutorial(form: SetupForm, name: TutorialName): SetupForm {
+  return { ...TUTORIALS[name], ...tuningIn(tuningQuery(form)) };
+}
+
+/** The tutorial that this form was filled from; null when one of its fields was changed. */
 export function tutorialOf(form: SetupForm): TutorialName | null {
-  const text = JSON.stringify(formToQuery(form).toString());
-  return TUTORIAL_NAMES.find((name) => JSON.stringify(formToQuery(TUTORIALS[name]).toString()) === text) ??
-    null;
+  return TUTORIAL_NAMES.find((name) =>
+    `${formToQuery(withTutorial(form, name))}` === `${formToQuery(form)}`
+  ) ?? null;
 }
 
 /** Encodes a form as a URL query. */
@@ -52,13 +56,7 @@ export function formToQuery(form: SetupForm): URLSearchParams {
   if (form.discoveryUrl !== "") query.set("discovery", form.discoveryUrl);
   if (form.domain !== "") query.set("domain", form.domain);
   if (form.certificateDir !== FIRST_FORM.certificateDir) query.set("certs", form.certificateDir);
-  if (form.timeouts !== null) {
-    query.set("timeouts", `${form.timeouts.heartbeatMs}-${form.timeouts.electionMs}`);
-  }
-  if (form.release !== FIRST_FORM.release) query.set("release", form.release);
-  if (form.quotaBytes !== FIRST_FORM.quotaBytes) query.set("quota", `${form.quotaBytes}`);
-  if (form.retention !== FIRST_FORM.retention) query.set("retention", form.retention);
-  if (form.without.length > 0) query.set("without", form.without.join(" "));
+  for (const [name, value] of tuningQuery(form)) query.set(name, value);
   for (const { name, peerUrl, clientUrl } of form.machines) {
     query.append("m", `${name} ${peerUrl} ${clientUrl}`);
   }
@@ -82,12 +80,8 @@ export function formFromQuery(query: URLSearchParams): SetupForm {
     domain: text("domain", ""),
     dataDir: text("dir", FIRST_FORM.dataDir),
     certificateDir: text("certs", FIRST_FORM.certificateDir),
-    timeouts: timeoutsIn(query.get("timeouts") ?? ""),
     machines: machines.length === 0 ? machinesIn(query.get("sites") ?? "") : machines,
-    release: SETUP_RELEASES.find((release) => release === query.get("release")) ?? FIRST_FORM.release,
-    quotaBytes: Number(query.get("quota")?.match(/^[1-9]\d{4,12}$/)?.[0] ?? FIRST_FORM.quotaBytes),
-    retention: query.get("retention")?.match(/^[1-9]\d{0,7}(\.\d{1,6})?[smh]$/)?.[0] ?? FIRST_FORM.retention,
-    without: REVIEW_PARTS.filter((part) => query.get("without")?.split(" ").includes(part)),
+    ...tuningIn(query),
   };
 }
 
@@ -118,12 +112,6 @@ export function sitesOf({ machines }: SetupForm): readonly Site[] {
     voters: names.filter((other) => other === name).length,
   })));
   return (isPlacement(placement) ? placement : placementOf([machines.length])).sites;
-}
-
-/** "100-1000": the heartbeat interval and the election timeout in milliseconds. */
-function timeoutsIn(text: string): SetupForm["timeouts"] {
-  const [, heartbeat, election] = /^(\d{1,5})-(\d{1,5})$/.exec(text) ?? [];
-  return heartbeat && election ? { heartbeatMs: Number(heartbeat), electionMs: Number(election) } : null;
 }
 
 /** Whether any URL of this form needs certificates. */

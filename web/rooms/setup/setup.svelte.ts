@@ -8,9 +8,16 @@ import {
   type SetupForm,
   type SetupMachine,
   type SetupPlan,
-  TUTORIALS,
 } from "#core/etcd/setup/mod.ts";
-import { encrypted, FIELD_LENGTH_MAX, FIRST_FORM, resized, type TutorialName, tutorialOf } from "./form.ts";
+import {
+  encrypted,
+  FIELD_LENGTH_MAX,
+  FIRST_FORM,
+  resized,
+  type TutorialName,
+  tutorialOf,
+  withTutorial,
+} from "./form.ts";
 import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } from "./output.ts";
 
 export class Setup {
@@ -47,7 +54,7 @@ export class Setup {
   }
 
   fillFrom(name: TutorialName): void {
-    this.fill(TUTORIALS[name]);
+    this.fill(withTutorial(this.form, name));
   }
 
   /** @param size 1 to 9. */

@@ -2,10 +2,12 @@
 // One of the three answers: its verdict, then its content. A child of class `pair` has a figure beside its
 // words.
 import type { Fact } from "#core/teaching/sizing/answers/answer.ts";
+import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import type { Snippet } from "svelte";
 import CodeText from "../../kit/CodeText.svelte";
 import type { SizingStrings } from "./en.ts";
 import type { Question } from "./QuestionBar.svelte";
+import { getSizing } from "./sizing.svelte.ts";
 
 interface Props {
   readonly question: Question;
@@ -15,6 +17,7 @@ interface Props {
   readonly children: Snippet;
 }
 let { question, answer, link, text, children }: Props = $props();
+const sizing = getSizing();
 const isFirst = $derived(question === "survive");
 </script>
 
@@ -25,6 +28,9 @@ const isFirst = $derived(question === "survive");
     <CodeText text={answer.text} />
     {#if link}<a href={link.href}>{link.text}</a>{/if}
   </p>
+  {#each noticesFor(sizing.description, text.answers, question) as notice (notice)}
+    <p class="warn mt-12"><span><CodeText text={notice} /></span></p>
+  {/each}
   {@render children()}
 </section>
 

@@ -36,7 +36,7 @@ const narrow = new MediaQuery("max-width: 959.9px");
 setSizing(sizing);
 
 const speed = $derived(speedAnswer(sizing.description, text.answers));
-const fit = $derived(fitAnswer(sizing.description.workload, text.answers));
+const fit = $derived(fitAnswer(sizing.description, text.answers));
 let main: HTMLElement | undefined = $state();
 let current: Question = $state("survive");
 /** The cost table is in the guide, and takes the settings that a link to this page has for it. */

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A repair procedure for the cluster that the visitor has described.
 import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
-import { advisedWorkload } from "#core/teaching/sizing/model/capacity.ts";
+import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import Procedure from "#web/kit/Procedure.svelte";
 import { getPage } from "#web/state/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
@@ -12,7 +12,7 @@ const page = getPage();
 const sizing = getSizing();
 const cluster = $derived.by(() => {
   const { placement, workload } = sizing.description;
-  const { quotaBytes } = advisedWorkload(workload) ?? workload;
+  const { quotaBytes } = advisedWorkload(workload);
   return {
     release: workload.release,
     hasLearners: placement.sites.some(({ learners }) => learners > 0),

@@ -2,6 +2,7 @@
 
 import {
   defaultRoundTripMs,
+  DISTANCES_MS,
   placementOf,
   ROUND_TRIP_MS_MAX,
   type Site,
@@ -21,7 +22,7 @@ import {
   statedValue,
 } from "#core/teaching/sizing/model/description.ts";
 import { parseMs, parsePercent } from "#core/teaching/sizing/model/quantities.ts";
-import { ALL_PAIRS, placementWith } from "#core/teaching/sizing/model/round_trips.ts";
+import { ALL_PAIRS, DISTANCES, placementWith } from "#core/teaching/sizing/model/round_trips.ts";
 import type { Requirements } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
 
@@ -37,12 +38,14 @@ export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSe
     sites: spaced(stated.sites),
     ...(compared && { vs: spaced(compared) }),
   });
-  if (stated.roundTrips.size > 0) {
+  const distance = DISTANCES.find((name) => stated.roundTrips.get("all") === DISTANCES_MS[name]);
+  if (distance && stated.roundTrips.size === 1) query.set("rtt", distance);
+  else if (stated.roundTrips.size > 0) {
     const { sites, roundTripsMs } = placementWith(everySite(stated.sites), stated.roundTrips);
     const isStated = (pair: readonly [number, number]) =>
       statedRoundTripMs(stated.roundTrips, pair) !== undefined;
     const pairs = ALL_PAIRS.filter((pair) =>
-      pair[1] < Math.max(stated.sites.length, compared?.length ?? 0) || isStated(pair)
+      pair[1] < Math.max(stated.sites.length, compared?.length ?? 0) || stated.roundTrips.has(pair.join("-"))
     );
     const entries = pairs.map(([a, b]) => `${sites[a]!.name}-${sites[b]!.name}=${roundTripsMs[a]![b]}`);
     query.set("rtt", [...entries, ...(isStated([0, 0]) ? [`local=${roundTripsMs[0]![0]}`] : [])].join(","));
@@ -121,9 +124,9 @@ export function roundTripIn(text: string): number | null {
   return ms !== null && ms <= ROUND_TRIP_MS_MAX ? Math.round(ms * 1e3) / 1e3 : null;
 }
 
-/** "A-B=5,A-C=40", or the same by position: "5-40". So in a link, a single number is for A–B alone. */
+/** "zones", "A-B=5,A-C=40", or the same by position: "5-40". So a single number is for A–B alone. */
 function listedRoundTrips(text: string, sites: readonly Site[]): StatedRoundTrips {
-  if (text.includes("=")) {
+  if (text.includes("=") || DISTANCES.some((name) => name === text)) {
     const read = readRoundTrips(text, placementOf(everySite(sites)));
     return read.ok ? read.stated : new Map();
   }

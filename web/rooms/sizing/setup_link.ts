@@ -1,22 +1,22 @@
-// The address of Set up for a description: its machines, and the flags that the answers advise.
+// The address of Set up for a description: its machines, the flags that the answers advise, and the
+// description itself, for the way back.
 
 import { printPlacement } from "#core/cluster/placement_text.ts";
-import { advisedWorkload } from "#core/teaching/sizing/model/capacity.ts";
-import { type Description, statedValue } from "#core/teaching/sizing/model/description.ts";
-import { printGoDuration } from "#core/teaching/sizing/model/quantities.ts";
-import { ADVISED_QUOTA_BYTES_MAX } from "#core/teaching/sizing/model/workload.ts";
+import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
+import type { Description } from "#core/teaching/sizing/model/description.ts";
+import { tuningOf } from "#core/teaching/sizing/model/workload.ts";
 import { timeoutsOf } from "#core/teaching/sizing/timeouts.ts";
+import { tuningQuery } from "../../addresses/setup.ts";
 import { hashOf } from "../../router.ts";
+import { queryOf } from "./link.ts";
 
 export function setupHash({ placement, workload, stated }: Description): string {
-  const query = new URLSearchParams({ sites: printPlacement(placement).replaceAll("+", " ") });
   const { heartbeatMs, electionMs, areDefaults } = timeoutsOf(placement);
-  if (!areDefaults) query.set("timeouts", `${heartbeatMs}-${electionMs}`);
-  const advised = advisedWorkload(workload);
-  const { retention } = advised ?? workload;
-  query.set("quota", `${advised?.quotaBytes ?? Math.max(workload.quotaBytes, ADVISED_QUOTA_BYTES_MAX)}`);
-  if (typeof retention === "number") query.set("retention", printGoDuration(retention));
-  if (retention === "kubernetes") query.set("without", "compaction");
-  if (statedValue(stated, "release") !== null) query.set("release", workload.release);
+  const timeouts = areDefaults ? null : { heartbeatMs, electionMs };
+  const query = new URLSearchParams([
+    ["sites", printPlacement(placement).replaceAll("+", " ")],
+    ...tuningQuery({ ...tuningOf(advisedWorkload(workload)), timeouts }),
+    ["sizing", `${queryOf(stated, null)}`],
+  ]);
   return hashOf("setup", query);
 }

@@ -4,12 +4,16 @@ import { sitePairs, voterCountOf } from "#core/cluster/placement.ts";
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
+import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { lossName, quorumOf } from "#core/teaching/sizing/losses.ts";
+import { adviceFor, peakRangeOf } from "#core/teaching/sizing/model/advice.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { diskVerdict } from "#core/teaching/sizing/model/disk.ts";
+import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { rounded } from "#core/teaching/sizing/model/quantities.ts";
+import { storageFlags } from "#core/teaching/sizing/model/workload.ts";
 import { nearestBetter } from "#core/teaching/sizing/nearest_better.ts";
 import { SIZES } from "#core/teaching/sizing/sizes.ts";
 import { timeoutsOf } from "#core/teaching/sizing/timeouts.ts";
@@ -28,7 +32,7 @@ export function sizesJson() {
 export function descriptionJson(description: Description, text: AnswerStrings) {
   const { placement, fsyncMs, workload } = description;
   const { heartbeatMs, electionMs } = timeoutsOf(placement);
-  const { liveBytes, peakBytes, secondsUntilQuota, memoryBytes } = capacityOf(workload);
+  const { liveBytes, peakBytes, secondsUntilQuota } = capacityOf(workload);
   const { sites, roundTripsMs } = placement;
   const nameOf = (site: number) => sites[site]!.name;
   const better = nearestBetter(placement);
@@ -65,9 +69,18 @@ export function descriptionJson(description: Description, text: AnswerStrings) {
       liveBytes,
       peakBytes,
       secondsUntilQuota: secondsUntilQuota && rounded(secondsUntilQuota, 4),
-      memoryBytes,
+      ...footprintOf(workload),
+      peakRangeBytes: peakRangeOf(description),
     },
+    advice: adviceJson(description),
+    notices: noticesFor(description, text),
   };
+}
+
+function adviceJson(description: Description) {
+  const { workload, capacity: { peakBytes }, needs } = adviceFor(description);
+  const { retention, quotaBytes } = workload;
+  return needs && { retention, quotaBytes, flags: storageFlags(workload), peakBytes, ...needs };
 }
 
 export function bySiteName<T>({ placement }: Description, values: readonly T[]): Record<string, T> {

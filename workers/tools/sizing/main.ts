@@ -36,23 +36,33 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
     rtt: {
       value: "LIST",
       help: "round trips in ms, such as A-B=2,A-C=30,B-C=30,local=0.5; local is inside a site. " +
+        "One value is for all pairs: a number, zones (2) or regions (70). " +
         "Unless given, local is 0.5, A-B is 2 and all others are 30, or as near to that as the given ones allow",
     },
     leader: { value: "SITE", help: "the site of the leader before any failure (default: the first)" },
     fsync: { value: "TIME", help: "the disk's typical fsync time, such as 4ms (default: 1ms)" },
     workload: { value: "PRESET", help: "assume the keys and writes of kubernetes, patroni or discovery" },
     scale: { value: "N", help: "with --workload: Kubernetes nodes, Patroni clusters or service instances" },
-    keys: { value: "N", help: "number of keys (default: 100k)" },
+    keys: { value: "N", help: "number of keys, or of Kubernetes objects (default: 100k)" },
+    "db-size": {
+      value: "SIZE",
+      help: "with --workload kubernetes: today's database size, instead of --keys",
+    },
     "key-bytes": { value: "SIZE", help: "size of a key (default: 50)" },
     "value-bytes": { value: "SIZE", help: "size of a value, such as 200 or 1.5KB (default: 1KiB)" },
     writes: { value: "N", help: "writes per second in the busiest period (default: 50)" },
     clients: { value: "N", help: "the most requests in flight, to rule out a rate that they cannot reach" },
+    watchers: { value: "N", help: "clients that keep a watch open (default: 0)" },
     retention: {
       value: "TIME",
-      help: "history that compaction keeps: 30s, 1h, none or kubernetes (default: 1h)",
+      help: "history that compaction keeps: 30s, 1h, 1000revisions, none or kubernetes (default: 1h)",
     },
     quota: { value: "SIZE", help: "etcd's --quota-backend-bytes (default: 2GiB)" },
-    release: { value: "VERSION", help: "the etcd release, 3.4 to 3.7 (default: 3.5)" },
+    "snapshot-count": {
+      value: "N",
+      help: "etcd's --snapshot-count (default: the release's; for kubernetes, 10000)",
+    },
+    release: { value: "VERSION", help: "the etcd release, 3.4 to 3.7 (default: 3.5; for kubernetes, 3.6)" },
     json: { help: "print the answers as JSON" },
     verify: {
       help:

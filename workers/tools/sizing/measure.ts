@@ -3,13 +3,9 @@
 import { placementOf } from "#core/cluster/placement.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
-import {
-  capacityOf,
-  compactionCycle,
-  fileBytesAfter,
-  memoryBytesAfter,
-} from "#core/teaching/sizing/model/capacity.ts";
+import { capacityOf, compactionCycle, fileBytesAfter } from "#core/teaching/sizing/model/capacity.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
+import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { printBytes, printCount, rounded } from "#core/teaching/sizing/model/quantities.ts";
 import { storageFlags, totalWritesPerSecond, type Workload } from "#core/teaching/sizing/model/workload.ts";
 import { startTemporaryCluster } from "../cluster/temporary_cluster.ts";
@@ -28,8 +24,10 @@ const EN = {
     liveBytes: "Live size",
     peakBytes: "Peak size",
     secondsUntilQuota: "Time until full",
+    diskBytes: "Disk, with defrag",
     memoryBytes: "Memory",
   },
+  noWatchers: "The run opens no watches, so the prediction leaves them out.",
   tooSlow: "This machine did not keep up, so the prediction is for the rate that it reached.",
   tooShort: (time: string) =>
     `The prediction is for this run's length. The size settles only after ${time} or more.`,
@@ -43,8 +41,10 @@ const ZH: typeof EN = {
     liveBytes: "有效数据",
     peakBytes: "峰值大小",
     secondsUntilQuota: "写满所需时间",
+    diskBytes: "磁盘（含碎片整理）",
     memoryBytes: "内存",
   },
+  noWatchers: "本次运行没有建立监听，所以预测也不含监听。",
   tooSlow: "本机跟不上要求的速率，所以预测按实际达到的速率计算。",
   tooShort: (time) => `预测按本次运行的时长计算。数据库大小至少要 ${time}才会稳定。`,
 };
@@ -64,7 +64,7 @@ export async function measure(
     flags: storageFlags(workload),
     onWait: console.error,
   });
-  const run = new WorkloadRun(cluster.members[0]!.clientUrl, workload);
+  const run = new WorkloadRun(cluster.members[0]!, workload);
   const progress = () =>
     run.seconds === 0
       ? words.loading(printCount(run.loadedCount))
@@ -72,13 +72,27 @@ export async function measure(
   const timer = setInterval(() => console.error(progress()), PROGRESS_MS);
   await run.run(seconds).finally(() => clearInterval(timer));
 
-  const result = resultOf(run, workload);
   if (json) {
     return console.log(
-      JSON.stringify({ ...descriptionJson(description, text), measuredCapacity: result }, null, 2),
+      JSON.stringify(
+        { ...descriptionJson(description, text), measuredCapacity: resultOf(run, workload) },
+        null,
+        2,
+      ),
     );
   }
-  const line = (name: "liveBytes" | "peakBytes" | "secondsUntilQuota", print: (value: number) => string) => {
+  console.log(reportOf(run, workload, { words, size, time }));
+}
+
+type Print = (value: number) => string;
+
+function reportOf(
+  run: WorkloadRun,
+  workload: Workload,
+  { words, size, time }: { words: typeof EN; size: Print; time: Print },
+): string {
+  const result = resultOf(run, workload);
+  const line = (name: Exclude<keyof typeof EN.names, "memoryBytes">, print: Print) => {
     const { predicted, measured } = result[name];
     const error = predicted && measured
       ? (predicted / measured - 1).toLocaleString("en", { style: "percent", signDisplay: "exceptZero" })
@@ -90,14 +104,15 @@ export async function measure(
     ];
   };
   const { predicted: range, measured: memory } = result.memoryBytes;
-  const { historySeconds } = compactionCycle(workload.retention);
-  console.log([
+  const { historySeconds } = compactionCycle(workload);
+  return [
     words.ran(run.version, printCount(result.writesPerSecond), time(run.seconds)),
     ...aligned([
       words.head,
       line("liveBytes", size),
       line("peakBytes", size),
       line("secondsUntilQuota", time),
+      line("diskBytes", size),
       [
         words.names.memoryBytes,
         `${size(range.min)} – ${size(range.max)}`,
@@ -105,13 +120,14 @@ export async function measure(
         "",
       ],
     ]),
+    ...(workload.watchers > 0 ? [words.noWatchers] : []),
     ...(run.seconds > 0 && result.writesPerSecond < 0.95 * totalWritesPerSecond(workload)
       ? [words.tooSlow]
       : []),
     ...(!run.isFull && run.seconds < historySeconds && historySeconds < Infinity
       ? [words.tooShort(time(historySeconds))]
       : []),
-  ].join("\n"));
+  ].join("\n");
 }
 
 /** The prediction is for what really ran: its release, its rate and its length. */
@@ -120,10 +136,12 @@ function resultOf(run: WorkloadRun, asked: Workload) {
   const writesPerSecond = seconds > 0 ? rounded(run.writeCount / seconds, 3) : 0;
   const workload = {
     ...asked,
+    watchers: 0,
     release: SETUP_RELEASES.find((release) => version.startsWith(`${release}.`)) ?? asked.release,
     writesPerSecond: Math.max(0, asked.writesPerSecond + writesPerSecond - totalWritesPerSecond(asked)),
   };
   const { liveBytes, peakBytes, secondsUntilQuota } = capacityOf(workload);
+  const { memoryBytes, diskBytes } = footprintOf(workload, seconds);
   return {
     version,
     seconds,
@@ -131,6 +149,7 @@ function resultOf(run: WorkloadRun, asked: Workload) {
     liveBytes: { predicted: liveBytes, measured: run.liveBytes },
     peakBytes: { predicted: Math.min(peakBytes, fileBytesAfter(workload, seconds)), measured: run.peakBytes },
     secondsUntilQuota: { predicted: secondsUntilQuota, measured: run.isFull ? seconds : null },
-    memoryBytes: { predicted: memoryBytesAfter(workload, seconds), measured: run.memoryBytes },
+    memoryBytes: { predicted: memoryBytes, measured: run.memoryBytes },
+    diskBytes: { predicted: diskBytes, measured: run.diskBytes },
   };
 }

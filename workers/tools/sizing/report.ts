@@ -5,9 +5,11 @@ import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
+import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { costRows, speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
 import {
+  outageFact,
   remedyFor,
   serviceText,
   suggestionFor,
@@ -16,7 +18,6 @@ import {
 import { quorumOf } from "#core/teaching/sizing/losses.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
-import { implausiblePair } from "#core/teaching/sizing/model/round_trips.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel, notesFor } from "#core/teaching/sizing/verdict.ts";
 import { type Paint, terminalWidth } from "../cli/paint.ts";
@@ -40,7 +41,7 @@ export function descriptionReport(description: Description, text: AnswerStrings,
   ) => [wrapped(text.sentences([title, rest])), ...flags.map((flag) => `  ${flag}`)];
   const suggestion = suggestionFor(description, text);
   const speed = speedAnswer(description, text);
-  const fit = fitAnswer(description.workload, text);
+  const fit = fitAnswer(description, text);
   const costs = costRows(description, text).map((
     { voters, placement, cells },
   ) => [`${voters}  ${placement}`, ...cells]);
@@ -48,7 +49,7 @@ export function descriptionReport(description: Description, text: AnswerStrings,
     summaryLines(description, text),
     heading(text.questions.survive, survivalAnswer(description, text)),
     lossLines(description, text, paint),
-    ...(suggestion ? [fact(suggestion)] : []),
+    ...[outageFact(description, text), suggestion].filter((one) => one !== null).map(fact),
     heading(text.questions.fast, speed),
     ...Object.values(speed.facts).map(fact),
     aligned([text.speed.costHead, ...costs]),
@@ -61,7 +62,6 @@ export function descriptionReport(description: Description, text: AnswerStrings,
 function summaryLines(description: Description, text: AnswerStrings): string[] {
   const { placement } = description;
   const { summary, tolerance } = text;
-  const implausible = implausiblePair(placement)?.map((site) => placement.sites[site]!.name);
   return [
     `${printPlacement(placement)}   ${tolerance.quorum} ${
       tolerance.quorumOf(quorumOf(placement), voterCountOf(placement))
@@ -72,7 +72,7 @@ function summaryLines(description: Description, text: AnswerStrings): string[] {
         return [summary.parts[part], assumed ? `${value} (${summary.assumed[assumed]})` : value];
       }),
     ),
-    ...(implausible ? [summary.implausible(implausible)] : []),
+    ...noticesFor(description, text).map(wrapped),
   ];
 }
 

@@ -1,6 +1,7 @@
-// Runs a workload on one real etcd member: writes every key once, then overwrites random keys at an even
-// rate.
+// Runs a workload on one real etcd member: writes every key once, overwrites random keys at an even rate,
+// and defragments.
 
+import { readdirSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { compactionCycle } from "#core/teaching/sizing/model/capacity.ts";
 import { type KeySet, keySetsOf, type Workload } from "#core/teaching/sizing/model/workload.ts";
@@ -25,18 +26,22 @@ export class WorkloadRun {
   peakBytes = 0;
   /** The largest resident size seen; null where etcd does not report it. */
   memoryBytes: number | null = null;
+  /** The largest size of the data directory. */
+  diskBytes = 0;
   loadedCount = 0;
   writeCount = 0;
   /** Since the keys were loaded. */
   seconds = 0;
   isFull = false;
   readonly #url: string;
+  readonly #dataDir: string;
   readonly #workload: Workload;
   readonly #inFlight = new Set<Promise<void>>();
   #error: string | null = null;
 
-  constructor(url: string, workload: Workload) {
-    this.#url = url;
+  constructor(member: { readonly clientUrl: string; readonly dataDir: string }, workload: Workload) {
+    this.#url = member.clientUrl;
+    this.#dataDir = member.dataDir;
     this.#workload = workload;
   }
 
@@ -57,6 +62,7 @@ export class WorkloadRun {
     ]);
     await Promise.all(this.#inFlight);
     await this.#sample();
+    if (this.#error === null) await this.#defragment();
     if (this.#error !== null) throw new ClusterError(`a request to etcd failed: ${this.#error}`);
   }
 
@@ -104,11 +110,19 @@ export class WorkloadRun {
       const revision = await this.#sample();
       if (
         retention !== "kubernetes" ||
-        this.seconds < round.seconds + compactionCycle(retention).intervalSeconds
+        this.seconds < round.seconds + compactionCycle(this.#workload).intervalSeconds
       ) continue;
       await askMember(this.#url, "/v3/kv/compaction", { revision: round.revision }, PATIENT);
       round = { seconds: this.seconds, revision };
     }
+  }
+
+  /** Sampling would miss the peak: the moment before the finished copy replaces the database. */
+  async #defragment(): Promise<void> {
+    const beforeBytes = bytesIn(this.#dataDir);
+    const { error } = await askMember(this.#url, "/v3/maintenance/defragment", {}, { timeoutMs: 600_000 });
+    this.#error ??= error ?? null;
+    this.diskBytes = Math.max(this.diskBytes, beforeBytes + bytesIn(`${this.#dataDir}/member/snap/db`));
   }
 
   /** @returns the current revision. */
@@ -119,6 +133,7 @@ export class WorkloadRun {
     this.#error ??= status.error ?? null;
     this.version = status.version ?? this.version;
     this.peakBytes = Math.max(this.peakBytes, Number(status.dbSize ?? 0));
+    this.diskBytes = Math.max(this.diskBytes, bytesIn(this.#dataDir));
     if (resident) this.memoryBytes = Math.max(this.memoryBytes ?? 0, Number(resident));
     return status.header?.revision;
   }
@@ -132,6 +147,13 @@ export class WorkloadRun {
     this.#inFlight.add(sent);
     return sent;
   }
+}
+
+/** Of a file or a folder. etcd may purge a file at any moment. */
+function bytesIn(path: string): number {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats?.size ?? 0;
+  return readdirSync(path).reduce((sum, name) => sum + bytesIn(`${path}/${name}`), 0);
 }
 
 /** etcd does not compress, so one value will do for all keys. */

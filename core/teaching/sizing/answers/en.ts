@@ -3,7 +3,7 @@
 import { listed } from "#core/base/language.ts";
 import type { Description, FieldName } from "../model/description.ts";
 import { FSYNC_P99_MS_MAX } from "../model/disk.ts";
-import type { HardwareClass } from "../model/hardware.ts";
+import type { Machine } from "../model/hardware.ts";
 import { printBytes, printCount, rounded, timeUnitOf } from "../model/quantities.ts";
 import type { Workload } from "../model/workload.ts";
 import { TOLERANCE_EN } from "../tolerance_en.ts";
@@ -33,13 +33,16 @@ export const ANSWER_EN = {
     "workload": "Choose a preset, like general, kubernetes, patroni or discovery.",
     "scale": "Write a whole number from 1 to a million, like 250.",
     "keys": "Write a whole number from 1 to a billion, like 100k or 100,000.",
+    "db-size": "Write a size from 64 KiB to 1 TiB with its unit, like 260MB.",
     "key-bytes": "Write a size from 1 byte to 1 MiB, like 50 or 50 B.",
     "value-bytes": "Write a size of up to 10 MiB, like 200, 1.5 KB or 4KiB.",
     "writes": "Write a rate of up to a million per second, like 100, 1.5k or 30/min.",
     "retention":
-      "Write a time from 1 s to 365 days with its unit, like 30s, 5m or 1h; or none, or kubernetes.",
+      "Write a time from 1 s to 365 days with its unit, like 30s, 5m or 1h; or a count like 1000revisions, or none, or kubernetes.",
     "quota": "Write a size from 64 KiB to 1 TiB, like 2GiB or 8Gi.",
     "clients": "Write a whole number from 1 to a million, like 50.",
+    "watchers": "Write a whole number of up to a million, like 500.",
+    "snapshot-count": "Write a whole number from 1 to ten million, like 10000.",
     "release": "Choose an etcd release from 3.4 to 3.7, like 3.5.",
     "up": "Write a percentage from 0 to 100, like 99.5.",
     "zoneUp": "Write a percentage from 0 to 100, like 99.95.",
@@ -51,8 +54,6 @@ export const ANSWER_EN = {
     local: (ms: number) => `${ms} ms between members`,
     farSite: (nearPair: string, ms: number, site: string) => `${nearPair}, ${ms} ms to ${site}`,
     between: (ms: string) => `${ms} ms between sites`,
-    implausible: ([a, b, via]: readonly string[]) =>
-      `Check the round trips: ${a}–${b} takes much longer than the detour through ${via}.`,
     leader: (site: string) => `Starts in site ${site}`,
     disk: ({ disk, fsyncMs }: Description) => `${disk ? `${DISKS[disk]}, ` : ""}${fsyncMs} ms per fsync`,
     workload: ({ preset, scale, keys, valueBytes, writesPerSecond, retention }: Workload) => [
@@ -61,10 +62,53 @@ export const ANSWER_EN = {
       `${counted(writesPerSecond, "write")}/s, ` +
       (retention === "none"
         ? "no compaction"
+        : typeof retention === "object"
+        ? `${counted(retention.revisions, "revision")} of history`
         : `${time(retention === "kubernetes" ? 300 : retention, 3)} of history`),
     ],
   },
+  notices: {
+    implausible: ([a, b, via]: readonly string[]) =>
+      `Check the round trips: ${a}–${b} takes much longer than the detour through ${via}.`,
+    farThirdSite: (site: string, ms: number) =>
+      `Site ${site} is assumed to be ${ms} ms away. If the sites are in one region, set the round trips to “zones”.`,
+    noOtherSite:
+      "Round trips between sites have no effect on a cluster in one site. Set the one within the site.",
+    everyPairNamed: "The general round trip has no effect, because every pair of sites has its own.",
+    noNeighbour: "No site has two members, so no write takes the round trip within a site.",
+    learners: "By default, etcd allows only one learner. From 3.6, `--max-learners` raises that limit.",
+    unsupported: (release: string) => `etcd ${release} is no longer supported, and gets no security fixes.`,
+    fsyncUnit: (ms: number, ifSeconds: number) =>
+      `The fsync time is read as ${ms} ms. etcd’s metrics are in seconds: if it comes from there, write ${ifSeconds}ms.`,
+    diskOverridden: "The kind of disk has no effect, because you gave an fsync time.",
+    onlySite: "The leader’s site has no effect, because there is only one.",
+    scaleWithoutPreset: "The scale has no effect without a preset.",
+    scaleOverridden: "The scale has no effect, because you gave both the keys and the writes.",
+    sizeUnused:
+      "Today’s database size has no effect: it only stands in for the number of objects in the Kubernetes preset.",
+    sizeTooSmall:
+      "These nodes and writes alone need more than today’s database size, so the estimate is larger.",
+    noHistory: "The history limit has no effect without writes.",
+    uptimeCapped: "A member is down whenever its site is, so an uptime above the site’s has no effect.",
+  },
   survival: {
+    outage: {
+      kubernetes: {
+        title: "Without a quorum, running pods normally keep running.",
+        text:
+          "But nothing can be scheduled, scaled or deployed, and the pods of a failed node are not replaced.",
+      },
+      patroni: {
+        title: "Without a quorum, Patroni makes PostgreSQL read-only.",
+        text:
+          "The primary cannot renew its lock, so it is demoted. With `failsafe_mode`, it stays primary while it reaches every other Patroni member.",
+      },
+      discovery: {
+        title: "Without a quorum, the list of instances freezes.",
+        text:
+          "Clients can use the addresses that they have cached, but new instances cannot register, and dead ones do not expire.",
+      },
+    },
     linkCaveat: (quorum: number, voters: number) =>
       `The quorum is ${quorum} of ${voters}. A broken link can still cut one site’s clients off from the leader.`,
     latencyFor: "Write latency for clients in",
@@ -86,6 +130,7 @@ export const ANSWER_EN = {
     wouldSurvive: (placement: string, goal: string) => `${placement} would survive losing ${goal}.`,
     enough: (placement: string) => `${placement} is enough for most clusters.`,
     also: (placement: string) => `${placement} also survives a site and a member.`,
+    zones: (ms: number) => `The sites are assumed to be zones of one region, ${ms} ms apart.`,
     newSite: (site: string, trips: MsBySite) =>
       `${site} is assumed to be ${listed(trips.map(([from, ms]) => `${ms} ms from ${from}`))}.`,
     latency: (site: string, before: string, after: string) =>
@@ -106,6 +151,9 @@ export const ANSWER_EN = {
     tooManyWrites: "Too many writes",
     defaultTimeouts: "The default timeouts are enough.",
     raiseTimeouts: "Raise the timeouts on every member.",
+    fixDiskFirst: "Fix the disk before you tune the timeouts.",
+    lateHeartbeats:
+      "Syncs this slow delay the leader’s heartbeats, and the flags below allow only for the network.",
     longestTrip: (ms: number) => `The defaults allow round trips of up to 100 ms; your longest is ${ms} ms.`,
     pause: (range: string) => `With these flags, a failover pauses writes for ${range}.`,
     farApart: "Check that your platform supports this distance: k3s wants its servers in one location.",
@@ -128,6 +176,14 @@ export const ANSWER_EN = {
       `${printCount(rate)} writes/s need at least ${printCount(count)} requests in flight.`,
     ruledOut: (rate: number, clients: number) =>
       `${counted(clients, "client")} cannot reach ${printCount(rate)} writes/s.`,
+    outOfReach: (rate: number, benchmark: number) => ({
+      title: `Do not plan for ${printCount(rate)} writes/s on one cluster.`,
+      text: `etcd’s own benchmark reaches about ${
+        printCount(benchmark)
+      }, with small values and 1,000 clients. More members do not help: write less, or split the keys between clusters.`,
+    }),
+    enoughClients: (count: number) =>
+      `With ${counted(count, "request")} in flight, latency is not the limit.`,
     perClient: (rate: number) =>
       `A client that waits for each response gets at most ${printCount(rate)} writes/s.`,
     checkPerf: (load: string, rate: number) =>
@@ -166,39 +222,67 @@ export const ANSWER_EN = {
       short: "Values too large",
     },
     live: (size: string) => `The live data takes ${size}.`,
+    range: (min: string, max: string) => `${min} to ${max}`,
+    typical: (size: string) =>
+      `Kubernetes objects vary widely in number and size. The advice assumes ${size}; enter today’s database size for a closer answer.`,
+    couldBe: (range: string) => `Depending on its objects, it may need ${range}.`,
     neverCompacted: "Without compaction, etcd also keeps every old revision.",
     wouldNeed: (size: string) => `With its history, it would need ${size}.`,
     room: (keys: number, rate: number | null) =>
       `The database would be full at about ${counted(keys, "key")}${
         rate === null ? "" : `, or at ${printCount(rate)} writes/s`
       }.`,
-    settings: (history: string | null, quota: string | null): string => {
-      if (history === null) return quota ? `Raise the quota to ${quota}.` : "Nothing needs to change.";
+    settings: (history: string | null, quota: string | null, mayBeOff: boolean): string => {
+      if (history === null) return quota ? `Raise the quota to ${quota}.` : "These settings are enough.";
       return quota
         ? `Keep ${history} of history, and raise the quota to ${quota}.`
-        : `Turn on compaction, and keep ${history} of history.`;
+        : mayBeOff
+        ? `Turn on compaction, and keep ${history} of history.`
+        : `Keep only ${history} of history.`;
     },
     offByDefault: "Compaction is off by default.",
     apiServerCompacts: "The Kubernetes API server compacts every 5 minutes.",
     thenPeaks: (size: string) => `With these flags, the database settles at about ${size}.`,
-    headroom: "A quota of twice the peak leaves room for bursts.",
+    headroom: "A quota of at least twice the peak leaves room for bursts.",
     quotaEnough: "The quota is large enough.",
     storeLess: "Store less, or split the data between clusters.",
-    noHeadroom: "Even with a short history, a quota of twice the peak would exceed 8 GiB.",
+    splitEvents: "Move Events to an etcd of their own, and delete unused objects.",
+    atLimit: "Keep these settings, and watch the size.",
+    noHeadroom: "That leaves little room for bursts, and etcd advises no larger quota.",
+    neverFits: (quota: string) =>
+      `Even with a short history it exceeds ${quota}, so there is no estimate of memory, disk or hardware.`,
     overAdvised:
       "etcd accepts more than 8 GiB with a warning, but memory use and recovery time grow with the database.",
     memory: (min: string, max: string) => `Expect ${min} to ${max} of memory per member.`,
     memoryLimits: (release: string) =>
-      `That is for etcd ${release}, without reads and watchers. Large reads can take many times more, so do not use it as a container limit.`,
-    raftLog: "Most of it is the Raft log, which a lower `--snapshot-count` shortens.",
-    hardware: ({ name, cores, memoryGb }: HardwareClass) => ({
-      title: `Hardware class: ${name}.`,
+      `That is for etcd ${release} with these flags, and without reads. Large reads can take many times more, so do not use it as a container limit.`,
+    logGrows: (horizon: string, size: string) =>
+      `It covers the first ${horizon}, in which the Raft log grows by ${size}. The log keeps growing after that.`,
+    raftLog: "A lower `--snapshot-count` saves memory by shortening the Raft log.",
+    disk: (volume: string, peak: string) => ({
+      title: `Order at least ${volume} of disk per member.`,
       text:
-        `etcd’s example machine for this class has ${cores} cores and ${memoryGb} GB. Many reads or clients may call for a larger one.`,
+        `The data directory takes up to ${peak}: the database, its copy during a defragmentation, and the WAL. The rest lets you repair a database that has reached its quota. Backups are extra.`,
     }),
-    caveat:
-      "These are estimates for an even rate of writes, so enter your busiest period. The WAL, snapshots and " +
-      "defragmentation need extra disk space.",
+    machine: ({ cores, memoryGib }: Machine) => `Start with ${cores} cores and ${memoryGib} GiB of memory.`,
+    beyondExamples: (gib: number) => `This needs more than the ${gib} GiB of etcd’s largest example machine.`,
+    machineRule: ({ loadClass }: Machine) =>
+      `The load is “${loadClass}” in etcd’s terms. Memory should also be at least twice the quota and twice the estimate. Many reads call for more.`,
+    watchers: (count: number, memory: string, traffic: string) => ({
+      title: `Allow ${memory} of memory for ${counted(count, "watching client")}.`,
+      text:
+        `The memory estimate includes that. Events cost more: if each client watched every key, the members would send ${traffic}/s in all.`,
+    }),
+    caveat: "These are estimates for an even rate of writes, so enter your busiest period.",
+    unmeasured: (parts: readonly string[]) =>
+      `The model was not measured with ${listed(parts, "or")}, so this is an extrapolation.`,
+    beyond: {
+      database: "databases above 1 GB",
+      history: "more than an hour of history",
+      revisions: "compaction by revisions",
+      values: "values above 500 kB",
+      rate: (rate: number) => `more than ${printCount(rate)} writes/s`,
+    },
     roughPreset: "Presets are rough: replace their assumptions with your own figures.",
     largeValues: "Values above 4 KiB fragment the file, which makes the estimate less certain.",
   },

@@ -1,62 +1,73 @@
-// Builds the answer to "Will it fit?": database size, recommended flags, memory and hardware.
+// Builds the answer to "Will it fit?". The verdict is for the cluster as described. Memory, disk and hardware
+// are for the cluster with the advised flags.
 
-import { advisedWorkload, type Capacity, capacityOf, limitOf } from "../model/capacity.ts";
-import { hardwareClassOf } from "../model/hardware.ts";
-import { MIB, printBytes, rounded } from "../model/quantities.ts";
+import { type Advice, adviceFor, type Needs, peakRangeOf } from "../model/advice.ts";
+import { capacityOf, FOREVER_SECONDS, limitOf } from "../model/capacity.ts";
+import { type Description, statedValue } from "../model/description.ts";
+import { HORIZON_SECONDS, keepsLongLog, raftLogBytes, WATCHER_BYTES } from "../model/footprint.ts";
+import { EXAMPLE_MEMORY_GIB_MAX } from "../model/hardware.ts";
+import { printBytes, rounded } from "../model/quantities.ts";
 import { PAGE_BYTES } from "../model/revision_size.ts";
-import { ADVISED_QUOTA_BYTES_MAX, storageFlags, type Workload } from "../model/workload.ts";
+import {
+  ADVISED_QUOTA_BYTES_MAX,
+  raisedRequestBytes,
+  storageFlags,
+  sumOver,
+  totalWritesPerSecond,
+  type Workload,
+} from "../model/workload.ts";
 import type { Answer, Fact } from "./answer.ts";
 import type { AnswerStrings } from "./en.ts";
 
 export interface FitAnswer extends Answer {
-  readonly facts: Readonly<Record<"settings" | "memory" | "hardware", Fact>>;
+  /** Only the settings, if none make it fit. */
+  readonly facts:
+    & { readonly settings: Fact }
+    & Partial<Record<"memory" | "disk" | "hardware" | "watchers", Fact>>;
   /** How far the figures can be trusted. */
   readonly caveat: string;
 }
 
-/** etcd's default for --max-request-bytes. */
-const REQUEST_BYTES_MAX = 1.5 * MIB;
+/** The largest workloads that the model was compared with on etcd. */
+const MEASURED_MAX = {
+  databaseBytes: 1e9,
+  retentionSeconds: 3_600,
+  valueBytes: 500e3,
+  writesPerSecond: 1_000,
+};
 
-export function fitAnswer(workload: Workload, text: AnswerStrings): FitAnswer {
-  const words = text.fit;
-  const capacity = capacityOf(workload);
-  const { min, max } = capacity.memoryBytes;
-  const newer = capacityOf({ ...workload, release: "3.6" }).memoryBytes.max;
+export function fitAnswer(description: Description, text: AnswerStrings): FitAnswer {
+  const advice = adviceFor(description);
   return {
-    ...verdictOf(workload, capacity, text),
+    ...verdictOf(description, text),
     facts: {
-      settings: settingsFact(workload, text),
-      memory: {
-        title: words.memory(printBytes(min), printBytes(max)),
-        text: text.sentences([words.memoryLimits(workload.release), newer < max / 2 && words.raftLog]),
-      },
-      hardware: words.hardware(hardwareClassOf(workload, max)),
+      settings: settingsFact(description, advice, text),
+      ...(advice.needs && machineFacts(advice.workload, advice.needs, text)),
+      ...(advice.workload.watchers > 0 && { watchers: watchersFact(advice.workload, text) }),
     },
-    caveat: text.sentences([
-      words.caveat,
-      workload.preset !== "general" && words.roughPreset,
-      workload.valueBytes > PAGE_BYTES && words.largeValues,
-    ]),
+    caveat: caveatOf(description.workload, advice, text),
   };
 }
 
 function verdictOf(
-  workload: Workload,
-  capacity: Capacity,
+  description: Description,
   { fit: words, time, sentences }: AnswerStrings,
 ): Answer {
+  const { workload } = description;
+  const capacity = capacityOf(workload), range = peakRangeOf(description);
   const { secondsUntilQuota, verdict } = capacity;
   const [live, peak, quota] = [
     printBytes(capacity.liveBytes),
-    printBytes(capacity.peakBytes),
+    range ? words.range(printBytes(range.min), printBytes(range.max)) : printBytes(capacity.peakBytes),
     printBytes(workload.quotaBytes, 3),
   ];
   const keysMax = (load: Workload) => rounded(Math.floor(limitOf(load, "keys")));
-  if (workload.keyBytes + workload.valueBytes >= REQUEST_BYTES_MAX) {
+  if (raisedRequestBytes(workload) !== null) {
     return { ...words.requestTooLarge, isBad: true };
   }
   if (secondsUntilQuota === 0) {
-    return { ...words.tooLarge(live, quota, keysMax({ ...workload, writesPerSecond: 0 })), isBad: true };
+    const answer = words.tooLarge(live, quota, keysMax({ ...workload, writesPerSecond: 0 }));
+    return { ...answer, text: sentences([answer.text, range !== null && words.couldBe(peak)]), isBad: true };
   }
   if (secondsUntilQuota !== null) {
     const cause = workload.retention === "none"
@@ -64,14 +75,14 @@ function verdictOf(
       : words.wouldNeed(printBytes(capacity.neededBytes));
     return {
       ...words.full(time(secondsUntilQuota), quota),
-      text: sentences([words.live(live), cause]),
+      text: sentences([words.live(live), cause, range !== null && words.couldBe(peak)]),
       isBad: true,
     };
   }
   const isCompacted = workload.retention !== "none";
   return {
     ...(verdict === "tight" ? words.tight(peak, quota) : words.fits(peak, quota, isCompacted)),
-    text: sentences([
+    text: range ? words.typical(printBytes(capacity.peakBytes)) : sentences([
       words.live(live),
       words.room(keysMax(workload), isCompacted ? rounded(limitOf(workload, "writesPerSecond")) : null),
     ]),
@@ -79,23 +90,88 @@ function verdictOf(
   };
 }
 
-function settingsFact(workload: Workload, { fit: words, time, sentences }: AnswerStrings): Fact {
-  const advised = advisedWorkload(workload);
-  if (advised === null) {
-    return { title: words.storeLess, text: sentences([words.noHeadroom, words.overAdvised]) };
-  }
+function settingsFact(
+  { workload, stated }: Description,
+  { workload: advised, capacity }: Advice,
+  { fit: words, time, sentences }: AnswerStrings,
+): Fact {
   const { retention, quotaBytes } = advised;
-  const isPeriodic = typeof retention === "number";
+  const split = workload.preset === "kubernetes" ? words.splitEvents : words.storeLess;
+  if (capacity.verdict === "full") {
+    return { title: split, text: sentences([words.neverFits(printBytes(quotaBytes, 3)), words.overAdvised]) };
+  }
   const isRaised = quotaBytes > workload.quotaBytes;
-  const isShortened = isPeriodic && retention !== workload.retention;
+  const isChanged = retention !== workload.retention;
+  // An assumed retention is advice too, since etcd has none by default.
+  const mayBeOff = workload.retention === "none" || statedValue(stated, "retention") === null;
+  const history = typeof retention === "number" && (isChanged || mayBeOff) ? time(retention, 3) : null;
+  const isTight = capacity.verdict === "tight";
   return {
-    title: words.settings(isPeriodic ? time(retention, 3) : null, isRaised ? printBytes(quotaBytes) : null),
+    title: isTight && history === null && !isRaised
+      ? words.atLimit
+      : words.settings(history, isRaised ? printBytes(quotaBytes) : null, mayBeOff),
     text: sentences([
-      retention === "kubernetes" ? words.apiServerCompacts : words.offByDefault,
-      isShortened && words.thenPeaks(printBytes(capacityOf(advised).peakBytes)),
-      isRaised ? words.headroom : words.quotaEnough,
+      retention === "kubernetes" ? words.apiServerCompacts : mayBeOff && words.offByDefault,
+      (isChanged || isRaised) && words.thenPeaks(printBytes(capacity.peakBytes)),
+      ...(isTight ? [words.noHeadroom, split] : [isRaised ? words.headroom : words.quotaEnough]),
       quotaBytes > ADVISED_QUOTA_BYTES_MAX && words.overAdvised,
     ]),
     flags: storageFlags(advised),
   };
+}
+
+function machineFacts(workload: Workload, needs: Needs, { fit: words, time, sentences }: AnswerStrings) {
+  const { memoryBytes: { min, max }, machine } = needs;
+  const logBytes = raftLogBytes(workload, HORIZON_SECONDS);
+  const growsOn = raftLogBytes(workload, FOREVER_SECONDS) - logBytes > min / 2;
+  return {
+    memory: {
+      title: words.memory(printBytes(min), printBytes(max)),
+      text: sentences([
+        words.memoryLimits(workload.release),
+        growsOn && words.logGrows(time(HORIZON_SECONDS), printBytes(logBytes - raftLogBytes(workload, 0))),
+        keepsLongLog(workload) && (growsOn || logBytes > min / 2) && words.raftLog,
+      ]),
+    },
+    disk: words.disk(printBytes(needs.volumeBytes, 4), printBytes(needs.diskBytes)),
+    hardware: {
+      title: machine.memoryGib > EXAMPLE_MEMORY_GIB_MAX
+        ? words.beyondExamples(EXAMPLE_MEMORY_GIB_MAX)
+        : words.machine(machine),
+      text: words.machineRule(machine),
+    },
+  };
+}
+
+function watchersFact(workload: Workload, { fit: words }: AnswerStrings): Fact {
+  const { watchers } = workload;
+  const bytesPerSecond = sumOver(
+    workload,
+    (keySet) => keySet.writesPerSecond * (keySet.keyBytes + keySet.valueBytes),
+  );
+  return words.watchers(
+    watchers,
+    printBytes(watchers * WATCHER_BYTES),
+    printBytes(watchers * bytesPerSecond),
+  );
+}
+
+function caveatOf(workload: Workload, advice: Advice, { fit: words, sentences }: AnswerStrings): string {
+  const { retention, valueBytes, release } = workload;
+  const peakBytes = Math.max(capacityOf(workload).peakBytes, advice.capacity.peakBytes);
+  const beyond = [
+    peakBytes > MEASURED_MAX.databaseBytes && words.beyond.database,
+    typeof retention === "number" && retention > MEASURED_MAX.retentionSeconds && words.beyond.history,
+    typeof retention === "object" && words.beyond.revisions,
+    valueBytes > MEASURED_MAX.valueBytes && words.beyond.values,
+    totalWritesPerSecond(workload) > MEASURED_MAX.writesPerSecond &&
+    words.beyond.rate(MEASURED_MAX.writesPerSecond),
+    !keepsLongLog(workload) && `etcd ${release}`,
+  ].filter((what) => what !== false);
+  return sentences([
+    words.caveat,
+    workload.preset !== "general" && words.roughPreset,
+    valueBytes > PAGE_BYTES && words.largeValues,
+    beyond.length > 0 && words.unmeasured(beyond),
+  ]);
 }

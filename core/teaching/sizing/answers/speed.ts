@@ -5,7 +5,7 @@ import { printPlacement } from "#core/cluster/placement_text.ts";
 import { failoverPauseMs, healthyLatenciesMs, worstLeaderSite } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";
 import { diskVerdict } from "../model/disk.ts";
-import { perfLoadOf } from "../model/hardware.ts";
+import { BENCHMARK_WRITES_PER_SECOND, perfLoadOf } from "../model/hardware.ts";
 import { printBytes, printMs, rounded } from "../model/quantities.ts";
 import { availabilityOf, leaderBytesPerSecond, neighbouringSizes } from "../model/sizes_compared.ts";
 import { totalWritesPerSecond } from "../model/workload.ts";
@@ -27,6 +27,8 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
   const disk = diskVerdict(fsyncMs);
   const { isRuledOut, ...rate } = rateFact(description, text);
   const timeouts = timeoutsOf(placement);
+  // The slowest syncs are assumed to take twice the typical time.
+  const delaysHeartbeats = 2 * fsyncMs >= timeouts.heartbeatMs;
   return {
     title: names.length === 1 || names.length > 3
       ? words.takes(range)
@@ -39,10 +41,16 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
     isBad: disk === "slow" || isRuledOut,
     facts: {
       timeouts: {
-        title: timeouts.areDefaults ? words.defaultTimeouts : words.raiseTimeouts,
+        title: delaysHeartbeats
+          ? words.fixDiskFirst
+          : timeouts.areDefaults
+          ? words.defaultTimeouts
+          : words.raiseTimeouts,
         text: text.sentences([
+          delaysHeartbeats && words.lateHeartbeats,
           words.longestTrip(timeouts.longestRoundTripMs),
-          voterCountOf(placement) > 2 && words.pause(secondsRange(failoverPauseMs(description))),
+          !delaysHeartbeats && voterCountOf(placement) > 2 &&
+          words.pause(secondsRange(failoverPauseMs(description))),
           !timeouts.areDefaults && words.farApart,
         ]),
         // PreVote is the default from 3.5 on.
@@ -86,6 +94,9 @@ function rateFact(
 ): Fact & { isRuledOut: boolean } {
   const { workload } = description;
   const rate = totalWritesPerSecond(workload);
+  if (rate > BENCHMARK_WRITES_PER_SECOND) {
+    return { isRuledOut: true, ...words.outOfReach(rate, BENCHMARK_WRITES_PER_SECOND) };
+  }
   // Even a single member on a RAM disk takes some time.
   const perClient = 1e3 / Math.max(0.01, Math.min(...healthyLatenciesMs(description)));
   const needed = Math.ceil(rounded(rate / perClient, 12));
@@ -99,6 +110,7 @@ function rateFact(
       : words.measureRate,
     text: sentences([
       words.perClient(rounded(perClient)),
+      workload.clients !== null && !isRuledOut && words.enoughClients(workload.clients),
       isRuledOut ? words.inFlight(rate, needed) : words.checkPerf(...perfLoadOf(workload)),
     ]),
   };

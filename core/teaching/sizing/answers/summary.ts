@@ -26,10 +26,10 @@ export function summaryOf(description: Description, { summary: text }: AnswerStr
   const named = pairs.map(([a, b], i) => `${sites[a]!.name}–${sites[b]!.name}\u00a0${times[i]}\u00a0ms`);
   const trips = () => {
     if (sites.length === 1) return text.local(times[0]!);
-    if (sites.length === 3 && times[1] === times[2]) {
+    if (sites.length === 3 && times[1] === times[2] && times[0] !== times[1]) {
       return text.farSite(named[0]!, times[1]!, sites[2]!.name);
     }
-    return sites.length <= 3
+    return sites.length === 2 || (sites.length === 3 && new Set(times).size > 1)
       ? named.join(", ")
       : text.between([...new Set([Math.min(...times), Math.max(...times)])].join("–"));
   };

@@ -1,6 +1,6 @@
 // Builds the answer to "What does it survive?", and suggests a better placement with its costs.
 
-import { memberCountOf, voterCountOf } from "#core/cluster/placement.ts";
+import { DISTANCES_MS, memberCountOf, voterCountOf } from "#core/cluster/placement.ts";
 import { printPlacement, statedRoundTripMs } from "#core/cluster/placement_text.ts";
 import { quorumOf } from "../losses.ts";
 import {
@@ -13,6 +13,7 @@ import {
 } from "../model/client_view.ts";
 import { type Description, withSites } from "../model/description.ts";
 import { printMs, rounded } from "../model/quantities.ts";
+import { roundTripsAt } from "../model/round_trips.ts";
 import { nearestBetter } from "../nearest_better.ts";
 import { changeSentence, verdictOf } from "../verdict.ts";
 import { type Fact, msRange } from "./answer.ts";
@@ -34,6 +35,11 @@ export function survivalAnswer(description: Description, text: AnswerStrings): F
     title: headline,
     text: survivesAnySite ? text.survival.linkCaveat(quorumOf(placement), voters) : detail,
   };
+}
+
+/** What the preset's application suffers without a quorum; null if the application is unknown. */
+export function outageFact({ workload: { preset } }: Description, text: AnswerStrings): Fact | null {
+  return preset === "general" ? null : text.survival.outage[preset];
 }
 
 export function serviceText(service: Service, text: AnswerStrings): string {
@@ -59,11 +65,15 @@ export function remedyFor(
 }
 
 export function suggestionFor(description: Description, text: AnswerStrings): Suggestion | null {
-  const { placement } = description;
+  const { placement, stated } = description;
   const found = nearestBetter(placement);
   if (found === null) return null;
   const words = text.suggestion;
-  const better = withSites(description, found.placement.sites);
+  // The usual way out of one site is to spread over the zones of its region.
+  const assumesZones = placement.sites.length === 1 && found.placement.sites.length > 1 &&
+    stated.roundTrips.size === 0;
+  const roundTrips = assumesZones ? roundTripsAt("zones") : stated.roundTrips;
+  const better = withSites({ ...description, stated: { ...stated, roundTrips } }, found.placement.sites);
   const name = printPlacement(better.placement);
   const isEnough = found.survives === "site+member";
   const opening = isEnough ? words.also(name) : changeSentence(placement, found, text.tolerance);
@@ -73,7 +83,11 @@ export function suggestionFor(description: Description, text: AnswerStrings): Su
     title: isEnough
       ? words.enough(printPlacement(placement))
       : words.wouldSurvive(name, words.goals[found.survives]),
-    text: text.sentences([opening, ...describeCosts(description, better, words)]),
+    text: text.sentences([
+      opening,
+      assumesZones && words.zones(DISTANCES_MS.zones),
+      ...describeCosts(description, better, words),
+    ]),
   };
 }
 

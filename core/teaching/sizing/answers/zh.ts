@@ -30,13 +30,16 @@ export const ANSWER_ZH: AnswerStrings = {
     "workload": "请选择一种预设，例如 general、kubernetes、patroni 或 discovery。",
     "scale": "请填写 1 到 100 万之间的整数，例如 250。",
     "keys": "请填写 1 到 10 亿之间的整数，例如 10万 或 100,000。",
+    "db-size": "请填写 64 KiB 到 1 TiB 之间的大小并带上单位，例如 260MB。",
     "key-bytes": "请填写 1 字节到 1 MiB 之间的大小，例如 50 或 50 B。",
     "value-bytes": "请填写不超过 10 MiB 的大小，例如 200、1.5 KB 或 4KiB。",
     "writes": "请填写不超过每秒 100 万次的速率，例如 100、1.5k 或 30/分钟。",
     "retention":
-      "请填写 1 秒到 365 天之间的时间并带上单位，例如 30s、5m 或 1h；也可以填 none 或 kubernetes。",
+      "请填写 1 秒到 365 天之间的时间并带上单位，例如 30s、5m 或 1h；也可以填 1000revisions 这样的数量、none 或 kubernetes。",
     "quota": "请填写 64 KiB 到 1 TiB 之间的大小，例如 2GiB 或 8Gi。",
     "clients": "请填写 1 到 100 万之间的整数，例如 50。",
+    "watchers": "请填写不超过 100 万的整数，例如 500。",
+    "snapshot-count": "请填写 1 到 1000 万之间的整数，例如 10000。",
     "release": "请选择 3.4 到 3.7 之间的 etcd 版本，例如 3.5。",
     "up": "请填写 0 到 100 之间的百分数，例如 99.5。",
     "zoneUp": "请填写 0 到 100 之间的百分数，例如 99.95。",
@@ -48,17 +51,55 @@ export const ANSWER_ZH: AnswerStrings = {
     local: (ms) => `成员之间 ${ms} ms`,
     farSite: (nearPair, ms, site) => `${nearPair}，到 ${site} ${ms} ms`,
     between: (ms) => `站点之间 ${ms} ms`,
-    implausible: ([a, b, via]) => `请核对往返时延：${a}–${b} 直连比绕道 ${via} 还慢得多。`,
     leader: (site) => `起初在站点 ${site}`,
     disk: ({ disk, fsyncMs }) => `${disk ? `${DISKS[disk]}，` : ""}每次 fsync ${fsyncMs} ms`,
     workload: ({ preset, scale, keys, valueBytes, writesPerSecond, retention }) => [
       ...(preset === "general" ? [] : [`${printCount(scale)} ${SCALES[preset]}`]),
       `${printCount(keys)} 个键，每个 ${printBytes(valueBytes, 3)}`,
       `每秒写 ${printCount(writesPerSecond)} 次，` +
-      (retention === "none" ? "不压缩" : `保留 ${time(retention === "kubernetes" ? 300 : retention, 3)}历史`),
+      (retention === "none"
+        ? "不压缩"
+        : typeof retention === "object"
+        ? `保留 ${printCount(retention.revisions)} 个修订版本`
+        : `保留 ${time(retention === "kubernetes" ? 300 : retention, 3)}历史`),
     ],
   },
+  notices: {
+    implausible: ([a, b, via]) => `请核对往返时延：${a}–${b} 直连比绕道 ${via} 还慢得多。`,
+    farThirdSite: (site, ms) =>
+      `这里假设站点 ${site} 远在 ${ms} ms 之外。如果各站点在同一地域，请把往返时延设为“同地域可用区”（zones）。`,
+    noOtherSite: "集群只有一个站点，站点之间的往返时延对它不起作用。请设置站点内部的往返时延。",
+    everyPairNamed: "每对站点都单独指定了往返时延，统一的那个值不起作用。",
+    noNeighbour: "每个站点都只有一个成员，写入用不到站点内部的往返时延。",
+    learners: "etcd 默认只允许一个学习者。从 3.6 起，可以用 `--max-learners` 放宽。",
+    unsupported: (release) => `etcd ${release} 已停止维护，不再有安全修复。`,
+    fsyncUnit: (ms, ifSeconds) =>
+      `fsync 耗时按 ${ms} ms 计算。etcd 的指标以秒为单位，如果数值来自那里，请填 ${ifSeconds}ms。`,
+    diskOverridden: "已经填写了 fsync 耗时，磁盘类型不起作用。",
+    onlySite: "只有一个站点，指定领导者所在的站点不起作用。",
+    scaleWithoutPreset: "没有选择预设，规模不起作用。",
+    scaleOverridden: "已经填写了键的数量和写入速率，规模不起作用。",
+    sizeUnused: "当前数据库大小不起作用：它只在 Kubernetes 预设里用来代替对象数量。",
+    sizeTooSmall: "仅这些节点和写入所需的空间就超过了当前数据库大小，所以估算值更大。",
+    noHistory: "没有写入，历史保留时间不起作用。",
+    uptimeCapped: "站点宕机时成员也会宕机，所以成员的可用性最多按站点的计算。",
+  },
   survival: {
+    outage: {
+      kubernetes: {
+        title: "失去法定人数时，已有的 Pod 通常照常运行。",
+        text: "但是无法调度、扩缩容或发布，故障节点上的 Pod 也不会在别处重建。",
+      },
+      patroni: {
+        title: "失去法定人数时，Patroni 会让 PostgreSQL 变为只读。",
+        text:
+          "主库无法续期它的锁，因此会被降级。开启 `failsafe_mode` 后，只要还能连上其他所有 Patroni 成员，它就继续担任主库。",
+      },
+      discovery: {
+        title: "失去法定人数时，实例列表不再更新。",
+        text: "客户端可以继续使用缓存的地址，但新实例无法注册，已宕机的实例也不会过期。",
+      },
+    },
     linkCaveat: (quorum, voters) =>
       `法定人数是 ${voters} 个中的 ${quorum} 个。不过链路中断时，某个站点的客户端仍可能连不上领导者。`,
     latencyFor: "各站点客户端的写入时延",
@@ -80,6 +121,7 @@ export const ANSWER_ZH: AnswerStrings = {
     wouldSurvive: (placement, goal) => `${placement} 能容忍${goal}故障。`,
     enough: (placement) => `对大多数集群来说，${placement} 已经够用。`,
     also: (placement) => `${placement} 还能容忍一个站点加一个成员故障。`,
+    zones: (ms) => `假设各站点是同一地域的可用区，相距 ${ms} ms。`,
     newSite: (site, trips) => `假设 ${site} ${trips.map(([from, ms]) => `距 ${from} ${ms} ms`).join("、")}。`,
     latency: (site, before, after) => `${site} 的写入时延从 ${before} ms 变为 ${after} ms。`,
     degraded: (site, ms) => `${site} 宕机期间，一次写入需要 ${ms} ms。`,
@@ -96,6 +138,8 @@ export const ANSWER_ZH: AnswerStrings = {
     tooManyWrites: "达不到写入速率",
     defaultTimeouts: "默认的超时就够用。",
     raiseTimeouts: "请调大所有成员的超时。",
+    fixDiskFirst: "先解决磁盘问题，再调整超时。",
+    lateHeartbeats: "这么慢的 fsync 会推迟领导者的心跳，而下面的参数只考虑了网络。",
     longestTrip: (ms) => `默认值允许 100 ms 以内的往返时延，你的集群最长是 ${ms} ms。`,
     pause: (range) => `使用下面的参数时，故障转移会让写入停顿 ${range}。`,
     farApart: "请确认你的平台支持这样的距离：k3s 要求所有 server 位于同一地点。",
@@ -116,6 +160,13 @@ export const ANSWER_ZH: AnswerStrings = {
     measureRate: "写入速率只能靠压测确认。",
     inFlight: (rate, count) => `每秒写 ${printCount(rate)} 次，至少需要 ${printCount(count)} 个并发请求。`,
     ruledOut: (rate, clients) => `${printCount(clients)} 个客户端达不到每秒 ${printCount(rate)} 次写入。`,
+    outOfReach: (rate, benchmark) => ({
+      title: `不要指望一个集群每秒写 ${printCount(rate)} 次。`,
+      text: `etcd 自己的基准测试用很小的值和 1,000 个客户端，也只达到约 ${
+        printCount(benchmark)
+      } 次。增加成员没有帮助：请减少写入，或把键分散到多个集群。`,
+    }),
+    enoughClients: (count) => `有 ${printCount(count)} 个并发请求时，时延不是瓶颈。`,
     perClient: (rate) => `逐个等待响应的客户端，每秒最多写 ${printCount(rate)} 次。`,
     checkPerf: (load, rate) =>
       `可以在测试集群上运行 \`etcdctl check perf --load=${load}\`，它会尝试每秒写 ${printCount(rate)} 次${
@@ -149,34 +200,65 @@ export const ANSWER_ZH: AnswerStrings = {
       short: "值太大",
     },
     live: (size) => `有效数据占 ${size}。`,
+    range: (min, max) => `${min} 到 ${max}`,
+    typical: (size) =>
+      `Kubernetes 对象的数量和大小差别很大。下面的建议按 ${size} 计算；填写当前数据库大小，结果会更准确。`,
+    couldBe: (range) => `视对象的情况，可能需要 ${range}。`,
     neverCompacted: "不压缩时，etcd 还会保留每一个旧的修订版本。",
     wouldNeed: (size) => `加上历史版本，共需要 ${size}。`,
     room: (keys, rate) =>
       `键增加到约 ${printCount(keys)} 个${
         rate === null ? "" : `，或写入增加到每秒 ${printCount(rate)} 次`
       }时，数据库会写满。`,
-    settings: (history, quota) => {
-      if (history === null) return quota ? `把配额调到 ${quota}。` : "不需要调整。";
-      return quota ? `保留 ${history}历史，并把配额调到 ${quota}。` : `开启自动压缩，保留 ${history}历史。`;
+    settings: (history, quota, mayBeOff) => {
+      if (history === null) return quota ? `把配额调到 ${quota}。` : "现有的配置就够用。";
+      return quota
+        ? `保留 ${history}历史，并把配额调到 ${quota}。`
+        : mayBeOff
+        ? `开启自动压缩，保留 ${history}历史。`
+        : `只保留 ${history}历史。`;
     },
     offByDefault: "自动压缩默认是关闭的。",
     apiServerCompacts: "Kubernetes 的 API server 每 5 分钟压缩一次。",
     thenPeaks: (size) => `使用这些参数后，数据库会稳定在 ${size} 左右。`,
-    headroom: "配额取峰值的两倍，可以给突发写入留出余地。",
+    headroom: "配额至少取峰值的两倍，可以给突发写入留出余地。",
     quotaEnough: "配额够用。",
     storeLess: "请减少数据，或把数据分散到多个集群。",
-    noHeadroom: "即使只保留很短的历史，峰值的两倍也超过了 8 GiB。",
+    splitEvents: "请把 Event 移到单独的 etcd，并删除不用的对象。",
+    atLimit: "保持现有配置，并留意数据库大小。",
+    noHeadroom: "留给突发写入的余地不多，而 etcd 不建议再调大配额。",
+    neverFits: (quota) => `即使只保留很短的历史，也会超过 ${quota}，所以这里不估算内存、磁盘和硬件。`,
     overAdvised: "配额超过 8 GiB 时 etcd 只会警告，但数据库越大，内存占用越多，恢复也越慢。",
     memory: (min, max) => `每个成员预计占用 ${min} 到 ${max} 内存。`,
     memoryLimits: (release) =>
-      `这是 etcd ${release} 的估算，不含读请求和监听。大范围读取可能多用好几倍内存，所以不要把它当作容器的内存上限。`,
-    raftLog: "其中大部分是 Raft 日志，调小 `--snapshot-count` 可以减少。",
-    hardware: ({ name, cores, memoryGb }) => ({
-      title: `硬件规格：${CLASSES[name]}。`,
+      `这是 etcd ${release} 使用上述参数时的估算，不含读请求。大范围读取可能多用好几倍内存，所以不要把它当作容器的内存上限。`,
+    logGrows: (horizon, size) => `估算只涵盖最初 ${horizon}，其间 Raft 日志增长 ${size}，之后还会继续增长。`,
+    raftLog: "调小 `--snapshot-count` 可以缩短 Raft 日志，节省内存。",
+    disk: (volume, peak) => ({
+      title: `每个成员至少准备 ${volume} 磁盘空间。`,
       text:
-        `etcd 为这一档给出的示例机器是 ${cores} 核、${memoryGb} GB。读请求或客户端很多时，可能需要更高一档。`,
+        `数据目录最多占用 ${peak}，包括数据库、碎片整理时的副本和 WAL。其余空间用于在数据库写满配额后进行修复。备份另算。`,
     }),
-    caveat: "以上是按均匀写入估算的，请填写最繁忙时段的速率。WAL、快照和碎片整理还需要额外的磁盘空间。",
+    machine: ({ cores, memoryGib }) => `建议从 ${cores} 核、${memoryGib} GiB 内存起步。`,
+    beyondExamples: (gib) => `所需内存超过了 etcd 最大示例机器的 ${gib} GiB。`,
+    machineRule: ({ loadClass }) =>
+      `按 etcd 的分档，这属于${
+        CLASSES[loadClass]
+      }负载。内存还应不少于配额的两倍和估算值的两倍。读请求很多时需要更高的配置。`,
+    watchers: (count, memory, traffic) => ({
+      title: `${printCount(count)} 个监听客户端约需 ${memory} 内存。`,
+      text:
+        `内存估算已经包含这部分。推送事件的开销更大：如果每个客户端都监听全部的键，各成员合计要发送 ${traffic}/s。`,
+    }),
+    caveat: "以上是按均匀写入估算的，请填写最繁忙时段的速率。",
+    unmeasured: (parts) => `以下情况没有实测过，结果属于外推：${parts.join("、")}。`,
+    beyond: {
+      database: "数据库超过 1 GB",
+      history: "历史超过一小时",
+      revisions: "按修订版本数压缩",
+      values: "值超过 500 kB",
+      rate: (rate) => `每秒写入超过 ${printCount(rate)} 次`,
+    },
     roughPreset: "预设只是粗略估计，请用你自己的数字替换其中的假设。",
     largeValues: "超过 4 KiB 的值会让文件产生碎片，估算的误差也更大。",
   },

@@ -2,6 +2,7 @@
 
 import { capacityOf, limitOf } from "../model/capacity.ts";
 import { isSlowDisk } from "../model/disk.ts";
+import { footprintOf } from "../model/footprint.ts";
 import { GIB, KIB, printBytes, printCount, rounded } from "../model/quantities.ts";
 import { revisionBytes } from "../model/revision_size.ts";
 import { presetWorkload, type Retention, type Workload } from "../model/workload.ts";
@@ -59,8 +60,8 @@ function memory(valueBytes: number, translate: Translate): Film {
   };
   const sizes = {
     database: capacityOf(workload).peakBytes,
-    old: capacityOf({ ...workload, release: "3.5" }).memoryBytes.max,
-    new: capacityOf({ ...workload, release: "3.6" }).memoryBytes.max,
+    old: footprintOf({ ...workload, release: "3.5" }).memoryBytes.max,
+    new: footprintOf({ ...workload, release: "3.6" }).memoryBytes.max,
   };
   const rows = Object.entries(sizes).map(([key, bytes]): Row => ({
     label: translate(key),

@@ -1,15 +1,8 @@
-// How large one etcd member gets under a workload. "Size" is DB SIZE in `etcdctl endpoint status`, which the
+// How large the database gets under a workload. "Size" is DB SIZE in `etcdctl endpoint status`, which the
 // quota limits. docs/sizing.md gives the formula, its measured error and what it leaves out.
 
-import { GIB } from "./quantities.ts";
 import { PAGE_BYTES, revisionBytes } from "./revision_size.ts";
-import {
-  ADVISED_QUOTA_BYTES_MAX,
-  type Retention,
-  sumOver,
-  totalWritesPerSecond,
-  type Workload,
-} from "./workload.ts";
+import { sumOver, totalWritesPerSecond, type Workload } from "./workload.ts";
 
 export interface Capacity {
   /** One revision of each key, as after a defragmentation. */
@@ -20,8 +13,6 @@ export interface Capacity {
   readonly peakBytes: number;
   /** Counted from when the keys are loaded; null if the quota is never reached. */
   readonly secondsUntilQuota: number | null;
-  /** Peak resident size, without reads and watchers. */
-  readonly memoryBytes: { readonly min: number; readonly max: number };
   readonly verdict: "fits" | "tight" | "full";
 }
 
@@ -29,16 +20,9 @@ export interface Capacity {
 export const HEADROOM = 2;
 const EMPTY_BYTES = 7 * PAGE_BYTES;
 const KUBERNETES_INTERVAL_SECONDS = 300;
+const REVISION_INTERVAL_SECONDS = 300;
 /** Longer than the slowest accepted workload takes to fill the largest quota. */
-const FOREVER_SECONDS = 1e18;
-
-// Fitted to measurements. Go collects garbage at twice the live heap.
-const LOG_ENTRY_OVERHEAD_BYTES = 150;
-const INDEX_BYTES = { perKey: 170, perRevision: 24 };
-const PROCESS_BYTES = { min: 30e6, max: 100e6 };
-const HEAP_FACTOR = { min: 1, max: 2.5 };
-/** The file is mapped into memory, and its own estimate can be low. */
-const MAPPED_FACTOR = { min: 1, max: 1.4 };
+export const FOREVER_SECONDS = 1e18;
 
 export function capacityOf(workload: Workload): Capacity {
   const { quotaBytes, retention } = workload;
@@ -53,19 +37,26 @@ export function capacityOf(workload: Workload): Capacity {
     neededBytes,
     peakBytes: fileBytesAfter(workload, end),
     secondsUntilQuota,
-    memoryBytes: memoryBytesAfter(workload, end),
     verdict: secondsUntilQuota !== null ? "full" : neededBytes * HEADROOM > quotaBytes ? "tight" : "fits",
   };
 }
 
 /** The time between compactions, and the seconds of writes that are stored just before one. */
 export function compactionCycle(
-  retention: Retention,
+  workload: Workload,
 ): { readonly intervalSeconds: number; readonly historySeconds: number } {
+  const { retention } = workload;
   if (retention === "none") return { intervalSeconds: Infinity, historySeconds: Infinity };
   // The API server compacts to the revision that it saw one round earlier.
   if (retention === "kubernetes") {
     return { intervalSeconds: KUBERNETES_INTERVAL_SECONDS, historySeconds: 2 * KUBERNETES_INTERVAL_SECONDS };
+  }
+  if (typeof retention === "object") {
+    const keptSeconds = retention.revisions / totalWritesPerSecond(workload);
+    return {
+      intervalSeconds: REVISION_INTERVAL_SECONDS,
+      historySeconds: keptSeconds + REVISION_INTERVAL_SECONDS,
+    };
   }
   // etcd compacts once per retention, but at least hourly, to a sample that is a tenth of a round too old.
   const intervalSeconds = Math.min(retention, 3_600);
@@ -74,7 +65,7 @@ export function compactionCycle(
 
 /** The size this long after the keys were loaded, without a quota. Compaction never shrinks the file. */
 export function fileBytesAfter(workload: Workload, seconds: number): number {
-  const storedSeconds = Math.min(seconds, compactionCycle(workload.retention).historySeconds);
+  const storedSeconds = Math.min(seconds, compactionCycle(workload).historySeconds);
   return Math.round(
     EMPTY_BYTES + sumOver(workload, (keySet) => {
       const { keys, writesPerSecond } = keySet;
@@ -91,7 +82,7 @@ export function usageCurve(
   workload: Workload,
   endSeconds: number,
 ): { readonly seconds: number; readonly bytes: number }[] {
-  const { intervalSeconds, historySeconds } = compactionCycle(workload.retention);
+  const { intervalSeconds, historySeconds } = compactionCycle(workload);
   const growth = sumOver(workload, (keySet) => keySet.writesPerSecond * revisionBytes(keySet).written);
   const point = (seconds: number, freeSeconds: number) => ({
     seconds,
@@ -110,26 +101,6 @@ export function usageCurve(
   return [...points, point(endSeconds, next - endSeconds)];
 }
 
-export function memoryBytesAfter(workload: Workload, seconds: number): Capacity["memoryBytes"] {
-  // 3.4 and 3.5 trim the Raft log every --snapshot-count entries, later releases every 100.
-  const entriesMax = 5_000 + (workload.release === "3.4" || workload.release === "3.5" ? 100_000 : 100);
-  const entries = sumOver(workload, ({ keys, writesPerSecond }) => keys + writesPerSecond * seconds);
-  const keptShare = Math.min(1, entriesMax / entries);
-  const storedSeconds = Math.min(seconds, compactionCycle(workload.retention).historySeconds);
-  const heapBytes = sumOver(workload, ({ keys, keyBytes, valueBytes, writesPerSecond }) => {
-    const log = keptShare * (keys + writesPerSecond * seconds) *
-      (keyBytes + valueBytes + LOG_ENTRY_OVERHEAD_BYTES);
-    return log + keys * (keyBytes + INDEX_BYTES.perKey) +
-      writesPerSecond * storedSeconds * INDEX_BYTES.perRevision;
-  });
-  const total = (end: "min" | "max") =>
-    Math.round(
-      PROCESS_BYTES[end] + HEAP_FACTOR[end] * heapBytes +
-        MAPPED_FACTOR[end] * fileBytesAfter(workload, seconds),
-    );
-  return { min: total("min"), max: total("max") };
-}
-
 /** The write rate, or the number of keys, at which the database would just reach its quota. */
 export function limitOf(workload: Workload, field: "writesPerSecond" | "keys"): number {
   return leastWhere((value) =>
@@ -137,27 +108,8 @@ export function limitOf(workload: Workload, field: "writesPerSecond" | "keys"): 
   );
 }
 
-/**
- * The workload with a retention and quota that leave headroom: its own if they do, else a larger quota, else
- * a shorter history too. Null if there are none within the 8 GiB that etcd advises.
- */
-export function advisedWorkload(workload: Workload): Workload | null {
-  const { retention: own, quotaBytes } = workload;
-  const shorter = [3_600, 1_800, 900, 300].filter((seconds) =>
-    own === "none" || (own !== "kubernetes" && seconds < own)
-  );
-  for (const retention of [own, ...shorter]) {
-    const wanted = HEADROOM * capacityOf({ ...workload, retention }).neededBytes;
-    if (wanted <= quotaBytes) return { ...workload, retention };
-    if (wanted <= ADVISED_QUOTA_BYTES_MAX) {
-      return { ...workload, retention, quotaBytes: Math.ceil(wanted / GIB) * GIB };
-    }
-  }
-  return null;
-}
-
 /** Bisection, for a condition that stays true once it is. */
-function leastWhere(holds: (value: number) => boolean): number {
+export function leastWhere(holds: (value: number) => boolean): number {
   if (holds(0)) return 0;
   let [low, high] = [0, FOREVER_SECONDS];
   for (let step = 0; step < 100; step++) {

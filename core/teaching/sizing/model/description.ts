@@ -6,6 +6,7 @@ import { type Placement, placementOf, type Site, siteIndexOf } from "#core/clust
 import { parsePlacement, readRoundTrips, type StatedRoundTrips } from "#core/cluster/placement_text.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { DISK_FSYNC_MS, DISK_KINDS, type DiskKind } from "./disk.ts";
+import { withDatabaseSize } from "./kubernetes.ts";
 import {
   GIB,
   KIB,
@@ -45,7 +46,7 @@ export interface Description {
 const between = (value: number | null, [min, max]: readonly [number, number]) =>
   value !== null && value >= min && value <= max ? value : null;
 const oneOf = <T extends string>(words: readonly T[], text: string) =>
-  words.find((word) => word === plainText(text).replace(/^k8s$/, "kubernetes")) ?? null;
+  words.find((word) => word === plainText(text).replace(/^(k[038]s|kubeadm|rke2)$/, "kubernetes")) ?? null;
 
 /** By the name of the flag and of the link's parameter. Each returns null for text that it rejects. */
 const PARSERS = {
@@ -58,16 +59,22 @@ const PARSERS = {
   "workload": (text: string) => oneOf(PRESETS, text),
   "scale": (text: string) => between(parseCount(text), [1, 1e6]),
   "keys": (text: string) => between(parseCount(text), [1, 1e9]),
+  "db-size": (text: string) => between(parseBytes(text), [64 * KIB, 1_024 * GIB]),
   "key-bytes": (text: string) => between(parseBytes(text), [1, MIB]),
   "value-bytes": (text: string) => between(parseBytes(text), [0, 10 * MIB]),
   "writes": (text: string) => parseRate(text) === 0 ? 0 : between(parseRate(text), [1e-6, 1e6]),
   "retention": (text: string): Retention | null => {
     if (/^(0[smh]?|none|off|never|无|不压缩)$/.test(plainText(text))) return "none";
+    const [, count = ""] = /^(.+?) ?(?:rev(?:ision)?s?|个?修订版本)$/.exec(plainText(text)) ?? [];
+    const revisions = between(parseCount(count), [1, 1e9]);
+    if (revisions !== null) return { revisions };
     return oneOf(["kubernetes"] as const, text) ??
       between((parseDurationMs(text) ?? 0) / 1e3, [1, 365 * 86_400]);
   },
   "quota": (text: string) => between(parseBytes(text), [64 * KIB, 1_024 * GIB]),
   "clients": (text: string) => between(parseCount(text), [1, 1e6]),
+  "watchers": (text: string) => between(parseCount(text), [0, 1e6]),
+  "snapshot-count": (text: string) => between(parseCount(text), [1, 1e7]),
   "release": (text: string) => oneOf(SETUP_RELEASES, plainText(text).replace(/^v?(\d\.\d+)(\.\d+)?$/, "$1")),
   "up": (text: string) => between(parsePercent(text), [0, 1]),
   "zoneUp": (text: string) => between(parsePercent(text), [0, 1]),
@@ -77,12 +84,27 @@ export type FieldName = keyof typeof PARSERS;
 export type Fields = { readonly [Name in FieldName]?: string | null };
 export const FIELD_NAMES = Object.keys(PARSERS) as readonly FieldName[];
 /** The fields that a preset fills in. */
-export const PRESET_FIELDS = ["scale", "keys", "key-bytes", "value-bytes", "writes", "retention"] as const;
-export const WORKLOAD_FIELDS = ["workload", ...PRESET_FIELDS, "quota", "clients", "release"] as const;
+export const PRESET_FIELDS = [
+  "scale",
+  "keys",
+  "db-size",
+  "key-bytes",
+  "value-bytes",
+  "writes",
+  "retention",
+] as const;
+export const WORKLOAD_FIELDS = [
+  "workload",
+  ...PRESET_FIELDS,
+  "quota",
+  "clients",
+  "watchers",
+  "snapshot-count",
+  "release",
+] as const;
 
 export function describe(stated: Stated): Description {
   const read = <Name extends FieldName>(name: Name) => statedValue(stated, name);
-  const preset = presetWorkload(read("workload") ?? undefined, read("scale") ?? undefined);
   const disk = read("disk") ?? "ssd";
   const memberUptime = read("up") ?? 0.99;
   const siteUptime = read("zoneUp") ?? Math.max(0.9995, memberUptime);
@@ -92,19 +114,31 @@ export function describe(stated: Stated): Description {
     leader: read("leader") ?? stated.sites.findIndex(({ voters }) => voters > 0),
     disk: read("fsync") === null ? disk : null,
     fsyncMs: read("fsync") ?? DISK_FSYNC_MS[disk],
-    workload: {
-      ...preset,
-      keys: read("keys") ?? preset.keys,
-      keyBytes: read("key-bytes") ?? preset.keyBytes,
-      valueBytes: read("value-bytes") ?? preset.valueBytes,
-      writesPerSecond: read("writes") ?? preset.writesPerSecond,
-      retention: read("retention") ?? preset.retention,
-      quotaBytes: read("quota") ?? preset.quotaBytes,
-      release: read("release") ?? preset.release,
-      clients: read("clients"),
-    },
+    workload: workloadOf(stated),
     uptime: { member: Math.min(memberUptime, siteUptime), site: siteUptime },
   };
+}
+
+function workloadOf(stated: Stated): Workload {
+  const read = <Name extends FieldName>(name: Name) => statedValue(stated, name);
+  const preset = presetWorkload(read("workload") ?? undefined, read("scale") ?? undefined);
+  const workload = {
+    ...preset,
+    keys: read("keys") ?? preset.keys,
+    keyBytes: read("key-bytes") ?? preset.keyBytes,
+    valueBytes: read("value-bytes") ?? preset.valueBytes,
+    writesPerSecond: read("writes") ?? preset.writesPerSecond,
+    retention: read("retention") ?? preset.retention,
+    quotaBytes: read("quota") ?? preset.quotaBytes,
+    release: read("release") ?? preset.release,
+    clients: read("clients"),
+    watchers: read("watchers") ?? preset.watchers,
+    snapshotCount: read("snapshot-count") ?? preset.snapshotCount,
+  };
+  const bytes = read("db-size");
+  return bytes === null || workload.preset !== "kubernetes" || read("keys") !== null
+    ? workload
+    : withDatabaseSize(workload, { bytes, isRateKnown: read("writes") !== null });
 }
 
 /**

@@ -1,34 +1,37 @@
-// The example configurations of etcd's hardware guide (op-guide/hardware), with its AWS machines.
+// The machine for a workload, from the example configurations of etcd's hardware guide (op-guide/hardware).
 
-import { sumOver, totalWritesPerSecond, type Workload } from "./workload.ts";
+import { GIB } from "./quantities.ts";
+import { totalWritesPerSecond, type Workload } from "./workload.ts";
 
 const CLASSES = [
-  { name: "small", clients: 100, requests: 200, dataBytes: 100e6, nodes: 50, cores: 2, memoryGb: 8 },
-  { name: "medium", clients: 500, requests: 1_000, dataBytes: 500e6, nodes: 250, cores: 4, memoryGb: 16 },
-  { name: "large", clients: 1_500, requests: 10_000, dataBytes: 1e9, nodes: 1_000, cores: 8, memoryGb: 32 },
-  {
-    name: "xlarge",
-    clients: Infinity,
-    requests: Infinity,
-    dataBytes: Infinity,
-    nodes: Infinity,
-    cores: 16,
-    memoryGb: 64,
-  },
+  { name: "small", clients: 100, requests: 200, nodes: 50, cores: 2, memoryGib: 8 },
+  { name: "medium", clients: 500, requests: 1_000, nodes: 250, cores: 4, memoryGib: 16 },
+  { name: "large", clients: 1_500, requests: 10_000, nodes: 1_000, cores: 8, memoryGib: 32 },
+  { name: "xlarge", clients: Infinity, requests: Infinity, nodes: Infinity, cores: 16, memoryGib: 64 },
 ] as const;
-export type HardwareClass = (typeof CLASSES)[number];
+export const EXAMPLE_MEMORY_GIB_MAX = CLASSES[3].memoryGib;
+
+export interface Machine {
+  readonly loadClass: (typeof CLASSES)[number]["name"];
+  readonly cores: number;
+  readonly memoryGib: number;
+}
+
+/** With 1,000 clients and small values (op-guide/performance). */
+export const BENCHMARK_WRITES_PER_SECOND = 44_000;
 
 /** The loads of `etcdctl check perf --load`, in writes per second. */
 const PERF_LOADS = [["s", 150], ["m", 1_000], ["l", 8_000], ["xl", 15_000]] as const;
 
-/** The smallest class that covers the workload and this much memory. Reads are unknown, and not counted. */
-export function hardwareClassOf(workload: Workload, memoryBytes: number): HardwareClass {
-  const dataBytes = sumOver(workload, ({ keys, keyBytes, valueBytes }) => keys * (keyBytes + valueBytes));
-  return CLASSES.find((limits) =>
-    (workload.clients ?? 0) < limits.clients && totalWritesPerSecond(workload) < limits.requests &&
-    dataBytes <= limits.dataBytes && memoryBytes <= limits.memoryGb * 1e9 &&
+/** The load decides the class. More data only adds memory: twice the quota, and twice the estimate. */
+export function machineFor(workload: Workload, memoryBytes: number): Machine {
+  const { name, cores, memoryGib } = CLASSES.find((limits) =>
+    Math.max(workload.clients ?? 0, workload.watchers) < limits.clients &&
+    totalWritesPerSecond(workload) < limits.requests &&
     (workload.preset !== "kubernetes" || workload.scale <= limits.nodes)
-  ) ?? CLASSES[3];
+  )!;
+  const wantedGib = 2 * Math.max(workload.quotaBytes, memoryBytes) / GIB;
+  return { loadClass: name, cores, memoryGib: Math.max(memoryGib, 2 ** Math.ceil(Math.log2(wantedGib))) };
 }
 
 /** The lightest check that writes as fast as the workload, or else the heaviest. */

@@ -46,7 +46,10 @@ export function plainText(text: string): string {
 }
 
 export function parseCount(text: string): number | null {
-  const count = scaled(plainText(text).replace(/ ?(keys?|nodes?|clients?|个)$/, ""), COUNT_UNITS);
+  const count = scaled(
+    plainText(text).replace(/ ?(keys?|objects?|nodes?|clients?|watchers?|个)$/, ""),
+    COUNT_UNITS,
+  );
   return Number.isInteger(count) ? count : null;
 }
 

@@ -2,6 +2,7 @@
 
 import {
   defaultRoundTripMs,
+  DISTANCES_MS,
   type Placement,
   placementOf,
   type Site,
@@ -12,6 +13,14 @@ import { statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/placemen
 
 /** Site by site, so that adding a site changes no earlier assumption: A–B, A–C, B–C, A–D, … */
 export const ALL_PAIRS = sitePairs(SITE_COUNT_MAX).toSorted((one, other) => one[1] - other[1]);
+
+export type Distance = keyof typeof DISTANCES_MS;
+export const DISTANCES = Object.keys(DISTANCES_MS) as readonly Distance[];
+
+/** All sites are this far apart. Of `stated`, only the round trip inside a site is kept. */
+export function roundTripsAt(distance: Distance, stated: StatedRoundTrips = new Map()): StatedRoundTrips {
+  return new Map([["all", DISTANCES_MS[distance]], ...[...stated].filter(([key]) => key === "local")]);
+}
 
 /** Each missing round trip gets the value nearest to its default that keeps the triangle inequality. */
 export function placementWith(

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Three questions that lead to a placement. Using the result only fills in the description.
-import { sitePairs } from "#core/cluster/placement.ts";
+import { DISTANCES_MS } from "#core/cluster/placement.ts";
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { describe, type Description } from "#core/teaching/sizing/model/description.ts";
@@ -21,12 +21,12 @@ const GOALS = {
   "site": { failures: 1, besidesSite: 0 },
   "site+member": { failures: 2, besidesSite: 1 },
 };
-const ROUND_TRIPS_MS = { entered: null, building: 0.5, region: 2, regions: 70 };
+const ROUND_TRIPS_MS = { entered: null, building: 0.5, ...DISTANCES_MS };
 const keysOf = <T extends object>(table: T) => Object.keys(table) as (keyof T)[];
 
 const wanted = $derived(sizing.requirements);
 const first = sizing.requirements;
-let distance: keyof typeof ROUND_TRIPS_MS = $state("entered");
+let distance: keyof typeof ROUND_TRIPS_MS = $state(sizing.roundTrips.size > 0 ? "entered" : "zones");
 let availability = $state(first.availability === null ? "" : `${rounded(100 * first.availability, 10)}%`);
 let latency = $state(first.latencyMsMax === null ? "" : `${first.latencyMsMax} ms`);
 const goal = $derived(
@@ -36,9 +36,9 @@ const goal = $derived(
 );
 const result = $derived.by(() => {
   const ms = ROUND_TRIPS_MS[distance];
-  const roundTrips = ms === null
+  const roundTrips = ms === null || wanted.siteCount === 1
     ? sizing.roundTrips
-    : new Map(sitePairs(wanted.siteCount).map((pair) => [pair.join("-"), ms]));
+    : new Map([["all", ms], ...[...sizing.roundTrips].filter(([key]) => key === "local")]);
   return smallestPlacement(describe({ ...sizing.description.stated, roundTrips }), wanted);
 });
 

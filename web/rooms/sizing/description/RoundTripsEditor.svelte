@@ -1,8 +1,9 @@
 <script lang="ts">
 // The round trip of each pair of sites, including those that only the compared placement has.
-import { ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/placement.ts";
-import { placementWith } from "#core/teaching/sizing/model/round_trips.ts";
+import { DISTANCES_MS, ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/placement.ts";
+import { DISTANCES, placementWith, roundTripsAt } from "#core/teaching/sizing/model/round_trips.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
+import Choice from "../Choice.svelte";
 import type { SizingStrings } from "../en.ts";
 import { roundTripIn } from "../link.ts";
 import { getSizing } from "../sizing.svelte.ts";
@@ -15,6 +16,11 @@ const names = $derived(
   namesFor(own, Math.max(own.sites.length, sizing.compared?.placement.sites.length ?? 0)),
 );
 const { roundTripsMs } = $derived(placementWith(names.map(() => 1), sizing.roundTrips));
+const distance = $derived(
+  DISTANCES.find((name) =>
+    sitePairs(names.length).every(([a, b]) => roundTripsMs[a]![b] === DISTANCES_MS[name])
+  ),
+);
 const typed: Record<string, string> = $state({});
 
 /** As it was typed, unless something else has changed the value since. */
@@ -24,6 +30,14 @@ function inputText(key: string): string {
 }
 </script>
 
+{#if names.length > 1}
+  <Choice
+  label={text.choose.apart}
+  words={DISTANCES}
+  names={text.editor.distances}
+  value={distance ?? null}
+  choose={(name) => (sizing.roundTrips = roundTripsAt(name, sizing.roundTrips))} />
+{/if}
 {#each [...sitePairs(names.length), [0, 0] as const] as [a, b] (`${a}-${b}`)}
   {@const key = a === b ? "local" : `${a}-${b}`}
   {@const value = inputText(key)}

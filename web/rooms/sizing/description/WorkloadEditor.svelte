@@ -1,7 +1,8 @@
 <script lang="ts">
 // A preset, and each of its assumptions.
-import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
+import { isSupported, SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { PRESET_FIELDS } from "#core/teaching/sizing/model/description.ts";
+import { snapshotCountOf } from "#core/teaching/sizing/model/footprint.ts";
 import { printBytes, printCount } from "#core/teaching/sizing/model/quantities.ts";
 import { PRESETS } from "#core/teaching/sizing/model/workload.ts";
 import type { SizingStrings } from "../en.ts";
@@ -27,18 +28,23 @@ function choose(preset: string): void {
   <p class="small-label">{text.workload.notes[preset]}</p>
   <FieldInput name="scale" label={text.workload.scales[preset]} assumed={printCount(workload.scale)} {text} />
 {/if}
-<FieldInput name="keys" assumed={printCount(workload.keys)} {text} />
+<FieldInput name="keys" label={preset === "kubernetes" ? text.workload.objects : text.fields.keys}
+  assumed={printCount(workload.keys)} {text} />
+{#if preset === "kubernetes"}<FieldInput name="db-size" assumed={text.workload.unknown} {text} />{/if}
 <FieldInput name="key-bytes" assumed={printBytes(workload.keyBytes)} {text} />
 <FieldInput name="value-bytes" assumed={printBytes(workload.valueBytes)} {text} />
 <FieldInput name="writes" assumed={printCount(workload.writesPerSecond)} {text} />
 <FieldInput name="retention"
-  assumed={typeof retention === "number" ? text.answers.time(retention) : retention} {text} />
+  assumed={typeof retention === "number" ? text.answers.time(retention) : typeof retention === "string" ? retention : ""}
+  {text} />
 <FieldInput name="quota" assumed={printBytes(workload.quotaBytes)} {text} />
 <FieldInput name="clients" assumed={text.workload.unknown} {text} />
+<FieldInput name="watchers" assumed="0" {text} />
+<FieldInput name="snapshot-count" assumed={printCount(snapshotCountOf(workload))} {text} />
 <label class="hstack spread text-sm">
   {text.workload.release}
   <select class="field" value={workload.release} onchange={(event) => sizing.set({ release: event.currentTarget.value })}>
-    {#each SETUP_RELEASES as release (release)}<option>{release}</option>{/each}
+    {#each SETUP_RELEASES as release (release)}<option value={release}>{isSupported(release) ? release : text.workload.unsupported(release)}</option>{/each}
   </select>
 </label>
 <p class="small-label">{text.workload.hint}</p>

@@ -1,16 +1,18 @@
 <script lang="ts">
-// "Will it fit?": the database's size over time, the flags that bound it, memory and hardware.
+// "Will it fit?": the database's size over time, the flags that bound it, memory, disk and hardware.
 import type { FitAnswer } from "#core/teaching/sizing/answers/fit.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
 import AnswerSection from "../AnswerSection.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";
+import SizingProcedure from "../SizingProcedure.svelte";
 import GrowthChart from "./GrowthChart.svelte";
 
 let { answer, guide, text }: { answer: FitAnswer; guide: string; text: SizingStrings } = $props();
 const sizing = getSizing();
 const { lines, assumed } = $derived(summaryOf(sizing.description, text.answers).at(-1)!);
+const { settings, memory, disk, hardware, watchers } = $derived(answer.facts);
 </script>
 
 <AnswerSection question="fit" {answer} {text}>
@@ -23,11 +25,20 @@ const { lines, assumed } = $derived(summaryOf(sizing.description, text.answers).
       </figcaption>
     </figure>
     <div class="vstack gap-24">
-      <FactText fact={answer.facts.settings}><a href="{guide}#how-big">{text.fit.why}</a></FactText>
-      <FactText fact={answer.facts.memory} />
-      <FactText fact={answer.facts.hardware}>
+      <FactText fact={settings}><a href="{guide}#how-big">{text.fit.why}</a></FactText>
+      {#if memory}<FactText fact={memory} />{/if}
+      {#if watchers}<FactText fact={watchers}><a href="{guide}#watchers">{text.fit.watchers}</a></FactText>{/if}
+    </div>
+  </div>
+  {#if disk && hardware}
+    <div class="pair">
+      <FactText fact={disk} />
+      <FactText fact={hardware}>
         <a href="https://etcd.io/docs/v3.7/op-guide/hardware/" rel="noreferrer">{text.fit.hardwareGuide}</a>
       </FactText>
     </div>
-  </div>
+  {/if}
+  <h3 class="size-lg mt-24 mb-4">{text.fit.running}</h3>
+  <SizingProcedure name="raiseQuota" />
+  <SizingProcedure name="freeSpace" />
 </AnswerSection>

@@ -7,7 +7,7 @@ import type { Workload } from "#core/teaching/sizing/model/workload.ts";
 
 export function growthOf(workload: Workload) {
   const { liveBytes, peakBytes, secondsUntilQuota: fullAt } = capacityOf(workload);
-  const { historySeconds } = compactionCycle(workload.retention);
+  const { historySeconds } = compactionCycle(workload);
   const uncompactedFullAt = fullAt === null
     ? capacityOf({ ...workload, retention: "none" }).secondsUntilQuota
     : null;

@@ -2,6 +2,7 @@
 // The classic fault tolerance table, for 1 to 9 members.
 import { voterCountOf } from "#core/cluster/placement.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
+import { roundTripsAt } from "#core/teaching/sizing/model/round_trips.ts";
 import { resized } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { SIZES } from "#core/teaching/sizing/sizes.ts";
 import type { SizingStrings } from "../en.ts";
@@ -21,6 +22,7 @@ function choose(size: number): void {
 
 function show(example: string): void {
   sizing.sites.type(example);
+  if (example === "1+1+1" && sizing.roundTrips.size === 0) sizing.roundTrips = roundTripsAt("zones");
   sizing.showsSizes = false;
   onchoose();
 }

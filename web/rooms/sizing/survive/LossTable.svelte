@@ -6,7 +6,7 @@ import { serviceText } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
 import { getPage } from "#web/state/page.svelte.ts";
-import type { Snippet } from "svelte";
+import { type Snippet, untrack } from "svelte";
 import type { SizingStrings } from "../en.ts";
 import { type Line, linesOf } from "./lines.ts";
 
@@ -21,6 +21,9 @@ interface Props {
 }
 let { clusters, selected, select, opened, text }: Props = $props();
 const page = getPage();
+const first = untrack(() => selected);
+let hasSelected = false;
+$effect.pre(() => void (hasSelected ||= selected !== first));
 const words = $derived(text.answers);
 const tables = $derived(
   clusters.map((cluster) => ({ sites: cluster.placement.sites, lines: linesOf(cluster) })),
@@ -41,6 +44,18 @@ function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement }, inde
   event.currentTarget.closest("table")!.querySelector<HTMLElement>(`[data-loss="${next.key}"] button`)!
     .focus();
   if (next.key !== selected) select?.(next.key);
+}
+
+/** Scrolls a row that the visitor has opened to the top, unless its picture is already in view. */
+function reveal(cell: HTMLElement): () => void {
+  const frame = requestAnimationFrame(() => {
+    const bottom = cell.closest("main")!.getBoundingClientRect().bottom;
+    if (!hasSelected || cell.getBoundingClientRect().bottom <= bottom) return;
+    cell.parentElement!.previousElementSibling!.scrollIntoView({
+      behavior: page.reducedMotion ? "auto" : "smooth",
+    });
+  });
+  return () => cancelAnimationFrame(frame);
 }
 </script>
 
@@ -109,7 +124,7 @@ function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement }, inde
         </th>
         {#each tables as { sites, lines }, at (at)}{@render cells(lines.find((line) => line.key === key), sites.length)}{/each}
       </tr>
-      {#if opened && key === selected}<tr><td class="opened" colspan={columnCount}>{@render opened()}</td></tr>{/if}
+      {#if opened && key === selected}<tr><td class="opened" colspan={columnCount} {@attach reveal}>{@render opened()}</td></tr>{/if}
     {/each}
   </tbody>
 </table>
@@ -188,6 +203,9 @@ tbody th {
 }
 .isDense .cell {
   font-size: var(--t-xs);
+}
+tr {
+  scroll-margin-top: var(--h-questions);
 }
 .opened {
   padding: var(--s-8) 0 var(--s-20);

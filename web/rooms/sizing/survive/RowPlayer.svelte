@@ -13,6 +13,7 @@ import { getPage } from "#web/state/page.svelte.ts";
 import { JobWorker } from "#workers/jobs/job_worker.ts";
 import type { OutageJobs } from "#workers/jobs/sizing/outage_worker.ts";
 import type { SizingStrings } from "../en.ts";
+import SizingProcedure from "../SizingProcedure.svelte";
 import OutageStage from "./OutageStage.svelte";
 import Recovery from "./Recovery.svelte";
 
@@ -132,6 +133,7 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
     </div>
   {/if}
   <p class="sub"><b class="ink-text">{verdict}</b> {advice}</p>
+  {#if row.writes && row.loss.kind === "member"}<div class="can-shrink"><SizingProcedure name="replace" /></div>{/if}
   {#if row.forcedRestart}<Recovery risk={row.forcedRestart} force={() => ([isForced, at] = [true, 0])} {text} />{/if}
 </div>
 

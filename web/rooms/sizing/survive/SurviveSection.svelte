@@ -1,9 +1,8 @@
 <script lang="ts">
 // "What does it survive?": the table, the selected row at play or a second placement, and a suggestion.
 import { printPlacement } from "#core/cluster/placement_text.ts";
-import { suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
+import { outageFact, suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
-import { implausiblePair } from "#core/teaching/sizing/model/round_trips.ts";
 import { MediaQuery } from "svelte/reactivity";
 import AnswerSection from "../AnswerSection.svelte";
 import PlacementInput from "../description/PlacementInput.svelte";
@@ -27,7 +26,7 @@ const line = $derived(lines.find(({ key }) => key === sizing.selected) ?? firstL
 /** Otherwise the picture opens under its row, and rows begin closed. */
 const isBeside = $derived(wide.current);
 const suggestion = $derived(suggestionFor(description, text.answers));
-const implausible = $derived(implausiblePair(description.placement)?.map((site) => sites[site]!.name));
+const outage = $derived(outageFact(description, text.answers));
 const notes = $derived(text.answers.tolerance.notes);
 let showsAssumptions = $state(false);
 
@@ -37,10 +36,12 @@ function select(key: string): void {
 
 function toggleComparison(): void {
   sizing.isComparing = !sizing.isComparing;
+  if (sizing.isComparing && suggestion) sizing.roundTrips = suggestion.better.stated.roundTrips;
   sizing.comparedSites.type(suggestion ? printPlacement(suggestion.better.placement) : "2+2+1");
 }
 
-function use({ placement }: Description): void {
+function use({ placement, stated }: Description): void {
+  sizing.roundTrips = stated.roundTrips;
   sizing.sites.set(placement.sites);
   sizing.isComparing = false;
 }
@@ -54,7 +55,6 @@ function use({ placement }: Description): void {
 {/snippet}
 
 <AnswerSection question="survive" answer={survivalAnswer(description, text.answers)} {text}>
-  {#if implausible}<p class="warn mt-12">{text.answers.summary.implausible(implausible)}</p>{/if}
   <div class="flex-column">
     {#if sizing.isComparing}
       <div class="vstack gap-24 mt-20">
@@ -89,6 +89,7 @@ function use({ placement }: Description): void {
         {#if isBeside}<div class="picture">{@render player()}</div>{/if}
       </div>
     {/if}
+    {#if outage}<div class="mt-16"><FactText fact={outage} /></div>{/if}
     <div class="suggestion hstack wrap gap-12 mt-16" class:isComparing={sizing.isComparing}>
       {#if sizing.isComparing}
         <label class="bold" for={id}>{text.compare.with}</label>

@@ -1,0 +1,78 @@
+// What the user should know about the description itself: input that has no effect, that looks like a
+// mistake, or that etcd would not accept.
+
+import { memberCountOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
+import { isSupported } from "#core/etcd/setup/form.ts";
+import { capacityOf } from "../model/capacity.ts";
+import { type Description, type FieldName, statedValue } from "../model/description.ts";
+import { plainText, rounded } from "../model/quantities.ts";
+import { implausiblePair } from "../model/round_trips.ts";
+import { totalWritesPerSecond } from "../model/workload.ts";
+import type { AnswerStrings } from "./en.ts";
+
+type Words = AnswerStrings["notices"];
+
+/** etcd's histogram is in seconds. Without a unit, a number below this was probably copied from it. */
+const PLAUSIBLE_FSYNC_MS_MIN = 0.3;
+
+/** @param question only those that concern this answer. */
+export function noticesFor(
+  description: Description,
+  { notices: words }: AnswerStrings,
+  question?: keyof AnswerStrings["questions"],
+): string[] {
+  const notices = {
+    survive: placementNotices(description, words),
+    fast: speedNotices(description, words),
+    fit: workloadNotices(description, words),
+  };
+  return (question ? notices[question] : Object.values(notices).flat()).filter((notice) => notice !== false);
+}
+
+function placementNotices({ placement, stated }: Description, words: Words) {
+  const { sites } = placement, { roundTrips } = stated;
+  const implausible = implausiblePair(placement)?.map((site) => sites[site]!.name);
+  const isOnePerSite = memberCountOf(placement) === sites.length;
+  const regions = new Set(sites.map(({ name }) => /^(.+\d)-?[a-z]$/i.exec(name)?.[1] ?? name));
+  const looksLikeZones = sites.length > 2 && (regions.size === 1 || (isOnePerSite && sites.length === 3));
+  const isAllOverridden = roundTrips.has("all") &&
+    (sites.length === 1
+      ? roundTrips.has("local") && roundTrips.get("all") !== placement.roundTripsMs[0]![0]
+      : sitePairs(sites.length).every((pair) => roundTrips.has(pair.join("-"))));
+  return [
+    implausible !== undefined && words.implausible(implausible),
+    looksLikeZones && roundTrips.size === 0 &&
+    words.farThirdSite(sites[2]!.name, placement.roundTripsMs[0]![2]!),
+    sites.length === 1 && (roundTrips.has("0-1") || isAllOverridden) && words.noOtherSite,
+    sites.length > 1 && isAllOverridden && words.everyPairNamed,
+    isOnePerSite && roundTrips.has("local") && words.noNeighbour,
+    sites.length === 1 && statedValue(stated, "leader") !== null && words.onlySite,
+    memberCountOf(placement) - voterCountOf(placement) > 1 && words.learners,
+  ];
+}
+
+function speedNotices({ stated, disk, fsyncMs, uptime }: Description, words: Words) {
+  const lacksUnit = disk === null && /\d$/.test(plainText(stated.fields.fsync!));
+  return [
+    lacksUnit && fsyncMs > 0 && fsyncMs < PLAUSIBLE_FSYNC_MS_MIN &&
+    words.fsyncUnit(fsyncMs, rounded(1e3 * fsyncMs, 6)),
+    disk === null && statedValue(stated, "disk") !== null && words.diskOverridden,
+    (statedValue(stated, "up") ?? 0) > uptime.site && words.uptimeCapped,
+  ];
+}
+
+function workloadNotices({ stated, workload }: Description, words: Words) {
+  const has = (name: FieldName) => statedValue(stated, name) !== null;
+  const todayBytes = statedValue(stated, "db-size");
+  const usesToday = workload.preset === "kubernetes" && !has("keys");
+  return [
+    !isSupported(workload.release) && words.unsupported(workload.release),
+    has("scale") && workload.preset === "general" && words.scaleWithoutPreset,
+    has("scale") && has("keys") && has("writes") && ["patroni", "discovery"].includes(workload.preset) &&
+    words.scaleOverridden,
+    todayBytes !== null && !usesToday && words.sizeUnused,
+    todayBytes !== null && usesToday &&
+    capacityOf({ ...workload, retention: "kubernetes" }).neededBytes > 1.1 * todayBytes && words.sizeTooSmall,
+    has("retention") && totalWritesPerSecond(workload) === 0 && words.noHistory,
+  ];
+}

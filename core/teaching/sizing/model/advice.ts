@@ -1,0 +1,90 @@
+// The cluster that Sizing advises: its settings, and the machines that it needs with them.
+
+import { type Capacity, capacityOf, compactionCycle, HEADROOM } from "./capacity.ts";
+import { type Description, type FieldName, statedValue } from "./description.ts";
+import { type ByteRange, type Footprint, footprintOf, walBytes } from "./footprint.ts";
+import { type Machine, machineFor } from "./hardware.ts";
+import { kubernetesExtremes } from "./kubernetes.ts";
+import { GIB } from "./quantities.ts";
+import { ADVISED_QUOTA_BYTES_MAX, type Retention, type Workload } from "./workload.ts";
+
+export interface Advice {
+  readonly workload: Workload;
+  readonly capacity: Capacity;
+  /** Null if the database fills up even so. */
+  readonly needs: Needs | null;
+}
+
+export interface Needs extends Footprint {
+  readonly machine: Machine;
+  /** The volume to order. */
+  readonly volumeBytes: number;
+}
+
+const RETENTIONS_SECONDS = [3_600, 1_800, 900, 300];
+/** Without headroom either way, history is given up only if keeping it costs more than this factor. */
+const HISTORY_COST_MAX = 1.1;
+/** A full database, its copy during a defragmentation, and a snapshot to restore. */
+const QUOTAS_PER_VOLUME = 3;
+const YEAR_SECONDS = 365 * 86_400;
+
+export function adviceFor(description: Description): Advice {
+  const workload = advisedWorkload(description.workload);
+  const capacity = capacityOf(workload);
+  if (capacity.verdict === "full") return { workload, capacity, needs: null };
+  const [light, heavy] = extremesOf({ ...description, workload });
+  const typical = footprintOf(workload);
+  const memoryBytes = { min: footprintOf(light).memoryBytes.min, max: footprintOf(heavy).memoryBytes.max };
+  const volumeBytes = Math.max(
+    typical.diskBytes,
+    QUOTAS_PER_VOLUME * workload.quotaBytes + walBytes(workload, YEAR_SECONDS),
+  );
+  return {
+    workload,
+    capacity,
+    needs: {
+      memoryBytes,
+      diskBytes: typical.diskBytes,
+      machine: machineFor(workload, memoryBytes.max),
+      volumeBytes: Math.ceil(volumeBytes / GIB) * GIB,
+    },
+  };
+}
+
+/**
+ * The workload with a retention and quota that leave headroom: its own if they do, else a larger quota, else
+ * the largest quota and a shorter history. If nothing leaves headroom, it is what comes closest.
+ */
+export function advisedWorkload(stated: Workload): Workload {
+  const isUnbounded = capacityOf(stated).neededBytes === Infinity;
+  const workload = isUnbounded ? { ...stated, retention: RETENTIONS_SECONDS[0]! } : stated;
+  const neededWith = (retention: Retention) => capacityOf({ ...workload, retention }).neededBytes;
+  const historyWith = (retention: Retention) => compactionCycle({ ...workload, retention }).historySeconds;
+  const wanted = HEADROOM * neededWith(workload.retention);
+  if (wanted <= workload.quotaBytes) return workload;
+  if (wanted <= ADVISED_QUOTA_BYTES_MAX) return { ...workload, quotaBytes: Math.ceil(wanted / GIB) * GIB };
+
+  const quotaBytes = Math.max(workload.quotaBytes, ADVISED_QUOTA_BYTES_MAX);
+  const choices = [
+    workload.retention,
+    ...RETENTIONS_SECONDS.filter((seconds) => historyWith(seconds) < historyWith(workload.retention)),
+  ];
+  const least = neededWith(choices.at(-1)!);
+  const limit = HEADROOM * least <= quotaBytes
+    ? quotaBytes / HEADROOM
+    : Math.min(HISTORY_COST_MAX * least, least < quotaBytes ? quotaBytes - 1 : Infinity);
+  return { ...workload, quotaBytes, retention: choices.find((retention) => neededWith(retention) <= limit)! };
+}
+
+/** The sizes at which a Kubernetes database may settle; null if the description leaves no range. */
+export function peakRangeOf(description: Description): ByteRange | null {
+  const [min, max] = extremesOf(description).map((workload) => capacityOf(workload).neededBytes);
+  return min! < max! ? { min: min!, max: max! } : null;
+}
+
+function extremesOf({ workload, stated }: Description): readonly [light: Workload, heavy: Workload] {
+  const has = (name: FieldName) => statedValue(stated, name) !== null;
+  const unlimited = { ...workload, quotaBytes: Infinity };
+  if (workload.preset !== "kubernetes" || (has("db-size") && !has("keys"))) return [unlimited, unlimited];
+  return kubernetesExtremes(unlimited, { count: has("keys"), size: has("value-bytes") });
+}
