@@ -22,6 +22,7 @@ const PARTS = [
   "workers/tools/simulator/hunt_worker.ts",
   "workers/tools/bench/core_bench.ts",
   "workers/tools/bench/tcp_bench.ts",
+  "workers/tools/bench/cold_bench.ts",
 ];
 
 /** The sandbox looks for it beside its own code. */

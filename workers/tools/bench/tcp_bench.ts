@@ -9,9 +9,17 @@
 //   deno run -A workers/tools/bench/tcp_bench.ts [--seconds 3] [--members 1,3] [--clients 1,16,128]
 //     [--with-etcd] [--light-client]
 
-import { BenchCluster, ETCD, FLOTILLA } from "./bench_cluster.ts";
-import { type LoadClient, type Round, startGoClient } from "./go_client.ts";
-import { load, PUTS, READS, SERIALIZABLE_READS } from "./load_client.ts";
+import { BenchCluster, ETCD } from "./bench_cluster.ts";
+import {
+  chooseClient,
+  numbersAfter,
+  print,
+  PRODUCTS,
+  type Rounds,
+  type Row,
+  startOnce,
+} from "./comparison.ts";
+import type { Round } from "./go_client.ts";
 import { count as counted } from "#core/cluster/sentences/sentences_en.ts";
 
 const ROUND_COUNT = 11;
@@ -21,27 +29,7 @@ const WARM_UP_CALL_COUNT = 15_000;
 const [seconds] = numbersAfter("--seconds", [3]);
 const memberCounts = numbersAfter("--members", [1, 3]);
 const clientCounts = numbersAfter("--clients", [1, 16, 128]);
-const withEtcd = Deno.args.includes("--with-etcd");
-
-const PRODUCTS = withEtcd ? [FLOTILLA, ETCD] : [FLOTILLA];
-
 const LOADS = [["puts", "put"], ["reads", "read"], ["serializable reads", "serializableRead"]] as const;
-
-const LIGHT_CALLS = { put: PUTS, read: READS, serializableRead: SERIALIZABLE_READS };
-const LIGHT_CLIENT: LoadClient = {
-  name: "Flotilla's light client",
-  load: ({ endpoint, call, ...round }) => load({ ...round, endpoints: [endpoint], calls: LIGHT_CALLS[call] }),
-  close: () => {},
-};
-
-/** One row's measurements, indexed by round and then by position in PRODUCTS. */
-type Rounds = number[][];
-
-interface Row {
-  readonly what: string;
-  readonly digits: number;
-  readonly rounds: Rounds;
-}
 
 async function measure(memberCount: number): Promise<Row[]> {
   const clusters: BenchCluster[] = [];
@@ -132,49 +120,6 @@ async function evenOutPuts(clusters: BenchCluster[]): Promise<number[]> {
     }
   }
   return await putCounts();
-}
-
-function print(rows: readonly Row[]): void {
-  const names = PRODUCTS.map(({ name }) => name);
-  const cells = [["", ...names, ...(withEtcd ? ["ratio"] : [])]];
-  for (const { what, digits, rounds } of rows) {
-    const figures = names.map((_, at) => median(rounds.map((round) => round[at]!)).toFixed(digits));
-    const ratios = withEtcd ? [median(rounds.map(([ours, theirs]) => ours! / theirs!)).toFixed(2)] : [];
-    cells.push([what, ...figures, ...ratios]);
-  }
-  const widths = cells[0]!.map((_, column) => Math.max(...cells.map((row) => row[column]!.length)));
-  for (const row of cells) {
-    console.log(
-      row.map((cell, i) => i === 0 ? cell.padEnd(widths[i]!) : cell.padStart(widths[i]! + 2)).join(""),
-    );
-  }
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
-}
-
-/** The numbers of an option such as `--clients 1,128`. */
-function numbersAfter(option: string, otherwise: readonly number[]): readonly number[] {
-  const at = Deno.args.indexOf(option);
-  return at < 0 ? otherwise : Deno.args[at + 1]!.split(",").map(Number);
-}
-
-/** The first start after a source change builds the bundle, which would distort startup time and memory. */
-async function startOnce(): Promise<void> {
-  const cluster = new BenchCluster(FLOTILLA, 1);
-  try {
-    await cluster.ready();
-  } finally {
-    await cluster.dispose();
-  }
-}
-
-async function chooseClient(): Promise<LoadClient> {
-  const go = Deno.args.includes("--light-client") ? LIGHT_CLIENT : await startGoClient();
-  if (typeof go !== "string") return go;
-  console.log(`etcd's Go client is not available: ${go}`);
-  return LIGHT_CLIENT;
 }
 
 const client = await chooseClient();

@@ -1,0 +1,73 @@
+// Benchmarks the first seconds of a new cluster, as a learner meets it: one client, and no warm-up for the JIT
+// compiler. Each round starts new members, sends puts to the leader, and then linearizable reads.
+//
+//   deno task bench cold [--seconds 2] [--members 3] [--clients 1] [--with-etcd [PATH]]
+
+import { count } from "#core/cluster/sentences/sentences_en.ts";
+import { BenchCluster, type Product } from "./bench_cluster.ts";
+import { chooseClient, numbersAfter, print, PRODUCTS, type Row, startOnce } from "./comparison.ts";
+
+const ROUND_COUNT = 9;
+const CALLS = ["put", "read"] as const;
+
+const seconds = numbersAfter("--seconds", [2])[0]!;
+
+async function measure(memberCount: number, clientCount: number): Promise<Row[]> {
+  const rounds: number[][][] = [];
+  for (let round = 0; round < ROUND_COUNT; round++) {
+    const figures: number[][] = [];
+    // Each product is first in every other round.
+    for (const at of PRODUCTS.map((_, i) => (i + round) % PRODUCTS.length)) {
+      figures[at] = await measureNewCluster(PRODUCTS[at]!, { memberCount, clientCount });
+    }
+    rounds.push(figures);
+  }
+  return CALLS.flatMap((call) => [
+    {
+      what: `${call}s/s in the first ${seconds} s, ${count(memberCount, "member")}, ${
+        count(clientCount, "client")
+      }`,
+      digits: 0,
+    },
+    { what: "  p50 ms", digits: 2 },
+    { what: "  p99 ms", digits: 2 },
+    { what: "  µs of server CPU time per request", digits: 0 },
+  ]).map((row, at) => ({ ...row, rounds: rounds.map((round) => round.map((figures) => figures[at]!)) }));
+}
+
+/** @returns one figure for each row. */
+async function measureNewCluster(
+  product: Product,
+  { memberCount, clientCount }: { memberCount: number; clientCount: number },
+): Promise<number[]> {
+  const cluster = new BenchCluster(product, memberCount), figures: number[] = [];
+  try {
+    await cluster.ready();
+    const endpoint = await cluster.leaderEndpoint();
+    for (const call of CALLS) {
+      const beforeMs = cluster.processorMs();
+      const result = await client.load({ endpoint, clientCount, seconds, call });
+      const processorUs = (cluster.processorMs() - beforeMs) * 1000 / result.count;
+      figures.push(result.callsPerSecond, result.p50Ms, result.p99Ms, processorUs);
+    }
+    return figures;
+  } finally {
+    await cluster.dispose();
+  }
+}
+
+const client = await chooseClient();
+console.log(`Load from ${client.name}.`);
+const rows: Row[] = [];
+try {
+  await startOnce();
+  for (const memberCount of numbersAfter("--members", [3])) {
+    for (const clientCount of numbersAfter("--clients", [1])) {
+      rows.push(...await measure(memberCount, clientCount));
+    }
+  }
+} finally {
+  client.close();
+}
+print(rows);
+Deno.exit(0);
