@@ -41,6 +41,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/incidents/real_incidents_e2e_test.ts", args: ["--all"] },
   { file: "tests/sizing/real_etcd_e2e_test.ts", args: ["--all"] },
   { file: "tests/sizing/verify_e2e_test.ts", args: ["--all"] },
+  { file: "tests/tcp/power_loss_slow_test.ts", args: ["--all"] },
   { file: "tests/tcp/differential_e2e_test.ts", args: ["--fresh"] },
   { file: "tests/tcp/etcdctl_e2e_test.ts", args: ["--check-perf"] },
   { file: "tests/tcp/mixed_cluster_e2e_test.ts", args: ["--megabytes", "300"] },

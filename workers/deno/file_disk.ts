@@ -5,7 +5,7 @@
 // page cache synchronously. The sync runs on a thread, so that a slow disk does not delay heartbeats, unless
 // the disk is faster than the handoff to that thread.
 
-import { exists, openWithRetry, readLargeFile, syncDirectory } from "./files.ts";
+import { exists, openWithRetry, readLargeFile, syncDirectory, syncFile, syncPath } from "./files.ts";
 import { assert } from "#core/base/assert.ts";
 import { type DiskFiles, type DiskOp, type DiskWrite, disposableBytes } from "#core/base/disk.ts";
 import type { Disk } from "#core/member/ports.ts";
@@ -61,6 +61,9 @@ export function openFileDisk(places: DiskPaths): OpenedDisk | Refusal {
   try {
     // As in etcd, other users of the machine must not read the data.
     for (const folder of [places.dataDir, memberDir, folders.wal, folders.snap]) makeDirectory(folder);
+    // A member's lock file without the WAL's means that the WAL is lost, so the WAL's must be durable first.
+    openLockFile(folders.wal).close();
+    syncPath(folders.wal);
     for (const folder of new Set([memberDir, folders.wal])) {
       const lock = lockDirectory(folder);
       if (lock === null) {
@@ -72,6 +75,7 @@ export function openFileDisk(places: DiskPaths): OpenedDisk | Refusal {
       }
       locks.push(lock);
     }
+    syncPath(folders.snap);
     return { kind: "opened", disk: new FileDisk(folders, locks), files: filesIn(folders) };
   } catch (error) {
     for (const held of locks) held.close();
@@ -307,13 +311,20 @@ function makeDirectory(path: string): void {
 
 /** Null when another process holds it. */
 function lockDirectory(directory: string): Deno.FsFile | null {
-  const file = Deno.openSync(`${directory}/${LOCK_FILE}`, { write: true, create: true, mode: 0o600 });
+  const file = openLockFile(directory);
   if (file.tryLockSync(true)) return file;
   file.close();
   return null;
 }
 
-/** Removes the member's own temporary files, and the space that was reserved behind the log. */
+function openLockFile(directory: string): Deno.FsFile {
+  return Deno.openSync(`${directory}/${LOCK_FILE}`, { write: true, create: true, mode: 0o600 });
+}
+
+/**
+ * Removes the member's own temporary files and the space that was reserved behind the log, and syncs the rest.
+ * A killed process leaves its last write in the page cache, and the member acknowledges whatever it reads.
+ */
 function filesIn(folders: Folders): DiskFiles {
   const pathOf = (file: string) => `${folders[folderOf(file)]}/${file.slice(file.indexOf("/") + 1)}`;
   const sizes = new Map<string, number>();
@@ -336,6 +347,7 @@ function filesIn(folders: Folders): DiskFiles {
       sizes.set(file, size);
       const sizeBytes = folder === "wal" ? usedBytes(files, file) : size;
       if (sizeBytes < size) Deno.truncateSync(path, sizeBytes);
+      if (name.endsWith(`.${folder}`)) syncFile(path);
       sizes.set(file, sizeBytes);
     }
   }

@@ -1,5 +1,7 @@
 // File functions that Deno does not have.
 
+import { dirname } from "node:path";
+
 /**
  * Whether a file or directory with this path exists.
  * @throws when this cannot be determined, for example without permission.
@@ -77,5 +79,34 @@ export async function syncDirectory(
     if (!(isWindows ? CANNOT_OPEN : CANNOT_SYNC).includes(code)) throw error;
   } finally {
     directory?.close();
+  }
+}
+
+/**
+ * Makes a directory's entries durable, and its own name up to the root, any part of which may be new.
+ * Directories that this process cannot open or sync are skipped: it has not created those.
+ */
+export function syncPath(path: string): void {
+  try {
+    const directory = Deno.openSync(path);
+    try {
+      directory.syncSync();
+    } finally {
+      directory.close();
+    }
+  } catch (error) {
+    const { code = "" } = error as { readonly code?: string };
+    if (!(error instanceof Deno.errors.NotCapable) && ![...CANNOT_OPEN, "EROFS"].includes(code)) throw error;
+  }
+  if (dirname(path) !== path) syncPath(dirname(path));
+}
+
+export function syncFile(path: string): void {
+  // Windows syncs only files that are open for writing.
+  const file = Deno.openSync(path, { read: true, write: Deno.build.os === "windows" });
+  try {
+    file.syncDataSync();
+  } finally {
+    file.close();
   }
 }

@@ -90,7 +90,11 @@ export class OpenFile {
   }
 
   close(): void {
-    this.releaseReserved();
+    try {
+      this.releaseReserved();
+    } catch {
+      // A failed disk may refuse this too. The next start releases the space.
+    }
     this.#file.close();
   }
 

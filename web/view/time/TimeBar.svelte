@@ -32,7 +32,7 @@ const clock = (_node: HTMLElement) =>
     <div class="left">
       <div class="controls hstack gap-8"><Transport /><SpeedControl /></div>
       <div class="small-label line hstack gap-8" {@attach clock}>
-        <div><p class="clock" data-now>{text.at(seconds, number)}</p></div>
+        <div><p class="clock" class:short={session.time.machine.lanes.length > 2} data-now>{text.at(seconds, number)}</p></div>
         <LanePicker />
       </div>
     </div>
@@ -70,9 +70,15 @@ const clock = (_node: HTMLElement) =>
 /* The clock changes all the time. With a size of its own it causes no layout of the page. */
 .clock {
   contain: size layout;
-  width: 160px;
+  width: 250px;
   height: 20px;
   white-space: nowrap;
+}
+/* Many runs take their room from the clock, and not from the timeline. */
+.clock.short {
+  width: 150px;
+  overflow: hidden;
+  text-overflow: ellipsis;
 }
 .right {
   justify-items: end;
