@@ -86,7 +86,8 @@ function tableDocument(language: Language, say: Translate): PlainDocument {
     forcedRestart ? words.risks[forcedRestart] : "",
   ];
   const bySite = PLACEMENTS.flatMap((sites): PlainBlock[] => {
-    const description = describeText(sites.join("+"));
+    const isZones = sites.join("+") === "1+1+1";
+    const description = describeText(sites.join("+"), { rtt: isZones ? "zones" : null });
     const answer = survivalAnswer(description, text);
     const clients = description.placement.sites.map(({ name }) => text.survival.clientsIn(name));
     return [
@@ -96,7 +97,11 @@ function tableDocument(language: Language, say: Translate): PlainDocument {
         [words.loss, ...clients, text.survival.pause, words.forcedRestart],
         ...clientTable(description).map(cellsOf),
       ]),
-      paragraph({ kind: "link", address: `#/lab?sites=${sites.join("+")}`, text: say("open-table") }),
+      paragraph({
+        kind: "link",
+        address: `#/lab?sites=${sites.join("+")}${isZones ? "&rtt=zones" : ""}`,
+        text: say("open-table"),
+      }),
     ];
   });
   const blocks: PlainBlock[] = [

@@ -76,7 +76,7 @@ export const PROCEDURES_EN = {
       "Do not stop or restart a survivor yet: without a quorum, it would not answer again. Choose the one with the highest RAFT INDEX, which is its commit index. Errors for the lost members are expected.",
     save: "Save its snapshot, which needs no quorum. If that fails, restore from its database file instead.",
     stopAll:
-      "Stop etcd, on learners too. Make sure that the machines you cannot reach stay off, or they may carry on as a second cluster.",
+      "Stop etcd, on learners too. Make sure that the machines you cannot reach stay off, or they may carry on as a second cluster. With Kubernetes, stop the API servers too until you are done.",
     copy:
       "Copy its database. If several survive, take the one with the highest revision in `etcdutl snapshot status` (`etcdctl` in 3.4). After a crash, the file can lack the last writes.",
     token:

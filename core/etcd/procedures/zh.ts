@@ -69,7 +69,8 @@ export const PROCEDURES_ZH: ProcedureWords = {
     choose:
       "先不要停止或重启幸存成员：没有法定人数时，它重启后不会再响应。选出 RAFT INDEX 最大的一个，这一列就是它的提交索引。已丢失的成员报错是正常的。",
     save: "保存它的快照，这一步不需要法定人数。如果失败，请改为从它的数据库文件恢复。",
-    stopAll: "停止 etcd，学习者也不例外。确保连不上的机器保持关机，否则它们可能作为另一个集群继续运行。",
+    stopAll:
+      "停止 etcd，学习者也不例外。确保连不上的机器保持关机，否则它们可能作为另一个集群继续运行。如果是 Kubernetes，恢复完成前也请停掉 API server。",
     copy:
       "复制它的数据库文件。如果有多个幸存成员，选 `etcdutl snapshot status`（3.4 用 `etcdctl`）显示的修订版本最大的一个。如果成员是崩溃退出的，文件里可能缺少最后几次写入。",
     token:

@@ -33,7 +33,7 @@ function suggestedFix(warning: SetupWarning): { readonly label: string; take(): 
 }
 </script>
 
-<table>
+<table style:--name-length={Math.max(...setup.form.machines.map(({ name }) => name.length))}>
   <thead>
     <tr>
       {#each FIELDS as [, column] (column)}<th class="nowrap" scope="col">{text.columns[column]}</th>{/each}<th class="nowrap" scope="col">
@@ -90,7 +90,7 @@ th:last-child {
 }
 /* The port is the part of an address that matters most: both columns are wide enough to show it. */
 .name {
-  width: 66px;
+  width: clamp(66px, var(--name-length) * 1ch + var(--s-16), 140px);
 }
 .id {
   width: 104px;

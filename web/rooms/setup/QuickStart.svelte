@@ -1,24 +1,41 @@
 <script lang="ts">
-// Shows the single command that starts a real local cluster.
+// The first steps on the visitor's own machine. They are for a clone, which needs no installed command.
 import CodeText from "../../kit/CodeText.svelte";
-import CopyButton from "../../kit/CopyButton.svelte";
+import CopyBlock from "../../kit/CopyBlock.svelte";
 import { hashOf } from "../../router.ts";
 import { getPage } from "../../state/page.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import type { SetupStrings } from "./en.ts";
-import { FLOTILLA } from "#core/base/command_name.ts";
 
-const COMMAND = `${FLOTILLA} cluster start --open`;
+const STEPS = [
+  ["one", "deno task member"],
+  ["three", "deno task cluster start"],
+  ["view", "deno task cluster run isolate infra1"],
+] as const;
 
 let { text }: { text: SetupStrings["quick"] } = $props();
 const page = getPage();
 </script>
 
-<div class="vstack gap-6 mt-8 mb-12" data-quick-start>
-  <p>{text.get}</p>
-  <div class="hstack wrap gap-8">
-    <code class="mono code-block">{COMMAND}</code>
-    <CopyButton copied={COMMAND} text={panelStrings(page.language).copy} />
-  </div>
-  <p class="sub"><CodeText text={text.result} /> <a href={hashOf("attach")}>{text.attach}</a></p>
+<div class="vstack gap-16 mt-4 text-md" data-quick-start>
+  <p class="sub">
+    <CodeText text={text.get} />
+  </p>
+  <ol class="plain-list columns">
+    {#each STEPS as [step, command], at (step)}
+      <li class="flex-column">
+        <h2 class="size-lg">{at + 1}. {text[step].title}</h2>
+        <p class="sub grow mt-2 mb-8"><CodeText text={text[step].text} /></p>
+        <CopyBlock {command} text={panelStrings(page.language).copy} />
+      </li>
+    {/each}
+  </ol>
+  <p class="sub"><CodeText text={text.otherwise} /> <a href={hashOf("attach")}>{text.attach}</a></p>
 </div>
+
+<style>
+ol {
+  grid-template-columns: repeat(auto-fit, minmax(min(280px, 100%), 1fr));
+  gap: var(--s-20) var(--s-40);
+}
+</style>

@@ -1,9 +1,8 @@
 <script lang="ts">
-// Lets the user choose the etcd release and parts of the production setup, and browse its files one at a
-// time.
+// Lets the user choose the parts of the production setup, and browse its files one at a time.
 import type { Review, ReviewFile } from "#core/etcd/setup/review/review.ts";
 import { type Obstacle, possibleParts } from "#core/etcd/setup/review/deployment.ts";
-import { REVIEW_PARTS, SETUP_RELEASES } from "#core/etcd/setup/mod.ts";
+import { REVIEW_PARTS } from "#core/etcd/setup/mod.ts";
 import type { SetupStrings } from "./en.ts";
 import { isEncrypted } from "./form.ts";
 import { getSetup } from "./setup.svelte.ts";
@@ -47,15 +46,6 @@ const labelOf = ({ path }: ReviewFile) =>
 {:else if open}
   {#if !isEncrypted(setup.form)}<WarningBar sentence={words.plain} offer={useTls} />{/if}
   <div class="choices columns baseline">
-  <span class="sub">{words.release}</span>
-  <span class="seg" role="group" aria-label={words.release}>
-      {#each SETUP_RELEASES as release (release)}<button
-          type="button"
-          aria-pressed={release === setup.form.release}
-          onclick={() => setup.change({ release })}>
-          {release}
-        </button>{/each}
-    </span>
   <span class="sub">{words.included}</span>
   <div class="parts columns" role="group" aria-label={words.included}>
       {#each REVIEW_PARTS as part (part)}
@@ -93,9 +83,6 @@ const labelOf = ({ path }: ReviewFile) =>
   grid-template-columns: auto minmax(0, 1fr);
   gap: var(--s-8) var(--s-12);
   margin: var(--s-16) 0;
-}
-.seg {
-  justify-self: start;
 }
 .parts {
   grid-template-columns: repeat(auto-fill, minmax(165px, 1fr));

@@ -7,9 +7,10 @@ const setup = new Setup();
 <script lang="ts">
 // The setup page turns a form into the commands for each machine of a real cluster. The form is stored in the
 // URL.
-import { untrack } from "svelte";
+import { tick, untrack } from "svelte";
 import { setupSentence } from "#core/etcd/setup/mod.ts";
 import { printPlacement } from "#core/cluster/placement_text.ts";
+import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
 import { hashOf } from "../../router.ts";
 import { reportPageAction } from "../../state/page_actions.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -20,17 +21,19 @@ import BarQuorum from "../../view/shell/BarQuorum.svelte";
 import FindMethod from "./FindMethod.svelte";
 import {
   FIELD_LENGTH_MAX,
+  FIRST_FORM,
   formFromQuery,
   formToQuery,
   isEncrypted,
-  sitesOf,
   TUTORIAL_NAMES,
   type TutorialName,
 } from "./form.ts";
 import MachineTable from "./MachineTable.svelte";
+import MemberSettings from "./MemberSettings.svelte";
 import OutputPane from "./OutputPane.svelte";
 import QuickStart from "./QuickStart.svelte";
 import SizePicker from "./SizePicker.svelte";
+import { describedSites, sizingQuery } from "./sizing_link.ts";
 import WarningBar from "./WarningBar.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 
@@ -41,21 +44,31 @@ const language = $derived(page.language);
 const text: SetupStrings = $derived(language === "zh" ? setupZh : setupEn);
 setSetup(setup);
 
+const ORIGIN_LENGTH_MAX = 8_000;
+let deployment: HTMLElement | undefined = $state();
+
 $effect.pre(() => {
   const { query } = router.place;
-  if (query.size > 0) untrack(() => setup.fill(formFromQuery(query)));
+  if (query.size === 0) return;
+  untrack(() => {
+    setup.fill(formFromQuery(query));
+    setup.origin = (query.get("sizing") ?? "").slice(0, ORIGIN_LENGTH_MAX);
+  });
+  // A link that describes a cluster is for the form.
+  if (`${query}` !== `${formToQuery(FIRST_FORM)}`) void tick().then(() => deployment?.scrollIntoView());
 });
 // URL updates are debounced, because browsers reject one per keystroke.
 const ADDRESS_MS = 250;
 $effect(() => {
   const query = formToQuery(setup.form);
+  if (setup.origin !== "") query.set("sizing", setup.origin);
   const { scope } = router;
   const timer = setTimeout(() => scope.keepQuery(query), ADDRESS_MS);
   return () => clearTimeout(timer);
 });
 
 const size = $derived(setup.form.machines.length);
-const sites = $derived(printPlacement({ sites: sitesOf(setup.form) }));
+const sites = $derived(describedSites(setup.form, setup.origin));
 const plan = $derived(setup.plan);
 const about = (prefixes: readonly string[]) =>
   plan.warnings.filter(
@@ -103,35 +116,42 @@ function fillFrom(name: string): void {
     </label>
   </RoomBar>
 
-  <main class="region">
-    <div class="form can-shrink overflows">
+  <main class="relative">
+    <div class="first">
       <h1 class="room-title">{text.title}</h1>
       <QuickStart text={text.quick} />
-      <p class="lede">{text.subtitle}</p>
-      <section class="sizes columns ruled-strong">
-        <h2 class="text-sm">{text.members}</h2>
-        <div>
+    </div>
+    <div class="deployment columns ruled-strong" bind:this={deployment}>
+      <div class="form can-shrink">
+        <h2 class="text-xl">{text.deploy}</h2>
+        <p class="lede">{text.subtitle}</p>
+        <section class="sizes columns ruled-strong">
+          <h3 class="text-sm">{text.members}</h3>
+          <div>
           <SizePicker {text} />
-          <p class="mt-8"><a href={hashOf("lab", new URLSearchParams({ sites }))}>{text.survives(sites)}</a></p>
+          <p class="mt-8"><a href={hashOf("lab", sizingQuery(setup.form, setup.origin))}>{text.survives(printPlacement({ sites }))}</a></p>
+          {#if sites.some(({ learners }) => learners > 0)}
+            <p class="sub mt-8">{text.votersOnly} <a href="{plainPath(ESSAY_PATH, language)}#replace">{text.addLearner}</a></p>
+          {/if}
           {#each sizeWarnings as warning (warning.key)}<div class="gap mt-8">
               <WarningBar sentence={setupSentence(warning, language)} />
             </div>{/each}
         </div>
-      </section>
-      <section class="columns ruled-strong">
-        <h2 class="text-sm">{text.find}</h2>
-        <div>
+        </section>
+        <section class="columns ruled-strong">
+          <h3 class="text-sm">{text.find}</h3>
+          <div>
           <FindMethod {text} />
           {#each methodWarnings as warning (warning.key)}<div class="gap mt-8">
               <WarningBar sentence={setupSentence(warning, language)} />
             </div>{/each}
         </div>
-      </section>
-      <section class="columns ruled-strong">
-        <h2 class="text-sm">{text.machines}</h2>
-        <div>
-          <MachineTable {text} {language} />
-          <div class="both columns middle mt-12">
+        </section>
+        <section class="columns ruled-strong">
+          <h3 class="text-sm">{text.machines}</h3>
+          <div>
+            <MachineTable {text} {language} />
+            <div class="both columns middle mt-12">
             <span class="sub">{text.program}</span>
             <span class="seg" role="group" aria-label={text.program}>
               {#each ["etcd", "flotilla"] as const as program (program)}<button
@@ -153,9 +173,13 @@ function fillFrom(name: string): void {
             {@render folder("dataDir", "setup-dir")}
             {#if isEncrypted(setup.form)}{@render folder("certificateDir", "setup-certificates")}{/if}
           </div>
-        </div>
-      </section>
-      <div class="start hstack wrap ruled-strong">
+          </div>
+        </section>
+        <section class="columns ruled-strong">
+          <h3 class="text-sm">{text.settings.title}</h3>
+          <MemberSettings text={text.settings} />
+        </section>
+        <div class="start hstack wrap ruled-strong">
         {#if isConfirming}
           <div class="ask callout  hstack wrap gap-8" role="alertdialog" aria-label={text.ask}>
             <span>{text.ask}</span>
@@ -169,15 +193,27 @@ function fillFrom(name: string): void {
           <span class="small-label">{text.startNote}</span>
         {/if}
       </div>
+      </div>
+      <OutputPane {text} onsaved={() => reportPageAction(["setup", "saved"])} />
     </div>
-    <OutputPane {text} onsaved={() => reportPageAction(["setup", "saved"])} />
   </main>
 </div>
 
 <style>
 main {
-  grid-template-columns: minmax(0, 760fr) minmax(0, 680fr);
+  min-height: 0;
+  overflow: auto;
 }
+.deployment {
+  grid-template-columns: minmax(0, 760fr) minmax(0, 680fr);
+  align-items: start;
+}
+.deployment > :global(.pane) {
+  position: sticky;
+  top: 0;
+  height: calc(100dvh - var(--h-top) - 1px);
+}
+.first,
 .form {
   padding: var(--s-24) var(--s-40);
 }
@@ -192,7 +228,7 @@ section {
   grid-template-columns: minmax(0, 1fr);
   gap: var(--s-6);
 }
-h2 {
+h3 {
   padding: 5px 12px 0 0;
 }
 .both {
@@ -211,6 +247,7 @@ h2 {
   max-width: 230px;
 }
 @media (max-width: 1199.9px) {
+  .first,
   .form {
     padding: var(--s-20) var(--s-24);
   }
@@ -224,13 +261,18 @@ h2 {
 }
 @media (max-width: 959.9px) {
   main {
+    overflow: visible;
+  }
+  .deployment {
     grid-template-columns: minmax(0, 1fr);
   }
-  .form {
-    overflow: visible;
+  .deployment > :global(.pane) {
+    position: static;
+    height: auto;
   }
 }
 @media (max-width: 799.9px) {
+  .first,
   .form {
     padding: var(--s-16);
   }

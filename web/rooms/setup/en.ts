@@ -13,12 +13,41 @@ const count = (number: number) => COUNTS[number] ?? String(number);
 export const setupEn = {
   title: "Run a real cluster",
   quick: {
-    get: "Install Node 20 or later, clone Flotilla’s repository, and run this in its folder:",
-    result:
-      "It starts three members and opens a page where you can inject faults. If Flotilla is already installed, run `flotilla cluster start --open` instead.",
+    get:
+      "Run these in a clone of Flotilla’s repository, with Deno 2.9 or newer. If you have only Node, type `npx -y deno@2.9.6` in place of `deno`.",
+    one: {
+      title: "Start one member",
+      text:
+        "It serves etcd’s API on port 2379. If you have etcdctl, try `etcdctl put hello world` in a second terminal.",
+    },
+    three: {
+      title: "Start three",
+      text:
+        "Stop that member with Ctrl+C. This starts a new cluster of three processes, which elect a leader.",
+    },
+    view: {
+      title: "Watch them in the live view",
+      text:
+        "Open the live view at the address that step 2 printed. Cut off a member there, or from the second terminal.",
+    },
+    otherwise:
+      "If you have installed Flotilla, type `flotilla` in place of `deno task`. Already running etcd?",
     attach: "Attach to a running cluster",
   },
-  subtitle: "To deploy on your own machines, fill in this form. Flotilla and etcd take the same flags.",
+  deploy: "On your own machines",
+  subtitle: "Fill in this form to get each machine’s commands. Flotilla and etcd take the same flags.",
+  votersOnly: "These files start the voters. A learner can only join a running cluster.",
+  addLearner: "How to add a member",
+  settings: {
+    title: "Settings",
+    release: "For etcd",
+    endOfLife: (release: string) => `${release} (end of life)`,
+    unsupported: (release: string) =>
+      `etcd ${release} is no longer supported. It gets no security fixes, so choose a newer release for a new cluster.`,
+    general: "Every member gets these flags.",
+    advised: "Every member gets these flags, which come from your description in Sizing.",
+    change: "Adjust them to your workload",
+  },
   quorum: (needed: number, size: number) => `Quorum is ${needed} of ${size}.`,
   survives: (placement: string) =>
     /^\d$/.test(placement) ? "What does this size survive?" : `What does ${placement} survive?`,
@@ -110,7 +139,6 @@ export const setupEn = {
     review: "One folder, ready for review. Each file explains its purpose, and what happens without it.",
   } satisfies Record<OutputKind, string>,
   review: {
-    release: "For etcd",
     included: "Included",
     parts: {
       sandbox: "Sandbox",

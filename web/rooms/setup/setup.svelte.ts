@@ -22,6 +22,8 @@ import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } f
 
 export class Setup {
   form: SetupForm = $state.raw(FIRST_FORM);
+  /** The query of the Sizing page that led here; empty if none did. */
+  origin = $state("");
   #wantedKind: OutputKind = $state("commands");
   /** The machine to show the files of; null for all. */
   machine: string | null = $state(null);

@@ -6,12 +6,37 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 export const setupZh: SetupStrings = {
   title: "运行真实集群",
   quick: {
-    get: "安装 Node 20 或更高版本，克隆 Flotilla 的代码仓库，然后在它的目录里运行：",
-    result:
-      "它会启动三个成员，并打开一个可以制造故障的页面。装了 npm 包的话，输入 `flotilla cluster start --open`。",
+    get:
+      "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，需要 Deno 2.9 或更高版本。如果只装了 Node，把 `deno` 换成 `npx -y deno@2.9.6`。",
+    one: {
+      title: "启动一个成员",
+      text:
+        "它在 2379 端口提供 etcd 的 API。如果装有 etcdctl，可以另开一个终端试试 `etcdctl put hello world`。",
+    },
+    three: {
+      title: "启动三个成员",
+      text: "先按 Ctrl+C 停掉刚才的成员。这条命令会用三个进程组成新集群，并选出领导者。",
+    },
+    view: {
+      title: "在实时视图里观察",
+      text: "打开第 2 步输出的实时视图地址。可以在页面上隔离一个成员，也可以在另一个终端里操作。",
+    },
+    otherwise: "如果已经安装了 Flotilla，把 `deno task` 换成 `flotilla` 即可。已经有 etcd 了？",
     attach: "连接已在运行的集群",
   },
-  subtitle: "要部署到自己的机器上，请填写下表。同样的参数，既能启动 Flotilla，也能启动 etcd。",
+  deploy: "部署到自己的机器上",
+  subtitle: "填写下表，即可得到每台机器的命令。同样的参数，既能启动 Flotilla，也能启动 etcd。",
+  votersOnly: "这些文件只启动投票成员。学习者要等集群运行后才能加入。",
+  addLearner: "怎样添加成员",
+  settings: {
+    title: "参数",
+    release: "etcd 版本",
+    endOfLife: (release) => `${release}（已停止维护）`,
+    unsupported: (release) => `etcd ${release} 已停止维护。它不再有安全修复，新集群请选择更高的版本。`,
+    general: "每个成员都会带上这些参数。",
+    advised: "每个成员都会带上这些参数，它们是根据你描述的集群算出的。",
+    change: "按你的负载调整",
+  },
   quorum: (needed, size) => `${size} 个成员，法定人数为 ${needed}。`,
   survives: (placement) =>
     /^\d$/.test(placement) ? "这个规模能容忍哪些故障？" : `${placement} 能容忍哪些故障？`,
@@ -90,7 +115,6 @@ export const setupZh: SetupStrings = {
     review: "长期运行的集群所需的全部文件，可直接提交评审。每个文件都写明了为什么需要它、不用它会怎样。",
   },
   review: {
-    release: "etcd 版本",
     included: "包含",
     parts: {
       sandbox: "沙箱",

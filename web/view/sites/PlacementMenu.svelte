@@ -76,7 +76,7 @@ function holdFocus(form: HTMLElement): () => void {
       bind:value={sites} />
     <div class="hstack wrap gap-4">
       {#each PRESETS as preset (preset)}
-        <button type="button" class="btn sm" aria-pressed={sites === preset} onclick={() => ([sites, typedTrips] = [preset, null])}>{preset}</button>
+        <button type="button" class="btn sm" aria-pressed={sites === preset} onclick={() => ([sites, typedTrips] = [preset, preset === "1+1+1" ? "A-B=2,A-C=2,B-C=2" : null])}>{preset}</button>
       {/each}
     </div>
     {#if hasSites}

@@ -1,6 +1,7 @@
 // Generates the deployment's README: the bootstrap steps and the recovery runbooks.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
+import { isSupported } from "../form.ts";
 import { FIRST_START, METRIC_FILES, SCRIPTS } from "./draft.ts";
 import type { PrintedProcedure } from "../../procedures/procedures.ts";
 import { runbooksOf } from "./runbooks.ts";
@@ -30,6 +31,7 @@ export function guideText(deployment: Deployment, words: ReviewWords): string {
   const ports = (role: "peer" | "client") => [...new Set(machines.map((one) => one[role].port))].join(", ");
   return [
     `# ${guide.title(form.release)}\n\n${guide.opening}\n${isEncrypted ? "" : `\n${guide.plain}\n`}`,
+    isSupported(form.release) ? "" : `${guide.unsupported}\n`,
     section(guide.firstStart, [
       [guide.programs(form.release)],
       [guide.ports({ peer: ports("peer"), client: ports("client") })],

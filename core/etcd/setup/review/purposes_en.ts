@@ -42,7 +42,7 @@ export const PURPOSES_EN = {
     "Without it: old revisions accumulate until the quota stops all writes. The Kubernetes API server does its own compaction.",
   ],
   quota: [
-    "At this size, the NOSPACE alarm stops writes. etcd recommends at most 8 GiB, so a smaller quota leaves room to raise it in an emergency. Give the machine memory of at least twice the quota, and a disk three times the size of the quota.",
+    "At this size, the NOSPACE alarm stops writes. etcd recommends at most 8 GiB, so a smaller quota leaves room to raise it in an emergency. Give the machine memory of at least twice the quota, and disk space of three times the quota plus the WAL.",
     "Without it: the quota is 2 GiB.",
   ],
   corruption: [

@@ -38,7 +38,7 @@ export const PURPOSES_ZH: Purposes = {
     "不用它：旧值一直保留，直到超出配额、无法写入。Kubernetes 的 API server 会自己压缩。",
   ],
   quota: [
-    "数据库达到这个大小时，NOSPACE 告警会阻止写入。etcd 建议最多 8 GiB，配额低于它，紧急时才有调高的余地。机器内存应不少于配额的两倍，磁盘应有配额的三倍。",
+    "数据库达到这个大小时，NOSPACE 告警会阻止写入。etcd 建议最多 8 GiB，配额低于它，紧急时才有调高的余地。机器内存应不少于配额的两倍，磁盘空间应为配额的三倍再加上 WAL。",
     "不用它：配额是 2 GiB。",
   ],
   corruption: [

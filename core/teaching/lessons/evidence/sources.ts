@@ -33,6 +33,11 @@ const RECONFIGURATION = etcd("op-guide/runtime-configuration/", "reconfiguration
 const RECOVERY = etcd("op-guide/recovery/", "disaster recovery", "灾难恢复");
 const STORAGE = etcd("learning/persistent-storage-files/", "storage files", "存储文件");
 const TUNING = etcd("tuning/", "tuning", "调优");
+const WATCH_MEMORY = etcd(
+  "benchmarks/etcd-3-watch-memory-benchmark/",
+  "watch memory benchmark",
+  "监听的内存测试",
+);
 const TOPOLOGY: Source = {
   title: { en: "Kubernetes: highly available topologies", zh: "Kubernetes 文档：高可用拓扑" },
   url: "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/ha-topology/",
@@ -40,6 +45,14 @@ const TOPOLOGY: Source = {
 const DISRUPTION_BUDGET: Source = {
   title: { en: "Kubernetes: disruption budgets", zh: "Kubernetes 文档：干扰预算" },
   url: "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
+};
+const OPERATING_ETCD: Source = {
+  title: { en: "Kubernetes: operating etcd", zh: "Kubernetes 文档：运维 etcd" },
+  url: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/",
+};
+const FAILSAFE_MODE: Source = {
+  title: { en: "Patroni: DCS failsafe mode", zh: "Patroni 文档：DCS 故障保护模式" },
+  url: "https://access.crunchydata.com/documentation/patroni/latest/dcs_failsafe_mode",
 };
 const DEFRAG_TOOL: Source = {
   title: { en: "etcd-defrag", zh: "etcd-defrag" },
@@ -107,6 +120,8 @@ export const GUIDE_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "nospace": [MAINTENANCE],
   "defrag": [MAINTENANCE, DEFRAG_TOOL],
   "hardware": [HARDWARE, MAINTENANCE],
+  "watchers": [WATCH_MEMORY, PROXY],
+  "disk-space": [STORAGE, MAINTENANCE],
   "disk": [FAQ, HARDWARE],
   "iops": [HARDWARE, FAQ],
   "throughput": [PERFORMANCE],
@@ -115,6 +130,7 @@ export const GUIDE_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "stacked": [TOPOLOGY],
   "drain": [DISRUPTION_BUDGET],
   "kubernetes": [FAQ, TOPOLOGY],
+  "applications": [OPERATING_ETCD, FAILSAFE_MODE],
   "minority": [FAILURES],
   "pause": [FAILURES, TUNING],
   "grow": [LEARNER],
