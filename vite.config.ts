@@ -37,7 +37,7 @@ export default defineConfig({
       config: () => ({ define: { FLOTILLA_COMMAND: `"${NPX_DENO} task"` } }),
     },
   ],
-  // `deno task play` serves a bundle, with lazily built rooms and hot reloading, because a thousand separate
+  // `deno task play` serves a bundle, with lazily built pages and hot reloading, because a thousand separate
   // modules would take seconds per visit. The task disables V8's optimizing compiler, which costs more CPU
   // than it saves in such a short run.
   experimental: { bundledDev: true },

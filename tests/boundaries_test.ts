@@ -44,7 +44,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Each folder in one of these is a feature, with the same name in all of them. */
-const FEATURE_FOLDER = /^(?:core\/teaching|workers\/jobs|workers\/tools|web\/rooms)\/([^/]+)(?=\/)/;
+const FEATURE_FOLDER = /^(?:core\/teaching|workers\/jobs|workers\/tools|web\/pages)\/([^/]+)(?=\/)/;
 /** Folders there that any feature may use. */
 const SHARED = ["ask", "boards", "cli", "grading", "local_members", "maelstrom"];
 /** The folders in these that belong to no feature. */
@@ -55,7 +55,7 @@ const SHARED_FOLDERS: Readonly<Record<string, string>> = {
   "core/etcd": "ctl procedures",
   "workers": "browser bundle command deno jobs share tools",
   "workers/command": "build",
-  "web": "account addresses embed geometry kit offline palette plain public rooms state text view",
+  "web": "account addresses embed geometry kit offline palette plain public pages state text view",
   "tests":
     "command contracts core embed fuzz golden jobs mutation out paper raft_testdata runner scenarios " +
     "smoke storm support tcp web",
@@ -81,12 +81,12 @@ const PUBLIC: Readonly<Record<string, string>> = {
   "workers/tools/cluster": "gateway.ts local_cluster.ts temporary_cluster.ts",
   "workers/tools/logs": "report.ts words.ts",
   "workers/tools/write_raft": "check_file.ts",
-  "web/rooms/gallery": "en.ts zh.ts open_rule.svelte.ts",
-  "web/rooms/lessons":
+  "web/pages/gallery": "en.ts zh.ts open_rule.svelte.ts",
+  "web/pages/lessons":
     "en.ts zh.ts revise/en.ts revise/zh.ts lesson_session.svelte.ts progress.svelte.ts Evidence.svelte",
-  "web/rooms/moments": "en.ts zh.ts open_moment.ts RunWords.svelte",
-  "web/rooms/possible": "play_story.ts SmallPicture.svelte",
-  "web/rooms/sizing": "SizingNav.svelte cost/CostTable.svelte essay/EssayFigure.svelte",
+  "web/pages/moments": "en.ts zh.ts open_moment.ts RunWords.svelte",
+  "web/pages/possible": "play_story.ts SmallPicture.svelte",
+  "web/pages/sizing": "SizingNav.svelte cost/CostTable.svelte essay/EssayFigure.svelte",
 };
 
 /** For each folder, the libraries that its files may import. */
@@ -195,8 +195,8 @@ Deno.test("a feature is used only through its public files", async () => {
   const violations: string[] = [];
   for (const root of ["core", "workers", "web"]) {
     for await (const { path, text } of sources(root)) {
-      // This table loads each room's page.
-      if (path === "web/rooms.ts") continue;
+      // This table loads each page.
+      if (path === "web/pages.ts") continue;
       const lazy = [...text.matchAll(/\bimport\("([^"]+)"/g)].map((match) => match[1]!);
       for (const specifier of [...importsOf(text), ...lazy].filter(isOwn)) {
         const target = targetOf(specifier, path);
@@ -213,8 +213,8 @@ Deno.test("a feature is used only through its public files", async () => {
 
 /** The layers inside `web`, lowest first. A layer imports none above it, not even lazily. */
 const WEB_LAYERS = [["kit", "state", "text", "geometry", "addresses"], ["view", "ask", "boards"], [
-  "rooms",
-  "rooms.ts",
+  "pages",
+  "pages.ts",
 ]];
 
 Deno.test("state and kit import no view, and no shared layer imports a page", async () => {
@@ -273,7 +273,7 @@ Deno.test("each folder is shared or named after a documented feature, and a feat
     "core/teaching",
     "workers/jobs",
     "workers/tools",
-    "web/rooms",
+    "web/pages",
     ...Object.keys(SHARED_FOLDERS),
   ];
   const folders = parents.flatMap(foldersIn);

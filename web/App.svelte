@@ -12,7 +12,7 @@ import EarlyText from "./kit/EarlyText.svelte";
 import { viewName } from "./router.ts";
 import Lazy from "./view/shell/Lazy.svelte";
 import LoadFailure from "./view/shell/LoadFailure.svelte";
-import RoomBar from "./view/shell/RoomBar.svelte";
+import PageBar from "./view/shell/PageBar.svelte";
 
 let { page, session }: { readonly page: Page; readonly session: Session } = $props();
 // svelte-ignore state_referenced_locally
@@ -63,10 +63,10 @@ $effect(() => {
   <shown.component {...shown.props} />
 </Boundary>{/key}
 {:else}
-  <div class="room-page">
-    <RoomBar />
+  <div class="page-layout">
+    <PageBar />
     {#if shown !== null}
-      <main class="room-main reading"><LoadFailure error={shown.error} retry={() => router.navigate()} /></main>
+      <main class="page-main reading"><LoadFailure error={shown.error} retry={() => router.navigate()} /></main>
     {/if}
   </div>
 {/if}

@@ -65,7 +65,7 @@ type Actions = Omit<
   "help" | "members" | "cuts" | "sites" | "leader" | "speed" | "pauseClock" | "resumeClock" | "lookAt" | "run"
 >;
 
-/** In a room without a stage, an action first starts or resumes the visitor's cluster. */
+/** On a page without a stage, an action first starts or resumes the visitor's cluster. */
 function withCluster(session: Session, actions: Actions): Actions {
   const guarded = Object.entries(actions).map(([name, action]) => [name, async (...values: unknown[]) => {
     if (session.isVacant || !session.page.hasStage) await session.run();

@@ -3,7 +3,7 @@
 
 import type { Component } from "svelte";
 import { abortable } from "./abortable.ts";
-import { hashOf, parseHash, type Place, type RoomName } from "./router.ts";
+import { hashOf, type PageName, parseHash, type Place } from "./router.ts";
 
 /** A component with its props. */
 export interface Part {
@@ -81,8 +81,8 @@ export class Router {
   }
 
   /** Acts like a click on a link. Code that has awaited something uses its scope's `go` instead. */
-  go(room: RoomName, query?: URLSearchParams): void {
-    this.#address.hash = hashOf(room, query);
+  go(pageName: PageName, query?: URLSearchParams): void {
+    this.#address.hash = hashOf(pageName, query);
   }
 
   /** Brings the page in line with the address. After a failure, this is the retry. */
@@ -139,7 +139,7 @@ export class Router {
       },
       keepQuery: (query) => {
         if (!ownsAddress()) return;
-        address.rewrite(hashOf(place.room, query, place.path));
+        address.rewrite(hashOf(place.pageName, query, place.path));
         this.#hash = address.hash;
       },
     };

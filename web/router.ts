@@ -1,9 +1,9 @@
-// The visitor's place in the page, read from the part of the address after `#`: `#/lab?up=99` is the room
+// The visitor's place in the site, read from the part of the address after `#`: `#/lab?up=99` is the page
 // `lab` with a parameter. That part is not sent to the server, so the site works from any folder of any
 // static host.
 
-/** Rooms of the page. `run` is the playground with a recorded run in it. */
-export const ROOMS = [
+/** The pages of the site. `run` is the playground with a recorded run in it. */
+export const PAGE_NAMES = [
   "playground",
   "run",
   "learn",
@@ -19,27 +19,27 @@ export const ROOMS = [
   "incidents",
   "play",
 ] as const;
-export type RoomName = (typeof ROOMS)[number];
+export type PageName = (typeof PAGE_NAMES)[number];
 
 /** The links of the top bar: the three things that people come for, and the lessons. */
-export const MAIN_ROOMS = ["playground", "lab", "setup", "learn"] as const satisfies readonly RoomName[];
+export const MAIN_PAGES = ["playground", "lab", "setup", "learn"] as const satisfies readonly PageName[];
 
 /** The groups of the menu "More". */
-export const MORE_ROOMS = {
+export const MORE_PAGES = {
   watch: ["moments", "gallery", "play", "possible"],
   course: ["write", "logs"],
   operators: ["incidents", "attach", "snapshot"],
-} as const satisfies Readonly<Record<string, readonly RoomName[]>>;
+} as const satisfies Readonly<Record<string, readonly PageName[]>>;
 
 export interface Place {
-  readonly room: RoomName;
-  /** The parts between the room's name and the question mark: `#/learn/4/2` has ["4", "2"]. */
+  readonly pageName: PageName;
+  /** The parts between the page's name and the question mark: `#/learn/4/2` has ["4", "2"]. */
   readonly path: readonly string[];
   readonly query: URLSearchParams;
 }
 
 /**
- * Parses the part of an address that begins with `#`. An address without the name of a room leads to the
+ * Parses the part of an address that begins with `#`. An address without the name of a page leads to the
  * playground.
  */
 export function parseHash(hash: string): Place {
@@ -47,20 +47,24 @@ export function parseHash(hash: string): Place {
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
   const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));
-  const room = ROOMS.find((known) => known === name);
-  return room === undefined ? { room: "playground", path: [], query } : { room, path, query };
+  const pageName = PAGE_NAMES.find((known) => known === name);
+  return pageName === undefined ? { pageName: "playground", path: [], query } : { pageName, path, query };
 }
 
 /**
  * Identifies what a visitor sees as one page. The steps of a lesson share it, and so do a page's settings.
  */
-export function viewName({ room, path }: Place): string {
-  return [room, path[0]].join("/");
+export function viewName({ pageName, path }: Place): string {
+  return [pageName, path[0]].join("/");
 }
 
 /** The inverse of `parseHash`. The playground is `#/`. */
-export function hashOf(room: RoomName, query = new URLSearchParams(), path: readonly string[] = []): string {
-  const where = [...(room === "playground" ? [] : [room]), ...path].join("/");
+export function hashOf(
+  pageName: PageName,
+  query = new URLSearchParams(),
+  path: readonly string[] = [],
+): string {
+  const where = [...(pageName === "playground" ? [] : [pageName]), ...path].join("/");
   const search = query.toString();
   return `#/${where}${search === "" ? "" : `?${search}`}`;
 }
@@ -77,7 +81,7 @@ export function languageIn(address: URL): LanguageCode | null {
 }
 
 /**
- * The same address with a language. The language is placed before the `#`, where it stays when the room
+ * The same address with a language. The language is placed before the `#`, where it stays when the page
  * changes.
  */
 export function inLanguage(address: URL, language: LanguageCode): string {

@@ -10,17 +10,17 @@ import { type OpenCluster, Session } from "./state/session.svelte.ts";
 import { Settings, storedSetting } from "./state/settings.svelte.ts";
 import { inNextTask } from "./state/next_task.ts";
 import "./kit/style/kit.css";
-import { loadPage } from "./rooms.ts";
+import { loadPage } from "./pages.ts";
 
 /** After this, the page is drawn without its cluster, so that the other pages can be reached. */
 const SPLASH_MS_MAX = 2_000;
 
-/** @param open starts the visitor's own cluster; it is called when a room first asks for that. */
+/** @param open starts the visitor's own cluster; it is called when a page first asks for that. */
 export async function start(open: OpenCluster): Promise<void> {
   const page = new Page(new Settings(new URL(location.href), navigator.languages));
   const session = new Session(page, open, storedSetting("seen") === null);
   // The playground shows the reason if its cluster does not start.
-  const own = page.router.place.room === "playground" ? session.own().catch(() => {}) : null;
+  const own = page.router.place.pageName === "playground" ? session.own().catch(() => {}) : null;
   const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
   await Promise.all([Promise.race([own, patience]), page.settings.ready]);
   void page.router.start((place) => loadPage(place, session));

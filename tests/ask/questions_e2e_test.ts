@@ -9,7 +9,7 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "plays an answer as a branch without changing the run",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/moments/figure-8`);
     await page.locator('[data-column="13"]').click();
@@ -29,7 +29,7 @@ browserTest(
 
 browserTest(
   "a question about the past returns to its time after playback, and closes on seeking",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/moments/figure-8`);
     await page.locator('[data-column="13"]').waitFor();
@@ -53,7 +53,7 @@ browserTest(
 
 browserTest(
   "resizing while an answer plays in a lesson restarts the lesson's cluster, not the user's",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/4`);
     await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.leader() !== null);
@@ -95,7 +95,7 @@ browserTest(
 
 browserTest(
   "in an embedded page the answer stands beside the ring, and its future plays",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.setViewportSize({ width: 640, height: 400 });
     await page.goto(`${url}?embed=1&play=1#/run?n=3`);

@@ -2,13 +2,13 @@
 // commands.
 
 import assert from "node:assert/strict";
-import { type AppliedHistory, appliedHistory } from "#web/rooms/attach/advice/availability.ts";
-import { findDamagedMembers, type Findings, NO_FINDINGS } from "#web/rooms/attach/advice/corruption.ts";
-import { type DataHash, hashCacheKey } from "#web/rooms/attach/advice/data_hashes.ts";
-import { collectAdvice } from "#web/rooms/attach/advice/duties.ts";
-import { mayStop, riskOfAdding, riskOfRemoving } from "#web/rooms/attach/advice/may_stop.ts";
-import { type Reading, type Situation, situationOf } from "#web/rooms/attach/advice/situation.ts";
-import type { ListedMember, Status } from "#web/rooms/attach/responses.ts";
+import { type AppliedHistory, appliedHistory } from "#web/pages/attach/advice/availability.ts";
+import { findDamagedMembers, type Findings, NO_FINDINGS } from "#web/pages/attach/advice/corruption.ts";
+import { type DataHash, hashCacheKey } from "#web/pages/attach/advice/data_hashes.ts";
+import { collectAdvice } from "#web/pages/attach/advice/duties.ts";
+import { mayStop, riskOfAdding, riskOfRemoving } from "#web/pages/attach/advice/may_stop.ts";
+import { type Reading, type Situation, situationOf } from "#web/pages/attach/advice/situation.ts";
+import type { ListedMember, Status } from "#web/pages/attach/responses.ts";
 
 interface Changes {
   readonly status?: (place: number) => Partial<Status>;

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// Tests which addresses the Attach room polls, how it logs in, and how it reports connection errors.
+// Tests which addresses the Attach page polls, how it logs in, and how it reports connection errors.
 
 import assert from "node:assert/strict";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
@@ -10,7 +10,7 @@ import { TestCluster } from "../support/test_cluster.ts";
 
 browserTest(
   "no address is shown as leader while the list of members is slow; once it arrives, every member has a name",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const cluster = await TestCluster.start(freePorts(3));
     try {
@@ -40,7 +40,7 @@ browserTest(
 
 browserTest(
   "an address from the list of members is polled until its member is removed, and /health is never requested",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     const [first, second] = ["127.0.0.1:2001", "127.0.0.1:2002"];
     let isSecondHere = true, healthCount = 0;
@@ -94,7 +94,7 @@ browserTest(
 
 browserTest(
   "a cluster with users, over TLS: the page names what the browser needs, and a user sees only the permitted keys",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     await withBench(async (bench) => {
       const [ports] = freePorts(1) as [[number, number]];
@@ -170,7 +170,7 @@ browserTest(
 
 browserTest(
   "the reason why an address does not answer is shown: no server, a forbidden origin with the flag that helps, not etcd",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     await withBench(async (bench) => {
       const [shut, ports] = freePorts(2);
@@ -211,7 +211,7 @@ browserTest(
 
 browserTest(
   "no request is sent before Connect, and an invalid address is refused with a message",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     const asked: string[] = [];
     page.on("request", (request) => {

@@ -61,7 +61,7 @@ if (!has("etcd") || !has("etcdctl")) {
 } else {
   browserTest(
     "a damaged leader of real etcd is replaced by the page's commands",
-    "room",
+    "blank",
     async (test) => {
       const { page, url, complaints } = test;
       await withBench(async (bench) => {

@@ -141,7 +141,7 @@ for (
   browserTest(
     `${kind}: one address shows three members; puts from outside appear; a killed leader is seen, and its successor; ` +
       "then a member is added and removed live; leases and deletions are shown",
-    "room",
+    "blank",
     async (test) => {
       // Both parts share the members, which take as long to start as a part takes.
       const fleet = await start();
@@ -157,7 +157,7 @@ for (
 
 browserTest(
   "reading, writing and deleting apply to exactly the chosen key, byte by byte, with its own value",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await withBench(async (bench) => {
       const [ports] = freePorts(1);
@@ -234,7 +234,7 @@ browserTest(
 
 browserTest(
   "members with a trace show timers, entries, message rates and the votes of an election; one without it shows dots",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     const cluster = await TestCluster.start(freePorts(3), { extra: ["--experimental-flotilla-trace"] });
     try {
@@ -271,7 +271,7 @@ browserTest(
 
 browserTest(
   "axe finds nothing while attached, in either language and theme, wide and on a phone",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await withBench(async (bench) => {
       const [ports] = freePorts(1);

@@ -1,4 +1,4 @@
-// Unit tests for the Attach room's handling of endpoints, responses and events.
+// Unit tests for the Attach page's handling of endpoints, responses and events.
 
 import assert from "node:assert/strict";
 import { concatBytes, toHex, utf8 } from "#core/base/bytes.ts";
@@ -9,17 +9,17 @@ import {
   isNamedHost,
   readEndpoint,
   readEndpoints,
-} from "#web/rooms/attach/endpoints.ts";
-import { encodeKey, prefixEnd, prefixStart, shownKey, shownValue } from "#web/rooms/attach/key_bytes.ts";
+} from "#web/pages/attach/endpoints.ts";
+import { encodeKey, prefixEnd, prefixStart, shownKey, shownValue } from "#web/pages/attach/key_bytes.ts";
 import { bytesOfKeyText, keyText } from "#core/base/printed_key.ts";
-import type { Json, RequestResult } from "#web/rooms/attach/answer.ts";
-import { TokenSource } from "#web/rooms/attach/login.ts";
-import { parseMetrics } from "#web/rooms/attach/member_figures.ts";
-import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/rooms/attach/attached_nodes.ts";
-import { mergedRates, ratesOn } from "#web/rooms/attach/link_rates.ts";
-import { boxesOf, placeRateLabels } from "#web/rooms/attach/link_figures.ts";
+import type { Json, RequestResult } from "#web/pages/attach/answer.ts";
+import { TokenSource } from "#web/pages/attach/login.ts";
+import { parseMetrics } from "#web/pages/attach/member_figures.ts";
+import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/pages/attach/attached_nodes.ts";
+import { mergedRates, ratesOn } from "#web/pages/attach/link_rates.ts";
+import { boxesOf, placeRateLabels } from "#web/pages/attach/link_figures.ts";
 import { overlap, ringLayout } from "#web/geometry/ring_layout.ts";
-import { EventObserver, type ObservedEvent } from "#web/rooms/attach/observed_events.ts";
+import { EventObserver, type ObservedEvent } from "#web/pages/attach/observed_events.ts";
 import {
   decimalOf,
   type ListedMember,
@@ -27,10 +27,10 @@ import {
   readMembers,
   readStatus,
   type Status,
-} from "#web/rooms/attach/responses.ts";
-import { attachEn } from "#web/rooms/attach/en.ts";
-import { attachZh } from "#web/rooms/attach/zh.ts";
-import { attachedFrame } from "#web/rooms/attach/attached_frame.ts";
+} from "#web/pages/attach/responses.ts";
+import { attachEn } from "#web/pages/attach/en.ts";
+import { attachZh } from "#web/pages/attach/zh.ts";
+import { attachedFrame } from "#web/pages/attach/attached_frame.ts";
 import { columnHeads, withCommitted } from "#web/geometry/log_window.ts";
 import { connectivity } from "#core/cluster/reading.ts";
 

@@ -19,7 +19,7 @@ function liveViewTest(
   placement: Placement,
   run: (page: Page, operator: ClusterOperator) => Promise<void>,
 ): void {
-  browserTest(name, "room", async ({ page, url, complaints }) => {
+  browserTest(name, "blank", async ({ page, url, complaints }) => {
     const flags = [`--cors=${new URL(url).origin}`, "--experimental-flotilla-release=3.5", "--pre-vote"];
     await using cluster = await startTemporaryCluster(placement, { flags });
     const operator = new ClusterOperator(cluster);

@@ -145,8 +145,8 @@ function drawEverything(): void {
   document.adoptedStyleSheets = [];
 }
 
-async function frameOf(page: Page, room: string): Promise<Frame> {
-  const isWanted = (frame: Frame) => frame.url().includes(`#/${room}`);
+async function frameOf(page: Page, pageName: string): Promise<Frame> {
+  const isWanted = (frame: Frame) => frame.url().includes(`#/${pageName}`);
   return page.frames().find(isWanted) ??
     await page.waitForEvent("framenavigated", { predicate: isWanted });
 }

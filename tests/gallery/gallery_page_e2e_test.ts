@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { BROKEN_RULES } from "#core/cluster/broken_rules.ts";
 import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
-import { galleryEn } from "#web/rooms/gallery/en.ts";
-import { galleryZh } from "#web/rooms/gallery/zh.ts";
+import { galleryEn } from "#web/pages/gallery/en.ts";
+import { galleryZh } from "#web/pages/gallery/zh.ts";
 import { runsEn } from "#web/text/runs_en.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
@@ -16,7 +16,7 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "after a guess, the run continues to the violation beside the correct core, and the rule is marked as seen",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
     await page.getByRole("button", { name: "More", exact: true }).click();
@@ -62,7 +62,7 @@ browserTest(
 
 browserTest(
   "where no rule is violated, time stops after a sufficient run",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/run?g=onlyPresentLeaderHoldsOff`);
     await page.waitForSelector("[data-rule-band]");
@@ -76,7 +76,7 @@ browserTest(
 
 browserTest(
   "on a phone, in Chinese, each rule opens on a page of its own",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(`${url}?lang=zh#/gallery`);
@@ -98,7 +98,7 @@ browserTest(
 
 browserTest(
   "an address of an unknown rule shows the list of rules",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/run?g=noSuchRule`);
     await page.getByText(galleryEn.unknown("noSuchRule")).waitFor();

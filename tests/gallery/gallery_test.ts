@@ -11,12 +11,12 @@ import { galleryFile, galleryRecord, galleryRuns } from "#core/cluster/timeline/
 import { type ProgressRuleKey, scriptProgress } from "./progress.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
-import { GLYPHS } from "#web/rooms/gallery/glyphs.ts";
+import { GLYPHS } from "#web/pages/gallery/glyphs.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import * as raftRules from "#core/member/raft/rules.ts";
-import { RULE_FACTS } from "#web/rooms/gallery/rule_facts.ts";
-import { galleryEn } from "#web/rooms/gallery/en.ts";
-import { galleryZh } from "#web/rooms/gallery/zh.ts";
+import { RULE_FACTS } from "#web/pages/gallery/rule_facts.ts";
+import { galleryEn } from "#web/pages/gallery/en.ts";
+import { galleryZh } from "#web/pages/gallery/zh.ts";
 
 function leaderTerms(run: SimRun): readonly number[] {
   return run.sim.views().filter(({ role }) => role === "leader").map(({ term }) => term);

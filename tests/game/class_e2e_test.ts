@@ -27,7 +27,7 @@ function illegible(projector: Page): Promise<string[]> {
 
 browserTest(
   "a phone joins, loses a write with its vote, and the class discusses it",
-  "room",
+  "blank",
   async ({ complaints }) => {
     const site = await buildSite("site");
     const { relay, projectorUrl, close } = await openClass({ site, host: "127.0.0.1", port: 0 });

@@ -1,6 +1,6 @@
 // Lightweight phone clients, for testing classes too large to run in browsers.
 
-import type { PhoneScreen } from "#web/rooms/game/class/phone_screen.ts";
+import type { PhoneScreen } from "#web/pages/game/class/phone_screen.ts";
 
 export async function post(address: string, path: string, line: string, signal?: AbortSignal) {
   const response = await fetch(address + path, { method: "POST", body: line, signal });

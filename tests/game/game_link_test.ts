@@ -2,7 +2,7 @@
 // rounds.
 
 import assert from "node:assert/strict";
-import { playedRound, readAnswers } from "#web/rooms/game/member_game.svelte.ts";
+import { playedRound, readAnswers } from "#web/pages/game/member_game.svelte.ts";
 
 // Another order of rounds or questions would give old links another meaning. It needs a `v`, and a reader for
 // this format.

@@ -6,7 +6,7 @@ import { browserTest } from "../support/browser.ts";
 
 browserTest(
   "a wrong vote loses x=7, is marked in the story, and can be taken back",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const workers: string[] = [];
     page.on("worker", (worker) => workers.push(worker.url()));
@@ -36,7 +36,7 @@ browserTest(
 
 browserTest(
   "a link holds a whole game, and its rules lead to their exercises and back",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/play/figure-8?a=yyy.yny.y.ny.nnnny.nyny.nyy.nyn.nnyny.nn`);
 
@@ -53,7 +53,7 @@ browserTest(
 
 browserTest(
   "opens URLs with an invalid game or no class",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/play/nothing?a=%3Cb%3E.yyyyyyyyyyyyyyyy`);
     await page.getByRole("heading", { name: "The first vote" }).waitFor();

@@ -8,13 +8,13 @@ import { type RoundName, ROUNDS } from "#core/teaching/game/rounds.ts";
 import { SEATS } from "#core/teaching/game/scene.ts";
 import { explainOutcome, replayWith } from "#core/teaching/game/verdict.ts";
 import { readExercises } from "#lessons/write-raft/exercises.ts";
-import { LESSON, LESSON_MINUTES, OPENING_MINUTES } from "#web/rooms/game/class/lesson_plan.ts";
-import { phoneScreen } from "#web/rooms/game/class/phone_screen.ts";
-import { questionLogRows, visibleIndexes } from "#web/rooms/game/log_rows.ts";
+import { LESSON, LESSON_MINUTES, OPENING_MINUTES } from "#web/pages/game/class/lesson_plan.ts";
+import { phoneScreen } from "#web/pages/game/class/phone_screen.ts";
+import { questionLogRows, visibleIndexes } from "#web/pages/game/log_rows.ts";
 import { WAYS } from "#web/addresses/game.ts";
-import { storyLines } from "#web/rooms/game/story_lines.ts";
-import { playEn } from "#web/rooms/game/en.ts";
-import { playZh } from "#web/rooms/game/zh.ts";
+import { storyLines } from "#web/pages/game/story_lines.ts";
+import { playEn } from "#web/pages/game/en.ts";
+import { playZh } from "#web/pages/game/zh.ts";
 
 function firstQuestion(name: RoundName): Question {
   const script = ROUNDS[name];

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { parse } from "acorn";
-import { Projector } from "#web/rooms/game/class/projector.ts";
+import { Projector } from "#web/pages/game/class/projector.ts";
 import { openClass, runClass } from "#workers/tools/game/main.js";
 import { lanAddresses } from "#workers/tools/game/lan_address.js";
 import { FakePhone, post } from "./class_phones.ts";

@@ -1,16 +1,16 @@
-// Presents a drill to the Attach room's logic, and acts as an operator who follows exactly its advice.
+// Presents a drill to the Attach page's logic, and acts as an operator who follows exactly its advice.
 
 import assert from "node:assert/strict";
 import { shortId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResult } from "#core/member/io.ts";
 import type { Drill } from "#core/teaching/incidents/drill.ts";
 import type { EtcdProcess } from "#core/teaching/incidents/machines/etcd_process.ts";
-import { findDamagedMembers, type Findings, NO_FINDINGS } from "#web/rooms/attach/advice/corruption.ts";
-import { fetchHashes } from "#web/rooms/attach/advice/data_hashes.ts";
-import { collectAdvice } from "#web/rooms/attach/advice/duties.ts";
-import { type Reading, type Situation, situationOf } from "#web/rooms/attach/advice/situation.ts";
-import type { Advice, Step } from "#web/rooms/attach/advice/steps.ts";
-import { decimalOf, type Status } from "#web/rooms/attach/responses.ts";
+import { findDamagedMembers, type Findings, NO_FINDINGS } from "#web/pages/attach/advice/corruption.ts";
+import { fetchHashes } from "#web/pages/attach/advice/data_hashes.ts";
+import { collectAdvice } from "#web/pages/attach/advice/duties.ts";
+import { type Reading, type Situation, situationOf } from "#web/pages/attach/advice/situation.ts";
+import type { Advice, Step } from "#web/pages/attach/advice/steps.ts";
+import { decimalOf, type Status } from "#web/pages/attach/responses.ts";
 
 /** Steps that the page offers in place of another one. */
 const ALTERNATIVES: readonly Step["kind"][] = ["removeUnstarted"];

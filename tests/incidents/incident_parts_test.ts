@@ -1,4 +1,4 @@
-// Tests the Incidents room's logic without a browser: timeline layout, texts and saved drills.
+// Tests the Incidents page's logic without a browser: timeline layout, texts and saved drills.
 
 import assert from "node:assert/strict";
 import {
@@ -10,11 +10,11 @@ import {
   NUMBER_WIDTH,
   numberPlaces,
   timeOfDay,
-} from "#web/rooms/incidents/drill_lanes.ts";
+} from "#web/pages/incidents/drill_lanes.ts";
 import { Drill, replay } from "#core/teaching/incidents/drill.ts";
-import { reportOfUsers } from "#web/rooms/incidents/case_text.ts";
+import { reportOfUsers } from "#web/pages/incidents/case_text.ts";
 import { find } from "#web/palette/find.ts";
-import { PALETTE_ROOMS } from "#web/palette/kinds.ts";
+import { PALETTE_PAGES } from "#web/palette/kinds.ts";
 import { paletteEn } from "#web/palette/en.ts";
 import { paletteZh } from "#web/palette/zh.ts";
 import { readCases } from "#lessons/incidents/cases.ts";
@@ -60,11 +60,11 @@ Deno.test("the numbers of commands do not cover each other, and stay on the axis
   assert.deepEqual([places[0], places[3], places.at(-1)], [110, 500, 1_100]);
 });
 
-Deno.test("the palette finds the room by symptom, in both languages", () => {
-  const rooms = PALETTE_ROOMS.map((id) => ({ id, title: paletteEn.rooms[id], also: paletteZh.rooms[id] }));
+Deno.test("the palette finds the page by symptom, in both languages", () => {
+  const pages = PALETTE_PAGES.map((id) => ({ id, title: paletteEn.pages[id], also: paletteZh.pages[id] }));
 
   for (const words of ["quota", "lost majority", "outage", "incident", "配额", "失去多数", "故障"]) {
-    assert.equal(find(rooms, words)[0]?.id, "incidents", words);
+    assert.equal(find(pages, words)[0]?.id, "incidents", words);
   }
 });
 
@@ -84,7 +84,7 @@ Deno.test("a command that was typed just before a reload is repeated with the ot
     return Object.assign(worker, { postMessage: () => {}, terminate: () => {} });
   }
   using _globals = stubGlobals({ $state: PLAIN_STATE, Worker: DrillWorker });
-  const { PageDrill } = await import("#web/rooms/incidents/page_drill.svelte.ts");
+  const { PageDrill } = await import("#web/pages/incidents/page_drill.svelte.ts");
   const { incident, slug } = readCases(["quota-full"])[0]!;
   const page = new PageDrill({ slug, incident } as ConstructorParameters<typeof PageDrill>[0]);
   const drill = new Drill(incident, "2026-01-31");

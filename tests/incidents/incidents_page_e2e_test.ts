@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The room "Incidents" in a real Chromium, by the keyboard: an incident gets worse, the report names the
+// The page "Incidents" in a real Chromium, by the keyboard: an incident gets worse, the report names the
 // command, one goes back to it, and solves it.
 
 import assert from "node:assert/strict";
@@ -44,7 +44,7 @@ async function press(page: Page, name: string): Promise<void> {
 
 browserTest(
   "an incident gets worse, its report leads back to the command, and a larger quota solves it",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/incidents`);
     await page.getByRole("link", { name: "The database is full" }).focus();
@@ -108,7 +108,7 @@ browserTest(
 
 browserTest(
   "a drill goes on after a reload, a file is edited and kept, and Escape leaves the terminal",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/incidents/quota-full`);
     await page.locator("[data-drill]").waitFor();
@@ -155,7 +155,7 @@ browserTest(
 
 browserTest(
   "a report from a file is drawn without a drill, and another file is refused",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const { slug, incident, ways } = readCases(["quota-full"])[0]!;
     const drill = playWay(incident, ways.find(({ kind }) => kind === "worse")!, DAY);
@@ -201,7 +201,7 @@ browserTest(
 
 browserTest(
   "a slowly loading report does not redirect a visitor who has left",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const { slug, incident, ways } = readCases(["quota-full"])[0]!;
     const drill = playWay(incident, ways[0]!, DAY);
@@ -241,7 +241,7 @@ browserTest(
 
 browserTest(
   "list, drill and report have no fault of layout or accessibility, in both languages and on small screens",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const faults: string[] = [];
     const look = async (...about: readonly (string | number)[]) => {
@@ -286,7 +286,7 @@ browserTest(
 );
 
 browserTest(
-  "the playground's cluster waits while the room is open, and goes on afterwards",
+  "the playground's cluster waits while the page is open, and goes on afterwards",
   "site",
   async ({ page }) => {
     const nowMs = () => page.evaluate(() => flotilla.run().nowMs);
@@ -306,7 +306,7 @@ browserTest(
 
 browserTest(
   "a drill whose worker cannot be loaded says so, and begins when it can",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     const worker = "**/drill_worker*";
     await page.route(worker, (route) => route.abort());

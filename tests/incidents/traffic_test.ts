@@ -1,7 +1,7 @@
 // Tests the service status shown above a drill's terminal, given the clients' request counts.
 
 import assert from "node:assert/strict";
-import { serviceStatus } from "#web/rooms/incidents/traffic.ts";
+import { serviceStatus } from "#web/pages/incidents/traffic.ts";
 
 /** Each second as its answered and its lost writes, of four. */
 function writes(...seconds: readonly (readonly [number, number])[]) {

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash, lessonNamed, lessonPosition, nameOf, stepNamed } from "#web/addresses/lessons.ts";
-import { asRecord } from "#web/rooms/lessons/progress.svelte.ts";
-import { nextRooms } from "#web/rooms/lessons/next_rooms.ts";
-import { learnEn } from "#web/rooms/lessons/en.ts";
-import { learnZh } from "#web/rooms/lessons/zh.ts";
+import { asRecord } from "#web/pages/lessons/progress.svelte.ts";
+import { nextPages } from "#web/pages/lessons/next_pages.ts";
+import { learnEn } from "#web/pages/lessons/en.ts";
+import { learnZh } from "#web/pages/lessons/zh.ts";
 
 const { lessons } = readCourse();
 const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
@@ -52,7 +52,7 @@ Deno.test("released lesson numbers still open the same lessons", () => {
 });
 
 Deno.test("every lesson has follow-up links, and every part ends with a challenge or an exercise", () => {
-  const after = (lesson: Lesson) => nextRooms(lesson, lessons).map(({ name }) => name);
+  const after = (lesson: Lesson) => nextPages(lesson, lessons).map(({ name }) => name);
   for (const lesson of lessons) {
     assert.ok(after(lesson).length > 0, lesson.slug);
     for (const name of after(lesson)) assert.ok(learnEn.ways[name] && learnZh.ways[name], name);

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { closingExam } from "#core/teaching/lessons/exam/closing_exam.ts";
-import { examEn } from "#web/rooms/lessons/exam/en.ts";
+import { examEn } from "#web/pages/lessons/exam/en.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 
@@ -11,7 +11,7 @@ const SEED = 1;
 
 browserTest(
   "the exam lists lessons to review, replays a wrong answer, and saves its result",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const items = closingExam(SEED);
     const chosenAnswer = (item: (typeof items)[number]) => item.kind === "sizing" ? item.options[0] : "no";
@@ -78,7 +78,7 @@ browserTest(
 
 browserTest(
   "a slowly loading explanation does not navigate after the visitor has left",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const items = closingExam(SEED);
     const { promise: left, resolve } = Promise.withResolvers<void>();

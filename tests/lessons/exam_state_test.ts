@@ -1,8 +1,8 @@
 // Tests the exam's translations and its handling of worker failures.
 
 import assert from "node:assert/strict";
-import { examEn } from "#web/rooms/lessons/exam/en.ts";
-import { examZh } from "#web/rooms/lessons/exam/zh.ts";
+import { examEn } from "#web/pages/lessons/exam/en.ts";
+import { examZh } from "#web/pages/lessons/exam/zh.ts";
 import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 const SEED = 1;
@@ -24,8 +24,8 @@ Deno.test("the exam and the log search report a worker failure and can be retrie
     return worker;
   }
   using _globals = stubGlobals({ $state: PLAIN_STATE, Worker: BrokenWorker });
-  const { Exam } = await import("#web/rooms/lessons/exam/exam.svelte.ts");
-  const { Drawing } = await import("#web/rooms/possible/drawing.svelte.ts");
+  const { Exam } = await import("#web/pages/lessons/exam/exam.svelte.ts");
+  const { Drawing } = await import("#web/pages/possible/drawing.svelte.ts");
   const exam = new Exam();
   exam.open(SEED);
   await failToLoad();

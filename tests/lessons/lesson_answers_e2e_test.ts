@@ -16,7 +16,7 @@ const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
 
 browserTest(
   "what a client got is shown in the caption, on the stage and in the history",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await startStep(page, url, lessonCalled("8"));
 
@@ -34,7 +34,7 @@ browserTest(
 
 browserTest(
   "a member that was added and has not started is drawn and counts",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await startStep(page, url, lessonCalled("12"));
 

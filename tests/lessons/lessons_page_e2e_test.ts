@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash, lessonNamed } from "#web/addresses/lessons.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
-import { learnEn } from "#web/rooms/lessons/en.ts";
+import { learnEn } from "#web/pages/lessons/en.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
@@ -24,7 +24,7 @@ async function chooseFromMenu(page: Page, target: string, action: RegExp): Promi
   await page.getByRole("menuitem", { name: action }).first().click();
 }
 
-browserTest("actions from the menus count as the step's goals", "room", async ({ page, url }) => {
+browserTest("actions from the menus count as the step's goals", "blank", async ({ page, url }) => {
   await startStep(page, url, lessonCalled("two-sites"), "force");
   await page.getByRole("button", { name: /^infra4, Site B/ }).waitFor();
 
@@ -43,7 +43,7 @@ browserTest("actions from the menus count as the step's goals", "room", async ({
 
 browserTest(
   "after other actions, the next button still leads to the evidence",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await startStep(page, url, lessonCalled("tie-breaker"));
     await page.locator("[data-goal=before]").click();
@@ -61,7 +61,7 @@ browserTest(
 
 browserTest(
   "a goal gives the same run whether it is watched, skipped or restored",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const end = async () => {
       await page.locator("[data-evidence]").waitFor();
@@ -86,7 +86,7 @@ browserTest(
 
 browserTest(
   "a wrong prediction gets feedback, manual actions complete the step, and progress is saved",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
     const numbered = lessons.filter(({ number }) => number !== null);
@@ -126,7 +126,7 @@ browserTest(
   },
 );
 
-browserTest("a key right after a guess reaches the stage", "room", async ({ page, url }) => {
+browserTest("a key right after a guess reaches the stage", "blank", async ({ page, url }) => {
   await page.goto(`${url}${lessonHash(lessonCalled("1"), "write")}`);
   await page.locator("[data-prediction] input").first().press("Space");
   // It comes before the next frame, in which the browser takes the focus from the disabled answer.
@@ -141,7 +141,7 @@ browserTest("a key right after a guess reaches the stage", "room", async ({ page
   await page.waitForFunction(() => flotilla.members().some(({ role }) => role === "stopped"));
 });
 
-browserTest("an order can be sorted, and stays labelled as a prediction", "room", async ({ page, url }) => {
+browserTest("an order can be sorted, and stays labelled as a prediction", "blank", async ({ page, url }) => {
   await startStep(page, url, lessonCalled("moving-members"), "move");
 
   await assertShown(
@@ -151,7 +151,7 @@ browserTest("an order can be sorted, and stays labelled as a prediction", "room"
   await page.locator("[data-site=C]").waitFor();
 });
 
-browserTest("saving the files on the setup page completes its step", "room", async ({ page, url }) => {
+browserTest("saving the files on the setup page completes its step", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/learn/real-thing/machines`);
   await answer(page, lessonCalled("real-thing").steps.at(-1)!);
 
@@ -164,7 +164,7 @@ browserTest("saving the files on the setup page completes its step", "room", asy
 
 browserTest(
   "with all controls, a typed command counts, the step can start over, and the playground keeps the cluster",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await startStep(page, url, lessonCalled("6"));
     await showAllControls(page);
@@ -223,7 +223,7 @@ browserTest(
 
 browserTest(
   "a lesson continues after an undo; events before the question still do not fulfil a condition",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const undoFollower = async () => {
       await page.evaluate(() =>
@@ -251,7 +251,7 @@ browserTest(
 
 browserTest(
   "machines are started by hand: a refusal names the flag, and members of one cluster are drawn as one group",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const lesson = lessonCalled("10");
     await page.goto(`${url}${lessonHash(lesson)}`);

@@ -33,7 +33,7 @@ export function testEveryLesson(
   ) {
     browserTest(
       `visible controls complete ${part}: ${screen}, ${language}`,
-      "room",
+      "blank",
       async ({ url, complaints }) => {
         await using context = await newVisitor({ ...SCREENS[screen], reducedMotion });
         const page = await context.newPage();

@@ -12,7 +12,7 @@ import { TestCluster } from "../support/test_cluster.ts";
 
 browserTest(
   "the last lesson detects the actions on real members",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     const ports = freePorts(4);
     const cluster = await TestCluster.start(ports.slice(0, 3));

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
-import { reviseEn } from "#web/rooms/lessons/revise/en.ts";
+import { reviseEn } from "#web/pages/lessons/revise/en.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { answer, waitForPhase } from "./page_steps.ts";
@@ -13,7 +13,7 @@ const { lessons } = readCourse();
 
 browserTest(
   "points are placed with keys and with the mouse, and a wrong claim is refused",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const lesson = lessonNamed(lessons, "linearizable")!;
     await page.goto(`${url}#/learn/linearizable`);
@@ -40,7 +40,7 @@ browserTest(
 
 browserTest(
   "a free answer and its ticks are kept, and a missed point leads to its run",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/explain/joint`);
     await page.getByRole("textbox").fill("<b>both</b> lists");

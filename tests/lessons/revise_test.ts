@@ -6,26 +6,26 @@ import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { MOMENTS } from "#core/cluster/timeline/moments/mod.ts";
 import { drawCases } from "#core/teaching/lessons/exam/cases.ts";
 import { readCourse } from "#lessons/course.ts";
-import { caseWords } from "#web/rooms/lessons/exam/case_words.ts";
+import { caseWords } from "#web/pages/lessons/exam/case_words.ts";
 import { lessonNamed, stepNamed } from "#web/addresses/lessons.ts";
 import { POINT_RUNS, SHEET_RUNS, SHEET_SLUG } from "#web/addresses/revise.ts";
-import { examEn } from "#web/rooms/lessons/exam/en.ts";
-import { examZh } from "#web/rooms/lessons/exam/zh.ts";
-import { reviseEn } from "#web/rooms/lessons/revise/en.ts";
-import { reviseZh } from "#web/rooms/lessons/revise/zh.ts";
+import { examEn } from "#web/pages/lessons/exam/en.ts";
+import { examZh } from "#web/pages/lessons/exam/zh.ts";
+import { reviseEn } from "#web/pages/lessons/revise/en.ts";
+import { reviseZh } from "#web/pages/lessons/revise/zh.ts";
 
 const { lessons } = readCourse();
 
 Deno.test("each link of a lesson, of the sheet and of a full answer leads somewhere", () => {
   const exercises = [...Deno.readDirSync(new URL("../../lessons/write-raft", import.meta.url))];
   const incidents = [...Deno.readDirSync(new URL("../../lessons/incidents", import.meta.url))];
-  const exists = ([room, name, step]: readonly string[]): boolean => {
-    if (room === "moments") return MOMENTS.some(({ slug }) => slug === name);
-    if (room === "possible" || room!.startsWith("lab?sites=")) return true;
-    if (room === "lab") return name === "fit" || name === "fast";
-    if (room === "incidents") return incidents.some((folder) => folder.name === name);
-    if (room === "gallery") return brokenRuleOf(name!) !== null;
-    if (room === "write") return exercises.some((folder) => folder.name.slice(3) === name);
+  const exists = ([pageName, name, step]: readonly string[]): boolean => {
+    if (pageName === "moments") return MOMENTS.some(({ slug }) => slug === name);
+    if (pageName === "possible" || pageName!.startsWith("lab?sites=")) return true;
+    if (pageName === "lab") return name === "fit" || name === "fast";
+    if (pageName === "incidents") return incidents.some((folder) => folder.name === name);
+    if (pageName === "gallery") return brokenRuleOf(name!) !== null;
+    if (pageName === "write") return exercises.some((folder) => folder.name.slice(3) === name);
     const lesson = lessonNamed(lessons, name!);
     return name === SHEET_SLUG ||
       (lesson !== null && (step === undefined || stepNamed(lesson, step) !== null));

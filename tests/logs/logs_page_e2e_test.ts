@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The room "Log analysis": a program's log becomes a cluster, and its contradictions lead to their moments.
+// The page "Log analysis": a program's log becomes a cluster, and its contradictions lead to their moments.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
@@ -29,7 +29,7 @@ const TWO_TESTS =
 
 browserTest(
   "the example shows its cluster at the first contradiction, and a line leads to its moment",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/logs`);
     await page.locator("[data-act=example]").click();
@@ -50,7 +50,7 @@ browserTest(
 
 browserTest(
   "a file with several tests opens at the broken one, and the others can be chosen",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/logs`);
     await choose(page, "lab.log", TWO_TESTS);
@@ -70,7 +70,7 @@ browserTest(
 
 browserTest(
   "a saved hang and a run without facts do not read as free of contradictions",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/logs`);
 
@@ -85,7 +85,7 @@ browserTest(
 
 browserTest(
   "shows an error for an invalid file, and can then open a valid one",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/logs?lang=zh`);
     await choose(page, "picture.png", "\x89PNG\r\n\x1a\n\0\0");

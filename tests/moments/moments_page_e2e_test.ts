@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { MOMENTS } from "#core/cluster/timeline/moments/mod.ts";
-import { momentsEn } from "#web/rooms/moments/en.ts";
-import { momentsZh } from "#web/rooms/moments/zh.ts";
+import { momentsEn } from "#web/pages/moments/en.ts";
+import { momentsZh } from "#web/pages/moments/zh.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
@@ -15,7 +15,7 @@ const slugs = MOMENTS.map(({ slug }) => slug).sort();
 
 browserTest(
   "cards get their pictures, a card opens its run with its text, and Back returns to the cards",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/moments`);
     await page.waitForFunction(
@@ -59,7 +59,7 @@ browserTest(
 
 browserTest(
   "a moment's own address stages it, on a phone and in Chinese, and an unknown one is reported",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(`${url}?lang=zh#/moments/disk-rot`);

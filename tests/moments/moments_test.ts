@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { MOMENTS } from "#core/cluster/timeline/moments/mod.ts";
-import { MOMENT_GROUPS } from "#web/rooms/moments/groups.ts";
-import { momentQuery } from "#web/rooms/moments/open_moment.ts";
-import { momentsEn } from "#web/rooms/moments/en.ts";
-import { momentsZh } from "#web/rooms/moments/zh.ts";
+import { MOMENT_GROUPS } from "#web/pages/moments/groups.ts";
+import { momentQuery } from "#web/pages/moments/open_moment.ts";
+import { momentsEn } from "#web/pages/moments/en.ts";
+import { momentsZh } from "#web/pages/moments/zh.ts";
 import { LINK_LENGTH_MAX, readRunQuery } from "#workers/share/run_link.ts";
 import { openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
 

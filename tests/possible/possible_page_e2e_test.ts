@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The room "Can this happen?": logs are written with keys, and the answer follows.
+// The page "Can this happen?": logs are written with keys, and the answer follows.
 
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/console_api.ts";
@@ -10,7 +10,7 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "typing an impossible log shows the violated rule and a possible alternative",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
     await page.waitForSelector("[data-verdict=possible]");
@@ -31,7 +31,7 @@ browserTest(
 
 browserTest(
   "playing the steps produces the requested logs",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
     await page.getByRole("button", { name: "Play the steps" }).click();
@@ -49,8 +49,8 @@ browserTest(
 );
 
 browserTest(
-  "a room without a stage shows why something failed, and the next room does not",
-  "room",
+  "a page without a stage shows why something failed, and the next room does not",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
     await page.evaluate(() =>

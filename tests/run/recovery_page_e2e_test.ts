@@ -9,7 +9,7 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "when only a learner survives, its menu restores, but neither forces nor moves",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/run?sites=3+1L`);
     await page.waitForSelector("[data-member=infra4]");
@@ -35,7 +35,7 @@ browserTest(
 
 browserTest(
   "the guide prints the tested recovery commands, and the command that replays them",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(new URL("sizing/#recover", url).href);
     const steps = page.locator("details", { hasText: "restore from a running voter" });

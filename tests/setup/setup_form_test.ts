@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { planSetup, type SetupForm, TUTORIALS } from "#core/etcd/setup/mod.ts";
-import { formFromQuery, formToQuery, resized, tutorialOf } from "#web/rooms/setup/form.ts";
-import { filesOf, kindsOf, savedText, splitAtMatches, underlinedTexts } from "#web/rooms/setup/output.ts";
+import { formFromQuery, formToQuery, resized, tutorialOf } from "#web/pages/setup/form.ts";
+import { filesOf, kindsOf, savedText, splitAtMatches, underlinedTexts } from "#web/pages/setup/output.ts";
 import { stubGlobals } from "../support/stub_globals.ts";
 
 Deno.test("a form is restored completely from its address, and an invalid address causes no error", () => {
@@ -68,7 +68,7 @@ Deno.test("added machines continue from the last one, by address or on one machi
 
 Deno.test("the files of a chosen machine stay while its name is typed, and its IPv6 address can replace localhost", async () => {
   using _globals = stubGlobals({ $state: rune, $derived: rune });
-  const { Setup } = await import("#web/rooms/setup/setup.svelte.ts");
+  const { Setup } = await import("#web/pages/setup/setup.svelte.ts");
   const setup = new Setup();
   setup.machine = setup.form.machines[1]!.name;
 

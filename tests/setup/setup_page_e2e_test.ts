@@ -4,13 +4,13 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { TUTORIALS } from "#core/etcd/setup/mod.ts";
-import { formToQuery, resized } from "#web/rooms/setup/form.ts";
+import { formToQuery, resized } from "#web/pages/setup/form.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 
 browserTest(
   "the tutorial's machines become its commands; localhost causes a warning, is underlined and can be corrected",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/setup`);
     await page.getByRole("heading", { name: "Run a real cluster" }).waitFor();
@@ -85,7 +85,7 @@ browserTest(
 
 browserTest(
   "the files for production follow the release and the chosen parts, and are saved as one archive",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/setup`);
     await page.getByRole("button", { name: "DNS", exact: true }).click();
@@ -118,7 +118,7 @@ browserTest(
 
 browserTest(
   "a name and an address of any length stay within the page",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const machines = [["x".repeat(200), "10.0.1.10"], ["a?", `10.0${"x".repeat(150)}`]] as const;
     const form = resized(TUTORIALS.tenNet, machines.length);
@@ -139,7 +139,7 @@ browserTest(
 
 browserTest(
   "axe finds nothing, in either language and theme, wide and on a phone",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const found: string[] = [];
     await page.goto(`${url}#/setup`);

@@ -8,7 +8,7 @@ import { browserTest } from "../support/browser.ts";
 
 browserTest(
   "all values are measured with progress shown, also in two parts, and agree in every cell",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openTable(page, url);
     assert.equal(await page.locator("[data-agreement]:not([data-agreement=unmeasured])").count(), 0);
@@ -99,7 +99,7 @@ async function cancelHalfway(page: Page): Promise<void> {
 
 browserTest(
   "a released address of the table leads to the guide, with its settings",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/lab/figures?up=99.9&links=regions&shared=zone`);
     await page.waitForURL(/sizing\/.*#cost$/);
@@ -116,7 +116,7 @@ browserTest(
 
 browserTest(
   "settings at and beyond their limits are answered with a message",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openTable(page, url);
     const slider = page.locator("[data-cost-table]").getByRole("slider");
@@ -143,7 +143,7 @@ browserTest(
 
 browserTest(
   "without workers the formulas stay and the page shows the reason",
-  "room",
+  "blank",
   async ({ context, url, complaints }) => {
     const page = await context.newPage();
     await openTable(page, url);
@@ -159,7 +159,7 @@ browserTest(
 
 browserTest(
   "on a phone and in Chinese the table stays within the screen, with targets of 44 pixels",
-  "room",
+  "blank",
   async ({ context, url, complaints }) => {
     for (const lang of ["en", "zh"]) {
       const page = await context.newPage();

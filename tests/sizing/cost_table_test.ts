@@ -2,17 +2,17 @@
 
 import assert from "node:assert/strict";
 import { Findings, finish, runTask, SIZES, tableTasks } from "#core/teaching/sizing/mod.ts";
-import { agreementOf } from "#web/rooms/sizing/cost/figures.ts";
-import { chartOf } from "#web/rooms/sizing/cost/geometry/chart.ts";
-import { NINES_WIDTH, ninesOf, ninesX, simulatedMark } from "#web/rooms/sizing/cost/geometry/nines.ts";
-import { subsetRings } from "#web/rooms/sizing/cost/geometry/subset_rings.ts";
+import { agreementOf } from "#web/pages/sizing/cost/figures.ts";
+import { chartOf } from "#web/pages/sizing/cost/geometry/chart.ts";
+import { NINES_WIDTH, ninesOf, ninesX, simulatedMark } from "#web/pages/sizing/cost/geometry/nines.ts";
+import { subsetRings } from "#web/pages/sizing/cost/geometry/subset_rings.ts";
 import {
   blockX,
   ROW_HEIGHT,
   stairPath,
   TRIANGLE_WIDTH,
   triangleRow,
-} from "#web/rooms/sizing/cost/geometry/triangle.ts";
+} from "#web/pages/sizing/cost/geometry/triangle.ts";
 import {
   availabilityAt,
   LADDER_MARKS,
@@ -20,13 +20,13 @@ import {
   percentOf,
   shareOf,
   stopOf,
-} from "#web/rooms/sizing/cost/ladder.ts";
+} from "#web/pages/sizing/cost/ladder.ts";
 import {
   type CostSettings,
   failurePlanOf,
   FIRST_SETTINGS,
   settingsOf,
-} from "#web/rooms/sizing/cost/settings.ts";
+} from "#web/pages/sizing/cost/settings.ts";
 
 Deno.test("the slider moves in nines from never to always, and every stop can be restored", () => {
   const shares = Array.from({ length: LADDER_MAX + 1 }, (_, stop) => availabilityAt(stop));

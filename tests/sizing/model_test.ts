@@ -17,7 +17,7 @@ import {
 import { printBytes } from "#core/teaching/sizing/model/quantities.ts";
 import { ALL_PAIRS, placementWith } from "#core/teaching/sizing/model/round_trips.ts";
 import { type Requirements, smallestPlacement } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { growthOf } from "#web/rooms/sizing/fit/growth.ts";
+import { growthOf } from "#web/pages/sizing/fit/growth.ts";
 import { paintFor } from "#workers/tools/cli/paint.ts";
 import { descriptionReport } from "#workers/tools/sizing/report.ts";
 import { agrees } from "#workers/tools/sizing/verify_report.ts";

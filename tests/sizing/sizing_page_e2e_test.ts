@@ -27,7 +27,7 @@ async function open(page: Page, address: string, width = 1366): Promise<void> {
   await row(page, "none").waitFor();
 }
 
-browserTest("a visitor picks a size, describes a cluster, and shares it", "room", async ({ page, url }) => {
+browserTest("a visitor picks a size, describes a cluster, and shares it", "blank", async ({ page, url }) => {
   await open(page, `${url}#/lab`);
   const field = page.getByLabel("Members per site");
   assert.ok((await page.locator("[data-members='9']").boundingBox())!.y < 700);
@@ -55,7 +55,7 @@ browserTest("a visitor picks a size, describes a cluster, and shares it", "room"
   await page.getByRole("button", { name: /^Round trips partly assumed/ }).waitFor();
 });
 
-browserTest("a row plays, offers recovery, and opens in Watch", "room", async ({ page, url }) => {
+browserTest("a row plays, offers recovery, and opens in Watch", "blank", async ({ page, url }) => {
   await open(page, `${url}#/lab?sites=3+1L`);
   await page.locator("[data-outcome=stop] [data-recovery=restore-only]").waitFor();
   assert.equal(await page.getByRole("button", { name: "Play it" }).count(), 0);
@@ -91,7 +91,7 @@ browserTest("a row plays, offers recovery, and opens in Watch", "room", async ({
 
 browserTest(
   "requirements and a workload lead to a placement, its flags and Set up",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await open(page, `${url}#/lab/planner?zone=0&zones=2&links=own&rtt=90-180.5-170&disk=hard`);
     await page.getByText("Surviving a site takes three sites.").waitFor();
@@ -115,7 +115,7 @@ browserTest(
 
 browserTest(
   "long names and five sites fit every screen, in both languages",
-  "room",
+  "blank",
   async ({ page, url }) => {
     for (const [lang, sites] of [["en", "northamerica-northeast1-a=3,europe-west3=2"], ["zh", "2+2+2+2+1"]]) {
       await open(page, `${url}?lang=${lang}#/lab?sites=${sites}`, 390);
@@ -139,7 +139,7 @@ browserTest(
 
 browserTest(
   "on a phone the description opens as a sheet, and old questions lead to the guide",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await open(page, `${url}#/lab?sites=3`, 390);
     await press(page, /Edit$/);

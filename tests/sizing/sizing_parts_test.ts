@@ -6,10 +6,10 @@ import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts
 import { reviewOf } from "#core/etcd/setup/review/review.ts";
 import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { resized } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { formFromQuery, formToQuery as setupQueryOf, sitesOf } from "#web/rooms/setup/form.ts";
-import { withMemberIn } from "#web/rooms/sizing/description/edit_sites.ts";
-import { fieldsIn, placementTextIn, queryOf, roundTripIn, roundTripsIn } from "#web/rooms/sizing/link.ts";
-import { setupHash } from "#web/rooms/sizing/setup_link.ts";
+import { formFromQuery, formToQuery as setupQueryOf, sitesOf } from "#web/pages/setup/form.ts";
+import { withMemberIn } from "#web/pages/sizing/description/edit_sites.ts";
+import { fieldsIn, placementTextIn, queryOf, roundTripIn, roundTripsIn } from "#web/pages/sizing/link.ts";
+import { setupHash } from "#web/pages/sizing/setup_link.ts";
 import { hashOf, parseHash } from "#web/router.ts";
 
 function opened(link: string) {
@@ -69,13 +69,13 @@ Deno.test("Set up's files get the quota and retention that the workload needs", 
 
 Deno.test("an address names its page, and one without a page opens the playground", () => {
   const lab = parseHash("#/lab?up=99.9&links=zones");
-  assert.equal(lab.room, "lab");
+  assert.equal(lab.pageName, "lab");
   assert.equal(lab.query.get("links"), "zones");
-  assert.equal(hashOf(lab.room, lab.query), "#/lab?up=99.9&links=zones");
+  assert.equal(hashOf(lab.pageName, lab.query), "#/lab?up=99.9&links=zones");
   assert.deepEqual(parseHash("#/learn/4/2").path, ["4", "2"]);
   assert.equal(parseHash("#/run?seed=7").query.get("seed"), "7");
   for (const hash of ["", "#", "#/", "#/nowhere/at/all", "#x"]) {
-    assert.equal(parseHash(hash).room, "playground", hash);
+    assert.equal(parseHash(hash).pageName, "playground", hash);
   }
   assert.equal(hashOf("playground"), "#/");
 });

@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
 import type { Page } from "playwright-core";
 import { utf8 } from "#core/base/bytes.ts";
-import { snapshotEn } from "#web/rooms/snapshot/en.ts";
-import { snapshotZh } from "#web/rooms/snapshot/zh.ts";
+import { snapshotEn } from "#web/pages/snapshot/en.ts";
+import { snapshotZh } from "#web/pages/snapshot/zh.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
@@ -23,7 +23,7 @@ async function give(page: Page, name: string, bytes: Uint8Array): Promise<void> 
 
 browserTest(
   "a snapshot opens with its figures, keys are found, and a key shows its history",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/snapshot`);
     await page.getByRole("button", { name: snapshotEn.choose }).waitFor();
@@ -53,7 +53,7 @@ browserTest(
 
 browserTest(
   "for files that are not snapshots the error is shown, on a phone and in Chinese",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(`${url}?lang=zh#/snapshot`);
@@ -102,14 +102,18 @@ browserTest(
   },
 );
 
-browserTest("choosing another file while one is being read shows no error", "room", async ({ page, url }) => {
-  await page.goto(`${url}#/snapshot`);
-  await page.evaluate(() => void (Blob.prototype.arrayBuffer = () => new Promise(() => {})));
+browserTest(
+  "choosing another file while one is being read shows no error",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/snapshot`);
+    await page.evaluate(() => void (Blob.prototype.arrayBuffer = () => new Promise(() => {})));
 
-  await give(page, "first.db", FILE);
-  await give(page, "second.db", FILE);
+    await give(page, "first.db", FILE);
+    await give(page, "second.db", FILE);
 
-  assert.deepEqual(await page.locator("main :is(.wait, .warn)").allInnerTexts(), [
-    snapshotEn.reading("second.db"),
-  ]);
-});
+    assert.deepEqual(await page.locator("main :is(.wait, .warn)").allInnerTexts(), [
+      snapshotEn.reading("second.db"),
+    ]);
+  },
+);

@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { formatBytes, SnapshotReader } from "#workers/jobs/snapshot/snapshot_reader.ts";
-import { restoreCommands } from "#web/rooms/snapshot/restore_command.ts";
-import { snapshotEn } from "#web/rooms/snapshot/en.ts";
-import { snapshotZh } from "#web/rooms/snapshot/zh.ts";
+import { restoreCommands } from "#web/pages/snapshot/restore_command.ts";
+import { snapshotEn } from "#web/pages/snapshot/en.ts";
+import { snapshotZh } from "#web/pages/snapshot/zh.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
 
 const FILE = sampleSnapshot();

@@ -4,7 +4,7 @@
 // Any error of a page (an uncaught error, a refused script, a console error) fails its test, even if the page
 // still works. Tests always wait for something that the page shows, with a time limit.
 //
-// - Starting a live cluster takes longer than most tests. Outside the playground, pass "room" instead of
+// - Starting a live cluster takes longer than most tests. Outside the playground, pass "blank" instead of
 //   "site" and open your own URL. In the playground, `openRun` (tests/web/drawer_steps.ts) opens a simulated
 //   cluster.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.
@@ -39,14 +39,14 @@ export type SiteName =
   | "scripted";
 
 /**
- * "room" serves the site without opening a URL. Use it when a test does not need the playground's live
+ * "blank" serves the site without opening a URL. Use it when a test does not need the playground's live
  * cluster, which takes a second to start.
  */
-export type Opened = SiteName | "room";
+export type Opened = SiteName | "blank";
 
 export interface BrowserTest {
   /**
-   * Opened at the site's first page, with its console. Tests of a "scripted" page or a "room" open the
+   * Opened at the site's first page, with its console. Tests of a "scripted" or "blank" page open the
    * address that they need.
    */
   readonly page: Page;
@@ -182,7 +182,7 @@ export async function withVisitor(
 }
 
 async function runInBrowser(opened: Opened, run: (test: BrowserTest) => Promise<void>): Promise<void> {
-  const site = opened === "room" ? "site" : opened;
+  const site = opened === "blank" ? "site" : opened;
   if (!servers.has(site)) servers.set(site, serve(site));
   const { url } = await servers.get(site)!;
   browser ??= launch(SHORT_VISIT_FLAGS);

@@ -83,7 +83,7 @@ browserTest(
 
 browserTest(
   "a key acts on a member that has restarted since it was last drawn",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const name = await page.evaluate(() => flotilla.members().find(({ role }) => role === "follower")!.name);

@@ -81,7 +81,7 @@ browserTest("an action during a slow undo applies to the undo's branch", "site",
 
 browserTest(
   "while the clock is paused, undo takes back one action, and those before it stay",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const stopped = (count: number) =>
@@ -108,7 +108,7 @@ browserTest(
 
 browserTest(
   "another size and other rules are chosen together, and an added member counts",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     await page.evaluate(() => flotilla.addMember());

@@ -79,7 +79,7 @@ async function write(page: Page): Promise<void> {
 
 browserTest(
   "the site works with only the functions of Safari 16.4, Firefox 115 and Chrome 109",
-  "room",
+  "blank",
   ({ context, complaints }) =>
     withBaselineSite(async (url) => {
       const page = await context.newPage();
@@ -100,22 +100,22 @@ browserTest(
       await page.locator("[data-verdict=possible]").waitFor();
       await page.goto(`${url}#/incidents/quota-full`);
       await page.locator("[data-machine=infra3][data-state=runs]").waitFor();
-      for (const room of "learn play moments lab gallery write logs setup attach snapshot".split(" ")) {
+      for (const pageName of "learn play moments lab gallery write logs setup attach snapshot".split(" ")) {
         const title = await page.title();
-        await page.goto(`${url}#/${room}`);
+        await page.goto(`${url}#/${pageName}`);
         await page.waitForFunction(
           (before) => document.title !== before && document.title.endsWith(" · Flotilla"),
           title,
         ).catch(async (cause) => {
           const shown = (await page.locator("body").innerText()).slice(0, 300);
-          throw new Error(`${room} does not open: ${await page.title()}: ${shown}`, { cause });
+          throw new Error(`${pageName} does not open: ${await page.title()}: ${shown}`, { cause });
         });
       }
       await page.close();
     }),
 );
 
-browserTest("an older browser is told which versions work", "room", async ({ context, url }) => {
+browserTest("an older browser is told which versions work", "blank", async ({ context, url }) => {
   const page = await context.newPage();
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "CompressionStream"));
   // Such a browser cannot parse the page's modules.
@@ -140,7 +140,7 @@ const WITHHELD: Readonly<Record<string, () => void>> = {
 for (const [reason, withhold] of Object.entries(WITHHELD)) {
   browserTest(
     `a simulated cluster takes writes, and one line says why: ${reason}`,
-    "room",
+    "blank",
     async ({ page, url }) => {
       await page.addInitScript(withhold);
 
@@ -156,7 +156,7 @@ for (const [reason, withhold] of Object.entries(WITHHELD)) {
 
 browserTest(
   "a live cluster runs where the browser offers no storage manager and no clipboard",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.addInitScript(() => {
       for (const name of ["storage", "clipboard"]) Reflect.deleteProperty(Navigator.prototype, name);

@@ -31,7 +31,7 @@ export async function waitForAllMembers(page: Page): Promise<void> {
 }
 
 /**
- * The same page over a simulated cluster, for tests of a "room": live members take several times as long to
+ * The same page over a simulated cluster, for "blank" tests: live members take several times as long to
  * start, and most parts of the page treat both alike.
  */
 export async function openRun(page: Page, url: string, size = 3): Promise<void> {

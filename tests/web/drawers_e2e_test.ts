@@ -59,7 +59,7 @@ browserTest("the load drives the meters, and an outage leaves a gap", "site", as
   await page.getByRole("button", { name: "Stop", exact: true }).click();
 });
 
-browserTest("the load's menus show the load that runs, and change it", "room", async ({ page, url }) => {
+browserTest("the load's menus show the load that runs, and change it", "blank", async ({ page, url }) => {
   await openRun(page, url);
   await page.locator("[data-drawer=meters]").click();
   const menus = page.locator(".pane.meters .load select");
@@ -96,7 +96,7 @@ browserTest("a cluster of another size is compared with the previous one", "site
   assert.equal(await page.locator("[data-overlay], .ghost").count(), 0);
 });
 
-browserTest("the meters draw two outages that begin at the same instant", "room", async ({ page, url }) => {
+browserTest("the meters draw two outages that begin at the same instant", "blank", async ({ page, url }) => {
   await openRun(page, url);
   await page.locator("[data-drawer=meters]").click();
   await page.locator(".pane.meters h2").waitFor();

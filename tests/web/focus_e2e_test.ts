@@ -13,7 +13,7 @@ declare const flotilla: FlotillaConsole;
 /** Each letter of it triggers an action on the cluster when it is pressed on the stage. */
 const LETTERS = "xcrab";
 
-browserTest("an action that opens a text field gives it the focus", "room", async ({ page, url }) => {
+browserTest("an action that opens a text field gives it the focus", "blank", async ({ page, url }) => {
   await openRun(page, url);
   const ways: readonly (readonly [string, () => Promise<void>])[] = [
     ["the magnifier", () => page.locator("[data-find]").click()],
@@ -68,7 +68,7 @@ browserTest("text typed while a form is loading does not act on the cluster", "s
 
 browserTest(
   "a control beside a text field leaves the typing to the field",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     await page.locator("[data-drawer=terminal]").click();
@@ -103,7 +103,7 @@ browserTest(
 
 browserTest(
   "after a mouse click on a control the keys act on the stage again",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const speed = page.getByRole("slider", { name: /speed/i });
@@ -129,7 +129,7 @@ browserTest(
   },
 );
 
-browserTest("Escape closes what was opened last", "room", async ({ page, url }) => {
+browserTest("Escape closes what was opened last", "blank", async ({ page, url }) => {
   await openRun(page, url);
   const opened: readonly (readonly [string, () => Promise<void>])[] = [
     [".pane.events", () => page.locator("[data-drawer=events]").click()],

@@ -38,7 +38,7 @@ browserTest(
   },
 );
 
-browserTest("a second write can be sent while the first one waits", "room", async ({ page, url }) => {
+browserTest("a second write can be sent while the first one waits", "blank", async ({ page, url }) => {
   await openKeys(page, url);
   const isolated = await page.evaluate(async () => {
     const { name } = flotilla.members().find(({ role }) => role === "follower")!;
@@ -58,7 +58,7 @@ browserTest("a second write can be sent while the first one waits", "room", asyn
   await page.locator("[data-answer=put]").waitFor();
 });
 
-browserTest("Crash keeps the focus when it becomes Restart", "room", async ({ page, url }) => {
+browserTest("Crash keeps the focus when it becomes Restart", "blank", async ({ page, url }) => {
   await openKeys(page, url);
 
   await page.locator("[data-verb=crash]").press("Enter");
@@ -68,7 +68,7 @@ browserTest("Crash keeps the focus when it becomes Restart", "room", async ({ pa
 
 browserTest(
   "Stop at says why the clock stopped, and does not carry over into a lesson",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const stopAt = page.getByRole("combobox", { name: "Stop at" });

@@ -32,7 +32,7 @@ browserTest("cleared site data is named, and a new cluster starts and is saved",
 
 browserTest(
   "a failed download of the history is reported, and the next undo tries again",
-  "room",
+  "blank",
   async (test) => {
     const { page, url, complaints } = test;
     await page.route(/historian_worker/, (route) => route.abort());
@@ -50,7 +50,7 @@ browserTest(
   },
 );
 
-browserTest("a member whose worker cannot be loaded comes with a Reload button", "room", async (test) => {
+browserTest("a member whose worker cannot be loaded comes with a Reload button", "blank", async (test) => {
   const { page, url, complaints } = test;
   await page.route(/member_worker/, (route) => route.abort());
 
@@ -62,7 +62,7 @@ browserTest("a member whose worker cannot be loaded comes with a Reload button",
 
 browserTest(
   "with a silent IndexedDB the page is drawn, and then simulates its cluster",
-  "room",
+  "blank",
   async (test) => {
     const { page, url } = test;
     await page.addInitScript(() => {
@@ -76,7 +76,7 @@ browserTest(
 
     await page.goto(url);
 
-    await page.locator(".room-page .opening-ring").waitFor({ state: "attached" });
+    await page.locator(".page-layout .opening-ring").waitFor({ state: "attached" });
     await alertWith(page, "storage is not responding").getByRole("button", { name: "Reload" }).waitFor();
     await untilLed(page);
   },
@@ -103,7 +103,7 @@ browserTest(
   },
 );
 
-browserTest("a panel that fails to draw says so, and the rest of the page goes on", "room", async (test) => {
+browserTest("a panel that fails to draw says so, and the rest of the page goes on", "blank", async (test) => {
   const { page, url, complaints } = test;
   await page.route(/EventList.*\.js/, (route) =>
     route.fulfill({

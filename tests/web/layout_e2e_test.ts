@@ -35,7 +35,7 @@ const PLACES: readonly (readonly [name: string, open: (page: Page, size: number)
 for (const [placeAt, [place, open]] of PLACES.entries()) {
   browserTest(
     `in ${place} no text overlaps or is cut off`,
-    "room",
+    "blank",
     async ({ page, url }) => {
       await page.emulateMedia({ reducedMotion: "reduce" });
       await page.goto(url);
@@ -106,7 +106,7 @@ for (const [placeAt, [place, open]] of PLACES.entries()) {
 
 browserTest(
   "no text overlaps in the list of lessons, even in its narrowest columns",
-  "room",
+  "blank",
   async ({ page, url }) => {
     for (const language of ["en", "zh"]) {
       await page.goto(`${url}?lang=${language}#/learn`);

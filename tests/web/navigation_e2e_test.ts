@@ -8,15 +8,19 @@ import { committed, onScreen, PAGES, scriptNamed, turnBack } from "./slow_pages.
 
 declare const flotilla: FlotillaConsole;
 
-browserTest("going back from a page that is still loading changes nothing", "room", async ({ page, url }) => {
-  const names = Object.keys(PAGES);
+browserTest(
+  "going back from a page that is still loading changes nothing",
+  "blank",
+  async ({ page, url }) => {
+    const names = Object.keys(PAGES);
 
-  for (const [at, to] of names.entries()) await turnBack(page, url, [names.at(at - 1)!, to]);
-});
+    for (const [at, to] of names.entries()) await turnBack(page, url, [names.at(at - 1)!, to]);
+  },
+);
 
 browserTest(
   "every navigation names the window and moves the focus to the heading",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/setup`);
     await committed(page);
@@ -33,7 +37,7 @@ browserTest(
   },
 );
 
-browserTest("an abandoned link does not replace a lesson's cluster", "room", async ({ page, url }) => {
+browserTest("an abandoned link does not replace a lesson's cluster", "blank", async ({ page, url }) => {
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   const script = scriptNamed("run_modules");
   await page.route(script, (route) => released.then(() => route.continue()));
@@ -55,7 +59,7 @@ browserTest("an abandoned link does not replace a lesson's cluster", "room", asy
 
 browserTest(
   "a failed download shows a message, and can be tried again",
-  "room",
+  "blank",
   async ({ page, url, complaints }) => {
     let blocked: RegExp | null = null;
     await page.route(

@@ -9,7 +9,7 @@ const familyOf = (name: string) => name.split(/[/?]/)[0]!.replace("moments", "ru
 for (const from of Object.keys(PAGES)) {
   browserTest(
     `${from} stays when the visitor turns back from any other page`,
-    "room",
+    "blank",
     async ({ page, url }) => {
       for (const to of Object.keys(PAGES)) {
         if (familyOf(to) !== familyOf(from)) await turnBack(page, url, [from, to]);

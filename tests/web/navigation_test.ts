@@ -17,7 +17,7 @@ const $state = PLAIN_STATE;
 const HOME = "#/";
 const WITH_RUN = ["#/run?n=5", "#/run?n=7", "#/learn/a/1", "#/learn/a/2", "#/learn/b/1"];
 const ADDRESSES = [HOME, "#/setup", "#/lab", "#/moments/x", ...WITH_RUN];
-const addressOf = ({ room, query, path }: Place) => hashOf(room, query, path);
+const addressOf = ({ pageName, query, path }: Place) => hashOf(pageName, query, path);
 /** The name of the cluster that belongs to an address. The steps of a lesson share one. */
 const clusterAt = (hash: string) => WITH_RUN.includes(hash) ? hash.replace(/\/\d$/, "") : "own";
 
@@ -96,10 +96,10 @@ class Tab implements AddressBar {
   #page(place: Place): LoadedPage {
     const name = clusterAt(addressOf(place));
     const enter = ({ signal, replace }: Scope) => {
-      if (place.room === "playground") this.stage.showOwn(signal);
-      if (place.room === "moments") replace("#/run?n=5");
+      if (place.pageName === "playground") this.stage.showOwn(signal);
+      if (place.pageName === "moments") replace("#/run?n=5");
       if (name === "own") return;
-      if (place.room === "learn" && !this.#owners.has(name)) {
+      if (place.pageName === "learn" && !this.#owners.has(name)) {
         this.#owners.set(name, { startOver: () => {}, carry: () => this.newCluster(name) });
       }
       const handle = this.stage.acquire(signal, this.#owners.get(name));
@@ -121,7 +121,7 @@ function startWork(tab: Tab, prng: Prng): Promise<unknown> {
     });
   }
   if (name !== "own") return tab.later().then(() => handle.open(tab.newCluster(name)));
-  return scope.place.room === "playground" ? tab.machine.startOver({} as never) : Promise.resolve();
+  return scope.place.pageName === "playground" ? tab.machine.startOver({} as never) : Promise.resolve();
 }
 
 function assertConsistent({ router: { shown, place }, onStage, machine, stage, clusters }: Tab): void {
@@ -133,7 +133,7 @@ function assertConsistent({ router: { shown, place }, onStage, machine, stage, c
   assert.equal(onStage.name, name);
   assert.equal(onStage.isClosed, false);
   assert.equal(stage.overlay.laneName?.(machine.lane) ?? "own", name);
-  const isVisible = !hasFailed && (name !== "own" || place.room === "playground");
+  const isVisible = !hasFailed && (name !== "own" || place.pageName === "playground");
   const open = clusters.filter(({ isClosed }) => !isClosed);
   assert.deepEqual(open.filter(({ frame }) => !frame.clock.paused), isVisible ? [onStage] : []);
   const others = new Set(open.map((one) => one.name).filter((one) => one !== name && one !== "own"));

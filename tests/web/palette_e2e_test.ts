@@ -11,7 +11,7 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "actions, terms and pages are found in both languages, and opened with Enter",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const palette = page.getByRole("dialog", { name: "Find" });
@@ -77,10 +77,10 @@ browserTest("on a phone the list is opened from the menu", "site", async ({ page
 
 browserTest(
   "the words that people type find an answer, in the essay and the lessons too",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const answers = {
-      "fault tolerance": "room",
+      "fault tolerance": "page",
       "latency": "essay",
       "p99": "essay",
       "failover": "essay",
@@ -94,8 +94,8 @@ browserTest(
       "ReadIndex": "lesson",
       "NOSPACE": "incident",
       "2 nodes": "essay",
-      "install": "room",
-      "容错": "room",
+      "install": "page",
+      "容错": "page",
       "脑裂": "essay",
     };
     await page.goto(`${url}#/setup`);

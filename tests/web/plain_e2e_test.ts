@@ -60,7 +60,7 @@ Deno.test("each page of the sitemap has its own title, and its links and images 
   }
 });
 
-browserTest("a control changes its figure and its caption", "room", async ({ page, url }) => {
+browserTest("a control changes its figure and its caption", "blank", async ({ page, url }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${url}sizing/#link`);
   const figure = page.locator("[data-figure=link]");
@@ -72,7 +72,7 @@ browserTest("a control changes its figure and its caption", "room", async ({ pag
   assert.deepEqual(await violationsOf(page, "body"), []);
 });
 
-browserTest("a lesson's page folds its answers, and leads to the lesson", "room", async ({ page, url }) => {
+browserTest("a lesson's page folds its answers, and leads to the lesson", "blank", async ({ page, url }) => {
   await page.goto(`${url}lessons/two-sites/`);
   const answer = page.locator("main > details").first().locator("p").first();
   assert.equal(await answer.isVisible(), false);
@@ -88,7 +88,7 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "room"
 
 browserTest(
   "a lesson's page explains a chart's answer without its bare numbers",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}lessons/tolerance/`);
 

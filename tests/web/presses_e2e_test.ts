@@ -28,7 +28,7 @@ const RIGHT =
 interface Hands {
   crash(page: Page): Promise<void>;
   write(page: Page): Promise<void>;
-  /** Goes to a room, from anywhere. */
+  /** Goes to a page, from anywhere. */
   visit(page: Page, name: string, address: string): Promise<void>;
   open(page: Page, link: string): Promise<void>;
   /** Chooses the option at this place, and commits the guess. */

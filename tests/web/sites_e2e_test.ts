@@ -81,7 +81,7 @@ browserTest(
 
 browserTest(
   "a forced restart shows a split brain, and no broken invariant",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/run?sites=3+2`);
     await page.waitForSelector("[data-member=infra5]");
@@ -107,7 +107,7 @@ browserTest(
 
 browserTest(
   "sites fail, links are cut and members move, by mouse and by keyboard",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/run?sites=2+2+1&rtt=A-B=4`);
     await page.waitForSelector("[data-member=infra5]");

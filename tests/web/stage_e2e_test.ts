@@ -17,7 +17,7 @@ interface Point {
 
 browserTest(
   "a lasso separates two members, one pulled out of the ring is isolated, and the knife cuts the links it crosses",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url, 5);
 

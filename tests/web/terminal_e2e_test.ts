@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { isInvalidFile, readSnapshotFile } from "#core/etcd/snapshot/mod.ts";
 import { fromUtf8 } from "#core/base/bytes.ts";
-import { snapshotEn } from "#web/rooms/snapshot/en.ts";
+import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { has } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
@@ -119,7 +119,7 @@ browserTest(
 
 browserTest(
   "in a simulated run, too, a member is added first and started later",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/moments/leadership-handed-over`);
     await page.locator("[data-member]").first().waitFor();

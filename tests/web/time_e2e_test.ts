@@ -358,7 +358,7 @@ function brokenRun(): string {
 
 browserTest(
   "an embedded page shows the run and its time, and nothing around them",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}?embed=1#/run?s=7c1f&n=5&p=teach&r=etcd&at=100`);
 

@@ -65,7 +65,7 @@ browserTest("a chain of branches keeps six runs, and all of its past", "site", a
 
 browserTest(
   "a member that was added and not started is named, and hinders no isolation",
-  "room",
+  "blank",
   async (test) => {
     const { page, url } = test;
     await openRun(page, url);

@@ -33,7 +33,7 @@ for (const mergesFirst of [false, true]) {
   const translator = mergesFirst ? "merges and replaces" : "replaces";
   browserTest(
     `Sizing says the same with a translator that ${translator} its text`,
-    "room",
+    "blank",
     async ({ page, url }) => {
       await page.goto(`${url}#/lab`);
       const field = page.getByLabel("Members per site");
@@ -57,7 +57,7 @@ for (const mergesFirst of [false, true]) {
 
 browserTest(
   "a translated playground stops calling a crashed member the leader",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await openRun(page, url);
     const leader = (await page.evaluate(() => flotilla.leader()))!;
@@ -71,7 +71,7 @@ browserTest(
   },
 );
 
-browserTest("shortcuts work on Russian and German keyboards", "room", async ({ page, url }) => {
+browserTest("shortcuts work on Russian and German keyboards", "blank", async ({ page, url }) => {
   await openRun(page, url);
   const press = (init: KeyboardEventInit) => page.locator("body").dispatchEvent("keydown", init);
 
@@ -98,7 +98,7 @@ browserTest("shortcuts work on Russian and German keyboards", "room", async ({ p
   await page.getByRole("dialog").waitFor();
 });
 
-browserTest("links take a system colour when colours are forced", "room", async ({ page, url }) => {
+browserTest("links take a system colour when colours are forced", "blank", async ({ page, url }) => {
   await openRun(page, url);
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
 

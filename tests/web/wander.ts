@@ -26,7 +26,7 @@ const COMMAND = defineCommand({
   },
 });
 
-const ROOMS =
+const PAGE_NAMES =
   "#/ #/ #/ #/ #/lab #/incidents #/incidents/quota-full #/setup #/moments #/attach #/snapshot #/learn #/learn/4 #/learn/10 #/learn/12 #/run?g=moreThanHalf";
 const KEYS = (
   "Escape Enter Tab Space ArrowLeft ArrowRight ArrowUp ArrowDown Home End Shift+ArrowRight Control+k " +
@@ -84,7 +84,7 @@ async function wander(page: Page, url: string, prng: Prng): Promise<readonly str
   const size = prng.below(3) === 0 ? { width: 390, height: 844 } : { width: 1280, height: 800 };
   await page.setViewportSize(size);
   await page.emulateMedia({ colorScheme: pick(["light", "dark"]) });
-  await page.goto(`${url}?lang=${pick(["en", "zh"])}${pick(ROOMS.split(" "))}`);
+  await page.goto(`${url}?lang=${pick(["en", "zh"])}${pick(PAGE_NAMES.split(" "))}`);
   done.push(`${size.width} pixels wide at ${page.url().slice(url.length)}`);
 
   for (let step = 0; step < steps; step++) {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readExercises } from "#lessons/write-raft/exercises.ts";
-import { SITUATION, situationOf } from "#web/rooms/write_raft/situations.ts";
+import { SITUATION, situationOf } from "#web/pages/write_raft/situations.ts";
 
 Deno.test("the picture of each exercise names all arguments and the call, within its edges", () => {
   for (const exercise of readExercises()) {

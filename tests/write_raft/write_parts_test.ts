@@ -8,11 +8,11 @@ import {
 } from "#core/teaching/write_raft/exercise_files.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { asCodeRecord, CODE_LENGTH_MAX } from "#web/rooms/write_raft/code_record.ts";
+import { asCodeRecord, CODE_LENGTH_MAX } from "#web/pages/write_raft/code_record.ts";
 import { readCode } from "#workers/share/code_file.ts";
 import type { Session } from "#web/state/session.svelte.ts";
-import { codeQuery, readCodeQuery } from "#web/rooms/write_raft/code_link.ts";
-import { valueText } from "#web/rooms/write_raft/values.ts";
+import { codeQuery, readCodeQuery } from "#web/pages/write_raft/code_link.ts";
+import { valueText } from "#web/pages/write_raft/values.ts";
 import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 const CODE = "// 投票 vote\nfunction mayVote(votedFor) {\n  return votedFor === null;\n}\n";
@@ -103,7 +103,7 @@ Deno.test("values are shown as one writes them in code", () => {
 
 Deno.test("a run that is ready after its visitor has left does not enter the stage", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { WatchedRun } = await import("#web/rooms/write_raft/watched_run.svelte.ts");
+  const { WatchedRun } = await import("#web/pages/write_raft/watched_run.svelte.ts");
   const run = new SimRun({ plan: { size: 3, seed: 1, profile: "teaching", rules: "textbook" } });
   run.advanceTo(50);
   const { StageHandle } = await import("#web/state/stage.svelte.ts");

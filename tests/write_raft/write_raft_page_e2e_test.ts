@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The room "Write Raft" in Chromium: from the wrong code that an exercise begins with to a right answer, by
+// The page "Write Raft" in Chromium: from the wrong code that an exercise begins with to a right answer, by
 // keyboard alone, and code from a link that would hang the page.
 
 import assert from "node:assert/strict";
@@ -8,8 +8,8 @@ import type { Page } from "playwright-core";
 import { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
-import { writeEn } from "#web/rooms/write_raft/en.ts";
-import { codeQuery } from "#web/rooms/write_raft/code_link.ts";
+import { writeEn } from "#web/pages/write_raft/en.ts";
+import { codeQuery } from "#web/pages/write_raft/code_link.ts";
 import { CODE } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
@@ -25,7 +25,7 @@ const RIGHT = `function mayVote(votedFor, candidate) {
 
 browserTest(
   "by keyboard alone, a wrong rule fails, is corrected, and passes",
-  "room",
+  "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
     await tabTo(page, "nav button[aria-expanded]");
@@ -68,7 +68,7 @@ browserTest(
 
 browserTest(
   "code from a link is shown, runs only when asked to, and an endless loop leaves the page usable",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const code = "function mayVote() {\n  while (true);\n}\n";
     await page.goto(`${url}#/write/who-gets-my-vote?${await codeQuery(code)}`);
@@ -131,7 +131,7 @@ browserTest(
 
 browserTest(
   "a whole algorithm passes its first stage, and runs a cluster on the stage",
-  "room",
+  "blank",
   async ({ page, url }) => {
     const solution = new URL("../../lessons/write-raft/whole/answers/figure-2.js", import.meta.url);
     await page.goto(`${url}#/write/raft/1`);

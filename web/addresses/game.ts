@@ -1,4 +1,4 @@
-// The game's URLs, and the mapping from its questions to Write Raft's exercises. Other rooms load this file,
+// The game's URLs, and the mapping from its questions to Write Raft's exercises. Other pages load this file,
 // so it imports only types from the game.
 
 import type { AskedDecision } from "#core/teaching/game/question.ts";

@@ -1,5 +1,5 @@
 // Opens what an embed's URL names: a new cluster, a shared run, a classic scenario, a gallery bug or a lesson
-// step. The room that owns it puts it on the stage, paused.
+// step. The page that owns it puts it on the stage, paused.
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import type { Place } from "../router.ts";
@@ -24,11 +24,11 @@ export interface Subject {
  */
 export async function openSubject(session: Session, place: Place, text: EmbedStrings): Promise<Subject> {
   const [name = "", step] = place.path;
-  const rule = place.room === "run" ? place.query.get("g") : place.room === "gallery" ? name : null;
+  const rule = place.pageName === "run" ? place.query.get("g") : place.pageName === "gallery" ? name : null;
   if (rule !== null) return await openRuleOf(session, rule, text);
-  if (place.room === "moments") return await openMoment(session, name, text);
-  if (place.room === "learn") return await openStep(session, name, step ?? null);
-  if (place.room !== "run") throw new Failure(TAB_REASONS.nothingToEmbed());
+  if (place.pageName === "moments") return await openMoment(session, name, text);
+  if (place.pageName === "learn") return await openStep(session, name, step ?? null);
+  if (place.pageName !== "run") throw new Failure(TAB_REASONS.nothingToEmbed());
   await openQuery(session, place.query, text);
   const moment = place.query.get("m");
   if (moment !== null) return await wordsOfMoment(session, moment);
@@ -49,7 +49,7 @@ async function openQuery(session: Session, query: URLSearchParams, text: EmbedSt
 }
 
 async function openMoment(session: Session, slug: string, text: EmbedStrings): Promise<Subject> {
-  const { momentQuery } = await import("../rooms/moments/open_moment.ts");
+  const { momentQuery } = await import("../pages/moments/open_moment.ts");
   const query = await momentQuery(slug);
   if (query === null) throw new Failure(TAB_REASONS.noMoment(slug));
   await openQuery(session, query, text);
@@ -58,8 +58,8 @@ async function openMoment(session: Session, slug: string, text: EmbedStrings): P
 
 async function wordsOfMoment({ page }: Session, slug: string): Promise<Subject> {
   const { moments } = page.language === "zh"
-    ? (await import("../rooms/moments/zh.ts")).momentsZh
-    : (await import("../rooms/moments/en.ts")).momentsEn;
+    ? (await import("../pages/moments/zh.ts")).momentsZh
+    : (await import("../pages/moments/en.ts")).momentsEn;
   const words = moments[slug];
   if (words === undefined) throw new Failure(TAB_REASONS.noMoment(slug));
   return { title: words.title, message: words.sentence, hasCluster: true };
@@ -68,11 +68,11 @@ async function wordsOfMoment({ page }: Session, slug: string): Promise<Subject> 
 async function openRuleOf(session: Session, name: string, text: EmbedStrings): Promise<Subject> {
   const rule = brokenRuleOf(name);
   if (rule === null) throw new Failure(TAB_REASONS.noRule(name));
-  const { openRule } = await import("../rooms/gallery/open_rule.svelte.ts");
+  const { openRule } = await import("../pages/gallery/open_rule.svelte.ts");
   openRule(session, session.stage.handle, name);
   const { rules } = session.page.language === "zh"
-    ? (await import("../rooms/gallery/zh.ts")).galleryZh
-    : (await import("../rooms/gallery/en.ts")).galleryEn;
+    ? (await import("../pages/gallery/zh.ts")).galleryZh
+    : (await import("../pages/gallery/en.ts")).galleryEn;
   const words = rules[rule.key];
   return { title: words.title, message: `${text.withoutRule} ${words.ask}`, hasCluster: true };
 }
@@ -84,8 +84,8 @@ async function openStep(session: Session, name: string, step: string | null): Pr
         import("#core/teaching/lessons/mod.ts"),
         import("virtual:lessons"),
         import("../addresses/lessons.ts"),
-        import("../rooms/lessons/lesson_session.svelte.ts"),
-        import("../rooms/lessons/progress.svelte.ts"),
+        import("../pages/lessons/lesson_session.svelte.ts"),
+        import("../pages/lessons/progress.svelte.ts"),
       ]);
   const lesson = lessonNamed(course.lessons, name);
   if (lesson === null) throw new Failure(TAB_REASONS.noLesson(name));

@@ -28,7 +28,7 @@ export interface RingLayout {
 
 /**
  * `desktop`: words at the left. `tablet`: words below. `hero`: the large stage of a first visit. `phone`: a
- * square. `strip`: half of it. `embed`: in another page.
+ * square. `strip`: half of it. `embed`: on another page.
  */
 export type StageForm = "desktop" | "tablet" | "hero" | "phone" | "strip" | "embed";
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A room's empty state: a few small illustrations with captions that preview what it offers.
+// A page's empty state: a few small illustrations with captions that preview what it offers.
 import type { SignMark } from "../geometry/signs.ts";
 import Sign from "./Sign.svelte";
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The command palette. It searches actions, rooms, settings, lessons and the glossary in either language.
+// The command palette. It searches actions, pages, settings, lessons and the glossary in either language.
 // Disabled actions show their reason.
 import { onDestroy, tick, untrack } from "svelte";
 import { getPage } from "../state/page.svelte.ts";
@@ -30,7 +30,7 @@ const [text, other] = $derived(isZh ? [paletteZh, paletteEn] : [paletteEn, palet
 
 /** Limit of entries of each kind, so that no kind hides the others. */
 const SHOWN_MAX = 7;
-const KINDS: readonly EntryKind[] = ["verb", "view", "room", "word", "lesson", "essay", "moment", "setting"];
+const KINDS: readonly EntryKind[] = ["verb", "view", "page", "word", "lesson", "essay", "moment", "setting"];
 
 let chosen = $state(0);
 let texts = $state.raw<TextSearch | null>(null);

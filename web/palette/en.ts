@@ -1,6 +1,6 @@
 // The command palette's English strings. `zh.ts` has the same shape.
 
-import type { EntryKind, PALETTE_ROOMS } from "./kinds.ts";
+import type { EntryKind, PALETTE_PAGES } from "./kinds.ts";
 
 export const paletteEn = {
   title: "Find",
@@ -10,14 +10,14 @@ export const paletteEn = {
     verb: "Actions",
     view: "Views",
     setting: "Settings",
-    room: "Pages",
+    page: "Pages",
     lesson: "Lessons",
     essay: "Sizing guide",
     incident: "Incidents",
     moment: "Classic scenarios",
     word: "Glossary",
   } as Readonly<Record<EntryKind, string>>,
-  rooms: {
+  pages: {
     playground: "Playground",
     learn: "Learn: all lessons",
     play: "Be a member: a game for one, or for a class with phones",
@@ -31,8 +31,8 @@ export const paletteEn = {
     incidents: "Incidents: quota full, lost majority, other outages",
     setup: "Set up a real cluster",
     snapshot: "Open an etcd snapshot",
-  } as Readonly<Record<(typeof PALETTE_ROOMS)[number], string>>,
-  /** More words that find a room or a lesson, by its name in an address. */
+  } as Readonly<Record<(typeof PALETTE_PAGES)[number], string>>,
+  /** More words that find a page or a lesson, by its name in an address. */
   keywords: {
     lab: "table, latency, p99, data center, data centre, availability zone",
     setup: "install, deploy, systemd, Docker",

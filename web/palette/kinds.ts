@@ -1,13 +1,13 @@
-// The command palette's entry types, and the rooms that it lists.
+// The command palette's entry types, and the pages that it lists.
 
-import type { RoomName } from "../router.ts";
+import type { PageName } from "../router.ts";
 import type { Findable } from "./find.ts";
 
 export type EntryKind =
   | "verb"
   | "view"
   | "setting"
-  | "room"
+  | "page"
   | "lesson"
   | "essay"
   | "incident"
@@ -37,7 +37,7 @@ export function entryMaker(kind: EntryKind) {
   });
 }
 
-export const PALETTE_ROOMS = [
+export const PALETTE_PAGES = [
   "playground",
   "learn",
   "play",
@@ -51,4 +51,4 @@ export const PALETTE_ROOMS = [
   "incidents",
   "setup",
   "snapshot",
-] as const satisfies readonly RoomName[];
+] as const satisfies readonly PageName[];

@@ -10,14 +10,14 @@ export const paletteZh: PaletteStrings = {
     verb: "操作",
     view: "查看",
     setting: "设置",
-    room: "页面",
+    page: "页面",
     lesson: "课程",
     essay: "集群规模指南",
     incident: "故障演练",
     moment: "经典场景",
     word: "名词",
   },
-  rooms: {
+  pages: {
     playground: "实验台",
     learn: "课程：全部课程",
     lab: "集群规模",

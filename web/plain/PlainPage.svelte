@@ -6,8 +6,8 @@ import type { Translate } from "#core/teaching/sizing/essay/figure.ts";
 import type { ComponentProps } from "svelte";
 import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
 import BrandMark from "../kit/BrandMark.svelte";
-import SizingNav from "../rooms/sizing/SizingNav.svelte";
-import { hashOf, MAIN_ROOMS } from "../router.ts";
+import SizingNav from "../pages/sizing/SizingNav.svelte";
+import { hashOf, MAIN_PAGES } from "../router.ts";
 import { en } from "../text/en.ts";
 import { zh } from "../text/zh.ts";
 import type { PlainDocument } from "./documents.ts";
@@ -49,7 +49,7 @@ const headings = $derived(page.blocks.filter((block) => block.kind === "heading"
 <header class="top-bar hstack gap-20 text-md">
   <a class="brand" href={app} aria-label="Flotilla"><BrandMark /><span>Flotilla</span></a>
   <nav class="hstack grow" aria-label={nav.label}>
-    {#each MAIN_ROOMS as room (room)}<a href={app + hashOf(room)}>{nav.main[room]}</a>{/each}
+    {#each MAIN_PAGES as pageName (pageName)}<a href={app + hashOf(pageName)}>{nav.main[pageName]}</a>{/each}
     <a href={root + plainPath(page.path, other)} lang={other} hreflang={other}>{say("other-language")}</a>
   </nav>
 </header>

@@ -3,12 +3,12 @@
 import type { Inline } from "#core/teaching/lessons/mod.ts";
 import type { Words } from "#core/teaching/sizing/essay/figure.ts";
 import Procedure from "../kit/Procedure.svelte";
-import Evidence from "../rooms/lessons/Evidence.svelte";
+import Evidence from "../pages/lessons/Evidence.svelte";
 import type { PlainBlock } from "./documents.ts";
 
 interface Props {
   readonly blocks: readonly PlainBlock[];
-  /** The address of the playground, to which a room's `#/…` is appended. */
+  /** The address of the playground, to which a page's `#/…` is appended. */
   readonly app: string;
   readonly figure: (name: string, words: Words) => { readonly html: string; readonly props: string };
 }

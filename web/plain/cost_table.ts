@@ -13,7 +13,7 @@ export function loadWhenOpened(details: HTMLDetailsElement): void {
 async function load(details: HTMLDetailsElement): Promise<void> {
   const target = details.querySelector("figure")!;
   const language = document.documentElement.lang === "en" ? "en" : "zh";
-  const table = await import("../rooms/sizing/cost/CostTable.svelte").catch(() => null);
+  const table = await import("../pages/sizing/cost/CostTable.svelte").catch(() => null);
   if (table === null) target.textContent = details.dataset["failed"]!;
   else mount(table.default, { target, props: { language, query: new URLSearchParams(location.search) } });
 }

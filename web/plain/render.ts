@@ -6,7 +6,7 @@ import { translator, type Words } from "#core/teaching/sizing/essay/figure.ts";
 import { FIGURES, playFigure } from "#core/teaching/sizing/essay/mod.ts";
 import { render } from "svelte/server";
 import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
-import EssayFigure from "../rooms/sizing/essay/EssayFigure.svelte";
+import EssayFigure from "../pages/sizing/essay/EssayFigure.svelte";
 import { type Content, documentsOf } from "./documents.ts";
 import PlainPage from "./PlainPage.svelte";
 

@@ -1,7 +1,7 @@
 // The script of the static pages, which also work without it. It applies the theme and hydrates the figures.
 
 import { hydrate } from "svelte";
-import EssayFigure from "../rooms/sizing/essay/EssayFigure.svelte";
+import EssayFigure from "../pages/sizing/essay/EssayFigure.svelte";
 import { keepTranslationsCurrent } from "../kit/translated_text.ts";
 import { loadWhenOpened } from "./cost_table.ts";
 import "../kit/style/kit.css";

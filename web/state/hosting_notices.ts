@@ -15,7 +15,7 @@ export function reportSimulated(page: Page, problem: HostingProblem): void {
   let offer: Notice | undefined;
   watchHost((hasHost) => {
     if (hasHost && page.notice === offer) page.notice = simulated;
-    if (hasHost || page.router.place.room !== "playground") return;
+    if (hasHost || page.router.place.pageName !== "playground") return;
     offer = page.offerReload(() => page.text.hosting.otherTabClosed, () => page.text.hosting.takeOver);
   });
 }

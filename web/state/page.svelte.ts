@@ -1,4 +1,4 @@
-// State that all rooms share: language, strings, the error notice, the screen width and the router. Rooms
+// State that all pages share: language, strings, the error notice, the screen width and the router. Pages
 // with a stage also use `Session`.
 
 import { createContext, untrack } from "svelte";

@@ -235,7 +235,7 @@ export class Session {
   }
 
   /**
-   * For a room without a stage: lets the cluster run. One that starts only now gets some time to elect its
+   * For a page without a stage: lets the cluster run. One that starts only now gets some time to elect its
    * leader.
    */
   async run(): Promise<void> {

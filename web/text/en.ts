@@ -51,7 +51,7 @@ export const en = {
     essay: "Sizing guide",
     more: "More",
     groups: { watch: "More to watch", course: "For a course", operators: "For operators" },
-    rooms: {
+    pages: {
       playground: "Playground",
       run: "Playground",
       learn: "Lessons",

@@ -49,7 +49,7 @@ export const zh: Strings = {
     essay: "阅读图解",
     more: "更多",
     groups: { watch: "更多演示", course: "用于教学", operators: "用于运维" },
-    rooms: {
+    pages: {
       playground: "实验台",
       run: "实验台",
       learn: "全部课程",

@@ -50,7 +50,7 @@ for (const { release, source, disaster } of CASES) {
     console.log(`skipped, for lack of Linux, openssl or etcd ${release} (see CONTRIBUTING.md): ${name}`);
     continue;
   }
-  browserTest(name, "room", ({ page, url }) =>
+  browserTest(name, "blank", ({ page, url }) =>
     withBench(async (bench) => {
       const cluster = await startCluster(bench, { program, release, scheme: source.scheme });
       await DISASTERS[disaster](cluster, await source.open(page, url, cluster));

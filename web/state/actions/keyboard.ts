@@ -44,7 +44,7 @@ export function pressKey(event: KeyboardEvent, session: Session): boolean {
   return handler !== undefined && handler(session, event) !== false;
 }
 
-/** Whether this key press opens the command palette, which works in every room. */
+/** Whether this key press opens the command palette, which works on every page. */
 export function isPaletteKey(event: KeyboardEvent, page: Page): boolean {
   const isControlK = (event.ctrlKey || event.metaKey) && !event.altKey && shortcutKey(event) === "k";
   return isControlK || (shortcutKey(event) === "/" && isSingleKey(event, page));

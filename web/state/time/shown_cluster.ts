@@ -58,7 +58,7 @@ export abstract class ShownCluster implements Cluster {
   close(): void {}
 }
 
-/** A placeholder for the visitor's own cluster until a room starts it. */
+/** A placeholder for the visitor's own cluster until a page starts it. */
 export class NoCluster extends ShownCluster {
   override readonly kind = "live";
   readonly frame: ClusterFrame = {

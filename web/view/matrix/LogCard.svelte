@@ -1,5 +1,5 @@
 <script lang="ts">
-// Shows at most one card over the logs: a question's answer, the room's overlay card, or an entry's history.
+// Shows at most one card over the logs: a question's answer, the page's overlay card, or an entry's history.
 import { getPage } from "../../state/page.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import Lazy from "../shell/Lazy.svelte";

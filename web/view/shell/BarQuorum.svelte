@@ -1,5 +1,5 @@
 <script lang="ts">
-// In the bar of a room: a pip for each voter, the quorum in bold, and a sentence about it.
+// In the bar of a page: a pip for each voter, the quorum in bold, and a sentence about it.
 interface Props {
   readonly pips: readonly ("up" | "outside" | "unheard")[];
   readonly quorum: string;

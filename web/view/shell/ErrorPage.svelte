@@ -9,7 +9,7 @@ const text = $derived(page.text.error);
 </script>
 
 <main class="vstack gap-16 items-left">
-  <h1 class="room-title">{text.title}</h1>
+  <h1 class="page-title">{text.title}</h1>
   <p
     class="why text-lg sub">{text.unknown(page.text.reason(reasonOf(error)))}</p>
   <button type="button" class="btn primary big" onclick={() => location.reload()}>{text.again}</button>

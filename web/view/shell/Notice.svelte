@@ -1,6 +1,6 @@
 <script lang="ts">
 // The last error, as a sentence. It covers no control, and stays until the reader closes it or goes to
-// another room.
+// another page.
 import IconButton from "../../kit/IconButton.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 

@@ -23,7 +23,7 @@ import Notice from "./Notice.svelte";
 import PhoneTime from "../time/PhoneTime.svelte";
 import QuorumMeter from "./QuorumMeter.svelte";
 import RaftPanel from "../inspector/RaftPanel.svelte";
-import RoomNav from "./RoomNav.svelte";
+import PageNav from "./PageNav.svelte";
 import RulesPicker from "./RulesPicker.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageWords from "../stage/StageWords.svelte";
@@ -192,7 +192,7 @@ const primary = $derived.by(() => {
 {#if menuOpen}
   <BottomSheet title={page.text.top.menu} onclose={() => (menuOpen = false)}>
   <div class="menu hstack wrap">
-    <RoomNav />
+    <PageNav />
     <MemberStepper />
     <RulesPicker />
     <LanguageSwitch />

@@ -8,7 +8,7 @@ import PhoneShell from "./PhoneShell.svelte";
 import ErrorPage from "./ErrorPage.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import Lazy from "./Lazy.svelte";
-import RoomBar from "./RoomBar.svelte";
+import PageBar from "./PageBar.svelte";
 import StageLayers from "./StageLayers.svelte";
 
 let { lesson }: { readonly lesson?: Snippet } = $props();
@@ -23,8 +23,8 @@ $effect(() => {
 <svelte:window onclick={releaseFocus} onchange={releaseFocus} />
 
 {#if session.isVacant}
-  <div class="room-page">
-    <RoomBar />
+  <div class="page-layout">
+    <PageBar />
     {#if session.error !== null}<ErrorPage error={session.error} />
     {:else}<div class="opening-ring" aria-hidden="true"><i></i><i></i><i></i></div>{/if}
   </div>

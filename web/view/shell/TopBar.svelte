@@ -7,7 +7,7 @@ import IconButton from "../../kit/IconButton.svelte";
 import LanguageSwitch from "./LanguageSwitch.svelte";
 import MemberStepper from "./MemberStepper.svelte";
 import QuorumMeter from "./QuorumMeter.svelte";
-import RoomNav from "./RoomNav.svelte";
+import PageNav from "./PageNav.svelte";
 import RulesPicker from "./RulesPicker.svelte";
 import ThemeSwitch from "./ThemeSwitch.svelte";
 import { getPage } from "../../state/page.svelte.ts";
@@ -18,7 +18,7 @@ const session = getSession();
 
 <header class="top top-bar hstack gap-16">
   <h1 class="brand"><BrandMark />Flotilla</h1>
-  <RoomNav />
+  <PageNav />
   <span class="vr no-shrink"></span>
   <QuorumMeter />
   <span class="grow"></span>

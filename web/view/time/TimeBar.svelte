@@ -74,7 +74,7 @@ const clock = (_node: HTMLElement) =>
   height: 20px;
   white-space: nowrap;
 }
-/* Many runs take their room from the clock, and not from the timeline. */
+/* Many runs take their page from the clock, and not from the timeline. */
 .clock.short {
   width: 150px;
   overflow: hidden;

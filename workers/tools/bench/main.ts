@@ -10,7 +10,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 const SECTIONS: Readonly<Record<string, string>> = {
   core: entryUrl("./core_bench.ts", import.meta.url).href,
   page: import.meta.resolve("../../../tests/bench/page_bench.ts"),
-  rooms: import.meta.resolve("../../../tests/bench/rooms_bench.ts"),
+  rooms: import.meta.resolve("../../../tests/bench/light_pages_bench.ts"),
   memory: import.meta.resolve("../../../tests/bench/memory_bench.ts"),
   tcp: entryUrl("./tcp_bench.ts", import.meta.url).href,
   cold: entryUrl("./cold_bench.ts", import.meta.url).href,

@@ -12,18 +12,21 @@ export async function serveRun(runFile: string): Promise<string | null> {
   return await serveFile(runFile, "run");
 }
 
-/** @returns the address at which a room of the page opens this file; null when the site is not built. */
-export async function serveFile(path: string, room: "run" | "logs" | "incidents"): Promise<string | null> {
+/** @returns the address at which a page of the site opens this file; null when the site is not built. */
+export async function serveFile(
+  path: string,
+  pageName: "run" | "logs" | "incidents",
+): Promise<string | null> {
   if (!existsSync(`${SITE}/index.html`)) return null;
   const name = encodeURIComponent(path.slice(path.lastIndexOf("/") + 1));
   const bytes = Deno.readFileSync(path);
   const pages = siteServer(SITE);
   const server = createServer((request, response) => {
     if (request.url !== `/runs/${name}`) return pages.emit("request", request, response);
-    const type = room === "logs" ? "application/octet-stream" : "application/json";
+    const type = pageName === "logs" ? "application/octet-stream" : "application/json";
     response.writeHead(200, { "Content-Type": type, "Cache-Control": "no-store" }).end(bytes);
   });
-  return `${await listen(server, 0, "127.0.0.1")}#/${room}?file=${name}`;
+  return `${await listen(server, 0, "127.0.0.1")}#/${pageName}?file=${name}`;
 }
 
 /** Resolves at Ctrl+C. */

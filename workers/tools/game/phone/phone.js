@@ -1,6 +1,6 @@
 // A phone in a class: it joins, shows the screens that the projector sends, and sends yes or no. It is ES5
 // and is served as it is, for old browsers and without a secure context. `PhoneScreen` in
-// web/rooms/game/class/phone_screen.ts describes a screen.
+// web/pages/game/class/phone_screen.ts describes a screen.
 // deno-fmt-ignore-file
 // deno-lint-ignore-file no-var no-inner-declarations
 

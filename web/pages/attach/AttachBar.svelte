@@ -1,0 +1,35 @@
+<script lang="ts">
+// This page's part of the top bar: how many members of the quorum answer, the address that the page is
+// attached to, and the way to detach.
+import { getAttachment } from "./attachment.svelte.ts";
+import { hostOf } from "./endpoints.ts";
+import { getWords } from "./words.svelte.ts";
+import BarQuorum from "../../view/shell/BarQuorum.svelte";
+
+let { ondetach }: { ondetach: () => void } = $props();
+const attachment = getAttachment();
+const words = getWords();
+const text = $derived(words.text);
+const quorum = $derived(attachment.quorum);
+const voters = $derived(attachment.nodes.filter(({ id, isLearner }) => id !== null && !isLearner));
+/** Counts the voters that respond but do not follow the leader. They add no fault tolerance. */
+const apartCount = $derived(
+  attachment.adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner).length,
+);
+const where = $derived(hostOf(attachment.source?.endpoint ?? "").replace(/:\d+$/, ""));
+</script>
+
+{#if voters.length > 0 && (quorum.answering > 0 || !attachment.loginProblem)}
+  <BarQuorum
+  pips={voters.map(({ state }) => (state === "answers" ? "up" : "unheard"))}
+  quorum={text.quorum(quorum.needed, quorum.voters)}
+  sentence={attachment.leader === null && quorum.answering >= quorum.needed
+    ? text.answersWithoutLeader(quorum.answering)
+    : apartCount > 0
+    ? text.answersApart(quorum.answering, apartCount)
+    : text.quorumAnswers(quorum.answering, quorum.needed)} />
+{/if}
+<span class="grow"></span>
+{#if attachment.source?.answers}<span
+  class="chip dark no-shrink not-on-phone">{text.attachedTo(where)}</span>{/if}
+<button type="button" class="btn sm" onclick={ondetach}>{text.detach}</button>

@@ -1,0 +1,331 @@
+// The texts of the page that attaches to a running cluster, in English, loaded with the page. `zh.ts` has the
+// same shape. Messages from etcd itself keep etcd's wording.
+
+import { byKind } from "#core/base/by_kind.ts";
+import type { EndpointError } from "./endpoints.ts";
+import type { NoResponse } from "./gateway.ts";
+import type { ObservedEvent } from "./observed_events.ts";
+import { adviceEn } from "./advice/en.ts";
+
+const figure = (value: number) => value.toLocaleString("en");
+const counted = (count: number, one: string, many = `${one}s`) =>
+  `${figure(count)} ${count === 1 ? one : many}`;
+const are = (names: readonly string[]) => `${names.join(", ")} ${names.length === 1 ? "is" : "are"}`;
+
+export const attachEn = {
+  title: "Attach to a running cluster",
+  lede: "Watch Flotilla members or a real etcd cluster (3.4 or later) through their HTTP API.",
+  endpoints: "Client URLs",
+  endpointsHint:
+    "Separate several with commas; the scheme defaults to http. Leave empty to use the three shown.",
+  connect: "Connect",
+  hasUsers: "Authentication is enabled",
+  user: "User",
+  password: "Password",
+  whoHint: "kept in memory until you detach; sent in plain text unless the URL is https",
+  gives: [
+    "The leader, and which members respond",
+    "Each member’s applied index and revision",
+    "Keys, leases and alarms as they change",
+  ],
+  nothingYet:
+    "No request is sent before you press Connect. After that, put and delete change your real cluster.",
+  permission: {
+    asks:
+      "Your browser will ask whether this page may access your local network. Allow it: the page contacts only these addresses.",
+    denied:
+      "Your browser does not let this page reach your local network. Allow it in the site settings, next to the address bar, or open Flotilla from your own machine.",
+  },
+  example: "127.0.0.1:2379, 127.0.0.1:22379, 127.0.0.1:32379",
+  otherwise: {
+    lead: "No cluster at hand?",
+    snapshot: "Open a snapshot of one",
+    setup: "Set one up",
+  },
+  needs: "Requirements",
+  needItems: [
+    "A running cluster: three Flotilla members on this machine, or your own etcd.",
+    "CORS access, which is on by default. If the members were started with --cors, it must include this origin:",
+    "Addresses that your browser can reach. A page served over HTTPS can use plain HTTP only with localhost.",
+    "A load balancer works too: one address for all members. The page then shows one member at a time.",
+  ],
+  traceNeed: "Flotilla members started with this flag also report votes, messages, timers and their log:",
+
+  errors: {
+    none: () => "Enter the client URL of at least one member.",
+    tooMany: (max: number) => `At most ${max} addresses.`,
+    notUrl: (text: string) =>
+      `“${text}” is not a valid address. Use the form 127.0.0.1:2379 or http://10.0.1.10:2379.`,
+    scheme: (text: string) => `“${text}”: a web page can only use http:// and https://.`,
+    secret: (host: string) => `The address of ${host} contains a user name or password. Remove it.`,
+    path: (text: string) => `“${text}”: a client URL must not have a path.`,
+  },
+  error(error: EndpointError): string {
+    switch (error.kind) {
+      case "none":
+        return attachEn.errors.none();
+      case "tooMany":
+        return attachEn.errors.tooMany(error.max);
+      default:
+        return attachEn.errors[error.kind](error.text);
+    }
+  },
+
+  silence: (why: NoResponse["why"], host: string, origin: string): string => {
+    return {
+      unreachable: `No response from ${host}. It is down, or your browser cannot reach it from here.`,
+      timeout: `${host} accepts the connection but does not respond.`,
+      cors:
+        `${host} responds, but its CORS settings block this page. Start that member with --cors='${origin}', or with --cors='*'.`,
+      mixed:
+        `This page was loaded over HTTPS, so your browser blocks requests to http://${host}. Open it from http://localhost, or enable TLS on the members.`,
+      foreign: `The server at ${host} is not etcd, or its JSON gateway is off (--enable-grpc-gateway).`,
+      tooLarge: `The response from ${host} is too large for the page.`,
+    }[why];
+  },
+  /** A possible reason why an https address does not answer. */
+  certificate: (url: string) =>
+    `Does your browser trust its certificate? Open ${url}/version in a tab to see.`,
+  foreignCluster: (host: string) => `${host} belongs to another cluster. It is not counted.`,
+  retry: "Retry",
+  newEndpoint: (host: string) => `Connect to ${host} too`,
+
+  attachedTo: (host: string) => `attached · ${host}`,
+  runnerGone: "That cluster has stopped. Run cluster start again, and open the new address that it prints.",
+  local: {
+    faults: {
+      paused: (names: readonly string[]) => `${are(names)} paused.`,
+      stopped: (names: readonly string[]) => `${are(names)} stopped.`,
+      wiped: (names: readonly string[]) => `${are(names)} wiped and cannot rejoin.`,
+      isolated: (names: readonly string[]) => `${are(names)} isolated.`,
+      cut: (_names: readonly string[]): string => "Some links are cut.",
+      delayed: (names: readonly string[]) => `Messages from ${names.join(", ")} are delayed.`,
+    },
+    repairs: {
+      paused: "Resume",
+      stopped: "Restart",
+      wiped: "Replace",
+      isolated: "Reconnect",
+      cut: "Reconnect",
+      delayed: "Remove delay",
+    },
+    states: { paused: "paused", stopped: "stopped", wiped: "wiped" },
+    changing: "Changing the membership. This can take a few seconds.",
+    unmanaged: (names: readonly string[]) =>
+      `Added by hand: ${
+        names.join(", ")
+      }. Such members bypass the relays, so partitions and delays are unavailable.`,
+    site: "Site",
+  },
+  login: {
+    title: "Authentication is on.",
+    missing: "Log in to read from this cluster.",
+    wrong: "The user name or password is wrong.",
+    notRoot: "This version of etcd shows its status only to users with the root role.",
+    submit: "Log in",
+  },
+  detach: "Detach",
+  quorum: (needed: number, voters: number) => `Quorum is ${needed} of ${voters}.`,
+  answersWithoutLeader: (answering: number) => `${answering} responding, no leader.`,
+  answersApart: (answering: number, apart: number) =>
+    `${answering} responding, ${apart} out of touch with the leader.`,
+  quorumAnswers: (answering: number, needed: number): string =>
+    answering >= needed
+      ? `${answering} responding, ${
+        answering === needed ? "with none to spare" : `${answering - needed} to spare`
+      }.`
+      : `${answering === 0 ? "None" : answering} responding: too few, as far as this page can tell.`,
+
+  roles: {
+    leader: "leader",
+    follower: "follower",
+    learner: "learner",
+    candidate: "candidate",
+    preCandidate: "pre-candidate",
+    silent: "no response",
+    needsLogin: "login required",
+    asking: "connecting",
+    notAsked: "not polled",
+    unstarted: "not started",
+  },
+  release: (release: { etcd: string; flotilla: string | null }) =>
+    release.flotilla === null ? `etcd ${release.etcd}` : `Flotilla ${release.flotilla}`,
+  askedEvery: "polled every 0.5 s",
+  live: "live trace",
+  silentFor: (seconds: number) => `no response for ${figure(seconds)} s`,
+
+  slowDisks: (names: readonly string[], ms: number, limitMs: number) =>
+    `Disk syncs are slow on ${
+      names.join(", ")
+    }: the p99 reaches about ${ms} ms, and etcd advises under ${limitMs} ms.`,
+  measureDisk: "Measure your disk",
+  words: {
+    asking: ["Connecting.", "The cluster appears with the first response."],
+    nobody: ["No response.", "The page keeps retrying, and shows the cluster as soon as a member responds."],
+    noLeader: ["No leader.", "Members respond, but none of them is the leader. Writes are blocked."],
+    whole: (leader: string, term: number, answering: number, count: number) => [
+      `${leader} is the leader in term ${term}.`,
+      count === 1
+        ? "It is the only member."
+        : answering < count
+        ? `${answering} of ${count} members respond.`
+        : `All ${count} members respond.`,
+    ],
+    apart: (leader: string, term: number, apart: readonly string[]) => [
+      `${leader} is the leader in term ${term}.`,
+      `${apart.join(", ")} ${
+        apart.length === 1 ? "is reachable, but does" : "are reachable, but do"
+      } not follow it.`,
+    ],
+    stalled: (leader: string, term: number, stalled: readonly string[]) => [
+      `${leader} is the leader in term ${term}.`,
+      `${stalled.join(", ")} ${stalled.length === 1 ? "is" : "are"} behind, and not catching up.`,
+    ],
+    partly: (leader: string, term: number, silent: readonly string[]) => [
+      `${leader} is the leader in term ${term}.`,
+      `${silent.join(", ")} ${
+        silent.length === 1 ? "does" : "do"
+      } not respond: stopped, or unreachable from here.`,
+    ],
+  },
+  duties: adviceEn,
+  key: {
+    ring: "ring: election timer, as reported",
+    dots: "dots: timer not reported",
+    question: "?: stopped or unreachable",
+  },
+
+  log: {
+    upTo: (index: number) => `≤ ${figure(index)}`,
+    applied: (index: number) => `applied up to ${figure(index)}; the entries are not reported`,
+    appliedShort: (index: number) => `applied to ${figure(index)}`,
+    more: "rest not reported",
+    lastAnswer: (seconds: number, applied: number, term: number) =>
+      `last response ${figure(seconds)} s ago: applied to ${figure(applied)}, term ${term}`,
+    neverAnswered: "no response yet",
+    notAsked: "not polled",
+    unstarted: "added, but not started yet",
+    reports: (name: string) =>
+      `${name} reports: term, leader, applied index, revision, database size, members, alarms.`,
+    never:
+      "etcd does not report timers, votes, messages, log entries or what is on disk, so they are not drawn.",
+    untraced:
+      "Start Flotilla’s members with `--experimental-flotilla-trace` to see timers, votes, messages and log entries too.",
+    traced: "With tracing on, Flotilla members report timers, votes, messages and each entry’s progress.",
+  },
+
+  panes: { label: "What is shown", keys: "Keys", leases: "Leases", members: "Members", duties: "To do" },
+  from: "Read from",
+  whoeverLeads: (name: string) => (name === "" ? "the leader" : `${name} (leader)`),
+  readFrom: (revision: number) => `revision ${figure(revision)}`,
+  keys: {
+    prefix: "Key prefix",
+    head: { key: "Key", value: "Value", revision: "Revision" },
+    shown: (shown: number, count: number) =>
+      shown === count ? counted(count, "key") : `${figure(shown)} of ${counted(count, "key")}`,
+    none: "No keys.",
+    live: "Changes appear live.",
+    notLive: "The watch was closed. Reconnecting.",
+    version: (version: number) => `version ${figure(version)}`,
+    changes: (changes: number) =>
+      changes === 0
+        ? "Unchanged since we attached. The term it was written in is not reported."
+        : changes === 1
+        ? "One change since we attached."
+        : `${figure(changes)} changes since we attached.`,
+    deleted: "deleted",
+    lease: (id: string) => `attached to lease ${id}`,
+    name: "Key",
+    value: "Value",
+    get: "Get",
+    put: "Put",
+    delete: "Delete",
+    warning: "Put and Delete change your real cluster.",
+    done: {
+      put: (key: string, revision: number) => `Put ${key} at revision ${figure(revision)}.`,
+      got: (key: string, value: string, revision: number) =>
+        `${key} is “${value}”, since revision ${figure(revision)}.`,
+      nothing: (key: string) => `There is no key ${key}.`,
+      deleted: (key: string, count: number) =>
+        count === 0 ? `There was no key ${key} to delete.` : `Deleted ${key}.`,
+    },
+    needKey: "Enter a key first.",
+    needValue: "Enter a value first.",
+    valueTooLong: "too long for this field",
+    byte: (example: string) => `${example} is one byte.`,
+  },
+  leases: {
+    none: "No leases.",
+    left: (left: string, granted: number) => `${left} s left of ${figure(granted)} s`,
+    answer: (name: string, age: string) => `reported by ${name} ${age} s ago`,
+    keys: (count: number) => counted(count, "key"),
+    more: (shown: number, count: number) => `${figure(shown)} of ${figure(count)} leases`,
+    notReported: "Remaining TTLs are not reported.",
+  },
+  members: {
+    term: "Term",
+    index: "Commit index",
+    applied: "Applied index",
+    revision: "Revision",
+    db: "Database",
+    dbValue: (total: string, used: string | null) => (used === null ? total : `${total}, ${used} in use`),
+    health: "Health",
+    healthy: "healthy",
+    unhealthy: "unhealthy",
+    notReported: "not reported",
+    quota: "Quota",
+    quotaValue: (quota: string, percent: number) => `${quota}, ${percent}% used`,
+    answerTime: "Response time",
+    syncTime: "Disk sync",
+    ms: (value: number) => `${value < 10 ? value.toFixed(1) : value.toFixed(0)} ms`,
+    mayStop: "Is it safe to stop?",
+    remove: "Remove",
+    promote: "Promote",
+    removeAsk: (name: string) => `Really remove ${name} from your cluster?`,
+    removeYes: "Remove it",
+    keep: "Keep it",
+    add: "Add a member",
+    peerUrl: "Its peer URL",
+    asLearner: "as a learner",
+    addDo: "Add",
+    added: (id: string) => `Member ${id} was added. Start it now, with --initial-cluster-state existing.`,
+    addedLearner: (id: string) =>
+      `Learner ${id} was added. Start it now, with --initial-cluster-state existing; promote it when it has caught up.`,
+    removed: (name: string) => `${name} was removed.`,
+    promoted: (name: string) => `${name} is now a voter.`,
+    needUrl: "Enter the new member’s peer URL, such as http://127.0.0.1:42380.",
+    machine: "To crash, pause or restart a member, log in to its machine: the client API cannot do that.",
+  },
+  /** Appended to a refusal. */
+  sayWho: ". Log in first.",
+  refused: (name: string, says: string) => `${name} returned an error: ${says}`,
+
+  time: {
+    label: "Since we attached",
+    attached: (at: string, now: string) => `attached ${at}, now ${now}`,
+    live: "live",
+    events: "What happened",
+  },
+  eventLine: (what: ObservedEvent): string =>
+    byKind({
+      attached: ({ members }) => members === 0 ? "Attached." : `Attached to ${counted(members, "member")}.`,
+      leads: ({ name, term }) => `${name} is the leader in term ${term}.`,
+      noLeader: () => "There is no leader.",
+      leaderUnknown: () => "The leader is unknown.",
+      needsLogin: ({ name }) => `${name} requires a login.`,
+      silent: ({ name }) => `${name} stopped responding.`,
+      back: ({ name }) => `${name} is responding again.`,
+      added: ({ name, isLearner }) => `${name} was added${isLearner ? " as a learner" : ""}.`,
+      started: ({ name }) => `${name} has started.`,
+      promoted: ({ name }) => `${name} was promoted.`,
+      removed: ({ name }) => `${name} was removed.`,
+      voted: ({ name, candidate, term, granted }) =>
+        name === candidate
+          ? `${name} votes for itself in term ${term}.`
+          : granted
+          ? `${name} votes for ${candidate} in term ${term}.`
+          : `${name} rejects ${candidate} in term ${term}.`,
+    }, what),
+};
+
+export type AttachStrings = typeof attachEn;

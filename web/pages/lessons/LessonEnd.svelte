@@ -1,0 +1,63 @@
+<script lang="ts">
+// The end of a lesson: its takeaways, the next lesson, and other ways to go on.
+import { course } from "virtual:lessons";
+import { EXAM_HASH } from "../../addresses/exam.ts";
+import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addresses/lessons.ts";
+import { getPage } from "../../state/page.svelte.ts";
+import type { LearnStrings } from "./en.ts";
+import type { LessonSession } from "./lesson_session.svelte.ts";
+import { nextPages } from "./next_pages.ts";
+import { takesFocus } from "./takes_focus.ts";
+
+let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly text: LearnStrings } =
+  $props();
+const page = getPage();
+const { language } = $derived(page);
+const { lesson } = $derived(lessonSession);
+const place = $derived(lessonPosition(course.lessons, lesson));
+const following = $derived(place === null ? undefined : numberedOf(course.lessons)[place]);
+const guide = $derived(guideAddress(lesson, language));
+const ways = $derived(nextPages(lesson, course.lessons));
+/** The part's other lessons, which its last lesson recaps. */
+const recalled = $derived(
+  place === null || following?.part === lesson.part
+    ? []
+    : course.lessons.filter((other) => other.part === lesson.part && other !== lesson),
+);
+</script>
+
+<h1 class="column-title" tabindex="-1" {@attach takesFocus}>{text.finished}</h1>
+<ul class="plain-list text-lg mt-12" data-takeaways>
+  {#each lesson.steps as { id, texts } (id)}
+    <li class="ruled-row hstack baseline gap-12"><span aria-hidden="true">✓</span>{texts[language].takeaway}</li>
+  {/each}
+</ul>
+{#if place !== null}
+  <p class="hstack wrap gap-12 mt-16">
+  <a class="btn primary big"
+    href={following ? lessonHash(following) : EXAM_HASH}>{following ? text.nextLesson : text.exam.topic}</a>
+  <span class="text-md sub">{following?.texts[language].question ?? text.exam.question}</span>
+</p>
+{/if}
+{#if recalled.length > 0}
+  <h2 class="text-md mt-24">{text.recap(text.parts[lesson.part]!)}</h2>
+  <ul class="links plain-list text-md">
+    {#each recalled as other (other.slug)}
+      <li><a class="quiet-link" href={lessonHash(other)}>{other.steps[0]!.texts[language].takeaway}</a></li>
+    {/each}
+  </ul>
+{/if}
+<h2 class="text-md mt-24">{following ? text.ways.title : text.ways.titleAtEnd}</h2>
+<ul class="links plain-list text-md">
+  {#if guide}<li><a href={guide}>{text.guide}</a></li>{/if}
+  {#each ways as { name, hash } (name)}<li><a data-way={name} href={hash}>{text.ways[name]}</a></li>{/each}
+  <li><a href={lessonHash(lesson, lesson.steps[0]!.id)}>{text.again}</a></li>
+</ul>
+
+<style>
+.links a {
+  display: inline-flex;
+  align-items: center;
+  min-height: var(--hit);
+}
+</style>

@@ -1,0 +1,163 @@
+<script lang="ts">
+// The default layout of a lesson: its text, and one picture with only the parts that the step needs.
+import { innerHeight } from "svelte/reactivity/window";
+import { course } from "virtual:lessons";
+import { lessonPosition } from "../../addresses/lessons.ts";
+import Icon from "../../kit/Icon.svelte";
+import { hashOf } from "../../router.ts";
+import { getPage } from "../../state/page.svelte.ts";
+import Notice from "../../view/shell/Notice.svelte";
+import PageBar from "../../view/shell/PageBar.svelte";
+import StageLayers from "../../view/shell/StageLayers.svelte";
+import AllControls from "./AllControls.svelte";
+import BoardTable from "./BoardTable.svelte";
+import type { LearnStrings } from "./en.ts";
+import GoalButton from "./GoalButton.svelte";
+import LessonPanel from "./LessonPanel.svelte";
+import type { LessonSession } from "./lesson_session.svelte.ts";
+import type { LessonTable } from "./lesson_table.ts";
+import ClusterPicture from "./picture/ClusterPicture.svelte";
+import ProxyPicture from "./ProxyPicture.svelte";
+import StartTable from "./StartTable.svelte";
+import StepDots from "./StepDots.svelte";
+import StressTable from "./StressTable.svelte";
+import Timeline from "./Timeline.svelte";
+import WhatIfCard from "./WhatIfCard.svelte";
+import YearsTable from "./YearsTable.svelte";
+
+interface Props {
+  readonly lessonSession: LessonSession;
+  /** Null for a step with a cluster. */
+  readonly table: LessonTable | null;
+  readonly text: LearnStrings;
+}
+let { lessonSession, table, text }: Props = $props();
+const page = getPage();
+
+const TABLES = { starts: StartTable, years: YearsTable, stress: StressTable };
+/** In a shorter window, the timeline is hidden to leave space for the question. */
+const TIMELINE_HEIGHT_MIN = 720;
+
+const { lesson, view } = $derived(lessonSession);
+const { step } = $derived(view);
+const words = $derived(step?.texts[page.language]);
+const place = $derived(lessonPosition(course.lessons, lesson));
+const hasMoreControls = $derived(step !== null && table !== "board" && table !== "nothing");
+const hasProxy = $derived(step?.goals.some(({ commands }) => commands[0]!.name === "proxy"));
+const hasTimeline = $derived(
+  table === null && !page.phone && (innerHeight.current ?? 0) >= TIMELINE_HEIGHT_MIN && words !== undefined &&
+    (words.earlier.length > 0 || (view.reachedCount > 0 && step!.goals.length > 1)),
+);
+</script>
+
+{#snippet controls()}<AllControls label={text.allControls} />{/snippet}
+
+<div class="page-layout">
+  {#if page.phone}
+    <header class="top-bar hstack gap-4">
+      <a class="back hstack gap-2 bold size-md" href={hashOf("learn")} title={text.back}>
+        <Icon name="down" />{place === null ? text.back : text.lesson(place)}
+      </a>
+      <div class="scrolls-x"><StepDots {lesson} current={view.stepIndex} {text} /></div>
+      {#if hasMoreControls}{@render controls()}{/if}
+    </header>
+  {:else}<PageBar children={hasMoreControls ? controls : undefined} />{/if}
+  <main class={view.phase} class:alone={step === null || table === "nothing"} data-table={table}>
+    <LessonPanel {lessonSession} {text} />
+    {#if step !== null}
+      {#key step}
+        <section class="figure flex-column can-shrink" aria-label={text.table[table ?? "cluster"]}>
+          {#if table !== "nothing"}
+            <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+            <div class="drawing scrolls" tabindex={table === null ? undefined : 0}>
+              {#if table === null}
+                <ClusterPicture {lessonSession} {step} {text} />
+                {#if hasProxy && view.phase !== "asking"}<ProxyPicture crowd={lessonSession.figures.crowd} words={text.crowd} />{/if}
+                <WhatIfCard />
+              {:else if table === "board"}<BoardTable {lessonSession} />
+              {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
+            </div>
+          {/if}
+          {#if table !== null && view.goal}<div class="mt-12"><GoalButton {lessonSession} {text} /></div>
+          {:else if table !== null && view.phase === "revealed" && !view.hasStrayed}
+            {#each Object.entries(words!.evidence) as [key, label] (key)}
+              <p class="label bold text-center balanced mt-8" data-evidence={key}>{label}</p>
+            {/each}
+          {/if}
+        </section>
+      {/key}
+    {/if}
+  </main>
+  {#if step && hasTimeline}<footer class="bottom-bar"><Timeline {step} {view} {text} /></footer>{/if}
+</div>
+{#if table === null && step !== null}<StageLayers />{/if}
+{#if page.hasStage || page.phone}<Notice fixed />{/if}
+
+<style>
+main,
+footer {
+  padding-inline: max(var(--s-24), 50% - 620px);
+}
+main {
+  display: grid;
+  grid-template: minmax(0, 1fr) / minmax(0, 46fr) minmax(0, 73fr);
+  column-gap: 4%;
+  padding-block: clamp(12px, 10dvh - 48px, 72px) var(--s-12);
+  overflow: auto;
+}
+.alone {
+  grid-template: minmax(0, max-content) auto / minmax(0, 720px);
+  place-content: start center;
+}
+.figure {
+  min-height: 0;
+}
+/* Leaves room for the shadow and the focus ring of a button at the edge. */
+.drawing {
+  margin: 0 calc(-1 * var(--s-12));
+  padding: var(--s-12) var(--s-12) var(--s-20);
+}
+.label {
+  font-size: var(--t-lg);
+}
+.back {
+  height: var(--h-top);
+  margin-left: calc(-1 * var(--s-6));
+  text-decoration: none;
+}
+.back :global(.icon) {
+  rotate: 90deg;
+}
+@media (min-width: 1100px) {
+  main :global(.btn.big) {
+    height: 50px;
+    padding-inline: var(--s-24);
+    font-size: var(--t-lead);
+  }
+}
+@media (max-width: 799.9px) {
+  main {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-12);
+    padding: 0 var(--s-16) var(--s-12);
+  }
+  main > :global(.lesson) {
+    flex: 1 0 auto;
+  }
+  .alone {
+    justify-content: start;
+    padding-top: var(--s-16);
+  }
+  main:not(.alone) .figure {
+    order: -1;
+    min-height: 60px;
+  }
+  .drawing {
+    padding-bottom: var(--s-4);
+  }
+  .label {
+    font-size: var(--t-sm);
+  }
+}
+</style>

@@ -1,0 +1,32 @@
+<script lang="ts">
+// The lessons on sizing alone, as the third part of the Sizing pages.
+import { course } from "virtual:lessons";
+import { lessonPosition } from "../../addresses/lessons.ts";
+import { hashOf } from "../../router.ts";
+import { getPage } from "../../state/page.svelte.ts";
+import PageBar from "../../view/shell/PageBar.svelte";
+import SizingNav from "../sizing/SizingNav.svelte";
+import type { LearnStrings } from "./en.ts";
+import LessonRow from "./LessonRow.svelte";
+import type { CourseProgress } from "./progress.svelte.ts";
+
+let { progress, text }: { readonly progress: CourseProgress; readonly text: LearnStrings } = $props();
+const page = getPage();
+const lessons = course.lessons.filter(({ part }) => part === "how-many");
+const current = $derived(lessons.find(({ slug }) => progress.stateOf(slug) !== "done"));
+</script>
+
+<div class="page-layout">
+  <PageBar />
+  <main class="page-main reading">
+    <SizingNav current="lessons" language={page.language} />
+    <h1 class="page-title">{text.parts["how-many"]}</h1>
+    <p class="lede mb-16">{text.lede}</p>
+    <ol class="plain-list">
+      {#each lessons as lesson (lesson.slug)}
+        <LessonRow {lesson} place={lessonPosition(course.lessons, lesson)} here={lesson === current} {progress} {text} />
+      {/each}
+    </ol>
+    <p class="mt-16"><a class="btn" href={hashOf("learn")}>{text.back}</a></p>
+  </main>
+</div>

@@ -1,0 +1,284 @@
+// The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
+// each lesson is in the lesson's folder.
+
+import { majorityOf } from "#core/member/raft/quorum.ts";
+
+/** What is true now, and what it means. */
+export type Caption = readonly [fact: string, meaning: string];
+
+export const learnEn = {
+  title: "Watch a cluster, size it, then run a real one",
+  lede: "In each lesson you predict what a cluster will do, then try it and find out.",
+  progress: (done: number, all: number) => `${done} of ${all}`,
+  kept: "Progress is saved in this browser. (Safari deletes saved data after a week without a visit.)",
+  notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
+  saveFile: "Save to a file",
+  parts: {
+    agreement: "Consensus",
+    "how-many": "Cluster sizing",
+    breaking: "Failures and consistency",
+    real: "Hands-on",
+    running: "Operating etcd",
+  } as Readonly<Record<string, string>>,
+  minutes: (minutes: number) => `${minutes} min`,
+  done: "done",
+  continue: "Continue",
+  start: "Start",
+  stepsDone: (done: number, all: number) => `${done} of ${all} steps`,
+  challenges: "Challenges",
+  purposes: {
+    playground: { lede: "See elections and partitions in your browser.", open: "Open the playground" },
+    lab: { lede: "How many members you need, and where.", open: "Open the fault tolerance table" },
+    setup: { lede: "Start members on your machine and use etcdctl.", open: "Get the commands" },
+  },
+  exampleColumns: ["Members per site", "Quorum", "Survives losing"],
+  mayFail: (members: number, isAnySite: boolean) =>
+    `${members} member${members === 1 ? "" : "s"}, ${isAnySite ? "or any one site" : "but not site A"}`,
+  attach: "Attach to a running cluster",
+  pageNotes: {
+    moments: "scripted runs, paused at the turning point",
+    gallery: "what breaks when a rule is removed",
+    play: "answer messages as a Raft member would",
+    possible: "check whether a given set of Raft logs is possible",
+    write: "implement one rule at a time, tested in the page",
+    logs: "replay the debug output of your own Raft",
+    incidents: "repair a broken cluster with etcdctl",
+    attach: "a live view of Flotilla or etcd members",
+    snapshot: "browse an etcd backup",
+  },
+  map: {
+    title: "Glossary",
+    count: (met: number) => `${met} so far`,
+    note: "A term appears here once a lesson has introduced it. Select one to see its definition.",
+    places: {
+      outside: "Clients, outside the cluster",
+      agreement: "The cluster: how members agree",
+      roles: "Roles of a member",
+      member: "Inside a member",
+      operation: "Operating a cluster",
+    } as Readonly<Record<string, string>>,
+  },
+  /** After the last lesson. */
+  exam: {
+    question: "Can you reason about a cluster you have never seen?",
+    topic: "Final exam",
+    result: (right: number, all: number) => `${right} of ${all} right`,
+  },
+
+  lesson: (number: number) => `Lesson ${number}`,
+  stepOf: (step: number, all: number) => `Step ${step} of ${all}`,
+  steps: "Steps",
+  back: "All lessons",
+  unknown: "There is no such lesson. Here is the full list.",
+  allControls: "All controls",
+  story: "About this step",
+  background: "Background",
+  timeline: "What has happened",
+  rigged: (what: string) => `Scripted setup: ${what}`,
+  commit: "Test my prediction",
+  nextQuestion: "Next question",
+  chooseFirst: "Choose an answer first. A guess is fine.",
+  numberFirst: "Enter a whole number in each box.",
+  yours: "your prediction",
+  yoursUntested: "your prediction, not yet tested",
+  yoursRight: "you were right",
+  answer: "the answer",
+  missed: "you missed this",
+  orderUp: (what: string) => `Move up: ${what}`,
+  orderDown: (what: string) => `Move down: ${what}`,
+  number: "A whole number",
+  point: (size: number) => `for ${size} ${size === 1 ? "member" : "members"}`,
+  membersAxis: "members",
+  hint: "Give me a hint",
+  findIt: "Select a member to act on it. To cut single links, turn on All controls.",
+  tasks: {
+    press: "Now test your prediction, one action at a time.",
+    points: "Drag the points until every read is valid, or decide that no order works.",
+    lists: "Move members across the partition. Can both sides elect a leader?",
+  },
+  returned: (members: number, entries: number) =>
+    `Your ${members} members read ${entries} log entries back from their disks.`,
+  hurry: "Skip ahead",
+  undoes: "This first undoes your own changes.",
+  showMe: "Show me",
+  reset: "Start over",
+  skip: "Skip this step",
+  verdict: (answer: string, isRight: boolean) =>
+    `Your prediction was ${isRight ? "right" : "wrong"}. The answer: ${answer}.`,
+  comma: ", ",
+  more: "More detail",
+  less: "Less detail",
+  tryAgain: "Try again",
+  guide: "Read about this in the sizing guide",
+  next: "Next step",
+  finish: "Finish",
+  finished: "What you have learned",
+  recap: (part: string) => `Earlier in “${part}”`,
+  again: "Start the lesson again",
+  nextLesson: "Next lesson",
+  picture: {
+    term: "term",
+    site: (name: string) => `Site ${name}`,
+    noQuorum: "no quorum",
+    down: "down",
+    empty: "empty",
+    distance: (ms: number, site: string) => `${ms} ms from ${site}`,
+    refused: "won't start",
+    wiped: "empty disk",
+    removed: "removed",
+    notStarted: "not started",
+    timedOut: "no leader",
+    votes: (count: number) => `${count} ${count === 1 ? "vote" : "votes"}`,
+    voters: (list: string) => `voters ${list}`,
+    partition: "Network partition",
+    cut: (a: string, b: string, isOneWay: boolean) =>
+      `The link between ${a} and ${b} is cut${isOneWay ? " in one direction" : ""}`,
+    disk: (ms: number) => `disk ${ms} ms`,
+    databaseKey: (kib: number) => `Databases, with a quota of ${kib} KiB`,
+    alarm: "NOSPACE alarm",
+    file: (kib: number) => `file ${kib} KiB`,
+    inUse: (kib: number) => `in use ${kib} KiB`,
+    logKey: "Logs. t2 means term 2. Solid: known to be committed.",
+    snapshot: "snapshot",
+    entry: (label: string, term: number, isCommitted: boolean) =>
+      `${label} (term ${term}${isCommitted ? ", committed" : ""})`,
+  },
+  state: {
+    leads: (name: string) => `${name} is the leader.`,
+    reaches: (count: number, all: number) =>
+      count === all ? `All ${all} voters are connected.` : `It has a quorum, with ${count} of ${all} voters.`,
+    alone: "It is the only voter.",
+    stale: (name: string) => `${name} still thinks that it leads.`,
+    stopped: "Writes have stopped.",
+    votes: (count: number, needed: number) => `Only ${count} of the ${needed} votes needed can be reached.`,
+    joint: "They need a majority of both configurations.",
+    cutOff: (name: string) => `${name} is a leader without a quorum.`,
+    cannotCommit: "It cannot commit.",
+    noLeader: "There is no leader.",
+    timers: "The next member to time out will ask for votes.",
+    campaign: (names: readonly string[]) =>
+      names.length === 1
+        ? `${names[0]} is asking for votes.`
+        : `${names.join(" and ")} are competing for votes.`,
+    alarm: ["The NOSPACE alarm is raised.", "Every member refuses puts."] as Caption,
+    splitBrain: ["Two clusters accept writes.", "This is split brain."] as Caption,
+    violated: ["Raft's safety is broken.", "The simulation stops here."] as Caption,
+  },
+  outcome: {
+    written: (pair: string, ms: number) => `The write ${pair} succeeded in ${ms} ms.`,
+    read: (found: string) => `The read returned ${found}.`,
+    nothing: "nothing",
+    version: (version: number) => `The key has been written ${version} times.`,
+    holds: "The comparison held, and the write succeeded.",
+    differs: "The comparison failed, so nothing was written.",
+    found: (pairs: string) => `It returned ${pairs}.`,
+    unchanged: "not written",
+    lease: (seconds: number) => `The lease has ${seconds} s left.`,
+    watched: (changes: string) => `The watch delivered: ${changes}.`,
+    deletion: "key deleted",
+    compacted: ["The watch failed.", "Its revision has been compacted."] as Caption,
+    timedOut: {
+      write: "The write timed out.",
+      read: "The read timed out.",
+      change: "The membership change timed out.",
+    },
+    failed: {
+      write: "The write returned an error.",
+      read: "The read failed.",
+      change: "The change was rejected.",
+    },
+    timeout: "timed out",
+    error: "error",
+  },
+  /** Other ways to go on after a lesson. */
+  ways: {
+    title: "Or try",
+    titleAtEnd: "What next",
+    "committed-gone": "A challenge: make a committed entry disappear",
+    "longest-outage": "A challenge: the longest outage from one partition",
+    "no-leader": "A challenge: no leader although a majority is running",
+    play: "Be a member: decide each vote and commit yourself",
+    gallery: "Raft bug gallery: see what breaks without each rule",
+    possible: "Can this happen? Enter logs, and see whether Raft can produce them",
+    playground: "The playground, with a cluster of your own",
+    lab: "Sizing: how many members do you need?",
+    incidents: "Incidents: repair a broken cluster with etcdctl",
+    setup: "Start-up files for your own machines",
+    attach: "Attach a real cluster to this page",
+    write: "Write Raft: implement its rules yourself",
+  } as Readonly<Record<string, string>>,
+  sandbox: "Open in playground",
+  sandboxNote: "Continue with this cluster in the playground; your place in the lesson is kept",
+  explained: (term: string) => `What ${term} means`,
+  close: "Close",
+  /** The accessible name of each kind of picture. */
+  table: {
+    cluster: "The cluster",
+    nothing: "Next action",
+    starts: "Machines to start",
+    years: "Years to simulate",
+    stress: "Writes to measure",
+    board: "Exercise",
+  },
+  machines: {
+    states: {
+      ready: "not started",
+      refused: "failed to start",
+      registered: "waiting for peers",
+      stranger: "rejected by peers",
+      proxy: "a proxy",
+      runs: "running",
+      stopped: "stopped",
+    },
+    isMember: (id: string, cluster: string) => `Member ${id} of cluster ${cluster}.`,
+    running: (running: number, all: number) => {
+      const quorum = majorityOf(all);
+      return `${running} of ${all} running, ${quorum} needed: ${
+        running >= quorum ? "they can elect a leader." : "waiting for the others."
+      }`;
+    },
+    knownFrom: (folder: string, id: string) => `The data in ${folder} identifies it as member ${id}.`,
+    ignored: (flags: string) => `A restart ignores ${flags}.`,
+    more: "More flags",
+    flags: "Flags",
+    start: "Start",
+    stop: "Stop",
+    removeData: "Remove its data",
+    free: "free",
+  },
+  years: {
+    title: "How long is the cluster down?",
+    how: "Bars are calculated, dots simulated. Each kind of machine has its own scale.",
+    up: "Each machine is up",
+    formulaTitle: "The formula",
+    formulaFor: (size: number) => `${size} members stop when 2 or more are down:`,
+    formulaNote: (down: string) => `d is the fraction of time that one machine is down, here ${down}%.`,
+    live: (size: number, years: number) => `${size} members, ${years.toLocaleString("en")} years`,
+    columns: {
+      members: "Members",
+      up: "Each is up",
+      down: "Downtime per year",
+      measured: "Simulated, min",
+      formula: "Calculated, min",
+    },
+  },
+  stressTitle: "Measure writes",
+  stressRun: (size: number) => `${size} ${size === 1 ? "member" : "members"}`,
+  stressColumns: { messages: "Messages per write", median: "Median latency, in ms" },
+  /** Clients that watch a key, with and without a proxy. */
+  crowd: {
+    proxy: "proxy",
+    cluster: "member",
+    direct: (count: number) => count === 0 ? "No client is watching yet." : watchesOf(count, count),
+    through: watchesOf,
+    killed: "The proxy is gone, and its clients have lost their watches.",
+  },
+};
+
+export type LearnStrings = typeof learnEn;
+
+function watchesOf(clients: number, watches: number): string {
+  return `${clients} ${clients === 1 ? "client" : "clients"}, ${watches} ${
+    watches === 1 ? "watch" : "watches"
+  } at a member`;
+}

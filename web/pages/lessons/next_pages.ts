@@ -1,0 +1,55 @@
+// Suggests related challenges and pages at the end of a lesson.
+
+import { type Lesson } from "#core/teaching/lessons/mod.ts";
+import { hashOf, PAGE_NAMES } from "../../router.ts";
+import { lessonHash } from "../../addresses/lessons.ts";
+
+const CHALLENGES = ["committed-gone", "longest-outage", "no-leader"] as const;
+
+/** By lesson number; 0 is for unnumbered lessons. Lessons that are not listed get a default. */
+const SUGGESTIONS: Readonly<Record<number, readonly string[]>> = {
+  1: ["play", "playground", "write"],
+  2: ["play", "gallery", "write"],
+  3: ["play", "committed-gone", "write"],
+  4: ["no-leader", "playground"],
+  5: ["lab"],
+  6: ["longest-outage", "gallery"],
+  7: ["no-leader", "lab", "setup"],
+  8: ["play", "gallery", "write"],
+  9: ["committed-gone", "gallery"],
+  10: ["setup", "attach"],
+  11: ["setup", "attach"],
+  12: ["incidents", "playground", "setup"],
+  13: ["attach", "playground"],
+  14: ["incidents", "playground", "attach", "committed-gone", "gallery", "write"],
+  15: ["play", "committed-gone", "gallery"],
+  16: ["play", "possible", "gallery"],
+  17: ["playground", "gallery"],
+  18: ["gallery", "incidents"],
+  19: ["write", "playground"],
+  20: ["lab", "incidents"],
+  21: ["lab", "playground"],
+  22: ["no-leader", "lab", "incidents", "setup"],
+  0: [...CHALLENGES, "gallery", "incidents", "playground", "write"],
+};
+
+export interface NextPage {
+  /** Its text is in the page's strings under this name. */
+  readonly name: string;
+  readonly hash: string;
+}
+
+export function nextPages(
+  lesson: Lesson,
+  lessons: readonly Lesson[],
+): readonly NextPage[] {
+  return (SUGGESTIONS[lesson.number ?? 0] ?? ["no-leader", "lab", "playground"]).flatMap((name) => {
+    const challenge = lessons.find(({ slug }) => slug === `challenges/${name}`);
+    if (challenge === lesson) return [];
+    if (challenge !== undefined) return [{ name, hash: lessonHash(challenge) }];
+    return PAGE_NAMES.filter((pageName) => pageName === name).map((pageName) => ({
+      name,
+      hash: hashOf(pageName),
+    }));
+  });
+}
