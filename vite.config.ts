@@ -9,7 +9,7 @@ import { incidents } from "./lessons/incidents/vite_plugin.ts";
 import { lessons } from "./lessons/vite_plugin.ts";
 import { writeRaft } from "./lessons/write-raft/vite_plugin.ts";
 import { serviceWorker } from "./web/offline/vite_plugin.ts";
-import { plainPages } from "./web/plain/vite_plugin.ts";
+import { plainPages } from "./web/static_pages/vite_plugin.ts";
 import { addressWhenBundled } from "./web/vite_plugin.ts";
 import { licenses } from "./workers/command/build/licenses.ts";
 import { NPX_DENO } from "./workers/command/runtimes.js";

@@ -46,16 +46,16 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 /** Each folder in one of these is a feature, with the same name in all of them. */
 const FEATURE_FOLDER = /^(?:core\/teaching|workers\/jobs|workers\/tools|web\/pages)\/([^/]+)(?=\/)/;
 /** Folders there that any feature may use. */
-const SHARED = ["ask", "boards", "cli", "grading", "local_members", "maelstrom"];
+const SHARED = ["what_if", "puzzles", "cli", "grading", "local_members", "maelstrom"];
 /** The folders in these that belong to no feature. */
 const SHARED_FOLDERS: Readonly<Record<string, string>> = {
   "core": "base cluster etcd member teaching",
-  "core/cluster": "account check sentences sim timeline",
+  "core/cluster": "account sentences sim timeline verification",
   "core/cluster/timeline": "saved_runs",
   "core/etcd": "ctl procedures",
   "workers": "browser bundle command deno jobs share tools",
   "workers/command": "build",
-  "web": "account addresses embed geometry kit offline palette plain public pages state text view",
+  "web": "account addresses embed geometry kit offline pages palette public state static_pages text view",
   "tests":
     "command contracts core embed fuzz golden jobs mutation out paper raft_testdata runner scenarios " +
     "smoke storm support tcp web",
@@ -74,17 +74,17 @@ const PUBLIC: Readonly<Record<string, string>> = {
     "essay/essay_text.ts essay/figure.ts essay/mod.ts sizes.ts verdict.ts answers/answer.ts answers/en.ts " +
     "answers/survival.ts answers/zh.ts model/client_view.ts model/description.ts model/disk.ts",
   "core/teaching/write_raft":
-    "counterexample.ts verdict.ts whole/check_whole.ts whole/grade_whole.ts whole/milestones/mod.ts whole/texts.ts " +
+    "counterexample.ts verdict.ts whole_algorithm/check_whole.ts whole_algorithm/grade_whole.ts whole_algorithm/milestones/mod.ts whole_algorithm/texts.ts " +
     "host/decisions.ts host/install.ts host/sandbox.ts host/member/mod.ts host/member/outside_program.ts",
   "workers/jobs/write_raft": "sandbox/quickjs_sandbox.ts",
   "workers/tools/check": "line_program.ts printed.ts program_report.ts words.ts",
-  "workers/tools/cluster": "gateway.ts local_cluster.ts temporary_cluster.ts",
+  "workers/tools/local_cluster": "gateway.ts local_cluster.ts temporary_cluster.ts",
   "workers/tools/logs": "report.ts words.ts",
   "workers/tools/write_raft": "check_file.ts",
   "web/pages/gallery": "en.ts zh.ts open_rule.svelte.ts",
   "web/pages/lessons":
     "en.ts zh.ts revise/en.ts revise/zh.ts lesson_session.svelte.ts progress.svelte.ts Evidence.svelte",
-  "web/pages/moments": "en.ts zh.ts open_moment.ts RunWords.svelte",
+  "web/pages/classic_scenarios": "en.ts zh.ts open_moment.ts RunWords.svelte",
   "web/pages/possible": "play_story.ts SmallPicture.svelte",
   "web/pages/sizing": "SizingNav.svelte cost/CostTable.svelte essay/EssayFigure.svelte",
 };
@@ -212,7 +212,7 @@ Deno.test("a feature is used only through its public files", async () => {
 });
 
 /** The layers inside `web`, lowest first. A layer imports none above it, not even lazily. */
-const WEB_LAYERS = [["kit", "state", "text", "geometry", "addresses"], ["view", "ask", "boards"], [
+const WEB_LAYERS = [["kit", "state", "text", "geometry", "addresses"], ["view", "what_if", "puzzles"], [
   "pages",
   "pages.ts",
 ]];

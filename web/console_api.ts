@@ -1,7 +1,7 @@
 // The functions of `window.flotilla`: the page's actions for the browser's console, scripts and tests. They
 // do the same as the buttons, and their promises reject with a plain sentence.
 
-import type { NamedQuestion } from "#core/teaching/ask/named_question.ts";
+import type { NamedQuestion } from "#core/teaching/what_if/named_question.ts";
 import type { ConsoleAnswer } from "./state/questions.svelte.ts";
 import type { DelayAction, MemberAction } from "#core/cluster/action_rows.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";

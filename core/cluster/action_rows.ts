@@ -2,7 +2,7 @@
 // one member, its scenario keyword and console help. Menus, captions, `flotilla.*` and scenarios all read
 // this table.
 
-import { brief } from "../base/brief.ts";
+import { brief } from "../base/abbreviate.ts";
 import { shellWord } from "../base/shell_word.ts";
 
 /**

@@ -8,7 +8,7 @@ import {
   readExercise,
 } from "#core/teaching/write_raft/exercise_files.ts";
 import type { Exercise, MistakeTexts } from "#core/teaching/write_raft/verdict.ts";
-import type { WholeFiles, WholeTexts } from "#core/teaching/write_raft/whole/texts.ts";
+import type { WholeFiles, WholeTexts } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
 
 // The path goes through the project's root, so that it also works from the package's bundles.
 export const EXERCISES_FOLDER = fileURLToPath(new URL("../../lessons/write-raft/", import.meta.url));

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
-import { checkLinearizable } from "#core/cluster/check/linearizability.ts";
+import { checkLinearizable } from "#core/cluster/verification/linearizability.ts";
 import { isIndefinite, LIN_KV, type LinKvOperation } from "#workers/tools/maelstrom/lin_kv.ts";
 import { runMaelstrom } from "#workers/tools/maelstrom/run.ts";
 import { Prng } from "#core/base/prng.ts";

@@ -1,7 +1,7 @@
 // Writes docs/reference.md from the tables that the commands, the console and the scenario language run on.
 
 import { USAGES } from "#core/teaching/lessons/scenario_runner.ts";
-import { WORD_MEANINGS } from "#core/teaching/lessons/words/meanings.ts";
+import { WORD_MEANINGS } from "#core/teaching/lessons/scenario_commands/meanings.ts";
 import { CONSOLE_HELP } from "#web/console_help.ts";
 import { pathOf } from "#workers/command/project.js";
 import { runTask } from "../support/task.ts";

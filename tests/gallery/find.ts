@@ -1,7 +1,7 @@
 // Finds the runs of the gallery: for each removed rule, a run in which an invariant breaks, shrunk to the
 // actions that it needs.
 
-import { drawBrokenPlan, runPlan } from "#core/cluster/check/gallery.ts";
+import { drawBrokenPlan, runPlan } from "#core/cluster/verification/gallery.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import { type BrokenRun, shrinkRun } from "#core/cluster/timeline/shrink_run.ts";

@@ -3,7 +3,7 @@
 // because the core takes other steps now, `deno task gallery` finds a new run.
 
 import assert from "node:assert/strict";
-import { BROKEN_INVARIANTS } from "#core/cluster/check/broken_rule_invariants.ts";
+import { BROKEN_INVARIANTS } from "#core/cluster/verification/broken_rule_invariants.ts";
 import type { InvariantName } from "#core/cluster/violation.ts";
 import { BROKEN_RULES } from "#core/cluster/broken_rules.ts";
 import { findCounterexample } from "./find.ts";

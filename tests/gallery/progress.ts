@@ -1,7 +1,7 @@
 // Scripts the gallery's runs for the liveness rules. Removing one violates no invariant at any single event,
 // so each run instead marks an interval in which the cluster makes no progress.
 
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { TimedAction } from "#core/cluster/actions.ts";
 

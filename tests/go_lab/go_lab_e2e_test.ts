@@ -2,7 +2,7 @@
 // and a thousand correct runs.
 
 import assert from "node:assert/strict";
-import { firstDeparture } from "#core/teaching/go_lab/departures.ts";
+import { firstDeparture } from "#core/teaching/go_lab/rule_violations.ts";
 import { logLines } from "#core/teaching/go_lab/log_text.ts";
 import { stormsFor } from "#core/teaching/go_lab/schedule.ts";
 import { checkRun, isFailure } from "#core/teaching/go_lab/verdict.ts";

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readWays } from "#core/teaching/incidents/case.ts";
-import { knownWorse } from "#workers/tools/incidents/known_worse.ts";
+import { knownWorse } from "#workers/tools/incidents/harmful_commands.ts";
 import { allOnLoopback, onLoopback } from "#core/teaching/incidents/loopback_text.ts";
 import { environment, onScript, programs } from "#workers/tools/incidents/shell_scripts.ts";
 import { notedCommands, SHELL, startFiles } from "#workers/tools/incidents/shell_start.ts";

@@ -1,7 +1,7 @@
 // Checks the final exam's answers against the Raft paper's rules, over many seeds.
 
 import assert from "node:assert/strict";
-import { ask } from "#core/teaching/ask/ask.ts";
+import { ask } from "#core/teaching/what_if/ask.ts";
 import { closingExam, clusterOf, type ExamItem } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { TOPICS } from "#core/teaching/lessons/exam/topics.ts";
 import type { Terms } from "#core/teaching/possible/picture.ts";

@@ -3,9 +3,9 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { MOMENTS, scriptedRun } from "#core/cluster/timeline/moments/mod.ts";
-import { literalPlan } from "#core/cluster/timeline/moments/paper.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import { literalPlan } from "#core/cluster/timeline/classic_scenarios/paper.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { caseRun } from "#core/teaching/lessons/exam/case_runs.ts";
 import { drawCases, isScripted, isYes } from "#core/teaching/lessons/exam/cases.ts";

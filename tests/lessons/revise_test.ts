@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
-import { MOMENTS } from "#core/cluster/timeline/moments/mod.ts";
+import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { drawCases } from "#core/teaching/lessons/exam/cases.ts";
 import { readCourse } from "#lessons/course.ts";
 import { caseWords } from "#web/pages/lessons/exam/case_words.ts";

@@ -4,7 +4,7 @@ export const PACKAGES = ["raft", "wal", "kv"] as const;
 export type Package = (typeof PACKAGES)[number];
 
 const TESTS: Readonly<Record<Package, readonly string[]>> = {
-  raft: ["tests/core/member/raft", "tests/paper", "tests/core/cluster/check/spec_slow_test.ts"],
+  raft: ["tests/core/member/raft", "tests/paper", "tests/core/cluster/verification/spec_slow_test.ts"],
   wal: ["tests/core/member/wal"],
   kv: ["tests/core/member/kv"],
 };

@@ -37,7 +37,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/web/branching_slow_test.ts", args: ["--all"] },
   { file: "tests/web/lifecycle_slow_test.ts", args: ["--all"] },
   { file: "tests/web/presses_e2e_test.ts", args: ["--all"] },
-  { file: "tests/write_raft/whole/check_whole_slow_test.ts", args: ["--all"] },
+  { file: "tests/write_raft/whole_algorithm/check_whole_slow_test.ts", args: ["--all"] },
   { file: "tests/incidents/real_incidents_e2e_test.ts", args: ["--all"] },
   { file: "tests/sizing/real_etcd_e2e_test.ts", args: ["--all"] },
   { file: "tests/sizing/verify_e2e_test.ts", args: ["--all"] },

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { type SetupForm, TUTORIALS } from "#core/etcd/setup/form.ts";
-import { type AlertName, alertsOf } from "#core/etcd/setup/review/alerts.ts";
+import { type AlertName, alertsOf } from "#core/etcd/setup/production/alerts.ts";
 import { type Bench, toolTest, withBench } from "../support/tools.ts";
 import { loopbackForm, refused, succeeded, TestDeployment } from "./machines.ts";
 

@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { tar } from "#core/base/tar.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { type SetupForm, type SetupMachine, TUTORIALS } from "#core/etcd/setup/form.ts";
-import { reviewOf } from "#core/etcd/setup/review/review.ts";
+import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { type Ended, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
 import { newer } from "../tcp/newer_etcd.ts";

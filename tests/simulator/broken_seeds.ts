@@ -3,8 +3,8 @@
 
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import type { InvariantName } from "#core/cluster/violation.ts";
-import { drawBrokenPlan, runPlan } from "#core/cluster/check/gallery.ts";
-import type { HuntResult } from "#core/cluster/check/hunt.ts";
+import { drawBrokenPlan, runPlan } from "#core/cluster/verification/gallery.ts";
+import type { HuntResult } from "#core/cluster/verification/hunt.ts";
 
 export interface BrokenSeed {
   readonly seed: number;

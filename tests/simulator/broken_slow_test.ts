@@ -2,8 +2,8 @@
 // under the same faults, breaks none.
 
 import assert from "node:assert/strict";
-import { drawBrokenPlan, runPlan } from "#core/cluster/check/gallery.ts";
-import { shrink } from "#core/cluster/check/shrink.ts";
+import { drawBrokenPlan, runPlan } from "#core/cluster/verification/gallery.ts";
+import { shrink } from "#core/cluster/verification/shrink.ts";
 import { BROKEN_RULES, type BrokenRule } from "#core/cluster/broken_rules.ts";
 import { CORRECT_RULES } from "#core/member/raft/rules.ts";
 import { BROKEN_SEEDS, huntBroken } from "./broken_seeds.ts";

@@ -1,7 +1,7 @@
 // The fault search on links with a bandwidth: members must catch up while writes go on.
 
 import assert from "node:assert/strict";
-import { drawHuntPlan, Hunt, runHunt } from "../../core/cluster/check/hunt.ts";
+import { drawHuntPlan, Hunt, runHunt } from "../../core/cluster/verification/hunt.ts";
 import { planOf } from "../../core/cluster/sim/sim_settings.ts";
 import { SimRun } from "../../core/cluster/timeline/run.ts";
 import {

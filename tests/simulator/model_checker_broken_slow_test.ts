@@ -1,7 +1,7 @@
 // With a Raft rule removed, the model checker finds the shortest path to a violation.
 
 import assert from "node:assert/strict";
-import { explore } from "#core/cluster/check/model_checker/mod.ts";
+import { explore } from "#core/cluster/verification/model_checker/mod.ts";
 import { BROKEN_MODELS, OBSERVABLE } from "#workers/tools/simulator/model_bounds.ts";
 
 for (const [key, { bounds, invariant }] of BROKEN_MODELS) {

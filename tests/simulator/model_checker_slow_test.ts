@@ -1,15 +1,15 @@
 // Model-checks correct Raft. State counts are pinned, so that a search that covers less fails.
 
 import assert from "node:assert/strict";
-import { BARE_BOUNDS, explore, type ModelBounds } from "#core/cluster/check/model_checker/mod.ts";
-import { StateTable } from "#core/cluster/check/model_checker/state_table.ts";
+import { BARE_BOUNDS, explore, type ModelBounds } from "#core/cluster/verification/model_checker/mod.ts";
+import { StateTable } from "#core/cluster/verification/model_checker/state_table.ts";
 import {
   canonical,
   enabledActions,
   initialState,
   type ModelState,
   successorOf,
-} from "#core/cluster/check/model_checker/model_state.ts";
+} from "#core/cluster/verification/model_checker/model_state.ts";
 import { within } from "#workers/tools/simulator/model_bounds.ts";
 
 /** By name, with their number of states. Each takes seconds. */

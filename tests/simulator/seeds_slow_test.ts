@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import type { MemberId } from "#core/base/ids.ts";
-import { runHunt } from "#core/cluster/check/hunt.ts";
+import { runHunt } from "#core/cluster/verification/hunt.ts";
 import type { ClusterSim, SimObserver, TraceRecord } from "#core/cluster/sim/cluster_sim.ts";
 
 /**

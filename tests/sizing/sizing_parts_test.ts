@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { type PlacedMember, type Placement, placementOf } from "#core/cluster/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
-import { reviewOf } from "#core/etcd/setup/review/review.ts";
+import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { resized } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { formFromQuery, formToQuery as setupQueryOf, sitesOf } from "#web/pages/setup/form.ts";

@@ -5,7 +5,7 @@ import { utf8 } from "#core/base/bytes.ts";
 import type { EtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { ClientHistory } from "#core/cluster/check/history.ts";
+import { ClientHistory } from "#core/cluster/verification/history.ts";
 import {
   compare,
   deleteRangeRequest,

@@ -1,8 +1,8 @@
 // Runs one fault injection test (a "storm"): starts member processes and clients, injects faults, lets the
 // cluster recover, and checks the clients' history.
 
-import { checkHistory } from "#core/cluster/check/kv_model.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import { checkHistory } from "#core/cluster/verification/kv_model.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import { StormClients } from "./clients.ts";

@@ -19,7 +19,7 @@ class Project {
   readonly root = Deno.makeTempDirSync({ prefix: "flotilla bundle " });
 
   constructor() {
-    for (const folder of ["workers/bundle", "workers/deno/secure", "node_modules"]) {
+    for (const folder of ["workers/bundle", "workers/deno/credentials", "node_modules"]) {
       Deno.mkdirSync(`${this.root}/${folder}`, { recursive: true });
     }
     for (const { name } of Deno.readDirSync(`${ROOT}workers/bundle`)) {
@@ -27,7 +27,7 @@ class Project {
     }
     Deno.symlinkSync(`${ROOT}node_modules/rolldown`, `${this.root}/node_modules/rolldown`);
     this.write("deno.lock", "{}");
-    this.write("workers/deno/secure/password_worker.ts", "");
+    this.write("workers/deno/credentials/password_worker.ts", "");
     this.write(SOURCE, 'import { step } from "./step.ts";\nconsole.log(step(Deno.args.length));\n');
     this.write(STEP, "export const step = (count: number) => `one, ${count}`;\n");
   }

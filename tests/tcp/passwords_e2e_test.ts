@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberPort } from "#core/etcd/stream_services.ts";
-import { PasswordChecker } from "#workers/deno/secure/password_checker.ts";
-import { Passwords } from "#workers/deno/secure/passwords.ts";
+import { PasswordChecker } from "#workers/deno/credentials/password_checker.ts";
+import { Passwords } from "#workers/deno/credentials/passwords.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../support/test_cluster.ts";
 

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { FlagReader } from "#core/etcd/flag_reader.ts";
 import { readTlsFlags } from "#core/etcd/tls_flags.ts";
 import { type Endpoint, parseUrl } from "#core/etcd/urls.ts";
-import { ownTls, saveCertificate } from "#workers/deno/secure/self_certificate.ts";
+import { ownTls, saveCertificate } from "#workers/deno/credentials/self_certificate.ts";
 import { X509Certificate } from "node:crypto";
-import { expectPair } from "#workers/deno/secure/own_certificate.ts";
-import { readPem } from "#workers/deno/secure/pem.ts";
+import { expectPair } from "#workers/deno/credentials/own_certificate.ts";
+import { readPem } from "#workers/deno/credentials/pem.ts";
 import { Authority, openssl } from "./certificates.ts";
 import { toolTest, withBench } from "../support/tools.ts";
 

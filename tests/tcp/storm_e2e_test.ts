@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { ClientHistory } from "#core/cluster/check/history.ts";
-import { checkHistory } from "#core/cluster/check/kv_model.ts";
+import { ClientHistory } from "#core/cluster/verification/history.ts";
+import { checkHistory } from "#core/cluster/verification/kv_model.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientResult } from "#core/member/io.ts";
 import { drawFaults, FAULT_KINDS, type FaultKind } from "../storm/fault_plan.ts";

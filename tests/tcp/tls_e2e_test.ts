@@ -6,7 +6,7 @@ import type net from "node:net";
 import tls from "node:tls";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { closeServer } from "#workers/deno/net/listen.ts";
-import { commonNameOf, readTls, tlsServer } from "#workers/deno/secure/tls_files.ts";
+import { commonNameOf, readTls, tlsServer } from "#workers/deno/credentials/tls_files.ts";
 import { Authority, type Certificate } from "./certificates.ts";
 import { tryEtcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";

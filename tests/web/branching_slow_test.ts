@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { FrameInvariants } from "#core/cluster/check/frame_invariants.ts";
+import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { TimeMachine } from "#web/state/time/time_machine.svelte.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";

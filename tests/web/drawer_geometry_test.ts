@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import type { ClusterId, MemberId } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { type KeyValue, putRequest, rangeRequest, type RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight, HostedMember } from "#core/cluster/frame.ts";

@@ -3,7 +3,7 @@
 // violation.
 
 import { Buffer } from "node:buffer";
-import { drawBrokenPlan } from "#core/cluster/check/gallery.ts";
+import { drawBrokenPlan } from "#core/cluster/verification/gallery.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";

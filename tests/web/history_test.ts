@@ -1,12 +1,12 @@
 // Tests the client history view, which checks serializable reads for linearizability like all other reads.
 
 import assert from "node:assert/strict";
-import { ClientHistory } from "#core/cluster/check/history.ts";
-import { MOMENTS, scriptedRun } from "#core/cluster/timeline/moments/mod.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { ClientHistory } from "#core/cluster/verification/history.ts";
+import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import { excerptOf } from "#core/teaching/boards/own_history.ts";
-import { findLinearization } from "#core/teaching/boards/points.ts";
+import { excerptOf } from "#core/teaching/puzzles/own_history.ts";
+import { findLinearization } from "#core/teaching/puzzles/points.ts";
 import { historyPicture, labelsOver } from "#web/geometry/history_lanes.ts";
 import { checkKey } from "#web/state/clients/linearizability.ts";
 import { earlierCalls } from "#workers/browser/simulated/earlier_calls.ts";

@@ -14,7 +14,7 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { WAL_REASONS } from "#core/member/wal/reasons.ts";
 import { FILE_REASONS } from "#core/etcd/snapshot/reasons.ts";
-import { VIOLATION_REASONS } from "#core/cluster/check/reasons.ts";
+import { VIOLATION_REASONS } from "#core/cluster/verification/reasons.ts";
 
 // The message tables share one Chinese table, so a duplicate kind would get the wrong translation.
 Deno.test("each reason has a kind of its own, and a Chinese sentence with all its values", () => {

@@ -1,7 +1,7 @@
 // A link with a seed must show the same run to every visitor: event for event, also in another engine.
 
 import assert from "node:assert/strict";
-import { runHunt } from "#core/cluster/check/hunt.ts";
+import { runHunt } from "#core/cluster/verification/hunt.ts";
 import { browserTest } from "../support/browser.ts";
 import type { Harness } from "../support/harness/main.ts";
 

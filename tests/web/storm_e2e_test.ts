@@ -10,7 +10,7 @@ import {
   checkLinearizable,
   type SequentialModel,
   type TimedOperation,
-} from "#core/cluster/check/linearizability.ts";
+} from "#core/cluster/verification/linearizability.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openPlayground } from "./drawer_steps.ts";

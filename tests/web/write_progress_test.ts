@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { replacedIn } from "#web/state/replaced_entries.ts";
 import { findNewestWrite, progressOf, writesIn } from "#web/state/write_progress.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";

@@ -1,8 +1,8 @@
 // Each decision asks the student's function the same question that the built-in rule answers.
 
 import assert from "node:assert/strict";
-import { drawBrokenPlan } from "#core/cluster/check/gallery.ts";
-import { runHunt } from "#core/cluster/check/hunt.ts";
+import { drawBrokenPlan } from "#core/cluster/verification/gallery.ts";
+import { runHunt } from "#core/cluster/verification/hunt.ts";
 import { DECISION_KEYS, type DecisionKey } from "#core/cluster/student_code.ts";
 import { DECISIONS } from "#core/teaching/write_raft/host/decisions.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";

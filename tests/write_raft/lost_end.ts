@@ -1,7 +1,7 @@
 // A scripted run for one rule that random faults hardly ever hit: a candidate's own vote is on disk before it
 // asks for others.
 
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { RuleCode } from "#core/cluster/student_code.ts";
 import type { BrokenRun } from "#core/cluster/timeline/shrink_run.ts";
 

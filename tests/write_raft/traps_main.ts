@@ -2,8 +2,8 @@
 // and stores it as a trap. Run it after adding wrong answers or changing the steps that Raft takes.
 
 import { failingRun } from "#core/cluster/timeline/failing_run.ts";
-import { runHunt } from "#core/cluster/check/hunt.ts";
-import { DECISION_INVARIANTS } from "#core/cluster/check/broken_rule_invariants.ts";
+import { runHunt } from "#core/cluster/verification/hunt.ts";
+import { DECISION_INVARIANTS } from "#core/cluster/verification/broken_rule_invariants.ts";
 import type { InvariantName } from "#core/cluster/violation.ts";
 import { tryTraps } from "#core/teaching/write_raft/check_rule.ts";
 import type { DecisionKey, RuleCode } from "#core/cluster/student_code.ts";

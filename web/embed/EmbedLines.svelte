@@ -8,7 +8,7 @@ import { panelStrings } from "../text/panels.ts";
 import CopyBlock from "../kit/CopyBlock.svelte";
 import { closedByEscape } from "../kit/escape.ts";
 import IconButton from "../kit/IconButton.svelte";
-import { stillOfFrame } from "#core/cluster/timeline/moments/mod.ts";
+import { stillOfFrame } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { embedLines } from "./addresses.ts";
 import { stillSvg } from "./still_svg.ts";
 import { getPage } from "../state/page.svelte.ts";

@@ -95,7 +95,7 @@ $effect(() => {
       <p class="warn" role="alert">{error}</p>
     {:else if session.questions.asked}
       <!-- An answer about the future takes the place of the words, so that the ring stays in sight. -->
-      <Lazy load={() => import("../ask/AnswerCard.svelte")} onclose={() => session.questions.close()}>{#snippet children(AnswerCard)}<AnswerCard plain />{/snippet}</Lazy>
+      <Lazy load={() => import("../what_if/AnswerCard.svelte")} onclose={() => session.questions.close()}>{#snippet children(AnswerCard)}<AnswerCard plain />{/snippet}</Lazy>
     {:else if broken}
       <h1 class="violated violation-text size-lg">{page.text.runs.invariants[broken.invariant] ?? broken.invariant}</h1>
       <p>

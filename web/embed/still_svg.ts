@@ -1,7 +1,7 @@
 // Renders a cluster as a standalone SVG, for pages without scripts. It matches `MomentStill.svelte` and
 // follows the host's colour scheme, unless its URL ends in `#light` or `#dark`.
 
-import { type Still, STILL_CELLS_MAX } from "#core/cluster/timeline/moments/mod.ts";
+import { type Still, STILL_CELLS_MAX } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { round } from "../geometry/angles.ts";
 import { ringLinks, ringPlace } from "../geometry/small_ring.ts";
 

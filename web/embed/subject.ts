@@ -49,7 +49,7 @@ async function openQuery(session: Session, query: URLSearchParams, text: EmbedSt
 }
 
 async function openMoment(session: Session, slug: string, text: EmbedStrings): Promise<Subject> {
-  const { momentQuery } = await import("../pages/moments/open_moment.ts");
+  const { momentQuery } = await import("../pages/classic_scenarios/open_moment.ts");
   const query = await momentQuery(slug);
   if (query === null) throw new Failure(TAB_REASONS.noMoment(slug));
   await openQuery(session, query, text);
@@ -58,8 +58,8 @@ async function openMoment(session: Session, slug: string, text: EmbedStrings): P
 
 async function wordsOfMoment({ page }: Session, slug: string): Promise<Subject> {
   const { moments } = page.language === "zh"
-    ? (await import("../pages/moments/zh.ts")).momentsZh
-    : (await import("../pages/moments/en.ts")).momentsEn;
+    ? (await import("../pages/classic_scenarios/zh.ts")).momentsZh
+    : (await import("../pages/classic_scenarios/en.ts")).momentsEn;
   const words = moments[slug];
   if (words === undefined) throw new Failure(TAB_REASONS.noMoment(slug));
   return { title: words.title, message: words.sentence, hasCluster: true };

@@ -1,7 +1,7 @@
 // Lays out the client history: a row for each client, and a bar from each request to its response. The
 // linearization is a line (the thread) through one point in each bar.
 
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 
 /** An operation and the client that sent it. */
 export interface ClientRequestRecord extends ClientOperation {

@@ -2,9 +2,9 @@
 // demonstrates it.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { NamedQuestion } from "#core/teaching/ask/named_question.ts";
-import type { Answer, Majority, Question } from "#core/teaching/ask/question.ts";
-import type { AnswerSentences } from "#core/teaching/ask/sentences.ts";
+import type { NamedQuestion } from "#core/teaching/what_if/named_question.ts";
+import type { Answer, Majority, Question } from "#core/teaching/what_if/question.ts";
+import type { AnswerSentences } from "#core/teaching/what_if/sentences.ts";
 import { nameOf } from "#core/cluster/reading.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { reportPageAction } from "./page_actions.ts";

@@ -8,7 +8,7 @@ import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
 import { eventText } from "./event_text.ts";
 import { offlineEn } from "../offline/en.ts";
 import { runsEn } from "./runs_en.ts";
-import type { OperationOutcome } from "#core/cluster/check/history.ts";
+import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { DrawnRole } from "#core/cluster/reading.ts";
 import { type Rich } from "./rich.ts";
 import { list, plural, quorum, quorumHolders, situation, term, wait, Word, word } from "./situation_en.ts";

@@ -5,7 +5,7 @@
 import { entriesText, labelFrom } from "./flights_en.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
 import type { Flight } from "#core/cluster/frame.ts";
-import type { OperationOutcome } from "#core/cluster/check/history.ts";
+import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { MessageShape } from "../geometry/marks.ts";
 import type { KeyVersion } from "../geometry/key_lanes.ts";
 

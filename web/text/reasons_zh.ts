@@ -1,7 +1,7 @@
 // 出错或做不到的原因，与各个 `reasons.ts` 一一对应（core/base/reason.ts）。
 
-import type { ViolationPhrases } from "#core/cluster/check/reasons.ts";
-import { BREACHES_ZH } from "#core/cluster/check/reasons_zh.ts";
+import type { ViolationPhrases } from "#core/cluster/verification/reasons.ts";
+import { BREACHES_ZH } from "#core/cluster/verification/reasons_zh.ts";
 import { PLACEMENT_REASONS_ZH } from "#core/cluster/placement_reasons.ts";
 import type { ClusterPhrases } from "#core/cluster/reasons.ts";
 import type { FilePhrases } from "#core/etcd/snapshot/reasons.ts";

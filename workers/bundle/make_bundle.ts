@@ -6,7 +6,7 @@ import { keepOneMappingPerLine } from "./source_map.ts";
 import { bundleUpToDate, FOLDER, ROOT, saveManifest, stampOf, type Stamps } from "./stamps.ts";
 
 /** A separate entry point: the member starts this worker by file name. */
-const WORKER = `${ROOT}workers/deno/secure/password_worker.ts`;
+const WORKER = `${ROOT}workers/deno/credentials/password_worker.ts`;
 /** What the bundle depends on besides its sources: the versions of the packages, and how it is made. */
 const BUILD_INPUTS = [
   "deno.lock",

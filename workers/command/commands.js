@@ -78,7 +78,7 @@ export const COMMANDS = {
   member: { ...MEMBER, about: "run one etcd-compatible server, configured with etcd's flags" },
   cluster: {
     about: "run a real cluster on this machine, watch it and inject faults",
-    entry: "workers/tools/cluster/main.ts",
+    entry: "workers/tools/local_cluster/main.ts",
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
   },

@@ -12,7 +12,7 @@ import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { isConsoleJson, openLog, writeFatal } from "./log.ts";
 import { startMember } from "./member_host.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { usageHints } from "./pointers.ts";
+import { usageHints } from "./usage_hints.ts";
 import { waitForSignal } from "./signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
 

@@ -12,7 +12,7 @@ import type { Refusal } from "#core/base/refusal.ts";
 import { refusalOfNewerPeer } from "#core/etcd/first_start.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
 import { handOver } from "./handover.ts";
-import type { TlsSides } from "./secure/tls_files.ts";
+import type { TlsSides } from "./credentials/tls_files.ts";
 import { hastenElection } from "./start/first_election.ts";
 import { waitUntilPublished } from "./start/publishing.ts";
 import { logStart } from "./start/startup_log.ts";

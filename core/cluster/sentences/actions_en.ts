@@ -1,6 +1,6 @@
 // Actions in English: the label of each in the member's menu, and the sentence when it has happened.
 
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import type { ActionVerb } from "../action_rows.ts";
 import type { Wording } from "./sentences.ts";
 

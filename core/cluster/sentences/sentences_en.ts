@@ -2,7 +2,7 @@
 
 import { listed } from "../../base/language.ts";
 import { byKind } from "../../base/by_kind.ts";
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import { actionInEnglish } from "./actions_en.ts";
 import type { CampaignCause, Sentences, VoteReason } from "./sentences.ts";
 

@@ -1,7 +1,7 @@
 // 中文。现在时；先成员，再原因，后结果；数字用阿拉伯数字。用词与页面相同，见 web/text/zh.ts。
 
 import { byKind } from "../../base/by_kind.ts";
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import { actionInChinese } from "./actions_zh.ts";
 import { phraseReason, type ReasonPhrases } from "./trace_reasons.ts";
 import { type CampaignCause, PHRASE_BREAK as B, type Sentences, type VoteReason } from "./sentences.ts";

@@ -2,7 +2,7 @@
 // at the failure.
 
 import { assert } from "../../base/assert.ts";
-import type { HuntFailure, HuntPlan, HuntResult } from "../check/hunt.ts";
+import type { HuntFailure, HuntPlan, HuntResult } from "../verification/hunt.ts";
 import { planOf } from "../sim/sim_settings.ts";
 import type { RunViolation } from "../violation.ts";
 import { SimRun } from "./run.ts";

@@ -7,10 +7,10 @@
 
 import { InvariantViolation } from "../../base/assert.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { invariantsFor } from "../check/broken_rule_invariants.ts";
-import { ClusterInvariants, type ClusterInvariantsState } from "../check/cluster_invariants.ts";
-import { RealTimeOrder, type RealTimeOrderState } from "../check/real_time_order.ts";
-import { ServedOnce } from "../check/served_once.ts";
+import { invariantsFor } from "../verification/broken_rule_invariants.ts";
+import { ClusterInvariants, type ClusterInvariantsState } from "../verification/cluster_invariants.ts";
+import { RealTimeOrder, type RealTimeOrderState } from "../verification/real_time_order.ts";
+import { ServedOnce } from "../verification/served_once.ts";
 import { type RunViolation, Violation } from "../violation.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { ClusterAction, TimedAction } from "../actions.ts";

@@ -1,7 +1,7 @@
 // Replays a `SimRun` up to its violation, and minimizes it with the algorithm in
-// core/cluster/check/shrink.ts.
+// core/cluster/verification/shrink.ts.
 
-import { smallest } from "../check/shrink.ts";
+import { smallest } from "../verification/shrink.ts";
 import type { ClusterAction, TimedAction } from "../actions.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { type RunViolation, violationKey } from "../violation.ts";

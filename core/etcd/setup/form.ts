@@ -26,7 +26,7 @@ export interface SetupForm {
   readonly timeouts: { readonly heartbeatMs: number; readonly electionMs: number } | null;
   /** 1 to 9. */
   readonly machines: readonly SetupMachine[];
-  /** The etcd release that the generated deployment files (see review/) target. */
+  /** The etcd release that the generated deployment files (see production/) target. */
   readonly release: SetupRelease;
   readonly quotaBytes: number;
   /** The history that compaction keeps: a Go duration, or a number of revisions. */

@@ -9,8 +9,8 @@ import { type Message, messageOf } from "../raft/message.ts";
 import type { Entry } from "../raft/types.ts";
 import type { Input } from "../io.ts";
 import type { Member } from "../member.ts";
-import { holdLong, LONG_BYTES_MIN, longOf, withLong } from "../values/long_bytes.ts";
-import { ValueSearch } from "../values/value_search.ts";
+import { holdLong, LONG_BYTES_MIN, longOf, withLong } from "../shared_values/long_bytes.ts";
+import { ValueSearch } from "../shared_values/value_search.ts";
 
 /** The number of recent entries kept for deduplication: as many as a log holds in memory. */
 const ENTRY_COUNT_MAX = 2_000;

@@ -6,7 +6,7 @@ import { type Message, messageOf } from "../raft/message.ts";
 import type { Entry } from "../raft/types.ts";
 import type { Input } from "../io.ts";
 import type { CompactReader, CompactWriter } from "./compact_bytes.ts";
-import { LONG_BYTES_MIN, type LongBytes, longOf } from "../values/long_bytes.ts";
+import { LONG_BYTES_MIN, type LongBytes, longOf } from "../shared_values/long_bytes.ts";
 import { LogRecords } from "./log_records.ts";
 import type { FilePart, RecordedOp, RecordedWrite } from "./recorded_disk.ts";
 

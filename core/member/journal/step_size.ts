@@ -4,7 +4,7 @@ import type { Entry, Snapshot } from "../raft/types.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
 import type { Input } from "../io.ts";
 import { costOf } from "../replication/backend_quota.ts";
-import { LongBytes, longOf } from "../values/long_bytes.ts";
+import { LongBytes, longOf } from "../shared_values/long_bytes.ts";
 import { isLight } from "./light_snapshot.ts";
 
 /** Approximate size of an object with few fields, and of a buffer without its content. */

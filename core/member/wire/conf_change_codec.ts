@@ -5,7 +5,7 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { assert } from "../../base/assert.ts";
 import { copyBytes } from "../../base/bytes.ts";
-import { rememberLast } from "../../base/remember.ts";
+import { rememberLast } from "../../base/memoize.ts";
 import type { MemberId } from "../../base/ids.ts";
 import { errorText } from "../../base/refusal.ts";
 import type { ConfChangeCodec, ConfChangeEntryKind } from "../raft/conf_change_codec.ts";

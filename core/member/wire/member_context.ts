@@ -5,7 +5,7 @@
 
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { rememberLast } from "../../base/remember.ts";
+import { rememberLast } from "../../base/memoize.ts";
 import { isRecord } from "../../base/json.ts";
 import { idToUint64, uint64ToId } from "./integers.ts";
 import { decodeOrExplain, type Malformed, MalformedBytes } from "./malformed.ts";

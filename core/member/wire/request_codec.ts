@@ -6,7 +6,7 @@ import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/p
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { assert, unreachable } from "../../base/assert.ts";
 import { type MemberId, shortId } from "../../base/ids.ts";
-import { rememberLast } from "../../base/remember.ts";
+import { rememberLast } from "../../base/memoize.ts";
 import type { Steps } from "../../base/steps.ts";
 import { hasEntriesOf35 } from "../../base/versions.ts";
 import { type AuthInfo, type AuthRequest, isAuthRequest, NO_USER } from "../auth/requests.ts";

@@ -4,10 +4,10 @@
 import { fromUtf8 } from "../../base/bytes.ts";
 import { isEtcdError } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
-import { ClusterInvariants } from "../../cluster/check/cluster_invariants.ts";
-import { ClientHistory, type ClientOperation } from "../../cluster/check/history.ts";
-import { findLostWrites } from "../../cluster/check/lost_writes.ts";
-import { RealTimeOrder } from "../../cluster/check/real_time_order.ts";
+import { ClusterInvariants } from "../../cluster/verification/cluster_invariants.ts";
+import { ClientHistory, type ClientOperation } from "../../cluster/verification/history.ts";
+import { findLostWrites } from "../../cluster/verification/lost_writes.ts";
+import { RealTimeOrder } from "../../cluster/verification/real_time_order.ts";
 import type { ClusterSim, SimObserver } from "../../cluster/sim/cluster_sim.ts";
 import { type InvariantName, Violation } from "../../cluster/violation.ts";
 import type { ClientResponse } from "../../member/io.ts";

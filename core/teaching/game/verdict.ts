@@ -1,6 +1,6 @@
 // Explains a game's outcome: which wrong answers caused its violation, and through which events.
 
-import { smallest } from "../../cluster/check/shrink.ts";
+import { smallest } from "../../cluster/verification/shrink.ts";
 import type { ClusterAction } from "../../cluster/actions.ts";
 import type { SafetyViolation } from "./incident_recorder.ts";
 import { type Answer, type Game, type GameEvent, replay } from "./game.ts";

@@ -6,7 +6,7 @@ import type { Contradiction } from "../logs/log_rules.ts";
 import { endOf } from "../logs/note.ts";
 import type { Cause } from "./cause.ts";
 import type { LabNote } from "./cluster_notes.ts";
-import { firstDeparture } from "./departures.ts";
+import { firstDeparture } from "./rule_violations.ts";
 import { acknowledgedRange, isRejection, lastReceived } from "./exchanges.ts";
 import { applyCause, keptConflictIn } from "./index_causes.ts";
 import { isState, lifeOf, matchesIn, stepsIn } from "./states.ts";

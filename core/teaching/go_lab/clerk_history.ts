@@ -5,7 +5,7 @@ import {
   checkLinearizable,
   type SequentialModel,
   type TimedOperation,
-} from "../../cluster/check/linearizability.ts";
+} from "../../cluster/verification/linearizability.ts";
 import type { LabEvent } from "./events.ts";
 
 export interface ClerkCall extends TimedOperation {

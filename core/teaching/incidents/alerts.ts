@@ -1,6 +1,11 @@
 // The alerting rule that belongs to an incident, and when it would have fired in a drill.
 
-import { type Alert, alertsOf, type Limit, ruleText as textInFile } from "../../etcd/setup/review/alerts.ts";
+import {
+  type Alert,
+  alertsOf,
+  type Limit,
+  ruleText as textInFile,
+} from "../../etcd/setup/production/alerts.ts";
 import type { Tally } from "./clients.ts";
 import type { ClusterHealth, ClusterView } from "./cluster_view.ts";
 

@@ -2,14 +2,14 @@
 // its answer.
 
 import type { MemberId } from "../../base/ids.ts";
-import { ClientHistory } from "../../cluster/check/history.ts";
+import { ClientHistory } from "../../cluster/verification/history.ts";
 import type { ClientRequest, ClientResponse } from "../../member/io.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { OperatorAction } from "../../cluster/actions.ts";
 import { learnerRefusal } from "../../cluster/etcd_refusals.ts";
 import { rulesNameOf } from "../../cluster/sim/sim_settings.ts";
 import type { SimObserver, TraceRecord } from "../../cluster/sim/cluster_sim.ts";
-import { ClientStreams } from "./words/client_streams.ts";
+import { ClientStreams } from "./scenario_commands/client_streams.ts";
 import { describeEvent } from "../../cluster/sentences/describe_event.ts";
 import type { LessonEvent } from "./course/lesson_events.ts";
 import { type MemberPast, MemberPasts } from "../../cluster/sentences/member_pasts.ts";

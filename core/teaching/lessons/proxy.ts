@@ -3,7 +3,7 @@
 // grpc-proxy, it stays with a member that has only lost its leader.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { ClientStreams } from "./words/client_streams.ts";
+import type { ClientStreams } from "./scenario_commands/client_streams.ts";
 import type { LessonEvent, WatchNotice } from "./course/lesson_events.ts";
 
 /** The name of the proxy's own streams, which no client of a scenario can have. */

@@ -3,16 +3,21 @@
 // files of users contain these texts, so they stay as they are.
 
 import type { MemberId } from "../../base/ids.ts";
-import { pendingConvergence } from "../../cluster/check/convergence.ts";
+import { pendingConvergence } from "../../cluster/verification/convergence.ts";
 import { MEMBER_ACTIONS } from "../../cluster/action_rows.ts";
-import { ACTION_USAGES, readActions, readMember } from "./words/action_words.ts";
-import { Arguments } from "./words/arguments.ts";
-import { ASK_USAGE, runAskCommand } from "./words/ask_words.ts";
-import { CLIENT_USAGES, type ClientVerb, outcomeText, readRequest } from "./words/client_words.ts";
-import { CLUSTER_USAGE, readClusterPlan } from "./words/cluster_words.ts";
+import { ACTION_USAGES, readActions, readMember } from "./scenario_commands/action_words.ts";
+import { Arguments } from "./scenario_commands/arguments.ts";
+import { ASK_USAGE, runAskCommand } from "./scenario_commands/ask_words.ts";
+import {
+  CLIENT_USAGES,
+  type ClientVerb,
+  outcomeText,
+  readRequest,
+} from "./scenario_commands/client_words.ts";
+import { CLUSTER_USAGE, readClusterPlan } from "./scenario_commands/cluster_words.ts";
 import type { LessonEvent, LessonMoment } from "./course/lesson_events.ts";
-import { DATABASE_USAGES, runDatabaseCommand } from "./words/database_words.ts";
-import { EXPECT_USAGE, expectation } from "./words/expect_words.ts";
+import { DATABASE_USAGES, runDatabaseCommand } from "./scenario_commands/database_words.ts";
+import { EXPECT_USAGE, expectation } from "./scenario_commands/expect_words.ts";
 import {
   type Announced,
   changeMembers,
@@ -20,8 +25,8 @@ import {
   MEMBERSHIP_USAGES,
   MEMBERSHIP_VERBS,
   startMember,
-} from "./words/membership_words.ts";
-import { MEASURE_USAGES, type MeasureVerb, runMeasureCommand } from "./words/measure_words.ts";
+} from "./scenario_commands/membership_words.ts";
+import { MEASURE_USAGES, type MeasureVerb, runMeasureCommand } from "./scenario_commands/measure_words.ts";
 import type { ParsedCommand } from "./parse.ts";
 import { ScenarioError, suggestion } from "./scenario_error.ts";
 import {
@@ -33,13 +38,13 @@ import {
   showLog,
   showMember,
   showMembers,
-} from "./words/show_words.ts";
-import { showSites } from "./words/site_words.ts";
+} from "./scenario_commands/show_words.ts";
+import { showSites } from "./scenario_commands/site_words.ts";
 import { type RunFactory, ScriptCluster, type Waits, withShortNames } from "./script_cluster.ts";
 import { clusterNow } from "./cluster_now.ts";
 import { StartModel } from "./start_model.ts";
-import { runStartCommand, START_USAGES, type StartVerb } from "./words/start_words.ts";
-import { runStreamCommand, STREAM_USAGES, type StreamVerb } from "./words/stream_words.ts";
+import { runStartCommand, START_USAGES, type StartVerb } from "./scenario_commands/start_words.ts";
+import { runStreamCommand, STREAM_USAGES, type StreamVerb } from "./scenario_commands/stream_words.ts";
 
 const RUN_USAGE =
   "run for=<duration> | until=leader|new-leader|no-leader|term=N|commit=N|applied=N|event=<kind>|" +

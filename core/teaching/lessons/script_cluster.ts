@@ -1,7 +1,7 @@
 // One cluster that a scenario's commands act on: its run, its listeners, and its members' names.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { ClientOperation } from "../../cluster/check/history.ts";
+import type { ClientOperation } from "../../cluster/verification/history.ts";
 import type { ClientRequest } from "../../member/io.ts";
 import type { OperatorAction } from "../../cluster/actions.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";

@@ -2,7 +2,7 @@
 // for lessons, where the page advances time and the reader can act too.
 
 import type { MemberId } from "../../base/ids.ts";
-import { ClusterInvariants } from "../../cluster/check/cluster_invariants.ts";
+import { ClusterInvariants } from "../../cluster/verification/cluster_invariants.ts";
 import type { ClientRequest, WatchCreate } from "../../member/io.ts";
 import type { OperatorAction } from "../../cluster/actions.ts";
 import { etcdRefusal } from "../../cluster/etcd_refusals.ts";

@@ -1,7 +1,7 @@
 // Checks a program's debug log against Raft's invariants. Each contradiction cites two lines that cannot both
 // be right. Missing information never counts as a violation.
 
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import { findCrashLoss } from "./crash_loss.ts";
 import type { Contradiction, LogRule } from "./log_rules.ts";
 import { findQuorumViolations } from "./majorities.ts";

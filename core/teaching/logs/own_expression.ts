@@ -1,6 +1,6 @@
 // Parses log lines with a user-supplied regular expression, whose named groups give the server's state.
 
-import { findNestedRepetition } from "./endless_expression.ts";
+import { findNestedRepetition } from "./regex_backtracking.ts";
 import { clockIn, roleNamed } from "./line_head.ts";
 import type { LineFacts } from "./note.ts";
 import { serverName } from "./state_line.ts";

@@ -1,6 +1,6 @@
 // Builds the messages of log analysis from the phrases of one language.
 
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import { type ByKind, byKind } from "../../base/by_kind.ts";
 import type { Contradiction, LogRule } from "./contradictions.ts";
 import type { CrashLoss } from "./log_rules.ts";

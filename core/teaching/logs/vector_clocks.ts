@@ -2,7 +2,7 @@
 // inferred: if an event's clock advances for another host, the event received something.
 
 import { isCount, isRecord, parsedJson } from "../../base/json.ts";
-import { findNestedRepetition } from "./endless_expression.ts";
+import { findNestedRepetition } from "./regex_backtracking.ts";
 import type { NotedMessage } from "./note.ts";
 
 export interface ClockedEvent {

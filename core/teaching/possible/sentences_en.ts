@@ -1,7 +1,7 @@
 // The English phrases that explain whether a set of logs is possible.
 
 import { listed } from "../../base/language.ts";
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import type { SheetWords } from "./exam_files.ts";
 import { ENTRIES_MAX, MEMBERS_MAX, MEMBERS_MIN, TERM_MAX } from "./picture.ts";
 import { possibleSentences, reachOf, termAt } from "./sentences.ts";

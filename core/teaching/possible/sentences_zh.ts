@@ -1,4 +1,4 @@
-import { brief } from "../../base/brief.ts";
+import { brief } from "../../base/abbreviate.ts";
 import type { SheetWords } from "./exam_files.ts";
 import { ENTRIES_MAX, MEMBERS_MAX, MEMBERS_MIN, TERM_MAX } from "./picture.ts";
 import { type Named, possibleSentences, reachOf, termAt } from "./sentences.ts";

@@ -4,7 +4,7 @@
 import type { LogIndex, Term } from "../../base/ids.ts";
 import type { ClusterPlan } from "../../cluster/plan.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";
-import { BuildError, RunBuilder } from "../../cluster/timeline/moments/run_builder.ts";
+import { BuildError, RunBuilder } from "../../cluster/timeline/classic_scenarios/run_builder.ts";
 import type { Picture, Terms } from "./picture.ts";
 import { type Act, completed } from "./story.ts";
 

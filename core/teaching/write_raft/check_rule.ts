@@ -2,8 +2,8 @@
 // expose common mistakes), then liveness trials, then random runs. It is a generator, so that a worker can
 // report progress and be stopped.
 
-import { DECISION_INVARIANTS } from "../../cluster/check/broken_rule_invariants.ts";
-import { type HuntPlan, type HuntResult, runHunt } from "../../cluster/check/hunt.ts";
+import { DECISION_INVARIANTS } from "../../cluster/verification/broken_rule_invariants.ts";
+import { type HuntPlan, type HuntResult, runHunt } from "../../cluster/verification/hunt.ts";
 import type { InvariantName, RunViolation } from "../../cluster/violation.ts";
 import { failingRun } from "../../cluster/timeline/failing_run.ts";
 import { playTo, shrinkRun } from "../../cluster/timeline/shrink_run.ts";

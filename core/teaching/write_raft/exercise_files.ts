@@ -1,6 +1,6 @@
 // Reads an exercise from the files of its folder. `lessons/write-raft/README.md` describes them.
 
-import { DECISION_INVARIANTS } from "../../cluster/check/broken_rule_invariants.ts";
+import { DECISION_INVARIANTS } from "../../cluster/verification/broken_rule_invariants.ts";
 import { DECISION_KEYS, type DecisionKey } from "../../cluster/student_code.ts";
 import { DECISIONS } from "./host/decisions.ts";
 import type { PlainValue } from "./host/sandbox.ts";

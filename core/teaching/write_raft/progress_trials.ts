@@ -4,14 +4,14 @@
 
 import { utf8 } from "../../base/bytes.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { pendingConvergence } from "../../cluster/check/convergence.ts";
+import { pendingConvergence } from "../../cluster/verification/convergence.ts";
 import type { TimedAction } from "../../cluster/actions.ts";
 import { initialMembers } from "../../cluster/identity.ts";
 import type { ClusterPlan } from "../../cluster/plan.ts";
 import type { InvariantName, RunViolation } from "../../cluster/violation.ts";
 import { putRequest, rangeRequest } from "../../member/kv/requests.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
-import { RunBuilder } from "../../cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "../../cluster/timeline/classic_scenarios/run_builder.ts";
 import { SimRun } from "../../cluster/timeline/run.ts";
 
 export interface ProgressTrial {

@@ -7,7 +7,7 @@ import { initialMembers } from "../../cluster/identity.ts";
 import type { ClusterPlan } from "../../cluster/plan.ts";
 import { putRequest } from "../../member/kv/requests.ts";
 import { utf8 } from "../../base/bytes.ts";
-import { RunBuilder } from "../../cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "../../cluster/timeline/classic_scenarios/run_builder.ts";
 import type { Trap } from "./traps.ts";
 
 const PLAN = { size: 3, profile: "teaching", rules: "textbook", seed: 1 } as const;

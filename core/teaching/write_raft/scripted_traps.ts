@@ -2,7 +2,7 @@
 // larger cluster or a re-elected leader.
 
 import type { DecisionKey } from "../../cluster/student_code.ts";
-import { RunBuilder } from "../../cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "../../cluster/timeline/classic_scenarios/run_builder.ts";
 import { scriptedRetries } from "./retries.ts";
 import type { Trap } from "./traps.ts";
 

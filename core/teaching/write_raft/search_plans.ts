@@ -1,8 +1,8 @@
 // Plans the random runs for a student's function, with the faults that quickly expose similar mistakes.
 
-import { drawBrokenPlan } from "../../cluster/check/gallery.ts";
+import { drawBrokenPlan } from "../../cluster/verification/gallery.ts";
 import { MEMBER_COUNT_MAX } from "../../cluster/identity.ts";
-import type { HuntPlan } from "../../cluster/check/hunt.ts";
+import type { HuntPlan } from "../../cluster/verification/hunt.ts";
 import type { BrokenRuleKey } from "../../cluster/broken_rules.ts";
 import type { FaultPlan } from "../../cluster/sim/fault_injector.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";

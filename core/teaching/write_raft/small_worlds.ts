@@ -1,8 +1,12 @@
 // Model-checks a student's function by exploring every order of events in a small cluster. Within these
 // bounds, passing is stronger evidence than any number of random runs.
 
-import { BARE_BOUNDS, exploreInSteps, type ModelBounds } from "../../cluster/check/model_checker/mod.ts";
-import { DECISION_INVARIANTS } from "../../cluster/check/broken_rule_invariants.ts";
+import {
+  BARE_BOUNDS,
+  exploreInSteps,
+  type ModelBounds,
+} from "../../cluster/verification/model_checker/mod.ts";
+import { DECISION_INVARIANTS } from "../../cluster/verification/broken_rule_invariants.ts";
 import type { DecisionKey, RuleCode } from "../../cluster/student_code.ts";
 import type { CompleteSearch } from "./verdict.ts";
 

@@ -2,7 +2,7 @@
 // and what stands there instead.
 
 import type { InvariantName } from "#core/cluster/violation.ts";
-import type { WholeMistake } from "#core/teaching/write_raft/whole/review/mistakes.ts";
+import type { WholeMistake } from "#core/teaching/write_raft/whole_algorithm/review/mistakes.ts";
 
 export interface GoMistake {
   readonly name: string;

@@ -4,7 +4,7 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
 import { installProgram } from "#core/teaching/write_raft/host/member/mod.ts";
 import { OutsideProgram, ProgramError } from "#core/teaching/write_raft/host/member/outside_program.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { awaitReply } from "#workers/tools/check/ask_protocol.ts";
 
 export interface PlayTask {

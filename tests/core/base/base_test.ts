@@ -9,7 +9,7 @@ import { crc32c, crc32cOfPart, joinedCrc32c } from "#core/base/crc32c.ts";
 import { Heap } from "#core/base/heap.ts";
 import { memberId, shortId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { rememberLast } from "#core/base/remember.ts";
+import { rememberLast } from "#core/base/memoize.ts";
 
 Deno.test("CRC-32C gives the values of RFC 3720, whole and in pieces", () => {
   const ascending = Uint8Array.from({ length: 32 }, (_, i) => i);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { concatBytes, utf8 } from "#core/base/bytes.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { ClusterJournal } from "#core/member/journal/cluster_journal.ts";
-import { longOf } from "#core/member/values/long_bytes.ts";
+import { longOf } from "#core/member/shared_values/long_bytes.ts";
 import type { Member } from "#core/member/member.ts";
 import { LiveCluster } from "../cluster/timeline/live_cluster.ts";
 

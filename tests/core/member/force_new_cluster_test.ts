@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { type MemberId, memberIdOf } from "#core/base/ids.ts";
-import { drawHuntPlan } from "#core/cluster/check/hunt.ts";
+import { drawHuntPlan } from "#core/cluster/verification/hunt.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/mod.ts";
 import { forceNewCluster } from "#core/member/membership/force_new_cluster.ts";
 import type { ClientResponse, MemberInfo } from "#core/member/io.ts";

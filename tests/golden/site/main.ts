@@ -4,7 +4,7 @@
 // cluster is not paused, because the page would show that. `data-scripted` on the document reports that the
 // scene is complete.
 
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { SimEvent } from "#core/cluster/sim/event_queue.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { start } from "#web/start.ts";

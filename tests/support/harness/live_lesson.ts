@@ -5,8 +5,8 @@
 
 import { utf8 } from "#core/base/bytes.ts";
 import { deleteRangeRequest } from "#core/member/kv/requests.ts";
-import { Arguments } from "#core/teaching/lessons/words/arguments.ts";
-import { CLUSTER_USAGE, readClusterPlan } from "#core/teaching/lessons/words/cluster_words.ts";
+import { Arguments } from "#core/teaching/lessons/scenario_commands/arguments.ts";
+import { CLUSTER_USAGE, readClusterPlan } from "#core/teaching/lessons/scenario_commands/cluster_words.ts";
 import {
   clusterBeginsAt,
   type Lesson,

@@ -7,7 +7,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { DiskImage, DiskOp } from "#core/base/disk.ts";
 import { deleteRangeRequest, putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResult } from "#core/member/io.ts";
-import { runHunt } from "#core/cluster/check/hunt.ts";
+import { runHunt } from "#core/cluster/verification/hunt.ts";
 import type { StudentCode } from "#core/cluster/student_code.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
 import type { Verdict } from "#core/teaching/write_raft/verdict.ts";

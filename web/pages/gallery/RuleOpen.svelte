@@ -4,7 +4,7 @@
 import { untrack } from "svelte";
 import { BROKEN_RULES, type BrokenRule } from "#core/cluster/broken_rules.ts";
 import { galleryFile, type GalleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
-import { type Still, stillOf } from "#core/cluster/timeline/moments/mod.ts";
+import { type Still, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import MomentStill from "../../kit/MomentStill.svelte";
 import { hashOf } from "../../router.ts";

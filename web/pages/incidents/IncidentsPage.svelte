@@ -9,7 +9,7 @@ import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
 import PageBar from "../../view/shell/PageBar.svelte";
 import { readReportFile } from "#core/teaching/incidents/report/report_file.ts";
-import { desk } from "./drill_desk.svelte.ts";
+import { desk } from "./drill_manager.svelte.ts";
 import DrillScreen from "./DrillScreen.svelte";
 import IncidentList from "./IncidentList.svelte";
 import { records } from "./records.svelte.ts";

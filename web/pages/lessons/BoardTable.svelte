@@ -1,11 +1,11 @@
 <script lang="ts">
 // Shows a step's interactive exercise: placing linearization points, or partitioning members. The solution is
 // reported to the lesson as a page action.
-import { LIST_CHANGES } from "#core/teaching/boards/lists.ts";
-import { HISTORIES } from "#core/teaching/boards/points.ts";
-import ListsBoard from "../../boards/ListsBoard.svelte";
-import PointsBoard from "../../boards/PointsBoard.svelte";
-import PointsPicture from "../../boards/PointsPicture.svelte";
+import { LIST_CHANGES } from "#core/teaching/puzzles/lists.ts";
+import { HISTORIES } from "#core/teaching/puzzles/points.ts";
+import ListsBoard from "../../puzzles/ListsBoard.svelte";
+import PointsBoard from "../../puzzles/PointsBoard.svelte";
+import PointsPicture from "../../puzzles/PointsPicture.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 
 let { lessonSession }: { readonly lessonSession: LessonSession } = $props();

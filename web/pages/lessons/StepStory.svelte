@@ -38,7 +38,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
   <Blocks blocks={words.after.slice(0, isUnfolded ? undefined : 1)} />
   {#if isUnfolded}
     {#if step.board?.kind === "history"}
-      <Lazy load={() => import("../../boards/OwnPoints.svelte")}>
+      <Lazy load={() => import("../../puzzles/OwnPoints.svelte")}>
         {#snippet children(OwnPoints)}<OwnPoints key={step.board!.name} />{/snippet}
       </Lazy>
     {/if}

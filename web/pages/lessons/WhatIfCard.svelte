@@ -7,7 +7,7 @@ const { questions } = getSession();
 </script>
 
 {#if questions.asked}
-  <Lazy load={() => import("../../ask/AnswerCard.svelte")} onclose={() => questions.close()}>
+  <Lazy load={() => import("../../what_if/AnswerCard.svelte")} onclose={() => questions.close()}>
     {#snippet children(AnswerCard)}<div class="card mt-12"><AnswerCard plain /></div>{/snippet}
   </Lazy>
 {/if}

@@ -15,7 +15,7 @@ import {
   type PredictionAnswer,
   ScenarioError,
 } from "#core/teaching/lessons/mod.ts";
-import { questionFromWords } from "#core/teaching/ask/named_question.ts";
+import { questionFromWords } from "#core/teaching/what_if/named_question.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { Member } from "#core/member/member.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";

@@ -17,7 +17,9 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
   const [{ loadRun }, { readRunQuery }, words] = await Promise.all([
     import("../../state/time/open_run.ts"),
     import("../../state/time/run_modules.ts"),
-    query.has("m") || query.has("exam") ? download(() => import("../moments/RunWords.svelte")) : null,
+    query.has("m") || query.has("exam")
+      ? download(() => import("../classic_scenarios/RunWords.svelte"))
+      : null,
   ]);
   const stageRun = await loadRun(await readRunQuery(query));
   return ({ signal }) => {

@@ -3,7 +3,7 @@
 // underlined.
 import { utf8 } from "#core/base/bytes.ts";
 import { tar } from "#core/base/tar.ts";
-import { reviewOf } from "#core/etcd/setup/review/review.ts";
+import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { saveFile } from "../../state/save_file.ts";
 import type { SetupStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Lets the user choose the parts of the production setup, and browse its files one at a time.
-import type { Review, ReviewFile } from "#core/etcd/setup/review/review.ts";
-import { type Obstacle, possibleParts } from "#core/etcd/setup/review/deployment.ts";
+import type { Review, ReviewFile } from "#core/etcd/setup/production/review.ts";
+import { type Obstacle, possibleParts } from "#core/etcd/setup/production/deployment.ts";
 import { REVIEW_PARTS } from "#core/etcd/setup/mod.ts";
 import type { SetupStrings } from "./en.ts";
 import { isEncrypted } from "./form.ts";

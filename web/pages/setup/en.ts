@@ -1,7 +1,7 @@
 // The texts of the setup page in English, loaded with it. `zh.ts` has the same shape. Warnings come
 // from the plan's own table (core/etcd/setup/sentences.ts).
 
-import type { Obstacle } from "#core/etcd/setup/review/deployment.ts";
+import type { Obstacle } from "#core/etcd/setup/production/deployment.ts";
 import type { ReviewPart, SetupMethod } from "#core/etcd/setup/mod.ts";
 import type { TutorialName } from "./form.ts";
 import type { OutputKind } from "./output.ts";

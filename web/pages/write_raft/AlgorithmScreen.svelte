@@ -2,14 +2,14 @@
 // The whole algorithm: one file, checked by the tests of its milestone and of those before. `#/write/raft/2`
 // opens milestone 2.
 import { untrack } from "svelte";
-import type { WholeVerdict } from "#core/teaching/write_raft/whole/check_whole.ts";
+import type { WholeVerdict } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
 import type { MistakeTexts, Verdict, ViolationVerdict } from "#core/teaching/write_raft/verdict.ts";
 import {
   type MilestoneNumber,
   MILESTONES,
   type TestKey,
-} from "#core/teaching/write_raft/whole/milestones/mod.ts";
-import type { WholeFiles } from "#core/teaching/write_raft/whole/texts.ts";
+} from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
+import type { WholeFiles } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
 import type { WriteStrings } from "./en.ts";
 import type { SavedCode } from "./saved_code.svelte.ts";
 import { runMilestoneTest } from "./milestone_test_job.ts";

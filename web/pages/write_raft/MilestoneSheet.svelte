@@ -4,8 +4,8 @@ import {
   type MilestoneNumber,
   MILESTONES,
   type TestKey,
-} from "#core/teaching/write_raft/whole/milestones/mod.ts";
-import type { WholeTexts } from "#core/teaching/write_raft/whole/texts.ts";
+} from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
+import type { WholeTexts } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
 import type { WriteStrings } from "./en.ts";
 import { OWN_CLUSTER, writeHash } from "../../addresses/write_raft.ts";
 import type { Language } from "#core/base/language.ts";

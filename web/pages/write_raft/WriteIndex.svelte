@@ -1,8 +1,8 @@
 <script lang="ts">
 // All exercises with what is done, the whole algorithm, and how teachers check files.
 import type { Exercise } from "#core/teaching/write_raft/verdict.ts";
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
-import type { WholeFiles } from "#core/teaching/write_raft/whole/texts.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
+import type { WholeFiles } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
 import type { WriteStrings } from "./en.ts";
 import type { SavedCode } from "./saved_code.svelte.ts";
 import { passedMilestoneTests } from "./whole_names.ts";

@@ -38,7 +38,7 @@ export async function load({ path }: Place, session: Session): Promise<Partial<L
 
 <script lang="ts">
 // The page "Write Raft": the list of exercises, or one of them. `#/write/who-gets-my-vote` opens that one.
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import { writeEn, type WriteStrings } from "./en.ts";
 import { writeZh } from "./zh.ts";
 import PageBar from "../../view/shell/PageBar.svelte";

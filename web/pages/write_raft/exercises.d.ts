@@ -3,7 +3,7 @@
 
 declare module "virtual:write-raft" {
   import type { Exercise, MistakeTexts } from "#core/teaching/write_raft/verdict.ts";
-  import type { WholeFiles } from "#core/teaching/write_raft/whole/texts.ts";
+  import type { WholeFiles } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
   export const exercises: readonly Exercise[];
   export const mistakes: MistakeTexts;
   export const whole: WholeFiles;

@@ -3,7 +3,7 @@
 
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { WholeCode } from "#core/cluster/student_code.ts";
-import { wholePlan } from "#core/teaching/write_raft/whole/check_whole.ts";
+import { wholePlan } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";

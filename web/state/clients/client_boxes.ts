@@ -3,9 +3,9 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperationOutcome } from "#core/cluster/check/history.ts";
+import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
-import { brief } from "#core/base/brief.ts";
+import { brief } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Strings } from "../../text/en.ts";
 import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";

@@ -5,7 +5,7 @@ import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { ClientHistory } from "#core/cluster/check/history.ts";
+import { ClientHistory } from "#core/cluster/verification/history.ts";
 import { learnerRefusal } from "#core/cluster/etcd_refusals.ts";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { isUp, leaderOf } from "#core/cluster/reading.ts";

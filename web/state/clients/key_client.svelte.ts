@@ -5,7 +5,7 @@ import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { deleteRangeRequest, putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
-import { brief } from "#core/base/brief.ts";
+import { brief } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";

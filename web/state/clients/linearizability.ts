@@ -2,8 +2,8 @@
 
 import { toHex, utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import { kvModel, type KvOperation, kvOperations } from "#core/cluster/check/kv_model.ts";
-import { checkLinearizable } from "#core/cluster/check/linearizability.ts";
+import { kvModel, type KvOperation, kvOperations } from "#core/cluster/verification/kv_model.ts";
+import { checkLinearizable } from "#core/cluster/verification/linearizability.ts";
 import type { KeyValue, RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
 

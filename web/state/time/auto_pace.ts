@@ -2,7 +2,7 @@
 // only waits for a timeout. Such a wait takes a few real seconds, however long it is in virtual time.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { answersTo, quorumIn } from "#core/cluster/quorum.ts";
 import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/reading.ts";

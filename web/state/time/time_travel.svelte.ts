@@ -1,8 +1,8 @@
 // The functions of the time bar: seek, step, stop at events, branch, share. `TimeMachine` holds the runs
 // themselves.
 
-import type { ShownInvariant } from "#core/cluster/check/view_invariants.ts";
-import { FrameInvariants } from "#core/cluster/check/frame_invariants.ts";
+import type { ShownInvariant } from "#core/cluster/verification/view_invariants.ts";
+import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";

@@ -2,9 +2,9 @@
 // Shows the client history and whether it is linearizable. It includes the load controls, because the load
 // produces the history.
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import { brief } from "#core/base/brief.ts";
+import { brief } from "#core/base/abbreviate.ts";
 import { nameOf } from "#core/cluster/reading.ts";
-import { valueOf as wholeValueOf } from "#core/teaching/boards/own_history.ts";
+import { valueOf as wholeValueOf } from "#core/teaching/puzzles/own_history.ts";
 import { historyPicture, labelsOver } from "../../geometry/history_lanes.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
@@ -168,7 +168,7 @@ function jump(): void {
   <div class="drawing" bind:clientWidth={width}>
     {#if why !== "" && !isByHand}<p class="why size-sm" data-why>{why}</p>{/if}
     {#if isByHand && key !== null}
-      <Lazy load={() => import("../../boards/OwnPoints.svelte")}>{#snippet children(OwnPoints)}<div class="why size-sm"><OwnPoints {key} /></div>{/snippet}</Lazy>
+      <Lazy load={() => import("../../puzzles/OwnPoints.svelte")}>{#snippet children(OwnPoints)}<div class="why size-sm"><OwnPoints {key} /></div>{/snippet}</Lazy>
     {:else if shown.length === 0}<p class="sub none">{text.none}</p>
     {:else if width > 0}
       <svg {width} height={yOf(picture.clients.length) - 4} role="group" aria-label={text.title}>

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Shows the invariants that are checked in this run, and the number of checks. Violations are vermilion.
-import { checkedInvariants } from "#core/cluster/check/frame_invariants.ts";
+import { checkedInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { closedByEscape } from "../../kit/escape.ts";
 import { getPage } from "../../state/page.svelte.ts";

@@ -17,7 +17,7 @@ import { carries } from "../../state/followed_entry.ts";
 import { drawnRole, timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { untrack } from "svelte";
-import { brief } from "#core/base/brief.ts";
+import { brief } from "#core/base/abbreviate.ts";
 import { panelStrings } from "../../text/panels.ts";
 import MemberLane from "./MemberLane.svelte";
 import Ray from "./Ray.svelte";

@@ -3,7 +3,7 @@
 // request. Each kind gives another guarantee.
 import { shellWord } from "#core/base/shell_word.ts";
 import type { KeyVersion } from "../../geometry/key_lanes.ts";
-import { brief } from "#core/base/brief.ts";
+import { brief } from "#core/base/abbreviate.ts";
 import { bytesOfKeyText } from "#core/base/printed_key.ts";
 import type { PanelStrings } from "../../text/panels_en.ts";
 

@@ -12,7 +12,7 @@ const { card } = $derived(session.stage.overlay);
 </script>
 
 {#if session.questions.asked && !page.phone}
-  <Lazy load={() => import("../../ask/AnswerCard.svelte")}
+  <Lazy load={() => import("../../what_if/AnswerCard.svelte")}
   onclose={() => session.questions.close()}>{#snippet children(AnswerCard)}
     <div class="story" class:compact>
   <AnswerCard />

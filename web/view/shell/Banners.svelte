@@ -21,6 +21,6 @@ const failure = $derived(siteViewFailure(session.topology));
 {#if banner}<banner.component {...banner.props} />{/if}
 {#if session.frame.plan.literal}
   <Lazy
-  load={() => import("../../boards/VoterLists.svelte")}>{#snippet children(VoterLists)}<VoterLists />{/snippet}</Lazy>
+  load={() => import("../../puzzles/VoterLists.svelte")}>{#snippet children(VoterLists)}<VoterLists />{/snippet}</Lazy>
 {/if}
 <StartOverAsk />

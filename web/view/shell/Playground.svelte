@@ -32,7 +32,7 @@ $effect(() => {
 {:else}<AppShell {lesson} />{/if}
 <StageLayers />
 {#if session.questions.asked && page.phone && !(lesson !== undefined && session.phoneTab === "lesson")}
-  <Lazy load={() => import("../../ask/AnswerSheet.svelte")} onclose={() => session.questions.close()}>
+  <Lazy load={() => import("../../what_if/AnswerSheet.svelte")} onclose={() => session.questions.close()}>
     {#snippet children(AnswerSheet)}<AnswerSheet />{/snippet}
   </Lazy>
 {/if}

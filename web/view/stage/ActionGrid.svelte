@@ -6,7 +6,7 @@ import { memberActions } from "../../state/actions/member_actions.ts";
 import Icon from "../../kit/Icon.svelte";
 import Kbd from "../../kit/Kbd.svelte";
 import { getPage } from "../../state/page.svelte.ts";
-import { OFFERED_QUESTIONS } from "#core/teaching/ask/member_questions.ts";
+import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 
 interface Props {
   member: HostedMember;

@@ -16,7 +16,7 @@ import BottomSheet from "../shell/BottomSheet.svelte";
 import Icon from "../../kit/Icon.svelte";
 import Kbd from "../../kit/Kbd.svelte";
 import { getPage } from "../../state/page.svelte.ts";
-import { OFFERED_QUESTIONS } from "#core/teaching/ask/member_questions.ts";
+import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 import Lazy from "../shell/Lazy.svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
 

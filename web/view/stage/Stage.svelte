@@ -22,7 +22,7 @@ import { awaitsSiteView, siteViewFor } from "../site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites.ts";
 import ClientBox, { clientPlace } from "./ClientBox.svelte";
 import DiskGauge from "./DiskGauge.svelte";
-import { gradually } from "./gradually.svelte.ts";
+import { gradually } from "./spread_over_frames.svelte.ts";
 import HealButton from "./HealButton.svelte";
 import Link from "./Link.svelte";
 import MemberGlyph from "./MemberGlyph.svelte";

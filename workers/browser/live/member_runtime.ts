@@ -11,7 +11,7 @@ import { Member } from "#core/member/member.ts";
 import { ETCD_RULES, MEMBER_DEFAULTS, type MemberOptions, TEXTBOOK_RULES } from "#core/member/options.ts";
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import { MemberRecorder } from "#core/member/journal/member_recorder.ts";
-import { LightLog } from "#core/member/values/light_log.ts";
+import { LightLog } from "#core/member/shared_values/log_deduplicator.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { diffView } from "./view_change.ts";
 import { VirtualTimers } from "./virtual_timers.ts";

@@ -14,7 +14,7 @@ const ROOT = normalizePath(fileURLToPath(new URL("../../..", import.meta.url)));
 
 /** Files that a subcommand starts as threads or processes, through `entryUrl`. */
 const PARTS = [
-  "workers/deno/secure/password_worker.ts",
+  "workers/deno/credentials/password_worker.ts",
   "workers/jobs/write_raft/check_worker.ts",
   "workers/tools/check/judge_worker.ts",
   "workers/tools/go_lab/run_worker.ts",

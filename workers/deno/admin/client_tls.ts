@@ -3,7 +3,7 @@
 import type { Buffer } from "node:buffer";
 import type tls from "node:tls";
 import type { Refusal } from "#core/base/refusal.ts";
-import { readFile, refusalOfFile, systemAuthorities } from "../secure/tls_files.ts";
+import { readFile, refusalOfFile, systemAuthorities } from "../credentials/tls_files.ts";
 import type { SubcommandFlag, SubcommandFlags } from "../subcommand.ts";
 
 export const CLIENT_TLS_FLAGS: readonly SubcommandFlag[] = [

@@ -8,7 +8,7 @@ import { PREFACE } from "../http2/frames.ts";
 import { limitConnections } from "../net/descriptors.ts";
 import { closeServer, type ListenAddress, listenOn } from "../net/listen.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { tlsServer, type TlsSides, type WarnOfTls } from "../secure/tls_files.ts";
+import { tlsServer, type TlsSides, type WarnOfTls } from "../credentials/tls_files.ts";
 import { sharedServer } from "./shared_port.ts";
 
 /** "PRI * HTTP/2.0\r\n…": three bytes are enough. */

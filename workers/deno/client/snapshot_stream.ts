@@ -7,7 +7,7 @@ import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { EtcdCall, MemberCall } from "#core/etcd/stream_services.ts";
 import type { StateMachine } from "#core/member/replication/state_machine.ts";
 import { afterIo } from "../turns.ts";
-import { storedHash } from "../secure/stored_password.ts";
+import { storedHash } from "../credentials/stored_password.ts";
 import { Maintenance, type SnapshotResponse } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallReply } from "#core/member/wire/rpc.ts";
 

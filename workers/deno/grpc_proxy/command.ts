@@ -29,7 +29,7 @@ import { type ProxyTls, readProxyTls, TLS_FLAGS } from "./proxy_tls.ts";
 import { inspectDataDir } from "../data_dir.ts";
 import { KEEP_IDLE } from "../net/listen.ts";
 import { requestTarget } from "../net/request_url.ts";
-import { saveCertificate } from "../secure/self_certificate.ts";
+import { saveCertificate } from "../credentials/self_certificate.ts";
 import { syncEndpoints } from "./endpoint_sync.ts";
 import { WatchService } from "./watch_service.ts";
 

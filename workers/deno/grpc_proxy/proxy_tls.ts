@@ -8,9 +8,9 @@ import { FlagReader } from "#core/etcd/flag_reader.ts";
 import { readTlsFlags } from "#core/etcd/tls_flags.ts";
 import { parseUrl } from "#core/etcd/urls.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { ownTls } from "../secure/self_certificate.ts";
+import { ownTls } from "../credentials/self_certificate.ts";
 import type { SubcommandFlag, SubcommandFlags } from "../subcommand.ts";
-import type { TlsSides } from "../secure/tls_files.ts";
+import type { TlsSides } from "../credentials/tls_files.ts";
 import { CLIENT_TLS_FLAGS, readClientTls, schemeOf } from "../admin/client_tls.ts";
 
 export const TLS_FLAGS: readonly SubcommandFlag[] = [

@@ -29,7 +29,7 @@ import { LINK_HEARTBEAT } from "./peer_frames.ts";
 import { receiveSnapshot } from "./snapshot_transfer.ts";
 import { type LinkEvents, PeerLink, STREAM_FRAME_BYTES_MAX } from "./peer_link.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { tlsServer, type TlsSides, type WarnOfTls } from "../secure/tls_files.ts";
+import { tlsServer, type TlsSides, type WarnOfTls } from "../credentials/tls_files.ts";
 import { readBody } from "../net/read_body.ts";
 import { requestTarget } from "../net/request_url.ts";
 import { versionJson, type Versions } from "../version.ts";

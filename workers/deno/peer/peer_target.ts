@@ -6,7 +6,7 @@ import type net from "node:net";
 import { TLSSocket } from "node:tls";
 import { parseUrl } from "#core/etcd/urls.ts";
 import { socketPathOf } from "../net/listen.ts";
-import type { TlsSides } from "../secure/tls_files.ts";
+import type { TlsSides } from "../credentials/tls_files.ts";
 
 /** The TLS options for dialling a peer. */
 export type PeerTls = Pick<TlsSides, "client">;

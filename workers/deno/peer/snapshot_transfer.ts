@@ -15,7 +15,7 @@ import type { Message } from "#core/member/raft/message.ts";
 import type { Snapshot } from "#core/member/raft/types.ts";
 import { piecesOf } from "#core/member/replication/state_snapshot.ts";
 import { decodeSnapshotMessage, encodeAroundSnapshot } from "#core/member/wire/peer_codec.ts";
-import { storedHash } from "../secure/stored_password.ts";
+import { storedHash } from "../credentials/stored_password.ts";
 import { afterIo, runCooperatively } from "../turns.ts";
 import { LENGTH_BYTES } from "./peer_frames.ts";
 import { uint64Bytes } from "#core/base/big_endian.ts";

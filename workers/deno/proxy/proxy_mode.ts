@@ -14,9 +14,9 @@ import { createHttpRelay } from "./http_relay.ts";
 import type { Log } from "../log.ts";
 import { readonlyGrpc } from "./readonly_grpc.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { ownTls, saveCertificate } from "../secure/self_certificate.ts";
+import { ownTls, saveCertificate } from "../credentials/self_certificate.ts";
 import { relayConnection } from "./tcp_relay.ts";
-import { readTls, systemAuthorities, type TlsSides } from "../secure/tls_files.ts";
+import { readTls, systemAuthorities, type TlsSides } from "../credentials/tls_files.ts";
 
 /** Interval of the attempts until the first member answers. */
 const FIRST_REFRESH_MS = 1_000;

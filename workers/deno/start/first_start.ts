@@ -14,7 +14,7 @@ import type { MemberConfig } from "#core/etcd/flags.ts";
 import type { InitialCluster } from "#core/etcd/initial_cluster.ts";
 import { DEFAULT_RELEASE, type ReleaseName } from "#core/member/release.ts";
 import { fetchMembers, fetchVersions, LONG_RESPONSE_MS_MAX } from "../peer/ask_peer.ts";
-import type { TlsSides } from "../secure/tls_files.ts";
+import type { TlsSides } from "../credentials/tls_files.ts";
 import { respell } from "./url_aliases.ts";
 
 /** The start must be repeated as another release, whose defaults differ. Nothing has been written. */

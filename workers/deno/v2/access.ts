@@ -6,9 +6,9 @@ import { Buffer } from "node:buffer";
 import type http from "node:http";
 import type net from "node:net";
 import { type ApiHost, toClientHeaders } from "../client/api_host.ts";
-import { placeholderHash } from "../secure/password_checker.ts";
-import type { Passwords } from "../secure/passwords.ts";
-import { commonNameOf } from "../secure/tls_files.ts";
+import { placeholderHash } from "../credentials/password_checker.ts";
+import type { Passwords } from "../credentials/passwords.ts";
+import { commonNameOf } from "../credentials/tls_files.ts";
 import type { V2UserStore } from "./user_store.ts";
 import { allows, GUEST, type KeyAccess, ROOT, type V2User } from "./users.ts";
 

@@ -8,7 +8,7 @@ import type { Member } from "#core/member/member.ts";
 import type { ApiHost } from "../client/api_host.ts";
 import { readBody } from "../net/read_body.ts";
 import { requestTarget } from "../net/request_url.ts";
-import { Passwords } from "../secure/passwords.ts";
+import { Passwords } from "../credentials/passwords.ts";
 import { V2Access } from "./access.ts";
 import { refuse, V2Error, V2Refusal } from "./errors.ts";
 import { V2KeyStore, type V2Member } from "./key_store.ts";

@@ -4,8 +4,8 @@ import "../../browser/polyfills.ts";
 import { checkRule } from "#core/teaching/write_raft/check_rule.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
 import type { CodeSandbox } from "#core/teaching/write_raft/host/sandbox.ts";
-import { checkWhole } from "#core/teaching/write_raft/whole/check_whole.ts";
-import { gradeWhole } from "#core/teaching/write_raft/whole/grade_whole.ts";
+import { checkWhole } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
+import { gradeWhole } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
 import type { RuleCode, StudentCode } from "#core/cluster/student_code.ts";
 import {
   type CheckProgress,

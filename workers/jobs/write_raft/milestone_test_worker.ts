@@ -3,9 +3,12 @@
 import "../../browser/polyfills.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
 import type { WholeCode } from "#core/cluster/student_code.ts";
-import { wholePlan } from "#core/teaching/write_raft/whole/check_whole.ts";
-import { ExpectationFailed, MilestoneTestRun } from "#core/teaching/write_raft/whole/milestone_test_run.ts";
-import { MILESTONES, type TestKey } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import { wholePlan } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
+import {
+  ExpectationFailed,
+  MilestoneTestRun,
+} from "#core/teaching/write_raft/whole_algorithm/milestone_test_run.ts";
+import { MILESTONES, type TestKey } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { openSandbox } from "./sandbox/quickjs_sandbox.ts";
 import { serveJobs } from "../serve_jobs.ts";

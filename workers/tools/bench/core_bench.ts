@@ -9,7 +9,7 @@
 import process from "node:process";
 import { utf8 } from "#core/base/bytes.ts";
 import { clusterId, memberIdOf } from "#core/base/ids.ts";
-import { drawHuntPlan, type HuntResult, runHunt } from "#core/cluster/check/hunt.ts";
+import { drawHuntPlan, type HuntResult, runHunt } from "#core/cluster/verification/hunt.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { KvStore } from "#core/member/kv/kv_store.ts";
 import type { Entry } from "#core/member/raft/types.ts";

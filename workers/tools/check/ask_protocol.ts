@@ -2,7 +2,7 @@
 // grader is synchronous: it posts a request and blocks until the reply appears in shared memory.
 
 import type { CodeFailureReason } from "#core/teaching/write_raft/host/sandbox.ts";
-import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole/grade_whole.ts";
+import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
 
 export interface CheckTask {
   /** The command as typed, such as "go run .". */

@@ -3,7 +3,7 @@
 
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import { expect } from "../cli/tool.ts";
 import { GRADE_FORMATS } from "../grading/grade_formats.ts";
 import type { ProgramCommand } from "./command.ts";

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { failsWith } from "#core/teaching/write_raft/verdict.ts";
-import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole/grade_whole.ts";
+import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
 import type { PackedFile } from "../grading/archive.ts";
 import type { GradingSettings } from "./command.ts";
 import { withCleanup } from "./cleanup.ts";

@@ -1,7 +1,7 @@
 // Runs the grader in a worker, and relays its requests to the program's processes on this thread.
 
 import { failsWith } from "#core/teaching/write_raft/verdict.ts";
-import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole/grade_whole.ts";
+import type { GradeProgress, WholeGrade } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
 import {
   type CheckTask,
   type GraderJobs,

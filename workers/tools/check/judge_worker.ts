@@ -1,6 +1,6 @@
 // The worker that grades a program written in any language. It blocks while it waits for each reply.
 
-import { gradeWhole, type WholeGrade } from "#core/teaching/write_raft/whole/grade_whole.ts";
+import { gradeWhole, type WholeGrade } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
 import { installProgram } from "#core/teaching/write_raft/host/member/mod.ts";
 import { OutsideProgram, ProgramError } from "#core/teaching/write_raft/host/member/outside_program.ts";

@@ -1,8 +1,8 @@
 // Prints a progress bar per milestone. A terminal is redrawn in place; redirected output is written once at
 // the end.
 
-import type { GradeProgress } from "#core/teaching/write_raft/whole/grade_whole.ts";
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import type { GradeProgress } from "#core/teaching/write_raft/whole_algorithm/grade_whole.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import type { CheckTask } from "./ask_protocol.ts";
 import type { GradingSettings } from "./command.ts";
 import type { ProgramGrade } from "./grade_program.ts";

@@ -12,7 +12,7 @@ import { KEEP_IDLE } from "../../deno/net/listen.ts";
 import { createHttpRelay } from "../../deno/proxy/http_relay.ts";
 import { EndpointPool } from "../../deno/proxy/endpoint_pool.ts";
 import type { Log } from "../../deno/log.ts";
-import { systemAuthorities } from "../../deno/secure/tls_files.ts";
+import { systemAuthorities } from "../../deno/credentials/tls_files.ts";
 import { describeRefusal, V2Client } from "../../deno/discovery/v2_client.ts";
 
 export interface DiscoveryServiceOptions {

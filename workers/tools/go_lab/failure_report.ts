@@ -5,7 +5,7 @@ import type { Cause } from "#core/teaching/go_lab/cause.ts";
 import { findCause } from "#core/teaching/go_lab/causes.ts";
 import type { ClerkCall } from "#core/teaching/go_lab/clerk_history.ts";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
-import { firstDeparture } from "#core/teaching/go_lab/departures.ts";
+import { firstDeparture } from "#core/teaching/go_lab/rule_violations.ts";
 import type { Field } from "#core/teaching/go_lab/events.ts";
 import { exchangesIn, lastReceived } from "#core/teaching/go_lab/exchanges.ts";
 import { analyzeHang, type GoroutineGroup } from "#core/teaching/go_lab/goroutines.ts";

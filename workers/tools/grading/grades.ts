@@ -1,7 +1,7 @@
 // Computes grades: one point per solved exercise, and one per milestone of the full Raft implementation.
 
 import { isSolved } from "#core/teaching/write_raft/verdict.ts";
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import { type CheckedCode, WHOLE } from "../write_raft/check_file.ts";
 
 /** A scored exercise or milestone. */

@@ -8,8 +8,8 @@ import {
   type MistakeTexts,
   type Verdict,
 } from "#core/teaching/write_raft/verdict.ts";
-import type { WholeVerdict } from "#core/teaching/write_raft/whole/check_whole.ts";
-import type { WholeTexts } from "#core/teaching/write_raft/whole/texts.ts";
+import type { WholeVerdict } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
+import type { WholeTexts } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
 import type { CheckedCode } from "../write_raft/check_file.ts";
 import { seedsText } from "./seeds.ts";
 

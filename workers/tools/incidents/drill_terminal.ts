@@ -11,7 +11,7 @@ import type { Paint } from "../cli/paint.ts";
 import { serveFile } from "../cli/run_page.ts";
 import { saveInRuns } from "../cli/save_in_runs.ts";
 import { blocksText, inlineText } from "./case_text.ts";
-import { knownWorse } from "./known_worse.ts";
+import { knownWorse } from "./harmful_commands.ts";
 import type { Program } from "./programs.ts";
 import type { RealDrill } from "./real_drill.ts";
 import { standInsOf } from "./stand_ins.ts";

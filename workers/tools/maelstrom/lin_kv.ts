@@ -1,7 +1,7 @@
 // The sequential model of Maelstrom's `lin-kv` workload (read, write and compare-and-set), for Flotilla's
 // linearizability checker.
 
-import type { SequentialModel, TimedOperation } from "#core/cluster/check/linearizability.ts";
+import type { SequentialModel, TimedOperation } from "#core/cluster/verification/linearizability.ts";
 
 export interface LinKvOperation extends TimedOperation {
   readonly client: string;

@@ -1,6 +1,6 @@
 // Runs an unmodified Maelstrom `lin-kv` program under network partitions, and checks linearizability.
 
-import { checkLinearizable } from "#core/cluster/check/linearizability.ts";
+import { checkLinearizable } from "#core/cluster/verification/linearizability.ts";
 import { Clients } from "./clients.ts";
 import { LIN_KV, type LinKvOperation } from "./lin_kv.ts";
 import { Nodes } from "./nodes.ts";

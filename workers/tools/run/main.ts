@@ -1,7 +1,7 @@
 // The command `run`: plays a scenario, a lesson's step or a saved run.
 
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { QUESTION_FORMS, questionFromWords } from "#core/teaching/ask/named_question.ts";
+import { QUESTION_FORMS, questionFromWords } from "#core/teaching/what_if/named_question.ts";
 import { type ArgumentsOf, defineCommand, expect, runTool } from "../cli/tool.ts";
 import { playScenario } from "./report.ts";
 import { playShared } from "./saved_run.ts";

@@ -8,8 +8,8 @@ import { assert } from "#core/base/assert.ts";
 import { readRestoreCommand } from "#core/etcd/restore_flags.ts";
 import { isInvalidFile, readSnapshotFile, restoredDisk } from "#core/etcd/snapshot/mod.ts";
 import { openFileDisk } from "../../deno/file_disk.ts";
-import { request } from "../cluster/gateway.ts";
-import { ClusterError } from "../cluster/local_cluster.ts";
+import { request } from "../local_cluster/gateway.ts";
+import { ClusterError } from "../local_cluster/local_cluster.ts";
 import { type RealCluster, waitFor } from "./real_cluster.ts";
 
 const TIMEOUT_MS = 30_000;

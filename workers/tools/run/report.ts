@@ -7,7 +7,7 @@ import {
   ScenarioRunner,
   type ScenarioStep,
 } from "#core/teaching/lessons/mod.ts";
-import { ClusterError } from "../cluster/local_cluster.ts";
+import { ClusterError } from "../local_cluster/local_cluster.ts";
 import { agrees, type Comparison } from "./comparison.ts";
 import type { RealOptions } from "./real_cluster.ts";
 import { replay } from "./replay.ts";

@@ -1,9 +1,9 @@
 // Replays a saved run or a link up to its saved moment, and checks its hash there. A run without such a
 // moment is played until an invariant is violated.
 
-import { ask } from "#core/teaching/ask/ask.ts";
-import { type NamedQuestion, resolveQuestion } from "#core/teaching/ask/named_question.ts";
-import { ANSWERS_EN } from "#core/teaching/ask/sentences_en.ts";
+import { ask } from "#core/teaching/what_if/ask.ts";
+import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
+import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import {
   codeIn,

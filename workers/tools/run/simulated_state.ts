@@ -4,7 +4,7 @@
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { nameAt } from "#core/cluster/identity.ts";
 import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";

@@ -2,7 +2,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { Violation } from "#core/cluster/violation.ts";
 import type { WatchCreate } from "#core/member/io.ts";

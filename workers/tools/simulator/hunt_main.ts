@@ -1,9 +1,9 @@
 // `flotilla hunt`: fuzzes simulated clusters for invariant violations, one cluster per seed. When
 // interrupted, it finishes the current seeds and prints its findings.
 
-import { drawBrokenPlan } from "#core/cluster/check/gallery.ts";
-import { drawHuntPlan, type HuntResult } from "#core/cluster/check/hunt.ts";
-import { shrink } from "#core/cluster/check/shrink.ts";
+import { drawBrokenPlan } from "#core/cluster/verification/gallery.ts";
+import { drawHuntPlan, type HuntResult } from "#core/cluster/verification/hunt.ts";
+import { shrink } from "#core/cluster/verification/shrink.ts";
 import { failingRun, smallestRun } from "#core/cluster/timeline/failing_run.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";

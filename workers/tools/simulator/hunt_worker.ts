@@ -1,7 +1,7 @@
 // A worker that runs seeds for `flotilla hunt`.
 
-import { drawHuntPlan, type HuntResult } from "#core/cluster/check/hunt.ts";
-import { drawBrokenPlan, runPlan } from "#core/cluster/check/gallery.ts";
+import { drawHuntPlan, type HuntResult } from "#core/cluster/verification/hunt.ts";
+import { drawBrokenPlan, runPlan } from "#core/cluster/verification/gallery.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { serveJobs } from "../../jobs/serve_jobs.ts";
 

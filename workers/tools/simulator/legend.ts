@@ -1,6 +1,6 @@
 // Summarizes a fuzzing run in a few lines: its statistics, then its faults by second, one letter each.
 
-import type { HuntPlan, HuntResult } from "#core/cluster/check/hunt.ts";
+import type { HuntPlan, HuntResult } from "#core/cluster/verification/hunt.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 

@@ -1,7 +1,7 @@
 // The bounds that `flotilla worlds` searches, and for each broken rule that the model checker can detect,
 // bounds that are wide enough.
 
-import { BARE_BOUNDS, type ModelBounds } from "#core/cluster/check/model_checker/mod.ts";
+import { BARE_BOUNDS, type ModelBounds } from "#core/cluster/verification/model_checker/mod.ts";
 import type { InvariantName } from "#core/cluster/violation.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 

@@ -1,7 +1,7 @@
 // Prints runs as traces in the format of etcd-io/raft's, and checks traces against a specification of Raft
 // (workers/tools/simulator/spec).
 
-import { drawHuntPlan, Hunt } from "#core/cluster/check/hunt.ts";
+import { drawHuntPlan, Hunt } from "#core/cluster/verification/hunt.ts";
 import { checkRun, checkTrace, type Conformance } from "./spec/conformance.ts";
 import { StateEvents, traceLine } from "./spec/state_event.ts";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";

@@ -1,7 +1,11 @@
 // Runs the model checker with wider bounds than the test run.
 // Each depth is printed when it is complete, so an interrupted run shows how far it came.
 
-import { explore, type ExploreReport, type ModelBounds } from "#core/cluster/check/model_checker/mod.ts";
+import {
+  explore,
+  type ExploreReport,
+  type ModelBounds,
+} from "#core/cluster/verification/model_checker/mod.ts";
 import { BROKEN_RULES } from "#core/cluster/broken_rules.ts";
 import { type ArgumentsOf, defineCommand, expect, runTool } from "../cli/tool.ts";
 import { BROKEN_MODELS, OBSERVABLE, WIDE_MODELS } from "./model_bounds.ts";

@@ -122,7 +122,7 @@ function descriptionOf({ flags, operands }: Omit<ArgumentsOf<typeof SIZING>, "pr
 /** --verify and --measure. Their code is loaded on demand, so that printing the answers stays quick. */
 async function runForReal(args: ArgumentsOf<typeof SIZING>): Promise<number> {
   const { flags } = args, description = descriptionOf(args), text = TEXTS[flags.lang];
-  const { ClusterError } = await import("../cluster/local_cluster.ts");
+  const { ClusterError } = await import("../local_cluster/local_cluster.ts");
   try {
     if (flags.measure === null) {
       return await (await import("./verify_report.ts")).verify(description, text, flags);

@@ -8,7 +8,7 @@ import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { printBytes, printCount, rounded } from "#core/teaching/sizing/model/quantities.ts";
 import { storageFlags, totalWritesPerSecond, type Workload } from "#core/teaching/sizing/model/workload.ts";
-import { startTemporaryCluster } from "../cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
 import { descriptionJson } from "./json.ts";
 import { aligned } from "./report.ts";
 import type { RunOptions } from "./verify_report.ts";

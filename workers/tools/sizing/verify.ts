@@ -8,8 +8,8 @@ import { commitLatencyMs } from "#core/teaching/sizing/losses.ts";
 import { type ClientRow, writeLatencyMs } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { type Timeouts, timeoutsOf } from "#core/teaching/sizing/timeouts.ts";
-import { askMember, until } from "../cluster/gateway.ts";
-import { ClusterError, type LocalCluster } from "../cluster/local_cluster.ts";
+import { askMember, until } from "../local_cluster/gateway.ts";
+import { ClusterError, type LocalCluster } from "../local_cluster/local_cluster.ts";
 
 /** In milliseconds. */
 export interface Timing {

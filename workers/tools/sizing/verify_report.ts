@@ -11,7 +11,7 @@ import { assumedFlags } from "#core/teaching/sizing/real_commands.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
 import { terminalWidth } from "../cli/paint.ts";
-import { startTemporaryCluster } from "../cluster/temporary_cluster.ts";
+import { startTemporaryCluster } from "../local_cluster/temporary_cluster.ts";
 import { bySiteName, descriptionJson } from "./json.ts";
 import { type MeasuredRow, type Timing, Trial } from "./verify.ts";
 

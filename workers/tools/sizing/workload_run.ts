@@ -5,8 +5,8 @@ import { readdirSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { compactionCycle } from "#core/teaching/sizing/model/capacity.ts";
 import { type KeySet, keySetsOf, type Workload } from "#core/teaching/sizing/model/workload.ts";
-import { askMember, request } from "../cluster/gateway.ts";
-import { ClusterError } from "../cluster/local_cluster.ts";
+import { askMember, request } from "../local_cluster/gateway.ts";
+import { ClusterError } from "../local_cluster/local_cluster.ts";
 
 const IN_FLIGHT_MAX = 64;
 /** etcd's defaults allow 128 operations and 1.5 MiB in a transaction. */

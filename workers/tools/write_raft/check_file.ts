@@ -3,7 +3,7 @@
 import type { StudentCode } from "#core/cluster/student_code.ts";
 import { RULE_LIMITS } from "#core/teaching/write_raft/host/student_rules.ts";
 import { type Exercise, failsWith, type Verdict } from "#core/teaching/write_raft/verdict.ts";
-import { MILESTONES } from "#core/teaching/write_raft/whole/milestones/mod.ts";
+import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import type { CheckPool } from "./check_pool.ts";
 import { openSandbox } from "../../jobs/write_raft/sandbox/quickjs_sandbox.ts";
 import type { Submission } from "../grading/submissions.ts";

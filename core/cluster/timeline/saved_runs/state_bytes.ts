@@ -34,7 +34,7 @@ import { WalWriter, type WalWriterState } from "#core/member/wal/wal_writer.ts";
 import { decodeMessage, encodeMessage } from "#core/member/wire/peer_codec.ts";
 import { entriesIn, readEntries, writeEntries } from "./entry_table.ts";
 import { PlainReader, PlainWriter, samePlain, type SharedContext } from "./plain_bytes.ts";
-import { BASELINE_EVENT, baselineSlot, WORDS } from "./state_likeness.ts";
+import { BASELINE_EVENT, baselineSlot, WORDS } from "./compression_dictionary.ts";
 import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "../../reasons.ts";
 

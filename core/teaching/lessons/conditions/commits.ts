@@ -2,7 +2,7 @@
 // one.
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { toleratedFailures } from "#core/member/raft/quorum.ts";
 import { leaderIn, type LessonMoment } from "../course/lesson_events.ts";
 import { isLeaderCrash, trackLeader } from "./elections.ts";

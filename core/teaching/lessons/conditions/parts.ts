@@ -1,6 +1,6 @@
 // Building blocks for lesson conditions. A `LessonMoment` is one event together with the cluster's state.
 
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
 import {

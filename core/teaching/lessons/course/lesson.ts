@@ -63,7 +63,7 @@ export interface LessonCondition {
 
 /**
  * An interactive exercise. `points` and `lists` replace the cluster view with the named puzzle from
- * core/teaching/boards. `history` appears after the answer, and shows the reader's own requests for the key
+ * core/teaching/puzzles. `history` appears after the answer, and shows the reader's own requests for the key
  * `name`.
  */
 export interface Board {

@@ -2,7 +2,7 @@
 // them.
 
 import type { LogIndex, MemberId, Revision, Term } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";

@@ -1,7 +1,7 @@
 // Parses `lesson.txt`, the language-independent structure of a lesson.
 
-import { LIST_CHANGES } from "../../boards/lists.ts";
-import { HISTORIES } from "../../boards/points.ts";
+import { LIST_CHANGES } from "../../puzzles/lists.ts";
+import { HISTORIES } from "../../puzzles/points.ts";
 import { suggestion } from "../scenario_error.ts";
 import { conditionError } from "./condition_table.ts";
 import {

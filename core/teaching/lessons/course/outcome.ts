@@ -1,7 +1,7 @@
 // What a client saw after one of a step's actions, for the caption and the timeline.
 
 import { fromUtf8 } from "#core/base/bytes.ts";
-import type { ClientOperation } from "#core/cluster/check/history.ts";
+import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { LessonEvent } from "./lesson_events.ts";
 
 export type Outcome =

@@ -1,11 +1,11 @@
 // Builds a simulator run that demonstrates an exam question, with the question's members, terms and indexes.
 
 import type { ClusterPlan } from "#core/cluster/plan.ts";
-import { literalPlan } from "#core/cluster/timeline/moments/paper.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { literalPlan } from "#core/cluster/timeline/classic_scenarios/paper.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { membersIn, twoLeaders } from "../../boards/lists.ts";
+import { membersIn, twoLeaders } from "../../puzzles/lists.ts";
 import type { ExamCase, ScriptedCase } from "./cases.ts";
 
 type CaseOfTopic<Topic> = Extract<ExamCase, { readonly topic: Topic }>;

@@ -1,8 +1,8 @@
 // Generates and answers the exam's yes/no questions on topics other than log contents.
 
 import type { Prng } from "#core/base/prng.ts";
-import { elects, type ListChange, twoLeaders } from "../../boards/lists.ts";
-import { type Bar, findLinearization, type KeyHistory } from "../../boards/points.ts";
+import { elects, type ListChange, twoLeaders } from "../../puzzles/lists.ts";
+import { type Bar, findLinearization, type KeyHistory } from "../../puzzles/points.ts";
 import { shuffled } from "../../possible/exam.ts";
 
 export type ExamCase =

@@ -1,11 +1,11 @@
-// Generates the final exam from a seed: random clusters, and what-if questions that core/teaching/ask
+// Generates the final exam from a seed: random clusters, and what-if questions that core/teaching/what_if
 // answers.
 
 import type { MemberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { ask } from "../../ask/ask.ts";
-import { findAnchor, hasEntry, type VoterLog, winners } from "../../ask/logs.ts";
-import type { Because, Question } from "../../ask/question.ts";
+import { ask } from "../../what_if/ask.ts";
+import { findAnchor, hasEntry, type VoterLog, winners } from "../../what_if/logs.ts";
+import type { Because, Question } from "../../what_if/question.ts";
 import { type ExamQuestion, pictureDraw, type PictureSize, shuffled } from "../../possible/exam.ts";
 import type { Picture } from "../../possible/picture.ts";
 import { storyRun } from "../../possible/story_run.ts";

@@ -2,7 +2,7 @@
 // each cut then continues from the same keyframe, so that the runs differ only in that.
 
 import { assert } from "#core/base/assert.ts";
-import { ClusterInvariants } from "#core/cluster/check/cluster_invariants.ts";
+import { ClusterInvariants } from "#core/cluster/verification/cluster_invariants.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { ClusterSim, type ClusterSimState, type SimObserver } from "#core/cluster/sim/cluster_sim.ts";

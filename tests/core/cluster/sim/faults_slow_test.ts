@@ -1,7 +1,7 @@
 // Tests the simulator's disk and network faults.
 
 import assert from "node:assert/strict";
-import { drawHuntPlan, type HuntPlan, runHunt } from "#core/cluster/check/hunt.ts";
+import { drawHuntPlan, type HuntPlan, runHunt } from "#core/cluster/verification/hunt.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { putRequest } from "#core/member/kv/requests.ts";

@@ -2,7 +2,7 @@
 // another order, a float, the system clock) breaks time travel, shared links and every recorded seed.
 
 import assert from "node:assert/strict";
-import { drawHuntPlan, Hunt, runHunt } from "#core/cluster/check/hunt.ts";
+import { drawHuntPlan, Hunt, runHunt } from "#core/cluster/verification/hunt.ts";
 
 const SEEDS = [3, 14, 25, 54, 77, 143];
 

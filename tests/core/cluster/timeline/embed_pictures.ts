@@ -11,8 +11,8 @@ import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readCourse } from "#lessons/course.ts";
-import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/moments/mod.ts";
-import { RunBuilder } from "#core/cluster/timeline/moments/run_builder.ts";
+import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { nameOf } from "#web/addresses/lessons.ts";
 import { stillSvg } from "#web/embed/still_svg.ts";
 

@@ -2,8 +2,8 @@
 // and a saved file opens at the failure.
 
 import assert from "node:assert/strict";
-import { drawBrokenPlan } from "#core/cluster/check/gallery.ts";
-import { drawHuntPlan, type HuntResult, runHunt } from "#core/cluster/check/hunt.ts";
+import { drawBrokenPlan } from "#core/cluster/verification/gallery.ts";
+import { drawHuntPlan, type HuntResult, runHunt } from "#core/cluster/verification/hunt.ts";
 import { BROKEN_RULES, type BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { failingRun, smallestRun } from "#core/cluster/timeline/failing_run.ts";
 import { planOf, settingsOf } from "#core/cluster/sim/sim_settings.ts";

@@ -9,7 +9,7 @@ import {
   scriptedRun,
   STILL_CELLS_MAX,
   stillOf,
-} from "#core/cluster/timeline/moments/mod.ts";
+} from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { type RunEvent, SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { renderPictures, storedPicture } from "./embed_pictures.ts";

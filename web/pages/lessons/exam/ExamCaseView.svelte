@@ -2,8 +2,8 @@
 // Shows an exam question that has no picture of logs. In the review, it also shows the linearization points
 // of a history, or how a duplicated command is applied.
 import { type ExamCase, repeatSteps } from "#core/teaching/lessons/exam/cases.ts";
-import PointsBoard from "#web/boards/PointsBoard.svelte";
-import PointsPicture from "#web/boards/PointsPicture.svelte";
+import PointsBoard from "#web/puzzles/PointsBoard.svelte";
+import PointsPicture from "#web/puzzles/PointsPicture.svelte";
 import { getPage } from "#web/state/page.svelte.ts";
 import type { ExamStrings } from "./en.ts";
 import { caseWords } from "./case_words.ts";

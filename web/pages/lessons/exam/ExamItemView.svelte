@@ -1,7 +1,7 @@
 <script lang="ts">
 // A question of the exam: the logs of a cluster, and what is asked about them.
-import { ANSWERS_EN } from "#core/teaching/ask/sentences_en.ts";
-import { ANSWERS_ZH } from "#core/teaching/ask/sentences_zh.ts";
+import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
+import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import SmallPicture from "../../possible/SmallPicture.svelte";
 import type { ExamStrings } from "./en.ts";
 import { type LogsItem, memberName, questionText } from "./exam_words.ts";

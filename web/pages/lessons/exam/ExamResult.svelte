@@ -3,8 +3,8 @@
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { isScripted } from "#core/teaching/lessons/exam/cases.ts";
 import type { ExamItem } from "#core/teaching/lessons/exam/closing_exam.ts";
-import { ANSWERS_EN } from "#core/teaching/ask/sentences_en.ts";
-import { ANSWERS_ZH } from "#core/teaching/ask/sentences_zh.ts";
+import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
+import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
 import { getSession } from "#web/state/session.svelte.ts";

@@ -1,10 +1,10 @@
 // Builds the text of an exam case: the premise, the question, and the reason for the answer.
 
 import type { Language } from "#core/base/language.ts";
-import { countOn, membersIn, twoLeaders } from "#core/teaching/boards/lists.ts";
-import { conflictIn, findLinearization, orderOf } from "#core/teaching/boards/points.ts";
+import { countOn, membersIn, twoLeaders } from "#core/teaching/puzzles/lists.ts";
+import { conflictIn, findLinearization, orderOf } from "#core/teaching/puzzles/points.ts";
 import { type ExamCase, isYes } from "#core/teaching/lessons/exam/cases.ts";
-import { boardStrings, conflictText, stateText } from "#web/boards/board_words.ts";
+import { boardStrings, conflictText, stateText } from "#web/puzzles/board_words.ts";
 import type { ExamStrings } from "./en.ts";
 
 export function caseWords(one: ExamCase, { cases, list }: ExamStrings, language: Language) {

@@ -1,7 +1,7 @@
 // Builds the text of exam questions, their options and their explanations.
 
-import type { AnswerSentences } from "#core/teaching/ask/sentences.ts";
-import type { Answer } from "#core/teaching/ask/question.ts";
+import type { AnswerSentences } from "#core/teaching/what_if/sentences.ts";
+import type { Answer } from "#core/teaching/what_if/question.ts";
 import type { ExamItem } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { NEVER, type SizingItem } from "#core/teaching/lessons/exam/sizing_items.ts";
 import { voterCountOf } from "#core/cluster/placement.ts";

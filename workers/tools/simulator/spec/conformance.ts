@@ -1,6 +1,6 @@
 // Checks whole runs against the specification: simulated ones while they run, and trace files line by line.
 
-import { Hunt, type HuntPlan } from "#core/cluster/check/hunt.ts";
+import { Hunt, type HuntPlan } from "#core/cluster/verification/hunt.ts";
 import { RaftSpec, Unspecified } from "./raft_spec.ts";
 import { type StateEvent, StateEvents } from "./state_event.ts";
 

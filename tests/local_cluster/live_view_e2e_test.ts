@@ -1,0 +1,112 @@
+/// <reference lib="dom" />
+// The page behind the address that `cluster start` prints: its actions on real processes, and what it says of
+// them.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { type Placement, placementOf } from "#core/cluster/placement.ts";
+import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
+import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
+import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { browserTest } from "../support/browser.ts";
+import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
+
+const shows = (what: string, isSo: () => boolean) => eventually(what, () => Promise.resolve(isSo() || null));
+
+function liveViewTest(
+  name: string,
+  placement: Placement,
+  run: (page: Page, operator: ClusterOperator) => Promise<void>,
+): void {
+  browserTest(name, "blank", async ({ page, url, complaints }) => {
+    const flags = [`--cors=${new URL(url).origin}`, "--experimental-flotilla-release=3.5", "--pre-vote"];
+    await using cluster = await startTemporaryCluster(placement, { flags });
+    const operator = new ClusterOperator(cluster);
+    const control = new PageControl(operator, () => Promise.resolve({ url, close: () => {} }));
+    try {
+      await page.goto(control.url);
+      await page.locator("[data-role=leader]").first().waitFor();
+      await run(page, operator);
+      await page.goto("about:blank");
+    } finally {
+      await control.close();
+    }
+    // The browser reports each request that a member refuses or misses.
+    complaints.splice(
+      0,
+      Infinity,
+      ...complaints.filter((line) => !/net::ERR_|Failed to load resource/.test(line)),
+    );
+  });
+}
+
+async function choose(page: Page, member: string, action: RegExp): Promise<void> {
+  await page.locator(`[data-member=${member}]`).press("Enter");
+  await page.getByRole("menuitem", { name: action }).click();
+}
+
+liveViewTest(
+  "the playground's tools act on real processes, and the page names the faults",
+  placementOf([3]),
+  async (page, operator) => {
+    const { cluster } = operator;
+    await choose(page, "infra1", /^Isolate/);
+    await shows("the partition", () => cluster.status.cuts.length === 4);
+    await page.locator(".wall").first().waitFor({ state: "attached" });
+    await page.getByText("3 responding, 1 out of touch with the leader.").waitFor({ state: "attached" });
+    await page.getByText("infra1 is isolated.").waitFor();
+    assert.equal(await page.locator("[data-duty=cutOff]").count(), 0, "no advice about firewalls");
+    await page.getByRole("button", { name: /^Heal/ }).click();
+    await shows("the healing", () => cluster.status.cuts.length === 0);
+
+    await choose(page, "infra2", /^Pause/);
+    await page.locator("[data-fault=paused]").getByRole("button", { name: "Resume" }).click();
+    await shows("the end of the pause", () => !cluster.runner.isPaused("etcd2"));
+    await choose(page, "infra2", /^Crash/);
+    await page.getByText("infra2 is stopped.").waitFor();
+    await choose(page, "infra2", /^Restart/);
+    await writes(cluster.member("infra2").clientUrl);
+
+    await choose(page, "infra3", /^Crash/);
+    await choose(page, "infra3", /^Disk and clock faults/);
+    await page.getByRole("menuitem", { name: /^Wipe/ }).click();
+    await page.locator("[data-fault=wiped]").getByRole("button", { name: "Replace" }).click();
+    await shows("the new member", () => cluster.runner.isRunning("etcd3"));
+    await page.getByText("All 3 members respond.").waitFor();
+  },
+);
+
+liveViewTest(
+  "the page asks for a login, and changes the membership with it",
+  placementOf([1, 1]),
+  async (page, operator) => {
+    await enableAuth(operator.cluster.member("infra1").clientUrl);
+    const logIn = async (prompt: string, password: string) => {
+      await page.getByText(prompt).waitFor();
+      await page.getByLabel("Password").fill(password);
+      await page.getByRole("button", { name: "Log in" }).click();
+    };
+    const events = page.getByRole("log", { name: "What happened" });
+    await events.getByText("The leader is unknown.").waitFor();
+    assert.doesNotMatch(await events.innerText(), /stopped responding/);
+    await events.getByText("infra2 requires a login.").waitFor();
+    await logIn("Log in to read from this cluster.", "wrong");
+    await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
+    await page.getByText("All 2 members respond.").waitFor();
+
+    await page.getByRole("button", { name: "Members", exact: true }).click();
+    await page.getByRole("combobox", { name: "Site" }).selectOption("B");
+    await page.getByRole("button", { name: "Add", exact: true }).click();
+    await page.getByText("All 3 members respond.").waitFor();
+    await page.getByText("Changing the membership").waitFor({ state: "detached" });
+    assert.equal(operator.status.members[2]!.site, "B");
+
+    await choose(page, "infra1", /^Remove/);
+    await page.getByText("All 2 members respond.").waitFor();
+    await shows(
+      "the removal",
+      () => operator.status.members.map(({ name }) => name).join() === "infra2,infra3",
+    );
+  },
+);

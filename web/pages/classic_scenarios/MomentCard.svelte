@@ -1,0 +1,46 @@
+<script lang="ts">
+// The card of a classic scenario ("moment"): a picture, a title and one sentence. The whole card is a link.
+import type { Moment, Still } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import { hashOf } from "../../router.ts";
+import type { MomentsStrings, MomentWords } from "./en.ts";
+import MomentStill from "../../kit/MomentStill.svelte";
+
+interface Props {
+  readonly moment: Moment;
+  readonly words: MomentWords;
+  /** Null until the worker has produced it. */
+  readonly still: Still | null;
+  readonly text: MomentsStrings;
+}
+let { moment, words, still, text }: Props = $props();
+</script>
+
+<article class="vstack relative gap-6 on-panel" data-moment={moment.slug} data-drawn={still !== null}>
+  <div class="still">
+    {#if still}<MomentStill {still} label={text.still(words.title)} />{/if}
+  </div>
+  <h3><a class="cover-link" href={hashOf("moments", undefined, [moment.slug])}>{words.title}</a></h3>
+  <p class="text-sm sub">{words.sentence}</p>
+  <p class="text-sm sub size-xs muted">{text.facts(moment.plan)}</p>
+</article>
+
+<style>
+article {
+  grid-template-rows: auto auto 1fr auto;
+  padding: var(--s-16) var(--s-16) var(--s-12);
+  border: 1px solid var(--line);
+  border-radius: var(--r-md);
+}
+article:hover {
+  border-color: var(--line-strong);
+  box-shadow: var(--shadow-1);
+}
+/* The height is reserved before the picture is loaded. */
+.still {
+  aspect-ratio: 292 / 128;
+  margin-bottom: var(--s-6);
+}
+a:hover {
+  color: var(--accent);
+}
+</style>
