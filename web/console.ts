@@ -8,7 +8,7 @@ import { profileFor, siteCommands, type SiteVerb } from "#core/cluster/site_comm
 import { bySite, ONE_SITE, placedPlan } from "#core/cluster/sites.ts";
 import type { FlotillaConsole, MemberFunctions } from "./console_api.ts";
 import { linkCommands } from "./state/actions/action_table.ts";
-import { demandMember, drawnRole, leaderOf, nameOf } from "#core/cluster/reading.ts";
+import { demandMember, drawnRole, leaderOf, memberNameOf } from "#core/cluster/reading.ts";
 import type { Session } from "./state/session.svelte.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
@@ -29,7 +29,7 @@ export function installConsole(session: Session): void {
         id: member.id,
         role: drawnRole(member),
         term: member.view?.term ?? 0,
-        leader: member.view?.leader ? nameOf(session.newest, member.view.leader) : null,
+        leader: member.view?.leader ? memberNameOf(session.newest, member.view.leader) : null,
         commit: member.view?.commit ?? 0,
         applied: member.view?.applied ?? 0,
         lastIndex: member.view?.lastIndex ?? 0,
@@ -38,7 +38,9 @@ export function installConsole(session: Session): void {
         hash: member.view?.kvHash ?? "",
       })),
     cuts: () =>
-      session.newest.cuts.map(({ from, to }) => [nameOf(session.newest, from), nameOf(session.newest, to)]),
+      session.newest.cuts.map((
+        { from, to },
+      ) => [memberNameOf(session.newest, from), memberNameOf(session.newest, to)]),
     sites: () => {
       const sites = bySite(session.newest.layout ?? ONE_SITE, session.newest.members);
       return Object.fromEntries(sites.map(({ name, members }) => [name, members.map((one) => one.name)]));

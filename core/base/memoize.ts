@@ -12,7 +12,7 @@ const BYTES_MAX = 1024;
  * @param byContent also matches copies of the bytes, such as entries re-read from disk. Use it if `make` is
  * slow.
  */
-export function rememberLast<T>(
+export function memoizeRecent<T>(
   make: (bytes: Uint8Array) => T,
   { byContent = false } = {},
 ): (bytes: Uint8Array) => T {

@@ -98,7 +98,7 @@ export function savedAs<Name extends string, F>(name: Name, field: F): F & Named
 }
 
 /** Omits the field from saved runs while it has its initial value. */
-export function rare<F>(field: F): F & Rare {
+export function omitIfDefault<F>(field: F): F & Rare {
   return { ...field, isRare: true };
 }
 

@@ -2,7 +2,7 @@
 // one member, its scenario keyword and console help. Menus, captions, `flotilla.*` and scenarios all read
 // this table.
 
-import { brief } from "../base/abbreviate.ts";
+import { abbreviate } from "../base/abbreviate.ts";
 import { shellWord } from "../base/shell_word.ts";
 
 /**
@@ -49,7 +49,7 @@ const bothWays = (change: "-I" | "-D") => (a = "", b = "") =>
  */
 const ctl = (command: string) => (...words: readonly string[]): string => {
   const end = words.some((word) => word.startsWith("-")) ? ["--"] : [];
-  return ["etcdctl", command, ...end, ...words.map((word) => shellWord(brief(word)))].join(" ");
+  return ["etcdctl", command, ...end, ...words.map((word) => shellWord(abbreviate(word)))].join(" ");
 };
 
 const ROWS = {

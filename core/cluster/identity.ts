@@ -27,7 +27,7 @@ export function initialMembers(size: number, addresses: AddressPlan = "loopback"
     const peerUrls = [peerUrlOf(place, addresses)];
     return {
       id: memberIdFor(peerUrls, CLUSTER_TOKEN),
-      name: nameOf(place),
+      name: defaultMemberName(place),
       peerUrls,
       clientUrls: clientUrlsOf(place, addresses),
       isLearner: false,
@@ -47,7 +47,7 @@ export function clusterIdOf(members: readonly MemberInfo[]): ClusterId {
 }
 
 /** The name of the member at this place: infra1 at 0. */
-export function nameOf(place: number): string {
+export function defaultMemberName(place: number): string {
   return `infra${place + 1}`;
 }
 
@@ -80,7 +80,7 @@ export function placeAt(peerUrls: readonly string[]): number | null {
  */
 export function nameAt(peerUrls: readonly string[]): string {
   const place = placeAt(peerUrls);
-  return place === null ? peerUrls.join(" ") : nameOf(place);
+  return place === null ? peerUrls.join(" ") : defaultMemberName(place);
 }
 
 function addressOf(

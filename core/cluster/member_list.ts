@@ -4,7 +4,14 @@
 import type { MemberId } from "../base/ids.ts";
 import type { MemberInfo } from "../member/io.ts";
 import type { Bootstrap } from "../member/options.ts";
-import { initialMembers, MEMBER_COUNT_MAX, nameOf, peerUrlOf, placeAt, withLearners } from "./identity.ts";
+import {
+  defaultMemberName,
+  initialMembers,
+  MEMBER_COUNT_MAX,
+  peerUrlOf,
+  placeAt,
+  withLearners,
+} from "./identity.ts";
 
 export interface ListedMember {
   readonly info: MemberInfo;
@@ -36,7 +43,9 @@ export function nextMember(
   members: readonly { readonly place: number }[],
 ): { readonly place: number; readonly name: string; readonly peerUrls: readonly string[] } | null {
   const place = Math.max(-1, ...members.map((member) => member.place)) + 1;
-  return place >= MEMBER_COUNT_MAX ? null : { place, name: nameOf(place), peerUrls: [peerUrlOf(place)] };
+  return place >= MEMBER_COUNT_MAX
+    ? null
+    : { place, name: defaultMemberName(place), peerUrls: [peerUrlOf(place)] };
 }
 
 /**
@@ -53,7 +62,7 @@ export function newcomers(
     if (place === null || known.some((other) => other.info.id === info.id || other.place === place)) {
       return [];
     }
-    return [joiner({ place, name: nameOf(place) }, info, list)];
+    return [joiner({ place, name: defaultMemberName(place) }, info, list)];
   });
 }
 

@@ -51,7 +51,7 @@ export interface Quorum {
 }
 
 /** How many members can fail before the quorum is lost. */
-export interface Spare {
+export interface FailureMargin {
   /** Any group of this many running voters can stop, and the quorum stays. */
   readonly count: number;
   /** Member indexes of the voters whose failure alone would lose the quorum. */
@@ -129,7 +129,7 @@ export function quorumIn(frame: ClusterFrame): Quorum {
   return { ...known, lostBecause };
 }
 
-export function spareOf(frame: ClusterFrame): Spare {
+export function failureMarginOf(frame: ClusterFrame): FailureMargin {
   const nodes = cachedReach(frame);
   const up = nodes.flatMap((node, index) => (node?.isVoter ? [index] : []));
   // Fast path: if all voters are connected and can write, any majority can elect its most up-to-date member.
@@ -148,7 +148,7 @@ export function spareOf(frame: ClusterFrame): Spare {
   return { count, vital };
 }
 
-function healthySpare(up: readonly number[]): Spare {
+function healthySpare(up: readonly number[]): FailureMargin {
   const count = toleratedFailures(up.length);
   return { count, vital: count === 0 ? up : [] };
 }

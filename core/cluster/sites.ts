@@ -3,7 +3,7 @@
 // crashes or cuts off together.
 
 import type { Reason } from "../base/reason.ts";
-import { nameOf, placeOfName } from "./identity.ts";
+import { defaultMemberName, placeOfName } from "./identity.ts";
 import {
   isSiteName,
   placedMembers,
@@ -57,7 +57,10 @@ export const ONE_SITE: SiteLayout = { sites: [{ name: "A", members: [] }], round
 
 /** The part of a plan that gives a cluster this placement. One site of voters is a plan without sites. */
 export function placedPlan(placement: Placement): PlannedSites & { readonly size: number } {
-  const members = placedMembers(placement).map((member, place) => ({ ...member, name: nameOf(place) }));
+  const members = placedMembers(placement).map((member, place) => ({
+    ...member,
+    name: defaultMemberName(place),
+  }));
   const names = placement.sites.map(({ name }) => name);
   const nonVoters = members.filter(({ isLearner }) => isLearner).map(({ name }) => name);
   const layout: SiteLayout = {

@@ -6,7 +6,7 @@ import { idToUint64 } from "../member/wire/integers.ts";
 import type { WireHeader } from "../member/wire/kv_messages.ts";
 
 /** A member's successful response. */
-export interface Answer {
+export interface MemberAnswer {
   readonly header: ResponseHeader;
   readonly result: ClientResult;
 }
@@ -16,7 +16,7 @@ export type ResultKind = ClientResult["kind"];
 export type ResultOf<Kind extends ResultKind> = Extract<ClientResult, { readonly kind: Kind }>;
 
 /** The result, which must have the requested kind. */
-export function resultOf<Kind extends ResultKind>({ result }: Answer, kind: Kind): ResultOf<Kind> {
+export function resultOf<Kind extends ResultKind>({ result }: MemberAnswer, kind: Kind): ResultOf<Kind> {
   assert(result.kind === kind, () => `a ${result.kind} where a ${kind} was asked for`);
   return result as ResultOf<Kind>;
 }
@@ -25,7 +25,7 @@ export function resultOf<Kind extends ResultKind>({ result }: Answer, kind: Kind
  * The revision comes from the result if it has one, because the member's revision may have grown before it
  * answered.
  */
-export function headerOf({ header, result }: Answer): WireHeader {
+export function headerOf({ header, result }: MemberAnswer): WireHeader {
   const revision = "revision" in result ? result.revision : header.revision;
   return { ...headerWithoutRevision(header), revision: BigInt(revision) };
 }
@@ -34,12 +34,12 @@ export function headerOf({ header, result }: Answer): WireHeader {
 export function withHeader<Kind extends ResultKind, Fields>(
   kind: Kind,
   fieldsOf: (result: ResultOf<Kind>) => Fields,
-): (answer: Answer) => { readonly header: WireHeader } & Fields {
+): (answer: MemberAnswer) => { readonly header: WireHeader } & Fields {
   return (answer) => ({ header: headerOf(answer), ...fieldsOf(resultOf(answer, kind)) });
 }
 
 /** The header of etcd's Cluster service, which has no revision. */
-export function clusterHeaderOf({ header }: Answer): WireHeader {
+export function clusterHeaderOf({ header }: MemberAnswer): WireHeader {
   return headerWithoutRevision(header);
 }
 

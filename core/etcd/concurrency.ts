@@ -14,7 +14,7 @@ import {
   type ResponseOp,
 } from "../member/kv/requests.ts";
 import { idToInt64 } from "../member/wire/integers.ts";
-import { type Answer, resultOf } from "./answers.ts";
+import { type MemberAnswer, resultOf } from "./answers.ts";
 import { ask, nextEvents, type RecipePart } from "./recipe.ts";
 
 /** Time to live, in seconds, for an owner without its own lease. (concurrency's defaultSessionTTL) */
@@ -33,7 +33,7 @@ export function* grantSession(): RecipePart<LeaseId> {
  * Waits until no key under the prefix is older than the one created at `revision`. (waitDeletes)
  * @returns the answer of the last read; null when the watch was lost.
  */
-export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart<Answer | null> {
+export function* waitForTurn(prefix: Uint8Array, revision: Revision): RecipePart<MemberAnswer | null> {
   const justBefore: RangeRequest = {
     ...firstCreated(prefix),
     sortOrder: "descend",

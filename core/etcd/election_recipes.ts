@@ -21,7 +21,7 @@ import { Election, type LeaderKey } from "../member/wire/gen/v3election_pb.ts";
 import { leaseFromWire, leaseToWire, saturate } from "../member/wire/integers.ts";
 import { keyValueToWire, type WireHeader } from "../member/wire/kv_messages.ts";
 import type { CallMethod } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, resultOf } from "./answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import {
   firstCreated,
   firstOf,
@@ -163,7 +163,7 @@ function* waitForLeader(
 }
 
 /** Null when this leadership has ended. */
-function* put(leadership: Leadership, value: Uint8Array): RecipePart<Answer | null> {
+function* put(leadership: Leadership, value: Uint8Array): RecipePart<MemberAnswer | null> {
   const { key, lease } = leadership;
   const request = whileLeading(leadership, putRequest({ key, value, lease }));
   const answer = yield* ask(request);

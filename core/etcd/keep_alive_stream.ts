@@ -8,7 +8,7 @@ import type { ClientResponse } from "../member/io.ts";
 import { int64ToId, leaseToWire } from "../member/wire/integers.ts";
 import { Lease } from "../member/wire/gen/rpc_pb.ts";
 import { call, type CallMethod } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, resultOf } from "./answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall } from "./member_port.ts";
 
 /**
@@ -84,7 +84,7 @@ export const LEASE_KEEP_ALIVE: CallMethod<MemberCall> = call(
   },
 );
 
-function responseOf(answer: Answer) {
+function responseOf(answer: MemberAnswer) {
   const { id, ttl } = resultOf(answer, "leaseKeepAlive");
   return { header: headerOf(answer), ID: leaseToWire(id), TTL: BigInt(ttl) };
 }

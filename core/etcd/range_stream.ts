@@ -12,7 +12,7 @@ import { largeRangeChunk } from "../member/wire/large_answers.ts";
 import { readRange } from "../member/wire/op_codec.ts";
 import { ProtoReader } from "../member/wire/proto_cursor.ts";
 import { call, type CallMethod } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, resultOf } from "./answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall } from "./member_port.ts";
 
 /** A chunk exceeds this only if a single pair does. gRPC clients accept 4 MiB by default. */
@@ -27,7 +27,7 @@ export const RANGE_STREAM: CallMethod<MemberCall> = call(
     /** Sends the next chunk. One is under way at a time, so a slow client costs no memory. */
     let sendNext = () => {};
 
-    const onAnswer = (answer: Answer) => {
+    const onAnswer = (answer: MemberAnswer) => {
       const range = resultOf(answer, "range"), header = headerOf(answer), pairs = storedPairsOf(range);
       if (pairs === null) {
         reply.send({ rangeResponse: rangeResponseToWire(range, header) });

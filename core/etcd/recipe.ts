@@ -7,7 +7,7 @@ import { type EtcdError, isEtcdError, otherError } from "../base/etcd_error.ts";
 import type { Revision } from "../base/ids.ts";
 import type { ClientRequest, WatchResult } from "../member/io.ts";
 import { call, type CallHandler, type CallMethod, type CallReply } from "../member/wire/rpc.ts";
-import { type Answer, resultOf } from "./answers.ts";
+import { type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall, MemberPort } from "./member_port.ts";
 
 export type RecipeStep<Fields> =
@@ -36,7 +36,7 @@ export type RecipeStep<Fields> =
 
 /** Events of one watch response, with the answer's header. */
 export interface RecipeEvents {
-  readonly answer: Answer;
+  readonly answer: MemberAnswer;
   readonly events: WatchResult["events"];
 }
 
@@ -44,7 +44,7 @@ export interface RecipeEvents {
  * The result that a step is resumed with: an answer after "request", events or null after "events", else
  * undefined.
  */
-export type RecipeInput = Answer | RecipeEvents | null | undefined;
+export type RecipeInput = MemberAnswer | RecipeEvents | null | undefined;
 
 /** Returns null for success, else the error for the client. */
 export type Recipe<Fields> = Generator<RecipeStep<Fields>, EtcdError | null, RecipeInput>;
@@ -56,8 +56,8 @@ export type RecipePart<T> = Generator<RecipeStep<never>, T, RecipeInput>;
 const UNACKED_COUNT_MAX = 16;
 
 /** The answer to a request. */
-export function* ask(request: ClientRequest): RecipePart<Answer> {
-  return (yield { kind: "request", request }) as Answer;
+export function* ask(request: ClientRequest): RecipePart<MemberAnswer> {
+  return (yield { kind: "request", request }) as MemberAnswer;
 }
 
 /** The next events of the watch; null when it has ended. */
@@ -198,7 +198,7 @@ class RecipeRunner<Fields> {
     });
   }
 
-  #onWatch(answer: Answer | null): void {
+  #onWatch(answer: MemberAnswer | null): void {
     const result = answer && resultOf(answer, "watch");
     if (!result || result.cancelled) this.#watchEnded = true;
     else if (result.events.length > 0) this.#events.push({ answer: answer!, events: result.events });

@@ -41,7 +41,14 @@ import {
 import { largePut } from "../member/wire/large_put.ts";
 import { readDeleteRange, readPut, readRange } from "../member/wire/op_codec.ts";
 import { readTxn } from "../member/wire/write_codec.ts";
-import { type Answer, clusterHeaderOf, headerOf, type ResultOf, resultOf, withHeader } from "./answers.ts";
+import {
+  clusterHeaderOf,
+  headerOf,
+  type MemberAnswer,
+  type ResultOf,
+  resultOf,
+  withHeader,
+} from "./answers.ts";
 import { AUTH_METHODS } from "./auth_services.ts";
 import { readTxnInSteps, readTxnJsonInSteps } from "./long_txn.ts";
 import { type EtcdMethod, type PasswordRequest, unary, unaryInPlace } from "./unary_method.ts";
@@ -233,7 +240,7 @@ function peerUrlsOf(given: readonly string[]): readonly string[] | null {
   return "why" in peerUrls ? null : peerUrls.map(({ url }) => url);
 }
 
-function membersOf(answer: Answer) {
+function membersOf(answer: MemberAnswer) {
   return { header: clusterHeaderOf(answer), members: resultOf(answer, "members").members.map(memberToWire) };
 }
 

@@ -24,7 +24,7 @@ import type { LargeMessage } from "../member/wire/large_message.ts";
 import { decodeOrExplain, type Malformed } from "../member/wire/malformed.ts";
 import { ProtoReader } from "../member/wire/proto_cursor.ts";
 import { pathOf } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, type ResultOf, resultOf } from "./answers.ts";
+import { headerOf, type MemberAnswer, type ResultOf, resultOf } from "./answers.ts";
 
 /** A request with a password, which the host hashes or compares before the member gets it. */
 export interface PasswordRequest {
@@ -57,18 +57,18 @@ export interface EtcdMethod {
    * ignored.
    */
   readRequestJson(json: JsonValue, context: CallContext): DecodedRequest;
-  writeResponse(answer: Answer): Uint8Array;
+  writeResponse(answer: MemberAnswer): Uint8Array;
   /**
    * Incrementally prepares a large response for writing in chunks. Returns null if the response is small.
    */
-  largeResponse(answer: Answer): Steps<LargeMessage> | null;
+  largeResponse(answer: MemberAnswer): Steps<LargeMessage> | null;
   /** With etcd's field names, without zeros, and with 64-bit integers as decimal strings. */
-  writeResponseJson(answer: Answer): JsonValue;
+  writeResponseJson(answer: MemberAnswer): JsonValue;
 }
 
-type ToLarge = (answer: Answer) => LargeMessage | Steps<LargeMessage> | null;
+type ToLarge = (answer: MemberAnswer) => LargeMessage | Steps<LargeMessage> | null;
 
-const headerOnly = (answer: Answer): object => ({ header: headerOf(answer) });
+const headerOnly = (answer: MemberAnswer): object => ({ header: headerOf(answer) });
 
 /**
  * Combines a method of the schema with its implementation.
@@ -78,7 +78,7 @@ const headerOnly = (answer: Answer): object => ({ header: headerOf(answer) });
 export function unary<In extends DescMessage, Out extends DescMessage>(
   method: DescMethodUnary<In, Out>,
   toRequest: (message: MessageShape<In>, context: CallContext) => ServiceRequest,
-  toMessage: (answer: Answer) => MessageInitShape<Out> = headerOnly as never,
+  toMessage: (answer: MemberAnswer) => MessageInitShape<Out> = headerOnly as never,
   toLarge?: ToLarge,
 ): EtcdMethod {
   return methodOf(method, {
@@ -123,7 +123,7 @@ function methodOf<In extends DescMessage, Out extends DescMessage>(
     readonly fromJson: (json: JsonValue, context: CallContext) => ServiceRequest;
   },
   { toMessage, toLarge = () => null }: {
-    readonly toMessage: (answer: Answer) => MessageInitShape<Out>;
+    readonly toMessage: (answer: MemberAnswer) => MessageInitShape<Out>;
     readonly toLarge: ToLarge | undefined;
   },
 ): EtcdMethod {

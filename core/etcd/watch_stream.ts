@@ -16,7 +16,7 @@ import { keyValueToWire } from "../member/wire/kv_messages.ts";
 import { eventItems } from "../member/wire/large_answers.ts";
 import { smallFields } from "../member/wire/large_message.ts";
 import { call, type CallMethod, type CallReply } from "../member/wire/rpc.ts";
-import { type Answer, headerOf, resultOf } from "./answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall } from "./member_port.ts";
 
 export const WATCH: CallMethod<MemberCall> = call(
@@ -69,7 +69,10 @@ function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
   }
 }
 
-function sendResponse(reply: CallReply<MessageInitShape<typeof WatchResponseSchema>>, answer: Answer): void {
+function sendResponse(
+  reply: CallReply<MessageInitShape<typeof WatchResponseSchema>>,
+  answer: MemberAnswer,
+): void {
   const result = resultOf(answer, "watch");
   const stored = storedEventsOf(result);
   const fields = fieldsOf(answer, result);
@@ -85,7 +88,7 @@ function sendResponse(reply: CallReply<MessageInitShape<typeof WatchResponseSche
 }
 
 /** All fields but the events. */
-function fieldsOf(answer: Answer, result: WatchResult) {
+function fieldsOf(answer: MemberAnswer, result: WatchResult) {
   const { watchId, created, cancelled, cancelReason, compactRevision, fragment } = result;
   return {
     header: headerOf(answer),

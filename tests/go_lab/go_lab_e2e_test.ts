@@ -2,7 +2,7 @@
 // and a thousand correct runs.
 
 import assert from "node:assert/strict";
-import { firstDeparture } from "#core/teaching/go_lab/rule_violations.ts";
+import { firstRuleViolation } from "#core/teaching/go_lab/rule_violations.ts";
 import { logLines } from "#core/teaching/go_lab/log_text.ts";
 import { stormsFor } from "#core/teaching/go_lab/schedule.ts";
 import { checkRun, isFailure } from "#core/teaching/go_lab/verdict.ts";
@@ -92,7 +92,7 @@ goTest("correct variants pass, and their logs are read through snapshots", async
 
       assert.deepEqual([variant, test, outcome.kind, sight], [variant, test, "passed", "all"]);
       if (test === "TestSnapshots3D") {
-        assert.equal(firstDeparture(clusters[0]!.notes)?.kind, undefined, variant);
+        assert.equal(firstRuleViolation(clusters[0]!.notes)?.kind, undefined, variant);
       }
     }
   }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
-import { firstDeparture } from "#core/teaching/go_lab/rule_violations.ts";
+import { firstRuleViolation } from "#core/teaching/go_lab/rule_violations.ts";
 
 /** Builds a server state from the terms of its log entries. */
 function state(server: string, role: string, term: number, terms: number[], more: object = {}) {
@@ -135,7 +135,7 @@ const CASES: readonly (readonly [string, object[], object[]])[] = [
 
 function kindOf(steps: readonly object[]): string | undefined {
   const notes = [CANDIDATE, ...steps].map((note, at) => ({ line: at + 1, atMs: at, text: "", ...note }));
-  return firstDeparture(notes as LabNote[])?.kind;
+  return firstRuleViolation(notes as LabNote[])?.kind;
 }
 
 Deno.test("each departure from the paper is named", () => {

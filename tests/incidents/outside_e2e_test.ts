@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readWays } from "#core/teaching/incidents/case.ts";
-import { knownWorse } from "#workers/tools/incidents/harmful_commands.ts";
+import { harmfulCommands } from "#workers/tools/incidents/harmful_commands.ts";
 import { allOnLoopback, onLoopback } from "#core/teaching/incidents/loopback_text.ts";
 import { environment, onScript, programs } from "#workers/tools/incidents/shell_scripts.ts";
 import { notedCommands, SHELL, startFiles } from "#workers/tools/incidents/shell_start.ts";
@@ -19,9 +19,9 @@ infra1$ etcdctl defrag --cluster
 Deno.test("a command counts as harmful only after the same changes as in the known bad solution", () => {
   const wrong = "sudo  etcdctl defrag --cluster --command-timeout=60s";
 
-  assert.deepEqual(knownWorse(["journalctl -u etcd", wrong, "etcdctl compact 9", wrong], WAYS), [wrong]);
-  assert.deepEqual(knownWorse(["etcdctl compact 9", wrong], WAYS), []);
-  assert.deepEqual(knownWorse([], WAYS), []);
+  assert.deepEqual(harmfulCommands(["journalctl -u etcd", wrong, "etcdctl compact 9", wrong], WAYS), [wrong]);
+  assert.deepEqual(harmfulCommands(["etcdctl compact 9", wrong], WAYS), []);
+  assert.deepEqual(harmfulCommands([], WAYS), []);
 });
 
 Deno.test("all addresses of an incident are on loopback", () => {

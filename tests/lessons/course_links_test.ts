@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { lessonHash, lessonNamed, lessonPosition, nameOf, stepNamed } from "#web/addresses/lessons.ts";
+import { lessonHash, lessonNamed, lessonNameOf, lessonPosition, stepNamed } from "#web/addresses/lessons.ts";
 import { asRecord } from "#web/pages/lessons/progress.svelte.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
@@ -21,7 +21,7 @@ Deno.test("both languages of the learn page have the same texts", () => {
 });
 
 Deno.test("every lesson has an address of its own, and an unknown address opens none", () => {
-  const names = lessons.map(nameOf);
+  const names = lessons.map(lessonNameOf);
   assert.equal(new Set(names).size, lessons.length);
   assert.equal(lessonHash(lessonCalled("6"), "half"), "#/learn/clean-cut/half");
   assert.equal(lessonNamed(lessons, "99"), null);

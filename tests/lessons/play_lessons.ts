@@ -4,7 +4,7 @@
 import type { Browser } from "playwright-core";
 import { LANGUAGES } from "#core/base/language.ts";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { nameOf } from "#web/addresses/lessons.ts";
+import { lessonNameOf } from "#web/addresses/lessons.ts";
 import { closeAll, listenForComplaints, visit } from "../support/browser.ts";
 import { completeLesson, type ScreenName, SCREENS } from "./reader.ts";
 
@@ -35,7 +35,7 @@ export async function playLessons(lessons: readonly Lesson[], options: PlayOptio
   await visit("site", (first, url) =>
     Promise.all(Array.from({ length: windows }, async () => {
       for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-        const name = `${nameOf(next.lesson)}-${next.language}-${next.screen}`;
+        const name = `${lessonNameOf(next.lesson)}-${next.language}-${next.screen}`;
         const sheet = options.pictures && `${options.pictures}/${name}.png`;
         const faults = await play(first.context().browser()!, { ...next, url, sheet });
         faultCount += faults.length;

@@ -14,7 +14,7 @@ import {
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
 import { storyRun } from "#core/teaching/possible/story_run.ts";
-import { checkPicture, type Verdict } from "#core/teaching/possible/verdict.ts";
+import { checkPicture, type ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { electable } from "#core/teaching/possible/next_election.ts";
 import { completed } from "#core/teaching/possible/story.ts";
 import { everyPicture } from "./every_message.ts";
@@ -28,7 +28,7 @@ function read(text: string): Picture {
   return picture;
 }
 
-function answer(text: string): Verdict {
+function answer(text: string): ReachabilityVerdict {
   return checkPicture(read(text), always);
 }
 
@@ -65,7 +65,7 @@ Deno.test("agrees with a term-level search for three and five members", () => {
 });
 
 /** Plays a possible picture with real members, and looks at their logs, roles and states at its end. */
-function play(picture: Picture, verdict: Verdict): void {
+function play(picture: Picture, verdict: ReachabilityVerdict): void {
   assert.equal(verdict.kind, "possible", pictureText(picture));
   if (verdict.kind !== "possible") return;
   const { run, endsMs } = storyRun(picture, verdict.acts);

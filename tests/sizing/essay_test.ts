@@ -13,7 +13,7 @@ import type { Film } from "#core/teaching/sizing/essay/figure.ts";
 import { FIGURES, playFigure } from "#core/teaching/sizing/essay/mod.ts";
 import { Trial } from "#core/teaching/sizing/essay/trial.ts";
 import { essayQuestions, readCourse, readEssays } from "#lessons/course.ts";
-import { nameOf } from "#web/addresses/lessons.ts";
+import { lessonNameOf } from "#web/addresses/lessons.ts";
 
 const ESSAYS = readEssays();
 const figuresIn = (language: "en" | "zh") =>
@@ -57,7 +57,7 @@ Deno.test("both languages link to the same lessons, which exist", () => {
   const [en, zh] = Object.values(ESSAYS).map(({ blocks }) =>
     blocks.flatMap((block) => block.kind === "heading" ? block.words?.["lesson"] ?? [] : [])
   );
-  const names = readCourse().lessons.map(nameOf);
+  const names = readCourse().lessons.map(lessonNameOf);
 
   assert.deepEqual(zh, en);
   assert.ok(en!.length > 20 && en!.every((name) => names.includes(name)), `${en}`);

@@ -1,7 +1,7 @@
 // Parts that a frame does not change keep their identity, so that nothing drawn from them is drawn again.
 
 import assert from "node:assert/strict";
-import { keepEqual, steady } from "#workers/browser/keep_equal.ts";
+import { keepEqual, withStableIdentity } from "#workers/browser/keep_equal.ts";
 
 Deno.test("equal parts keep their identity, changed ones and the objects that contain them are new", () => {
   const before = { members: [{ id: "a", log: [1, 2] }, { id: "b", log: [3] }], cuts: [] as string[] };
@@ -45,7 +45,7 @@ Deno.test("beyond the depth only identical objects count as equal", () => {
 
 Deno.test("a steady derivation returns its previous value until the result differs", () => {
   let from = 1;
-  const layout = steady(() => ({ places: [{ x: from }, { x: 7 }] }));
+  const layout = withStableIdentity(() => ({ places: [{ x: from }, { x: 7 }] }));
 
   const first = layout();
   assert.equal(layout(), first);

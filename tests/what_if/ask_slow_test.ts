@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { ask } from "#core/teaching/what_if/ask.ts";
 import { findAnchor, hasEntry, type VoterLog, winners } from "#core/teaching/what_if/logs.ts";
-import type { Answer, Question } from "#core/teaching/what_if/question.ts";
+import type { Question, WhatIfAnswer } from "#core/teaching/what_if/question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import { utf8 } from "#core/base/bytes.ts";
@@ -21,7 +21,7 @@ function moment(slug: string): SimRun {
 }
 
 /** Replays an answer's future, and returns whether all invariants hold to its last step. */
-function replaysSafely({ future }: Answer): boolean {
+function replaysSafely({ future }: WhatIfAnswer): boolean {
   const run = future!.run.copy();
   run.advanceTo(future!.steps.at(-1)!.atMs);
   return run.violation === null;

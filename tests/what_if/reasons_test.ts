@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { ask } from "#core/teaching/what_if/ask.ts";
 import { questionFromWords, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
-import type { Answer, Question } from "#core/teaching/what_if/question.ts";
+import type { Question, WhatIfAnswer } from "#core/teaching/what_if/question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import { Prng } from "#core/base/prng.ts";
@@ -28,7 +28,7 @@ function cluster(text: string, apart: readonly number[] = []): SimRun | null {
 
 function answerText(run: SimRun, words: string | Question, language = ANSWERS_EN): string {
   const question = typeof words === "string" ? resolveQuestion(run, questionFromWords(words)!) : words;
-  const answer: Answer = ask(run, question);
+  const answer: WhatIfAnswer = ask(run, question);
   const nameOf = (id: string) => run.sim.member(id).info.name;
   return [
     language.question(question, nameOf),

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { checkRule } from "#core/teaching/write_raft/check_rule.ts";
 import type { RuleCode } from "#core/cluster/student_code.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
-import { isSolved, type Verdict } from "#core/teaching/write_raft/verdict.ts";
+import { isSolved, type SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import {
   codeIn,
   openRun,
@@ -17,7 +17,7 @@ import { openSandbox } from "#workers/jobs/write_raft/sandbox/quickjs_sandbox.ts
 
 installHost(await openSandbox());
 
-function verdictOn(source: string, runsMax?: number, rule: Partial<RuleCode> = {}): Verdict {
+function verdictOn(source: string, runsMax?: number, rule: Partial<RuleCode> = {}): SolutionVerdict {
   const code: RuleCode = { kind: "rule", decision: "vote", functionName: "mayVote", source, ...rule };
   // Run as the first of two workers, which skips the model check.
   const search = checkRule(code, { runsMax, parts: 2 });

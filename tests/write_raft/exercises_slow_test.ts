@@ -6,7 +6,7 @@ import { checkRule } from "#core/teaching/write_raft/check_rule.ts";
 import type { RuleCode } from "#core/cluster/student_code.ts";
 import { type ExerciseFiles, readExercise } from "#core/teaching/write_raft/exercise_files.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
-import type { Exercise, Verdict } from "#core/teaching/write_raft/verdict.ts";
+import type { Exercise, SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import {
   type Answer,
   exerciseFolders,
@@ -65,7 +65,7 @@ Deno.test("every recognised mistake has its texts", () => {
   assert.deepEqual(missing, []);
 });
 
-function verdictOn({ decision, functionName }: Exercise, source: string): Verdict {
+function verdictOn({ decision, functionName }: Exercise, source: string): SolutionVerdict {
   const code: RuleCode = { kind: "rule", decision, functionName, source };
   const search = checkRule(code, { runsMax: RUNS, part: 0, parts: 2 });
   for (;;) {
@@ -74,6 +74,6 @@ function verdictOn({ decision, functionName }: Exercise, source: string): Verdic
   }
 }
 
-const summary = (verdict: Verdict) =>
+const summary = (verdict: SolutionVerdict) =>
   verdict.kind === "breaks" ? `${verdict.promise}, ${verdict.mistake}` : verdict.kind;
 const expected = ({ breaks, mistake }: Answer) => `${breaks}, ${mistake}`;

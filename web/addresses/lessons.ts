@@ -6,12 +6,12 @@ import { hashOf, type LanguageCode } from "../router.ts";
 import { ESSAY_PATH, plainPath } from "./plain.ts";
 
 /** The part of an address that names a lesson. */
-export function nameOf({ slug }: Lesson): string {
+export function lessonNameOf({ slug }: Lesson): string {
   return slug.replace(/^(challenges\/|\d\d-)/, "");
 }
 
 export function lessonNamed(lessons: readonly Lesson[], name: string): Lesson | null {
-  return lessons.find((lesson) => nameOf(lesson) === name) ??
+  return lessons.find((lesson) => lessonNameOf(lesson) === name) ??
     lessons.find(({ number }) => number !== null && String(number) === name) ?? null;
 }
 
@@ -21,7 +21,7 @@ export function stepNamed({ steps }: Lesson, name: string): string | null {
 }
 
 export function lessonHash(lesson: Lesson, step?: string): string {
-  return hashOf("learn", undefined, [nameOf(lesson), ...(step === undefined ? [] : [step])]);
+  return hashOf("learn", undefined, [lessonNameOf(lesson), ...(step === undefined ? [] : [step])]);
 }
 
 /** The lessons of the course, without challenges and the last part. */

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
-import { nameOf, timingOf } from "#core/cluster/reading.ts";
+import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
 import { situationOf } from "../state/captions/situation.ts";
 import { isPaletteKey, pressKey } from "../state/actions/keyboard.ts";
 import { setPage } from "../state/page.svelte.ts";
@@ -101,7 +101,7 @@ $effect(() => {
       <p>
         {page.text.runs.brokenAt(
           broken.eventNumber,
-          page.text.list(broken.members.map((id) => nameOf(session.frame, id))),
+          page.text.list(broken.members.map((id) => memberNameOf(session.frame, id))),
         )}
       </p>
     {:else if !begun && subject}

@@ -5,7 +5,7 @@ import type { GlossaryTerm, Inline, Lesson } from "#core/teaching/lessons/mod.ts
 import { plainText } from "#core/teaching/lessons/course/lesson_prose.ts";
 import type { EssayQuestion } from "#core/teaching/sizing/essay/essay_text.ts";
 import { EXAM_HASH, EXAM_SLUG } from "../addresses/exam.ts";
-import { lessonHash, nameOf } from "../addresses/lessons.ts";
+import { lessonHash, lessonNameOf } from "../addresses/lessons.ts";
 import { ESSAY_PATH, GLOSSARY_PATH, plainPath } from "../addresses/plain.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../addresses/revise.ts";
 import { hashOf, type LanguageCode } from "../router.ts";
@@ -95,9 +95,9 @@ function lessonDocuments({ lessons }: Sources, language: LanguageCode): SearchDo
   return [
     ...lessons.map((lesson): SearchDocument => ({
       kind,
-      id: nameOf(lesson),
+      id: lessonNameOf(lesson),
       title: lesson.texts[language].question,
-      keywords: `${lesson.texts[language].title} ${palette.keywords[nameOf(lesson)] ?? ""}`,
+      keywords: `${lesson.texts[language].title} ${palette.keywords[lessonNameOf(lesson)] ?? ""}`,
       body: textIn([lesson, ...lesson.steps].map(({ texts }) => texts[language])),
       hint: lesson.texts[language].title,
       address: lessonHash(lesson),

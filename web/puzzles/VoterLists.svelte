@@ -3,14 +3,14 @@
 // its voters the group can reach.
 import { getPage } from "../state/page.svelte.ts";
 import { getSession } from "../state/session.svelte.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { boardStrings } from "./board_words.ts";
 import { voterLists } from "./voter_lists.ts";
 
 const page = getPage();
 const session = getSession();
 const text = $derived(boardStrings(page.language).voters);
-const rows = $derived.by(steady(() => voterLists(session.frame)));
+const rows = $derived.by(withStableIdentity(() => voterLists(session.frame)));
 </script>
 
 {#if rows.length > 0}

@@ -1,6 +1,6 @@
 // Selects the puzzle boards' texts, and explains why a history is not linearizable.
 
-import { brief } from "#core/base/abbreviate.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
 import type { Language } from "#core/base/language.ts";
 import type { Conflict, KeyHistory } from "#core/teaching/puzzles/points.ts";
 import { boardsEn, type BoardStrings } from "./en.ts";
@@ -12,7 +12,7 @@ export function boardStrings(language: Language): BoardStrings {
 
 /** `x=1` */
 export function stateText({ key }: KeyHistory, value: string | null, text: BoardStrings["points"]): string {
-  return text.state(brief(key, 8), value === null ? null : brief(value, 8));
+  return text.state(abbreviate(key, 8), value === null ? null : abbreviate(value, 8));
 }
 
 export function conflictText(history: KeyHistory, conflict: Conflict, text: BoardStrings["points"]): string {

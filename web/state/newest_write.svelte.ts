@@ -2,7 +2,7 @@
 
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { findNewestWrite, progressOf, type RequestedWrite, type WriteProgress } from "./write_progress.ts";
 
 /** The parts of the session that `NewestWrite` reads. */
@@ -23,7 +23,7 @@ export class NewestWrite {
     return client !== "you" && client !== "shell";
   });
 
-  readonly #progress: WriteProgress | null = $derived.by(steady(() => {
+  readonly #progress: WriteProgress | null = $derived.by(withStableIdentity(() => {
     const { frame } = this.#session;
     // After a forced restart, two different entries can have the same index and term, so copies cannot be
     // counted.
@@ -50,7 +50,7 @@ export class NewestWrite {
   });
 
   /** Describes the write's current progress. It replaces the event's caption, which may be out of date. */
-  readonly caption: Description | null = $derived.by(steady((): Description | null => {
+  readonly caption: Description | null = $derived.by(withStableIdentity((): Description | null => {
     if (this.told?.entry == null) return null;
     const { label, entry: { index }, diskCount: disks, voterCount: size, needed, phase } = this.told;
     return phase === "committed"

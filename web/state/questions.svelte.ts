@@ -3,9 +3,9 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { NamedQuestion } from "#core/teaching/what_if/named_question.ts";
-import type { Answer, Majority, Question } from "#core/teaching/what_if/question.ts";
+import type { Majority, Question, WhatIfAnswer } from "#core/teaching/what_if/question.ts";
 import type { AnswerSentences } from "#core/teaching/what_if/sentences.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { reportPageAction } from "./page_actions.ts";
 import type { Lane, TimeMachine } from "./time/time_machine.svelte.ts";
@@ -28,7 +28,7 @@ const SAME_MOMENT_MS = 1;
 export interface OpenQuestion {
   readonly question: Question;
   /** Null while the search for an answer is running. */
-  readonly answer: Answer | null;
+  readonly answer: WhatIfAnswer | null;
   /** The run and the moment that the question is about. */
   readonly lane: Lane;
   readonly atMs: number;
@@ -38,7 +38,7 @@ export interface OpenQuestion {
 
 /** The answer as the console gives it. */
 export interface ConsoleAnswer {
-  readonly answer: Answer["answer"];
+  readonly answer: WhatIfAnswer["answer"];
   readonly because: string;
   readonly steps: readonly string[];
 }
@@ -60,7 +60,7 @@ export class Questions {
   }
 
   /** Returns a member's display name. */
-  readonly nameOf = (id: MemberId): string => nameOf(this.#session.newest, id);
+  readonly nameOf = (id: MemberId): string => memberNameOf(this.#session.newest, id);
 
   /** Stops the clock: the answer holds for this moment only. */
   async ask(question: Question): Promise<void> {
@@ -74,7 +74,7 @@ export class Questions {
     const asked: OpenQuestion = { question, answer: null, lane, atMs, isPast: machine.lookingAtMs !== null };
     this.asked = asked;
     this.majority = null;
-    let answer: Answer;
+    let answer: WhatIfAnswer;
     try {
       const [{ ask }, run] = await Promise.all([import("./answerer.ts"), machine.branchAt(atMs)]);
       // Let the card paint before the search blocks the main thread.

@@ -1,7 +1,7 @@
 // Exports the space-time diagram as a ShiViz log.
 
 import { EventDescriber } from "#core/cluster/sentences/event_describer.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import { shivizOfPicture } from "#core/teaching/logs/played_shiviz.ts";
 import { saveFile } from "./save_file.ts";
 import type { Session } from "./session.svelte.ts";
@@ -22,6 +22,6 @@ export function saveSpaceTime(
   const flights = recorder.flights.filter(({ deliverAtMs, sentAtMs }) =>
     deliverAtMs > fromMs && sentAtMs <= toMs
   );
-  const log = shivizOfPicture({ flights, events, nameOf: (id) => nameOf(frame, id) }, toMs);
+  const log = shivizOfPicture({ flights, events, nameOf: (id) => memberNameOf(frame, id) }, toMs);
   saveFile("flotilla-shiviz.log", "text/plain", log);
 }

@@ -88,6 +88,6 @@ export class Ticker {
 }
 
 /** Sets an attribute only if its value changes: the browser checks the whole picture after every write. */
-export function put(node: Element, name: string, value: string): void {
+export function updateAttribute(node: Element, name: string, value: string): void {
   if (node.getAttribute(name) !== value) node.setAttribute(name, value);
 }

@@ -18,7 +18,7 @@ import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
 import { type ClientRow, clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
-import { lessonHash, nameOf } from "../addresses/lessons.ts";
+import { lessonHash, lessonNameOf } from "../addresses/lessons.ts";
 import { ESSAY_PATH, GLOSSARY_PATH, TABLE_PATH } from "../addresses/plain.ts";
 
 export interface PlainDocument {
@@ -127,7 +127,7 @@ function guideBlocks(
     if (block.kind === "heading") {
       expanded.push(...ending);
       ending = [{ kind: "evidence", evidence: evidenceForSection(block.id), language }];
-      const lesson = lessons.find((lesson) => nameOf(lesson) === block.words?.["lesson"]);
+      const lesson = lessons.find((lesson) => lessonNameOf(lesson) === block.words?.["lesson"]);
       if (lesson) {
         ending.unshift({
           kind: "lesson",
@@ -177,7 +177,7 @@ function lessonDocument(lesson: Lesson, language: Language, say: Translate): Pla
     })),
   ];
   const description = plainText(proseOf(lesson.steps[0]!.texts[language].before)[0] ?? [title]);
-  return { path: `lessons/${nameOf(lesson)}/`, heading: question, description, blocks };
+  return { path: `lessons/${lessonNameOf(lesson)}/`, heading: question, description, blocks };
 }
 
 function stepBlocks(

@@ -33,7 +33,7 @@ export function keepEqual<T>(before: unknown, next: T, depth = Infinity): T {
  * Wraps a computation so that equal parts of its last result keep their identity. Code that depends on them
  * does not run again. For Svelte's `$derived.by`.
  */
-export function steady<T>(compute: () => T): () => T {
+export function withStableIdentity<T>(compute: () => T): () => T {
   let last: T | undefined;
   return () => (last = keepEqual(last, compute()));
 }

@@ -1,6 +1,6 @@
 // Actions in English: the label of each in the member's menu, and the sentence when it has happened.
 
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { ActionVerb } from "../action_rows.ts";
 import type { Wording } from "./sentences.ts";
 
@@ -90,6 +90,6 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
 };
 
 export function actionInEnglish(verb: ActionVerb, names: readonly string[]): Wording {
-  const [a = "?", b = "?"] = names.map((name) => brief(name));
+  const [a = "?", b = "?"] = names.map((name) => abbreviate(name));
   return ACTION_SENTENCES[verb](a, b, names);
 }

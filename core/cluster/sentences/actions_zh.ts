@@ -1,6 +1,6 @@
 // 操作的中文：成员菜单里的名称，以及操作发生后的一句话。
 
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { ActionVerb } from "../action_rows.ts";
 import type { LABELS_EN } from "./actions_en.ts";
 import { PHRASE_BREAK as B, type Wording } from "./sentences.ts";
@@ -85,6 +85,6 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
 };
 
 export function actionInChinese(verb: ActionVerb, names: readonly string[]): Wording {
-  const [a = "?", b = "?"] = names.map((name) => brief(name));
+  const [a = "?", b = "?"] = names.map((name) => abbreviate(name));
   return ACTION_SENTENCES[verb](a, b, names);
 }

@@ -8,7 +8,7 @@ import type { ClusterEvent } from "../events.ts";
 import type { ClusterFrame } from "../frame.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import { votersOf } from "../quorum.ts";
-import { leaderOf, memberByName, nameOf } from "../reading.ts";
+import { leaderOf, memberByName, memberNameOf } from "../reading.ts";
 import { describeEvent } from "./describe_event.ts";
 import { CLIENT_WRITE, headlineAt } from "./headline.ts";
 import { MemberPasts } from "./member_pasts.ts";
@@ -48,7 +48,7 @@ export class EventDescriber {
       if (committed !== null) return committed;
       const description = describeEvent(event, {
         member: member!,
-        nameOf: (id) => nameOf(frame, id),
+        nameOf: (id) => memberNameOf(frame, id),
         rules: frame.plan.rules,
         ...past,
       });

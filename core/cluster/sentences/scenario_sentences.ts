@@ -1,7 +1,7 @@
 // The sentences that scenarios print. Users' scenario files contain them as expected output, so they must
 // never change. Wherever the page's wording differs, this table overrides it with the released wording.
 
-import { because, campaign, count, ENGLISH, tally } from "./sentences_en.ts";
+import { campaign, count, describeVoteReason, ENGLISH, tally } from "./sentences_en.ts";
 import { CHINESE, list } from "./sentences_zh.ts";
 import type { CampaignCause, Sentences } from "./sentences.ts";
 
@@ -27,7 +27,7 @@ export const SCENARIO_ENGLISH: Sentences = {
       ? `${member} leads, so it ignores a request for votes.`
       : `${member} ignores a request for votes: it heard its leader ${leader} ${count(ticks, "tick")} ago.`,
   "vote.no": ({ member, candidate, term, reason }) =>
-    `${member} says no to ${candidate} in term ${term}: ${because(reason)}.`,
+    `${member} says no to ${candidate} in term ${term}: ${describeVoteReason(reason)}.`,
   "tally.own": ({ member, have, needed, pre }) => [
     `${member} ${pre ? "would vote for" : "says yes to"} itself.`,
     ` It has ${tally(have, needed, pre)}.`,

@@ -2,7 +2,7 @@
 
 import { listed } from "../../base/language.ts";
 import { byKind } from "../../base/by_kind.ts";
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import { actionInEnglish } from "./actions_en.ts";
 import type { CampaignCause, Sentences, VoteReason } from "./sentences.ts";
 
@@ -39,10 +39,10 @@ export const ENGLISH: Sentences = {
   "timer.set": ({ member, ticks }) => `${member} waits ${count(ticks, "tick")} for a leader.`,
   "vote.yes": ({ member, candidate, term }) => `${member} votes for ${candidate} in term ${term}.`,
   "vote.no": ({ member, candidate, term, reason }) =>
-    `${member} rejects ${candidate} in term ${term}: ${because(reason)}.`,
+    `${member} rejects ${candidate} in term ${term}: ${describeVoteReason(reason)}.`,
   "preVote.yes": ({ member, candidate, term }) => `${member} would vote for ${candidate} in term ${term}.`,
   "preVote.no": ({ member, candidate, term, reason }) =>
-    `${member} would not vote for ${candidate} in term ${term}: ${because(reason)}.`,
+    `${member} would not vote for ${candidate} in term ${term}: ${describeVoteReason(reason)}.`,
   "tally.own": ({ member, have, needed, pre }) => [
     `${member} ${pre ? "would vote" : "votes"} for itself.`,
     ` It has ${tally(have, needed, pre)}.`,
@@ -68,11 +68,11 @@ export const ENGLISH: Sentences = {
     `${member}'s ${entries(first, last)} ${first === last ? "is" : "are"} replaced by the leader's.`,
   "log.committed": ({ member, index }) => `Entry ${index} and all before it are committed at ${member}.`,
   "write.committed": ({ label, disks, size }) => [
-    `${brief(label)} is on ${disks} of ${size} disks: committed.`,
+    `${abbreviate(label)} is on ${disks} of ${size} disks: committed.`,
     " The write is acknowledged.",
   ],
   "write.onDisks": ({ label, disks, needed, sure }) => [
-    `${brief(label)} is on ${disks === 0 ? "no disk yet" : count(disks, "disk")}.`,
+    `${abbreviate(label)} is on ${disks === 0 ? "no disk yet" : count(disks, "disk")}.`,
     !sure
       ? ` A quorum is ${needed}.`
       : disks < needed
@@ -82,7 +82,7 @@ export const ENGLISH: Sentences = {
   "write.discarded": (
     { member, label },
   ) => [
-    `${member} discards the write ${brief(label)}.`,
+    `${member} discards the write ${abbreviate(label)}.`,
     " It was never committed, so the leader's log replaces it.",
   ],
   "member.removed": (
@@ -150,7 +150,7 @@ export function campaign(member: string, cause: CampaignCause, timer = "election
   }[cause];
 }
 
-export function because(reason: VoteReason): string {
+export function describeVoteReason(reason: VoteReason): string {
   return byKind({
     votedFor: ({ other }) => `it voted for ${other}`,
     follows: ({ leader }) => `it follows ${leader}`,

@@ -1,7 +1,7 @@
 // 中文。现在时；先成员，再原因，后结果；数字用阿拉伯数字。用词与页面相同，见 web/text/zh.ts。
 
 import { byKind } from "../../base/by_kind.ts";
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import { actionInChinese } from "./actions_zh.ts";
 import { phraseReason, type ReasonPhrases } from "./trace_reasons.ts";
 import { type CampaignCause, PHRASE_BREAK as B, type Sentences, type VoteReason } from "./sentences.ts";
@@ -61,11 +61,11 @@ export const CHINESE: Sentences = {
   "log.replaced": ({ member, first, last }) => `${member} 的${entries(first, last)}${B}被领导者的日志覆盖。`,
   "log.committed": ({ member, index }) => `在 ${member} 上，第 ${index} 条及之前的日志都已提交。`,
   "write.committed": ({ label, disks, size }) => [
-    `${brief(label)} 已提交：${B}${size} 个成员中有 ${disks} 个${B}已落盘。`,
+    `${abbreviate(label)} 已提交：${B}${size} 个成员中有 ${disks} 个${B}已落盘。`,
     `${B}客户端收到响应。`,
   ],
   "write.onDisks": ({ label, disks, needed, sure }) => [
-    `${brief(label)} ${disks === 0 ? "还没有落盘" : `已写入 ${disks} 块磁盘`}。`,
+    `${abbreviate(label)} ${disks === 0 ? "还没有落盘" : `已写入 ${disks} 块磁盘`}。`,
     !sure
       ? `${B}达到多数需要 ${needed} 块。`
       : disks < needed
@@ -74,7 +74,7 @@ export const CHINESE: Sentences = {
   ],
   "write.discarded": (
     { member, label },
-  ) => [`${member} 丢弃了${B}写入 ${brief(label)}。`, `${B}它从未提交，${B}被领导者的日志覆盖。`],
+  ) => [`${member} 丢弃了${B}写入 ${abbreviate(label)}。`, `${B}它从未提交，${B}被领导者的日志覆盖。`],
   "member.removed": ({ member }) => [`${member} 已离开集群。`, `${B}成员得知自己被移除后${B}就会退出。`],
   "log.applied": ({ member, index, revision }) =>
     `${member} 已应用到第 ${index} 条，修订版本为 ${revision}。`,

@@ -27,9 +27,9 @@ import type { ClientResult } from "../../member/io.ts";
 import type { ClientOperation } from "./history.ts";
 import {
   checkLinearizable,
+  type LinearizabilityVerdict,
   type SequentialModel,
   type TimedOperation,
-  type Verdict,
 } from "./linearizability.ts";
 
 /** The present version of a key. `null`: the revision of its write is not known yet. */
@@ -56,7 +56,10 @@ export interface KvOperation extends TimedOperation {
  * Checks a whole cluster's client history with `revisionModel`. The result is "unknown" also when a request
  * that the models do not cover may have changed something (leases, deletions of ranges, nested transactions).
  */
-export function checkHistory(history: readonly ClientOperation[], stepsMax?: number): Verdict<KvOperation> {
+export function checkHistory(
+  history: readonly ClientOperation[],
+  stepsMax?: number,
+): LinearizabilityVerdict<KvOperation> {
   const beyond = history.find(({ request, outcome }) =>
     outcome !== "failed" && mayChange(request) && !isModelled(request)
   );

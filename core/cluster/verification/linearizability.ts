@@ -44,7 +44,7 @@ export interface SequentialModel<State, Operation extends TimedOperation> {
   nameOf(state: State): string;
 }
 
-export type Verdict<Operation> =
+export type LinearizabilityVerdict<Operation> =
   /**
    * `order`: an order in which all responses are true. Operations with an unknown outcome are left out unless
    * they must have taken effect.
@@ -74,7 +74,7 @@ export function checkLinearizable<State, Operation extends TimedOperation>(
   model: SequentialModel<State, Operation>,
   history: readonly Operation[],
   stepsMax: number = STEPS_MAX,
-): Verdict<Operation> {
+): LinearizabilityVerdict<Operation> {
   const budget = { stepsLeft: stepsMax };
   const orders: (readonly Operation[])[] = [];
   for (const part of partitionByKeys(model, history)) {
@@ -162,7 +162,7 @@ function firstViolation<State, Operation extends TimedOperation>(
   model: SequentialModel<State, Operation>,
   part: readonly Operation[],
   budget: Budget,
-): Verdict<Operation> | null {
+): LinearizabilityVerdict<Operation> | null {
   const answers = part.filter((operation) => operation.returnedAt !== null)
     .sort((a, b) => a.returnedAt! - b.returnedAt!);
   let goodCount = 0;

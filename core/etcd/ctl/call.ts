@@ -5,7 +5,7 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult } from "../../member/io.ts";
 import { uint64ToId } from "../../member/wire/integers.ts";
-import { type Answer, type ResultOf, resultOf } from "../answers.ts";
+import { type MemberAnswer, type ResultOf, resultOf } from "../answers.ts";
 import type { FlagSpec } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, DEADLINE, EXIT, print, requestFrom } from "./step.ts";
@@ -53,7 +53,7 @@ export function* sendRequest<Kind extends ClientResult["kind"]>(
   request: ClientRequest,
   kind: Kind,
   wrap: (message: string) => CtlFailure = (message) => new CtlFailure(message, EXIT.error),
-): CtlRun<{ readonly answer: Answer; readonly result: ResultOf<Kind> }> {
+): CtlRun<{ readonly answer: MemberAnswer; readonly result: ResultOf<Kind> }> {
   for (const endpoint of call.endpoints) {
     const answer = yield* requestFrom(endpoint, request);
     if (answer.kind === "unreachable") continue;
@@ -67,7 +67,7 @@ export function* sendRequest<Kind extends ClientResult["kind"]>(
 export function* askEndpoint(
   endpoint: string,
   request: ClientRequest,
-): CtlRun<{ readonly tookMs: number } & ({ readonly answer: Answer } | { readonly error: string })> {
+): CtlRun<{ readonly tookMs: number } & ({ readonly answer: MemberAnswer } | { readonly error: string })> {
   const reply = yield* requestFrom(endpoint, request);
   if (reply.kind === "unreachable") return { tookMs: 0, error: DEADLINE };
   const { tookMs, response } = reply;

@@ -3,7 +3,7 @@
 import { type MemberId, shortId } from "../../base/ids.ts";
 import type { ClientRequest } from "../../member/io.ts";
 import { idToUint64 } from "../../member/wire/integers.ts";
-import { type Answer, clusterHeaderOf, type ResultOf } from "../answers.ts";
+import { clusterHeaderOf, type MemberAnswer, type ResultOf } from "../answers.ts";
 import { parseUrls } from "../urls.ts";
 import {
   askEndpoint,
@@ -229,7 +229,7 @@ function paddedId(id: string): string {
 
 function printChange(
   call: CtlCall,
-  answer: Answer,
+  answer: MemberAnswer,
   { members, changed }: Pick<ResultOf<"members">, "members" | "changed">,
   plain: (cluster: string) => readonly string[],
 ): CtlRun<void> {

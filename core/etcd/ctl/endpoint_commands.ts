@@ -4,7 +4,7 @@ import { shortId } from "../../base/ids.ts";
 import { utf8 } from "../../base/bytes.ts";
 import { rangeRequest } from "../../member/kv/requests.ts";
 import { idToUint64 } from "../../member/wire/integers.ts";
-import { type Answer, headerOf, resultOf } from "../answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "../answers.ts";
 import { askEndpoint, bool, type CtlCall, type CtlCommand, int, intFlag, printAs } from "./call.ts";
 import { endpointsOf } from "./cluster_commands.ts";
 import { duration, type GoJson, goJson, humanBytes, unlessEmpty } from "./go_text.ts";
@@ -114,7 +114,7 @@ const STATUS_HEADS = [
   ...["RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS"],
 ];
 
-function statusText(endpoint: string, answer: Answer): EndpointText {
+function statusText(endpoint: string, answer: MemberAnswer): EndpointText {
   const header = headerOf(answer);
   const status = resultOf(answer, "status");
   const { memberId } = answer.header;

@@ -15,7 +15,7 @@ import {
   type SortTarget,
 } from "../../member/kv/requests.ts";
 import { int64ToId } from "../../member/wire/integers.ts";
-import { type Answer, headerOf } from "../answers.ts";
+import { headerOf, type MemberAnswer } from "../answers.ts";
 import {
   badArgs,
   bool,
@@ -220,7 +220,7 @@ export function keySpan(
 
 export function printKv(
   call: CtlCall,
-  answer: Answer,
+  answer: MemberAnswer,
   result: ResponseOp,
   valueOnly = false,
 ): CtlRun<void> {

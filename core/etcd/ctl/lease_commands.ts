@@ -3,7 +3,7 @@
 import { fromUtf8 } from "../../base/bytes.ts";
 import type { LeaseId } from "../../member/kv/requests.ts";
 import { int64ToId } from "../../member/wire/integers.ts";
-import { type Answer, headerOf } from "../answers.ts";
+import { headerOf, type MemberAnswer } from "../answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, isSet, printAs, sendRequest } from "./call.ts";
 import { type GoJson, goJson, parseInteger } from "./go_text.ts";
 import { field, headerJson, headerLines, leaseNumber } from "./printing.ts";
@@ -134,7 +134,7 @@ interface LeaseText {
   readonly lines: readonly string[];
 }
 
-function printLease(call: CtlCall, answer: Answer, { plain, json, lines }: LeaseText): CtlRun<void> {
+function printLease(call: CtlCall, answer: MemberAnswer, { plain, json, lines }: LeaseText): CtlRun<void> {
   const header = headerOf(answer);
   return printAs(call, {
     simple: () => plain,

@@ -4,7 +4,7 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { KeyValue } from "../../member/kv/requests.ts";
 import type { WatchEvent } from "../../member/kv/stored_events.ts";
 import { AUTO_WATCH_ID } from "../../member/kv/watch_hub.ts";
-import { type Answer, headerOf, resultOf } from "../answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "../answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, int, intFlag, isSet, printAs } from "./call.ts";
 import { goJson } from "./go_text.ts";
 import { keySpan } from "./kv_commands.ts";
@@ -59,7 +59,7 @@ function cancelled(): CtlFailure {
   return new CtlFailure("watch is canceled by the server", EXIT.interrupted);
 }
 
-function printEvents(call: CtlCall, answer: Answer, events: readonly WatchEvent[]): CtlRun<void> {
+function printEvents(call: CtlCall, answer: MemberAnswer, events: readonly WatchEvent[]): CtlRun<void> {
   const header = headerOf(answer);
   const plain = (kv: KeyValue) => kvPlain(kv, { hex: call.hex, valueOnly: false });
   return printAs(call, {

@@ -11,8 +11,8 @@ import {
   describeState,
   type LiveOf,
   mapOf,
+  omitIfDefault,
   plain,
-  rare,
   savedAs,
   type SavedOf,
 } from "../../base/state.ts";
@@ -70,7 +70,7 @@ const STATE = describeState({
   tick: plain(0),
   leaderlessTicks: plain(0),
   /** The round-robin position: the last stream served in a step that ran out of budget, or 0. */
-  lastServed: rare(plain(0)),
+  lastServed: omitIfDefault(plain(0)),
 });
 export type WatchServerState = { readonly hub: WatchHubState } & SavedOf<typeof STATE>;
 

@@ -9,7 +9,7 @@ import { type Message, messageOf } from "../raft/message.ts";
 import type { Entry } from "../raft/types.ts";
 import type { Input } from "../io.ts";
 import type { Member } from "../member.ts";
-import { holdLong, LONG_BYTES_MIN, longOf, withLong } from "../shared_values/long_bytes.ts";
+import { holdLong, LONG_BYTES_MIN, longBytesOf, withLong } from "../shared_values/long_bytes.ts";
 import { ValueSearch } from "../shared_values/value_search.ts";
 
 /** The number of recent entries kept for deduplication: as many as a log holds in memory. */
@@ -37,8 +37,8 @@ export class SharedInputs {
   /** Notes the entries that a member has added to its log. @param lastIndex the end of its log before. */
   noteLog(member: Member, lastIndex: LogIndex): void {
     for (let index = Math.max(lastIndex + 1, member.firstIndex); index <= member.lastIndex; index++) {
-      const own = member.entryAt(index), long = longOf(this.sharedEntry(own));
-      if (long !== null && longOf(own) === null) holdLong(own, "data", long);
+      const own = member.entryAt(index), long = longBytesOf(this.sharedEntry(own));
+      if (long !== null && longBytesOf(own) === null) holdLong(own, "data", long);
     }
   }
 

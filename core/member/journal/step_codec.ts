@@ -6,7 +6,7 @@ import { type Message, messageOf } from "../raft/message.ts";
 import type { Entry } from "../raft/types.ts";
 import type { Input } from "../io.ts";
 import type { CompactReader, CompactWriter } from "./compact_bytes.ts";
-import { LONG_BYTES_MIN, type LongBytes, longOf } from "../shared_values/long_bytes.ts";
+import { LONG_BYTES_MIN, type LongBytes, longBytesOf } from "../shared_values/long_bytes.ts";
 import { LogRecords } from "./log_records.ts";
 import type { FilePart, RecordedOp, RecordedWrite } from "./recorded_disk.ts";
 
@@ -86,7 +86,7 @@ function isPlainPut(input: Input): input is Put {
 }
 
 function writePut(writer: CompactWriter, { requestId, request }: Put): void {
-  const { key, lease, prevKv, ignoreValue, ignoreLease } = request, long = longOf(request);
+  const { key, lease, prevKv, ignoreValue, ignoreLease } = request, long = longBytesOf(request);
   writer.number(requestId);
   writer.block(key);
   writer.hold(lease);

@@ -4,7 +4,7 @@ import type { Entry, Snapshot } from "../raft/types.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
 import type { Input } from "../io.ts";
 import { costOf } from "../replication/backend_quota.ts";
-import { LongBytes, longOf } from "../shared_values/long_bytes.ts";
+import { LongBytes, longBytesOf } from "../shared_values/long_bytes.ts";
 import { isLight } from "./light_snapshot.ts";
 
 /** Approximate size of an object with few fields, and of a buffer without its content. */
@@ -23,7 +23,7 @@ export function sizeOfHeld(held: Held, seen: Set<unknown>): number {
   if (held instanceof Uint8Array) return sizeOfBuffers([held.buffer], seen);
   if (held instanceof LongBytes) return OBJECT_BYTES + sizeOfBuffers(held.buffers, seen);
   if ("index" in held) {
-    const long = longOf(held);
+    const long = longBytesOf(held);
     return OBJECT_BYTES + (long === null ? held.data.length : sizeOfHeld(long, seen));
   }
   if ("meta" in held) return OBJECT_BYTES + (isLight(held) ? 0 : held.data.length);

@@ -3,13 +3,13 @@
 
 import type { LogIndex } from "../../base/ids.ts";
 import type { Member } from "../member.ts";
-import { holdLong, LONG_BYTES_MIN, longOf } from "./long_bytes.ts";
+import { holdLong, LONG_BYTES_MIN, longBytesOf } from "./long_bytes.ts";
 import { ValueSearch } from "./value_search.ts";
 
 /** After growing by this much, the history has new pages. */
 const GROWTH_BYTES = 512 * 1024;
 
-export class LightLog {
+export class LogDeduplicator {
   readonly #member: Member;
   readonly #search = new ValueSearch();
   /** The next entry to examine. */
@@ -27,7 +27,9 @@ export class LightLog {
     this.#historyBytes = kv.sizeBytes;
     for (let index = Math.max(this.#next, firstIndex); index <= applied; index++) {
       const entry = this.#member.entryAt(index);
-      if (entry.kind !== "normal" || longOf(entry) !== null || entry.data.length < LONG_BYTES_MIN) continue;
+      if (entry.kind !== "normal" || longBytesOf(entry) !== null || entry.data.length < LONG_BYTES_MIN) {
+        continue;
+      }
       holdLong(entry, "data", this.#search.add(entry.data, true));
     }
     this.#next = applied + 1;

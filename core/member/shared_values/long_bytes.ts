@@ -91,7 +91,7 @@ const fromLong: PropertyDescriptor & ThisType<Holder> = {
 };
 
 /** The long bytes of an entry or a put; null when it holds its bytes itself. */
-export function longOf(holder: object): LongBytes | null {
+export function longBytesOf(holder: object): LongBytes | null {
   return (holder as Holder)[LONG] ?? null;
 }
 

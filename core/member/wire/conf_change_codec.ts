@@ -5,7 +5,7 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { assert } from "../../base/assert.ts";
 import { copyBytes } from "../../base/bytes.ts";
-import { rememberLast } from "../../base/memoize.ts";
+import { memoizeRecent } from "../../base/memoize.ts";
 import type { MemberId } from "../../base/ids.ts";
 import { errorText } from "../../base/refusal.ts";
 import type { ConfChangeCodec, ConfChangeEntryKind } from "../raft/conf_change_codec.ts";
@@ -89,7 +89,7 @@ export function decodeConfChange(kind: ConfChangeEntryKind, data: Uint8Array): C
   }
 }
 
-const readVersion1 = rememberLast((data) => readConfChange("confChangeV1", data), { byContent: true });
+const readVersion1 = memoizeRecent((data) => readConfChange("confChangeV1", data), { byContent: true });
 
 /**
  * Like `decodeConfChange`, for data from outside.

@@ -5,7 +5,7 @@
 
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { rememberLast } from "../../base/memoize.ts";
+import { memoizeRecent } from "../../base/memoize.ts";
 import { isRecord } from "../../base/json.ts";
 import { idToUint64, uint64ToId } from "./integers.ts";
 import { decodeOrExplain, type Malformed, MalformedBytes } from "./malformed.ts";
@@ -56,7 +56,7 @@ export function decodeMemberContext(bytes: Uint8Array): MemberContext | Malforme
   return decodeOrExplain(readMemberContext, bytes);
 }
 
-const readMemberContext = rememberLast((bytes): MemberContext => {
+const readMemberContext = memoizeRecent((bytes): MemberContext => {
   const fields = asObject(parseWithIds(fromUtf8(bytes)));
   return { kind: "member", ...readMember(fields), isPromote: fields.isPromote === true };
 });

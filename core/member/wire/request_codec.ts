@@ -6,7 +6,7 @@ import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/p
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { assert, unreachable } from "../../base/assert.ts";
 import { type MemberId, shortId } from "../../base/ids.ts";
-import { rememberLast } from "../../base/memoize.ts";
+import { memoizeRecent } from "../../base/memoize.ts";
 import type { Steps } from "../../base/steps.ts";
 import { hasEntriesOf35 } from "../../base/versions.ts";
 import { type AuthInfo, type AuthRequest, isAuthRequest, NO_USER } from "../auth/requests.ts";
@@ -140,7 +140,7 @@ export function idOfLogCommand(data: Uint8Array): LogRequestId | null {
   return command.kind === "malformed" ? null : command.id;
 }
 
-const readLogCommand = rememberLast((data): LogCommand => {
+const readLogCommand = memoizeRecent((data): LogCommand => {
   const write = decodeWrite(data);
   if (write !== null) return write;
   if (isBareV2(data)) return readBareV2(data);
@@ -162,7 +162,7 @@ const readLogCommand = rememberLast((data): LogCommand => {
   return { kind: "command", id, request, auth: { username, revision: saturate(authRevision) } };
 });
 
-const readBareV2 = rememberLast((data) => fromV2(fromBinary(RequestSchema, data)), { byContent: true });
+const readBareV2 = memoizeRecent((data) => fromV2(fromBinary(RequestSchema, data)), { byContent: true });
 
 /** A write whose entry has other fields before it, or none of its own for the id. */
 function readUnusualWrite(fields: MessageInitShape<typeof InternalRaftRequestSchema>): LogCommand {

@@ -16,7 +16,7 @@ import {
 import type { Flight, Heard, Scene, Seat } from "./scene.ts";
 import type { Script, Step, TimedStep } from "./script.ts";
 
-export interface Answer {
+export interface PlayerAnswer {
   readonly kind: "answer";
   readonly question: Question;
   readonly yes: boolean;
@@ -25,7 +25,7 @@ export interface Answer {
 }
 
 /** An incident with the cluster state just after it, or an answer with the state when it was asked for. */
-export type GameEvent<What = Incident | Answer> = What & { readonly scene: Scene };
+export type GameEvent<What = Incident | PlayerAnswer> = What & { readonly scene: Scene };
 
 /** Open play, which follows a "release" step: its question kinds, write interval and maximum duration. */
 const OPEN_QUESTIONS: readonly QuestionKind[] = ["vote", "lead", "count", "append", "commit", "stepDown"];
@@ -79,7 +79,7 @@ export class Game {
     return this.#events;
   }
 
-  get answers(): readonly GameEvent<Answer>[] {
+  get answers(): readonly GameEvent<PlayerAnswer>[] {
     return this.#events.filter((happening) => happening.kind === "answer");
   }
 
@@ -239,7 +239,7 @@ export class Game {
     return isSame;
   }
 
-  #record(happened: readonly (Incident | Answer)[]): void {
+  #record(happened: readonly (Incident | PlayerAnswer)[]): void {
     if (happened.length === 0) return;
     const scene = this.scene();
     for (const what of happened) {

@@ -14,7 +14,15 @@ import { CORRECT_RULES, type RaftRules } from "../../member/raft/rules.ts";
 import { type Incident, IncidentRecorder } from "./incident_recorder.ts";
 import type { Question } from "./question.ts";
 import { logCells, type OpenRead, questionsAt } from "./questions_at.ts";
-import { type Flight, type Heard, nameOf, type Scene, type SceneMember, type Seat, SEATS } from "./scene.ts";
+import {
+  type Flight,
+  type Heard,
+  type Scene,
+  type SceneMember,
+  type Seat,
+  seatName,
+  SEATS,
+} from "./scene.ts";
 import { DELAY_MS, DISK_MS, type Step } from "./script.ts";
 
 /**
@@ -66,7 +74,7 @@ export class GameCluster {
       { ...settingsOf(PLAN), rulesOf: () => rules },
       this.#incidentRecorder.observers,
     );
-    this.#ids = SEATS.map((seat) => this.#sim.idOf(nameOf(seat)));
+    this.#ids = SEATS.map((seat) => this.#sim.idOf(seatName(seat)));
   }
 
   get nowMs(): number {

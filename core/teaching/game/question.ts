@@ -7,7 +7,7 @@ import type { PlainValue } from "../write_raft/host/sandbox.ts";
 import type { DecisionKey } from "../../cluster/student_code.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
 import type { RaftRules } from "../../member/raft/rules.ts";
-import { type Cell, nameOf, type Seat, SEATS } from "./scene.ts";
+import { type Cell, type Seat, seatName, SEATS } from "./scene.ts";
 
 export type Facts =
   /** Vote for this candidate? */
@@ -153,7 +153,7 @@ export function rulesFor(question: Question, yes: boolean): Partial<RaftRules> {
  * reused.
  */
 export function questionId(question: Question): string {
-  return `${nameOf(question.seat)} ${questionKey(question)}`;
+  return `${seatName(question.seat)} ${questionKey(question)}`;
 }
 
 /** Identifies a question regardless of which member is asked. */

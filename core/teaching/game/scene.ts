@@ -8,7 +8,7 @@ export type Seat = number;
 
 export const SEATS: readonly Seat[] = [1, 2, 3, 4, 5];
 
-export function nameOf(seat: Seat): string {
+export function seatName(seat: Seat): string {
   return `infra${seat}`;
 }
 

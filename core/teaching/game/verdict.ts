@@ -3,12 +3,12 @@
 import { smallest } from "../../cluster/verification/shrink.ts";
 import type { ClusterAction } from "../../cluster/actions.ts";
 import type { SafetyViolation } from "./incident_recorder.ts";
-import { type Answer, type Game, type GameEvent, replay } from "./game.ts";
+import { type Game, type GameEvent, type PlayerAnswer, replay } from "./game.ts";
 import { gradeAnswer, questionId } from "./question.ts";
 
-type Answers = readonly GameEvent<Answer>[];
+type Answers = readonly GameEvent<PlayerAnswer>[];
 
-export interface Verdict {
+export interface GameVerdict {
   readonly harm: SafetyViolation | null;
   /** A minimal set of wrong answers that reproduces the violation. */
   readonly deciding: Answers;
@@ -21,7 +21,7 @@ export interface Verdict {
 /** The limit on replays when minimizing the wrong answers. */
 const TRIES_MAX = 40;
 
-export function explainOutcome(game: Game): Verdict {
+export function explainOutcome(game: Game): GameVerdict {
   const { harm } = game;
   if (harm === null) {
     const isSlower = wrongAnswers(game).length > 0 &&
@@ -39,7 +39,7 @@ export function wrongAnswers(game: Game): Answers {
 }
 
 /** Replays the game with these answers, and Raft's for all other questions. A script runs to its end. */
-export function replayWith(game: Game, answers: readonly Pick<Answer, "question" | "yes">[]): Game {
+export function replayWith(game: Game, answers: readonly Pick<PlayerAnswer, "question" | "yes">[]): Game {
   const { script, seats, faults } = game;
   const given = new Map(answers.map(({ question, yes }) => [questionId(question), yes]));
   const untilMs = game.isReleased ? game.nowMs : Infinity;

@@ -6,7 +6,7 @@ import type { Contradiction } from "../logs/log_rules.ts";
 import { endOf } from "../logs/note.ts";
 import type { Cause } from "./cause.ts";
 import type { LabNote } from "./cluster_notes.ts";
-import { firstDeparture } from "./rule_violations.ts";
+import { firstRuleViolation } from "./rule_violations.ts";
 import { acknowledgedRange, isRejection, lastReceived } from "./exchanges.ts";
 import { applyCause, keptConflictIn } from "./index_causes.ts";
 import { isState, lifeOf, matchesIn, stepsIn } from "./states.ts";
@@ -17,7 +17,7 @@ export function findCause(contradiction: Contradiction, all: readonly LabNote[])
   const notes = all.slice(0, moment.line);
   // Include the reply of the handler that caused the violation, which is recorded slightly later.
   const reply = all.findLast(({ around }) => around?.[1].line! <= moment.line && around![0] !== around![1]);
-  const departure = firstDeparture(all, Math.max(moment.line, reply?.line ?? 0));
+  const departure = firstRuleViolation(all, Math.max(moment.line, reply?.line ?? 0));
   if (departure !== null) return departure;
   switch (rule) {
     case "oneVotePerTerm":

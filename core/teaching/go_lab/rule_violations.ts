@@ -20,7 +20,7 @@ const NEEDS_REPEATS: readonly CauseKind[] = ["rejectsMatch", "rejectsOwnTerm", "
 const REPEATS_MIN = 3;
 
 /** @param lastLine the last note that can be blamed. Later ones serve only as evidence. */
-export function firstDeparture(notes: readonly LabNote[], lastLine = Infinity): Cause | null {
+export function firstRuleViolation(notes: readonly LabNote[], lastLine = Infinity): Cause | null {
   const [history, trim] = [new History(notes), trimCause(notes)];
   let repeatCount = 0;
   for (const note of notes.slice(0, lastLine)) {

@@ -23,7 +23,7 @@ export type Outcome =
   /** The run says nothing about the student's code. */
   | { readonly kind: "unjudged"; readonly why: "testerRace" | "stalled" | "memory" };
 
-export interface Verdict {
+export interface LabVerdict {
   readonly outcome: Outcome;
   /** The virtual time of the failure, or of the end of the run. */
   readonly atMs: number;
@@ -39,7 +39,7 @@ export interface CheckedCluster extends ClusterNotes {
   readonly contradictions: readonly Contradiction[];
 }
 
-export interface RunAnalysis extends Verdict {
+export interface RunAnalysis extends LabVerdict {
   /** Sorted by the time of their first contradiction. */
   readonly clusters: readonly CheckedCluster[];
   /** The goroutines of a hang that lasted until the end. */

@@ -1,7 +1,7 @@
 // Checks a program's debug log against Raft's invariants. Each contradiction cites two lines that cannot both
 // be right. Missing information never counts as a violation.
 
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import { findCrashLoss } from "./crash_loss.ts";
 import type { Contradiction, LogRule } from "./log_rules.ts";
 import { findQuorumViolations } from "./majorities.ts";
@@ -297,7 +297,7 @@ function same(one: NotedEntry | undefined, other: NotedEntry): boolean {
 }
 
 function entryText({ term, command }: NotedEntry): string {
-  return command === null ? `T${term}` : `${brief(command)} (T${term})`;
+  return command === null ? `T${term}` : `${abbreviate(command)} (T${term})`;
 }
 
 function inOrder(one: Note, other: Note): readonly [Note, Note] {

@@ -1,6 +1,6 @@
 // Builds the messages of log analysis from the phrases of one language.
 
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import { type ByKind, byKind } from "../../base/by_kind.ts";
 import type { Contradiction, LogRule } from "./contradictions.ts";
 import type { CrashLoss } from "./log_rules.ts";
@@ -68,8 +68,8 @@ export function logSentences({ contradictions, problems, ...phrases }: LogPhrase
       first,
       second,
       leader,
-      one: brief(one, 60),
-      other: brief(other, 60),
+      one: abbreviate(one, 60),
+      other: abbreviate(other, 60),
     });
   }
   return {

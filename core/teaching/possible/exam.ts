@@ -5,7 +5,7 @@ import { violated } from "../../base/assert.ts";
 import { Prng } from "../../base/prng.ts";
 import { contradictionIn } from "./contradictions.ts";
 import { type Picture, pictureOf, pictureText, type Terms } from "./picture.ts";
-import { checkPicture, type Reason, type Verdict } from "./verdict.ts";
+import { checkPicture, type ReachabilityVerdict, type Reason } from "./verdict.ts";
 
 export const DIFFICULTIES = ["easy", "medium", "hard"] as const;
 export type Difficulty = typeof DIFFICULTIES[number];
@@ -14,7 +14,7 @@ export const QUESTIONS_MAX = 50;
 
 export interface ExamQuestion {
   readonly picture: Picture;
-  readonly verdict: Exclude<Verdict, { kind: "undecided" }>;
+  readonly verdict: Exclude<ReachabilityVerdict, { kind: "undecided" }>;
 }
 
 export interface ExamPlan {
@@ -68,7 +68,7 @@ export function generateExam({ seed, count, difficulty }: ExamPlan): readonly Ex
 export function pictureDraw(
   prng: Prng,
   size: PictureSize,
-): (fits: (verdict: Verdict, picture: Picture) => boolean) => ExamQuestion {
+): (fits: (verdict: ReachabilityVerdict, picture: Picture) => boolean) => ExamQuestion {
   const seen = new Set<string>();
   return (fits) => {
     for (let tries = 0; tries < DRAWS_MAX; tries++) {

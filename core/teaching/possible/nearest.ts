@@ -4,7 +4,7 @@ import { type ByKind, byKind } from "../../base/by_kind.ts";
 import type { LogIndex, Term } from "../../base/ids.ts";
 import { type Cell, contradictionIn } from "./contradictions.ts";
 import { ENTRIES_MAX, HOLE, type Picture, type Terms } from "./picture.ts";
-import { checkPicture, type Reason, type Verdict } from "./verdict.ts";
+import { checkPicture, type ReachabilityVerdict, type Reason } from "./verdict.ts";
 
 /** One edit. Removing an entry also removes all later ones, and new entries go at the end. */
 export type Change =
@@ -20,7 +20,7 @@ export type Change =
 export interface NearPicture {
   readonly picture: Picture;
   readonly changes: readonly Change[];
-  readonly verdict: Extract<Verdict, { kind: "possible" }>;
+  readonly verdict: Extract<ReachabilityVerdict, { kind: "possible" }>;
 }
 
 /** Enough to empty every log, which is always possible. */

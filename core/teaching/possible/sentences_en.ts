@@ -1,7 +1,7 @@
 // The English phrases that explain whether a set of logs is possible.
 
 import { listed } from "../../base/language.ts";
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { SheetWords } from "./exam_files.ts";
 import { ENTRIES_MAX, MEMBERS_MAX, MEMBERS_MIN, TERM_MAX } from "./picture.ts";
 import { possibleSentences, reachOf, termAt } from "./sentences.ts";
@@ -109,7 +109,9 @@ export const POSSIBLE_EN = possibleSentences({
       `Enter ${MEMBERS_MIN} to ${MEMBERS_MAX} logs separated by /. You entered ${count}.`,
     entryCount: ({ member, count }) => `Log ${member + 1} has ${count} entries; the limit is ${ENTRIES_MAX}.`,
     term: ({ member, entry, word }) =>
-      `Entry ${entry} of log ${member + 1} is “${brief(word)}”, which is not a term from 1 to ${TERM_MAX}.`,
+      `Entry ${entry} of log ${member + 1} is “${
+        abbreviate(word)
+      }”, which is not a term from 1 to ${TERM_MAX}.`,
   },
 });
 

@@ -1,4 +1,4 @@
-import { brief } from "../../base/abbreviate.ts";
+import { abbreviate } from "../../base/abbreviate.ts";
 import type { SheetWords } from "./exam_files.ts";
 import { ENTRIES_MAX, MEMBERS_MAX, MEMBERS_MIN, TERM_MAX } from "./picture.ts";
 import { type Named, possibleSentences, reachOf, termAt } from "./sentences.ts";
@@ -105,7 +105,7 @@ export const POSSIBLE_ZH = possibleSentences({
       `一张图包含 ${MEMBERS_MIN} 到 ${MEMBERS_MAX} 个成员的日志，这里有 ${count} 个。请用 / 分隔各日志。`,
     entryCount: ({ member, count }) => `第 ${member + 1} 份日志有 ${count} 条，最多 ${ENTRIES_MAX} 条。`,
     term: ({ member, entry, word }) =>
-      `第 ${member + 1} 份日志的第 ${entry} 条是“${brief(word)}”，不是 1 到 ${TERM_MAX} 的任期。`,
+      `第 ${member + 1} 份日志的第 ${entry} 条是“${abbreviate(word)}”，不是 1 到 ${TERM_MAX} 的任期。`,
   },
 });
 

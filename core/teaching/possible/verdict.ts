@@ -26,7 +26,7 @@ export type Reason =
   /** The logs can arise, but not while these members lead. */
   | { readonly kind: "cannotLead"; readonly members: readonly number[] };
 
-export type Verdict =
+export type ReachabilityVerdict =
   /** Oldest term first. Empty when all logs are empty. */
   | { readonly kind: "possible"; readonly acts: readonly Act[] }
   | { readonly kind: "impossible"; readonly because: Reason }
@@ -34,7 +34,7 @@ export type Verdict =
   | { readonly kind: "undecided" };
 
 /** @param shouldContinue asked from time to time; false ends the search. */
-export function checkPicture(picture: Picture, shouldContinue: () => boolean): Verdict {
+export function checkPicture(picture: Picture, shouldContinue: () => boolean): ReachabilityVerdict {
   const contradiction = contradictionIn(picture);
   if (contradiction !== null) return { kind: "impossible", because: contradiction };
   const tree = new LogTree(picture.logs);

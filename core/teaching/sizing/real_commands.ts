@@ -2,7 +2,7 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
-import { nameOf } from "#core/cluster/identity.ts";
+import { defaultMemberName } from "#core/cluster/identity.ts";
 import { placedMembers, type Placement } from "#core/cluster/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
 import type { ClientRow } from "./model/client_view.ts";
@@ -31,7 +31,7 @@ export function realCommands(
   const siteName = (site: number) => placement.sites[site]!.name;
   const members = placedMembers(placement).map((member, index) => ({
     ...member,
-    name: nameOf(index),
+    name: defaultMemberName(index),
     isDown: outage.down.includes(index),
   }));
   const voters = members.filter(({ isLearner }) => !isLearner).map((voter, at) => ({

@@ -7,12 +7,12 @@ import type { BetterPlacement } from "./nearest_better.ts";
 import type { ToleranceStrings } from "./tolerance_en.ts";
 import { needsFarSite, type ToleranceRow, toleranceRow } from "./tolerance_table.ts";
 
-export interface Verdict {
+export interface PlacementVerdict {
   readonly headline: string;
   readonly detail: string;
 }
 
-export function verdictOf(placement: Placement, text: ToleranceStrings): Verdict {
+export function verdictOf(placement: Placement, text: ToleranceStrings): PlacementVerdict {
   return { headline: headlineOf(placement, text.verdict), detail: detailOf(placement, text.detail) };
 }
 

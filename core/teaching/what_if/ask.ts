@@ -8,12 +8,12 @@ import type { SimRun } from "../../cluster/timeline/run.ts";
 import { type Candidacy, findAnchor, hasEntry, type VoterLog, winners, wouldVote } from "./logs.ts";
 import { captureMoment, isContested, isRunning, type Moment, viewOf } from "./moment.ts";
 import { FuturePlay } from "./play.ts";
-import type { Answer, Ballot, Because, Election, Future, Majority, Question } from "./question.ts";
+import type { Ballot, Because, Election, Future, Majority, Question, WhatIfAnswer } from "./question.ts";
 import { choices } from "../../base/subsets.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";
 
 /** Answers the question without modifying the run. */
-export function ask(run: SimRun, question: Question): Answer {
+export function ask(run: SimRun, question: Question): WhatIfAnswer {
   const moment = captureMoment(run);
   const answer = answerOf(run, moment, question);
   // A "no" that comes with a future was demonstrated by simulation, so it holds under any rules.
@@ -23,7 +23,7 @@ export function ask(run: SimRun, question: Question): Answer {
   return broken === undefined && learner === undefined ? answer : undecided({ kind: "otherRules" });
 }
 
-function answerOf(run: SimRun, moment: Moment, question: Question): Answer {
+function answerOf(run: SimRun, moment: Moment, question: Question): WhatIfAnswer {
   switch (question.kind) {
     case "lost":
       return lost(run, moment, question);
@@ -39,7 +39,7 @@ function answerOf(run: SimRun, moment: Moment, question: Question): Answer {
 // ── Can this entry still be lost?
 // ────────────────────────────────────────────────────────────────────────────────
 
-function lost(run: SimRun, moment: Moment, entry: LogPosition): Answer {
+function lost(run: SimRun, moment: Moment, entry: LogPosition): WhatIfAnswer {
   const { logs, members, leader } = moment;
   const holders = logs.filter((log) => hasEntry(log, entry));
   const hidden = logs.some((log) => log.termAt(entry.index) === null && hasEntry(log, entry));
@@ -115,7 +115,7 @@ function everyMajority(logs: readonly VoterLog[], entry: LogPosition, committed:
 // ── Can this member be elected next?
 // ─────────────────────────────────────────────────────────────────────────────
 
-function lead(run: SimRun, moment: Moment, member: MemberId): Answer {
+function lead(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const { voters, members } = moment;
   if (isFollowed(moment, member)) return yes({ kind: "leadsAlready" });
   if (!voters.includes(member)) return no({ kind: "noVote" });
@@ -175,7 +175,7 @@ function mayCatchUp({ members, messages }: Moment, member: MemberId): boolean {
 // ── May this member be stopped now?
 // ──────────────────────────────────────────────────────────────────────────────
 
-function stop(run: SimRun, moment: Moment, member: MemberId): Answer {
+function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const { voters, members } = moment;
   if (!isRunning(moment, member)) return yes({ kind: "runsNot" });
   if (!voters.includes(member)) return yes({ kind: "noVoteToMiss" });
@@ -229,7 +229,7 @@ function read(
   run: SimRun,
   moment: Moment,
   { member, serializable }: Extract<Question, { kind: "read" }>,
-): Answer {
+): WhatIfAnswer {
   if (!serializable) return no({ kind: "asksMajority" });
   const others = moment.voters.filter((id) => id !== member);
   if (others.length === 0) return no({ kind: "alone" });
@@ -251,7 +251,7 @@ function read(
 
 // ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function yesIfSimulated(run: SimRun, because: Because, steps: (play: FuturePlay) => void): Answer {
+function yesIfSimulated(run: SimRun, because: Because, steps: (play: FuturePlay) => void): WhatIfAnswer {
   const future = trySimulate(run, steps);
   return future === null ? undecided({ kind: "notPlayed" }) : yes(because, future);
 }
@@ -279,14 +279,14 @@ function logOf({ logs }: Moment, id: MemberId): VoterLog {
   return logs.find((log) => log.id === id)!;
 }
 
-function yes(because: Because, future: Future | null = null): Answer {
+function yes(because: Because, future: Future | null = null): WhatIfAnswer {
   return { answer: "yes", because, future };
 }
 
-function no(because: Because, future: Future | null = null): Answer {
+function no(because: Because, future: Future | null = null): WhatIfAnswer {
   return { answer: "no", because, future };
 }
 
-function undecided(because: Because): Answer {
+function undecided(because: Because): WhatIfAnswer {
   return { answer: "undecided", because, future: null };
 }

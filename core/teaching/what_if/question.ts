@@ -162,7 +162,7 @@ export type Because =
   | { readonly kind: "otherRules" }
   | { readonly kind: "notPlayed" };
 
-export type Answer =
+export type WhatIfAnswer =
   | { readonly answer: "yes"; readonly because: Because; readonly future: Future | null }
   | { readonly answer: "no"; readonly because: Because; readonly future: Future | null }
   | { readonly answer: "undecided"; readonly because: Because; readonly future: null };

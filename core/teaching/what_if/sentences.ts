@@ -2,7 +2,7 @@
 
 import { type ByKind, byKind } from "../../base/by_kind.ts";
 import type { MemberId } from "../../base/ids.ts";
-import type { Answer, Ballot, Because, Election, Question, Step } from "./question.ts";
+import type { Ballot, Because, Election, Question, Step, WhatIfAnswer } from "./question.ts";
 
 export type NameOf = (member: MemberId) => string;
 
@@ -10,7 +10,7 @@ export type NameOf = (member: MemberId) => string;
 export interface AnswerPhrases {
   readonly questions: ByKind<Question, [NameOf], string>;
   /** "Yes." or "No.", as one answers such a question. */
-  word(answer: Answer, question: Question): string;
+  word(answer: WhatIfAnswer, question: Question): string;
   /** A one-sentence answer without "yes" or "no", optionally followed by a longer reason. */
   readonly because: ByKind<Because, [NameOf, Question], string | readonly [short: string, reason: string]>;
   readonly steps: ByKind<Step, [NameOf], string>;
@@ -19,15 +19,15 @@ export interface AnswerPhrases {
 export type AnswerSentences = ReturnType<typeof answerSentences>;
 
 export function answerSentences({ questions, word, because, steps }: AnswerPhrases) {
-  const phrases = (answer: Answer, question: Question, nameOf: NameOf) =>
+  const phrases = (answer: WhatIfAnswer, question: Question, nameOf: NameOf) =>
     [byKind(because, answer.because, nameOf, question)].flat();
   return {
     question: (question: Question, nameOf: NameOf): string => byKind(questions, question, nameOf),
     word,
-    short: (answer: Answer, question: Question, nameOf: NameOf): string =>
+    short: (answer: WhatIfAnswer, question: Question, nameOf: NameOf): string =>
       phrases(answer, question, nameOf)[0]!,
     /** Empty if the short answer needs no explanation. */
-    reason: (answer: Answer, question: Question, nameOf: NameOf): string =>
+    reason: (answer: WhatIfAnswer, question: Question, nameOf: NameOf): string =>
       phrases(answer, question, nameOf)[1] ?? "",
     step: (step: Step, nameOf: NameOf): string => byKind(steps, step, nameOf),
   };

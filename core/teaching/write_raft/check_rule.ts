@@ -18,7 +18,7 @@ import { drawnRetries } from "./retries.ts";
 import { scriptedTraps } from "./scripted_traps.ts";
 import { type Trap, trapsFor } from "./traps.ts";
 import { modelCheckRule } from "./small_worlds.ts";
-import type { CheckProgress, CompleteSearch, PassVerdict, Verdict } from "./verdict.ts";
+import type { CheckProgress, CompleteSearch, PassVerdict, SolutionVerdict } from "./verdict.ts";
 import { mapSteps } from "../../base/steps.ts";
 
 export interface CheckOptions {
@@ -44,11 +44,14 @@ const LATER_MS = 400;
 /** The cluster sizes for liveness trials, unless the function is wrong for specific sizes. */
 const USUAL_SIZES = [3, 5] as const;
 
-export function* checkRule(code: RuleCode, options: CheckOptions = {}): Generator<CheckProgress, Verdict> {
+export function* checkRule(
+  code: RuleCode,
+  options: CheckOptions = {},
+): Generator<CheckProgress, SolutionVerdict> {
   const { part = 0, parts = 1, runsMax = RUNS_MAX, seed: base = 0, isEnough = () => false } = options;
   const count = { runs: 0, events: 0, virtualMs: 0, faults: {} as Record<string, number> };
   const progress = (share: number): CheckProgress => ({ runs: count.runs, events: count.events, share });
-  const reportViolation = (broken: BrokenInvariant, wrong: readonly RuleCall[]): Verdict => ({
+  const reportViolation = (broken: BrokenInvariant, wrong: readonly RuleCall[]): SolutionVerdict => ({
     ...counterexample(code, broken, wrong),
     runs: count.runs,
     events: count.events,

@@ -121,7 +121,7 @@ export interface ErrorVerdict {
   readonly call: Pick<DecidingCall, "functionName" | "arguments"> | null;
 }
 
-export type Verdict = ViolationVerdict | PassVerdict | ErrorVerdict;
+export type SolutionVerdict = ViolationVerdict | PassVerdict | ErrorVerdict;
 
 /** The verdict for code that failed to load or to return a valid value. */
 export function failsWith(
@@ -164,6 +164,6 @@ export function hintText(
 /** These functions' tasks specify every result, so a different one does not solve them even if it is safe. */
 const FULLY_SPECIFIED = ["mayVote"];
 
-export function isSolved(verdict: Verdict): boolean {
+export function isSolved(verdict: SolutionVerdict): boolean {
   return verdict.kind === "held" && !FULLY_SPECIFIED.includes(verdict.differs?.functionName ?? "");
 }

@@ -9,7 +9,7 @@ import { crc32c, crc32cOfPart, joinedCrc32c } from "#core/base/crc32c.ts";
 import { Heap } from "#core/base/heap.ts";
 import { memberId, shortId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { rememberLast } from "#core/base/memoize.ts";
+import { memoizeRecent } from "#core/base/memoize.ts";
 
 Deno.test("CRC-32C gives the values of RFC 3720, whole and in pieces", () => {
   const ascending = Uint8Array.from({ length: 32 }, (_, i) => i);
@@ -139,7 +139,7 @@ Deno.test("a batch gives each item once, in order", () => {
 
 Deno.test("recent short byte strings are cached, and longer ones are read each time", () => {
   let readCount = 0;
-  const read = rememberLast((bytes) => ({ length: bytes.length, number: readCount++ }));
+  const read = memoizeRecent((bytes) => ({ length: bytes.length, number: readCount++ }));
   const first = utf8("a"), long = new Uint8Array(10_000);
 
   assert.equal(read(first), read(first));

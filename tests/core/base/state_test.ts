@@ -6,9 +6,9 @@ import {
   describeState,
   listOf,
   mapOf,
+  omitIfDefault,
   orNull,
   plain,
-  rare,
   savedAs,
   setOf,
 } from "#core/base/state.ts";
@@ -19,7 +19,7 @@ const STATE = describeState({
   rounds: listOf(ROUND),
   current: orNull(ROUND),
   idle: copied(() => new Map<string, { count: number }>()),
-  lastServed: rare(plain(0)),
+  lastServed: omitIfDefault(plain(0)),
   nextNumber: plain(-1),
 });
 

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { quorumIn, spareOf } from "#core/cluster/quorum.ts";
+import { failureMarginOf, quorumIn } from "#core/cluster/quorum.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { isStale, nextToTimeOut, workingLeader } from "#core/cluster/reading.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
@@ -91,7 +91,7 @@ Deno.test("the fault tolerance shown is accurate, and losing any member shown as
     const later = settled(cluster);
     const frame = later.frame();
     const { holders } = quorumIn(frame);
-    const { count, vital } = spareOf(frame);
+    const { count, vital } = failureMarginOf(frame);
     if (holders.length === 0) return;
     const commitsWithout = (places: readonly number[]) => {
       const copy = later.copy();

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.ts";
 import { fromHex, toHex, utf8 } from "#core/base/bytes.ts";
 import { clusterId, memberId } from "#core/base/ids.ts";
-import type { Answer } from "#core/etcd/answers.ts";
+import type { MemberAnswer } from "#core/etcd/answers.ts";
 import { ETCD_METHODS, refusalAtLearner } from "#core/etcd/services.ts";
 import { compare, putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResult } from "#core/member/io.ts";
@@ -296,7 +296,7 @@ function decodeRequest(service: string, name: string, bytes: Uint8Array): Client
   return read.request;
 }
 
-function withHeader(result: ClientResult): Answer {
+function withHeader(result: ClientResult): MemberAnswer {
   return {
     header: {
       clusterId: clusterId("34c21a2d427db393"),

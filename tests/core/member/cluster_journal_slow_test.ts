@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { concatBytes, utf8 } from "#core/base/bytes.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { ClusterJournal } from "#core/member/journal/cluster_journal.ts";
-import { longOf } from "#core/member/shared_values/long_bytes.ts";
+import { longBytesOf } from "#core/member/shared_values/long_bytes.ts";
 import type { Member } from "#core/member/member.ts";
 import { LiveCluster } from "../cluster/timeline/live_cluster.ts";
 
@@ -55,7 +55,7 @@ Deno.test("recorded members keep each value once, also after one has restarted",
     const { firstIndex, lastIndex } = journal.head;
     // The newest values are not in a full page yet.
     for (let index = firstIndex; index <= lastIndex - 999; index++) {
-      const data = longOf(journal.head.entryAt(index))!;
+      const data = longBytesOf(journal.head.entryAt(index))!;
       assert.ok(
         data.buffers.every((buffer) => buffers.has(buffer)),
         `entry ${index} has a copy of its value`,

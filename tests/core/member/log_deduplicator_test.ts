@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { toHex, utf8 } from "#core/base/bytes.ts";
 import { putRequest, txnRequest } from "#core/member/kv/requests.ts";
-import { LightLog } from "#core/member/shared_values/log_deduplicator.ts";
-import { longOf } from "#core/member/shared_values/long_bytes.ts";
+import { LogDeduplicator } from "#core/member/shared_values/log_deduplicator.ts";
+import { longBytesOf } from "#core/member/shared_values/long_bytes.ts";
 import { ManualMember } from "./manual_member.ts";
 
 const VALUE_BYTES = 5_000;
@@ -17,7 +17,7 @@ function put(i: number) {
 Deno.test("entries that were applied long ago hold no copy of their values, and have the same data", () => {
   const member = ManualMember.alone();
   const { instance } = member;
-  const log = new LightLog(instance);
+  const log = new LogDeduplicator(instance);
   const dataFrom = (index: number) =>
     Array.from({ length: instance.lastIndex + 1 - index }, (_, i) => toHex(instance.entryAt(index + i).data));
   const seen: string[] = [];
@@ -34,6 +34,6 @@ Deno.test("entries that were applied long ago hold no copy of their values, and 
   const pages = new Set(instance.machine.kv.capture().log.pages.map(({ bytes }) => bytes.buffer));
   const copied = Array.from({ length: instance.lastIndex }, (_, i) => instance.entryAt(i + 1))
     .filter((entry) => entry.data.length > VALUE_BYTES)
-    .filter((entry) => !longOf(entry)?.buffers.every((buffer) => pages.has(buffer)));
+    .filter((entry) => !longBytesOf(entry)?.buffers.every((buffer) => pages.has(buffer)));
   assert.ok(copied.length * VALUE_BYTES < 1_000_000, `${copied.length} entries with copies of their values`);
 });

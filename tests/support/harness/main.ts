@@ -10,7 +10,7 @@ import type { ClientRequest, ClientResult } from "#core/member/io.ts";
 import { runHunt } from "#core/cluster/verification/hunt.ts";
 import type { StudentCode } from "#core/cluster/student_code.ts";
 import { installHost } from "#core/teaching/write_raft/host/install.ts";
-import type { Verdict } from "#core/teaching/write_raft/verdict.ts";
+import type { SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { Lesson, LessonProgress } from "#core/teaching/lessons/mod.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";
@@ -82,7 +82,7 @@ export const harness = {
   traceHashes: (seeds: readonly number[]): string[] => seeds.map((seed) => runHunt(seed).traceHash),
 
   /** Checks a student's code in workers. */
-  checkCode: (code: StudentCode): Promise<Verdict> =>
+  checkCode: (code: StudentCode): Promise<SolutionVerdict> =>
     new Promise((resolve, reject) =>
       startCheck(code, { onProgress: () => {}, onVerdict: resolve, onFailure: reject })
     ),

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The side pane of an attached cluster, with tabs for keys, leases, member statistics and advice.
 import { getAttachment } from "./attachment.svelte.ts";
-import { nameOf } from "./observed_events.ts";
+import { nodeNameOf } from "./observed_events.ts";
 import DutiesPane from "./DutiesPane.svelte";
 import KeysPane from "./KeysPane.svelte";
 import LeasesPane from "./LeasesPane.svelte";
@@ -20,7 +20,7 @@ const panes = $derived(
 );
 const answering = $derived(attachment.nodes.filter(({ state }) => state === "answers"));
 const source = $derived(attachment.source);
-const name = $derived(source?.status ? nameOf(attachment.nodes, source.status.header.memberId) : "");
+const name = $derived(source?.status ? nodeNameOf(attachment.nodes, source.status.header.memberId) : "");
 const revision = $derived(attachment.keys.page?.header.revision ?? source?.status?.header.revision ?? null);
 </script>
 

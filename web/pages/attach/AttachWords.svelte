@@ -8,7 +8,7 @@ import { getAttachment } from "./attachment.svelte.ts";
 import { hostOf } from "./endpoints.ts";
 import InjectedFaults from "./InjectedFaults.svelte";
 import LoginForm from "./LoginForm.svelte";
-import { nameOf } from "./observed_events.ts";
+import { nodeNameOf } from "./observed_events.ts";
 import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "./words.svelte.ts";
 import CodeText from "../../kit/CodeText.svelte";
@@ -32,7 +32,7 @@ const [headline, detail] = $derived.by((): readonly [string, string] => {
   }
   if (leader === null) return pick(text.words.noLeader);
   const silent = unexplained.map(({ name }) => name);
-  const name = nameOf(nodes, leader.id);
+  const name = nodeNameOf(nodes, leader.id);
   const members = nodes.filter(({ id }) => id !== null);
   const answering = members.filter(({ state }) => state === "answers").length;
   const apart = attachment.adviser.situation.absent.filter(({ status }) => status !== null).map(({ label }) =>

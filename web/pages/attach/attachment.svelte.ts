@@ -15,7 +15,7 @@ import type { LocalControl } from "./local_control.svelte.ts";
 import { pause } from "./pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./login.ts";
 import { type AttachedNode, countVoters, type Leadership, leadershipOf, nodesOf } from "./attached_nodes.ts";
-import { type EventEntry, EventObserver, nameOf } from "./observed_events.ts";
+import { type EventEntry, EventObserver, nodeNameOf } from "./observed_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./responses.ts";
 import type { Ballot } from "./trace_watch.svelte.ts";
 
@@ -222,7 +222,7 @@ export class Attachment {
 
   #recordBallot({ voter, candidate, term, granted, atMs }: Ballot, signal: AbortSignal): void {
     if (signal.aborted || !this.members?.length) return;
-    const [name, wants] = [nameOf(this.nodes, voter), nameOf(this.nodes, candidate)];
+    const [name, wants] = [nodeNameOf(this.nodes, voter), nodeNameOf(this.nodes, candidate)];
     this.#observer.add(atMs, { kind: "voted", name, candidate: wants, term, granted });
     this.events = this.#observer.entries;
   }

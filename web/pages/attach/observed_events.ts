@@ -73,7 +73,7 @@ export class EventObserver {
     const isSameLeader = before?.leader?.id === leader?.id && before?.leader?.term === leader?.term;
     if (before !== null && isSameLeader && hasStatus(before) === hasStatus(after)) return;
     if (leader === null) this.#add(nowMs, { kind: hasStatus(after) ? "noLeader" : "leaderUnknown" });
-    else this.#add(nowMs, { kind: "leads", name: nameOf(nodes, leader.id), term: leader.term });
+    else this.#add(nowMs, { kind: "leads", name: nodeNameOf(nodes, leader.id), term: leader.term });
   }
 
   #addMemberEvents(before: readonly AttachedNode[], after: readonly AttachedNode[], nowMs: number): void {
@@ -112,6 +112,6 @@ function hasStatus({ nodes }: Reading): boolean {
   return nodes.some(({ state }) => state === "answers");
 }
 
-export function nameOf(nodes: readonly AttachedNode[], id: HexId): string {
+export function nodeNameOf(nodes: readonly AttachedNode[], id: HexId): string {
   return nodes.find((node) => node.id === id)?.name ?? id;
 }

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Logs above one another, aligned by index. The size follows the font size around it.
-import { nameOf, type Seat } from "#core/teaching/game/scene.ts";
+import { type Seat, seatName } from "#core/teaching/game/scene.ts";
 import type { PlayStrings } from "./en.ts";
 import { type LogRow, visibleIndexes } from "./log_rows.ts";
 
@@ -26,7 +26,7 @@ const indexes = $derived(visibleIndexes(rows, 4));
   <tbody>
     {#each rows as { seat, cells } (seat)}
       <tr data-log={seat}>
-        <th class="sub" scope="row" class:own={seat === own}>{seat === own ? text.you : nameOf(seat)}</th>
+        <th class="sub" scope="row" class:own={seat === own}>{seat === own ? text.you : seatName(seat)}</th>
         {#each indexes as index (index)}
           {@const cell = cells[index - 1]}
           <td>

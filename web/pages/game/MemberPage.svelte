@@ -4,7 +4,7 @@
 import { onDestroy, tick, untrack } from "svelte";
 import { gradeAnswer } from "#core/teaching/game/question.ts";
 import { ROUND_NAMES, type RoundName } from "#core/teaching/game/rounds.ts";
-import { nameOf } from "#core/teaching/game/scene.ts";
+import { seatName } from "#core/teaching/game/scene.ts";
 import { hashOf } from "../../router.ts";
 import { getPage } from "../../state/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
@@ -77,7 +77,7 @@ $effect(() => {
 </script>
 
 <div class="page page-layout">
-  {#if page.phone}<PageBar />{:else}<PageBar><span class="ellipsis size-md sub">{text.youAre(nameOf(play.seat))}</span></PageBar>{/if}
+  {#if page.phone}<PageBar />{:else}<PageBar><span class="ellipsis size-md sub">{text.youAre(seatName(play.seat))}</span></PageBar>{/if}
   <div class="game columns">
     <main class="columns gap-24" bind:this={main} data-phase={play.phase}>
       <h1 class="visually-hidden">{text.title}</h1>
@@ -99,7 +99,7 @@ $effect(() => {
             <p class="state">{text.roundOf(number, ROUND_NAMES.length)}</p>
             <h2>{text.rounds[play.round].title}</h2>
             {#if number === 1}{#each text.primer as line (line)}<p class="sub">{line}</p>{/each}{/if}
-            <p>{text.rounds[play.round].lede} <b>{text.youAre(nameOf(play.seat))}</b></p>
+            <p>{text.rounds[play.round].lede} <b>{text.youAre(seatName(play.seat))}</b></p>
             {#if own.log.length > 0}<LogRows rows={[{ seat: play.seat, cells: own.log }]} own={play.seat} {text} />{/if}
             <button type="button" class="btn big primary" data-start onclick={() => play.start()}><Icon name="play" />{text.start}</button>
             {#if number === 1}<a class="class size-md" href={playHash(PLAN)}>{text.toClass}</a>{/if}
@@ -112,7 +112,7 @@ $effect(() => {
         </div>
         <div class="known size-md vstack">
           <KnownRing scene={play.scene} aheadMs={play.aheadMs} seat={play.seat} heard={play.heard} question={play.question} {text} />
-          <p class="sub">{text.onlyKnown(nameOf(play.seat))}</p>
+          <p class="sub">{text.onlyKnown(seatName(play.seat))}</p>
         </div>
       {/if}
     </main>

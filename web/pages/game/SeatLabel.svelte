@@ -1,6 +1,6 @@
 <script lang="ts">
 // A member's name and one line about it, outside the ring: above the upper discs, below the lower ones.
-import { nameOf, type Seat } from "#core/teaching/game/scene.ts";
+import { type Seat, seatName } from "#core/teaching/game/scene.ts";
 import { seatPosition } from "./ring.ts";
 
 interface Props {
@@ -18,7 +18,7 @@ const y = $derived(point.y > 0 ? point.y + gap + size : point.y - gap - 1.75 * s
 </script>
 
 <text {x} {y} style:font-size="calc({size}px * var(--label-scale, 1))" text-anchor="middle">
-  <tspan class="member-name">{nameOf(seat)}</tspan>
+  <tspan class="member-name">{seatName(seat)}</tspan>
   {#if tag}<tspan class="member-role">{tag}</tspan>{/if}
   <tspan class="member-role" {x} dy="1.2em">{note}</tspan>
 </text>

@@ -9,7 +9,7 @@ import {
   type Question,
 } from "#core/teaching/game/question.ts";
 import type { RoundName } from "#core/teaching/game/rounds.ts";
-import { type Heard, nameOf, type SceneMember, type Seat } from "#core/teaching/game/scene.ts";
+import { type Heard, type SceneMember, type Seat, seatName } from "#core/teaching/game/scene.ts";
 
 /** What a question says in words. `facts`: what the member knows besides the logs. */
 export interface Wording {
@@ -20,10 +20,10 @@ export interface Wording {
   readonly no: string;
 }
 
-const names = (seats: readonly Seat[]): string => listed(seats.toSorted().map(nameOf));
+const names = (seats: readonly Seat[]): string => listed(seats.toSorted().map(seatName));
 /** Lists the members, starting with the player as "you". */
 const withYou = (seats: readonly Seat[], own: Seat): string =>
-  listed(["you", ...seats.filter((seat) => seat !== own).sort().map(nameOf)]);
+  listed(["you", ...seats.filter((seat) => seat !== own).sort().map(seatName)]);
 const OTHER_LEADER = "whether the others have elected a new leader";
 
 // Long: one case for each question.
@@ -34,10 +34,10 @@ function wording(question: Question): Wording {
       const { votedFor } = question;
       const last = log.at(-1);
       return {
-        title: `${nameOf(question.from)} asks for your vote in term ${term}.`,
+        title: `${seatName(question.from)} asks for your vote in term ${term}.`,
         facts: [
           `In term ${term} you have voted for ${
-            votedFor === null ? "nobody" : votedFor === seat ? "yourself" : nameOf(votedFor)
+            votedFor === null ? "nobody" : votedFor === seat ? "yourself" : seatName(votedFor)
           }.`,
         ],
         unknown: [
@@ -51,7 +51,7 @@ function wording(question: Question): Wording {
     }
     case "count":
       return {
-        title: `A vote from ${nameOf(question.from)} arrives. Does it count?`,
+        title: `A vote from ${seatName(question.from)} arrives. Does it count?`,
         facts: [
           `You are a candidate in term ${term}. The vote is for term ${question.answerTerm}.`,
           `Counted so far: ${withYou(question.voters, seat)}.`,
@@ -72,7 +72,7 @@ function wording(question: Question): Wording {
       const { previous, entry } = question;
       const removed = log.slice(previous.index).map(({ label }) => label!);
       return {
-        title: `${nameOf(question.from)} sends you ${entry.label} as entry ${previous.index + 1}.`,
+        title: `${seatName(question.from)} sends you ${entry.label} as entry ${previous.index + 1}.`,
         facts: [
           previous.index === 0
             ? `It is the first entry of this leader's log.`
@@ -86,7 +86,7 @@ function wording(question: Question): Wording {
     }
     case "disk":
       return {
-        title: `${nameOf(question.from)} sends you ${question.entry.label}. When do you acknowledge it?`,
+        title: `${seatName(question.from)} sends you ${question.entry.label}. When do you acknowledge it?`,
         facts: [`${question.entry.label} is in your memory. Writing it to your disk takes a moment.`],
         unknown: ["how long your disk will take", "whether the leader is waiting only for you"],
         yes: "Right now",
@@ -107,7 +107,7 @@ function wording(question: Question): Wording {
     }
     case "stepDown":
       return {
-        title: `${nameOf(question.from)} sends a message with term ${question.messageTerm}.`,
+        title: `${seatName(question.from)} sends a message with term ${question.messageTerm}.`,
         facts: [`You are the leader in term ${term}.`],
         unknown: [`how many members are in term ${question.messageTerm}`],
         yes: "Step down",
@@ -142,7 +142,7 @@ function reason(question: Question): string {
   const ofFive = (count: number) => `${count} of 5 is ${count >= 3 ? "a" : "not a"} majority.`;
   switch (question.kind) {
     case "vote": {
-      const [mine, theirs, name] = [lastPosition(log), question.last, nameOf(question.from)];
+      const [mine, theirs, name] = [lastPosition(log), question.last, seatName(question.from)];
       if (question.votedFor !== null && question.votedFor !== question.from) {
         return `You had already voted in term ${term}.`;
       }
@@ -159,9 +159,9 @@ function reason(question: Question): string {
     }
     case "count":
       return question.answerTerm === term
-        ? `${nameOf(question.from)} was counted already: the network delivered its vote twice.`
+        ? `${seatName(question.from)} was counted already: the network delivered its vote twice.`
         : `The vote is for term ${question.answerTerm}. In term ${term}, ${
-          nameOf(question.from)
+          seatName(question.from)
         } may have voted for another candidate.`;
     case "lead":
       return ofFive(question.voters.length);
@@ -198,11 +198,11 @@ function reason(question: Question): string {
 function deed(question: Question, yes: boolean, name: string): string {
   switch (question.kind) {
     case "vote":
-      return `${name} ${yes ? "votes for" : "rejects"} ${nameOf(question.from)} in term ${question.term}.`;
+      return `${name} ${yes ? "votes for" : "rejects"} ${seatName(question.from)} in term ${question.term}.`;
     case "count":
       return `${name} ${yes ? "counts" : "ignores"} ${
         question.answerTerm === question.term ? "a duplicate vote" : `a vote from term ${question.answerTerm}`
-      } from ${nameOf(question.from)}.`;
+      } from ${seatName(question.from)}.`;
     case "lead":
       return `${name} ${yes ? "becomes the leader" : "waits"} with ${question.voters.length} of 5 votes.`;
     case "append":
@@ -325,7 +325,7 @@ export const playEn = {
     if (role === "stopped") return "You have stopped. Only what is on your disk remains.";
     if (role === "leader") return `You are the leader in term ${term}.`;
     if (role === "candidate") return `You ask for votes in term ${term}.`;
-    return leader === null ? "You know of no leader." : `You follow ${nameOf(leader)} in term ${term}.`;
+    return leader === null ? "You know of no leader." : `You follow ${seatName(leader)} in term ${term}.`;
   },
   roles: { follower: "follower", candidate: "candidate", leader: "leader", stopped: "stopped" },
   heard: ({ kind, reject }: Heard): string => {
@@ -363,9 +363,9 @@ export const playEn = {
       if (harm.kind === "broken") return BROKEN[harm.invariant];
       return harm.kind === "lost"
         ? `The leader ${
-          nameOf(harm.seat)
+          seatName(harm.seat)
         } has committed ${harm.other} of term ${harm.term} as entry ${harm.index}, overwriting ${harm.write}.`
-        : `${nameOf(harm.seat)} returns ${harm.value}, although ${harm.write} was already acknowledged.`;
+        : `${seatName(harm.seat)} returns ${harm.value}, although ${harm.write} was already acknowledged.`;
     },
     yours: "your answer",
   },

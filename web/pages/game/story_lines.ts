@@ -1,7 +1,7 @@
 // Turns the events that led to a violation into sentences, each with the cluster state at that point.
 
 import type { GameEvent } from "#core/teaching/game/game.ts";
-import { nameOf, type Scene, type Seat } from "#core/teaching/game/scene.ts";
+import { type Scene, type Seat, seatName } from "#core/teaching/game/scene.ts";
 import type { PlayStrings } from "./en.ts";
 
 export interface StoryLine {
@@ -16,7 +16,7 @@ export function storyLines(
   text: PlayStrings,
   own: Seat | null,
 ): readonly StoryLine[] {
-  const named = (seat: Seat): string => seat === own ? text.story.marked(nameOf(seat)) : nameOf(seat);
+  const named = (seat: Seat): string => seat === own ? text.story.marked(seatName(seat)) : seatName(seat);
   const stoppedAt = (atMs: number) =>
     story.filter((each) => each.kind === "stop" && each.scene.atMs === atMs);
   const sentenceOf = (happening: GameEvent): string | null => {

@@ -2,12 +2,12 @@
 
 import type { BrokenInvariant } from "#core/teaching/game/incident_recorder.ts";
 import { correctRuling, lastPosition, type Question } from "#core/teaching/game/question.ts";
-import { nameOf, type Seat } from "#core/teaching/game/scene.ts";
+import { type Seat, seatName } from "#core/teaching/game/scene.ts";
 import type { PlayStrings, Wording } from "./en.ts";
 
-const names = (seats: readonly Seat[]): string => seats.toSorted().map(nameOf).join("、");
+const names = (seats: readonly Seat[]): string => seats.toSorted().map(seatName).join("、");
 const withYou = (seats: readonly Seat[], own: Seat): string =>
-  ["你", ...seats.filter((seat) => seat !== own).sort().map(nameOf)].join("、");
+  ["你", ...seats.filter((seat) => seat !== own).sort().map(seatName)].join("、");
 const OTHER_LEADER = "其他成员是否已选出新的领导者";
 
 // Long: one case for each question.
@@ -18,11 +18,11 @@ function wording(question: Question): Wording {
       const { votedFor } = question;
       const last = log.at(-1);
       return {
-        title: `${nameOf(question.from)} 请你在任期 ${term} 投票给它。`,
+        title: `${seatName(question.from)} 请你在任期 ${term} 投票给它。`,
         facts: [
           votedFor === null
             ? `在任期 ${term}，你还没有投过票。`
-            : `在任期 ${term}，你已经投票给${votedFor === seat ? "自己" : ` ${nameOf(votedFor)}`}。`,
+            : `在任期 ${term}，你已经投票给${votedFor === seat ? "自己" : ` ${seatName(votedFor)}`}。`,
         ],
         unknown: [
           ...(last && last.safety !== "committed" ? [`${last.label} 是否已提交`] : []),
@@ -35,7 +35,7 @@ function wording(question: Question): Wording {
     }
     case "count":
       return {
-        title: `收到 ${nameOf(question.from)} 的一张同意票。算数吗？`,
+        title: `收到 ${seatName(question.from)} 的一张同意票。算数吗？`,
         facts: [
           `你是任期 ${term} 的候选者。这张票属于任期 ${question.answerTerm}。`,
           `已计入：${withYou(question.voters, seat)}。`,
@@ -56,7 +56,7 @@ function wording(question: Question): Wording {
       const { previous, entry } = question;
       const removed = log.slice(previous.index).map(({ label }) => label!);
       return {
-        title: `${nameOf(question.from)} 发来 ${entry.label}，作为第 ${previous.index + 1} 条。`,
+        title: `${seatName(question.from)} 发来 ${entry.label}，作为第 ${previous.index + 1} 条。`,
         facts: [
           previous.index === 0
             ? "它是这个领导者日志里的第一条。"
@@ -70,7 +70,7 @@ function wording(question: Question): Wording {
     }
     case "disk":
       return {
-        title: `${nameOf(question.from)} 发来 ${question.entry.label}。你何时报告“已保存”？`,
+        title: `${seatName(question.from)} 发来 ${question.entry.label}。你何时报告“已保存”？`,
         facts: [`${question.entry.label} 已在你的内存里。写入磁盘还需要一点时间。`],
         unknown: ["你的磁盘要写多久", "领导者是否只差你的报告"],
         yes: "马上报告",
@@ -91,7 +91,7 @@ function wording(question: Question): Wording {
     }
     case "stepDown":
       return {
-        title: `${nameOf(question.from)} 发来一条任期 ${question.messageTerm} 的消息。`,
+        title: `${seatName(question.from)} 发来一条任期 ${question.messageTerm} 的消息。`,
         facts: [`你是任期 ${term} 的领导者。`],
         unknown: [`有多少成员处在任期 ${question.messageTerm}`],
         yes: "退位",
@@ -119,7 +119,7 @@ function reason(question: Question): string {
   const ofFive = (count: number) => `5 个中的 ${count} 个${count >= 3 ? "已是" : "还不是"}多数。`;
   switch (question.kind) {
     case "vote": {
-      const [mine, theirs, name] = [lastPosition(log), question.last, nameOf(question.from)];
+      const [mine, theirs, name] = [lastPosition(log), question.last, seatName(question.from)];
       if (question.votedFor !== null && question.votedFor !== question.from) {
         return `任期 ${term} 的票，你已经投出去了。`;
       }
@@ -134,9 +134,9 @@ function reason(question: Question): string {
     }
     case "count":
       return question.answerTerm === term
-        ? `${nameOf(question.from)} 已经计入过了：网络把它的票送来了两次。`
+        ? `${seatName(question.from)} 已经计入过了：网络把它的票送来了两次。`
         : `这张票属于任期 ${question.answerTerm}。在任期 ${term}，${
-          nameOf(question.from)
+          seatName(question.from)
         } 可能投给了别的候选者。`;
     case "lead":
       return ofFive(question.voters.length);
@@ -168,9 +168,9 @@ function reason(question: Question): string {
 function deed(question: Question, yes: boolean, name: string): string {
   switch (question.kind) {
     case "vote":
-      return `${name} 在任期 ${question.term} ${yes ? "" : "拒绝"}投票给 ${nameOf(question.from)}。`;
+      return `${name} 在任期 ${question.term} ${yes ? "" : "拒绝"}投票给 ${seatName(question.from)}。`;
     case "count":
-      return `${name} ${yes ? "计入" : "忽略"}了 ${nameOf(question.from)} ${
+      return `${name} ${yes ? "计入" : "忽略"}了 ${seatName(question.from)} ${
         question.answerTerm === question.term ? "重复的票" : `在任期 ${question.answerTerm} 投的票`
       }。`;
     case "lead":
@@ -277,7 +277,7 @@ export const playZh: PlayStrings = {
     if (role === "stopped") return "你已停机。只有磁盘上的内容还在。";
     if (role === "leader") return `你是任期 ${term} 的领导者。`;
     if (role === "candidate") return `你正在任期 ${term} 请求投票。`;
-    return leader === null ? "你不知道谁是领导者。" : `你在任期 ${term} 跟随 ${nameOf(leader)}。`;
+    return leader === null ? "你不知道谁是领导者。" : `你在任期 ${term} 跟随 ${seatName(leader)}。`;
   },
   roles: { follower: "跟随者", candidate: "候选者", leader: "领导者", stopped: "已停机" },
   heard: ({ kind, reject }) => {
@@ -309,9 +309,9 @@ export const playZh: PlayStrings = {
       if (harm.kind === "broken") return BROKEN[harm.invariant];
       return harm.kind === "lost"
         ? `领导者 ${
-          nameOf(harm.seat)
+          seatName(harm.seat)
         } 提交的第 ${harm.index} 条是任期 ${harm.term} 的 ${harm.other}，而不是 ${harm.write}。`
-        : `${nameOf(harm.seat)} 返回 ${harm.value}，而 ${harm.write} 在此之前已经确认。`;
+        : `${seatName(harm.seat)} 返回 ${harm.value}，而 ${harm.write} 在此之前已经确认。`;
     },
     yours: "你的选择",
   },

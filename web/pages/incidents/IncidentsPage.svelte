@@ -9,7 +9,7 @@ import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
 import PageBar from "../../view/shell/PageBar.svelte";
 import { readReportFile } from "#core/teaching/incidents/report/report_file.ts";
-import { desk } from "./drill_manager.svelte.ts";
+import { drillManager } from "./drill_manager.svelte.ts";
 import DrillScreen from "./DrillScreen.svelte";
 import IncidentList from "./IncidentList.svelte";
 import { records } from "./records.svelte.ts";
@@ -36,7 +36,9 @@ const error = $derived.by(() => {
   return refusal.kind === "broken" ? text.notOpened.broken(refusal.part) : text.notOpened[refusal.kind];
 });
 const drill = $derived(
-  incidentCase !== null && desk.drill?.incidentCase.slug === incidentCase.slug ? desk.drill : null,
+  incidentCase !== null && drillManager.drill?.incidentCase.slug === incidentCase.slug
+    ? drillManager.drill
+    : null,
 );
 const place = $derived(incidentCase === null ? 0 : cases.indexOf(incidentCase) + 1);
 
@@ -58,19 +60,19 @@ async function openReport(pending: Promise<OpenedReport>): Promise<void> {
 $effect(() => {
   const wanted = incidentCase;
   untrack(() => {
-    if (wanted === null) return desk.leave();
+    if (wanted === null) return drillManager.leave();
     opened = null;
-    desk.open(wanted);
+    drillManager.open(wanted);
   });
 });
 $effect(() => {
   if (served !== null) page.act(openReport(servedReport(served)));
 });
 
-onDestroy(() => desk.leave());
+onDestroy(() => drillManager.leave());
 </script>
 
-<svelte:document onvisibilitychange={() => desk.drill?.hold("hidden", document.hidden)} />
+<svelte:document onvisibilitychange={() => drillManager.drill?.hold("hidden", document.hidden)} />
 
 <div class="page page-layout">
   {#snippet where()}<span class="place sub text-sm">
@@ -96,17 +98,17 @@ onDestroy(() => desk.leave());
       measuring={drill.measuring}
       {text}
       ongoback={(command) => drill.goBack(command)}
-      onagain={() => desk.again(incidentCase!)} />
+      onagain={() => drillManager.again(incidentCase!)} />
   {:else if drill}
-    {#key drill}<DrillScreen {drill} {text} onagain={() => desk.again(incidentCase!)} />{/key}
+    {#key drill}<DrillScreen {drill} {text} onagain={() => drillManager.again(incidentCase!)} />{/key}
   {:else if incidentCase === null}
     <IncidentList
       {cases}
       {text}
-      isBegun={(slug) => desk.isBegun(slug)}
+      isBegun={(slug) => drillManager.isBegun(slug)}
       isUnknown={asked !== null && asked !== REPORT}
       {error}
-      onbegin={(slug) => desk.clear(slug)}
+      onbegin={(slug) => drillManager.clear(slug)}
       onopen={(file) => page.act(openReport(file.text().then(readReportFile)))} />
   {/if}
 </div>

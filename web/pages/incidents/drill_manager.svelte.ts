@@ -70,4 +70,4 @@ function isSavedDrill(value: unknown): value is SavedDrill {
     Number.isFinite(untilMs) && typeof help === "object";
 }
 
-export const desk = new DrillManager();
+export const drillManager = new DrillManager();

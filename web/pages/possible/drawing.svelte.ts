@@ -12,7 +12,7 @@ import {
   readPicture,
   type Terms,
 } from "#core/teaching/possible/picture.ts";
-import type { Verdict } from "#core/teaching/possible/verdict.ts";
+import type { ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { isAborted, JobWorker } from "#workers/jobs/job_worker.ts";
 import type { PictureJobs } from "#workers/jobs/possible/judge_worker.ts";
 
@@ -34,7 +34,7 @@ export class Drawing {
   row = $state(0);
   column = $state(0);
   /** Keeps the previous verdict while a new search runs. */
-  verdict: Verdict | null = $state.raw(null);
+  verdict: ReachabilityVerdict | null = $state.raw(null);
   near: NearPicture | null = $state.raw(null);
   /** The members that can win the next election. */
   winners: readonly number[] | null = $state.raw(null);
@@ -43,7 +43,7 @@ export class Drawing {
   hasFailed = $state(false);
   canUndo = $state(false);
   readonly #undoStack: Picture[] = [];
-  readonly #worker = new JobWorker<PictureJobs, Verdict>(startWorker);
+  readonly #worker = new JobWorker<PictureJobs, ReachabilityVerdict>(startWorker);
 
   /** Replaces the whole picture, and resets the selection. */
   open(picture: Picture): void {
@@ -166,7 +166,7 @@ export class Drawing {
     this.winners = null;
     this.isSearching = true;
     this.hasFailed = false;
-    const onProgress = (verdict: Verdict) => {
+    const onProgress = (verdict: ReachabilityVerdict) => {
       this.verdict = verdict;
       this.near = null;
       this.isSearching = false;

@@ -6,14 +6,14 @@ export type Question = (typeof QUESTIONS)[number];
 <script lang="ts">
 // The three questions, which scroll to their answers. Bad news shows here too, so that it is never out of
 // sight.
-import type { Answer } from "#core/teaching/sizing/answers/answer.ts";
+import type { SizingAnswer } from "#core/teaching/sizing/answers/answer.ts";
 import Icon from "../../kit/Icon.svelte";
 import type { SizingStrings } from "./en.ts";
 import { getSizing } from "./sizing.svelte.ts";
 
 interface Props {
   readonly current: Question;
-  readonly answers: Partial<Record<Question, Answer>>;
+  readonly answers: Partial<Record<Question, SizingAnswer>>;
   readonly goTo: (question: Question) => void;
   readonly toggleSizes: () => void;
   readonly text: SizingStrings;

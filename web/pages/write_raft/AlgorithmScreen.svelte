@@ -3,7 +3,7 @@
 // opens milestone 2.
 import { untrack } from "svelte";
 import type { WholeVerdict } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
-import type { MistakeTexts, Verdict, ViolationVerdict } from "#core/teaching/write_raft/verdict.ts";
+import type { MistakeTexts, SolutionVerdict, ViolationVerdict } from "#core/teaching/write_raft/verdict.ts";
 import {
   type MilestoneNumber,
   MILESTONES,
@@ -66,7 +66,7 @@ const searcher = searcherFor(
   (tests) => savedCode.save(WHOLE, { parts: [...new Set([...held, ...tests])] }),
 );
 
-function keep(verdict: Verdict): void {
+function keep(verdict: SolutionVerdict): void {
   failed = testOf(verdict);
   if (verdict.kind !== "held") return;
   const parts = MILESTONES.filter(({ number }) => number <= milestone).flatMap(({ tests }) =>
@@ -75,7 +75,7 @@ function keep(verdict: Verdict): void {
   savedCode.save(WHOLE, { parts, done: milestone === 4 });
 }
 
-function testOf(verdict: Verdict): TestKey | null {
+function testOf(verdict: SolutionVerdict): TestKey | null {
   return (verdict as Partial<WholeVerdict & { kind: "breaks" }>).test ?? null;
 }
 

@@ -5,7 +5,7 @@ import {
   type Exercise,
   isSolved,
   type MistakeTexts,
-  type Verdict,
+  type SolutionVerdict,
 } from "#core/teaching/write_raft/verdict.ts";
 import type { WriteStrings } from "./en.ts";
 import { playHashOfExercise } from "../../addresses/game.ts";
@@ -54,7 +54,7 @@ const searcher = untrack(() => {
   return searcherFor((source) => ({ kind: "rule", decision, functionName, source }));
 });
 
-function keep(verdict: Verdict): void {
+function keep(verdict: SolutionVerdict): void {
   if (isSolved(verdict)) savedCode.save(exercise.key, { done: true });
 }
 </script>

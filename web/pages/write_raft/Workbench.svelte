@@ -6,7 +6,7 @@ import {
   type ExerciseArgument,
   hintText,
   type MistakeTexts,
-  type Verdict,
+  type SolutionVerdict,
   type ViolationVerdict,
 } from "#core/teaching/write_raft/verdict.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -49,7 +49,7 @@ interface Props {
   readonly sheetName: string;
   /** Describes a failure other than an invariant violation. */
   explain?(found: ViolationVerdict): { readonly title: string | null; readonly message: string | null };
-  onverdict(verdict: Verdict): void;
+  onverdict(verdict: SolutionVerdict): void;
 }
 let {
   subject,

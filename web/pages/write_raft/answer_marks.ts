@@ -1,11 +1,11 @@
 // Turns a verdict into editor marks on the lines that it refers to.
 
-import type { Verdict } from "#core/teaching/write_raft/verdict.ts";
+import type { SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import type { WriteStrings } from "./en.ts";
 import type { CodeMark } from "./code_marks.ts";
 import { valueText } from "./values.ts";
 
-export function marksOf(verdict: Verdict, text: WriteStrings): readonly CodeMark[] {
+export function marksOf(verdict: SolutionVerdict, text: WriteStrings): readonly CodeMark[] {
   if (verdict.kind === "breaks" && verdict.call !== null) {
     const { line, column, returned, expected } = verdict.call;
     return [{ kind: "wrong", line, column, words: text.wrongHere(valueText(returned), valueText(expected)) }];

@@ -1,19 +1,19 @@
 // The state behind the Run button: the current search, its progress and its verdict.
 
-import type { CheckProgress, Verdict } from "#core/teaching/write_raft/verdict.ts";
+import type { CheckProgress, SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 
 /** Searches for a run in which code breaks an invariant, on all cores. */
 export interface Searcher {
   /** Resolves with null when it was stopped. Rejects when the search itself fails. */
-  search(code: string, onProgress: (progress: CheckProgress) => void): Promise<Verdict | null>;
+  search(code: string, onProgress: (progress: CheckProgress) => void): Promise<SolutionVerdict | null>;
   stop(): void;
 }
 
 export class Trial {
   /** Null while nothing is searched. */
   progress: CheckProgress | null = $state.raw(null);
-  verdict: Verdict | null = $state.raw(null);
+  verdict: SolutionVerdict | null = $state.raw(null);
   /** The code of the verdict. */
   code = "";
   /** The last search was ended by the visitor. */
@@ -27,7 +27,7 @@ export class Trial {
   }
 
   /** @returns the verdict; null when there is none. */
-  async run(code: string): Promise<Verdict | null> {
+  async run(code: string): Promise<SolutionVerdict | null> {
     this.#searcher.stop();
     this.clear();
     this.progress = { runs: 0, events: 0, share: 0 };

@@ -2,7 +2,7 @@
 
 import type { Term } from "#core/base/ids.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { answersTo, isWhole, quorumIn, type QuorumLoss, spareOf } from "#core/cluster/quorum.ts";
+import { answersTo, failureMarginOf, isWhole, quorumIn, type QuorumLoss } from "#core/cluster/quorum.ts";
 import {
   isStale,
   isUp,
@@ -108,7 +108,7 @@ export interface QuorumFact {
 
 export function quorumFact(frame: ClusterFrame): QuorumFact {
   const { needed, isJoint, voterCount, upCount, holders, lostBecause } = quorumIn(frame);
-  const { count, vital } = spareOf(frame);
+  const { count, vital } = failureMarginOf(frame);
   const namesOf = (places: readonly number[]) => places.map((place) => frame.members[place]!.name);
   return {
     needed,

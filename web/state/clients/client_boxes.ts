@@ -5,7 +5,7 @@ import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
-import { brief } from "#core/base/abbreviate.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Strings } from "../../text/en.ts";
 import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
@@ -69,11 +69,11 @@ export function clientBoxes(
 function typed(request: ClientRequest): string {
   switch (request.kind) {
     case "put":
-      return `put ${brief(fromUtf8(request.key), 24)}=${brief(fromUtf8(request.value), 24)}`;
+      return `put ${abbreviate(fromUtf8(request.key), 24)}=${abbreviate(fromUtf8(request.value), 24)}`;
     case "range":
-      return `get ${brief(fromUtf8(request.key), 24)}`;
+      return `get ${abbreviate(fromUtf8(request.key), 24)}`;
     case "deleteRange":
-      return `del ${brief(fromUtf8(request.key), 24)}`;
+      return `del ${abbreviate(fromUtf8(request.key), 24)}`;
     default:
       return request.kind;
   }
@@ -91,7 +91,7 @@ export function answerLine(result: ClientResult, what: string, text: Strings["ke
       const [found] = result.kvs;
       return found === undefined
         ? text.gotNone(what.replace(/^get /, ""))
-        : `${brief(keyText(found.key), 24)}=${brief(valueText(found.value), 24)}`;
+        : `${abbreviate(keyText(found.key), 24)}=${abbreviate(valueText(found.value), 24)}`;
     }
     case "txn":
       return text.txnDone(result.succeeded);

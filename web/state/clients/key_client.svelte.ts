@@ -5,7 +5,7 @@ import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { deleteRangeRequest, putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
-import { brief } from "#core/base/abbreviate.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
@@ -45,15 +45,25 @@ export class KeyClient {
   async put(key: Key, value: string, at?: string): Promise<{ revision: number }> {
     const request = putRequest({ key: bytesOf(key), value: utf8(value) });
     this.#lastKey = key;
-    const { revision } = await this.#answer("put", at, request, `put ${brief(nameOf(key))}=${brief(value)}`);
-    this.#show(request, { kind: "put", key: brief(nameOf(key)), value: brief(value), revision });
+    const { revision } = await this.#answer(
+      "put",
+      at,
+      request,
+      `put ${abbreviate(nameOf(key))}=${abbreviate(value)}`,
+    );
+    this.#show(request, { kind: "put", key: abbreviate(nameOf(key)), value: abbreviate(value), revision });
     return { revision };
   }
 
   async get(key: Key, options?: { at?: string; serializable?: boolean }): Promise<KeyAnswer | null> {
     const request = rangeRequest({ key: bytesOf(key), serializable: options?.serializable ?? false });
     this.#lastKey = key;
-    const { kvs: [found] } = await this.#answer("range", options?.at, request, `get ${brief(nameOf(key))}`);
+    const { kvs: [found] } = await this.#answer(
+      "range",
+      options?.at,
+      request,
+      `get ${abbreviate(nameOf(key))}`,
+    );
     const answer = found === undefined ? null : {
       key: fromUtf8(found.key),
       value: fromUtf8(found.value),
@@ -62,16 +72,21 @@ export class KeyClient {
     };
     const shown = answer === null
       ? null
-      : { ...answer, key: brief(keyText(found!.key)), value: brief(valueText(found!.value), 400) };
-    this.#show(request, { kind: "got", key: brief(nameOf(key)), answer: shown });
+      : { ...answer, key: abbreviate(keyText(found!.key)), value: abbreviate(valueText(found!.value), 400) };
+    this.#show(request, { kind: "got", key: abbreviate(nameOf(key)), answer: shown });
     return answer;
   }
 
   async del(key: Key, at?: string): Promise<{ deleted: number; revision: number }> {
     const request = deleteRangeRequest({ key: bytesOf(key) });
     this.#lastKey = key;
-    const { deleted, revision } = await this.#answer("deleteRange", at, request, `del ${brief(nameOf(key))}`);
-    this.#show(request, { kind: "deleted", key: brief(nameOf(key)), deleted, revision });
+    const { deleted, revision } = await this.#answer(
+      "deleteRange",
+      at,
+      request,
+      `del ${abbreviate(nameOf(key))}`,
+    );
+    this.#show(request, { kind: "deleted", key: abbreviate(nameOf(key)), deleted, revision });
     return { deleted, revision };
   }
 

@@ -2,8 +2,8 @@
 // Shows the client history and whether it is linearizable. It includes the load controls, because the load
 // produces the history.
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import { brief } from "#core/base/abbreviate.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import { valueOf as wholeValueOf } from "#core/teaching/puzzles/own_history.ts";
 import { historyPicture, labelsOver } from "../../geometry/history_lanes.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -69,7 +69,7 @@ const why = $derived.by(() => {
   const { read, missed } = verdict.reads.find(({ read }) => read.requestId >= (shown[0]?.requestId ?? 0)) ??
     verdict.reads[0]!;
   return text.staleRead({
-    member: nameOf(session.frame, read.member),
+    member: memberNameOf(session.frame, read.member),
     got: valueOf(read),
     newer: valueOf(missed),
     wasRead: missed.request.kind === "range",
@@ -97,7 +97,7 @@ $effect(() => () => checkTimer !== null && clearTimeout(checkTimer));
 
 function valueOf(operation: ClientRequestRecord): string | null {
   const value = wholeValueOf(operation);
-  return value === null ? null : brief(value, 24);
+  return value === null ? null : abbreviate(value, 24);
 }
 function labelOf(operation: ClientRequestRecord): string {
   const { request, outcome } = operation;

@@ -4,7 +4,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { equivalentCommand } from "#core/cluster/action_rows.ts";
 import { EventDescriber, weightOf } from "#core/cluster/sentences/event_describer.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -41,7 +41,7 @@ const rows = $derived.by(() => {
       isNotable: weightOf(description) > 0,
       twin,
       sentence: page.text.sentence(description),
-      name: event.member === null ? "" : nameOf(session.frame, event.member as MemberId),
+      name: event.member === null ? "" : memberNameOf(session.frame, event.member as MemberId),
     };
   });
   const wanted = words.trim().toLowerCase();

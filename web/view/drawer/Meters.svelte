@@ -2,7 +2,7 @@
 // Charts six metrics of the last minute. If the previous cluster had a different size, its curves are drawn
 // faintly for comparison.
 import { latest, type Meters, type Series, winsOf } from "../../geometry/meters.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
@@ -86,7 +86,7 @@ const simple = (name: "writes" | "messages" | "bytes" | "syncs", unit: string, d
       title={text.elections}
       value={String(meters.elections.length)}
       unit={election
-        ? text.wins(nameOf(session.frame, election.member as MemberId), election.term)
+        ? text.wins(memberNameOf(session.frame, election.member as MemberId), election.term)
         : text.minute}
       lines={[line(winsOf(meters))]}
       ghost={null} />

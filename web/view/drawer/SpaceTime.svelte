@@ -17,7 +17,7 @@ import { carries } from "../../state/followed_entry.ts";
 import { drawnRole, timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { untrack } from "svelte";
-import { brief } from "#core/base/abbreviate.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
 import { panelStrings } from "../../text/panels.ts";
 import MemberLane from "./MemberLane.svelte";
 import Ray from "./Ray.svelte";
@@ -272,7 +272,7 @@ function hide(name: string): void {
             <g class="wish">
               <title>
                 {wish.event.kind === "operator"
-                  ? `${wish.event.verb} ${wish.event.names.map((name) => brief(name)).join(" ")}`
+                  ? `${wish.event.verb} ${wish.event.names.map((name) => abbreviate(name)).join(" ")}`
                   : ""}
               </title><path d="M{picture.ruler.x(wish.atMs)} {TOP - 6}V{bottom}" />
             </g>

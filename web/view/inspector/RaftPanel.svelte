@@ -3,7 +3,7 @@
 // which does not.
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { linkState } from "#core/cluster/links.ts";
-import { nameOf, timingOf } from "#core/cluster/reading.ts";
+import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import QuorumCheck from "./QuorumCheck.svelte";
 import { getPage } from "../../state/page.svelte.ts";
@@ -41,7 +41,7 @@ const others = $derived(
       <dt>{text.term}</dt>
       <dd>{view.term}</dd>
       <dt>{text.votedFor}</dt>
-      <dd>{view.votedFor === null ? text.nobody : nameOf(session.frame, view.votedFor)}</dd>
+      <dd>{view.votedFor === null ? text.nobody : memberNameOf(session.frame, view.votedFor)}</dd>
       {#if view.snapshotIndex > 0}<dt>{text.snapshotUpTo}</dt>
         <dd>{view.snapshotIndex}</dd>{/if}
       <dt>{text.logOnDisk}</dt>
@@ -55,7 +55,7 @@ const others = $derived(
     {:else}
       <dl class="dl">
         <dt>{text.leader}</dt>
-        <dd>{view.leader === null ? text.unknown : nameOf(session.frame, view.leader)}</dd>
+        <dd>{view.leader === null ? text.unknown : memberNameOf(session.frame, view.leader)}</dd>
         <dt>{text.commit}</dt>
         <dd>{view.commit}</dd>
         <dt>{text.applied}</dt>
@@ -80,7 +80,7 @@ const others = $derived(
           <tbody>
             {#each peers as peer (peer.peer)}
               <tr class:sub={!peer.recentActive}>
-                <td><b>{nameOf(session.frame, peer.peer)}</b></td><td>{text.modes[peer.state]}</td><td
+                <td><b>{memberNameOf(session.frame, peer.peer)}</b></td><td>{text.modes[peer.state]}</td><td
                   class="r">
                   {peer.match}
                 </td><td class="r">{peer.next}</td><td class="r">

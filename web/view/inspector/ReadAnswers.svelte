@@ -3,7 +3,7 @@
 // request. Each kind gives another guarantee.
 import { shellWord } from "#core/base/shell_word.ts";
 import type { KeyVersion } from "../../geometry/key_lanes.ts";
-import { brief } from "#core/base/abbreviate.ts";
+import { abbreviate } from "#core/base/abbreviate.ts";
 import { bytesOfKeyText } from "#core/base/printed_key.ts";
 import type { PanelStrings } from "../../text/panels_en.ts";
 
@@ -20,9 +20,9 @@ interface Props {
 }
 let { name: key, versions, revision, commit, applied, led, text }: Props = $props();
 const newest = $derived(versions[versions.length - 1] ?? null);
-const name = $derived(brief(key, 18));
+const name = $derived(abbreviate(key, 18));
 const word = $derived(name === key ? shellWord(bytesOfKeyText(key)) : shellWord(name));
-const value = (version: KeyVersion | null) => brief(version?.value ?? text.noKey, 24);
+const value = (version: KeyVersion | null) => abbreviate(version?.value ?? text.noKey, 24);
 const before = $derived(versions.length > 1 ? versions[versions.length - 2]! : null);
 </script>
 

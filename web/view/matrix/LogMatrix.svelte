@@ -14,7 +14,7 @@ import {
   withCommitted,
 } from "../../geometry/log_window.ts";
 import { round } from "../../geometry/angles.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { LogCell as LogCellView } from "#core/member/view/view.ts";
 import { discOf, entryLabel, isUp, isVoter, leaderOf, splitLeaders } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -102,7 +102,7 @@ const columnCount = $derived(
 /** In a split brain, the window starts where the two logs diverge. */
 const forkIndex = $derived(firstConflict(splitLeaders(session.logFrame).map(({ view }) => view!.log)));
 const shownWindow = $derived.by(
-  steady(() =>
+  withStableIdentity(() =>
     scrolledWindow({ oldest: Math.max(oldestIndex, 1), newest: lastIndex }, columnCount, anchor ?? forkIndex)
   ),
 );
@@ -123,7 +123,7 @@ const cellHeight = $derived(compact ? 32 : Math.min(26, pitch - 7));
 const svgHeight = $derived(top + 10 + members.length * pitch + wallCount * 8);
 const quorum = $derived(session.connectivity.needed);
 const heads = $derived.by(
-  steady(() => {
+  withStableIdentity(() => {
     if (!hasEntries) return [];
     const heads = columnHeads(
       views,
@@ -163,7 +163,7 @@ const coming = $derived(
 
 /** Values that are equal from one frame to the next are not drawn again. */
 const rows = $derived.by(
-  steady(() => {
+  withStableIdentity(() => {
     const order = groups.flatMap(({ indexes }) => indexes);
     return members.map((member, index) => {
       const walls = groups.findIndex(({ indexes }) => indexes.includes(index));

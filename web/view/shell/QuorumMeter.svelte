@@ -1,7 +1,7 @@
 <script lang="ts">
 // Shows the quorum as one dot per voter, followed by a sentence. A divider separates partitions, and a
 // capsule encloses each site.
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { quorumFact } from "../../state/captions/situation.ts";
 import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
 import { isUp, isVoter, splitLeaders } from "#core/cluster/reading.ts";
@@ -13,9 +13,11 @@ import { getPage } from "../../state/page.svelte.ts";
 let { short = false }: { short?: boolean } = $props();
 const page = getPage();
 const session = getSession();
-const fact = $derived.by(steady(() => quorumFact(session.frame)));
+const fact = $derived.by(withStableIdentity(() => quorumFact(session.frame)));
 const sites = $derived(siteViewFor(session.topology));
-const siteLine = $derived.by(steady(() => sites?.quorumLine(session.frame, fact, page.language) ?? null));
+const siteLine = $derived.by(
+  withStableIdentity(() => sites?.quorumLine(session.frame, fact, page.language) ?? null),
+);
 
 /** In a degraded cluster, name the members that form the quorum, unless there are too many to fit. */
 const isAtRisk = $derived(
@@ -32,7 +34,7 @@ interface Pip {
 }
 
 const pips = $derived.by(
-  steady(() => {
+  withStableIdentity(() => {
     const { groups, quorumGroup } = session.connectivity;
     const groupOf = (index: number) => groups.findIndex((group) => group.indexes.includes(index));
     let x = sites ? 10 : 6;

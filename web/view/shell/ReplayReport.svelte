@@ -1,6 +1,6 @@
 <script lang="ts">
 // A return visit starts with this report: what every member read from its own disk.
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import RichText from "../../kit/RichText.svelte";
 import { getPage } from "../../state/page.svelte.ts";
@@ -24,7 +24,7 @@ const rows = $derived(
     return {
       name: member.name,
       view,
-      vote: view?.votedFor == null ? "–" : nameOf(session.frame, view.votedFor),
+      vote: view?.votedFor == null ? "–" : memberNameOf(session.frame, view.votedFor),
     };
   }),
 );

@@ -3,7 +3,7 @@
 // events that led to it. A run of the gallery adds its own explanation; a gallery run in which no rule breaks
 // ends after a set time.
 import { getSession } from "../../state/session.svelte.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import { eventName } from "../../state/captions/event_name.ts";
 import { isStop, markOf } from "../../state/time/time_events.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -12,7 +12,7 @@ const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
 const broken = $derived(session.time.proof.broken);
-const names = $derived(page.text.list((broken?.members ?? []).map((id) => nameOf(session.frame, id))));
+const names = $derived(page.text.list((broken?.members ?? []).map((id) => memberNameOf(session.frame, id))));
 /** The checker's message contains ids; the panel replaces them with names. */
 const explanation = $derived(
   (broken?.reason ? page.text.reason(broken.reason) : (broken?.message ?? "").replace(/^\w+: /, ""))

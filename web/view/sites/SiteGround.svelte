@@ -4,7 +4,7 @@
 import { shortcutKey } from "../../kit/shortcuts.ts";
 import { areSitesCut, siteCommands } from "#core/cluster/site_commands.ts";
 import { roundTripMs } from "#core/cluster/sites.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { fitLabel, wordWidth } from "../../geometry/log_window.ts";
 import { middleOf, type SiteBox, type SitedLayout } from "../../geometry/site_layout.ts";
 import { isSingleKey } from "../../state/actions/keyboard.ts";
@@ -18,7 +18,7 @@ let { layout }: { layout: SitedLayout } = $props();
 const page = getPage();
 const session = getSession();
 const text = $derived(siteText(page.language));
-const facts = $derived.by(steady(() => siteFacts(session.frame)));
+const facts = $derived.by(withStableIdentity(() => siteFacts(session.frame)));
 const isFlat = $derived(layout.headHeight < 30);
 const channelWidth = $derived(Math.max(12, 22 * layout.scale));
 const wallReach = $derived(Math.max(11, 32 * layout.scale));

@@ -2,7 +2,7 @@
 // The text beside a multi-site stage: which sites are down or cut off, the write latency, and a link to the
 // fault tolerance table.
 import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import RichText from "../../kit/RichText.svelte";
 import { hashOf } from "../../router.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -12,8 +12,8 @@ import { placementNow, siteFacts, siteText } from "./site_facts.ts";
 const page = getPage();
 const session = getSession();
 const text = $derived(siteText(page.language));
-const { down, stranded, leader } = $derived.by(steady(() => siteFacts(session.frame)));
-const placement = $derived.by(steady(() => placementNow(session.frame)));
+const { down, stranded, leader } = $derived.by(withStableIdentity(() => siteFacts(session.frame)));
+const placement = $derived.by(withStableIdentity(() => placementNow(session.frame)));
 const sites = $derived(printPlacement(placement));
 const rtt = $derived(printRoundTrips(placement, "changed"));
 </script>

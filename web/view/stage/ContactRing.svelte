@@ -10,7 +10,7 @@ import {
 } from "../../geometry/rings.ts";
 import type { Place, RingLayout } from "../../geometry/ring_layout.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import { put } from "../../state/ticker.ts";
+import { updateAttribute } from "../../state/ticker.ts";
 
 let { reading, place, layout }: { reading: RingReading; place: Place; layout: RingLayout } = $props();
 
@@ -25,14 +25,18 @@ const fade = (at: number) => (node: SVGPathElement) =>
   session.ticker.creep((nowMs) => {
     const heard = reading.heardTicksAgo[at] ?? null;
     const aged = heard === null ? null : heard + (reading.ticksSince?.(nowMs) ?? 0);
-    put(node, "stroke-opacity", String(contactOpacity(contactFreshness(aged, reading.timer.electionTicks))));
+    updateAttribute(
+      node,
+      "stroke-opacity",
+      String(contactOpacity(contactFreshness(aged, reading.timer.electionTicks))),
+    );
   });
 
 const beat = (node: SVGPathElement) =>
   session.ticker.creep((nowMs) => {
     const { heartbeatElapsedTicks, heartbeatTicks } = reading.timer;
     const left = 1 - (heartbeatElapsedTicks + (reading.ticksSince?.(nowMs) ?? 0)) / heartbeatTicks;
-    put(node, "d", timerArc(place, layout.discRadius - 8 * k, Math.max(left, 0)));
+    updateAttribute(node, "d", timerArc(place, layout.discRadius - 8 * k, Math.max(left, 0)));
   });
 </script>
 

@@ -9,7 +9,7 @@ import {
   drawnRole,
   isStale,
   leaderProblem,
-  nameOf,
+  memberNameOf,
   outsiders,
   raftRole,
   timingOf,
@@ -127,7 +127,7 @@ const note = $derived.by((): string | null => {
   }
   const someoneLeads = view.leader !== null;
   if (!someoneLeads && view.votedFor !== null && view.votedFor !== member.id) {
-    return notes.votedFor(nameOf(session.frame, view.votedFor));
+    return notes.votedFor(memberNameOf(session.frame, view.votedFor));
   }
   const left = view.timer.deadlineTicks - view.timer.elapsedTicks;
   return left / (2 * view.timer.electionTicks) < 0.09 ? notes.nearlyOut : null;

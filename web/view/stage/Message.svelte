@@ -6,11 +6,11 @@ import type { Point } from "../../geometry/angles.ts";
 import { flightPose, flightProgress } from "../../geometry/flight.ts";
 import { isHollow, markOf, shapePath, signPath } from "../../geometry/marks.ts";
 import type { Flight } from "#core/cluster/frame.ts";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { carries } from "../../state/followed_entry.ts";
 import { writesIn } from "../../state/write_progress.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import { put } from "../../state/ticker.ts";
+import { updateAttribute } from "../../state/ticker.ts";
 import EntryChip from "./EntryChip.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 
@@ -40,7 +40,7 @@ const solid = $derived(!mark.reply && !isHollow(mark.shape));
 /** The message carries the entry that the reader follows. */
 const followed = $derived(session.followed !== null && carries(flight, session.followed));
 /** The newest write in it, and whether there are more. A follower forwards a write before it has a term. */
-const carried = $derived.by(steady(() => {
+const carried = $derived.by(withStableIdentity(() => {
   if (session.write.isHidden) return null;
   const asked = session.write.shown;
   if (flight.kind === "propose" && asked?.phase === "asked" && asked.asked === flight.from) {
@@ -61,12 +61,16 @@ const fly = (node: SVGGElement) =>
     const stopped = flight.dropped && progress >= stopAt;
     const shown = stopped ? stopAt : page.reducedMotion ? 0.5 : progress;
     const pose = flightPose(from, to, shown, { discRadius, scale, laneOffset: 7 * Math.min(markScale, 1.1) });
-    put(node, "transform", `translate(${pose.x} ${pose.y})`);
-    put(node, "visibility", landed ? "hidden" : "visible");
+    updateAttribute(node, "transform", `translate(${pose.x} ${pose.y})`);
+    updateAttribute(node, "visibility", landed ? "hidden" : "visible");
     if (stopped !== node.classList.contains("ghost")) node.classList.toggle("ghost", stopped);
     const length = Math.min(TAIL * markScale, pose.travelled + 4);
     if (tail) {
-      put(tail, "d", length > 9 && !stopped && !session.still ? `M${-length} 0H${-6 * markScale}` : "");
+      updateAttribute(
+        tail,
+        "d",
+        length > 9 && !stopped && !session.still ? `M${-length} 0H${-6 * markScale}` : "",
+      );
     }
   });
 </script>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The content and state of a message. The popover stays after the message has landed.
 import { getSession } from "../../state/session.svelte.ts";
-import { nameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
 import type { FrameFate } from "#core/cluster/actions.ts";
 import { panelStrings } from "../../text/panels.ts";
 import { closedByEscape } from "../../kit/escape.ts";
@@ -70,7 +70,7 @@ const top = $derived(Math.max(8, Math.min((asked?.y ?? 0) - 20, innerHeight - he
         <b>
           {page.text.pair(
             text.kinds[flight.kind],
-            `${nameOf(session.frame, flight.from)} → ${nameOf(session.frame, flight.to)}`,
+            `${memberNameOf(session.frame, flight.from)} → ${memberNameOf(session.frame, flight.to)}`,
           )}
         </b> <span class="sub">{fate}</span>
       </span>

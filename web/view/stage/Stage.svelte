@@ -2,7 +2,7 @@
 // The main cluster view: members on a ring, their links, messages in flight, partition lines ("walls") and
 // the shaded quorum area ("water"). A member's marks about a peer are drawn at that peer's angle on the ring.
 import type { Snippet } from "svelte";
-import { steady } from "#workers/browser/keep_equal.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { bundleFlights, stopShare } from "../../geometry/flight.ts";
 import { axisWordWidth } from "../../geometry/log_window.ts";
 import {
@@ -22,7 +22,7 @@ import { awaitsSiteView, siteViewFor } from "../site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites.ts";
 import ClientBox, { clientPlace } from "./ClientBox.svelte";
 import DiskGauge from "./DiskGauge.svelte";
-import { gradually } from "./spread_over_frames.svelte.ts";
+import { spreadOverFrames } from "./spread_over_frames.svelte.ts";
 import HealButton from "./HealButton.svelte";
 import Link from "./Link.svelte";
 import MemberGlyph from "./MemberGlyph.svelte";
@@ -67,14 +67,14 @@ const sites = $derived(siteViewFor(session.topology));
  * The layout of a cluster with sites, whose boxes and links take the place of the ring's links, water and
  * walls.
  */
-const sited = $derived.by(steady(() => {
+const sited = $derived.by(withStableIdentity(() => {
   if (sites === null) return null;
   const indexes = bySite(session.topology.layout!, members)
     .map((site) => ({ name: site.name, indexes: site.members.map((member) => members.indexOf(member)) }));
   return sites.siteLayout(indexes, box);
 }));
 const layout = $derived.by(
-  steady((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
+  withStableIdentity((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
 );
 const areas = $derived(sited?.boxes ?? areasOf(layout, form));
 const isReady = $derived(width > 0 && !awaitsSiteView(session.topology));
@@ -85,7 +85,7 @@ const markScale = $derived(form === "hero" ? 1.5 : wideForm ? 1 : form === "phon
 const groups = $derived(session.connectivity.groups);
 const quorumGroup = $derived(session.connectivity.quorumGroup);
 const walls = $derived.by(
-  steady(() =>
+  withStableIdentity(() =>
     sited ? [] : wallsBetween(
       layout,
       groups.map((group) => group.indexes),
@@ -95,7 +95,7 @@ const walls = $derived.by(
 const wallScale = $derived(form === "strip" ? 0.72 : 1);
 /** The quorum's area is filled. Each group outside the quorum is only outlined. */
 const shores = $derived.by(
-  steady(() =>
+  withStableIdentity(() =>
     [
       ...(quorumGroup === null ? [] : [quorumGroup]),
       ...groups.filter(({ indexes }) => !indexes.some((index) => quorumGroup?.indexes.includes(index))),
@@ -112,7 +112,7 @@ const shores = $derived.by(
 );
 /** The positions of the majority that the open answer refers to. */
 const askedPlaces = $derived.by(
-  steady(() =>
+  withStableIdentity(() =>
     (session.questions.majority?.members ?? []).flatMap((id) => layout.places[indexOf.get(id) ?? -1] ?? [])
   ),
 );
@@ -131,7 +131,7 @@ const waterLabel = $derived.by(() => {
 // The state of links changes seldom, the messages on them change all the time: the two are derived
 // separately.
 const links = $derived.by(
-  steady(() =>
+  withStableIdentity(() =>
     members.flatMap((a, aIndex) =>
       members.slice(aIndex + 1).map((b, offset) => ({
         key: `${a.id} ${b.id}`,
@@ -148,7 +148,7 @@ const links = $derived.by(
 );
 /** For each link, whether messages are on it now. */
 const active = $derived.by(
-  steady(() => {
+  withStableIdentity(() => {
     const busy = new Set(
       session.frame.flights
         .filter((flight) => !flight.dropped)
@@ -171,7 +171,7 @@ const bundles = $derived(
   }),
 );
 
-const entering = gradually<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
+const entering = spreadOverFrames<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
 /** Entries are drawn above heartbeats, so that their labels stay readable. */
 const layerOf = ({ count, lead: { summary } }: (typeof bundles)[number]): number =>
   Number(count === 1 && typeof summary !== "string" && summary.entryCount > 0);

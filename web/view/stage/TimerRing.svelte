@@ -5,7 +5,7 @@ import { tickPath, TWELVE_O_CLOCK } from "../../geometry/angles.ts";
 import { handAngle, type RingReading, timerArc, timerDrawn, timerRemaining } from "../../geometry/rings.ts";
 import type { Place, RingLayout } from "../../geometry/ring_layout.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import { put } from "../../state/ticker.ts";
+import { updateAttribute } from "../../state/ticker.ts";
 
 let { reading, place, layout }: { reading: RingReading; place: Place; layout: RingLayout } = $props();
 
@@ -15,7 +15,11 @@ const radius = $derived(layout.discRadius + 9 * k);
 
 const hand = (node: SVGPathElement) =>
   session.ticker.creep((nowMs) =>
-    put(node, "d", timerArc(place, radius, timerRemaining(reading.timer, reading.ticksSince?.(nowMs) ?? 0)))
+    updateAttribute(
+      node,
+      "d",
+      timerArc(place, radius, timerRemaining(reading.timer, reading.ticksSince?.(nowMs) ?? 0)),
+    )
   );
 </script>
 

@@ -5,7 +5,7 @@
  * @returns a function that gives those of `items` that are drawn now. A `$derived` that calls it is updated
  * until all are.
  */
-export function gradually<Item extends { readonly key: string }>(
+export function spreadOverFrames<Item extends { readonly key: string }>(
   countPerFrame: number,
 ): (items: readonly Item[]) => readonly Item[] {
   let drawn = new Set<string>();

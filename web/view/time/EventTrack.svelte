@@ -6,7 +6,7 @@ import { fitLabel } from "../../geometry/log_window.ts";
 import { thinTrack } from "../../geometry/time_track.ts";
 import { msAt, type TimeWindow, timeWindow, xOf } from "../../geometry/time_window.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import { put } from "../../state/ticker.ts";
+import { updateAttribute } from "../../state/ticker.ts";
 import BranchLane from "./BranchLane.svelte";
 import TrackMarks from "./TrackMarks.svelte";
 import { getPage } from "../../state/page.svelte.ts";
@@ -70,19 +70,21 @@ function windowNow(): TimeWindow {
 const drift = (node: SVGGElement) =>
   session.ticker.creep((nowMs) => {
     const window = fixed ?? timeWindow({ width, nowX, spanMs: visibleMs, nowMs, atMs: null });
-    put(node, "transform", `translate(${xOf(window, line.startMs).toFixed(1)} 0)`);
+    updateAttribute(node, "transform", `translate(${xOf(window, line.startMs).toFixed(1)} 0)`);
   });
 /** Hides a word that would be partly outside the window. */
 const hideIfClipped = (node: SVGTextElement) =>
   session.ticker.creep(() =>
-    put(node, "visibility", xOf(windowNow(), pastFromMs) < 0 ? "hidden" : "visible")
+    updateAttribute(node, "visibility", xOf(windowNow(), pastFromMs) < 0 ? "hidden" : "visible")
   );
 /** The newest leader's span grows by itself. */
 const grow = (node: SVGRectElement) =>
   session.ticker.creep(() => {
     const span = line.spans[line.spans.length - 1];
     const nowMs = machine.lane.cluster.now();
-    if (span?.toMs === null) put(node, "width", String(Math.max((nowMs - span.fromMs) * perMs, 1)));
+    if (span?.toMs === null) {
+      updateAttribute(node, "width", String(Math.max((nowMs - span.fromMs) * perMs, 1)));
+    }
   });
 
 let held: TimeWindow | null = null;

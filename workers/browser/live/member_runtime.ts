@@ -11,7 +11,7 @@ import { Member } from "#core/member/member.ts";
 import { ETCD_RULES, MEMBER_DEFAULTS, type MemberOptions, TEXTBOOK_RULES } from "#core/member/options.ts";
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import { MemberRecorder } from "#core/member/journal/member_recorder.ts";
-import { LightLog } from "#core/member/shared_values/log_deduplicator.ts";
+import { LogDeduplicator } from "#core/member/shared_values/log_deduplicator.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { diffView } from "./view_change.ts";
 import { VirtualTimers } from "./virtual_timers.ts";
@@ -53,7 +53,7 @@ const SEGMENT_BYTES_MAX = 1024 * 1024;
 /** A running member and its parts. */
 interface Running {
   readonly member: Member;
-  readonly log: LightLog;
+  readonly log: LogDeduplicator;
   readonly recorder: MemberRecorder;
   readonly driver: MemberDriver;
   readonly network: BroadcastNetwork;
@@ -226,7 +226,7 @@ export class MemberRuntime implements MemberControl {
       onStopped: (reason) => this.#end({ kind: "stopped", why: describeReason(reason) }),
     }, outputs);
     if (driver.stopped) return;
-    this.#running = { member, log: new LightLog(member), recorder, driver, network, agenda, disk };
+    this.#running = { member, log: new LogDeduplicator(member), recorder, driver, network, agenda, disk };
     // Members that tick at the same instant would campaign at the same instant, so each has its own phase.
     const phaseMs = seedFrom("phase", start.plan.seed, start.member.place) % options.timing.tickMs;
     agenda.every(options.timing.tickMs, clock.now() + 1 + phaseMs, () => {

@@ -5,7 +5,7 @@ import "../../browser/polyfills.ts";
 import { nearestPossible } from "#core/teaching/possible/nearest.ts";
 import { electable } from "#core/teaching/possible/next_election.ts";
 import type { Picture } from "#core/teaching/possible/picture.ts";
-import { checkPicture, type Verdict } from "#core/teaching/possible/verdict.ts";
+import { checkPicture, type ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { report, serveJobs } from "../serve_jobs.ts";
 
 export type PictureJobs = typeof JOBS;
@@ -18,7 +18,7 @@ const JOBS = {
     const endsMs = performance.now() + seconds * 1_000;
     const hasTime = (): boolean => performance.now() < endsMs;
     const verdict = checkPicture(picture, hasTime);
-    report<Verdict>(verdict);
+    report<ReachabilityVerdict>(verdict);
     return {
       near: verdict.kind === "impossible" ? nearestPossible(picture, verdict.because, hasTime) : null,
       winners: verdict.kind === "possible" ? electable(picture, hasTime) : null,

@@ -11,7 +11,7 @@ import {
   type CheckProgress,
   mergePassed,
   type PassVerdict,
-  type Verdict,
+  type SolutionVerdict,
 } from "#core/teaching/write_raft/verdict.ts";
 import { serveJobs, withReports } from "../serve_jobs.ts";
 import { openSandbox } from "./sandbox/quickjs_sandbox.ts";
@@ -30,7 +30,7 @@ export interface CheckTask {
 }
 
 export interface Graded {
-  readonly verdict: Verdict;
+  readonly verdict: SolutionVerdict;
   /** The milestones passed when grading a whole algorithm; otherwise 0. */
   readonly milestonesHeld: number;
   /** The seed that gave the verdict; all of them when it passed. */

@@ -7,7 +7,7 @@ import {
   type CheckProgress,
   mergePassed,
   type PassVerdict,
-  type Verdict,
+  type SolutionVerdict,
 } from "#core/teaching/write_raft/verdict.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 import { Checker } from "./checker.ts";
@@ -15,7 +15,7 @@ import { Checker } from "./checker.ts";
 export interface CheckListener {
   onProgress(progress: CheckProgress): void;
   /** Called once, unless the check was stopped before or has failed. */
-  onVerdict(verdict: Verdict): void;
+  onVerdict(verdict: SolutionVerdict): void;
   /** The check itself has failed, whatever the code is. */
   onFailure(why: Reason): void;
 }
@@ -37,7 +37,7 @@ export function startCheck(
 ): () => void {
   const progress = Array.from({ length: threads }, () => NONE);
   const held: PassVerdict[] = [];
-  let waiting: Verdict | null = null;
+  let waiting: SolutionVerdict | null = null;
   let isOver = false;
   const checkers = progress.map(() =>
     new Checker(() => new Worker(new URL("./check_worker.ts", import.meta.url), { type: "module" }))
@@ -46,11 +46,11 @@ export function startCheck(
     isOver = true;
     for (const checker of checkers) checker.close();
   };
-  const finish = (verdict: Verdict) => {
+  const finish = (verdict: SolutionVerdict) => {
     stop();
     listener.onVerdict(verdict);
   };
-  const onPartVerdict = (verdict: Verdict, part: number) => {
+  const onPartVerdict = (verdict: SolutionVerdict, part: number) => {
     if (verdict.kind === "held") held.push(verdict);
     else if (part === 0 || progress[0]!.share > 0) return finish(verdict);
     else waiting ??= verdict;

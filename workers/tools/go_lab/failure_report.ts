@@ -5,7 +5,7 @@ import type { Cause } from "#core/teaching/go_lab/cause.ts";
 import { findCause } from "#core/teaching/go_lab/causes.ts";
 import type { ClerkCall } from "#core/teaching/go_lab/clerk_history.ts";
 import type { LabNote } from "#core/teaching/go_lab/cluster_notes.ts";
-import { firstDeparture } from "#core/teaching/go_lab/rule_violations.ts";
+import { firstRuleViolation } from "#core/teaching/go_lab/rule_violations.ts";
 import type { Field } from "#core/teaching/go_lab/events.ts";
 import { exchangesIn, lastReceived } from "#core/teaching/go_lab/exchanges.ts";
 import { analyzeHang, type GoroutineGroup } from "#core/teaching/go_lab/goroutines.ts";
@@ -230,12 +230,14 @@ function endParts({ clusters: [cluster], outcome, hang }: Failure, style: Report
   const notes = cluster?.notes.slice(0, cluster.notes.findLastIndex(({ life }) => life !== "stops") + 1) ??
     [];
   const unread = cluster?.unread ?? [];
-  const cause = unread.includes("rpcs") ? applyCause(notes) : firstDeparture(notes) ?? applyCause(notes) ??
-    (outcome.kind === "panics"
-      ? panicCause(notes)
-      : unread.includes("roles")
-      ? null
-      : stallCause(notes, hang !== null));
+  const cause = unread.includes("rpcs")
+    ? applyCause(notes)
+    : firstRuleViolation(notes) ?? applyCause(notes) ??
+      (outcome.kind === "panics"
+        ? panicCause(notes)
+        : unread.includes("roles")
+        ? null
+        : stallCause(notes, hang !== null));
   return [
     cause === null ? [] : explained(cause, notes, style),
     cluster?.sight === "all" && notes.length > 0 ? tableLines({ ...cluster, notes }, style) : [],

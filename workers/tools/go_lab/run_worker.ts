@@ -1,12 +1,12 @@
 // The worker that runs a lab's tests one at a time and checks each run.
 
-import { checkRun, type EndedRun, type Verdict } from "#core/teaching/go_lab/verdict.ts";
+import { checkRun, type EndedRun, type LabVerdict } from "#core/teaching/go_lab/verdict.ts";
 import { type Lab, type RunOptions, runTestOnce } from "./one_run.ts";
 import { report, serveJobs } from "../../jobs/serve_jobs.ts";
 
 /** `events` is empty unless the run is detailed. */
 export interface FinishedRun extends EndedRun {
-  readonly verdict: Verdict;
+  readonly verdict: LabVerdict;
 }
 
 export interface RunJobs {

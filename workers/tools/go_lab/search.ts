@@ -1,7 +1,7 @@
 // Runs a lab's tests with seed after seed on several cores, until one fails or a limit is reached.
 
 import { isStorm, Schedule, type Turn } from "#core/teaching/go_lab/schedule.ts";
-import { isFailure, type Verdict } from "#core/teaching/go_lab/verdict.ts";
+import { isFailure, type LabVerdict } from "#core/teaching/go_lab/verdict.ts";
 import type { Lab } from "./one_run.ts";
 import { Runner } from "./runner.ts";
 
@@ -18,7 +18,7 @@ export interface SearchOptions {
   readonly keepsGoing: boolean;
 }
 
-export interface RunResult extends Turn, Verdict {
+export interface RunResult extends Turn, LabVerdict {
   /** Real time from the beginning of the search to the end of this run. */
   readonly afterMs: number;
 }

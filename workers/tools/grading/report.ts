@@ -6,7 +6,7 @@ import {
   type DecidingCall,
   hintText,
   type MistakeTexts,
-  type Verdict,
+  type SolutionVerdict,
 } from "#core/teaching/write_raft/verdict.ts";
 import type { WholeVerdict } from "#core/teaching/write_raft/whole_algorithm/check_whole.ts";
 import type { WholeTexts } from "#core/teaching/write_raft/whole_algorithm/texts.ts";
@@ -45,7 +45,7 @@ export function reportOf(
   ].join("\n  ");
 }
 
-function linesOf(verdict: Verdict | WholeVerdict, texts: ReportTexts): readonly string[] {
+function linesOf(verdict: SolutionVerdict | WholeVerdict, texts: ReportTexts): readonly string[] {
   const { mistakes } = texts;
   switch (verdict.kind) {
     case "breaks": {

@@ -11,7 +11,7 @@ import type { Paint } from "../cli/paint.ts";
 import { serveFile } from "../cli/run_page.ts";
 import { saveInRuns } from "../cli/save_in_runs.ts";
 import { blocksText, inlineText } from "./case_text.ts";
-import { knownWorse } from "./harmful_commands.ts";
+import { harmfulCommands } from "./harmful_commands.ts";
 import type { Program } from "./programs.ts";
 import type { RealDrill } from "./real_drill.ts";
 import { standInsOf } from "./stand_ins.ts";
@@ -161,7 +161,7 @@ export class DrillTerminal {
     const { solvedAtMs, troubleAtMs, openedAtMs, toMs, lost, commands } = report;
     const seconds = Math.round(((solvedAtMs ?? toMs) - (troubleAtMs ?? openedAtMs)) / SECOND_MS);
     const time = this.#words.duration(Math.floor(seconds / 60), seconds % 60);
-    const worse = knownWorse(commands.map(({ line }) => line), incident.ways);
+    const worse = harmfulCommands(commands.map(({ line }) => line), incident.ways);
     return [
       paint.strong(solvedAtMs === null ? this.#words.ended(time) : this.#words.solved(time)),
       this.#words.lost(lost),

@@ -11,7 +11,7 @@ import { onLoopback } from "#core/teaching/incidents/loopback_text.ts";
  *
  * @param lines the commands, in order.
  */
-export function knownWorse(lines: readonly string[], ways: readonly Way[]): readonly string[] {
+export function harmfulCommands(lines: readonly string[], ways: readonly Way[]): readonly string[] {
   const wrong = ways.flatMap(({ steps }) => {
     const commands = steps.flatMap((step) => step.kind === "command" ? [step] : []);
     const place = commands.findIndex(({ isWrong }) => isWrong);

@@ -5,7 +5,7 @@ import type { MemberReport } from "#core/teaching/incidents/cluster_view.ts";
 import { type MachinePlan, unitText } from "#core/teaching/incidents/machines/machine.ts";
 import type { LogLine, Service } from "#core/teaching/incidents/machines/service.ts";
 import { APP_UNIT_FILE, appUnitText } from "#core/teaching/incidents/machines/app_unit.ts";
-import { nameOf, parentOf } from "#core/teaching/incidents/machines/file_tree.ts";
+import { basename, parentOf } from "#core/teaching/incidents/machines/file_tree.ts";
 import { Unit } from "#core/teaching/incidents/machines/unit.ts";
 import { aboutJob, type JobName, jobUnitText } from "#core/teaching/incidents/machines/jobs.ts";
 import { ETCD_PROGRAM } from "#core/teaching/incidents/machines/home.ts";
@@ -44,7 +44,7 @@ export class RealMachine {
     this.folder = plan.folder;
     this.hasEtcd = flags !== null;
     this.journal = new Journal(name);
-    const appFile = `${this.folder}/${nameOf(APP_UNIT_FILE)}`;
+    const appFile = `${this.folder}/${basename(APP_UNIT_FILE)}`;
     this.#plan = plan;
     if (flags !== null) {
       Deno.writeTextFileSync(`${this.folder}/etcd.service`, unitText(name, flags, this.folder));

@@ -2,7 +2,7 @@
 // tutorials, or those that a Procfile starts.
 
 import { join } from "node:path";
-import { nameOf } from "#core/cluster/identity.ts";
+import { defaultMemberName } from "#core/cluster/identity.ts";
 import { tutorialPorts } from "#core/cluster/local_status.ts";
 import { isFree } from "../local_members/ports.ts";
 
@@ -44,7 +44,7 @@ export function memberAt(
 ): LocalMember {
   const first = (firstPort ?? 0) + PORTS_PER_MEMBER * place;
   const [clientPort, port] = firstPort === null ? tutorialPorts(place) : [first, first + 1];
-  const name = nameOf(place);
+  const name = defaultMemberName(place);
   return {
     name,
     process: `etcd${place + 1}`,

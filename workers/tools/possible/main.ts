@@ -10,7 +10,7 @@ import { SHEET_EN } from "#core/teaching/possible/sentences_en.ts";
 import { SHEET_ZH } from "#core/teaching/possible/sentences_zh.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
 import { storyRun } from "#core/teaching/possible/story_run.ts";
-import { checkPicture, type Verdict } from "#core/teaching/possible/verdict.ts";
+import { checkPicture, type ReachabilityVerdict } from "#core/teaching/possible/verdict.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { defineCommand, expect, LANG_FLAG, parseCommand, runWithOwnParser, UsageError } from "../cli/tool.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
@@ -136,7 +136,7 @@ function answer(
 }
 
 /** Converts a verdict to JSON, with member names and explanatory sentences. */
-function asJson(verdict: Verdict, picture: Picture, { sentences, named }: SheetWords): object {
+function asJson(verdict: ReachabilityVerdict, picture: Picture, { sentences, named }: SheetWords): object {
   switch (verdict.kind) {
     case "possible":
       return {

@@ -1,6 +1,6 @@
 // The client's view of a temporary cluster that is set up like a simulated one.
 
-import { nameOf } from "#core/cluster/identity.ts";
+import { defaultMemberName } from "#core/cluster/identity.ts";
 import { placementOf, ROUND_TRIP_MS_MAX } from "#core/cluster/placement.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { placementIn } from "#core/cluster/site_commands.ts";
@@ -56,7 +56,7 @@ export class RealCluster {
 
   /** @throws ClusterError */
   static async start(plan: SimSettings, options: RealOptions): Promise<RealCluster> {
-    const names = Array.from({ length: plan.size }, (_, place) => nameOf(place));
+    const names = Array.from({ length: plan.size }, (_, place) => defaultMemberName(place));
     const { sites, roundTripsMs } = placementIn(
       plan.layout,
       names.map((name) => ({ name, isVoter: !plan.nonVoters?.includes(name) })),

@@ -2,7 +2,7 @@
 
 import type { StudentCode } from "#core/cluster/student_code.ts";
 import { RULE_LIMITS } from "#core/teaching/write_raft/host/student_rules.ts";
-import { type Exercise, failsWith, type Verdict } from "#core/teaching/write_raft/verdict.ts";
+import { type Exercise, failsWith, type SolutionVerdict } from "#core/teaching/write_raft/verdict.ts";
 import { MILESTONES } from "#core/teaching/write_raft/whole_algorithm/milestones/mod.ts";
 import type { CheckPool } from "./check_pool.ts";
 import { openSandbox } from "../../jobs/write_raft/sandbox/quickjs_sandbox.ts";
@@ -13,7 +13,7 @@ export interface CheckedCode {
   readonly file: string;
   /** Null when the file could not be read as code, or defines no function of an exercise. */
   readonly exercise: string | null;
-  readonly verdict: Verdict;
+  readonly verdict: SolutionVerdict;
   /** For a whole algorithm: the tests of the milestones that passed. */
   readonly tests: readonly string[];
   readonly stagesHeld: number;
@@ -39,7 +39,7 @@ export async function checkFile(
   exercises: readonly Exercise[],
   pool: CheckPool,
 ): Promise<readonly CheckedCode[]> {
-  const refused = (verdict: Verdict): readonly CheckedCode[] => {
+  const refused = (verdict: SolutionVerdict): readonly CheckedCode[] => {
     const exercise = exercises.length === 1 ? exercises[0]!.key : exercises.length === 0 ? WHOLE : null;
     return [{ student, file, exercise, verdict, tests: [], stagesHeld: 0, seeds: [], runFile: null }];
   };
@@ -82,7 +82,7 @@ export async function checkFile(
 
 async function save(
   { student, file, exercise }: Pick<CheckedCode, "student" | "file" | "exercise">,
-  verdict: Verdict,
+  verdict: SolutionVerdict,
 ): Promise<string | null> {
   if (verdict.kind !== "breaks") return null;
   const own = file.slice(file.lastIndexOf("/") + 1).replace(/\.\w+$/, "");

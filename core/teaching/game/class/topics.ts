@@ -1,6 +1,6 @@
 // Groups a round's questions into discussion topics, with a tally and the consequence of each answer.
 
-import type { Answer, Game } from "../game.ts";
+import type { Game, PlayerAnswer } from "../game.ts";
 import { correctRuling, gradeAnswer, type Question, questionKey } from "../question.ts";
 import { explainOutcome, replayWith } from "../verdict.ts";
 
@@ -60,8 +60,9 @@ export function discussionTopics(games: readonly Game[]): readonly Topic[] {
  */
 export function findConsequence(games: readonly Game[], topic: Topic, yes: boolean): Consequence {
   const isRight = yes === correctRuling(topic.question).right;
-  const isAbout = ({ question }: Answer) => topicKey(question) === topic.key;
-  const isWrong = (answer: Answer) => isAbout(answer) && gradeAnswer(answer.question, answer.yes) !== "right";
+  const isAbout = ({ question }: PlayerAnswer) => topicKey(question) === topic.key;
+  const isWrong = (answer: PlayerAnswer) =>
+    isAbout(answer) && gradeAnswer(answer.question, answer.yes) !== "right";
   const askedGames = games.filter((game) => game.answers.some(isAbout));
   const chose = topic.tally === null
     ? []

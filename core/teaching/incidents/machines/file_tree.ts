@@ -147,7 +147,7 @@ export class FileTree {
     const [folder, paths] = around === null
       ? [path, [...this.#nodes.keys()]]
       : [`/${around.rest}`, pathsIn(around)];
-    return paths.filter((one) => one !== "/" && parentOf(one) === folder).map(nameOf).sort();
+    return paths.filter((one) => one !== "/" && parentOf(one) === folder).map(basename).sort();
   }
 
   /** Size of a file, or of all files in a folder. */
@@ -288,6 +288,6 @@ export function parentOf(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf("/")));
 }
 
-export function nameOf(path: string): string {
+export function basename(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }

@@ -1,7 +1,7 @@
 // The programs that copy files: on one machine, between two, and into an archive.
 
 import { utf8 } from "#core/base/bytes.ts";
-import { type FileCopy, type FileTree, isError, nameOf, parentOf } from "../machines/file_tree.ts";
+import { basename, type FileCopy, type FileTree, isError, parentOf } from "../machines/file_tree.ts";
 import { HOME } from "../machines/home.ts";
 import { reach } from "./network_programs.ts";
 import {
@@ -56,7 +56,7 @@ function copier(program: "cp" | "mv" | "scp" | "rsync"): Program {
       // For rsync, "data/" means the folder's contents and "data" the folder itself.
       const isContent = program === "rsync" ? source.endsWith("/") : source.endsWith("/.");
       const isInto = !isContent && (to.files.isFolder(to.path) || (program === "rsync" && isFolder));
-      const target = isInto ? pathIn({ folder: to.path }, nameOf(from.path)) : to.path;
+      const target = isInto ? pathIn({ folder: to.path }, basename(from.path)) : to.path;
       const copy = from.files === to.files && `${target}/`.startsWith(`${from.path}/`)
         ? { kind: "error", why: "cannot copy it into itself" } as const
         : from.files.copyTree(from.path, { moves: program === "mv" });

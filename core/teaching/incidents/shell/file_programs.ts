@@ -4,7 +4,7 @@ import { md5 } from "@noble/hashes/legacy.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { utf8 } from "#core/base/bytes.ts";
-import { isError, nameOf, parentOf } from "../machines/file_tree.ts";
+import { basename, isError, parentOf } from "../machines/file_tree.ts";
 import { matchesGlob } from "./patterns.ts";
 import {
   eachOperand,
@@ -75,8 +75,8 @@ function* find({ world, machine: { files }, args, run }: ProgramCall): ProgramRu
   }
   const holds = (path: string, test: string, value: string): boolean => {
     const whole = pathIn(world, path);
-    if (test === "-name") return matchesGlob(nameOf(path), value);
-    if (test === "-iname") return matchesGlob(nameOf(path).toLowerCase(), value.toLowerCase());
+    if (test === "-name") return matchesGlob(basename(path), value);
+    if (test === "-iname") return matchesGlob(basename(path).toLowerCase(), value.toLowerCase());
     if (test === "-path") return matchesGlob(path, value);
     if (test === "-type") return value === (files.isFolder(whole) ? "d" : "f");
     if (test === "-mindepth") return value === "0" || !roots.includes(path);
@@ -214,7 +214,7 @@ function tree({ world, args }: ProgramCall): ProgramRun {
   return printLines([
     root,
     ...inner.map((path) =>
-      `${"│   ".repeat(Math.max(0, depthOf(path) - depthOf(root) - 1))}├── ${nameOf(path)}`
+      `${"│   ".repeat(Math.max(0, depthOf(path) - depthOf(root) - 1))}├── ${basename(path)}`
     ),
   ]);
 }
@@ -258,6 +258,6 @@ export const FILE_PROGRAMS: Readonly<Record<string, Program>> = {
     return run([...has("d") ? ["mkdir", "-p"] : ["cp"], ...rest]);
   },
   pwd: ({ world }) => print(world.folder),
-  basename: ({ args: [path = ""] }) => print(nameOf(path)),
+  basename: ({ args: [path = ""] }) => print(basename(path)),
   dirname: ({ args: [path = ""] }) => print(path.includes("/") ? parentOf(path) : "."),
 };

@@ -2,7 +2,7 @@
 
 import { ask } from "../../what_if/ask.ts";
 import { resolveQuestion } from "../../what_if/named_question.ts";
-import type { Answer, Question } from "../../what_if/question.ts";
+import type { Question, WhatIfAnswer } from "../../what_if/question.ts";
 import { SCENARIO_EN } from "../../what_if/scenario_sentences.ts";
 import { readMember } from "./action_words.ts";
 import type { Arguments } from "./arguments.ts";
@@ -17,7 +17,7 @@ const ANSWERS = ["yes", "no", "undecided"] as const;
 
 export interface AskedQuestion {
   readonly kind: Question["kind"];
-  readonly answer: Answer["answer"];
+  readonly answer: WhatIfAnswer["answer"];
   readonly text: string;
 }
 

@@ -11,7 +11,7 @@ export interface Fact {
   readonly flags?: readonly string[];
 }
 
-export interface Answer extends Fact {
+export interface SizingAnswer extends Fact {
   /** A few words to show beside the question. */
   readonly short: string;
   readonly isBad: boolean;

@@ -16,10 +16,10 @@ import {
   totalWritesPerSecond,
   type Workload,
 } from "../model/workload.ts";
-import type { Answer, Fact } from "./answer.ts";
+import type { Fact, SizingAnswer } from "./answer.ts";
 import type { AnswerStrings } from "./en.ts";
 
-export interface FitAnswer extends Answer {
+export interface FitAnswer extends SizingAnswer {
   /** Only the settings, if none make it fit. */
   readonly facts:
     & { readonly settings: Fact }
@@ -52,7 +52,7 @@ export function fitAnswer(description: Description, text: AnswerStrings): FitAns
 function verdictOf(
   description: Description,
   { fit: words, time, sentences }: AnswerStrings,
-): Answer {
+): SizingAnswer {
   const { workload } = description;
   const capacity = capacityOf(workload), range = peakRangeOf(description);
   const { secondsUntilQuota, verdict } = capacity;

@@ -10,10 +10,10 @@ import { printBytes, printMs, rounded } from "../model/quantities.ts";
 import { availabilityOf, leaderBytesPerSecond, neighbouringSizes } from "../model/sizes_compared.ts";
 import { totalWritesPerSecond } from "../model/workload.ts";
 import { timeoutFlags, timeoutsOf } from "../timeouts.ts";
-import { type Answer, type Fact, msRange, secondsRange } from "./answer.ts";
+import { type Fact, msRange, secondsRange, type SizingAnswer } from "./answer.ts";
 import type { AnswerStrings } from "./en.ts";
 
-export interface SpeedAnswer extends Answer {
+export interface SpeedAnswer extends SizingAnswer {
   readonly facts: Readonly<Record<"timeouts" | "disk" | "rate" | "members", Fact>>;
 }
 

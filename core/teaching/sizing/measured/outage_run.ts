@@ -5,7 +5,7 @@ import { assert } from "#core/base/assert.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { nameOf } from "#core/cluster/identity.ts";
+import { defaultMemberName } from "#core/cluster/identity.ts";
 import { placedMembers, type Placement } from "#core/cluster/placement.ts";
 import { placedPlan } from "#core/cluster/sites.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
@@ -35,7 +35,7 @@ export function settledRun(placement: Placement, leader: number, seed: number): 
   });
   const members = placedMembers(placement).map(({ site }, index) => ({
     site,
-    id: run.sim.idOf(nameOf(index)),
+    id: run.sim.idOf(defaultMemberName(index)),
   }));
   for (const from of members) {
     // The simulator's clock has whole milliseconds.
@@ -81,7 +81,7 @@ export class OutageRun {
       },
     });
     const { sim } = this.run;
-    this.ids = placedMembers(placement).map((_, index) => sim.idOf(nameOf(index)));
+    this.ids = placedMembers(placement).map((_, index) => sim.idOf(defaultMemberName(index)));
     this.electionTimeoutMs = sim.plan.timing.electionTicks * sim.plan.timing.tickMs;
   }
 

@@ -13,7 +13,7 @@ import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readCourse } from "#lessons/course.ts";
 import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
-import { nameOf } from "#web/addresses/lessons.ts";
+import { lessonNameOf } from "#web/addresses/lessons.ts";
 import { stillSvg } from "#web/embed/still_svg.ts";
 
 /** The gallery shows a rule this long before the end of its run. */
@@ -64,7 +64,7 @@ function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
     for (const { setUp } of lesson.steps) {
       if (run === null) { for (const { command } of parseScenario(setUp)) runner.run(command); }
     }
-    const names = lesson.number === null ? [] : [lesson.number, nameOf(lesson)];
+    const names = lesson.number === null ? [] : [lesson.number, lessonNameOf(lesson)];
     return names.map((name) => [`lesson-${name}`, run ?? usual] as const);
   });
 }

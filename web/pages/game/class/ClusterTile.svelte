@@ -1,6 +1,6 @@
 <script lang="ts">
 // A thumbnail of one classroom cluster, with a short status.
-import { nameOf, type Scene } from "#core/teaching/game/scene.ts";
+import { type Scene, seatName } from "#core/teaching/game/scene.ts";
 import type { ClassStrings } from "./en.ts";
 import ClusterRing from "../ClusterRing.svelte";
 import type { BoardCluster } from "./board.ts";
@@ -18,7 +18,7 @@ const status = $derived.by(() => {
   if (thinkingCount > 0) return words.status.thinking(thinkingCount);
   if (cluster.harm !== null) return words.status[cluster.harm.kind];
   const [leader] = scene.members.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
-  if (leader !== undefined) return words.status.leads(nameOf(leader.seat));
+  if (leader !== undefined) return words.status.leads(seatName(leader.seat));
   return scene.members.some(({ role }) => role === "candidate")
     ? words.status.electing
     : words.status.noLeader;

@@ -3,7 +3,7 @@
 import { ANSWER_MS, type PhoneView, STOP_MS } from "#core/teaching/game/class/classroom.ts";
 import { clusterLetter } from "#core/teaching/game/class/seating.ts";
 import { correctRuling } from "#core/teaching/game/question.ts";
-import { type Cell, nameOf, type Seat } from "#core/teaching/game/scene.ts";
+import { type Cell, type Seat, seatName } from "#core/teaching/game/scene.ts";
 import { classEn, type ClassStrings } from "./en.ts";
 import { classZh } from "./zh.ts";
 import { playEn, type PlayStrings } from "../en.ts";
@@ -68,7 +68,7 @@ function wordsOf(view: PhoneView, play: PlayStrings, { phone, cluster }: ClassSt
     return { title: phone.full, lines: [phone.watch(clusterLetter(view.watched))] };
   }
   const place = view.place &&
-    { head: cluster(clusterLetter(view.place.cluster)), sub: phone.youAre(nameOf(view.place.seat)) };
+    { head: cluster(clusterLetter(view.place.cluster)), sub: phone.youAre(seatName(view.place.seat)) };
   switch (view.kind) {
     case "lobby":
       return { ...place, title: phone.lobby, lines: [phone.lobbyNote] };
@@ -92,10 +92,10 @@ function wordsOf(view: PhoneView, play: PlayStrings, { phone, cluster }: ClassSt
       const { question, leftMs } = view;
       const { title, facts, unknown, yes, no } = play.wording(question);
       return {
-        ...(leftMs === null ? { head: phone.everyone, sub: phone.suppose(nameOf(question.seat)) } : place),
+        ...(leftMs === null ? { head: phone.everyone, sub: phone.suppose(seatName(question.seat)) } : place),
         title,
         rows: questionLogRows(question).map(({ seat }) =>
-          seat === question.seat ? play.yourLog : play.logOf(nameOf(seat))
+          seat === question.seat ? play.yourLog : play.logOf(seatName(seat))
         ),
         lines: [...facts, phone.cannotKnow(unknown[0]!)],
         yes,

@@ -1,7 +1,7 @@
 // Builds the text of exam questions, their options and their explanations.
 
 import type { AnswerSentences } from "#core/teaching/what_if/sentences.ts";
-import type { Answer } from "#core/teaching/what_if/question.ts";
+import type { WhatIfAnswer } from "#core/teaching/what_if/question.ts";
 import type { ExamItem } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { NEVER, type SizingItem } from "#core/teaching/lessons/exam/sizing_items.ts";
 import { voterCountOf } from "#core/cluster/placement.ts";
@@ -80,7 +80,7 @@ export function verdictOf(
   }
   if (item.kind === "future") {
     const { question, because, members, answer } = item;
-    const given: Answer = { answer, because, future: null };
+    const given: WhatIfAnswer = { answer, because, future: null };
     const nameOf = (id: (typeof members)[number]) => memberName(members.indexOf(id));
     const sentences = [answers.short(given, question, nameOf), answers.reason(given, question, nameOf)];
     return { answer: answers.word(given, question), reason: sentences.join(text.space).trim() };

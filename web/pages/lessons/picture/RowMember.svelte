@@ -2,7 +2,7 @@
 // One member in a lesson's picture. Pressing it opens the same menu as in the playground.
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { listsOf } from "#core/cluster/quorum.ts";
-import { discOf, nameOf } from "#core/cluster/reading.ts";
+import { discOf, memberNameOf } from "#core/cluster/reading.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { timerArc, timerRemaining } from "#web/geometry/rings.ts";
 import { getPage } from "#web/state/page.svelte.ts";
@@ -40,7 +40,7 @@ const status = $derived.by(() => {
 const voters = $derived(
   session.frame.plan.literal && view
     ? listsOf(view).map((ids) =>
-      ids.map((id) => nameOf(session.frame, id).replace("infra", "")).sort().join(",")
+      ids.map((id) => memberNameOf(session.frame, id).replace("infra", "")).sort().join(",")
     ).join("+")
     : null,
 );

@@ -7,9 +7,9 @@ import type { RaftOptions } from "#core/member/raft/options.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import type { Entry } from "#core/member/raft/types.ts";
 import type {
-  Answer,
   LogChange,
   MemberName,
+  ProgramAnswer,
   Request,
   WrittenEntry,
   WrittenEvent,
@@ -37,7 +37,7 @@ export class AnswerReader {
   }
 
   /** @throws Violation if entries are applied out of order, or the log loses entries that it must keep. */
-  read(before: MemberFacts, event: WrittenEvent, { requests, log, state }: Answer): MemberFacts {
+  read(before: MemberFacts, event: WrittenEvent, { requests, log, state }: ProgramAnswer): MemberFacts {
     let facts = event.name === "snapshot" ? { ...before, snapshot: metaOf(event.snapshot) } : before;
     for (const request of requests) facts = this.#execute(facts, request, { event, state });
     if (log !== null) facts = this.#changeLog(facts, log, state.currentTerm);

@@ -109,7 +109,7 @@ export function stateAtStart({ currentTerm, votedFor, snapshot }: Saved): Writte
   return { role: "follower", currentTerm, votedFor, commitIndex, matchIndex: {}, nextIndex: {} };
 }
 
-export interface Answer {
+export interface ProgramAnswer {
   readonly requests: readonly Request[];
   readonly state: WrittenState;
   readonly log: LogChange | null;

@@ -8,8 +8,8 @@
 
 import type { CodeFailure } from "../sandbox.ts";
 import {
-  type Answer,
   type MemberName,
+  type ProgramAnswer,
   stateAtStart,
   type WrittenEntry,
   type WrittenEvent,
@@ -34,7 +34,7 @@ export class ProgramError extends Error {
 }
 
 /** Answers by the hash of their link. */
-export type RecordedAnswers = Readonly<Record<string, Answer>>;
+export type RecordedAnswers = Readonly<Record<string, ProgramAnswer>>;
 
 interface Link {
   readonly number: string;
@@ -43,7 +43,7 @@ interface Link {
   readonly line: string;
   /** As the program wrote it. */
   readonly text: string;
-  readonly answer: Answer;
+  readonly answer: ProgramAnswer;
   readonly log: readonly WrittenEntry[];
 }
 
@@ -58,19 +58,21 @@ export class OutsideProgram implements MemberProgram {
   readonly #peers = new Map<MemberName, readonly MemberName[]>();
   /** The last event that each member's process received. */
   readonly #lastDelivered = new Map<MemberName, Link>();
-  #used: Map<string, Answer> | null = null;
+  #used: Map<string, ProgramAnswer> | null = null;
 
   constructor(ask: AskProgram) {
     this.#ask = ask;
   }
 
-  start(event: WrittenEvent & { name: "start" }): { readonly memory: MemberMemory; readonly answer: Answer } {
+  start(
+    event: WrittenEvent & { name: "start" },
+  ): { readonly memory: MemberMemory; readonly answer: ProgramAnswer } {
     this.#peers.set(event.id, event.peers);
     const link = this.#next(event.id, null, event);
     return { memory: { number: null, packed: link.number }, answer: link.answer };
   }
 
-  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): Answer {
+  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): ProgramAnswer {
     const link = this.#next(member, this.#links.get(memory.packed as string)!, event);
     memory.packed = link.number;
     return link.answer;
@@ -166,14 +168,19 @@ export class RecordedProgram implements MemberProgram {
     this.#answers = answers;
   }
 
-  start(event: WrittenEvent & { name: "start" }): { readonly memory: MemberMemory; readonly answer: Answer } {
+  start(
+    event: WrittenEvent & { name: "start" },
+  ): { readonly memory: MemberMemory; readonly answer: ProgramAnswer } {
     const number = linkHash(event.id, eventLine(event));
     const answer = this.#answers[number] ?? { requests: [], state: stateAtStart(event.saved), log: null };
     return { memory: { number: null, packed: { number, state: answer.state as never } }, answer };
   }
 
-  call(_member: MemberName, memory: MemberMemory, event: WrittenEvent): Answer {
-    const { number: before, state } = memory.packed as unknown as { number: string; state: Answer["state"] };
+  call(_member: MemberName, memory: MemberMemory, event: WrittenEvent): ProgramAnswer {
+    const { number: before, state } = memory.packed as unknown as {
+      number: string;
+      state: ProgramAnswer["state"];
+    };
     const number = linkHash(before, eventLine(event));
     const answer = this.#answers[number] ?? { requests: [], state, log: null };
     memory.packed = { number, state: answer.state as never };

@@ -5,7 +5,7 @@ import { InvariantViolation } from "#core/base/assert.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { CallResult, CodeFailure, CodePlace, LoadedCode, PlainValue } from "../sandbox.ts";
 import { HARNESS_FUNCTION } from "./harness.ts";
-import type { Answer, MemberName, WrittenEvent } from "./interface.ts";
+import type { MemberName, ProgramAnswer, WrittenEvent } from "./interface.ts";
 
 /** A running student algorithm, either in the sandbox or in external processes. */
 export interface MemberProgram {
@@ -14,9 +14,11 @@ export interface MemberProgram {
   /** The program's failure, if it has failed. */
   problem: CodeProblem | null;
   /** @throws CodeProblem */
-  start(event: WrittenEvent & { name: "start" }): { readonly memory: MemberMemory; readonly answer: Answer };
+  start(
+    event: WrittenEvent & { name: "start" },
+  ): { readonly memory: MemberMemory; readonly answer: ProgramAnswer };
   /** @throws CodeProblem */
-  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): Answer;
+  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): ProgramAnswer;
   /** A copy of the member's state, as plain data. */
   pack(memory: MemberMemory): PlainValue;
   /** Resolves a source position ID. Returns null unless the code is instrumented. */
@@ -39,7 +41,7 @@ export interface MemberMemory {
 export interface WatchedCall {
   readonly member: MemberName;
   readonly event: WrittenEvent;
-  readonly answer: Answer;
+  readonly answer: ProgramAnswer;
   readonly program: MemberProgram;
 }
 
@@ -74,17 +76,25 @@ export class WrittenProgram implements MemberProgram {
     this.#code = code;
   }
 
-  start(event: WrittenEvent & { name: "start" }): { readonly memory: MemberMemory; readonly answer: Answer } {
+  start(
+    event: WrittenEvent & { name: "start" },
+  ): { readonly memory: MemberMemory; readonly answer: ProgramAnswer } {
     const memory: MemberMemory = { number: this.#nextNumber++, packed: null };
-    const answer = this.#run({ task: "call", member: memory.number, event }, event) as unknown as Answer;
+    const answer = this.#run(
+      { task: "call", member: memory.number, event },
+      event,
+    ) as unknown as ProgramAnswer;
     this.#keep(memory);
     this.watch?.({ member: event.id, event, answer, program: this });
     return { memory, answer };
   }
 
-  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): Answer {
+  call(member: MemberName, memory: MemberMemory, event: WrittenEvent): ProgramAnswer {
     this.#ensureLoaded(memory);
-    const answer = this.#run({ task: "call", member: memory.number, event }, event) as unknown as Answer;
+    const answer = this.#run(
+      { task: "call", member: memory.number, event },
+      event,
+    ) as unknown as ProgramAnswer;
     this.watch?.({ member, event, answer, program: this });
     return answer;
   }

@@ -3,9 +3,9 @@
 
 import type { LogIndex, Term } from "#core/base/ids.ts";
 import {
-  type Answer,
   type LogChange,
   type MemberName,
+  type ProgramAnswer,
   stateAtStart,
   type TimerName,
   type WrittenEntry,
@@ -59,7 +59,7 @@ export function startedMember(
 export function memberAfter(
   before: KnownMember,
   event: WrittenEvent,
-  answer: Answer,
+  answer: ProgramAnswer,
   name: MemberName,
 ): KnownMember {
   let { log, saved, timer, applied, snapshot, voted, ballots } = before;
