@@ -97,7 +97,10 @@ export function copyBytes(bytes: Uint8Array, start = 0, end: number = bytes.leng
 /** Below this many bytes, a loop is faster than `TypedArray.set`. */
 const LOOP_BYTES_MAX = 32;
 
-/** Copies `part` into `whole` at `start`. @returns the index after it. */
+/**
+ * Copies `part` into `whole` at `start`.
+ * @returns the index after it.
+ */
 export function copyInto(whole: Uint8Array, start: number, part: Uint8Array): number {
   const { length } = part;
   if (length > LOOP_BYTES_MAX) whole.set(part, start);
@@ -128,7 +131,10 @@ export function fromHex(text: string): Uint8Array {
   return bytes;
 }
 
-/** Writes the bytes of hex digits. @throws InvariantViolation as `fromHex`. */
+/**
+ * Writes the bytes of hex digits.
+ * @throws InvariantViolation as `fromHex`.
+ */
 export function writeHex(into: Uint8Array, start: number, text: string): void {
   let isHex = text.length % 2 === 0;
   for (let i = 0; i < text.length >>> 1; i++) {

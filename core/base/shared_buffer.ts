@@ -17,7 +17,10 @@ export class SharedBuffer {
     return this.#buffer;
   }
 
-  /** Copies at most `SHARED_BYTES_MAX` bytes. @returns where in `buffer` they begin. */
+  /**
+   * Copies at most `SHARED_BYTES_MAX` bytes.
+   * @returns where in `buffer` they begin.
+   */
   add(bytes: Uint8Array): number {
     const start = this.#reserve(bytes.length);
     copyInto(this.#buffer, start, bytes);

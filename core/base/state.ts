@@ -42,8 +42,7 @@ export type Saved<F extends Fields> =
 export type LiveOf<D> = D extends StateDescription<infer F> ? Live<F> : never;
 export type SavedOf<D> = D extends StateDescription<infer F> ? Saved<F> : never;
 
-// ── fields
-// ───────────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── fields ──
 
 /** A value that is never changed in place, only replaced. */
 export function plain<T>(first: T): Field<T, T> {
@@ -106,8 +105,7 @@ function same<T>(value: T): T {
   return value;
 }
 
-// ── the description
-// ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── the description ──
 
 export function describeState<F extends Fields>(fields: F): StateDescription<F> {
   return new StateDescription(fields);

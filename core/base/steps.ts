@@ -45,7 +45,10 @@ export class Pace {
     return this.#left;
   }
 
-  /** Counts work. @returns whether the step is over: then call `rest`. */
+  /**
+   * Counts work.
+   * @returns whether the step is over: then call `rest`.
+   */
   spend(work: number): boolean {
     this.#left -= work;
     return this.#left <= 0;

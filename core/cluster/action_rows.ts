@@ -244,7 +244,10 @@ export function isActionVerb(verb: string): verb is ActionVerb {
   return Object.hasOwn(ROWS, verb);
 }
 
-/** The command that does the same to a real cluster. @returns an empty text when there is none. */
+/**
+ * The command that does the same to a real cluster.
+ * @returns an empty text when there is none.
+ */
 export function equivalentCommand(verb: string, names: readonly string[]): string {
   return isActionVerb(verb) ? ACTION_ROWS[verb].command?.(...names) ?? "" : "";
 }

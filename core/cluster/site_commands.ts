@@ -26,7 +26,10 @@ export type SiteVerb =
   /** The member takes over the cuts of its new site. */
   | { readonly kind: "move"; readonly name: string; readonly site: string };
 
-/** @returns no actions where the verb would change nothing. @throws Failure for an unknown site. */
+/**
+ * @returns no actions where the verb would change nothing.
+ * @throws Failure for an unknown site.
+ */
 export function siteCommands(cluster: SitedCluster, verb: SiteVerb): readonly OperatorAction[] {
   switch (verb.kind) {
     case "failSite":

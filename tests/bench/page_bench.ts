@@ -30,7 +30,10 @@ await scrubbing();
 await measuringAll();
 await closeAll();
 
-/** From opening the page until a leader is drawn. Target: 1,500 ms. @param served default: the built site. */
+/**
+ * From opening the page until a leader is drawn. Target: 1,500 ms.
+ * @param served default: the built site.
+ */
 function firstLeaderMs(served?: string): Promise<number> {
   return visit("site", async (page, url) => {
     const startedMs = performance.now();

@@ -26,7 +26,10 @@ const WATCHED_MS = 4_000;
 
 const PLAN = { size: 3, profile: "teaching", rules: "textbook", seed: 1 } as const;
 
-/** The run that shows a cluster without this rule. @throws BuildError when it cannot be scripted. */
+/**
+ * The run that shows a cluster without this rule.
+ * @throws BuildError when it cannot be scripted.
+ */
 export function scriptProgress(key: ProgressRuleKey): ScriptedProgress {
   switch (key) {
     case "randomTimeouts":

@@ -1,6 +1,9 @@
 import type { Drill } from "#core/teaching/incidents/drill.ts";
 
-/** Types lines, each when the one before has ended or has run for two minutes. @returns what they print. */
+/**
+ * Types lines, each when the one before has ended or has run for two minutes.
+ * @returns what they print.
+ */
 export function run(drill: Drill, ...lines: readonly string[]): string {
   const lastId = drill.lines.at(-1)?.id ?? 0;
   for (const line of lines) {

@@ -50,7 +50,10 @@ export function testEveryLesson(
   }
 }
 
-/** @returns what was wrong with the screens on the way. @throws when the lesson cannot be completed. */
+/**
+ * @returns what was wrong with the screens on the way.
+ * @throws when the lesson cannot be completed.
+ */
 export async function completeLesson(
   page: Page,
   lesson: Lesson,

@@ -197,8 +197,7 @@ export class InteractionWorld {
     }
   }
 
-  // ── nodes
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── nodes ──
 
   #addNodes(count: number, args: readonly Argument[]): void {
     const ids = (key: string) => (valuesOf(args, key) ?? []).map((value) => memberIdOf(Number(value)));
@@ -318,8 +317,7 @@ export class InteractionWorld {
     this.#print(describeMessage(sent, textCodec));
   }
 
-  // ── hand-over
-  // ──────────────────────────────────────────────────────────────────────────────────────────────
+  // ── hand-over ──
 
   #processReady(node: Node): void {
     const ready = node.raft.takeReady();
@@ -378,8 +376,7 @@ export class InteractionWorld {
     });
   }
 
-  // ── network
-  // ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── network ──
 
   #deliverCommand(args: readonly Argument[]): void {
     const type = valueOf(args, "type");

@@ -22,7 +22,10 @@ export function withDistinctRoundTrips(sites: Parameters<typeof placementOf>[0])
   return placementOf(sites, (a, b) => ROUND_TRIPS_MS[a]![b]!);
 }
 
-/** Checks writes, tolerance and latency in every row. @returns the number of simulated outages. */
+/**
+ * Checks writes, tolerance and latency in every row.
+ * @returns the number of simulated outages.
+ */
 export function assertTableAgrees(placement: Placement, seed: number): number {
   const simulator = new Simulator(placement, seed);
   for (const row of toleranceTable(placement)) {

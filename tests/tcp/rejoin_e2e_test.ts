@@ -41,7 +41,10 @@ Deno.test(`a member is removed and added again ${ROUNDS} times under load and no
   });
 });
 
-/** Removes the member, waits for its end and empties its disk. @returns the id that it had. */
+/**
+ * Removes the member, waits for its end and empties its disk.
+ * @returns the id that it had.
+ */
 async function leave(cluster: TestCluster, at: number): Promise<bigint> {
   const spec = cluster.specs[at]!;
   const registered = await listMembers(cluster, at);

@@ -53,7 +53,10 @@ browserTest(
   },
 );
 
-/** Puts large values until one is refused for lack of room. @returns the reason. */
+/**
+ * Puts large values until one is refused for lack of room.
+ * @returns the reason.
+ */
 function fill(page: Page): Promise<string> {
   return page.evaluate(async () => {
     let count = 0, reason = "nothing was refused";

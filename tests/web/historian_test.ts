@@ -15,7 +15,10 @@ import { type ForkOptions, Historian } from "#workers/browser/live/historian.ts"
 import type { JournalReport } from "#workers/browser/live/member_protocol.ts";
 import { founders, joiner, nextMember } from "#core/cluster/member_list.ts";
 
-/** Begins a run of this member, on an empty disk. @returns its port. */
+/**
+ * Begins a run of this member, on an empty disk.
+ * @returns its port.
+ */
 function live(historian: Historian, { id, name }: MemberInfo, atMs: number, size = 1): MessagePort {
   const members = initialMembers(size).map((member) => ({ ...member, clientUrls: [] }));
   const clusterId = clusterIdOf(members);

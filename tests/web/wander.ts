@@ -73,7 +73,10 @@ for (let seed = firstSeed; seed < firstSeed + visitors; seed++) {
 await closeAll();
 Deno.exit(found === 0 ? 0 : 1);
 
-/** Runs one visitor on the page. @returns each error once, with the steps that led to it. */
+/**
+ * Runs one visitor on the page.
+ * @returns each error once, with the steps that led to it.
+ */
 async function wander(page: Page, url: string, prng: Prng): Promise<readonly string[]> {
   const pick = <T>(from: readonly T[]): T => from[prng.below(from.length)]!;
   const heard: string[] = [];
@@ -107,7 +110,10 @@ async function wander(page: Page, url: string, prng: Prng): Promise<readonly str
   return [...told.values()];
 }
 
-/** One action of a visitor. @returns its description. */
+/**
+ * One action of a visitor.
+ * @returns its description.
+ */
 async function act(
   page: Page,
   prng: Prng,

@@ -11,7 +11,8 @@ const SEEDS_MAX = 20;
 
 /**
  * infra1 asks for votes with a log whose end is not on its disk, crashes, and is elected with the shorter log
- * by an answer to its first request. @returns null when nothing breaks.
+ * by an answer to its first request.
+ * @returns null when nothing breaks.
  */
 export function scriptLostEnd(learner: RuleCode): BrokenRun | null {
   // A crash loses a write that is in flight, or only a part of it, or nothing: that depends on the seed.

@@ -42,7 +42,10 @@ export function markOf(kind: MessageKind): MessageMark {
 /** A crown, 13 px wide: the badge of a leader, and the mark of a message that transfers the leadership. */
 export const CROWN = "M-5.6 4.2L-6.6-3.4L-2.7-.4L0-4.8L2.7-.4L6.6-3.4L5.6 4.2Z";
 
-/** Outline of a shape. @param scale 1 on the stage, less in lists and on the time bar. */
+/**
+ * Outline of a shape.
+ * @param scale 1 on the stage, less in lists and on the time bar.
+ */
 export function shapePath(shape: MessageShape, reply: boolean, scale: number): string {
   const grown = (size: number) => (reply ? size + 1.6 : size) * scale;
   switch (shape) {

@@ -51,8 +51,8 @@ const WEIGHT: Readonly<Record<TrackMark, number>> = {
 };
 
 /**
- * Leaves out marks that would touch one with a greater weight. The order is kept. @param gapMs the least
- * distance between two marks.
+ * Leaves out marks that would touch one with a greater weight. The order is kept.
+ * @param gapMs the least distance between two marks.
  */
 export function thinTrack(events: readonly TrackEvent[], gapMs: number): TrackEvent[] {
   const kept: TrackEvent[] = [];

@@ -31,7 +31,10 @@ export class TextSearch {
     this.entries = { en: asEntries(en, zh), zh: asEntries(zh, en) };
   }
 
-  /** The best answers first. @param language that of the results, which need not be the question's. */
+  /**
+   * The best answers first.
+   * @param language that of the results, which need not be the question's.
+   */
   search(question: string, language: LanguageCode): readonly Entry[] {
     const line = question.toLowerCase().replace(/\s+/g, " ");
     const explaining = Object.keys(ERROR_MESSAGES).filter((key) =>

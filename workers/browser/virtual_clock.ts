@@ -57,7 +57,10 @@ export class LeadingClock {
   #leaseUntilMs: number;
   readonly #realNow: () => number;
 
-  /** Starts the clock. @param virtualOriginMs where virtual time begins. */
+  /**
+   * Starts the clock.
+   * @param virtualOriginMs where virtual time begins.
+   */
   constructor(scale: number, readReal: () => number = realNow, virtualOriginMs = 0) {
     this.#realNow = readReal;
     const realOriginMs = readReal();

@@ -37,7 +37,10 @@ export async function runSubcommand(
   return "why" in parsed ? fail(parsed.why, 2) : await run(parsed.flags);
 }
 
-/** Prints one line: the cause, then what to do. @returns the exit status. */
+/**
+ * Prints one line: the cause, then what to do.
+ * @returns the exit status.
+ */
 export function fail(message: string, status: number): number {
   writeFatal(message);
   return status;

@@ -14,7 +14,10 @@ export interface TextFile {
 const SAMPLE_BYTES = 512;
 const REPLACEMENT = "\ufffd";
 
-/** Comments begin with "#". @throws when the file cannot be read. */
+/**
+ * Comments begin with "#".
+ * @throws when the file cannot be read.
+ */
 export function readTextFile(path: string): TextFile | Refusal {
   return decodeText(path, Deno.readFileSync(path));
 }

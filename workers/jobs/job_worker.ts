@@ -31,7 +31,10 @@ export function isAborted(error: unknown): boolean {
   return error instanceof JobError && error.kind === "aborted";
 }
 
-/** Runs one job in a new worker, and ends the worker. @throws JobError */
+/**
+ * Runs one job in a new worker, and ends the worker.
+ * @throws JobError
+ */
 export function runJob<Api, Result, Progress = never>(
   start: () => Worker,
   job: (api: Remote<Api>) => Promise<Result>,

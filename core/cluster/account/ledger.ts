@@ -82,7 +82,10 @@ export class Ledger {
     this.newest = newest;
   }
 
-  /** Takes an open line out. @returns its new place: the end of the current section. */
+  /**
+   * Takes an open line out.
+   * @returns its new place: the end of the current section.
+   */
   withdraw(line: LineRef): LineRef {
     const section = this.#sections.get(line.section);
     if (section) this.#store({ ...section, lines: section.lines.filter(({ id }) => id !== line.id) });

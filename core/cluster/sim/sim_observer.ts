@@ -32,7 +32,10 @@ export interface SimObserver {
    * That kind is neither numbered nor hashed, because links name events by number.
    */
   onReadConfirmed?(leader: MemberId, event: ReadConfirmed): void;
-  /** After each event that a member handled. @param slot `sim.member(member)`. */
+  /**
+   * After each event that a member handled.
+   * @param slot `sim.member(member)`.
+   */
   afterStep?(sim: ObservedCluster, member: MemberId, slot: SimMember): void;
   /** Just before a member crashes, and just after it has recovered. */
   onCrash?(sim: ObservedCluster, member: MemberId): void;

@@ -190,8 +190,8 @@ export class SimRun {
   }
 
   /**
-   * Does an action now and drops all actions ahead. @returns why it would change nothing, or null when it was
-   * done.
+   * Does an action now and drops all actions ahead.
+   * @returns why it would change nothing, or null when it was done.
    */
   act(action: ClusterAction): Reason | null {
     const refusal = etcdRefusal(this.#sim, action);

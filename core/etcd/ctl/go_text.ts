@@ -61,7 +61,10 @@ export function shownBytes(bytes: Uint8Array, hex: boolean): string {
   return hex ? hexEscaped(bytes) : fromUtf8(bytes);
 }
 
-/** An integer, or the error text of strconv. @param bits size of the type, including its sign. */
+/**
+ * An integer, or the error text of strconv.
+ * @param bits size of the type, including its sign.
+ */
 export function parseInteger(
   text: string,
   { base, signed }: { base: 10 | 16; signed: boolean },

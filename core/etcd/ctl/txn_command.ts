@@ -61,7 +61,10 @@ const RESULTS: ReadonlyMap<string, CompareResult> = new Map([
   ["<", "less"],
 ]);
 
-/** `mod("key") > "0"`. @throws CtlFailure with etcdctl's text, or where etcdctl crashes. */
+/**
+ * `mod("key") > "0"`.
+ * @throws CtlFailure with etcdctl's text, or where etcdctl crashes.
+ */
 export function parseCompare(line: string): Compare {
   const parts = /^([^(]*)\("((?:[^"\\]|\\.)*)"\)\s*(\S+)\s+"((?:[^"\\]|\\.)*)"\s*$/.exec(line);
   if (parts === null) throw invalid(`malformed comparison: ${line}`);

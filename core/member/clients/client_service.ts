@@ -192,7 +192,10 @@ export class ClientService implements ConsensusListener {
     if (this.#leases.leads) this.#publisher.publishClusterVersion();
   }
 
-  /** Removes a request from every queue it may be in. @returns the error for its client. */
+  /**
+   * Removes a request from every queue it may be in.
+   * @returns the error for its client.
+   */
   #timeOut({ requestId, entryId, request }: PendingRequest): EtcdError {
     if (entryId !== null) this.#failedCount += 1;
     this.#reads.remove(requestId);

@@ -56,7 +56,10 @@ export class ForwardedRequests {
     this.#state.sent.set(requestId, { to: null, atTick: 0 });
   }
 
-  /** Records that the request goes to `leader` now. @returns the route to send it with. */
+  /**
+   * Records that the request goes to `leader` now.
+   * @returns the route to send it with.
+   */
   send(requestId: number, leader: MemberId, tick: number): PeerRoute {
     this.#state.sent.set(requestId, { to: leader, atTick: tick });
     return { from: this.#self.id, to: leader, startId: this.#self.startId, requestNumber: requestId };

@@ -35,7 +35,10 @@ export class Proposer {
     this.#local = local;
   }
 
-  /** Gives a client's request to Raft. @returns the error when that is not possible. */
+  /**
+   * Gives a client's request to Raft.
+   * @returns the error when that is not possible.
+   */
   submit(
     { request, credentials }: Pick<PendingRequest, "request" | "credentials">,
     entryId: string,

@@ -15,7 +15,10 @@ export function isLight(snapshot: Snapshot): boolean {
   return light.has(snapshot) || partsOf(snapshot) !== null;
 }
 
-/** Call this after each step. @param outputs those of the step. */
+/**
+ * Call this after each step.
+ * @param outputs those of the step.
+ */
 export function lightenSnapshot(member: Member, outputs: readonly Output[]): void {
   const isTaken = outputs.some((output) =>
     output.kind === "trace" && output.event.kind === "snapshot" && output.event.what === "taken"

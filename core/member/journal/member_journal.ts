@@ -258,7 +258,10 @@ export class MemberJournal {
     return { ...keyframe, state: { ...keyframe.state, consensus: light } };
   }
 
-  /** Follows the outputs of a step. @returns the write that it has begun. */
+  /**
+   * Follows the outputs of a step.
+   * @returns the write that it has begun.
+   */
   #follow(outputs: readonly Output[]): RecordedWrite | null {
     const write = this.#tracker.after(outputs);
     if (write === null) return null;

@@ -34,7 +34,10 @@ export class SharedInputs {
     });
   }
 
-  /** Notes the entries that a member has added to its log. @param lastIndex the end of its log before. */
+  /**
+   * Notes the entries that a member has added to its log.
+   * @param lastIndex the end of its log before.
+   */
   noteLog(member: Member, lastIndex: LogIndex): void {
     for (let index = Math.max(lastIndex + 1, member.firstIndex); index <= member.lastIndex; index++) {
       const own = member.entryAt(index), long = longBytesOf(this.sharedEntry(own));

@@ -147,12 +147,18 @@ export class KvRecord {
     };
   }
 
-  /** Size of the record's mvccpb.KeyValue. @param keysOnly without the value. */
+  /**
+   * Size of the record's mvccpb.KeyValue.
+   * @param keysOnly without the value.
+   */
   sizeBytes(keysOnly = false): number {
     return this.end - this.start - (keysOnly ? this.#valueEnd - this.#valueFieldStart : 0);
   }
 
-  /** Writes the record's mvccpb.KeyValue into `bytes`. @returns the index after it. */
+  /**
+   * Writes the record's mvccpb.KeyValue into `bytes`.
+   * @returns the index after it.
+   */
   copyInto(bytes: Uint8Array, at: number, keysOnly = false): number {
     if (!keysOnly) return copyInto(bytes, at, this.bytes.subarray(this.start, this.end));
     const afterHead = copyInto(bytes, at, this.bytes.subarray(this.start, this.#valueFieldStart));

@@ -107,7 +107,10 @@ export class RecordPage {
     return this.#bytes;
   }
 
-  /** Adds a change. @returns the index in `bytes` where the caller must write its mvccpb.KeyValue. */
+  /**
+   * Adds a change.
+   * @returns the index in `bytes` where the caller must write its mvccpb.KeyValue.
+   */
   add(place: RevisionPlace, keyValueBytes: number, links: VersionLinks): number {
     const header = this.#end, start = header + RECORD_HEADER_BYTES;
     this.#makeRoom(start + keyValueBytes);
@@ -166,7 +169,8 @@ export class RecordPage {
 
   /**
    * Uses the memory of a page with the same records, so that only one copy of them remains. Nothing may be
-   * added to either of them any more. @returns false when the records differ.
+   * added to either of them any more.
+   * @returns false when the records differ.
    */
   shareWith(page: RecordPage): boolean {
     if (page.#bytes !== this.#bytes) {

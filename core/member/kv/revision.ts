@@ -31,7 +31,10 @@ export function revisionBytes(change: RevisionPlace): Uint8Array {
   return bytes;
 }
 
-/** Writes the result of `revisionBytes` to the beginning of `bytes`. @returns the index after it. */
+/**
+ * Writes the result of `revisionBytes` to the beginning of `bytes`.
+ * @returns the index after it.
+ */
 export function writeRevision(bytes: Uint8Array, { main, sub, isDeletion }: RevisionPlace): number {
   assert(Number.isSafeInteger(main) && main >= 0, () => `revision ${main} is no safe integer >= 0`);
   assert(Number.isSafeInteger(sub) && sub >= 0, () => `sub-revision ${sub} is no safe integer >= 0`);

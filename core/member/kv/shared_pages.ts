@@ -4,7 +4,10 @@
 import type { RecordPage } from "./record_page.ts";
 import type { KvStoreState } from "./tables.ts";
 
-/** Lets pages with equal records use the same memory. @returns the full ones, each once. */
+/**
+ * Lets pages with equal records use the same memory.
+ * @returns the full ones, each once.
+ */
 export function sharePages(stores: Iterable<KvStoreState>): Iterable<RecordPage> {
   const full = new Set<RecordPage>();
   for (const { log: { pages } } of stores) {

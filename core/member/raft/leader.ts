@@ -85,8 +85,7 @@ function checkQuorum(core: RaftCore): void {
   }
 }
 
-// ── proposals
-// ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── proposals ──
 
 /**
  * Appends and sends the proposals, or returns the reason why not. A conf change that is not allowed becomes
@@ -129,8 +128,7 @@ function rejectionReason(core: RaftCore, change: ConfChange, pendingConfIndex: n
   return null;
 }
 
-// ── replies
-// ────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── replies ──
 
 /**
  * The member lacks the entry before the append. Find the highest index at which both logs agree.
@@ -258,8 +256,7 @@ export function reconfigured(core: RaftCore): void {
   if (core.transferee !== null && !core.tracker.isVoter(core.transferee)) core.transferee = null;
 }
 
-// ── reads
-// ──────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── reads ──
 
 /** Takes a read, or returns the reason why not. */
 export function readAsLeader(core: RaftCore, request: ReadIndexRequest): string | null {
@@ -300,8 +297,7 @@ function grantRead(core: RaftCore, request: ReadIndexRequest, index: number): vo
   }
 }
 
-// ── transfer
-// ───────────────────────────────────────────────────────────────────────────────────────────────────
+// ── transfer ──
 
 /**
  * Brings `to` up to date and then has it campaign at once. Cancelled after an election timeout. (Thesis

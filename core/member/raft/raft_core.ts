@@ -116,8 +116,7 @@ export class RaftCore {
     this.tracker = new ProgressTracker(options.inflightMessagesMax, this.rules);
   }
 
-  // ── roles
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── roles ──
 
   /** Follows `leader`, or waits for one, in this term or a later one. (§5.1) */
   becomeFollower(term: Term, leader: MemberId | null): void {
@@ -215,8 +214,7 @@ export class RaftCore {
     return this.log.termAt(this.log.commit) === this.term;
   }
 
-  // ── log
-  // ────────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── log ──
 
   /**
    * Appends to the leader's own log, which counts towards the quorum once it is durable. False when the
@@ -273,8 +271,7 @@ export class RaftCore {
     return moved;
   }
 
-  // ── outbox
-  // ─────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── outbox ──
 
   /** Queues a message of this term; votes carry `term`, and forwarded proposals and reads none. */
   send(fields: Partial<Message> & Pick<Message, "kind" | "to">): void {
@@ -326,8 +323,7 @@ export class RaftCore {
     });
   }
 
-  // ── views
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── views ──
 
   hardState(): HardState {
     return { term: this.term, vote: this.vote, commit: this.log.commit };

@@ -291,7 +291,10 @@ export class RaftLog {
     return includeUnwritten ? this.#commit : Math.min(this.#commit, this.#durable);
   }
 
-  /** The state machine has applied everything up to `index`. @returns the payload bytes of these entries. */
+  /**
+   * The state machine has applied everything up to `index`.
+   * @returns the payload bytes of these entries.
+   */
   appliedTo(index: LogIndex): number {
     if (index < this.#applied) violated(`applied ${index} after ${this.#applied}`);
     if (index > this.#commit) violated(`applied ${index} beyond commit ${this.#commit}`);

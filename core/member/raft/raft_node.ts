@@ -127,8 +127,7 @@ export class RaftNode {
     this.#followLog();
   }
 
-  // ── ticks and messages ─────
-  // ───────────────────────────────────────────────────────────────────────────────
+  // ── ticks and messages ──
 
   /** One tick of the clock. A follower or candidate whose election timeout elapses campaigns. (§5.2) */
   tick(): void {
@@ -182,8 +181,7 @@ export class RaftNode {
     this.#followLog();
   }
 
-  // ── requests
-  // ───────────────────────────────────────────────────────────────────────────────────────────────
+  // ── requests ──
 
   /** Proposes entries in this order. Either all or none of them are accepted. */
   propose(payloads: readonly Uint8Array[]): ProposeOutcome {
@@ -270,8 +268,7 @@ export class RaftNode {
     this.#core.setElectionDeadline(ticks);
   }
 
-  // ── Ready ───
-  // ──────────────────────────────────────────────────────────────────────────────────────────────
+  // ── Ready ──
 
   /** True when `takeReady(writable)` would return something to do. */
   hasReady(writable = true): boolean {
@@ -434,8 +431,7 @@ export class RaftNode {
     this.#core.log.compact(index);
   }
 
-  // ── views
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── views ──
 
   get term(): Term {
     return this.#core.term;

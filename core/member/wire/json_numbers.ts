@@ -32,7 +32,10 @@ function withQuotedIntegers(text: string): string {
   return copied === 0 ? text : quoted + text.slice(copied);
 }
 
-/** The index after a string's closing quote. @param start after its first one. */
+/**
+ * The index after a string's closing quote.
+ * @param start after its first one.
+ */
 export function endOfString(text: string, start: number): number {
   for (let at = start;;) {
     const quote = text.indexOf('"', at);

@@ -41,7 +41,10 @@ export interface ItemList {
   readonly sizeBytes: number;
   /** Size of one item with its tag. */
   sizeOf(index: number): number;
-  /** Writes an item with its tag. @returns the index after it. */
+  /**
+   * Writes an item with its tag.
+   * @returns the index after it.
+   */
   write(index: number, into: Uint8Array, at: number): number;
   /** A large item's header and its stored bytes, without copying. Returns null if `write` must be used. */
   stored?(index: number): readonly [before: Uint8Array, bytes: Uint8Array] | null;

@@ -61,7 +61,10 @@ const readMemberContext = memoizeRecent((bytes): MemberContext => {
   return { kind: "member", ...readMember(fields), isPromote: fields.isPromote === true };
 });
 
-/** Members in the JSON of etcd's peer port. @throws MalformedBytes, or SyntaxError from JSON.parse. */
+/**
+ * Members in the JSON of etcd's peer port.
+ * @throws MalformedBytes, or SyntaxError from JSON.parse.
+ */
 export function readMembersJson(json: string): readonly MemberInfo[] {
   const list = parseWithIds(json);
   if (!Array.isArray(list)) throw new MalformedBytes("not a list of members");

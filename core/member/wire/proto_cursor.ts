@@ -32,7 +32,10 @@ export class ProtoWriter {
     return this;
   }
 
-  /** A copy of what was written. @param shared where a message that is kept for long is copied to. */
+  /**
+   * A copy of what was written.
+   * @param shared where a message that is kept for long is copied to.
+   */
   finish(shared?: SharedBuffer): Uint8Array {
     const message = shared
       ? shared.copy(this.#bytes.subarray(0, this.#at))
@@ -80,7 +83,10 @@ export class ProtoWriter {
     this.#at = copyInto(this.#bytes, this.#at, value);
   }
 
-  /** Begins a nested message. @returns the argument for `close`. */
+  /**
+   * Begins a nested message.
+   * @returns the argument for `close`.
+   */
   open(field: number): number {
     this.#reserve(VARINT_BYTES_MAX);
     this.#varint((field << 3) | BYTES);
@@ -215,7 +221,10 @@ export class ProtoReader {
     return value;
   }
 
-  /** Begins to read a nested message, which must be read to its end. @returns the argument for `leave`. */
+  /**
+   * Begins to read a nested message, which must be read to its end.
+   * @returns the argument for `leave`.
+   */
   enter(): number {
     const outerEnd = this.#end;
     this.#end = this.#endOfBytes();

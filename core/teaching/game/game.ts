@@ -142,7 +142,10 @@ export class Game {
     }
   }
 
-  /** Answers an open question. @param yes null: Raft answers. */
+  /**
+   * Answers an open question.
+   * @param yes null: Raft answers.
+   */
   answer(question: Question, yes: boolean | null): void {
     const id = questionId(question);
     if (!this.#open.some((open) => questionId(open) === id)) return;

@@ -117,7 +117,10 @@ export class GameCluster {
     return questionsAt(receiver, event.kind === "frame" ? messageOf(event) : "read");
   }
 
-  /** Handles the next event. @param event the first of `due`. */
+  /**
+   * Handles the next event.
+   * @param event the first of `due`.
+   */
   handle(event: SimEvent, rules: Partial<RaftRules>): readonly Incident[] {
     const seat = this.receiverOf(event);
     if (this.#arrives(event)) this.#remember(seat, event);

@@ -37,7 +37,10 @@ export class DrillProgress {
     return this.#solvedAtMs;
   }
 
-  /** Call this once a second. @param isOpen whether the preparation is over. */
+  /**
+   * Call this once a second.
+   * @param isOpen whether the preparation is over.
+   */
   sample({ nowMs, isOpen, cluster, clients }: {
     readonly nowMs: number;
     readonly isOpen: boolean;

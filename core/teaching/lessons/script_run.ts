@@ -13,7 +13,10 @@ export interface ScriptRun {
   act(action: OperatorAction): string | null;
   /** @returns the number of the request, which its answer carries. */
   request(member: MemberId, request: ClientRequest): number;
-  /** Opens a stream with one watch on it. @returns the number of the request, which its answers carry. */
+  /**
+   * Opens a stream with one watch on it.
+   * @returns the number of the request, which its answers carry.
+   */
   watch(member: MemberId, create: WatchCreate, requireLeader?: boolean): number;
   /** Cancels a request, as when its client disconnects. */
   cancel(member: MemberId, requestId: number): void;

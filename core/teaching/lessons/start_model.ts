@@ -214,7 +214,10 @@ export class StartModel {
     return this.#join(initial, outcome);
   }
 
-  /** Stops a machine; its data directory stays. @returns why it had no effect, or null. */
+  /**
+   * Stops a machine; its data directory stays.
+   * @returns why it had no effect, or null.
+   */
   kill(dataDir: string): string | null {
     const machine = this.#machines.get(dataDir) ?? this.#machines.get(`${dataDir}.etcd`);
     if (!machine?.runs) return `nothing runs on ${dataDir}`;
@@ -240,7 +243,10 @@ export class StartModel {
     return found ? { size: found.size, entries: found.entries.map(({ id, text }) => `${id} ${text}`) } : null;
   }
 
-  /** Adds an SRV record. @param target `host:port`. */
+  /**
+   * Adds an SRV record.
+   * @param target `host:port`.
+   */
   addSrv(service: string, target: string): void {
     this.#srv.set(service, [...this.#srv.get(service) ?? [], target]);
   }

@@ -37,7 +37,10 @@ export interface YearsFigures {
   readonly confidencePercent: 95;
 }
 
-/** Simulates the blocks `from` to `to - 1`. @param plan must be valid (`refusalOfPlan`). */
+/**
+ * Simulates the blocks `from` to `to - 1`.
+ * @param plan must be valid (`refusalOfPlan`).
+ */
 export function* simulateYears(
   plan: FailurePlan,
   { seed, from, to }: { readonly seed: number; readonly from: number; readonly to: number },

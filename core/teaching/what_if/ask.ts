@@ -36,8 +36,7 @@ function answerOf(run: SimRun, moment: Moment, question: Question): WhatIfAnswer
   }
 }
 
-// ── Can this entry still be lost?
-// ────────────────────────────────────────────────────────────────────────────────
+// ── Can this entry still be lost? ──
 
 function lost(run: SimRun, moment: Moment, entry: LogPosition): WhatIfAnswer {
   const { logs, members, leader } = moment;
@@ -112,8 +111,7 @@ function everyMajority(logs: readonly VoterLog[], entry: LogPosition, committed:
   };
 }
 
-// ── Can this member be elected next?
-// ─────────────────────────────────────────────────────────────────────────────
+// ── Can this member be elected next? ──
 
 function lead(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const { voters, members } = moment;
@@ -172,8 +170,7 @@ function mayCatchUp({ members, messages }: Moment, member: MemberId): boolean {
     messages.some(({ kind, to, entries }) => kind === "append" && to === member && entries.length > 0);
 }
 
-// ── May this member be stopped now?
-// ──────────────────────────────────────────────────────────────────────────────
+// ── May this member be stopped now? ──
 
 function stop(run: SimRun, moment: Moment, member: MemberId): WhatIfAnswer {
   const { voters, members } = moment;
@@ -222,8 +219,7 @@ function largestGroup(moment: Moment, ids: readonly MemberId[]): readonly Member
   return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
 }
 
-// ── Can this member answer a read with an old value?
-// ─────────────────────────────────────────────────────────────
+// ── Can this member answer a read with an old value? ──
 
 function read(
   run: SimRun,
@@ -248,8 +244,6 @@ function read(
     play.expectStaleRead(member);
   });
 }
-
-// ─────────────────────────────────────────────────────────────────────────────────────────────────────────────────
 
 function yesIfSimulated(run: SimRun, because: Because, steps: (play: FuturePlay) => void): WhatIfAnswer {
   const future = trySimulate(run, steps);

@@ -55,7 +55,10 @@ const RECOGNISE: Readonly<Record<DecisionKey, Recognise>> = {
   },
 };
 
-/** @param call a call with a wrong answer. @returns null when the mistake is none of the usual ones. */
+/**
+ * @param call a call with a wrong answer.
+ * @returns null when the mistake is none of the usual ones.
+ */
 export function mistakeIn(
   decision: DecisionKey,
   call: RuleCall,

@@ -107,8 +107,7 @@ function failureIn(
   return pending === null ? null : failure("convergence", pending);
 }
 
-// ── scenes
-// ─────────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── scenes ──
 
 const PLAN = { size: 3, profile: "teaching", rules: "textbook", seed: 1 } as const;
 

@@ -98,7 +98,10 @@ export class ManualMember {
     this.handle({ kind: "receive", message });
   }
 
-  /** Sends a request and returns its number. @param credentials those of the client, if any. */
+  /**
+   * Sends a request and returns its number.
+   * @param credentials those of the client, if any.
+   */
   send(request: ClientRequest, credentials?: Credentials): number {
     const requestId = this.#nextRequestId++;
     this.handle({ kind: "request", requestId, request, ...(credentials && { credentials }) });

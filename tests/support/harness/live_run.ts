@@ -88,7 +88,10 @@ export class LiveRun implements ScriptRun {
     });
   }
 
-  /** Waits until every action so far has had its effect. @returns the refusals, in plain words. */
+  /**
+   * Waits until every action so far has had its effect.
+   * @returns the refusals, in plain words.
+   */
   async settled(): Promise<readonly string[]> {
     await Promise.all(this.#pendingActions);
     const refusals = this.#refusals;

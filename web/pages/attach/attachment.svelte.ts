@@ -108,7 +108,10 @@ export class Attachment {
     this.leases = new LeaseEditor();
   }
 
-  /** Starts polling these endpoints. @param login the user for the requests, where the cluster has users. */
+  /**
+   * Starts polling these endpoints.
+   * @param login the user for the requests, where the cluster has users.
+   */
   connect(endpoints: readonly Endpoint[], login: Login | null = null): void {
     this.detach();
     this.#login = login;
@@ -123,7 +126,10 @@ export class Attachment {
     this.leases.follow(() => this.source?.gateway ?? null, signal);
   }
 
-  /** Attaches to all members of `cluster start`. @returns false when it does not answer. */
+  /**
+   * Attaches to all members of `cluster start`.
+   * @returns false when it does not answer.
+   */
   async connectLocal(control: LocalControl, login: Login | null = null): Promise<boolean> {
     const following = new AbortController();
     if (!await control.follow(following.signal)) return false;

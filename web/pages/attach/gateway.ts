@@ -71,8 +71,8 @@ export class Gateway {
   }
 
   /**
-   * Opens a stream of lines. Returns the body of the answer, or the reason why there is none. @param signal
-   * ends the stream.
+   * Opens a stream of lines. Returns the body of the answer, or the reason why there is none.
+   * @param signal ends the stream.
    */
   open(
     path: string,

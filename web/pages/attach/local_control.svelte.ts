@@ -49,7 +49,10 @@ export class LocalControl {
     this.#url = `${url}/cluster`;
   }
 
-  /** Keeps `status` up to date. @returns false if the runner does not answer at first. */
+  /**
+   * Keeps `status` up to date.
+   * @returns false if the runner does not answer at first.
+   */
   async follow(signal: AbortSignal): Promise<boolean> {
     const refresh = () => this.#ask({ signal }).catch(() => void (signal.aborted || (this.status = null)));
     await refresh();

@@ -9,7 +9,10 @@ import { paused } from "../../state/time/open_run.ts";
 import RuleBand from "./RuleBand.svelte";
 import RuleOutcome from "./RuleOutcome.svelte";
 
-/** @returns false when there is no such rule. @throws Error when its recording cannot be played. */
+/**
+ * @returns false when there is no such rule.
+ * @throws Error when its recording cannot be played.
+ */
 export function openRule({ time, page }: Session, stage: StageHandle, name: string): boolean {
   const key = brokenRuleOf(name)?.key;
   if (key === undefined) return false;

@@ -10,7 +10,10 @@ export interface StoryLine {
   readonly scene: Scene;
 }
 
-/** Members that stop together share a line. @param own the reader's seat. */
+/**
+ * Members that stop together share a line.
+ * @param own the reader's seat.
+ */
 export function storyLines(
   story: readonly GameEvent[],
   text: PlayStrings,

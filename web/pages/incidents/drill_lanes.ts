@@ -45,7 +45,10 @@ export function axisTicks(axis: DrillAxis, clockMs: number): readonly AxisTick[]
   return ticks;
 }
 
-/** "09:14:06" @param ms since midnight. */
+/**
+ * "09:14:06"
+ * @param ms since midnight.
+ */
 export function timeOfDay(ms: number): string {
   const seconds = Math.floor(ms / SECOND_MS);
   return [Math.floor(seconds / 3_600) % 24, Math.floor(seconds / 60) % 60, seconds % 60]

@@ -190,7 +190,10 @@ export class LessonSession implements StageOwner {
     this.#isHinted = true;
   }
 
-  /** Presses the current goal's button. @returns whether the goal was played to its end. */
+  /**
+   * Presses the current goal's button.
+   * @returns whether the goal was played to its end.
+   */
   async press(): Promise<boolean> {
     const { goal, hasStrayed, reachedCount } = this.#run;
     if (goal === null || this.playing) return false;

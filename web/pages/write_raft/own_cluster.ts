@@ -16,7 +16,10 @@ export class OwnCluster implements StageOwner {
   readonly #stage: StageHandle;
   readonly #code: WholeCode;
 
-  /** Needs the sandbox. @throws Error when the code cannot start a cluster. */
+  /**
+   * Needs the sandbox.
+   * @throws Error when the code cannot start a cluster.
+   */
   constructor(stage: StageHandle, code: WholeCode) {
     this.#stage = stage;
     this.#code = code;

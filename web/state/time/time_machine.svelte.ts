@@ -28,7 +28,10 @@ import { abortable } from "../../abortable.ts";
 export interface StageOwner {
   /** Called when the visitor asks for another cluster in its place. */
   startOver(plan: ClusterPlan): void;
-  /** Makes a cluster for a branch. @param run the state at the moment where the branch leaves `parent`. */
+  /**
+   * Makes a cluster for a branch.
+   * @param run the state at the moment where the branch leaves `parent`.
+   */
   carry(run: SimRun, parent: Cluster): Cluster;
 }
 

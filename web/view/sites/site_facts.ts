@@ -62,7 +62,10 @@ export function riskOf(placement: Placement, text: SiteStrings): string {
   return text.risk(fatal.map(({ name }) => name), placement.sites.length);
 }
 
-/** The top bar's line in terms of sites. @returns null where the line about members says more. */
+/**
+ * The top bar's line in terms of sites.
+ * @returns null where the line about members says more.
+ */
 export function quorumLine(frame: ClusterFrame, fact: QuorumFact, language: Language): Rich | null {
   const text = siteText(language);
   const { holding, isSplit } = siteFacts(frame);

@@ -55,7 +55,10 @@ export class ClusterRegistry {
     return this.#previous !== null;
   }
 
-  /** Makes this tab the host. @returns false if another tab is; the caller then closes this registry. */
+  /**
+   * Makes this tab the host.
+   * @returns false if another tab is; the caller then closes this registry.
+   */
   claim(): Promise<boolean> {
     return new Promise((resolve, reject) => {
       this.#channel.onmessage = ({ data }) => {
@@ -174,7 +177,8 @@ export class ClusterRegistry {
 
   /**
    * Replaces the stored cluster. No worker runs the old one's members any more. It can be restored as long as
-   * the browser has space for both. @throws Error with a plain sentence, and the old cluster stays.
+   * the browser has space for both.
+   * @throws Error with a plain sentence, and the old cluster stays.
    */
   async replace(next: StoredCluster, disks?: FirstDisks): Promise<void> {
     const before = this.#cluster;
@@ -195,7 +199,10 @@ export class ClusterRegistry {
     this.#cluster = next;
   }
 
-  /** Restores the previous cluster. Only when `canTakeBack` is true. @throws Error with a plain sentence. */
+  /**
+   * Restores the previous cluster. Only when `canTakeBack` is true.
+   * @throws Error with a plain sentence.
+   */
   async takeBack(): Promise<void> {
     const [gone, previous] = [this.#cluster, this.#previous];
     assert(previous !== null, "there is nothing to take back");

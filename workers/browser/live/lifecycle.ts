@@ -48,7 +48,10 @@ export class Lifecycle {
     if (this.#replacementCount > 0) throw new NotSent(TAB_REASONS.beingReplaced());
   }
 
-  /** Starts the stored cluster, or a new one. @returns whether one was stored. */
+  /**
+   * Starts the stored cluster, or a new one.
+   * @returns whether one was stored.
+   */
   async open(): Promise<boolean> {
     const { registry, startCluster } = this.#host;
     const wasStored = await registry.loadOrStore();

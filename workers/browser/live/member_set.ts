@@ -38,8 +38,8 @@ export class MemberSet {
   }
 
   /**
-   * The member for a request without a chosen member: the leader or, without one, any running member. @throws
-   * NotSent when no member runs.
+   * The member for a request without a chosen member: the leader or, without one, any running member.
+   * @throws NotSent when no member runs.
    */
   get anyone(): MemberHandle {
     const handle = this.leader ?? this.#handles.find(({ state }) => state === "running");

@@ -458,7 +458,8 @@ export class SimCluster implements Cluster {
 
   /**
    * Carries out an action that gets a response, and adds its callbacks to `others`. When the action is
-   * refused, they are removed again. @returns the request number.
+   * refused, they are removed again.
+   * @returns the request number.
    */
   #actFor<T>(callbacks: T, others: Map<number, T>, action: ClusterAction): number {
     const requestId = this.#run.nextRequestId;

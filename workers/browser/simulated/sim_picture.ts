@@ -154,7 +154,10 @@ export class SimPicture {
     });
   }
 
-  /** Records a sent frame. @returns its flight if it is lost, because the run's queue never has that one. */
+  /**
+   * Records a sent frame.
+   * @returns its flight if it is lost, because the run's queue never has that one.
+   */
   sent(frame: Uint8Array, { from, to, atMs, isLost }: FrameSent): Flight | null {
     this.#sentAtMs.set(frame, atMs);
     const flight = isLost ? flightOf(from, to, frame, atMs) : null;

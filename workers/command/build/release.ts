@@ -88,7 +88,10 @@ async function filesIn(folder: string, under = ""): Promise<TarFile[]> {
   return files;
 }
 
-/** Runs a program to its end. @returns its output. */
+/**
+ * Runs a program to its end.
+ * @returns its output.
+ */
 async function run(cwd: string, program: string, ...args: readonly string[]): Promise<string> {
   const { success, stdout } = await new Deno.Command(program, {
     args: [...args],

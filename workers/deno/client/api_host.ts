@@ -61,7 +61,10 @@ export class ApiHost {
     this.calls = new Map([...ETCD_CALLS, [snapshot.path, snapshot]]);
   }
 
-  /** Sends a request to the member. @returns a function to call when the client is gone. */
+  /**
+   * Sends a request to the member.
+   * @returns a function to call when the client is gone.
+   */
   request(
     request: ClientRequest | PasswordRequest,
     clientHeaders: ClientHeaders,

@@ -7,7 +7,10 @@ import { afterIo, runCooperatively } from "../turns.ts";
 
 const requests = new SerialQueue();
 
-/** Calls `onRead` with the result of the steps. @returns a function to call when the client is gone. */
+/**
+ * Calls `onRead` with the result of the steps.
+ * @returns a function to call when the client is gone.
+ */
 export function decodeQueued<T>(steps: Steps<T>, onRead: (read: T) => void): () => void {
   let isCancelled = false;
   requests.add(async (onDone) => {

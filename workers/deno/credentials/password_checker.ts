@@ -41,7 +41,10 @@ export class PasswordChecker {
     this.#tokens = tokens;
   }
 
-  /** Carries out the request. @returns a function to call when the client is gone. */
+  /**
+   * Carries out the request.
+   * @returns a function to call when the client is gone.
+   */
   request(request: PasswordRequest, credentials: Credentials | undefined, onAnswer: OnAnswer): () => void {
     if (this.#pendingCount >= PENDING_COUNT_MAX) {
       onAnswer(ETCD_ERRORS.tooManyRequests);

@@ -9,7 +9,10 @@ const unarmed = new InFlightMap<number, () => void>();
 let sweep: ReturnType<typeof setTimeout> | null = null;
 let count = 0;
 
-/** Calls `onPassed` after `ms`. @returns the function that cancels this. */
+/**
+ * Calls `onPassed` after `ms`.
+ * @returns the function that cancels this.
+ */
 export function startDeadline(ms: number, onPassed: () => void): () => void {
   const id = ++count, dueAtMs = performance.now() + ms;
   let timer: ReturnType<typeof setTimeout> | null = null;

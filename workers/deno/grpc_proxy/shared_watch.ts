@@ -122,7 +122,10 @@ export class SharedWatch {
     this.#progressListeners.add(onAnswer);
   }
 
-  /** Call this when a client is too slow. @returns false when other clients would have to wait for it. */
+  /**
+   * Call this when a client is too slow.
+   * @returns false when other clients would have to wait for it.
+   */
   hold(): boolean {
     if (this.#listeners.size > 1) return false;
     this.#isHeld = true;

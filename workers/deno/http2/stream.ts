@@ -83,7 +83,10 @@ export abstract class Http2Stream {
     this.pump();
   }
 
-  /** Ends this side after all data. @param trailers a header block. */
+  /**
+   * Ends this side after all data.
+   * @param trailers a header block.
+   */
   protected endWith(trailers: Uint8Array | null): void {
     if (this.#isOver || this.#isEnding) return;
     this.#isEnding = true;
@@ -119,7 +122,10 @@ export abstract class Http2Stream {
     this.onAllSent();
   }
 
-  /** Sends a frame with as much as the windows allow. @returns what is left, or null. */
+  /**
+   * Sends a frame with as much as the windows allow.
+   * @returns what is left, or null.
+   */
   #sendPart(bytes: Uint8Array): Uint8Array | null {
     const length = this.#connection.claim(bytes.length, this.#sendWindow);
     const isAll = length === bytes.length;

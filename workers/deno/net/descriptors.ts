@@ -90,7 +90,10 @@ export function descriptorUsage(): { readonly open: number | null; readonly max:
   return { open: connectionCount + otherCount, max };
 }
 
-/** The system always hands out the lowest free descriptor. @returns fewer than `count` at the limit. */
+/**
+ * The system always hands out the lowest free descriptor.
+ * @returns fewer than `count` at the limit.
+ */
 function lowestFree(count: number): number[] {
   const opened: number[] = [];
   try {

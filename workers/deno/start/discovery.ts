@@ -21,7 +21,10 @@ export interface Registry {
   readMembers(): Promise<{ readonly members: readonly Registered[]; readonly index: number }>;
   /** @returns false when the id was registered before. */
   register(member: Registered): Promise<boolean>;
-  /** Waits for a change after this index. @returns false when there was none for a long time. */
+  /**
+   * Waits for a change after this index.
+   * @returns false when there was none for a long time.
+   */
   waitForChange(index: number): Promise<boolean>;
   close(): void;
 }

@@ -25,7 +25,10 @@ export function storedRelease(dataDir: string): ReleaseName | Refusal {
   }
 }
 
-/** Call this while the directory is locked. @returns a warning if it fails, as it may on a full disk. */
+/**
+ * Call this while the directory is locked.
+ * @returns a warning if it fails, as it may on a full disk.
+ */
 export function saveRelease(dataDir: string, release: ReleaseName): string | null {
   if (storedRelease(dataDir) === release) return null;
   const path = pathIn(dataDir);

@@ -69,7 +69,10 @@ const DEPTH_MAX = 32;
 /** Attempts of a change. An attempt fails only when another client's change came in between. */
 const ATTEMPTS_MAX = 64;
 
-/** The store's index on this member. @throws V2Error */
+/**
+ * The store's index on this member.
+ * @throws V2Error
+ */
 export function indexOf(member: Pick<V2Member, "read">): number {
   const answer = member.read(rangeRequest({ key: EVENT_KEY, serializable: true, countOnly: true }));
   if (isEtcdError(answer)) throw new V2Error(300, answer.message);

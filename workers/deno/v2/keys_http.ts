@@ -115,7 +115,10 @@ class Form {
     return this.#body.get(name) ?? this.#query.get(name);
   }
 
-  /** Go's strconv.ParseBool; false when it is missing. @throws V2Error */
+  /**
+   * Go's strconv.ParseBool; false when it is missing.
+   * @throws V2Error
+   */
   boolean(name: string): boolean {
     const text = this.text(name);
     if (text === null || ["0", "f", "F", "false", "FALSE", "False"].includes(text)) return false;
@@ -123,7 +126,10 @@ class Form {
     throw new V2Error(209, `invalid value for ${name === "prevExist" ? name : `"${name}"`}`);
   }
 
-  /** 0 when it is missing. @throws V2Error */
+  /**
+   * 0 when it is missing.
+   * @throws V2Error
+   */
   count(name: string): number {
     const text = this.text(name) ?? "0";
     if (/^\d{1,15}$/.test(text)) return Number(text);

@@ -15,7 +15,10 @@ export interface V2MembersParts {
   readonly member: Pick<Member, "leader" | "isRemoved">;
 }
 
-/** @param asked its path is below /v2/members: "", "leader" or an id. @throws V2Refusal */
+/**
+ * @param asked its path is below /v2/members: "", "leader" or an id.
+ * @throws V2Refusal
+ */
 export async function answerMembers(
   parts: V2MembersParts,
   { method, path, body }: V2Request,

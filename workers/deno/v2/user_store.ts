@@ -93,7 +93,10 @@ export class V2UserStore {
     return created;
   }
 
-  /** @param password "" to keep the present one. @throws V2Refusal */
+  /**
+   * @param password "" to keep the present one.
+   * @throws V2Refusal
+   */
   async changeUser(name: string, password: string, changes: Changes<readonly string[]>): Promise<V2User> {
     const newHash = password === "" ? null : await this.#hash(password);
     return await this.#change(`users/${name}`, `User ${name} does not exist.`, (text) => {

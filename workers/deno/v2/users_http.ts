@@ -7,7 +7,10 @@ import type { V2UserStore } from "./user_store.ts";
 import type { Changes, V2Permissions, V2Role, V2User } from "./users.ts";
 import { isRecord, parsedJson } from "#core/base/json.ts";
 
-/** @param asked its path is below /v2/auth: "users/ann". @throws V2Refusal */
+/**
+ * @param asked its path is below /v2/auth: "users/ann".
+ * @throws V2Refusal
+ */
 export async function answerAuth(users: V2UserStore, { method, path, body }: V2Request): Promise<V2Reply> {
   const isChange = method === "PUT" || method === "DELETE";
   if (isChange) await users.sync();

@@ -60,7 +60,10 @@ function runStorm(seed: number): HuntResult {
   return runHunt(seed, undefined, { stormOnly: true });
 }
 
-/** Runs the storms of these seeds. @returns the virtual time that passed for the members. */
+/**
+ * Runs the storms of these seeds.
+ * @returns the virtual time that passed for the members.
+ */
 function stormSeconds(seeds: readonly number[]): number {
   return seeds.reduce((sum, seed) => sum + runStorm(seed).virtualMs / 1000, 0);
 }

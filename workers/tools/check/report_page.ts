@@ -19,7 +19,10 @@ small { color: var(--faint) } th, td { vertical-align: baseline } th[scope] { wi
 pre { padding: 1rem; border: 1px solid var(--line); border-radius: 6px; font-size: 14px; white-space: pre-wrap; overflow-wrap: anywhere } .wrong { color: var(--red); font-weight: 600 }
 .button { display: inline-block; padding: .5rem 1rem; border-radius: 6px; background: var(--blue); color: var(--paper); text-decoration: none; font-weight: 600 }`;
 
-/** @param run the text of the failing run. @param site where Flotilla's page is served. */
+/**
+ * @param run the text of the failing run.
+ * @param site where Flotilla's page is served.
+ */
 export async function studentPage(
   { student, items, points, pointsMax, remark, review, project }: Grade,
   { run, site, words }: { readonly run: string | null; readonly site: string; readonly words: CheckWords },

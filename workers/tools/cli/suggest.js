@@ -25,7 +25,10 @@ export function closest(word, names) {
 function editDistance(from, to) {
   /** @type {number[][]} */
   const rows = [Array.from({ length: to.length + 1 }, (_, i) => i)];
-  /** @param {number} row @param {number} column */
+  /**
+   * @param {number} row
+   * @param {number} column
+   */
   const at = (row, column) => /** @type {number} */ (rows[row]?.[column]);
   for (let i = 1; i <= from.length; i++) {
     rows.push([i]);

@@ -17,7 +17,10 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 /** The seed limit when there is no terminal in which to press Ctrl+C. */
 const UNATTENDED_SEEDS = 10;
 
-/** @param status shows the progress. @returns the exit code. */
+/**
+ * @param status shows the progress.
+ * @returns the exit code.
+ */
 export async function goMaelstrom(
   args: readonly string[],
   { paint, status }: { readonly paint: Paint; status(text: string): void },

@@ -30,7 +30,10 @@ export interface Toolchain {
   /** Such as "go1.22.4". */
   readonly version: string;
   readonly root: string;
-  /** @returns what it prints. @throws BuildError if it fails. */
+  /**
+   * @returns what it prints.
+   * @throws BuildError if it fails.
+   */
   go(...args: readonly string[]): Promise<string>;
 }
 

@@ -39,7 +39,10 @@ export interface Started {
   resume(nowNs: number, input: string): void;
 }
 
-/** Runs a program to its end. @returns its exit code. */
+/**
+ * Runs a program to its end.
+ * @returns its exit code.
+ */
 export async function runProgram(program: Program, start: Start): Promise<number> {
   const started = startProgram(program, start);
   // `Go.run` is async, so its errors arrive only after an await.

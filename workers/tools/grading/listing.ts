@@ -17,7 +17,10 @@ export function isNotes(fileName: string): boolean {
   return NOTES.test(fileName);
 }
 
-/** Links are not followed: one could lead to another student's answer. @throws Error for too many entries. */
+/**
+ * Links are not followed: one could lead to another student's answer.
+ * @throws Error for too many entries.
+ */
 export function listFolder(folder: string): readonly Entry[] {
   const entries: Entry[] = [];
   const walk = (inner: string): void => {
@@ -42,7 +45,10 @@ export function listFolder(folder: string): readonly Entry[] {
   return entries;
 }
 
-/** Like `listFolder`. @throws Error that says what is wrong with the archive. */
+/**
+ * Like `listFolder`.
+ * @throws Error that says what is wrong with the archive.
+ */
 export async function listArchive(archive: Uint8Array, bytesMax: number): Promise<readonly Entry[]> {
   return (await entriesInArchive(archive, bytesMax)).flatMap((entry) => {
     const name = entry.name.replace(/^(?:\.?\/)+|\/+$|^\.$/g, "");

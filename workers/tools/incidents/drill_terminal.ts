@@ -86,7 +86,10 @@ export class DrillTerminal {
     console.log(this.#file === null ? this.#words.noFile : this.#words.file(this.#file));
   }
 
-  /** Writes the report to a file of the user's. @returns where the page shows it. */
+  /**
+   * Writes the report to a file of the user's.
+   * @returns where the page shows it.
+   */
   async #printResult(): Promise<string> {
     const report = await this.#drill.report();
     const text = reportFileText(report);

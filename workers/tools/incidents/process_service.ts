@@ -55,7 +55,10 @@ export class ProcessService {
     this.#set("inactive");
   }
 
-  /** For systemctl. @param isServing ends the wait for a start. */
+  /**
+   * For systemctl.
+   * @param isServing ends the wait for a start.
+   */
   asService(about: string, isServing: () => boolean): Service {
     return {
       ...{ about, unit: this.unit, state: () => this.#state },
@@ -69,7 +72,10 @@ export class ProcessService {
     return this.#child?.pid ?? null;
   }
 
-  /** @param isServing whether clients are served, which ends the wait. @returns whether the process runs. */
+  /**
+   * @param isServing whether clients are served, which ends the wait.
+   * @returns whether the process runs.
+   */
   async start(isServing: () => boolean): Promise<boolean> {
     if (this.#child !== null) return true;
     if (this.#isOver) return false;

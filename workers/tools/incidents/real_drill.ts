@@ -235,7 +235,10 @@ export class RealDrill {
     };
   }
 
-  /** Writes a file that is removed with the drill. @returns its path. */
+  /**
+   * Writes a file that is removed with the drill.
+   * @returns its path.
+   */
   keepFile(name: string, text: string): string {
     const path = `${this.#folder.own}/${name}`;
     Deno.writeTextFileSync(path, text);

@@ -76,7 +76,10 @@ export class RealMachine {
     unit.reload();
   }
 
-  /** Writes a program below the machine's folder. @returns its whole path. */
+  /**
+   * Writes a program below the machine's folder.
+   * @returns its whole path.
+   */
   install(path: string, script: string): string {
     Deno.mkdirSync(this.folder + parentOf(path), { recursive: true });
     Deno.writeTextFileSync(this.folder + path, script, { mode: 0o755 });

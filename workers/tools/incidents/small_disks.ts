@@ -22,7 +22,10 @@ export function withOwnMounts(command: readonly string[], options: Deno.CommandO
     .spawn();
 }
 
-/** Runs this very process again, with mounts of its own. @returns its exit code. */
+/**
+ * Runs this very process again, with mounts of its own.
+ * @returns its exit code.
+ */
 export async function againWithOwnMounts(): Promise<number> {
   // Deno reads /proc only with all permissions.
   const args = outputOf("cat", [`/proc/${Deno.pid}/cmdline`])!.split("\0").slice(1, -1);

@@ -21,7 +21,11 @@ const NOTICE = "notice: ";
 const SILENCE_NOTICE_MS = 6_000;
 const SILENCE_MS_MAX = 30_000;
 
-/** @param port 0 for any. @returns the port. @throws ClusterError */
+/**
+ * @param port 0 for any.
+ * @returns the port.
+ * @throws ClusterError
+ */
 export function serveControl(operator: ClusterOperator, port: number): Promise<number> {
   const server = net.createServer((socket) => {
     let text = "";
@@ -65,7 +69,10 @@ async function respond(
   socket.resume().end(lines.join("\n") + "\n");
 }
 
-/** @returns the lines to print. @throws ClusterError */
+/**
+ * @returns the lines to print.
+ * @throws ClusterError
+ */
 export async function askRunner(
   port: number,
   words: readonly string[],

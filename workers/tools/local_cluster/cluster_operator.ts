@@ -63,7 +63,10 @@ export class ClusterOperator {
     }
   }
 
-  /** Faults take effect in the same instant, then membership changes one by one. @throws ClusterError */
+  /**
+   * Faults take effect in the same instant, then membership changes one by one.
+   * @throws ClusterError
+   */
   async act(commands: readonly LocalCommand[], options: CallOptions = {}): Promise<void> {
     const actions = commands.filter((command): command is OperatorAction => !isMembershipChange(command));
     if (actions.some(isLinkFault)) await this.#refuseIfBypassed();

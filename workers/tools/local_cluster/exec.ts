@@ -16,7 +16,10 @@ import { withNotices } from "../cli/notices.ts";
 const EXIT_CANNOT_RUN = 126;
 const EXIT_NOT_FOUND = 127;
 
-/** @returns the command's exit code. @throws ClusterError if the cluster does not start. */
+/**
+ * @returns the command's exit code.
+ * @throws ClusterError if the cluster does not start.
+ */
 export async function execWithCluster(
   command: readonly string[],
   placement: Placement,

@@ -63,7 +63,10 @@ export function request(
   return promise.finally(() => clearTimeout(timer));
 }
 
-/** Repeats a request until it returns true. @returns false when `isOver` says so first. */
+/**
+ * Repeats a request until it returns true.
+ * @returns false when `isOver` says so first.
+ */
 export async function until(isDone: () => Promise<boolean>, isOver: () => boolean): Promise<boolean> {
   while (!isOver()) {
     if (await isDone()) return true;

@@ -110,21 +110,30 @@ export class LocalCluster implements AsyncDisposable {
     return claims.flat().sort((a, b) => b.term - a.term)[0]?.member ?? null;
   }
 
-  /** Checks the ports of the processes that are about to start, and opens the relays. @throws ClusterError */
+  /**
+   * Checks the ports of the processes that are about to start, and opens the relays.
+   * @throws ClusterError
+   */
   async open(processes: readonly string[]): Promise<void> {
     // Otherwise another etcd on the same port would answer for ours.
     for (const member of this.#members) if (processes.includes(member.process)) this.#checkPorts(member);
     await Promise.all(this.#members.map((member) => this.#connect(member)));
   }
 
-  /** Starts a member, or another process of a Procfile. @throws ClusterError */
+  /**
+   * Starts a member, or another process of a Procfile.
+   * @throws ClusterError
+   */
   startProcess(process: string): void {
     const member = this.#members.find((one) => one.process === process);
     if (member !== undefined && this.template !== null) this.startMember(member.name);
     else throwIf(this.runner.start(process));
   }
 
-  /** Does not wait for the member. @param flags override the usual ones, for this start only. */
+  /**
+   * Does not wait for the member.
+   * @param flags override the usual ones, for this start only.
+   */
   startMember(name: string, flags: readonly string[] = []): void {
     const member = this.member(name);
     if (!this.isRunning(name) && this.template !== null) {
@@ -187,7 +196,10 @@ export class LocalCluster implements AsyncDisposable {
     this.network.disconnect(name);
   }
 
-  /** Carries the actions out in the same instant. @throws ClusterError */
+  /**
+   * Carries the actions out in the same instant.
+   * @throws ClusterError
+   */
   async act(actions: readonly OperatorAction[]): Promise<void> {
     const results = await Promise.allSettled(actions.map((action) => this.#act(action)));
     for (const result of results) if (result.status === "rejected") throw result.reason;

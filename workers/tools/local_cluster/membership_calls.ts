@@ -28,7 +28,10 @@ interface Change {
   isDone(list: readonly MemberInfo[]): boolean;
 }
 
-/** Does nothing if the member is listed already. @returns the flags with which it joins. */
+/**
+ * Does nothing if the member is listed already.
+ * @returns the flags with which it joins.
+ */
 export async function addToMembership(
   cluster: LocalCluster,
   member: LocalMember,
@@ -66,7 +69,10 @@ export async function removeOrPromote(
   );
 }
 
-/** @returns the member list with the change. @throws ClusterError */
+/**
+ * @returns the member list with the change.
+ * @throws ClusterError
+ */
 async function change(
   cluster: LocalCluster,
   { what, call, body, isDone }: Change,

@@ -8,7 +8,10 @@ import type { CallOptions } from "./membership_calls.ts";
 
 type Check = (value: unknown) => boolean;
 
-/** @param names of the cluster's members. @throws ClusterError */
+/**
+ * @param names of the cluster's members.
+ * @throws ClusterError
+ */
 export function readPageRequest(
   body: unknown,
   names: readonly unknown[],

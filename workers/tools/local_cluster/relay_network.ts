@@ -33,7 +33,10 @@ export class RelayNetwork {
     this.#localRoundTripsMs = localRoundTripsMs;
   }
 
-  /** Opens the member's relay. @throws ClusterError */
+  /**
+   * Opens the member's relay.
+   * @throws ClusterError
+   */
   async connect({ name, relay: ports }: LocalMember, pid: Node["pid"]): Promise<void> {
     if (ports === null) return;
     const relay = new PeerRelay({

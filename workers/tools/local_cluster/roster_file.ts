@@ -31,7 +31,10 @@ export function saveRoster(folder: string, { members, layout }: Roster): void {
   }
 }
 
-/** Null if the cluster is new or still has its first members. @throws ClusterError */
+/**
+ * Null if the cluster is new or still has its first members.
+ * @throws ClusterError
+ */
 export function loadRoster(folder: string): Roster | null {
   const path = join(folder, FILE_NAME);
   if (!exists(path)) return null;

@@ -24,7 +24,10 @@ export const COMMAND_USAGES = {
 
 const DELAY_MS_MAX = 10_000;
 
-/** @returns no commands where nothing would change. @throws ClusterError */
+/**
+ * @returns no commands where nothing would change.
+ * @throws ClusterError
+ */
 export function commandsOf(
   status: LocalStatus,
   [verb, ...words]: readonly string[],

@@ -20,7 +20,10 @@ export const VERBS = [
   ...Object.keys(COMMAND_USAGES),
 ];
 
-/** @returns the lines to print. @throws ClusterError */
+/**
+ * @returns the lines to print.
+ * @throws ClusterError
+ */
 export async function perform(
   operator: ClusterOperator,
   words: readonly string[],

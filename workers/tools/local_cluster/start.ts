@@ -30,7 +30,10 @@ export interface StartOptions {
   readonly write: (line: string) => void;
 }
 
-/** @returns the exit code. @throws ClusterError, after everything has been stopped. */
+/**
+ * @returns the exit code.
+ * @throws ClusterError, after everything has been stopped.
+ */
 export async function runCluster(operator: ClusterOperator, options: StartOptions): Promise<number> {
   const { cluster } = operator, { runner, template } = cluster;
   const controlPort = await serveControl(operator, options.controlPort);

@@ -31,7 +31,10 @@ export interface TemporaryOptions extends WaitOptions {
 /** The first ports of closed clusters. A process keeps the ports that it has reserved, so it reuses them. */
 const spareRanges: number[] = [];
 
-/** Resolves once all members serve clients. @throws ClusterError, and leaves nothing behind. */
+/**
+ * Resolves once all members serve clients.
+ * @throws ClusterError, and leaves nothing behind.
+ */
 export async function startTemporaryCluster(
   placement: Placement,
   options: TemporaryOptions = {},

@@ -33,7 +33,10 @@ export async function forceNewCluster(cluster: RealCluster, name: string): Promi
   return failure;
 }
 
-/** @returns why the member does not lead a new cluster, or null. @throws ClusterError */
+/**
+ * @returns why the member does not lead a new cluster, or null.
+ * @throws ClusterError
+ */
 export async function restoreSnapshot(cluster: RealCluster, name: string): Promise<string | null> {
   const { local, etcd } = cluster, { dataDir, peerUrl } = local.member(name);
   if (!existsSync(dataDir)) return "it has no data";
@@ -63,7 +66,10 @@ export async function restoreSnapshot(cluster: RealCluster, name: string): Promi
   return await startAlone(cluster, name, []);
 }
 
-/** The program beside this etcd that restores snapshots. @throws ClusterError */
+/**
+ * The program beside this etcd that restores snapshots.
+ * @throws ClusterError
+ */
 export function restoreToolOf(etcd: string): string {
   const folder = basename(etcd) === etcd ? "" : dirname(etcd) + sep;
   const tools = ["etcdutl", "etcdctl"].map((name) =>

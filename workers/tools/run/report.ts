@@ -21,7 +21,10 @@ const COMMANDS_SHOWN = 3;
 
 type Output = Pick<Console, "log" | "error">;
 
-/** @param real null for the simulator alone. @returns the exit code. */
+/**
+ * @param real null for the simulator alone.
+ * @returns the exit code.
+ */
 export async function playScenario(
   { name, text }: Scenario,
   real: RealOptions | null,

@@ -49,7 +49,10 @@ export interface RunOptions {
   readonly lang: Language;
 }
 
-/** @returns the exit code. @throws ClusterError */
+/**
+ * @returns the exit code.
+ * @throws ClusterError
+ */
 export async function verify(
   description: Description,
   text: AnswerStrings,

@@ -45,7 +45,10 @@ export class WorkloadRun {
     this.#workload = workload;
   }
 
-  /** Ends early if the quota is reached. @throws ClusterError */
+  /**
+   * Ends early if the quota is reached.
+   * @throws ClusterError
+   */
   async run(seconds: number): Promise<void> {
     const keySets = keySetsOf(this.#workload);
     for (const [index, keySet] of keySets.entries()) await this.#load(keySet, index);

@@ -38,7 +38,10 @@ export class RunBuilder {
     return this.run.sim.idOf(`infra${number}`);
   }
 
-  /** The view of member infra`number`. @throws BuildError when it does not run. */
+  /**
+   * The view of member infra`number`.
+   * @throws BuildError when it does not run.
+   */
   view(number: number): MemberView {
     const view = this.run.sim.view(this.id(number));
     if (view === null) throw new BuildError(`infra${number} does not run`);
@@ -69,8 +72,8 @@ export class RunBuilder {
   }
 
   /**
-   * Lets time pass in steps of a millisecond, at least one, until `holds` returns true. @throws BuildError
-   * when it never does.
+   * Lets time pass in steps of a millisecond, at least one, until `holds` returns true.
+   * @throws BuildError when it never does.
    */
   until(what: string, holds: () => boolean): void {
     const limitMs = this.run.nowMs + WAIT_MS_MAX;

@@ -43,7 +43,10 @@ export interface GalleryRuns {
 /** How far past the end: both runs can then be compared up to the end itself. */
 const BEYOND_MS = 200;
 
-/** The two runs of a rule. @throws Error when this core cannot play the record. */
+/**
+ * The two runs of a rule.
+ * @throws Error when this core cannot play the record.
+ */
 export function galleryRuns(key: BrokenRuleKey): GalleryRuns {
   const record = galleryRecord(key);
   if (record === null) throw new Error(`no run shows the rule ${key}`);

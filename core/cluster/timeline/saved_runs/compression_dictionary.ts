@@ -44,7 +44,10 @@ export const BASELINE_EVENT = {
 };
 
 // Long: one value.
-/** @param members the initial members. @param ids their ids, in order. */
+/**
+ * @param members the initial members.
+ * @param ids their ids, in order.
+ */
 export function baselineSlot(members: readonly MemberInfo[], ids: readonly MemberId[]) {
   return {
     facts: {

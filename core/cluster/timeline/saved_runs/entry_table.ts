@@ -71,8 +71,8 @@ export function writeEntries(
 }
 
 /**
- * Appends the entries that `writeEntries` wrote to `table`. @throws Error when the bytes are not from
- * `writeEntries`.
+ * Appends the entries that `writeEntries` wrote to `table`.
+ * @throws Error when the bytes are not from `writeEntries`.
  */
 export function readEntries(reader: PlainReader, table: Entry[], members: readonly MemberInfo[]): void {
   const count = reader.varint();

@@ -74,7 +74,10 @@ export class Datacenter implements ClientEnvironment, ClusterView {
     return to.isOn && (this.#cuts.size === 0 || !this.#cuts.has(`${from?.name} ${to.name}`));
   }
 
-  /** Starts etcd as its unit file says, or as it was typed. @returns whether it runs. */
+  /**
+   * Starts etcd as its unit file says, or as it was typed.
+   * @returns whether it runs.
+   */
   start(machine: Machine, typed?: UnitCommand): boolean {
     assert(machine.etcd === null, `etcd runs on ${machine.name}`);
     machine.hasFailed = false;
@@ -125,7 +128,10 @@ export class Datacenter implements ClientEnvironment, ClusterView {
     machine.isOn = false;
   }
 
-  /** The member that serves clients at this address. @param from the machine that asks, for localhost. */
+  /**
+   * The member that serves clients at this address.
+   * @param from the machine that asks, for localhost.
+   */
   clientPort(endpoint: string, from: Machine | null): Contact {
     return this.#contact(withScheme(endpoint), from, "client");
   }

@@ -96,7 +96,10 @@ export function* write(text: string): ShellRun<void> {
   if (text !== "") yield { kind: "print", stream: "out", text: isOpen ? text : text.slice(0, -1), isOpen };
 }
 
-/** Prints an error. @returns the exit status 1. */
+/**
+ * Prints an error.
+ * @returns the exit status 1.
+ */
 export function* fail(text: string, status = 1): ShellRun {
   yield { kind: "print", stream: "error", text };
   return status;

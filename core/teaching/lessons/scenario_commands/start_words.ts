@@ -19,7 +19,10 @@ export const START_USAGES = {
 
 export type StartVerb = keyof typeof START_USAGES;
 
-/** Runs one of these commands. @param onStart receives the outcome of each start. */
+/**
+ * Runs one of these commands.
+ * @param onStart receives the outcome of each start.
+ */
 export function runStartCommand(
   verb: StartVerb,
   args: Arguments,

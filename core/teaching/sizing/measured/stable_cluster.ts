@@ -18,7 +18,10 @@ export interface StableCluster {
   readonly state: ClusterSimState;
 }
 
-/** Members with a leader and no messages in flight. @throws InvariantViolation when they do not elect one. */
+/**
+ * Members with a leader and no messages in flight.
+ * @throws InvariantViolation when they do not elect one.
+ */
 export function stableCluster(size: number, seed: number): StableCluster {
   const plan = planOf(size, seed);
   const sim = new ClusterSim(plan);

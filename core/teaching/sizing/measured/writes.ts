@@ -40,7 +40,10 @@ export interface BlockOfWrites {
   readonly counts: MessageCounts;
 }
 
-/** Runs the blocks `from` to `to - 1`. @param links must be valid (`refusalOfLinks`). */
+/**
+ * Runs the blocks `from` to `to - 1`.
+ * @param links must be valid (`refusalOfLinks`).
+ */
 export function* tryWrites(
   { size, seed, links, from, to }: {
     readonly size: number;

@@ -68,8 +68,7 @@ export class MilestoneTestRun {
     return leaders.sort((a, b) => this.member(b)!.term - this.member(a)!.term)[0] ?? null;
   }
 
-  // ── time
-  // ───────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── time ──
 
   /** Lets time pass, and expects the condition to hold all the while. */
   pass(ms: number, expectation: ExpectationKey | null = null, holds: () => boolean = () => true): void {
@@ -113,8 +112,7 @@ export class MilestoneTestRun {
     if (sim.eventCount > EVENTS_MAX) throw new ExpectationFailed("calm", null);
   }
 
-  // ── actions
-  // ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── actions ──
 
   act(action: ClusterAction): void {
     this.run.act(action);
@@ -149,8 +147,7 @@ export class MilestoneTestRun {
     return false;
   }
 
-  // ── clients
-  // ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── clients ──
 
   write(value: string, at: MemberId): number {
     return this.#request(at, putRequest({ key: utf8("x"), value: utf8(value) }));

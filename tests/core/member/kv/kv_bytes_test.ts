@@ -144,8 +144,7 @@ Deno.test("keys as text keep their bytes and their order, at any length", () => 
   }
 });
 
-// ── snapshots
-// ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── snapshots ──
 
 /**
  * One lease, two records: `a` on the lease, and its deletion. The drawing in kv_snapshot.ts shows the

@@ -50,7 +50,10 @@ export function range(store: KvStore, key: string, end = "", fields: RangeFields
   return accepted(store.range(rangeRequest({ key: utf8(key), rangeEnd: utf8(end), ...fields })));
 }
 
-/** Applies a request. @returns the response, and the changes as events. */
+/**
+ * Applies a request.
+ * @returns the response, and the changes as events.
+ */
 export function applyOne(store: KvStore, request: KvWriteRequest) {
   const { response, changes } = store.apply(request);
   return { response, events: changes?.events() ?? [] };

@@ -126,8 +126,7 @@ export class RaftSpec {
     if (!reportsStateBefore) this.#compare(server);
   }
 
-  // ── what a server does by itself
-  // ───────────────────────────────────────────────────────────────────────────
+  // ── what a server does by itself ──
 
   #start(event: StateEvent): void {
     const { nid: id, state: { term, vote, commit }, log: lastIndex, conf, prop } = event;
@@ -255,8 +254,7 @@ export class RaftSpec {
     }
   }
 
-  // ── members
-  // ────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── members ──
 
   #changeConfig(server: Server, changes: readonly EventChange[]): void {
     const { log, commit, role } = server;
@@ -308,8 +306,7 @@ export class RaftSpec {
     return this.#configs.findLast((config) => config.index <= index)!;
   }
 
-  // ── messages
-  // ───────────────────────────────────────────────────────────────────────────────────────────────
+  // ── messages ──
 
   #send(server: Server, msg: EventMessage): void {
     const { log, term, role } = server;

@@ -324,8 +324,7 @@ export class WrittenRaft implements Raft {
     this.#facts = { ...this.#facts, ...changed };
   }
 
-  // ── views
-  // ──────────────────────────────────────────────────────────────────────────────────────────────────
+  // ── views ──
 
   get id(): MemberId {
     return this.#options.id;
