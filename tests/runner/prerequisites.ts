@@ -9,7 +9,8 @@ import { CPP_JSON_HEADER, DEBIAN_CRATES, has } from "../support/programs.ts";
 // deno-fmt-ignore
 const PROGRAMS = [
   "c++", "cargo", "curl", "discovery.etcd.io", "dnsmasq", "etcd", "etcdctl", "firefox-esr", "git", "go", "javac",
-  "ip", "openssl", "promtool", "python3", "shellcheck", "systemd-analyze", "WebKitWebDriver", "Xvfb",
+  "ip", "openssl", "promtool", "python3", "shellcheck", "strace",
+  "systemd-analyze", "WebKitWebDriver", "Xvfb",
 ];
 
 export function missingPrerequisites(): readonly string[] {

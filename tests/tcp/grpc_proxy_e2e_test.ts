@@ -2,6 +2,7 @@
 // etcdctl, in a namespace; then with users, and over TLS on both sides.
 
 import assert from "node:assert/strict";
+import { Etcd3 } from "etcd3";
 import { utf8 } from "#core/base/bytes.ts";
 import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { KV, WatchRequestSchema, WatchResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
@@ -150,18 +151,27 @@ etcdctlTest("a watch through the grpc-proxy goes on at another member, and misse
     await withBench(async (bench) => {
       const [[port]] = freePorts(1) as [[number, number]];
       // It uses the first endpoint that accepts its connection.
-      await startProxy(bench, port, `--endpoints=${cluster.endpoints.join()}`);
-      const watch = new EtcdctlSession(`127.0.0.1:${port}`, ["watch", "k", "--rev", "1"]);
-      await etcdctl(cluster.endpoint(1), "put", "k", "before");
-      await watch.printed(/PUT\nk\nbefore\n/);
+      const proxy = await startProxy(bench, port, `--endpoints=${cluster.endpoints.join()}`);
+      // Not etcdctl: it requires a leader, so the proxy would leave the reconnecting to it.
+      const client = new Etcd3({ hosts: `127.0.0.1:${port}` }), seen: string[] = [];
+      using _client = { [Symbol.dispose]: () => client.close() };
+      const watcher = await client.watch().key("k").create();
+      watcher.on("put", ({ value }) => seen.push(`${value}`)).on(
+        "disconnected",
+        () => seen.push("disconnected"),
+      );
+      const put = (value: string) => etcdctl(cluster.endpoint(1), "--command-timeout=1s", "put", "k", value);
+      await eventually("the first put", () => put("before"));
+      await eventually("its event", async () => seen.length > 0 || null);
 
+      Deno.kill(proxy.pid, "SIGSTOP");
       await cluster.processes[0]!.kill();
-      await eventually("a put without it", () => {
-        return etcdctl(cluster.endpoint(1), "--command-timeout=1s", "put", "k", "after");
-      });
+      await eventually("a put that the proxy cannot see", () => put("meanwhile"));
+      Deno.kill(proxy.pid, "SIGCONT");
+      await eventually("a later event", () => put("after").then(() => seen.includes("after") || null));
 
-      await watch.printed(/^PUT\nk\nbefore\n(PUT\nk\nafter\n)+$/);
-      await watch.end();
+      await watcher.cancel();
+      assert.deepEqual([...new Set(seen)], ["before", "meanwhile", "after"]);
     });
   });
 });

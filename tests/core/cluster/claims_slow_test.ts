@@ -102,10 +102,10 @@ Deno.test("the fault tolerance shown is accurate, and losing any member shown as
 
     assert(commitsWithout(holders.slice(0, count)), `${where}: ${count} can fail`);
     if (vital.length > 0) assert(!commitsWithout(vital.slice(0, 1)), `${where}: ${vital[0]} is vital`);
-    else {assert(
-        !commitsWithout(holders.slice(0, count + 1)) || holders.length > count + 1,
-        `${where}: no more than ${count}`,
-      );}
+    assert(
+      subsetsOf(holders, count + 1).some((places) => !commitsWithout(places)),
+      `${where}: any ${count + 1} can fail, and not just ${count}`,
+    );
   });
   assert(checked > 30);
 });
@@ -204,3 +204,8 @@ Deno.test("a leader shown as stale commits nothing, and any other leader does", 
   });
   assert(counts.stale > 20 && counts.working > 50, JSON.stringify(counts));
 });
+
+function subsetsOf(items: readonly number[], size: number): readonly (readonly number[])[] {
+  if (size === 0) return [[]];
+  return items.flatMap((item, at) => subsetsOf(items.slice(at + 1), size - 1).map((rest) => [item, ...rest]));
+}

@@ -494,3 +494,15 @@ Deno.test("a checkpoint entry changes a lease's remaining TTL, but no keys", () 
   machine.applyRequest(3, { kind: "leaseCheckpoint", checkpoints: [{ id: LEASE, remainingTtl: 0 }] });
   assert.deepEqual(machine.kv.lease(LEASE), { id: LEASE, grantedTtl: 700 });
 });
+
+Deno.test("a deposed leader forgets its pending revocations, because the next leader extends those leases", () => {
+  const keeper = new LeaseKeeper(TIMING), lease = { id: LEASE, grantedTtl: 2 } as Lease;
+  keeper.promote([lease], 0, 5);
+  assert.deepEqual(keeper.takeDue(200), [LEASE]);
+
+  keeper.demote();
+
+  assert.deepEqual(keeper.takeDue(300), []);
+  keeper.promote([lease], 300, 7);
+  assert.deepEqual(keeper.takeDue(301), []);
+});

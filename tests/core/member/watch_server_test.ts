@@ -245,6 +245,21 @@ Deno.test("a stream that keeps sending requests and never reads is ended", () =>
 });
 
 Deno.test("progress is reported when requested, but never before pending events", () => {
+  const watcher = new Watcher(), count = 3_000;
+  watcher.member.sendTogether(Array.from({ length: count }, () => put("a")));
+  watcher.member.tick(5);
+  // Catching up takes several steps, during which the stream has room for a progress response.
+  watcher.create("a", { startRevision: 1 });
+
+  watcher.askProgress();
+  watcher.member.tick(10);
+
+  const results = watcher.results();
+  const before = results.slice(0, results.findIndex(({ watchId }) => watchId === -1));
+  assert.equal(before.flatMap(({ events }) => events).length, count);
+});
+
+Deno.test("progress that is requested on a full stream follows once the client reads", () => {
   const watcher = new Watcher();
   watcher.reads = false;
   watcher.create("a");

@@ -8,7 +8,13 @@ import { type AuthRequest, NO_USER, type PermissionType } from "#core/member/aut
 import { EMPTY_BYTES, fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { ETCD_ERRORS, type EtcdError } from "#core/base/etcd_error.ts";
 import { KvStore } from "#core/member/kv/kv_store.ts";
-import { FROM_KEY_END, putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
+import {
+  deleteRangeRequest,
+  FROM_KEY_END,
+  putRequest,
+  rangeRequest,
+  txnRequest,
+} from "#core/member/kv/requests.ts";
 import { SimpleTokens, tokenIndex } from "#core/member/clients/simple_tokens.ts";
 
 /** A store with root and with ann, who has the role "r"; authentication is on. */
@@ -222,4 +228,42 @@ Deno.test("a token's lifetime starts again with each use, and ends when its user
   assert.equal(tokens.use("x.1", 19), null);
   assert.equal(new SimpleTokens(10, tokens.capture()).use("z.3", 9), "bob");
   assert.deepEqual(["x.1", "x", "a.b.1", ".7", "x.1e3"].map(tokenIndex), [1, null, null, 7, null]);
+});
+
+Deno.test("every operation needs permission for all keys that it reads or writes, wherever it stands", () => {
+  const key = utf8("a"), rangeEnd = utf8("c");
+  // How far a permission reaches: no key, the first key, or the whole range.
+  const [NONE, FIRST, WHOLE] = [0, 1, 2];
+  const needs = [
+    { op: rangeRequest({ key }), read: FIRST, write: NONE },
+    { op: rangeRequest({ key, rangeEnd }), read: WHOLE, write: NONE },
+    { op: putRequest({ key }), read: NONE, write: FIRST },
+    { op: putRequest({ key, prevKv: true }), read: FIRST, write: FIRST },
+    { op: deleteRangeRequest({ key, rangeEnd }), read: NONE, write: WHOLE },
+    { op: deleteRangeRequest({ key, rangeEnd, prevKv: true }), read: WHOLE, write: WHOLE },
+  ];
+
+  // The two ranges differ, because a second grant of the same range replaces the first.
+  for (const [read, readRange] of ([["x", ""], ["a", ""], ["a", "c"]] as const).entries()) {
+    for (const [write, writeRange] of ([["y", ""], ["a", "b"], ["a", "d"]] as const).entries()) {
+      const { store, ann } = storeWith(["read", ...readRange], ["write", ...writeRange]);
+      for (const [row, { op, ...needed }] of needs.entries()) {
+        const inFailure = txnRequest({ failure: [op] });
+        for (
+          const request of [
+            op,
+            txnRequest({ success: [op] }),
+            inFailure,
+            txnRequest({ success: [inFailure] }),
+          ]
+        ) {
+          assert.equal(
+            refusalOfKeys(store, ann(), request, () => ({ keys: [], range: null })),
+            read >= needed.read && write >= needed.write ? null : ETCD_ERRORS.permissionDenied,
+            JSON.stringify({ row, read, write }),
+          );
+        }
+      }
+    }
+  }
 });

@@ -1,0 +1,54 @@
+// The real process under strace, which delays its syncs. A busy machine can only make a reply later, so the
+// lower bound holds everywhere.
+
+import assert from "node:assert/strict";
+import { utf8 } from "#core/base/bytes.ts";
+import { KV } from "#core/member/wire/gen/rpc_pb.ts";
+import {
+  freePorts,
+  memberFlags,
+  MemberProcess,
+  TASK_ENV,
+  taskArguments,
+  withClient,
+} from "#workers/tools/local_members/member_process.ts";
+import { toolTest } from "../support/programs.ts";
+
+const DELAY_MS = 300;
+
+toolTest(["strace"], "the reply to a put waits for the WAL's sync", async () => {
+  const root = Deno.makeTempDirSync({ prefix: "flotilla-sync-" });
+  const [clientPort, peerPort] = freePorts(1)[0]!;
+  const initialCluster = `solo=http://127.0.0.1:${peerPort}`;
+  const member = new MemberProcess("strace", [
+    // With -D the member is the child process, and strace ends with it.
+    ...["-D", "-f", "--seccomp-bpf", "-y", "-e", "trace=fdatasync"],
+    ...["-e", `inject=fdatasync:delay_exit=${DELAY_MS * 1_000}`, Deno.execPath(), ...taskArguments()],
+    ...memberFlags({
+      name: "solo",
+      clientPort,
+      peerPort,
+      dataDir: root,
+      initialCluster,
+      token: "t",
+      state: "new",
+    }),
+  ], TASK_ENV);
+  try {
+    await member.ready();
+
+    await withClient(`127.0.0.1:${clientPort}`, async (client) => {
+      for (const sizeBytes of [10, 10, 10, 10_000, 500_000]) {
+        const beganMs = performance.now();
+        await client.call(KV.method.put, { key: utf8("k"), value: new Uint8Array(sizeBytes) });
+        const tookMs = performance.now() - beganMs;
+
+        assert(tookMs >= DELAY_MS, `a put of ${sizeBytes} bytes was acknowledged after ${tookMs} ms`);
+      }
+    });
+    assert.match(member.output, /fdatasync\(\d+<.*\.wal>/);
+  } finally {
+    await member.kill();
+    Deno.removeSync(root, { recursive: true });
+  }
+});
