@@ -1,13 +1,14 @@
 // Runs one fault injection test (a "storm"): starts member processes and clients, injects faults, lets the
 // cluster recover, and checks the clients' history.
 
+import type { MemberId } from "#core/base/ids.ts";
+import type { LinkAction } from "#core/cluster/link_changes.ts";
 import { checkHistory } from "#core/cluster/verification/kv_model.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import { StormClients } from "./clients.ts";
 import type { Fault, FaultKind } from "./fault_plan.ts";
-import type { LinkProxy } from "./link_proxy.ts";
 import { type RealEtcd, StormCluster } from "./storm_cluster.ts";
 
 const CLIENTS = 5;
@@ -56,7 +57,6 @@ export async function runStorm(
       faultCounts.set(fault.kind, (faultCounts.get(fault.kind) ?? 0) + 1);
     }
     await until(startedMs + seconds * 1_000);
-    await cluster.mend();
     // Members that lack a rule may never agree again: the answers that clients received are enough to detect
     // it.
     const convergence = without === null ? waitForEqualHashes(cluster) : Promise.resolve();
@@ -65,25 +65,33 @@ export async function runStorm(
     await clients.readAll();
     const report = {
       ...verifyClientHistory(seed, clients, faultCounts),
-      warnings: warningsIn(cluster.etcdOutput),
+      warnings: warningsIn(cluster.etcdLines),
     };
     return divergence === null || !report.isSound
       ? report
       : { ...report, verdict: divergence, isSound: false };
   } finally {
-    await cluster.dispose();
+    await cluster.close();
   }
 }
 
-/** The effect of each fault on one proxy, for the member at `port`. */
+/** What each fault does to the link between its member and one peer. */
 export const LINK_FAULTS = {
-  deaf: (proxy: LinkProxy, port: number) => proxy.cut(({ hearer }) => hearer === port),
-  mute: (proxy: LinkProxy, port: number) => proxy.cut(({ speaker }) => speaker === port),
-  apart: (proxy: LinkProxy) => proxy.cut(),
-  slow: (proxy: LinkProxy, port: number) => proxy.delay(80, ({ hearer }) => hearer === port),
-};
+  deaf: (member, peer) => ({ kind: "cut", from: peer, to: member }),
+  mute: (member, peer) => ({ kind: "cut", from: member, to: peer }),
+  // A partition without groups separates all members.
+  apart: () => ({ kind: "partition", groups: [] }),
+  slow: (member, peer) => ({
+    kind: "link",
+    from: peer,
+    to: member,
+    settings: { delayMsMin: 80, delayMsMax: 80 },
+  }),
+} satisfies Record<string, (member: MemberId, peer: MemberId) => LinkAction>;
 
+/** Returns once the fault is over. */
 async function injectFault(cluster: StormCluster, { kind, forMs }: Fault, at: number): Promise<void> {
+  const member = cluster.ids[at]!, peers = cluster.ids.filter((id) => id !== member);
   switch (kind) {
     case "kill":
       await cluster.kill(at);
@@ -91,19 +99,18 @@ async function injectFault(cluster: StormCluster, { kind, forMs }: Fault, at: nu
       await cluster.restart(at);
       return;
     case "stop":
-      cluster.signal(at, "SIGSTOP");
+      await cluster.act([{ kind: "pause", member }]);
       await wait(forMs);
-      return cluster.signal(at, "SIGCONT");
+      return await cluster.act([{ kind: "resume", member }]);
     case "deaf":
     case "mute":
     case "apart":
     case "slow":
-      for (const proxy of cluster.proxies) LINK_FAULTS[kind](proxy, cluster.peerPort(at));
+      await cluster.act(peers.map((peer) => LINK_FAULTS[kind](member, peer)));
       await wait(forMs);
-      for (const proxy of cluster.proxies) proxy.heal();
-      return;
+      return await cluster.act([{ kind: "heal" }]);
     case "reset":
-      return cluster.proxies[at]!.reset();
+      return await cluster.resetConnections(at);
     case "wipe":
       return await cluster.replace(at);
     case "transfer":
@@ -137,11 +144,10 @@ async function transferLead(cluster: StormCluster, to: number): Promise<void> {
 }
 
 /** Groups lines that differ only in names, numbers and times. */
-function warningsIn(output: string): Map<string, number> {
+function warningsIn(lines: readonly string[]): Map<string, number> {
   const kinds = new Map<string, number>();
-  for (const line of output.split("\n")) {
-    const text = /^\{"level":"(?:warn|error|fatal|panic)".*?"msg":"([^"]*)/.exec(line)?.[1] ??
-      /^\S+ \S+ [WEC] \| (.*)/.exec(line)?.[1];
+  for (const line of lines) {
+    const text = /^\{"level":"(?:warn|error|fatal|panic)".*?"msg":"([^"]*)/.exec(line)?.[1];
     if (text === undefined) continue;
     const kind = text.replace(/"(?:\\.|[^"\\])*"|<.*>/g, "…").replace(/\b[0-9a-f]*\d[\w.:]*/g, "N").slice(
       0,

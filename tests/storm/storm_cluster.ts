@@ -1,19 +1,21 @@
-// Members as processes whose peers reach them only through proxies, with every fault that a storm causes.
+// A storm's cluster: the launcher and the relays of `flotilla cluster`, and a few more faults.
 
 import { fileURLToPath } from "node:url";
+import type { MemberId } from "#core/base/ids.ts";
+import { placementOf } from "#core/cluster/placement.ts";
 import { Cluster } from "#core/member/wire/gen/rpc_pb.ts";
-import {
-  eventually,
-  freePorts,
-  MemberProcess,
-  withClient,
-} from "#workers/tools/local_members/member_process.ts";
-import { LinkProxy } from "./link_proxy.ts";
-import { SHORT_TIMER_FLAGS } from "../support/tools.ts";
 import { denoFlags } from "#workers/command/deno_arguments.js";
+import { LocalCluster } from "#workers/tools/local_cluster/local_cluster.ts";
+import { ownFlags, PORTS_PER_MEMBER } from "#workers/tools/local_cluster/members.ts";
+import { partsOf } from "#workers/tools/local_cluster/placed_cluster.ts";
+import { whyNotAllServing } from "#workers/tools/local_cluster/probes.ts";
+import { describeFailures, startProcesses } from "#workers/tools/local_cluster/startup.ts";
+import { waitFor } from "#workers/tools/local_cluster/waiting.ts";
+import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
+import { freePortRange } from "#workers/tools/local_members/ports.ts";
+import { SHORT_TIMER_FLAGS } from "../support/tools.ts";
 
-/** Printed by every release of etcd, and by Flotilla. */
-const READY = /ready to serve client requests/;
+const START = { timeoutMs: 60_000 };
 const BROKEN_MAIN = fileURLToPath(new URL("broken_member.ts", import.meta.url));
 
 /** The first members are these programs instead of Flotilla's. */
@@ -23,168 +25,123 @@ export interface RealEtcd {
   readonly programs: readonly string[];
 }
 
-interface StormMember {
-  readonly name: string;
-  readonly clientPort: number;
-  /** The port on which it listens for peers, behind the proxy at `peerPort`. */
-  readonly hearsPort: number;
-  readonly peerPort: number;
-  readonly dataDir: string;
-  state: "new" | "existing";
-  initialCluster: string;
+interface Programs {
+  /** A rule of Raft that Flotilla's members lack (core/cluster/broken_rules.ts). */
+  readonly without: string | null;
+  readonly etcd: RealEtcd | null;
 }
 
-export class StormCluster {
-  readonly #members: StormMember[];
-  readonly #proxies: readonly LinkProxy[];
-  readonly #processes: (MemberProcess | null)[];
-  readonly #root: string;
-  readonly #without: string | null;
-  readonly #etcd: RealEtcd | null;
+export class StormCluster extends LocalCluster {
+  /** The log lines of the members that are a real etcd. */
+  readonly etcdLines: readonly string[];
+  readonly #programs: Programs;
   readonly #release: string;
-  /** All processes that were a real etcd, ended ones too. */
-  readonly #etcds: MemberProcess[] = [];
+  /** Members that have been replaced, and so join the cluster instead of founding it. */
+  readonly #replaced = new Set<string>();
 
-  private constructor(
-    members: StormMember[],
-    proxies: readonly LinkProxy[],
-    root: string,
-    { without = null, etcd = null }: { readonly without?: string | null; readonly etcd?: RealEtcd | null },
-  ) {
-    this.#members = members;
-    this.#proxies = proxies;
-    this.#processes = members.map(() => null);
-    this.#root = root;
-    this.#without = without;
-    this.#etcd = etcd;
-    this.#release = etcd === null ? "3.4" : releaseOf(etcd.programs[0]!);
+  private constructor(size: number, programs: Programs) {
+    const etcdLines: string[] = [];
+    super(partsOf(placementOf([size], () => 0), {
+      etcd: null,
+      flags: SHORT_TIMER_FLAGS,
+      firstPort: freePortRange(size * PORTS_PER_MEMBER),
+      folder: Deno.makeTempDirSync({ prefix: "flotilla-storm-" }),
+      isColoured: false,
+      write(line) {
+        const [, number, text] = /etcd(\d) \| (.*)/.exec(line) ?? [];
+        if (Number(number) <= (programs.etcd?.count ?? 0)) etcdLines.push(text!);
+      },
+    }));
+    this.etcdLines = etcdLines;
+    this.#programs = programs;
+    this.#release = programs.etcd === null ? "3.4" : releaseOf(programs.etcd.programs[0]!);
   }
 
-  /**
-   * @param options.without a rule of Raft that every member lacks (core/cluster/broken_rules.ts); null: none.
-   */
-  static async start(
-    size: number,
-    options: { readonly without?: string | null; readonly etcd?: RealEtcd | null } = {},
-  ): Promise<StormCluster> {
-    const root = Deno.makeTempDirSync({ prefix: "flotilla-storm-" });
-    const ports = freePorts(size), listenPorts = freePorts(size);
-    const initialCluster = ports.map(([, peer], at) => `infra${at + 1}=http://127.0.0.1:${peer}`).join(",");
-    const members = ports.map(([clientPort, peerPort], at): StormMember => ({
-      name: `infra${at + 1}`,
-      clientPort,
-      peerPort,
-      hearsPort: listenPorts[at]![1],
-      dataDir: `${root}/infra${at + 1}`,
-      state: "new",
-      initialCluster,
-    }));
-    const proxies = await Promise.all(
-      members.map((member) => LinkProxy.start(member.peerPort, member.hearsPort)),
-    );
-    const cluster = new StormCluster(members, proxies, root, options);
+  static async start(size: number, programs: Programs): Promise<StormCluster> {
+    const cluster = new StormCluster(size, programs);
     try {
-      members.forEach((_, at) => cluster.launch(at));
-      await Promise.all(cluster.#processes.map((process) => process!.printed(READY)));
+      const failed = await startProcesses(cluster, cluster.runner.names, START);
+      if (failed.length > 0) throw new Error(describeFailures(cluster, failed));
+      return cluster;
     } catch (error) {
-      await cluster.dispose();
-      // The member that did not get ready is often not the one at fault.
-      const outputs = cluster.#processes.map((process, at) => `── ${members[at]!.name}\n${process?.output}`);
-      throw new Error(`the cluster did not start:\n${outputs.join("\n")}`, { cause: error });
+      await cluster.close();
+      throw error;
     }
-    return cluster;
   }
 
   get size(): number {
-    return this.#members.length;
+    return this.members.length;
+  }
+
+  /** The members as actions name them. */
+  get ids(): readonly MemberId[] {
+    return this.members.map(({ name }) => name as MemberId);
   }
 
   endpoint(at: number): string {
-    return `127.0.0.1:${this.#members[at]!.clientPort}`;
-  }
-
-  /** The proxies of all peer ports: what one member receives passes through the proxies of the others. */
-  get proxies(): readonly LinkProxy[] {
-    return this.#proxies;
-  }
-
-  peerPort(at: number): number {
-    return this.#members[at]!.peerPort;
+    return new URL(this.members[at]!.clientUrl).host;
   }
 
   runs(at: number): boolean {
-    return this.#processes[at] !== null;
+    return this.isRunning(this.ids[at]!);
   }
 
-  /** The output of all members that are a real etcd. */
-  get etcdOutput(): string {
-    return this.#etcds.map(({ output }) => output).join("");
+  /** Unlike those of a local cluster, a storm's members can be different programs. */
+  override startMember(name: string): void {
+    const member = this.member(name);
+    const flags = ownFlags({ ...member, isFounder: !this.#replaced.has(name) }, this.members);
+    const command = [...this.#commandOf(this.members.indexOf(member)), ...flags];
+    this.runner.define({ name: member.process, command });
+    const problem = this.runner.start(member.process);
+    if (problem !== null) throw new Error(problem);
+  }
+
+  #commandOf(at: number): readonly string[] {
+    const { etcd, without } = this.#programs;
+    const flags = this.template!.flags.filter((flag) => !flag.startsWith("--experimental-flotilla"));
+    if (etcd !== null && at < etcd.count) return [etcd.programs[at % etcd.programs.length]!, ...flags];
+    const program = without === null
+      ? this.template!.program
+      : [Deno.execPath(), "run", ...denoFlags("member"), BROKEN_MAIN, without];
+    return [...program, ...flags, `--experimental-flotilla-release=${this.#release}`];
   }
 
   /** Starts the member and waits until it serves clients. */
   async restart(at: number): Promise<void> {
-    await this.launch(at).printed(READY);
+    const member = this.members[at]!;
+    this.startMember(member.name);
+    await waitFor(member.name, () => {
+      if (!this.runs(at)) throw new Error(describeFailures(this, [member.process]));
+      return whyNotAllServing([member]);
+    }, START);
   }
 
-  launch(at: number): MemberProcess {
-    const member = this.#members[at]!;
-    const client = `http://127.0.0.1:${member.clientPort}`;
-    // deno-fmt-ignore
-    const flags = [
-      "--name", member.name,
-      "--data-dir", member.dataDir,
-      "--listen-client-urls", client,
-      "--advertise-client-urls", client,
-      "--listen-peer-urls", `http://127.0.0.1:${member.hearsPort}`,
-      "--initial-advertise-peer-urls", `http://127.0.0.1:${member.peerPort}`,
-      "--initial-cluster", member.initialCluster,
-      "--initial-cluster-state", member.state,
-      ...SHORT_TIMER_FLAGS,
-    ];
-    if (at < (this.#etcd?.count ?? 0)) {
-      const { programs } = this.#etcd!;
-      const etcd = new MemberProcess(programs[at % programs.length]!, flags);
-      this.#etcds.push(etcd);
-      return this.#processes[at] = etcd;
-    }
-    if (this.#release !== "3.4") flags.push("--experimental-flotilla-release", this.#release);
-    const started = this.#without === null
-      ? MemberProcess.withFlags(flags)
-      : new MemberProcess(Deno.execPath(), [
-        "run",
-        ...denoFlags("member"),
-        BROKEN_MAIN,
-        this.#without,
-        ...flags,
-      ]);
-    return this.#processes[at] = started;
-  }
-
+  /** The member may have stopped already, for a full disk. */
   async kill(at: number): Promise<void> {
-    const process = this.#processes[at];
-    this.#processes[at] = null;
-    await process?.kill();
+    await this.runner.stop(this.members[at]!.process, "SIGKILL");
   }
 
-  signal(at: number, signal: "SIGSTOP" | "SIGCONT"): void {
-    const process = this.#processes[at];
-    if (process) Deno.kill(process.pid, signal);
+  /** Closes every connection to the member's peer port; new ones may be made at once. */
+  async resetConnections(at: number): Promise<void> {
+    const member = this.members[at]!;
+    this.network.disconnect(member.name);
+    await this.network.connect(member, () => this.runner.pidOf(member.process));
   }
 
   /** A file-size limit on the running process: its next write to a longer file fails, as on a full disk. */
-  async limitFiles(at: number, bytes: number | "unlimited"): Promise<void> {
-    const process = this.#processes[at];
-    if (!process) return;
-    await new Deno.Command("prlimit", { args: [`--pid=${process.pid}`, `--fsize=${bytes}`] }).output();
+  async limitFiles(at: number, bytes: number): Promise<void> {
+    const pid = this.runner.pidOf(this.members[at]!.process);
+    if (pid === undefined) return;
+    await new Deno.Command("prlimit", { args: [`--pid=${pid}`, `--fsize=${bytes}`] }).output();
   }
 
   /**
    * The disk is lost: the member is removed, and another is added on an empty disk, as an operator has to do.
    */
   async replace(at: number): Promise<void> {
-    const member = this.#members[at]!;
+    const member = this.members[at]!;
     await this.kill(at);
-    const helper = this.#members.findIndex((_, place) => place !== at && this.runs(place));
+    const helper = this.members.findIndex((_, place) => place !== at && this.runs(place));
     const ask = <T>(what: string, call: (endpoint: string) => Promise<T>) =>
       eventually(what, () => call(this.endpoint(helper)));
     const { members } = await ask(
@@ -202,30 +159,20 @@ export class StormCluster {
         return (await list(endpoint)).members.every(({ ID }) => ID !== oldMember.ID) || null;
       });
     }
-    const peerUrl = `http://127.0.0.1:${member.peerPort}`;
+    const { peerUrl } = member;
     await ask("the addition", async (endpoint) => {
       await withClient(endpoint, (client) => client.call(Cluster.method.memberAdd, { peerURLs: [peerUrl] }))
         .catch(() => {});
       return (await list(endpoint)).members.some(({ peerURLs }) => peerURLs.includes(peerUrl)) || null;
     });
     Deno.removeSync(member.dataDir, { recursive: true });
-    member.state = "existing";
+    this.#replaced.add(member.name);
     await this.restart(at);
   }
 
-  /** Starts every member and restores every link. */
-  async mend(): Promise<void> {
-    for (const proxy of this.#proxies) proxy.heal();
-    for (const at of this.#members.keys()) {
-      if (this.runs(at)) this.signal(at, "SIGCONT");
-      else await this.restart(at);
-    }
-  }
-
-  async dispose(): Promise<void> {
-    await Promise.all(this.#processes.map((process) => process?.kill()));
-    await Promise.all(this.#proxies.map((proxy) => proxy.close()));
-    Deno.removeSync(this.#root, { recursive: true });
+  override async close(): Promise<void> {
+    await Promise.all([this.runner.stopAll("SIGKILL"), super.close()]);
+    Deno.removeSync(this.template!.folder, { recursive: true });
   }
 }
 

@@ -4,7 +4,7 @@ import { utf8 } from "#core/base/bytes.ts";
 import { KV, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
-import { LinkProxy } from "../storm/link_proxy.ts";
+import { startThrottlingProxy } from "./throttling_proxy.ts";
 import { baseMemberFlags, withBench } from "../support/tools.ts";
 
 export interface SlowLinkPlan {
@@ -38,11 +38,9 @@ export async function catchUpOverSlowLink(
         portPairs[at]!,
         ...["--initial-cluster", cluster, "--initial-advertise-peer-urls", urls[at]!, ...plan.flags],
       ));
-    const line = { bytesPerSecond: plan.bytesPerSecond, busyUntilMs: 0 };
+    const line = { receiverPort: relayPorts[2]!, bytesPerSecond: plan.bytesPerSecond, busyUntilMs: 0 };
     for (const [at, port] of relayPorts.entries()) {
-      const proxy = await LinkProxy.start(port, portPairs[at]![1]);
-      proxy.throttle(line, ({ hearer }) => hearer === relayPorts[2]);
-      bench.keep({ kill: () => proxy.close() });
+      bench.keep({ kill: await startThrottlingProxy(port, portPairs[at]![1], line) });
     }
     const members = await Promise.all([0, 1, 2].map((at) => start(at).ready()));
     await members[2]!.kill("SIGTERM");
