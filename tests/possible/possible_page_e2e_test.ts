@@ -49,7 +49,7 @@ browserTest(
 );
 
 browserTest(
-  "a page without a stage shows why something failed, and the next room does not",
+  "a page without a stage shows why something failed, and the next page does not",
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
