@@ -36,6 +36,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/tcp/storm_e2e_test.ts", args: ["--all"] },
   { file: "tests/web/branching_slow_test.ts", args: ["--all"] },
   { file: "tests/web/lifecycle_slow_test.ts", args: ["--all"] },
+  { file: "tests/web/monkey_e2e_test.ts", args: ["--all"] },
   { file: "tests/web/presses_e2e_test.ts", args: ["--all"] },
   { file: "tests/write_raft/whole_algorithm/check_whole_slow_test.ts", args: ["--all"] },
   { file: "tests/incidents/real_incidents_e2e_test.ts", args: ["--all"] },

@@ -108,6 +108,20 @@ function tabTest(name: string, run: (tab: SimulatedTab) => Promise<void>): void 
   });
 }
 
+tabTest("overlapping start overs and undos take effect in the order of their calls", async (tab) => {
+  const { host, loop } = tab;
+
+  await loop.settle(Promise.all([host.startOver(planOf(2)), host.takeBack()]));
+  await tab.untilLed();
+  assert(await loop.settle(tab.has("k")));
+  await loop.settle(Promise.all([host.startOver(planOf(3)), host.startOver(planOf(4)), host.takeBack()]));
+  await tab.untilLed();
+
+  assertWorkersMatch(tab);
+  await tab.load();
+  assert.equal(tab.host.frame.plan.seed, 3);
+});
+
 tabTest("every write asks the browser to flush it to the disk", async ({ storage }) => {
   assert.deepEqual([...storage.durabilities], ["strict"]);
 });

@@ -245,16 +245,16 @@ Deno.test("a stream that keeps sending requests and never reads is ended", () =>
 });
 
 Deno.test("progress is reported when requested, but never before pending events", () => {
-  const watcher = new Watcher(), count = 3_000;
-  watcher.member.sendTogether(Array.from({ length: count }, () => put("a")));
+  const watcher = new Watcher(), count = 12_000;
+  const success = Array.from({ length: 100 }, (_, at) => put(`a${at}`));
+  for (let done = 0; done < count; done += success.length) watcher.member.send(txnRequest({ success }));
   watcher.member.tick(5);
   // Catching up takes several steps, during which the stream has room for a progress response.
-  watcher.create("a", { startRevision: 1 });
+  watcher.create("a", { rangeEnd: FROM_KEY_END, startRevision: 1 });
 
   watcher.askProgress();
-  watcher.member.tick(10);
+  const results = Array.from({ length: 30 }, () => (watcher.member.tick(), watcher.results())).flat();
 
-  const results = watcher.results();
   const before = results.slice(0, results.findIndex(({ watchId }) => watchId === -1));
   assert.equal(before.flatMap(({ events }) => events).length, count);
 });

@@ -20,6 +20,8 @@ export class BesideCluster extends ShownCluster {
   readonly #timer: ReturnType<typeof setInterval>;
   #atMs: number;
   #isUpdating = false;
+  /** What the picture was last made from. */
+  #source: { readonly wantedMs: number; readonly present: ClusterFrame } | null = null;
 
   constructor(machine: TimeMachine, lane: Lane) {
     super();
@@ -52,13 +54,15 @@ export class BesideCluster extends ShownCluster {
   }
 
   async #follow(wantedMs: number): Promise<void> {
-    if (this.#isUpdating) return;
+    const present = this.#lane.cluster.frame;
+    if (this.#isUpdating || (this.#source?.wantedMs === wantedMs && this.#source.present === present)) return;
     this.#isUpdating = true;
     try {
       const { span } = this;
       const isPast = span !== null && wantedMs < span.toMs;
       this.frame = isPast ? await frameOf(this.#lane, wantedMs) : this.#lane.cluster.frame;
       this.#atMs = isPast ? wantedMs : span?.toMs ?? wantedMs;
+      this.#source = { wantedMs, present };
       this.notify();
     } catch {
       // If this run does not reach back to the moment, the picture stays as it was.

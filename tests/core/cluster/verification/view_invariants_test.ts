@@ -3,6 +3,8 @@
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { drawHuntPlan } from "#core/cluster/verification/hunt.ts";
 import {
   SHOWN_INVARIANTS,
@@ -95,4 +97,43 @@ Deno.test("each invariant on the page is reported with its members when a view b
     assert.equal(checker.violation?.invariant, invariant, checker.violation?.message);
     assert(checker.violation.members.includes(invariant === "monotone" ? leader.id : follower.id));
   }
+});
+
+Deno.test("a stale leader may lack an older entry that a later leader committed, as in Figure 8", () => {
+  const sim = watchedCluster(new ViewInvariants()), checker = new ViewInvariants();
+  const leader = sim.view(sim.leader()!)!, other = sim.views().find(({ id }) => id !== leader.id)!;
+
+  checker.takeView({ ...leader, role: "follower", term: leader.term + 2 });
+  checker.takeView(BROKEN.leaderCompleteness(leader, other));
+
+  assert.equal(checker.violation, null);
+});
+
+Deno.test("a lower commit index is a violation only if no restart can lie between the two frames", () => {
+  const [view] = watchedCluster(new ViewInvariants()).views() as [MemberView];
+  const violationAfter = (eventNumber: number) => {
+    const checker = new FrameInvariants();
+    for (const [number, commit] of [[1, view.commit], [eventNumber, view.commit - 1]] as const) {
+      const events: ClusterFrame["events"] = [{
+        number,
+        atMs: 0,
+        member: null,
+        event: { kind: "operator", verb: "heal", names: [] },
+      }];
+      checker.takeFrame({
+        events,
+        members: [{
+          id: view.id,
+          name: "infra1",
+          state: "running",
+          why: null,
+          view: { ...view, commit },
+          viewAtMs: 0,
+        }],
+      });
+    }
+    return checker.violation?.invariant;
+  };
+
+  assert.deepEqual([violationAfter(2), violationAfter(600)], ["monotone", undefined]);
 });
