@@ -79,3 +79,28 @@ Deno.test("an ambiguous quantity names its flag, with an example", () => {
   assert.throws(() => printed("3 --value-bytes 1 KB"), /without a space or in quotes/);
   assert.throws(() => printed("--keys 1,5 --lang zh"), /--keys: .*例如 10万/);
 });
+
+Deno.test("unusual input gets a plausible answer, or a notice", () => {
+  for (
+    const [line, expected] of Object.entries({
+      "5 --rtt 200ms": /A write takes 201 ms.*--election-timeout=2000/,
+      "5 nodes 3 zones --rtt zones": /^2\+2\+1 .*3 ms in A, 5 ms in B and 5 ms in C/,
+      "3": /1\+1\+1 would survive.*zones of one region/,
+      "us-east-1a=2,us-east-1b=2,us-east-1c=1": /set the round trips to “zones”/,
+      "3 --keys 100 --value-bytes 100KB --writes 1/h": /120 MiB to 310 MiB.*first 30 days.*2 cores and 8 GiB/,
+      "3 --keys 1000 --value-bytes 2KiB --writes 120":
+        /quota to 7 GiB.*3.7 GiB to 5.6 GiB.*and 16 GiB.*above 1 GB/,
+      "3 --keys 1M --writes 1": /2 cores and 8 GiB/,
+      "3 --fsync 0.032": /write 32ms/,
+      "3 --fsync 10s": /Fix the disk before/,
+      "3 --writes 1M": /Do not plan for 1,000,000 writes.*no estimate of memory/,
+      "3+2L": /only one learner/,
+      "3 --release 3.4": /no longer supported/,
+      "3 --workload k3s --scale 3": /pods normally keep running.*3.7 MiB to 300 MiB/,
+      "3 --workload kubernetes --db-size 900MiB": /900 MiB of the 2 GiB quota/,
+      "3 --workload kubernetes --scale 5000": /quota to 8 GiB.*Move Events/,
+      "3 --retention 1000revisions": /mode=revision --auto-compaction-retention=1000 /,
+      "3 --keys 10 --value-bytes 2MB --writes 1/h": /--max-request-bytes=2097152/,
+    })
+  ) assert.match(printed(line).replace(/\s+/g, " "), expected, line);
+});

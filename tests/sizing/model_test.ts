@@ -138,6 +138,14 @@ Deno.test("the pause follows the timeouts, and only losses that can hit the lead
   assert.deepEqual(pauses, [null, maybe, maybe, certain, ...new Array(7).fill(null), maybe]);
 });
 
+Deno.test("a cut adds two timeouts to the pause if the election needs voters that still hear the old leader", () => {
+  const pause = (placement: string) =>
+    clientRow(describeText(placement, { rtt: "0,local=0", fsync: "0" }), CUT).pauseMs;
+
+  assert.deepEqual(pause("1+2+1"), { min: 900, max: 5_000 });
+  assert.deepEqual(pause("1+3+1"), { min: 900, max: 3_000 });
+});
+
 Deno.test("a slow disk and a rate that the network forbids are flagged", () => {
   const short = (fields: Parameters<typeof describeText>[1]) =>
     speedAnswer(describeText("1+1+1", { rtt: "99", ...fields }), ANSWER_EN).short;

@@ -47,14 +47,22 @@ for (const placement of IS_LONG ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
   }
 }
 
-toolTest(["etcd"], "--measure fills etcd's quota, and the live size is as estimated", async () => {
-  const line =
-    "sizing --keys 3k --value-bytes 3000 --writes 100 --retention none --quota 13.5MB --measure 2m";
+toolTest(
+  ["etcd"],
+  "--measure fills etcd's quota, and the live size and the disk space are as estimated",
+  async () => {
+    const line =
+      "sizing --keys 3k --value-bytes 3000 --writes 100 --retention none --quota 13.5MB --measure 2m";
 
-  const { code, stdout, stderr } = await runTask([...line.split(" "), "--etcd", "etcd", "--json"]);
+    const { code, stdout, stderr } = await runTask([...line.split(" "), "--etcd", "etcd", "--json"]);
 
-  assert.equal(code, 0, stderr);
-  const { liveBytes, peakBytes, secondsUntilQuota } = JSON.parse(stdout).measuredCapacity;
-  assert.ok(Math.abs(liveBytes.predicted / liveBytes.measured - 1) < 0.1, JSON.stringify(liveBytes));
-  assert.ok(secondsUntilQuota.measured > 0 && peakBytes.measured > 13e6, stdout);
-});
+    assert.equal(code, 0, stderr);
+    const { liveBytes, peakBytes, secondsUntilQuota, diskBytes } = JSON.parse(stdout).measuredCapacity;
+    assert.ok(Math.abs(liveBytes.predicted / liveBytes.measured - 1) < 0.1, JSON.stringify(liveBytes));
+    assert.ok(
+      diskBytes.measured <= diskBytes.predicted && diskBytes.predicted <= 2 * diskBytes.measured,
+      stdout,
+    );
+    assert.ok(secondsUntilQuota.measured > 0 && peakBytes.measured > 13e6, stdout);
+  },
+);

@@ -151,3 +151,18 @@ browserTest(
     await page.waitForURL(`${url}sizing/#kubernetes`);
   },
 );
+
+browserTest("on a phone, a selected row plays within the screen", "blank", async ({ page, url }) => {
+  await open(page, `${url}#/lab?sites=2+2+1`, 390);
+
+  await row(page, "link:A-B").click();
+
+  await page.locator(".opened [data-outcome=continue]").waitFor();
+  await assertShown(async () => {
+    const [chosen, picture] = [
+      await row(page, "link:A-B").boundingBox(),
+      await page.locator(".opened").boundingBox(),
+    ];
+    return chosen!.y > 0 && picture!.y + picture!.height <= 768;
+  }, true);
+});

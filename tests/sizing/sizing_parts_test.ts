@@ -4,9 +4,11 @@ import assert from "node:assert/strict";
 import { type PlacedMember, type Placement, placementOf } from "#core/cluster/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
+import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { resized } from "#core/teaching/sizing/model/sizes_compared.ts";
-import { formFromQuery, formToQuery as setupQueryOf, sitesOf } from "#web/pages/setup/form.ts";
+import { formFromQuery, formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
+import { sizingQuery } from "#web/pages/setup/sizing_link.ts";
 import { withMemberIn } from "#web/pages/sizing/description/edit_sites.ts";
 import { fieldsIn, placementTextIn, queryOf, roundTripIn, roundTripsIn } from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
@@ -29,6 +31,7 @@ Deno.test("released links show the round trips that they always have", () => {
       "sites=2+2+1&links=own&rtt=5": "A-B=5,A-C=1.5,B-C=1.5,local=0.5",
       "sites=1+1+1+1&rtt=1-2-3-4": "A-B=1,A-C=2,A-D=4,B-C=3,B-D=30,C-D=30,local=0.5",
       "sites=fra=2,ams=2&rtt=ams-fra=9": "fra-ams=9,local=0.5",
+      "sites=1+1+1": "A-B=2,A-C=30,B-C=30,local=0.5",
       "rtt=7": "A-B=7,local=0.5",
       "size=5&rtt=soon": "local=0.5",
     })
@@ -119,4 +122,29 @@ Deno.test("Set up gets a machine for each voter, in its site, and the timeouts f
   const chinese = formFor(placementOf([{ name: "北京", voters: 2 }, { name: "上海", voters: 1 }]));
   assert.deepEqual([printPlacement({ sites: sitesOf(chinese) }), chinese.timeouts], ["2+1", null]);
   assert.equal(printPlacement({ sites: sitesOf(formFor(placementOf([5]))) }), "5");
+});
+
+Deno.test("the whole description returns from Set up, with the advice entered", () => {
+  for (
+    const link of [
+      "sites=1+1+1&rtt=zones",
+      "sites=北京=2,上海=1,1L&rtt=A-B=150,local=1&leader=上海&fsync=4ms&release=3.4&retention=none&writes=500",
+      "sites=3&workload=k8s&scale=4000&watchers=9&up=99.9",
+      "sites=3&workload=k8s&db-size=3GB&disk=cloud",
+      "sites=3&retention=1000revisions&keys=10&value-bytes=2MB&writes=1&quota=9GB&snapshot-count=500",
+      "sites=3&retention=none&writes=0",
+    ]
+  ) {
+    const before = opened(link);
+    const { query } = parseHash(setupHash(before));
+    const form = formFromQuery(setupQueryOf(withTutorial(formFromQuery(query), "local")));
+
+    const after = opened(`${sizingQuery(form, query.get("sizing")!)}`);
+
+    assert.deepEqual(
+      after,
+      { ...before, stated: after.stated, workload: advisedWorkload(before.workload) },
+      link,
+    );
+  }
 });

@@ -98,3 +98,24 @@ browserTest(
     for (const answer of answers) assert.doesNotMatch(answer, /\d · \d · \d/);
   },
 );
+
+browserTest("the guide has the site's menu, theme switch and search", "blank", async ({ page, url }) => {
+  await page.goto(`${url}zh/sizing/`);
+  const search = async (question: string, kind: string) => {
+    await page.locator("[data-find]").click();
+    await page.locator(".palette input").fill(question);
+    await page.locator(`[data-found=${kind}]`).first().click();
+  };
+
+  await page.getByRole("button", { name: "更多" }).click();
+  await page.locator("header a[href='../../?lang=zh#/attach']").waitFor();
+  await page.locator("[data-theme-choice=auto]").click();
+  await page.locator("[data-theme-choice=light]").click();
+  await page.locator("html[data-theme=dark]").waitFor();
+  await search("磁盘满了", "essay");
+  await page.waitForURL(`${url}zh/sizing/#disk-space`);
+  await search("计算器", "page");
+
+  await page.waitForURL(`${url}?lang=zh#/lab`);
+  await page.locator("html[data-theme=dark] [data-answer=fit]").waitFor();
+});

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { essayQuestions, readCourse } from "#lessons/course.ts";
 import { readCases } from "#lessons/incidents/cases.ts";
 import { ERROR_MESSAGES } from "#web/palette/error_messages.ts";
+import { resultsFor } from "#web/palette/results.ts";
 import { TextSearch } from "#web/palette/text_search.ts";
 
 const texts = new TextSearch({ ...readCourse(), questions: essayQuestions(), cases: readCases() });
@@ -63,4 +64,48 @@ Deno.test("a misspelt word is found, and unrelated or empty input finds nothing"
   for (const question of ["", "?!", "what is the", "banana smoothie", "\ud800", "q".repeat(100_000)]) {
     assert.deepEqual(found(question), [], question.slice(0, 20));
   }
+});
+
+Deno.test("the list that the visitor sees begins with the page or the text that answers the query", () => {
+  const wanted = {
+    "page lab": [
+      "calculator",
+      "sizing",
+      "capacity planning",
+      "disk size",
+      "estimate memory for 500 Kubernetes nodes",
+      "计算器",
+      "容量规划",
+    ],
+    "page playground": ["Watch", "IndexedDB", "web worker", "web workers", "raft visualization", "可视化"],
+    "page setup": ["Real cluster", "deno task member", "generate systemd units", "真实集群"],
+    "essay tolerance": ["3 or 5 nodes", "three or five members?", "三个还是五个节点"],
+    "essay disk-space": [
+      "disk size",
+      "How large a volume?",
+      "no space left on device",
+      "磁盘满了",
+      "磁盘要多大",
+    ],
+    "essay stacked": ["colocate", "Should I co-locate etcd with the control plane?"],
+    "essay applications": [
+      "Do pods survive a lost quorum?",
+      "Patroni when etcd is down",
+      "etcd 挂了 Pod 还能运行吗",
+    ],
+    "essay watchers": ["How many watchers can one cluster serve?", "最多支持多少监听"],
+    "essay quota": ["How do I raise the quota of a running cluster?", "怎么调大配额"],
+    "lesson election": ["选主"],
+  };
+
+  const missed = Object.entries(wanted).flatMap(([key, queries]) =>
+    queries.flatMap((query) => {
+      const first = resultsFor(query, { language: "en", entries: [], texts }).slice(0, 3).map((
+        { kind, id },
+      ) => `${kind} ${id}`);
+      return first.includes(key) ? [] : `${query}: ${first}`;
+    })
+  );
+
+  assert.deepEqual(missed, []);
 });

@@ -28,10 +28,11 @@ let open = $state(startsOpen);
 
 <details bind:open ontoggle={(event) => ontoggle?.(event.currentTarget.open)} data-procedure={name}>
   <summary>{printed.title}</summary>
-  <div class="steps vstack gap-12 mb-12" data-nosnippet>
+  <div class="steps vstack gap-8 mb-12" data-nosnippet>
     <div>{printed.purpose}</div>
     <div class="sub"><CodeText text={procedureWords(language).assumptions} /></div>
     {#if printed.variables.length > 0}
+      <div class="sub">{procedureWords(language).setVariables}</div>
       <ul class="sub">{#each printed.variables as line (line)}<li><CodeText text={line} /></li>{/each}</ul>
     {/if}
     <ol>

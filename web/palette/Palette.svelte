@@ -1,235 +1,25 @@
 <script lang="ts">
-// The command palette. It searches actions, pages, settings, lessons and the glossary in either language.
-// Disabled actions show their reason.
-import { onDestroy, tick, untrack } from "svelte";
+// The command palette: the site's search, with the actions, views and settings of the app.
 import { getPage } from "../state/page.svelte.ts";
 import { getSession } from "../state/session.svelte.ts";
-import { paletteEn } from "./en.ts";
-import { paletteZh } from "./zh.ts";
-import { closedByEscape, closedByPressOutside } from "../kit/escape.ts";
-import Icon from "../kit/Icon.svelte";
-import { takesFocus, typesIntoItsField } from "../kit/typing.ts";
-import type { TextSearch } from "./text_search.ts";
-import { entriesOf } from "./entries.ts";
-import { find } from "./find.ts";
-import type { Entry, EntryKind } from "./kinds.ts";
-import { download } from "../kit/download.ts";
 import LoadFailure from "../view/shell/LoadFailure.svelte";
+import { paletteEn } from "./en.ts";
+import { entriesOf } from "./entries.ts";
+import SearchDialog from "./SearchDialog.svelte";
+import { paletteZh } from "./zh.ts";
 
-interface Props {
-  /** The text of the search field. */
-  question: string;
-  /** The element that receives the focus when the list closes. */
-  readonly opener: Element | null;
-}
-let { question = $bindable(), opener }: Props = $props();
+let { question = $bindable(), opener }: { question: string; readonly opener: Element | null } = $props();
 const page = getPage();
 const session = getSession();
-const isZh = $derived(page.language === "zh");
-const [text, other] = $derived(isZh ? [paletteZh, paletteEn] : [paletteEn, paletteZh]);
-
-/** Limit of entries of each kind, so that no kind hides the others. */
-const SHOWN_MAX = 7;
-const KINDS: readonly EntryKind[] = ["verb", "view", "page", "word", "lesson", "essay", "moment", "setting"];
-
-let chosen = $state(0);
-let texts = $state.raw<TextSearch | null>(null);
-let failure: unknown = $state.raw(null);
-let list: HTMLElement | undefined = $state();
-onDestroy(() => (question = ""));
-
-// If these cannot be loaded, the rest of the list still works.
-async function loadTexts(): Promise<void> {
-  try {
-    texts = (await download(() => import("./site_texts.ts"))).default;
-    failure = null;
-  } catch (error) {
-    failure = error;
-  }
-}
-void loadTexts();
-
-const found = $derived.by((): readonly Entry[] => {
-  // The entries are updated only when the search text changes: the cluster changes too fast for a list that
-  // is being read.
-  const entries = untrack(() => entriesOf(session, text, other));
-  // Actions, pages and terms are found by their names. Other texts are ranked by what they say.
-  const named = find([...entries, ...texts?.entries[page.language] ?? []], question);
-  const answers = [
-    ...new Set([
-      ...named.filter((entry) => entry.kind === "word" || entries.includes(entry)),
-      ...texts?.search(question, page.language) ?? [],
-      ...named,
-    ]),
-  ];
-  // The kind of the best match comes first.
-  const kinds = question.trim() === "" ? KINDS : [...new Set(answers.map(({ kind }) => kind))];
-  return kinds.flatMap((kind) => {
-    const own = answers.filter((entry) => entry.kind === kind);
-    // In a search, possible actions come before those that are off. Without a search, actions keep the order
-    // of the menus.
-    const sorted = question.trim() === ""
-      ? own
-      : [...own.filter(({ isOff }) => !isOff), ...own.filter(({ isOff }) => isOff)];
-    return sorted.slice(0, SHOWN_MAX);
-  });
-});
-const active = $derived(Math.min(chosen, found.length - 1));
-
-function close(): void {
-  page.paletteOpen = false;
-  if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus({ preventScroll: true });
-}
-
-function run(entry: Entry): void {
-  if (entry.isOff) return;
-  close();
-  entry.run();
-}
-
-async function press(event: KeyboardEvent): Promise<void> {
-  const by = event.key === "ArrowDown" ? 1 : event.key === "ArrowUp" ? -1 : 0;
-  if (by !== 0) chosen = (active + by + found.length) % Math.max(found.length, 1);
-  else if (event.key === "Enter" && found[active] !== undefined) run(found[active]);
-  else return;
-  event.preventDefault();
-  event.stopPropagation();
-  await tick();
-  list?.querySelector("[aria-selected=true]")?.scrollIntoView({ block: "nearest" });
-}
+const [text, other] = $derived(page.language === "zh" ? [paletteZh, paletteEn] : [paletteEn, paletteZh]);
 </script>
 
-<div
-  class="palette float"
-  role="dialog"
-  aria-label={text.title}
-  {@attach closedByPressOutside("[data-find]", () => void (page.paletteOpen = false))}
-  {@attach closedByEscape(close)}
-  {@attach typesIntoItsField}>
-  <label class="hstack gap-8">
-    <Icon name="find" />
-    <input
-      type="text"
-      {@attach takesFocus}
-      role="combobox"
-      aria-label={text.ask}
-      placeholder={text.ask}
-      aria-expanded="true"
-      aria-controls="palette-list"
-      aria-autocomplete="list"
-      aria-activedescendant={found.length > 0 ? `found-${active}` : undefined}
-      autocomplete="off"
-      autocapitalize="off"
-      spellcheck="false"
-      bind:value={question}
-      oninput={() => (chosen = 0)}
-      onkeydown={press} />
-  </label>
-  {#if failure !== null}<div class="none"><LoadFailure error={failure} retry={loadTexts} /></div>
-  {:else if found.length === 0}
-    <p class="sub none" role="status">{texts === null ? page.text.drawers.loading : text.none(question)}</p>
-  {/if}
-  <div class="list" id="palette-list" role="listbox" aria-label={text.title} bind:this={list}>
-    {#each found as entry, at (`${entry.kind} ${entry.id}`)}
-      {#if entry.kind !== found[at - 1]?.kind}<div class="kind text-xs" role="presentation">
-          {text.kinds[entry.kind]}
-        </div>{/if}
-      <!-- svelte-ignore a11y_click_events_have_key_events -->
-      <div
-        class="entry"
-        id="found-{at}"
-        role="option"
-        tabindex="-1"
-        aria-selected={at === active}
-        aria-disabled={entry.isOff}
-        data-found={entry.kind}
-        onclick={() => run(entry)}
-        onpointermove={() => (chosen = at)}>
-        <span class="title">{entry.title}</span><span class="hint truncate sub r size-xs">{entry.hint}</span>
-        {#if entry.note}<small class="text-xs">{entry.note}</small>{/if}
-      </div>
-    {/each}
-  </div>
-  <p class="foot text-xs">{text.keys}</p>
-</div>
-
-<style>
-.palette {
-  position: fixed;
-  z-index: 30;
-  top: 56px;
-  left: 50%;
-  transform: translateX(-50%);
-  display: grid;
-  grid-template-rows: auto auto minmax(0, 1fr) auto;
-  width: min(600px, calc(100vw - 16px));
-  max-height: min(620px, calc(100dvh - 72px));
-  overflow: hidden;
-}
-label {
-  padding: 0 var(--s-12);
-  border-bottom: 1px solid var(--line);
-  color: var(--ink-2);
-}
-input {
-  flex: 1;
-  height: 46px;
-  border: 0;
-  background: none;
-  color: var(--ink);
-  font: inherit;
-  font-size: var(--t-lg);
-  outline: none;
-}
-.list {
-  overflow: auto;
-  padding: var(--s-4) var(--s-6) var(--s-8);
-}
-.kind {
-  padding: 10px 10px 3px;
-  color: var(--ink-2);
-}
-.entry {
-  display: grid;
-  grid-template-columns: minmax(0, auto) minmax(0, 1fr);
-  gap: 0 var(--s-12);
-  align-items: baseline;
-  padding: 5px 10px;
-  border-radius: var(--r-sm);
-  cursor: pointer;
-}
-.entry[aria-selected="true"] {
-  background: var(--accent-wash);
-}
-.entry[aria-disabled="true"] {
-  color: var(--ink-3);
-  cursor: default;
-}
-small {
-  grid-column: 1 / 3;
-  color: var(--ink-2);
-}
-.none {
-  padding: var(--s-12) var(--s-16);
-}
-.foot {
-  padding: var(--s-6) var(--s-16);
-  border-top: 1px solid var(--line);
-  color: var(--ink-2);
-}
-@media (pointer: coarse) {
-  .entry {
-    min-height: 44px;
-    align-content: center;
-  }
-  .foot {
-    display: none;
-  }
-}
-@media (max-width: 799.9px) {
-  .palette {
-    top: 8px;
-    max-height: min(620px, calc(100dvh - 16px));
-  }
-}
-</style>
+<SearchDialog
+  bind:question
+  {opener}
+  language={page.language}
+  entries={() => entriesOf(session, text, other)}
+  go={(address) => location.assign(address)}
+  onclose={() => (page.paletteOpen = false)}>
+  {#snippet failed(error, retry)}<LoadFailure {error} {retry} />{/snippet}
+</SearchDialog>

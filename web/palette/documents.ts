@@ -1,4 +1,4 @@
-// The texts that the search covers, taken from their sources: guide, lessons, glossary, incidents, scenarios.
+// The texts that the search covers: main pages, guide, lessons, glossary, incidents, scenarios.
 
 import type { IncidentCase } from "#core/teaching/incidents/case.ts";
 import type { GlossaryTerm, Inline, Lesson } from "#core/teaching/lessons/mod.ts";
@@ -17,6 +17,7 @@ import { momentsEn } from "../pages/classic_scenarios/en.ts";
 import { momentsZh } from "../pages/classic_scenarios/zh.ts";
 import { paletteEn } from "./en.ts";
 import type { Entry } from "./kinds.ts";
+import { pageEntries } from "./pages.ts";
 import { paletteZh } from "./zh.ts";
 
 export interface Sources {
@@ -39,6 +40,7 @@ const TEXTS = {
 
 export function searchDocuments(sources: Sources, language: LanguageCode): readonly SearchDocument[] {
   return [
+    ...pageEntries(language).filter(({ body }) => body !== ""),
     ...glossaryDocuments(sources, language),
     ...sources.questions[language].map(({ id, question, keywords, answer, text }): SearchDocument => ({
       kind: "essay",

@@ -5,6 +5,7 @@ import type { EntryKind, PALETTE_PAGES } from "./kinds.ts";
 export const paletteEn = {
   title: "Find",
   ask: "Search: a question, an error, an action",
+  loading: "Loading…",
   none: (question: string) => `No results for “${question}”.`,
   kinds: {
     verb: "Actions",
@@ -18,10 +19,10 @@ export const paletteEn = {
     word: "Glossary",
   } as Readonly<Record<EntryKind, string>>,
   pages: {
-    playground: "Playground",
+    playground: "Watch: the playground",
     learn: "Learn: all lessons",
     play: "Be a member: a game for one, or for a class with phones",
-    lab: "Sizing and fault tolerance",
+    lab: "Sizing calculator: fault tolerance, speed and capacity",
     attach: "Attach a running cluster",
     write: "Write Raft yourself",
     logs: "Log analysis: see your program's log as a cluster",
@@ -29,15 +30,26 @@ export const paletteEn = {
     moments: "Classic scenarios",
     possible: "Can this happen? Questions for an exam",
     incidents: "Incidents: quota full, lost majority, other outages",
-    setup: "Set up a real cluster",
+    setup: "Real cluster: run it, or set it up",
     snapshot: "Open an etcd snapshot",
   } as Readonly<Record<(typeof PALETTE_PAGES)[number], string>>,
   /** More words that find a page or a lesson, by its name in an address. */
   keywords: {
-    lab: "table, latency, p99, data center, data centre, availability zone",
-    setup: "install, deploy, systemd, Docker",
+    playground: "browser, Web Worker, IndexedDB, BroadcastChannel, visualization",
+    lab:
+      "how many nodes, estimate, Kubernetes, memory, disk size, table, latency, p99, data center, data centre, availability zone",
+    setup: "deno task member, TCP, set up, install, deploy, systemd, Docker",
     "exactly-once": "retry, idempotent, idempotency",
     "linearizable": "ReadIndex, read index",
+  } as Readonly<Record<string, string>>,
+  /** What the main pages offer, for the full-text search. */
+  contents: {
+    playground:
+      "Watch a Raft cluster run in your browser: an animated simulation of elections, replication, crashes and partitions. Each member is a Web Worker that stores its data in IndexedDB.",
+    lab:
+      "Calculate and plan the size of a cluster: three or five members, sites, database size, quota, timeouts, memory, cores and disk space, for your keys and writes, for Kubernetes or for Patroni.",
+    setup:
+      "Start one member or three locally over TCP, use etcdctl and open the live view. Generate the flags, configuration, systemd units, TLS certificates and production files for your machines.",
   } as Readonly<Record<string, string>>,
   size: (size: number): string => (size === 1 ? "A new cluster of one" : `A new cluster of ${size} members`),
   undo: "Undo the last fault",

@@ -1,7 +1,6 @@
-// Builds the command palette's entries: actions, views, settings and pages. Each can be found by its name in
+// Builds the command palette's entries: actions, views and settings. Each can be found by its name in
 // both languages.
 
-import { hashOf } from "../router.ts";
 import { DRAWERS } from "../state/drawers.svelte.ts";
 import { siteViewFor } from "../view/site_view.svelte.ts";
 import type { Session } from "../state/session.svelte.ts";
@@ -11,7 +10,7 @@ import { memberActions } from "../state/actions/member_actions.ts";
 import { en, type Strings } from "../text/en.ts";
 import type { PaletteStrings } from "./en.ts";
 import { zh } from "../text/zh.ts";
-import { type Entry, entryMaker, PALETTE_PAGES } from "./kinds.ts";
+import { type Entry, entryMaker } from "./kinds.ts";
 
 /** Actions and views are listed only where a stage shows their effect. */
 export function entriesOf(
@@ -19,20 +18,9 @@ export function entriesOf(
   words: PaletteStrings,
   other: PaletteStrings,
 ): readonly Entry[] {
-  const pages = PALETTE_PAGES.map((pageName) => {
-    const also = `${other.pages[pageName]} ${words.keywords[pageName] ?? ""} ${
-      other.keywords[pageName] ?? ""
-    }`;
-    return entryMaker("page")(
-      pageName,
-      words.pages[pageName],
-      also,
-      () => void (location.hash = hashOf(pageName)),
-    );
-  });
   return session.page.hasStage
-    ? [...verbs(session), ...views(session, words, other), ...settings(session, words, other), ...pages]
-    : [...pages, ...settings(session, words, other)];
+    ? [...verbs(session), ...views(session, words, other), ...settings(session, words, other)]
+    : settings(session, words, other);
 }
 
 function verbs(session: Session): readonly Entry[] {

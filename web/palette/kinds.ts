@@ -22,7 +22,9 @@ export interface Entry extends Findable {
   /** Shown under the title: why the entry is off, or what a word means. */
   readonly note?: string;
   readonly isOff?: boolean;
-  run(): void;
+  /** Where a page or a text is, relative to the app. Other entries run instead. */
+  readonly address?: string;
+  run?(): void;
 }
 
 /** Makes entries of one kind. */

@@ -22,6 +22,7 @@ const SYNONYMS: readonly (readonly [RegExp, string])[] = [
   [/\b(nodes?|servers?|masters?|machines?|hosts?|instances?|replicas?|control[ -]planes?)\b/g, "member"],
   [/\b(data ?cent(er|re)s?|dcs?|(availability )?zones?|azs?|regions?|locations?)\b/g, "site"],
   [new RegExp(`\\b(${FAR_PLACES})\\b`, "g"), "far site wan"],
+  [/\bco-?l?locat\w*/g, "colocate"],
   [/\bdefrag\w*/g, "defragment"],
   [/\b(ram|oom\w*)\b/g, "memory"],
   [/\b(k8s|k3s|kubeadm)\b/g, "kubernetes"],

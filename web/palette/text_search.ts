@@ -13,7 +13,13 @@ const RESULT_COUNT_MAX = 8;
 /** Results that score below this share of the best one are noise. */
 const SCORE_SHARE_MIN = 0.25;
 /** The guide answers questions outright. A glossary term's short title would otherwise outrank it. */
-const KIND_BOOSTS: Readonly<Record<string, number>> = { essay: 1.5, word: 0.6, moment: 0.6, lesson: 0.8 };
+const KIND_BOOSTS: Readonly<Record<string, number>> = {
+  essay: 1.5,
+  page: 1.2,
+  word: 0.6,
+  moment: 0.6,
+  lesson: 0.8,
+};
 
 const keyOf = ({ kind, id }: Pick<Entry, "kind" | "id">) => `${kind} ${id}`;
 
@@ -83,7 +89,6 @@ function asEntries(
     return {
       ...one,
       also: [one.keywords, same?.title, same?.keywords].join(" "),
-      run: () => location.assign(one.address),
     };
   });
 }

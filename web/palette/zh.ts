@@ -5,6 +5,7 @@ import type { PaletteStrings } from "./en.ts";
 export const paletteZh: PaletteStrings = {
   title: "查找",
   ask: "搜索：问题、报错或操作",
+  loading: "正在加载…",
   none: (question) => `这里没有叫“${question}”的东西。`,
   kinds: {
     verb: "操作",
@@ -20,7 +21,7 @@ export const paletteZh: PaletteStrings = {
   pages: {
     playground: "实验台",
     learn: "课程：全部课程",
-    lab: "集群规模",
+    lab: "集群规模计算器：容错、速度和容量",
     attach: "连接正在运行的集群",
     write: "自己写 Raft",
     logs: "日志分析：把程序的日志看作集群",
@@ -29,10 +30,24 @@ export const paletteZh: PaletteStrings = {
     play: "当一回成员：一个人玩，或全班用手机一起玩",
     possible: "这可能发生吗？考试题",
     incidents: "故障演练：配额写满、失去多数成员等故障",
-    setup: "搭建真正的集群",
+    setup: "真实集群：运行与搭建",
     snapshot: "打开 etcd 的快照",
   },
-  keywords: { lab: "容错表 时延 延迟 机房 可用区", setup: "安装 部署", "exactly-once": "重试 幂等" },
+  keywords: {
+    playground: "浏览器 可视化 动画",
+    election: "选主",
+    lab: "几个节点 容量规划 估算 内存 磁盘大小 容错表 时延 延迟 机房 可用区",
+    setup: "安装 部署",
+    "exactly-once": "重试 幂等",
+  },
+  contents: {
+    playground:
+      "在浏览器里观察 Raft 集群：选举、复制、崩溃和网络分区的动画演示。每个成员是一个 Web Worker，数据存在 IndexedDB 里。",
+    lab:
+      "计算和规划集群规模：三个还是五个成员、站点、数据库大小、配额、超时、内存、CPU 和磁盘空间，适用于自己的负载、Kubernetes 或 Patroni。",
+    setup:
+      "在本机通过 TCP 启动一个或三个成员，使用 etcdctl，打开实时视图。为自己的机器生成启动参数、配置、systemd unit 文件、TLS 证书和生产环境文件。",
+  },
   size: (size) => `新的集群：${size} 个成员`,
   undo: "撤销上一次故障",
   align: "对齐所有计时器",

@@ -1,17 +1,18 @@
 // The visitor's settings for the page itself: language, theme, keys. They are stored in this browser. The
 // language is also part of the address, so that a link opens in the language in which it was shared.
 
+import { remember, storedSetting } from "../kit/stored_settings.ts";
+import { applyTheme, nextTheme, type ThemeName, themeNamed } from "../kit/theme.ts";
 import { inLanguage, type LanguageCode, languageIn } from "../router.ts";
 import { en, type Strings } from "../text/en.ts";
 
-export type ThemeName = "auto" | "light" | "dark";
+export { remember, storedSetting };
 
 /** English comes with the page; the other language is loaded when a visitor reads it. */
 const LOADERS: Readonly<Record<LanguageCode, () => Promise<Strings>>> = {
   en: () => Promise.resolve(en),
   zh: async () => (await import("../text/zh.ts")).zh,
 };
-const THEMES: readonly ThemeName[] = ["auto", "light", "dark"];
 
 export class Settings {
   language = $state<LanguageCode>("en");
@@ -31,8 +32,7 @@ export class Settings {
     if (named !== null) remember("language", named);
     const asked = named ?? storedSetting("language");
     const browserLanguage = browserLanguages.find((tag) => /^(en|zh)\b/i.test(tag)) ?? "en";
-    const theme = storedSetting("theme");
-    this.theme = THEMES.find((name) => name === theme) ?? "auto";
+    this.theme = themeNamed(storedSetting("theme"));
     this.singleKeys = storedSetting("singleKeys") !== "off";
     this.#apply();
     const language = asLanguage(asked ?? browserLanguage);
@@ -71,7 +71,7 @@ export class Settings {
 
   /** Switches to the next theme: auto, light, dark, auto … */
   cycleTheme(): void {
-    this.setTheme(THEMES[(THEMES.indexOf(this.theme) + 1) % THEMES.length]!);
+    this.setTheme(nextTheme(this.theme));
   }
 
   setTheme(theme: ThemeName): void {
@@ -81,33 +81,11 @@ export class Settings {
   }
 
   #apply(): void {
-    const root = document.documentElement;
-    root.lang = this.text.htmlLang;
-    if (this.theme === "auto") delete root.dataset["theme"];
-    else root.dataset["theme"] = this.theme;
+    document.documentElement.lang = this.text.htmlLang;
+    applyTheme(this.theme);
   }
 }
 
 function asLanguage(tag: string): LanguageCode {
   return tag.toLowerCase().startsWith("zh") ? "zh" : "en";
-}
-
-/**
- * Reads a value stored in this browser. If the browser blocks storage, the settings last only as long as the
- * page.
- */
-export function storedSetting(name: string): string | null {
-  try {
-    return localStorage.getItem(`flotilla.${name}`);
-  } catch {
-    return null;
-  }
-}
-
-export function remember(name: string, value: string): void {
-  try {
-    localStorage.setItem(`flotilla.${name}`, value);
-  } catch {
-    // Storage is optional: without it, the setting lasts as long as the page.
-  }
 }

@@ -5,11 +5,7 @@ import { type Language, LANGUAGES } from "#core/base/language.ts";
 import type { Translate } from "#core/teaching/sizing/essay/figure.ts";
 import type { ComponentProps } from "svelte";
 import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
-import BrandMark from "../kit/BrandMark.svelte";
 import SizingNav from "../pages/sizing/SizingNav.svelte";
-import { hashOf, MAIN_PAGES } from "../router.ts";
-import { en } from "../text/en.ts";
-import { zh } from "../text/zh.ts";
 import type { PlainDocument } from "./documents.ts";
 import Prose from "./Prose.svelte";
 
@@ -20,13 +16,12 @@ interface Props {
   /** The relative path from this page to the site's root. */
   readonly root: string;
   readonly preview: string;
+  readonly header: { readonly html: string; readonly props: string };
   readonly say: Translate;
   readonly figure: ComponentProps<typeof Prose>["figure"];
 }
-let { page, pages, language, root, preview, figure, say }: Props = $props();
+let { page, pages, language, root, preview, header, figure, say }: Props = $props();
 const title = $derived(page.title ?? page.heading);
-const nav = $derived({ en, zh }[language].nav);
-const other = $derived(language === "en" ? "zh" : "en");
 const app = $derived(`${root}?lang=${language}`);
 const headings = $derived(page.blocks.filter((block) => block.kind === "heading"));
 </script>
@@ -46,13 +41,7 @@ const headings = $derived(page.blocks.filter((block) => block.kind === "heading"
   <link rel="icon" type="image/svg+xml" href="{root}icons/icon.svg" />
 </svelte:head>
 
-<header class="top-bar hstack gap-20 text-md">
-  <a class="brand" href={app} aria-label="Flotilla"><BrandMark /><span>Flotilla</span></a>
-  <nav class="hstack grow" aria-label={nav.label}>
-    {#each MAIN_PAGES as pageName (pageName)}<a href={app + hashOf(pageName)}>{nav.main[pageName]}</a>{/each}
-    <a href={root + plainPath(page.path, other)} lang={other} hreflang={other}>{say("other-language")}</a>
-  </nav>
-</header>
+<div data-header={header.props}>{@html header.html}</div>
 <div class="plain vstack">
   <main>
     {#if page.path === ESSAY_PATH}<SizingNav current="guide" {language} {root} />{/if}

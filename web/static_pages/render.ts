@@ -1,14 +1,17 @@
 // Renders the plain pages and their sitemap. `vite_plugin.ts` bundles this file and runs it while the site is
 // built.
 
-import { LANGUAGES } from "#core/base/language.ts";
-import { translator, type Words } from "#core/teaching/sizing/essay/figure.ts";
+import { type Language, LANGUAGES } from "#core/base/language.ts";
+import { type Translate, translator, type Words } from "#core/teaching/sizing/essay/figure.ts";
 import { FIGURES, playFigure } from "#core/teaching/sizing/essay/mod.ts";
 import { render } from "svelte/server";
-import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
+import { ESSAY_PATH, plainPath, TABLE_PATH } from "../addresses/plain.ts";
 import EssayFigure from "../pages/sizing/essay/EssayFigure.svelte";
+import { en } from "../text/en.ts";
+import { zh } from "../text/zh.ts";
 import { type Content, documentsOf } from "./documents.ts";
 import PlainPage from "./PlainPage.svelte";
+import SiteHeader from "./SiteHeader.svelte";
 
 /** Paths below the site's folder. */
 export interface Assets {
@@ -31,7 +34,8 @@ export function renderPages(content: Content, { script, style, previews }: Asset
         `${one.slice(0, -1).replaceAll("/", "-")}.png`
       )
         .find((name) => previews.includes(name))!;
-      const props = { page, pages, language, root, preview, figure, say };
+      const header = headerOf(page.path, { language, root, say });
+      const props = { page, pages, language, root, preview, header, figure, say };
       const { head, body } = render(PlainPage, { props });
       // Most readers of the essay come from another site, so its first paint should not wait for a second
       // request.
@@ -57,6 +61,22 @@ ${head}${styles}<script type="module" src="${root}${script}"></script>
     `<?xml version="1.0" encoding="UTF-8"?>
 <urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">\n${urls.join("")}</urlset>\n`,
   );
+}
+
+function headerOf(
+  path: string,
+  { language, root, say }: { language: Language; root: string; say: Translate },
+) {
+  const { nav, top: { find, theme } } = { en, zh }[language];
+  const other = language === "en" ? "zh" : "en";
+  const props = {
+    language,
+    root,
+    current: path === ESSAY_PATH || path === TABLE_PATH ? "lab" : "learn",
+    translation: { language: other, address: root + plainPath(path, other), label: say("other-language") },
+    text: { nav, find, theme },
+  } as const;
+  return { html: render(SiteHeader, { props }).body, props: JSON.stringify(props) };
 }
 
 /** Renders a figure's last animation frame, and returns the props with which `start.ts` hydrates it. */

@@ -1,18 +1,15 @@
-// The script of the static pages, which also work without it. It applies the theme and hydrates the figures.
+// The script of the static pages, which also work without it. It hydrates the header and the figures.
 
 import { hydrate } from "svelte";
 import EssayFigure from "../pages/sizing/essay/EssayFigure.svelte";
 import { keepTranslationsCurrent } from "../kit/translated_text.ts";
 import { loadWhenOpened } from "./cost_table.ts";
+import SiteHeader from "./SiteHeader.svelte";
 import "../kit/style/kit.css";
 import "./plain.css";
 
-try {
-  const theme = localStorage.getItem("flotilla.theme");
-  if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
-} catch {
-  // Without storage, the system's theme applies.
-}
+const header = document.querySelector<HTMLElement>("[data-header]")!;
+hydrate(SiteHeader, { target: header, props: JSON.parse(header.dataset["header"]!) });
 
 // Search engines need whole addresses here, and the build does not know the host.
 for (const link of document.querySelectorAll("link")) if (link.hreflang) link.setAttribute("href", link.href);

@@ -7,6 +7,8 @@ import { Buffer } from "node:buffer";
 import { readdir } from "node:fs/promises";
 import { basename, extname, resolve } from "node:path";
 import { build, type BuildOptions, type Plugin, type ResolvedConfig, type Rolldown } from "vite";
+import { incidents } from "#lessons/incidents/vite_plugin.ts";
+import { lessons } from "#lessons/vite_plugin.ts";
 import type { Assets, renderPages } from "./render.ts";
 
 const PLAIN_PATH =
@@ -80,7 +82,8 @@ async function bundle(
   };
   const rolldownOptions = {
     input: resolve(root, "static_pages", entry),
-    output: names,
+    // The search's texts stay in two chunks, each below Vite's size limit.
+    output: { ...names, codeSplitting: { groups: [{ name: "lessons", test: /virtual:lessons/ }] } },
     checks: { pluginTimings: false },
   };
   const { output } = await build({
@@ -88,7 +91,7 @@ async function bundle(
     root,
     base: "./",
     logLevel: "warn",
-    plugins: [svelte({ configFile: false })],
+    plugins: [svelte({ configFile: false }), lessons(), incidents()],
     ssr: { noExternal: true },
     worker: { format: "es", rolldownOptions: { output: names } },
     build: { ...options, write: false, rolldownOptions },

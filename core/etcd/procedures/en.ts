@@ -8,12 +8,12 @@ const RESTORE =
 export const PROCEDURES_EN = {
   space: " ",
   assumptions:
-    "The commands are for root on Linux, with etcd as a systemd service. If you run it another way, stop and start it that way. After editing a unit, run `systemctl daemon-reload`. Give `etcdctl` your usual certificates and user.",
+    "The commands are for root on Linux, with etcd as a systemd service. If you run it another way, stop and start it that way. With a separate `--wal-dir`, move it aside with the data, and pass it to a restore. Give `etcdctl` your usual certificates and user.",
   procedures: {
     restore: {
       title: "Lost quorum: restore from a running voter",
       purpose:
-        "If enough members can come back with their data, start them instead: that loses nothing. This keeps every write that the survivor has committed.",
+        "If enough members can come back with their data, start them instead: that loses nothing. These steps keep every write that the survivor has committed.",
     },
     restoreCopy: {
       title: "Lost quorum: restore from a database file",
@@ -49,6 +49,7 @@ export const PROCEDURES_EN = {
         "Check first that each machine has the memory and disk space for it. With three or more voters, the cluster stays available.",
     },
   },
+  setVariables: "Set these variables, or fill in their values:",
   variable: (name: string, meaning: string) => `\`${name}\`: ${meaning}`,
   variables: {
     VOTERS: "the client URLs of all voters, separated by commas",

@@ -83,7 +83,8 @@ export function printProcedure(
 function printStep(name: StepName, words: ProcedureWords, cluster: KnownCluster): PrintedStep {
   const definition: StepDefinition = STEPS[name];
   const context = commandContext(cluster);
-  const command = cluster.scripted?.[name]?.command ?? definition.command(context);
+  const command = cluster.scripted?.[name]?.command ??
+    (definition.settings ? "systemctl daemon-reload\n" : "") + definition.command(context);
   const { release } = cluster;
   const mayLackBump = release === undefined || release === "3.4" || release === "3.5";
   return {

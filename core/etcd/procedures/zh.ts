@@ -8,7 +8,7 @@ const RESTORE =
 export const PROCEDURES_ZH: ProcedureWords = {
   space: "",
   assumptions:
-    "以下命令假设你在 Linux 上以 root 操作，etcd 由 systemd 管理；如果不是，请按你的方式启停。修改 unit 文件后要运行 `systemctl daemon-reload`。`etcdctl` 的证书和用户参数照常加上。",
+    "以下命令假设你在 Linux 上以 root 操作，etcd 由 systemd 管理；如果不是，请按你的方式启停。如果单独设置了 `--wal-dir`，要把它和数据一起移开，恢复时也要带上这个参数。`etcdctl` 的证书和用户参数照常加上。",
   procedures: {
     restore: {
       title: "失去法定人数：从仍在运行的投票成员恢复",
@@ -43,6 +43,7 @@ export const PROCEDURES_ZH: ProcedureWords = {
       purpose: "请先确认每台机器的内存和磁盘空间都够用。投票成员不少于三个时，集群全程可用。",
     },
   },
+  setVariables: "请设置以下变量，或直接替换成实际的值：",
   variable: (name, meaning) => `\`${name}\`：${meaning}`,
   variables: {
     VOTERS: "全部投票成员的客户端地址，用逗号分隔",

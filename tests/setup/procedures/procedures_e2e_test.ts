@@ -2,9 +2,11 @@
 
 import type { Page } from "playwright-core";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
+import { connect, ignoreNetworkErrors } from "../../attach/attach_steps.ts";
 import { browserTest } from "../../support/browser.ts";
 import { programOf } from "../../support/etcd_releases.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
+import { reportSkipped } from "../../support/skipped.ts";
 import { has, withBench } from "../../support/tools.ts";
 import { DISASTERS } from "./disasters.ts";
 import { type Manual, stepsInMarkdown, stepsOnPage } from "./printed.ts";
@@ -35,6 +37,33 @@ const SOURCES: readonly Source[] = [{
   scheme: "https",
   open: (_page, _url, { site }) => async (title) =>
     stepsInMarkdown(await Deno.readTextFile(`${site.folder}/README.md`), title),
+}, {
+  name: "Sizing",
+  disasters: ALL.filter((disaster) => !/forced|backup/.test(disaster)),
+  scheme: "https",
+  open: (page, url, { release }) => async (title) => {
+    const loss = title.includes("Replace")
+      ? "member"
+      : title.includes("database file")
+      ? "site:A"
+      : "two-members";
+    await page.goto("about:blank");
+    await page.goto(`${url}#/lab?sites=3+1L&release=${release}`);
+    await page.locator(`[data-loss="${loss}"]`).click();
+    if (title.includes("restore")) await page.getByRole("button", { name: "Show the steps" }).click();
+    return await stepsOnPage(page, title);
+  },
+}, {
+  name: "Attach",
+  disasters: ["the quorum is lost twice", "a member is lost", "the quota is too small"],
+  // The test's browser has no client certificate.
+  scheme: "http",
+  open: (page, url, { voters }) => async (title) => {
+    await connect(page, url, voters.map(({ clientUrl }) => clientUrl));
+    const steps = await stepsOnPage(page, title);
+    await page.goto("about:blank");
+    return steps;
+  },
 }];
 
 const CASES = IS_LONG_FORM
@@ -47,12 +76,13 @@ for (const { release, source, disaster } of CASES) {
   const name = `${source.name} repairs etcd ${release} when ${disaster}`;
   const program = programOf(release);
   if (program === null || Deno.build.os !== "linux" || !has("openssl")) {
-    console.log(`skipped, for lack of Linux, openssl or etcd ${release} (see CONTRIBUTING.md): ${name}`);
+    reportSkipped(name, `use Linux with openssl and etcd ${release} (see CONTRIBUTING.md)`);
     continue;
   }
-  browserTest(name, "blank", ({ page, url }) =>
+  browserTest(name, "blank", ({ page, url, complaints }) =>
     withBench(async (bench) => {
       const cluster = await startCluster(bench, { program, release, scheme: source.scheme });
       await DISASTERS[disaster](cluster, await source.open(page, url, cluster));
+      ignoreNetworkErrors(complaints);
     }));
 }

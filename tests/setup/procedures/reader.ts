@@ -137,6 +137,7 @@ class Reader {
 }
 
 async function systemctl(machine: Machine, command: string): Promise<void> {
+  if (command === "systemctl daemon-reload") return;
   assert.match(command, /^systemctl (stop|start|restart|enable --now( --no-block)?) etcd$/);
   if (/stop|restart/.test(command)) await machine.stop("SIGTERM");
   if (/--no-block/.test(command)) machine.launch();

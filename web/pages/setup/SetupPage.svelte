@@ -22,7 +22,6 @@ import FindMethod from "./FindMethod.svelte";
 import {
   FIELD_LENGTH_MAX,
   FIRST_FORM,
-  formFromQuery,
   formToQuery,
   isEncrypted,
   TUTORIAL_NAMES,
@@ -44,16 +43,12 @@ const language = $derived(page.language);
 const text: SetupStrings = $derived(language === "zh" ? setupZh : setupEn);
 setSetup(setup);
 
-const ORIGIN_LENGTH_MAX = 8_000;
 let deployment: HTMLElement | undefined = $state();
 
 $effect.pre(() => {
   const { query } = router.place;
   if (query.size === 0) return;
-  untrack(() => {
-    setup.fill(formFromQuery(query));
-    setup.origin = (query.get("sizing") ?? "").slice(0, ORIGIN_LENGTH_MAX);
-  });
+  untrack(() => setup.open(query));
   // A link that describes a cluster is for the form.
   if (`${query}` !== `${formToQuery(FIRST_FORM)}`) void tick().then(() => deployment?.scrollIntoView());
 });
@@ -99,21 +94,12 @@ function fillFrom(name: string): void {
   oninput={(event) => setup.change({ [name]: event.currentTarget.value.trim() })} />
 {/snippet}
 
-<div class="page page-layout grows">
+<div class="page-layout grows">
   <PageBar>
     <BarQuorum
       pips={Array.from({ length: size }, (_, at) => (at < plan.quorum ? "up" : "outside"))}
       quorum={text.quorum(plan.quorum, size)}
       sentence={text.tolerates(plan.tolerates)} />
-    <span class="grow"></span>
-    <label class="from hstack inline gap-6 nowrap">
-      <span class="sub">{text.filledFrom}</span>
-      <span class="fit-select"
-        data-text={setup.tutorial === null ? text.ownForm : text.tutorials[setup.tutorial]}><select class="bare-select" value={setup.tutorial ?? ""} onchange={(event) => fillFrom(event.currentTarget.value)}>
-        {#if setup.tutorial === null}<option value="">{text.ownForm}</option>{/if}
-        {#each TUTORIAL_NAMES as name (name)}<option value={name}>{text.tutorials[name]}</option>{/each}
-      </select></span>
-    </label>
   </PageBar>
 
   <main class="relative">
@@ -123,7 +109,17 @@ function fillFrom(name: string): void {
     </div>
     <div class="deployment columns ruled-strong" bind:this={deployment}>
       <div class="form can-shrink">
-        <h2 class="text-xl">{text.deploy}</h2>
+        <div class="hstack spread wrap gap-8">
+          <h2 class="text-xl">{text.deploy}</h2>
+          <label class="hstack inline gap-6 nowrap">
+            <span class="sub">{text.filledFrom}</span>
+            <span class="fit-select"
+              data-text={setup.tutorial === null ? text.ownForm : text.tutorials[setup.tutorial]}><select class="bare-select" value={setup.tutorial ?? ""} onchange={(event) => fillFrom(event.currentTarget.value)}>
+        {#if setup.tutorial === null}<option value="">{text.ownForm}</option>{/if}
+        {#each TUTORIAL_NAMES as name (name)}<option value={name}>{text.tutorials[name]}</option>{/each}
+      </select></span>
+          </label>
+        </div>
         <p class="lede">{text.subtitle}</p>
         <section class="sizes columns ruled-strong">
           <h3 class="text-sm">{text.members}</h3>
@@ -278,16 +274,6 @@ h3 {
   }
   .both {
     grid-template-columns: auto minmax(0, 1fr);
-  }
-  .page :global(.bar .said) {
-    flex-wrap: wrap;
-    row-gap: 0;
-  }
-  .page :global(.bar .said .grow) {
-    display: none;
-  }
-  .from {
-    flex-basis: 100%;
   }
 }
 </style>

@@ -1,6 +1,7 @@
 // The setup page's state: the form, and everything derived from it.
 
 import { createContext } from "svelte";
+import { printPlacement } from "#core/cluster/placement_text.ts";
 import {
   planSetup,
   REVIEW_PARTS,
@@ -9,16 +10,21 @@ import {
   type SetupMachine,
   type SetupPlan,
 } from "#core/etcd/setup/mod.ts";
+import { tuningIn } from "../../addresses/setup.ts";
 import {
   encrypted,
   FIELD_LENGTH_MAX,
   FIRST_FORM,
+  formFromQuery,
   resized,
   type TutorialName,
   tutorialOf,
   withTutorial,
 } from "./form.ts";
 import { filesOf, kindsOf, type OutputFile, type OutputKind, underlinedTexts } from "./output.ts";
+import { describedSites } from "./sizing_link.ts";
+
+const ORIGIN_LENGTH_MAX = 8_000;
 
 export class Setup {
   form: SetupForm = $state.raw(FIRST_FORM);
@@ -47,6 +53,14 @@ export class Setup {
 
   show(kind: OutputKind): void {
     this.#wantedKind = kind;
+  }
+
+  /** A visitor who returns from Sizing with the same sites keeps the machines that they have typed. */
+  open(query: URLSearchParams): void {
+    const sites = printPlacement({ sites: describedSites(this.form, this.origin) });
+    const isReturn = query.has("sizing") && query.get("sites")?.replaceAll(" ", "+") === sites;
+    this.fill(isReturn ? { ...this.form, ...tuningIn(query) } : formFromQuery(query));
+    this.origin = (query.get("sizing") ?? "").slice(0, ORIGIN_LENGTH_MAX);
   }
 
   fill(form: SetupForm): void {

@@ -3,7 +3,7 @@
 
 import { memberCountOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
 import { isSupported } from "#core/etcd/setup/form.ts";
-import { capacityOf } from "../model/capacity.ts";
+import { neededBytesOf } from "../model/capacity.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
 import { plainText, rounded } from "../model/quantities.ts";
 import { implausiblePair } from "../model/round_trips.ts";
@@ -72,7 +72,7 @@ function workloadNotices({ stated, workload }: Description, words: Words) {
     words.scaleOverridden,
     todayBytes !== null && !usesToday && words.sizeUnused,
     todayBytes !== null && usesToday &&
-    capacityOf({ ...workload, retention: "kubernetes" }).neededBytes > 1.1 * todayBytes && words.sizeTooSmall,
+    neededBytesOf({ ...workload, retention: "kubernetes" }) > 1.1 * todayBytes && words.sizeTooSmall,
     has("retention") && totalWritesPerSecond(workload) === 0 && words.noHistory,
   ];
 }

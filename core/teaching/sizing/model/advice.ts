@@ -1,6 +1,6 @@
 // The cluster that Sizing advises: its settings, and the machines that it needs with them.
 
-import { type Capacity, capacityOf, compactionCycle, HEADROOM } from "./capacity.ts";
+import { type Capacity, capacityOf, compactionCycle, HEADROOM, neededBytesOf } from "./capacity.ts";
 import { type Description, type FieldName, statedValue } from "./description.ts";
 import { type ByteRange, type Footprint, footprintOf, walBytes } from "./footprint.ts";
 import { type Machine, machineFor } from "./hardware.ts";
@@ -56,9 +56,9 @@ export function adviceFor(description: Description): Advice {
  * the largest quota and a shorter history. If nothing leaves headroom, it is what comes closest.
  */
 export function advisedWorkload(stated: Workload): Workload {
-  const isUnbounded = capacityOf(stated).neededBytes === Infinity;
+  const isUnbounded = neededBytesOf(stated) === Infinity;
   const workload = isUnbounded ? { ...stated, retention: RETENTIONS_SECONDS[0]! } : stated;
-  const neededWith = (retention: Retention) => capacityOf({ ...workload, retention }).neededBytes;
+  const neededWith = (retention: Retention) => neededBytesOf({ ...workload, retention });
   const historyWith = (retention: Retention) => compactionCycle({ ...workload, retention }).historySeconds;
   const wanted = HEADROOM * neededWith(workload.retention);
   if (wanted <= workload.quotaBytes) return workload;
@@ -78,7 +78,7 @@ export function advisedWorkload(stated: Workload): Workload {
 
 /** The sizes at which a Kubernetes database may settle; null if the description leaves no range. */
 export function peakRangeOf(description: Description): ByteRange | null {
-  const [min, max] = extremesOf(description).map((workload) => capacityOf(workload).neededBytes);
+  const [min, max] = extremesOf(description).map((workload) => neededBytesOf(workload));
   return min! < max! ? { min: min!, max: max! } : null;
 }
 

@@ -25,9 +25,8 @@ const REVISION_INTERVAL_SECONDS = 300;
 export const FOREVER_SECONDS = 1e18;
 
 export function capacityOf(workload: Workload): Capacity {
-  const { quotaBytes, retention } = workload;
-  const isUnbounded = retention === "none" && totalWritesPerSecond(workload) > 0;
-  const neededBytes = isUnbounded ? Infinity : fileBytesAfter(workload, FOREVER_SECONDS);
+  const { quotaBytes } = workload;
+  const neededBytes = neededBytesOf(workload);
   const secondsUntilQuota = neededBytes < quotaBytes
     ? null
     : leastWhere((seconds) => fileBytesAfter(workload, seconds) >= quotaBytes);
@@ -39,6 +38,12 @@ export function capacityOf(workload: Workload): Capacity {
     secondsUntilQuota,
     verdict: secondsUntilQuota !== null ? "full" : neededBytes * HEADROOM > quotaBytes ? "tight" : "fits",
   };
+}
+
+/** The size at which the file would settle without a quota. */
+export function neededBytesOf(workload: Workload): number {
+  const isUnbounded = workload.retention === "none" && totalWritesPerSecond(workload) > 0;
+  return isUnbounded ? Infinity : fileBytesAfter(workload, FOREVER_SECONDS);
 }
 
 /** The time between compactions, and the seconds of writes that are stored just before one. */

@@ -2,7 +2,7 @@
 
 import { capacityOf, compactionCycle, fileBytesAfter, FOREVER_SECONDS } from "./capacity.ts";
 import { MIB } from "./quantities.ts";
-import { type KeySet, sumOver, totalWritesPerSecond, type Workload } from "./workload.ts";
+import { type KeySet, sumOver, type Workload } from "./workload.ts";
 
 export interface ByteRange {
   readonly min: number;
@@ -28,6 +28,8 @@ const PROCESS_BYTES = { min: 30e6, max: 100e6 };
 const HEAP_FACTOR = { min: 1, max: 2.5 };
 /** The estimate of the file's size can be low. */
 const FILE_FACTOR = { min: 1, max: 1.4 };
+/** A defragmented copy has no holes, so its estimate is closer. */
+const COPY_FACTOR = 1.2;
 
 /** Kept behind each snapshot, for slow followers. */
 const CATCH_UP_ENTRIES = 5_000;
@@ -57,7 +59,7 @@ export function footprintOf(
         workload.watchers * WATCHER_BYTES,
     );
   // Defragmentation writes a packed copy before it deletes the file.
-  const databaseBytes = (FILE_FACTOR.max + 1) * fileBytes + 2 * FILE_GROWTH_BYTES;
+  const databaseBytes = (FILE_FACTOR.max + COPY_FACTOR) * fileBytes + 2 * FILE_GROWTH_BYTES;
   return {
     memoryBytes: { min: memory("min"), max: memory("max") },
     diskBytes: Math.round(databaseBytes + walBytes(workload, loggedSeconds)),
@@ -69,12 +71,13 @@ export function keepsLongLog({ release }: Workload): boolean {
   return release === "3.4" || release === "3.5";
 }
 
-/** The entries in memory, at their peak. */
+/** The entries in memory, at their peak. A burst of any one kind of key can fill the log. */
 export function raftLogBytes(workload: Workload, seconds: number): number {
   const entriesMax = CATCH_UP_ENTRIES + (keepsLongLog(workload) ? snapshotCountOf(workload) : 100);
-  const countOf = ({ keys, writesPerSecond }: KeySet) => keys + writesPerSecond * seconds;
-  const keptShare = Math.min(1, entriesMax / sumOver(workload, countOf));
-  return keptShare * sumOver(workload, (keySet) => countOf(keySet) * entryBytes(keySet));
+  return sumOver(
+    workload,
+    (keySet) => Math.min(entriesMax, keySet.keys + keySet.writesPerSecond * seconds) * entryBytes(keySet),
+  );
 }
 
 /** The WAL at its peak. A file is purged only once a snapshot covers it, and the next one is preallocated. */
@@ -83,8 +86,11 @@ export function walBytes(workload: Workload, seconds: number): number {
   // Keys that are loaded in transactions take few entries, so they may all precede the first snapshot.
   const loadedBytes = sumOver(workload, (keySet) => keySet.keys * entryBytes(keySet));
   const bytesPerSecond = sumOver(workload, (keySet) => keySet.writesPerSecond * entryBytes(keySet));
-  const snapshotSeconds = Math.min(seconds, snapshotCountOf(workload) / totalWritesPerSecond(workload));
-  const keptCount = Math.max(WAL.filesKept, filesFor(loadedBytes + bytesPerSecond * snapshotSeconds) + 1) +
+  const sinceSnapshotBytes = sumOver(
+    workload,
+    (keySet) => Math.min(snapshotCountOf(workload), keySet.writesPerSecond * seconds) * entryBytes(keySet),
+  );
+  const keptCount = Math.max(WAL.filesKept, filesFor(loadedBytes + sinceSnapshotBytes) + 1) +
     filesFor(bytesPerSecond * WAL.purgeSeconds);
   const writtenCount = filesFor(loadedBytes + bytesPerSecond * seconds);
   return (Math.min(writtenCount, keptCount) + 1) * WAL.fileBytes;

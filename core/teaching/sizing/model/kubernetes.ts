@@ -1,7 +1,7 @@
 // The number of nodes says little about a Kubernetes cluster's objects. This narrows the preset by today's
 // database size, and bounds what is still unknown.
 
-import { capacityOf, leastWhere } from "./capacity.ts";
+import { leastWhere, neededBytesOf } from "./capacity.ts";
 import { KIB } from "./quantities.ts";
 import type { Workload } from "./workload.ts";
 
@@ -20,8 +20,7 @@ export function withDatabaseSize(
     keys,
     writesPerSecond: workload.writesPerSecond * (isRateKnown ? 1 : Math.min(1, keys / workload.keys)),
   });
-  const sizeOf = (keys: number) =>
-    capacityOf({ ...withKeys(keys), retention: "kubernetes", quotaBytes: Infinity }).neededBytes;
+  const sizeOf = (keys: number) => neededBytesOf({ ...withKeys(keys), retention: "kubernetes" });
   return withKeys(Math.max(1, Math.round(leastWhere((keys) => sizeOf(keys) >= bytes))));
 }
 

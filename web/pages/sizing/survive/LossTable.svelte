@@ -205,7 +205,7 @@ tbody th {
   font-size: var(--t-xs);
 }
 tr {
-  scroll-margin-top: var(--h-questions);
+  scroll-margin-top: calc(var(--h-questions) + var(--s-8));
 }
 .opened {
   padding: var(--s-8) 0 var(--s-20);
