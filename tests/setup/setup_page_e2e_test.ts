@@ -73,7 +73,7 @@ browserTest(
     assert.equal(await other.getByLabel("Service and token").inputValue(), "http://127.0.0.1:8087/abc");
     assert.equal(await other.locator("tr[data-machine]").count(), 5);
     assert.match(
-      await other.locator("pre").first().innerText(),
+      await other.locator("pre[data-file]").first().innerText(),
       /--discovery http:\/\/127\.0\.0\.1:8087\/abc/,
     );
     await other.close();
