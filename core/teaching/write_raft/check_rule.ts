@@ -44,10 +44,9 @@ const LATER_MS = 400;
 /** The cluster sizes for liveness trials, unless the function is wrong for specific sizes. */
 const USUAL_SIZES = [3, 5] as const;
 
-export function* checkRule(
-  code: RuleCode,
-  options: CheckOptions = {},
-): Generator<CheckProgress, SolutionVerdict> {
+type RuleCheck = Generator<CheckProgress, SolutionVerdict>;
+
+export function* checkRule(code: RuleCode, options: CheckOptions = {}): RuleCheck {
   const { part = 0, parts = 1, runsMax = RUNS_MAX, seed: base = 0, isEnough = () => false } = options;
   const count = { runs: 0, events: 0, virtualMs: 0, faults: {} as Record<string, number> };
   const progress = (share: number): CheckProgress => ({ runs: count.runs, events: count.events, share });
