@@ -13,6 +13,7 @@ import { plainPages } from "./web/static_pages/vite_plugin.ts";
 import { addressWhenBundled } from "./web/vite_plugin.ts";
 import { licenses } from "./workers/command/build/licenses.ts";
 import { NPX_DENO } from "./workers/command/runtimes.js";
+import { ruleCode } from "./web/account/rules/vite_plugin.ts";
 
 /** Slow machines would trigger warnings about the time spent in plugins. */
 const checks = { pluginTimings: false };
@@ -26,6 +27,7 @@ export default defineConfig({
     lessons(),
     writeRaft(),
     incidents(),
+    ruleCode(),
     plainPages(),
     licenses(),
     serviceWorker(),

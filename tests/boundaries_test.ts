@@ -55,7 +55,8 @@ const SHARED_FOLDERS: Readonly<Record<string, string>> = {
   "core/etcd": "ctl procedures",
   "workers": "browser bundle command deno jobs share tools",
   "workers/command": "build",
-  "web": "account addresses embed geometry kit offline pages palette public state static_pages text view",
+  "web":
+    "account addresses embed geometry kit offline pages palette public state static_pages story text view",
   "tests":
     "command contracts core embed fuzz golden jobs mutation out paper raft_testdata runner scenarios " +
     "smoke storm support tcp web",

@@ -5,15 +5,15 @@
 import { keyText, valueText } from "../base/printed_key.ts";
 import type { MemberId } from "../base/ids.ts";
 import type { ClientRequest } from "../member/io.ts";
-import type { ClusterAction, OperatorAction } from "./actions.ts";
+import type { ClusterAction } from "./actions.ts";
 import { nameAt } from "./identity.ts";
 
 export interface OperatorEvent {
   readonly kind: "operator";
   readonly verb: string;
   readonly names: readonly string[];
-  /** The action itself, unless a client did it: a request can be large, and its member reports it. */
-  readonly facts?: Exclude<OperatorAction, { readonly kind: "request" }>;
+  /** The action itself, unless it carries a request: that can be large, and its member reports it. */
+  readonly facts?: Exclude<ClusterAction, { readonly kind: "request" | "watch" | "say" | "taken" }>;
 }
 
 export function operatorEvent(action: ClusterAction, nameOf: (id: MemberId) => string): OperatorEvent {
@@ -21,7 +21,8 @@ export function operatorEvent(action: ClusterAction, nameOf: (id: MemberId) => s
     kind: "operator",
     verb,
     names,
-    ...(action.kind !== "request" && action.kind !== "watch" && !("requestId" in action) &&
+    ...(action.kind !== "request" && action.kind !== "watch" && action.kind !== "say" &&
+      action.kind !== "taken" &&
       { facts: action }),
   });
   switch (action.kind) {

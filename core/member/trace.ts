@@ -12,6 +12,9 @@ type WithFacts<Event> = Event extends { readonly kind: infer Kind extends keyof 
   ? Event & { readonly facts?: EventFacts[Kind] | undefined }
   : Event;
 
+/** The outcome that a host reports for a request whose client gave up. */
+export const CANCELLED = "context canceled";
+
 /** The part of an event that identifies it, as text. */
 export function eventKey(event: object): string {
   return JSON.stringify({ ...event, facts: undefined });

@@ -8,6 +8,7 @@ import { momentsZh } from "#web/pages/classic_scenarios/zh.ts";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
+import { turnOnAllControls } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -44,6 +45,7 @@ browserTest(
     // The words belong to this run, not to the next one on the stage.
     const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1 };
     const buffer = Buffer.from(JSON.stringify({ flotillaRun: 1, plan, actions: [] }));
+    await turnOnAllControls(page);
     await page.getByRole("button", { name: "Files" }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "run.json",

@@ -23,10 +23,10 @@ browserTest(
     for (const goal of ["cut", "write", "stale"]) await page.locator(`[data-goal=${goal}]`).click();
     await assertShown(() => page.locator("[data-caption]").innerText(), /The read returned x=7/);
     await showAllControls(page);
-    await page.locator(".client-box").getByText("x=7", { exact: true }).waitFor();
+    await page.locator("[data-request]").getByText("→ 7").waitFor();
 
     await page.locator("[data-goal=read]").click();
-    await page.locator(".client-box").getByText(/Outcome unknown:\s*request\s*timed\s*out/).waitFor();
+    await page.getByRole("region", { name: "What happened" }).getByText(/^Timed out/).waitFor();
     await page.getByRole("button", { name: /^History/ }).click();
     await page.locator(".history .op").nth(2).waitFor();
   },

@@ -65,6 +65,10 @@ liveViewTest(
     await shows("the end of the pause", () => !cluster.runner.isPaused("etcd2"));
     await choose(page, "infra2", /^Crash/);
     await page.getByText("infra2 is stopped.").waitFor();
+    const account = page.getByRole("region", { name: "What happened" });
+    await account.getByText("infra2 stopped responding.").first().waitFor();
+    await account.getByRole("button", { name: "Why?" }).first().click();
+    await account.getByText(/does not reveal what started the election/).waitFor();
     await choose(page, "infra2", /^Restart/);
     await writes(cluster.member("infra2").clientUrl);
 
@@ -87,7 +91,7 @@ liveViewTest(
       await page.getByLabel("Password").fill(password);
       await page.getByRole("button", { name: "Log in" }).click();
     };
-    const events = page.getByRole("log", { name: "What happened" });
+    const events = page.getByRole("log", { name: "Events" });
     await events.getByText("The leader is unknown.").waitFor();
     assert.doesNotMatch(await events.innerText(), /stopped responding/);
     await events.getByText("infra2 requires a login.").waitFor();

@@ -177,8 +177,8 @@ export function layoutFaults(): string[] {
       if (a.layer !== b.layer || !overlaps(a, b) || a.node.contains(b.node) || b.node.contains(a.node)) {
         continue;
       }
-      // A member's copy of a write lies on its disc.
-      if (a.node.closest("[data-copy]") !== null && b.isRound) continue;
+      // A member's copy of a write and its applied value lie on its disc.
+      if (a.node.closest("[data-copy], [data-value]") !== null && b.isRound) continue;
       faults.push(`${a.name} on ${b.name}`);
     }
   }

@@ -106,3 +106,16 @@ Deno.test("timers expire within seconds, and the election is shown at the pace o
   page.secondsUntil(() => sim.leader() !== null);
   assert.deepEqual([...page.speeds], [calmScale(page.frame)]);
 });
+
+Deno.test("after a split vote, the wait for the next timeout is short too", () => {
+  const page = new PacedCluster();
+  const { sim } = page.cluster;
+  sim.act({ kind: "crash", member: page.leader });
+  sim.runFor(20);
+  for (const member of page.followers) sim.act({ kind: "elect", member });
+  page.secondsUntil(() => sim.views().every(({ role, votes }) => role === "candidate" && votes.length === 2));
+
+  const seconds = page.secondsUntil(() => sim.views().some(({ role }) => role === "preCandidate"));
+
+  assert(seconds < 3, `${seconds} s`);
+});

@@ -19,7 +19,7 @@ browserTest("a key of ten thousand characters is kept whole and shown in part", 
   await page.locator("[data-answer=put]").waitFor();
 
   assert.equal((await page.evaluate((key) => flotilla.get(key), key))?.value.length, 10_000);
-  const words = await page.locator(".stage .words").first().innerText();
+  const words = await page.locator("[data-section=request]").first().innerText();
   assert.ok(words.length < 600, `${words.length} characters beside the stage`);
   await page.keyboard.press("Escape");
   await page.locator("[data-drawer=events]").click();

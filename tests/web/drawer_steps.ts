@@ -18,8 +18,16 @@ declare const axe: {
  */
 export async function openPlayground(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Skip the intro" }).click();
+  await turnOnAllControls(page);
   await page.evaluate(() => flotilla.speed(1));
   await waitForAllMembers(page);
+}
+
+/** The switch keeps no focus, so that keys reach the stage. */
+export async function turnOnAllControls(page: Page): Promise<void> {
+  const toggle = page.getByRole("switch");
+  await toggle.setChecked(true);
+  await toggle.blur();
 }
 
 /**
@@ -39,6 +47,7 @@ export async function openRun(page: Page, url: string, size = 3): Promise<void> 
   await page.waitForFunction(() => flotilla.run().kind === "run");
   const skip = page.getByRole("button", { name: "Skip the intro" });
   if (await skip.isVisible()) await skip.click();
+  await turnOnAllControls(page);
   await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
   await page.locator("[data-clock=running]").waitFor({ state: "attached" });
   await waitForAllMembers(page);

@@ -12,6 +12,7 @@ import { runsEn } from "#web/text/runs_en.ts";
 import { BROKEN_SEEDS, huntBroken } from "../simulator/broken_seeds.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
+import { turnOnAllControls } from "./drawer_steps.ts";
 
 function foundWithout(key: BrokenRuleKey): SimRun {
   const found = huntBroken(key, BROKEN_SEEDS[key].seed, 1) ?? huntBroken(key)!;
@@ -32,6 +33,7 @@ for (
       const run = foundWithout(key);
       await page.locator("[data-role=leader]").first().waitFor();
       await page.getByRole("button", { name: "Skip the intro" }).click();
+      await turnOnAllControls(page);
       await page.getByRole("button", { name: "Files" }).click();
       await page.locator("input[type=file]").setInputFiles({
         name: `${key}.json`,

@@ -6,7 +6,6 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { showAllControls } from "../lessons/page_steps.ts";
 import { openRun } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -77,7 +76,6 @@ browserTest(
     await page.getByText("Paused because “Stop at” is set to “next candidate”.").first().waitFor();
 
     await page.evaluate(() => (location.hash = "#/learn/1"));
-    await showAllControls(page);
     await page.locator("[data-lesson][data-step]").waitFor();
 
     assert.equal(await stopAt.inputValue(), "never");

@@ -125,7 +125,8 @@ browserTest("on a phone an overlay closes when another page opens", "site", asyn
   await page.locator("[data-role=leader]").waitFor();
   const sheet = page.locator(".sheet");
 
-  await page.evaluate(() => localStorage.setItem("flotilla.allControls", "on"));
+  await page.getByRole("button", { name: "Skip the intro" }).click();
+  await page.getByRole("switch").check();
   // Two lessons share one stage; the lab has none.
   for (const hash of ["#/learn/2", "#/learn/4", "#/"]) {
     await page.locator("nav.tabs").getByRole("button", { name: "Cluster" }).click();

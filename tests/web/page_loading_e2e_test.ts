@@ -76,15 +76,6 @@ browserTest("pages of text open in a browser that cannot hold a cluster", "blank
   await page.getByRole("alert").filter({ hasText: "has no BroadcastChannel" }).waitFor();
 });
 
-browserTest("a first visit reaches a partition in one click", "site", async ({ page }) => {
-  await page.locator("[data-role=leader]").first().waitFor();
-
-  await page.getByRole("button", { name: "Cause a partition" }).click();
-
-  await page.waitForFunction(() => flotilla.cuts().length === 4);
-  await page.locator(".wall").first().waitFor({ state: "attached" });
-});
-
 browserTest(
   "the top bar reaches every page in two clicks, and its menu closes with Escape",
   "blank",

@@ -42,6 +42,9 @@ for (const look of LOOKS) {
       await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
       const book = new Book(page, look);
       await book.open(url, "wall", DESK);
+      await page.locator("[data-line]").first().waitFor();
+      await book.take("watch");
+      await page.getByRole("switch").click();
       await page.locator("[data-member]").first().click();
       await book.take("stage", ".stage");
       await book.take("matrix", ".matrix");
@@ -56,8 +59,9 @@ for (const look of LOOKS) {
     await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
     const book = new Book(page, look);
     await book.open(url, "wall", PHONE);
+    await page.locator("[data-line]").first().waitFor();
     await book.take("phone-stage");
-    await page.locator("nav.tabs button:nth-child(2)").click();
+    await page.locator(".views button").first().click();
     await book.take("phone-log");
     book.close();
   });

@@ -33,13 +33,13 @@ try {
 
 /** Five live members. The leader crashes and returns; then a partition cuts off its successor, and heals. */
 async function recordReadme(browser: Browser, url: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 800 }, serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: { width: 1200, height: 720 }, serviceWorkers: "block" });
   await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
   await page.goto(url);
   await page.locator("[data-role=leader]").first().waitFor();
   await page.evaluate(() => flotilla.startOver({ size: 5 }));
   await page.waitForFunction(() => flotilla.members().filter(({ joined }) => joined === 5).length === 5);
-  const clip = (await page.locator(".stage").first().boundingBox())!;
+  const clip = (await page.locator("main").first().boundingBox())!;
   const shots: Shot[] = [];
   const film = async (isDone: () => Promise<boolean>, moreCount: number) => {
     for (let left = moreCount; left > 0; left -= Number(await isDone())) {
@@ -50,7 +50,10 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   const always = () => Promise.resolve(true);
   const replaced = (old: string) => async () => ![old, null].includes(await leaderOf(page));
 
-  await film(always, 12);
+  const write = () => page.locator("[data-tool=write]").click();
+
+  await write();
+  await film(always, 30);
   const first = (await leaderOf(page))!;
   await page.evaluate((name) => flotilla.crash(name), first);
   await film(replaced(first), 20);
@@ -63,9 +66,12 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
     const far = names.filter((name) => !near.includes(name));
     await Promise.all(near.flatMap((a) => far.map((b) => flotilla.cut(a, b))));
   }, second);
-  await film(replaced(second), 30);
+  await write();
+  await film(replaced(second), 20);
+  await write();
+  await film(always, 30);
   await page.evaluate(() => flotilla.heal());
-  await film(always, 25);
+  await film(async () => await page.locator("[data-outcome=discard]").count() > 0, 40);
   await Deno.writeFile(new URL("docs/pictures/playground.png", ROOT), indexedPng(shots, 255));
 }
 

@@ -1,22 +1,8 @@
-// Tests captions and the time machine when the page switches between runs.
+// Tests the time machine when the page switches between runs.
 
 import assert from "node:assert/strict";
-import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
-
-Deno.test("a member that led in another run does not step down in this one", async () => {
-  using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { CaptionChooser } = await import("#web/state/captions/caption_chooser.svelte.ts");
-  const captionChooser = new CaptionChooser(() => 0);
-  assert.equal(captionChooser.take(frameWith(roleOf(1, "leader")))[0]?.key, "role.leads");
-
-  captionChooser.skipTo(1, frameWith());
-
-  assert.deepEqual(captionChooser.take(frameWith(roleOf(2, "follower"))), []);
-});
 
 Deno.test("seeking to an unavailable time leaves the view unchanged", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
@@ -82,13 +68,3 @@ Deno.test("six runs stay open, among them those in sight, however long the chain
     assert.equal(machine.lanes.length, 6);
   }
 });
-
-function roleOf(number: number, role: "leader" | "follower"): ClusterEvent {
-  const event = { kind: "role", role, term: 2, leader: null } as ClusterEvent["event"];
-  return { number, atMs: number, member: "a" as MemberId, event };
-}
-
-function frameWith(...events: readonly ClusterEvent[]): ClusterFrame {
-  const members = [{ id: "a" as MemberId, name: "infra2", state: "running", why: null, view: null }];
-  return { plan: { rules: "etcd" }, members, events, cuts: [], flights: [] } as unknown as ClusterFrame;
-}

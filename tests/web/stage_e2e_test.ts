@@ -98,7 +98,8 @@ browserTest(
     await phone.getByRole("button", { name: /^Undo/ }).click();
     await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
 
-    await phone.getByRole("button", { name: /^Partition:/ }).click();
+    await phone.getByRole("button", { name: "Partition" }).click();
+    await phone.getByRole("menuitem", { name: "Draw your own" }).click();
     // Measured now, since buttons that come and go move the stage.
     const [a, b] = [await middle(phone, "infra2"), await middle(phone, "infra3")];
     const x = (a.x + b.x) / 2;
@@ -134,9 +135,9 @@ browserTest(
     const leader = await page.evaluate(() => flotilla.leader()!);
 
     await page.keyboard.press("c");
-    await page.getByText("y=1 is stored").waitFor();
+    await page.locator("[data-request=ok]").getByText("put x=1").waitFor();
     await page.keyboard.press("g");
-    await page.locator(".client-box").getByText("y=1", { exact: true }).waitFor();
+    await page.locator("[data-request=ok]").getByText("→ 1").waitFor();
     await page.keyboard.press("a");
     await page.getByText("The election timers are aligned.").first().waitFor();
     await page.keyboard.press("t");

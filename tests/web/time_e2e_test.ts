@@ -16,6 +16,7 @@ import { zh } from "#web/text/zh.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
+import { turnOnAllControls } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -33,7 +34,7 @@ browserTest(
 
 /** By mouse to any moment, by key from event to event, and back to the present. */
 async function lookBack(page: Page): Promise<void> {
-  const track = page.getByRole("slider", { name: "What happened" });
+  const track = page.getByRole("slider", { name: "Timeline" });
   const box = (await track.boundingBox())!;
 
   await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
@@ -69,13 +70,12 @@ async function lookBack(page: Page): Promise<void> {
   await page.locator(".track[data-at=now]").waitFor();
   await page.locator("[data-role=leader]").waitFor();
   await page.locator(".words .caption", { hasText: /is the leader|committed/ }).waitFor();
-  assert.ok(await playheadMatchesCaption(page));
 }
 
 /** Whether the words at the playhead are the beginning of the caption. */
 function playheadMatchesCaption(page: Page): Promise<boolean> {
   return page.evaluate(() => {
-    const [short, long] = [".track .now", ".words .caption"].map((part) =>
+    const [short, long] = [".track .now", "[data-step]"].map((part) =>
       document.querySelector(part)!.textContent.trim().replace(/…$/, "")
     );
     return short !== "" && long!.startsWith(short!);
@@ -234,6 +234,7 @@ browserTest(
     try {
       const other = await stranger.newPage();
       await other.goto(link);
+      await turnOnAllControls(other);
       await other.locator("[data-run-hash]").waitFor();
       await other.waitForFunction((hash) => flotilla.run().hash === hash, shared.hash);
       assert.equal(await other.evaluate(() => flotilla.run().eventNumber), shared.eventNumber);
@@ -272,6 +273,7 @@ browserTest(
     try {
       const other = await stranger.newPage();
       await other.goto(link);
+      await turnOnAllControls(other);
       await other.locator("[data-run-hash]").waitFor();
       assert.deepEqual(await other.evaluate(members), here);
 
@@ -300,6 +302,7 @@ async function runThroughFailover(page: Page, { marginMs = 0 } = {}): Promise<{ 
   };
   await page.locator("[data-role=leader]").first().waitFor();
   await page.getByRole("button", { name: "Skip the intro" }).click();
+  await turnOnAllControls(page);
   await page.evaluate(() => flotilla.speed(1));
   await page.evaluate(() => flotilla.put("x", "1"));
   await page.evaluate(() => flotilla.put("x", "2"));

@@ -15,6 +15,7 @@ import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
+import { turnOnAllControls } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -114,6 +115,7 @@ browserTest(
     const text = runFileToText({ plan, actions, from: null, eventsBefore: 0, at: null });
     await page.locator("[data-role=leader]").first().waitFor();
     await page.getByRole("button", { name: "Skip the intro" }).click();
+    await turnOnAllControls(page);
     await page.getByRole("button", { name: "Files" }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "anna.json",

@@ -13,7 +13,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
-    // The page itself watches for the moment: it can pass while the election's caption still hides the gauge.
+    // The page itself watches for the moment, which is short.
     await page.evaluate(() => {
       const observer = new MutationObserver(() => {
         const isOnLinks = document.querySelector("[data-carried='y=1']") !== null;
@@ -27,13 +27,13 @@ browserTest(
     });
 
     await page.locator("[data-clock=paused]").waitFor();
-    await page.locator("[data-disks='1'][data-phase=spreading]").waitFor();
-    await page.getByText("One more, and it is committed.").waitFor();
+    await page.getByRole("region", { name: "What happened" }).getByText("Still waiting: on 1 of 3 disks.")
+      .waitFor();
     await assertShown(() => page.locator("[data-copy=disk]").count(), 1);
 
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
-    await page.locator("[data-disks='3'][data-phase=committed]").waitFor();
-    await page.locator("[data-client=you] [data-reply=ok]").waitFor();
+    await page.locator("[data-outcome=committed]").waitFor();
+    await page.locator("[data-request=ok]").waitFor();
     await page.locator("[data-copy=applied]").nth(2).waitFor();
   },
 );

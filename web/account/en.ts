@@ -36,6 +36,8 @@ const VERBS = {
   isolate: "cut off",
 };
 
+const FAILURES = { timeout: "Timed out", disconnected: "Connection lost", cancelled: "The client gave up" };
+
 const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   silent: (name) => `${name} stopped responding.`,
   back: (name) => `${name} responded again.`,
@@ -139,7 +141,7 @@ function line(line: Line, n: Names): Rich | string {
         ? ` Stale: ${key}=${basis.newer.value} was already committed.`
         : ""),
     failed: ({ how, isUncertain, progress }) =>
-      `${how === "timeout" ? "Timed out" : "Connection lost"}${holdUp(progress, n)}.` +
+      `${FAILURES[how]}${holdUp(progress, n)}.` +
       (isUncertain ? " The client cannot tell whether it took effect." : ""),
     refused: ({ error }) =>
       `Refused: ${

@@ -89,7 +89,8 @@ export function why(outcome: Outcome, n: Names): string {
             : "A voter counts even while it is not running."),
     waiting: (one) => progress(one.progress, n),
     failed: (one) =>
-      (one.how === "timeout" ? "" : "The member went down before it responded. ") + progress(one.progress, n),
+      (one.how !== "disconnected" ? "" : "The member went down before it responded. ") +
+      progress(one.progress, n),
     committed: ({ commit, isLate }) =>
       commit === null
         ? "This recording does not reveal which disks held the entry."
@@ -210,10 +211,10 @@ export function part(part: Part, outcome: Outcome, n: Names): string {
     replyLost: () => "said yes, but its reply was lost: the link was cut.",
     replyLate: () => "said yes, but its reply had not arrived.",
     granted: ({ last }) =>
-      `${voted} for it` +
+      `${voted} for ${"member" in outcome ? n.one(outcome.member!) : "it"}` +
       (last === null
         ? "."
-        : `: it had voted for no other${inTerm}, and its own log was no newer (${position(last)}).`),
+        : `: its vote${inTerm} was still free, and its own log was no newer (${position(last)}).`),
     newerLog: ({ last }) => `refused: its own log was newer (${position(last)}).`,
     newerTerm: ({ term }) => `was already in term ${term}.`,
     votedFor: ({ other }) => `refused: it had already voted for ${n.one(other)}.`,

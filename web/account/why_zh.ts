@@ -86,7 +86,7 @@ export function why(outcome: Outcome, n: Names): string {
           (isJoint ? "变更期间，两个条件要同时满足。" : "有投票权的成员即使没在运行，也计入总数。"),
     waiting: (one) => progress(one.progress, n),
     failed: (one) =>
-      (one.how === "timeout" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
+      (one.how !== "disconnected" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
     committed: ({ commit, isLate }) =>
       commit === null
         ? "这份记录没有给出哪些磁盘保存了该条目。"
@@ -108,7 +108,7 @@ export function why(outcome: Outcome, n: Names): string {
         unknown: () => "这份记录没有给出是谁确认了领导者。",
       }, basis),
     refused: ({ member, error }) => `${n.one(member)} 返回了“${error}”。${REFUSALS[refusalOf(error)]}`,
-    transferred: ({ member }) => `转移领导权时，领导者先补齐 ${n.one(member)} 的日志，再让它立即发起选举。`,
+    transferred: ({ member }) => `移交领导权时，领导者先补齐 ${n.one(member)} 的日志，再让它立即发起选举。`,
   }, outcome);
 }
 

@@ -30,6 +30,8 @@ export const accountZh: AccountWords = {
 
 const VERBS = { restart: "重启", pause: "暂停", resume: "恢复", isolate: "隔离" };
 
+const FAILURES = { timeout: "请求超时", disconnected: "连接中断", cancelled: "客户端放弃了等待" };
+
 const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   silent: (name) => `${name} 不再响应。`,
   back: (name) => `${name} 恢复了响应。`,
@@ -76,7 +78,7 @@ function request(summary: RequestSummary, at: string, n: Names): string {
     add: ({ isLearner }) => `你请求 ${at} 添加一个${isLearner ? "学习者" : "成员"}。`,
     remove: ({ member }) => `你请求 ${at} 移除 ${n.one(member)}。`,
     promote: ({ member }) => `你请求 ${at} 提升 ${n.one(member)}。`,
-    transfer: ({ member }) => `你请求 ${at} 把领导权转移给 ${n.one(member)}。`,
+    transfer: ({ member }) => `你请求 ${at} 把领导权移交给 ${n.one(member)}。`,
   }, summary);
 }
 
@@ -127,9 +129,7 @@ function line(line: Line, n: Names): Rich | string {
         : `读到 ${key}=${found.value}。`) +
       (basis.kind === "local" && basis.newer ? `结果已过期：${key}=${basis.newer.value} 当时已经提交。` : ""),
     failed: ({ how, isUncertain, progress }) =>
-      `${how === "timeout" ? "请求超时" : "连接中断"}${holdUp(progress, n)}。${
-        isUncertain ? "客户端无法知道它是否生效。" : ""
-      }`,
+      `${FAILURES[how]}${holdUp(progress, n)}。${isUncertain ? "客户端无法知道它是否生效。" : ""}`,
     refused: ({ error }) =>
       `被拒绝：${refusalOf(error) === "noSpace" ? "数据库已满" : error.replace("etcdserver: ", "")}。`,
     transferred: ({ member }) => `${n.one(member)} 已接任。`,

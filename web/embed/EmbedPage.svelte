@@ -1,7 +1,7 @@
 <script lang="ts">
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
 import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
-import { situationOf } from "../state/captions/situation.ts";
+import { situationOf } from "#core/cluster/situation.ts";
 import { isPaletteKey, pressKey } from "../state/actions/keyboard.ts";
 import { setPage } from "../state/page.svelte.ts";
 import { type Session, setSession } from "../state/session.svelte.ts";
@@ -19,6 +19,7 @@ import { postToParent, watchVisibility } from "./messages.ts";
 import { siteAddress } from "./addresses.ts";
 import type { Subject } from "./subject.ts";
 import Lazy from "../view/shell/Lazy.svelte";
+import WhatHappened from "../view/watch/WhatHappened.svelte";
 
 interface Props {
   readonly session: Session;
@@ -53,7 +54,6 @@ $effect(() => {
   postToParent({ kind: "leader", member, term: Number(term) });
 });
 
-const fact = $derived(session.caption);
 const broken = $derived(session.time.proof.broken);
 const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
 
@@ -111,10 +111,8 @@ $effect(() => {
           <Icon name="play" size={14} />{text.run}
         </button>{/if}
     {:else}
-      {#if fact}<p class="caption phrases size-md"><RichText rich={page.text.caption(fact)} /></p>{/if}
-      <p class:second={fact !== null} class="phrases">
-        <RichText rich={page.text.situation(situationOf(session.frame))} />
-      </p>
+      <p class="caption phrases size-md"><RichText rich={page.text.situation(situationOf(session.frame))} /></p>
+      <div class="second"><WhatHappened isBrief /></div>
     {/if}
   </section>
   {#if error === null && subject?.hasCluster}

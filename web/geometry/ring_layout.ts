@@ -27,7 +27,7 @@ export interface RingLayout {
 }
 
 /**
- * `desktop`: words at the left. `tablet`: words below. `hero`: the large stage of a first visit. `phone`: a
+ * `desktop`: words at the left. `tablet`: words elsewhere. `hero`: the large stage of a first visit. `phone`: a
  * square. `strip`: half of it. `embed`: on another page.
  */
 export type StageForm = "desktop" | "tablet" | "hero" | "phone" | "strip" | "embed";
@@ -71,17 +71,14 @@ export const wordsWidth = (stageWidth: number): number => Math.min(Math.max(stag
 export const CARD_LEFT = 20;
 export const cardWidth = (stageWidth: number): number => Math.min(Math.max(stageWidth * 0.37, 320), 420);
 
-/** The room that words, or a card over them, and tools take at the sides of a stage. */
+/** The room that words, or a card over them, take at the sides of a stage. */
 export function reservedSides(form: StageForm, stageWidth: number, hasCard = false): ReservedSides {
-  const TOOLS = 68;
   const EDGE = 6;
   switch (form) {
     case "desktop": {
       const left = hasCard ? CARD_LEFT + cardWidth(stageWidth) : WORDS_LEFT + wordsWidth(stageWidth);
-      return { left: left + 12, right: TOOLS };
+      return { left: left + 12, right: EDGE };
     }
-    case "tablet":
-      return { left: EDGE, right: TOOLS };
     default:
       return { left: EDGE, right: EDGE };
   }
@@ -112,7 +109,7 @@ const FORMS: Readonly<Record<StageForm, FormRules>> = {
   tablet: {
     ringRadiusMax: 160,
     ringPerHeight: 0.345,
-    ringPerWidth: 0.2,
+    ringPerWidth: 0.22,
     discRadiusMax: 34,
     centreShare: 0.5,
     topRoom: 92,
@@ -159,6 +156,8 @@ const FORMS: Readonly<Record<StageForm, FormRules>> = {
 
 /** With more members than this, a phone shows their names beside a smaller ring. */
 const CROWD = 5;
+/** On a shorter stage, a phone is crowded from four members on. */
+const PHONE_HEIGHT_MIN = 350;
 const CROWDED: Partial<Record<StageForm, FormRules>> = {
   phone: { ...FORMS.phone, ringPerWidth: 0.27, discRadiusMax: 22, topRoom: 86, bottomRoom: 92 },
   // The discs shrink but the names do not, so they need relatively more room.
@@ -186,8 +185,8 @@ export function ringLayout(
   box: StageBox,
   outside: ReadonlySet<number> = new Set(),
 ): RingLayout {
-  const isCrowded = memberCount > CROWD;
-  const form = (isCrowded ? CROWDED[box.form] : undefined) ?? FORMS[box.form];
+  const isCrowded = memberCount > (box.form === "phone" && box.height < PHONE_HEIGHT_MIN ? 3 : CROWD);
+  const form = rulesFor(box, isCrowded);
   const angles = ringAngles(memberCount);
   const lowest = Math.max(...angles.map((angle) => Math.sin((angle * Math.PI) / 180)));
   const wanted = Math.min(
@@ -204,7 +203,9 @@ export function ringLayout(
   const bottomRoom = lowest > 0.99 ? Math.max(form.bottomRoom, WATER_PAD + 2) : form.bottomRoom;
   const room = (disc: number) => (form.topRoom + bottomRoom) * (disc / 34);
   const fitting = memberCount === 1 ? 0 : (box.height - room(discOf(wanted))) / (1 + lowest);
-  const sides = angles.map((angle, index) => labelSideOf({ angle, index, memberCount, form: box.form }));
+  const sides = angles.map((angle, index) =>
+    labelSideOf({ angle, index, memberCount, isCrowded, form: box.form })
+  );
   const { taken } = box;
   /** Distance of the members with a label beside them from the middle, as a share of the ring's radius. */
   const across = Math.max(
@@ -246,6 +247,21 @@ export function ringLayout(
     return { x: round(point.x), y: round(point.y), angle, labelSide, labelRoom: round(labelRoom) };
   });
   return { centre, ringRadius, discRadius, scale, places };
+}
+
+/** On a short stage the discs shrink, so that messages and partitions have room between them. */
+function rulesFor({ form, height }: StageBox, isCrowded: boolean): FormRules {
+  const rules = (isCrowded ? CROWDED[form] : undefined) ?? FORMS[form];
+  if (form !== "tablet" && (form !== "phone" || height >= rules.discRadiusMax * 10 && !isCrowded)) {
+    return rules;
+  }
+  const discRadiusMax = Math.max(DISC_RADIUS_MIN, Math.min(rules.discRadiusMax, height / 10));
+  return {
+    ...rules,
+    discRadiusMax,
+    ringPerHeight: 0.4,
+    topRoom: rules.topRoom + (discRadiusMax < 26 && form === "tablet" ? 14 : 0),
+  };
 }
 
 const isBeside = (side: LabelSide): boolean => side === "left" || side === "right";
@@ -326,11 +342,11 @@ export function ringEnd(areas: readonly Area[], top: number, bottom: number): nu
  * crowded. In a crowded ring, members near the top and the bottom have their names above and below.
  */
 function labelSideOf(
-  place: { angle: number; index: number; memberCount: number; form: StageForm },
+  place: { angle: number; index: number; memberCount: number; isCrowded: boolean; form: StageForm },
 ): LabelSide {
   const across = Math.cos((place.angle * Math.PI) / 180);
   if (place.form === "hero") return place.index === 0 ? "left" : "below";
-  if (place.form === "phone" && place.memberCount <= CROWD) return place.index === 0 ? "right" : "below";
+  if (place.form === "phone" && !place.isCrowded) return place.index === 0 ? "right" : "below";
   if (place.index === 0) return place.form === "strip" ? "right" : "above";
   // A strip has no room for a name below the lowest member.
   const isLowest = Math.abs(across) < 0.45 && place.memberCount > 3;

@@ -1,7 +1,6 @@
-// Decides when the stage shows a client's newest write, and when the caption describes it.
+// Decides when the stage shows a client's newest write.
 
 import type { ClusterFrame } from "#core/cluster/frame.ts";
-import type { Description } from "#core/cluster/sentences/sentences.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { findNewestWrite, progressOf, type RequestedWrite, type WriteProgress } from "./write_progress.ts";
 
@@ -9,7 +8,6 @@ import { findNewestWrite, progressOf, type RequestedWrite, type WriteProgress } 
 export interface WritingSession {
   readonly frame: ClusterFrame;
   readonly clientRequests: { readonly operations: readonly { readonly client: string }[] };
-  readonly captionChooser: { readonly caption: Description | null };
 }
 
 export class NewestWrite {
@@ -33,30 +31,15 @@ export class NewestWrite {
     return write && progressOf(frame, write);
   }));
 
-  /** The newest write if the current caption describes it; otherwise null. */
-  readonly told: WriteProgress | null = $derived.by(() => {
-    const write = this.#progress;
-    const { caption } = this.#session.captionChooser;
-    const isCaptioned = caption?.key === "action"
-      ? caption.values.verb === "put" || caption.values.verb === "del"
-      : caption?.key === "write.committed" && caption.values.index === write?.entry?.index;
-    return isCaptioned ? write : null;
-  });
-
-  /** The write to draw: the newest one, if its outcome is undecided or the caption describes it. */
+  /** The newest write, while a leader can still commit it, or else until the next fault or repair. */
   readonly shown: WriteProgress | null = $derived.by(() => {
-    const phase = this.#progress?.phase;
-    return phase === "spreading" || phase === "open" ? this.#progress : this.told;
+    const write = this.#progress;
+    if (write === null || write.phase === "spreading" || write.phase === "open") return write;
+    const isOver = this.#session.frame.events.some(({ number, event }) =>
+      number > write.number && event.kind === "operator" && event.facts
+    );
+    return isOver ? null : write;
   });
-
-  /** Describes the write's current progress. It replaces the event's caption, which may be out of date. */
-  readonly caption: Description | null = $derived.by(withStableIdentity((): Description | null => {
-    if (this.told?.entry == null) return null;
-    const { label, entry: { index }, diskCount: disks, voterCount: size, needed, phase } = this.told;
-    return phase === "committed"
-      ? { key: "write.committed", values: { index, label, disks, size } }
-      : { key: "write.onDisks", values: { label, disks, needed, sure: phase === "spreading" } };
-  }));
 
   constructor(session: WritingSession) {
     this.#session = session;

@@ -11,7 +11,6 @@ import type { MemberView } from "#core/member/view/view.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
 import type { ClockRecord, ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
 import { changedPlan, type ClusterPlan } from "#core/cluster/plan.ts";
-import type { Description } from "#core/cluster/sentences/sentences.ts";
 import { keepEqual } from "#workers/browser/keep_equal.ts";
 import { Questions } from "./questions.svelte.ts";
 import { nextSpeed } from "../geometry/time_track.ts";
@@ -20,11 +19,8 @@ import { Drawers } from "./drawers.svelte.ts";
 import { FirstRun } from "./first_run.svelte.ts";
 import type { FollowedEntry } from "./followed_entry.ts";
 import { NewestWrite } from "./newest_write.svelte.ts";
-import { lossText } from "../text/elections.ts";
-import { LostElections } from "./captions/lost_election.ts";
 import type { ClientRequests } from "./clients/client_requests.svelte.ts";
 import { KeyClient } from "./clients/key_client.svelte.ts";
-import { CaptionChooser } from "./captions/caption_chooser.svelte.ts";
 import { Operator } from "./actions/operator.svelte.ts";
 import { Proxy } from "./clients/proxy.svelte.ts";
 import { type Connectivity, demandMember, leaderOf, memberByName, timingOf } from "#core/cluster/reading.ts";
@@ -41,7 +37,8 @@ import { FrameSchedule } from "./frame_schedule.ts";
 import { Stage } from "./stage.svelte.ts";
 import type { Scope } from "../router.svelte.ts";
 import { hashOf } from "../router.ts";
-import { headlineAt } from "#core/cluster/sentences/headline.ts";
+import type { LogPosition } from "#core/member/raft/log_position.ts";
+import type { Story } from "./story.ts";
 
 /** The target of the open menu, and the menu's place in CSS pixels of the window. */
 export type MenuTarget =
@@ -52,6 +49,8 @@ export type MenuTarget =
   | { readonly kind: "site"; readonly a: string; readonly b?: string; readonly x: number; readonly y: number }
   /** The cluster as a whole, or the choice of its members and sites. */
   | { readonly kind: "cluster"; readonly x: number; readonly y: number }
+  /** The choices behind the arrow of a button. */
+  | { readonly kind: "write" | "read" | "crash"; readonly x: number; readonly y: number }
   | { readonly kind: "placement"; readonly x: number; readonly y: number }
   | { readonly kind: "link"; readonly a: string; readonly b: string; readonly x: number; readonly y: number };
 
@@ -68,8 +67,8 @@ const FLIGHT_SCALE_MAX = 1 / 9;
  * whole or kept.
  */
 const MEMBER_DEPTH = 3;
-/** Number of half-pixel steps of a timer's hand in an election timeout, which is half a turn. */
-const HAND_STEPS = 270;
+/** Number of one-pixel steps of a timer's hand in an election timeout, which is half a turn. */
+const HAND_STEPS = 135;
 /** Real milliseconds between two pictures of a clock that is too fast to follow. */
 const FAST_FRAME_MS = 100;
 const FIRST_LEADER_MS_MAX = 20_000;
@@ -84,7 +83,6 @@ const DESTRUCTIVE_REQUESTS: ReadonlySet<ClientRequest["kind"]> = new Set([
 
 export class Session {
   readonly page: Page;
-  readonly captionChooser = new CaptionChooser(() => performance.now());
   timeLine: TimeLine = $state.raw(new TimeLine());
   readonly time: TimeTravel;
   readonly stage: Stage;
@@ -109,6 +107,11 @@ export class Session {
   group: readonly string[] = $state.raw([]);
   /** The entry that is followed through the cluster. */
   followed: FollowedEntry | null = $state.raw(null);
+  /** The members and the entry that an open explanation is about. */
+  highlighted: { readonly names: readonly string[]; readonly entry: LogPosition | null } | null = $state.raw(
+    null,
+  );
+  story: Story | null = $state.raw(null);
   /** The inspector is open on a wide screen. */
   inspectorOpen = $state(false);
   panel: PanelName = $state("raft");
@@ -146,10 +149,9 @@ export class Session {
   #isFull = false;
   #newest: ClusterFrame;
   readonly #pace = new AutoPace();
-  readonly #elections = new LostElections();
-  #stepFrom: number | null = null;
+  #isStepping = false;
+  #requestCount = 0;
   #hasEntered = false;
-  #drawnCaption: Description | null = null;
   #inspectedName = "";
   /** The lane that the run on the stage originally branched from. */
   #root: Lane;
@@ -178,16 +180,6 @@ export class Session {
     return member ?? null;
   });
 
-  /** The current caption, shared by the text beside the stage and the time bar. */
-  readonly caption: Description | null = $derived.by(() => {
-    const { frame, write, captionChooser: { caption } } = this;
-    if (write.caption !== null || caption === null || frame.past !== undefined) {
-      return write.caption ?? caption;
-    }
-    // The chooser can be a frame ahead of the picture. The previous caption bridges that gap.
-    return this.#drawnCaption = headlineAt(frame, caption) ?? headlineAt(frame, this.#drawnCaption);
-  });
-
   /**
    * Messages are drawn at the middle of their link: the visitor prefers reduced motion, or the clock is
    * paused.
@@ -205,6 +197,7 @@ export class Session {
     this.page = page;
     this.ticker = new Ticker(() => cluster.now(), {
       calm: () => this.still,
+      idle: () => this.#newest.flights.every(({ kind }) => kind.startsWith("heartbeat")),
       paused: () => this.clock.paused,
       creepMs: () => {
         const { electionTicks, tickMs } = timingOf(this.#newest);
@@ -262,6 +255,11 @@ export class Session {
   /** The history of this page's clients on the lane that is on the stage. */
   get clientRequests(): ClientRequests {
     return this.drawers.clientRequests;
+  }
+
+  /** How many actions and requests this page has made. */
+  get actionCount(): number {
+    return this.operator.actionCount + this.#requestCount;
   }
 
   now(): number {
@@ -348,6 +346,7 @@ export class Session {
     quiet = false,
   ): Promise<ClientResponse> {
     this.touched();
+    this.#requestCount += 1;
     const { client: asking } = this;
     await this.#cluster.present();
     if (DESTRUCTIVE_REQUESTS.has(request.kind)) this.operator.markUndoPoint();
@@ -410,7 +409,7 @@ export class Session {
 
   resumeClock(): void {
     this.touched();
-    this.#stepFrom = null;
+    this.#isStepping = false;
     this.#cluster.resumeClock();
   }
 
@@ -419,10 +418,10 @@ export class Session {
     else this.pauseClock();
   }
 
-  /** Lets the clock run until the next event that has a caption. */
+  /** Lets the clock run until the next notable event. */
   step(): void {
     this.resumeClock();
-    this.#stepFrom = this.captionChooser.eventNumber;
+    this.#isStepping = true;
   }
 
   /** Proposes a new cluster with this change, for the visitor to confirm. Unconfirmed changes accumulate. */
@@ -466,9 +465,8 @@ export class Session {
     this.reportOpen = false;
     this.drawers.message = null;
     this.client = this.#newClient();
-    this.#elections.skipTo(this.captionChooser.eventNumber);
     this.write.forget();
-    this.#stepFrom = null;
+    this.#isStepping = false;
     // Only a new cluster keeps a starting speed of its own until its first leader.
     if (lane.cluster.archive.length === 0) this.#pace.reset();
     const root = rootOf(lane);
@@ -512,13 +510,11 @@ export class Session {
     this.stage.adopt(opened.cluster);
     if (!wasVacant) return;
     this.reportOpen = hasReturned;
-    // A newly started cluster's first events get captions, unlike the history of a run that is opened.
-    this.captionChooser.skipTo(0);
     this.#handleFrame(this.#cluster.frame);
   }
 
   #newClient(): KeyClient {
-    return new KeyClient((at, request) => this.request("you", at, request));
+    return new KeyClient((at, request) => this.request("you", at, request), () => this.#newest);
   }
 
   /**
@@ -558,7 +554,7 @@ export class Session {
       this.logFrame = this.#newest;
     }
     if (frame.members.length === 0) return;
-    // An attached cluster reports too little for captions or invariant checks.
+    // An attached cluster reports too little for invariant checks.
     if (frame.reported !== undefined) return this.timeLine.read(frame.events, this.#cluster.now());
     if (frame.past !== undefined) {
       this.questions.handleFrame(frame, this.#cluster.now());
@@ -566,23 +562,23 @@ export class Session {
     }
     this.#recordFirstViews(frame);
     reportHostFailure(this.page, { before, after: frame });
-    const captions = this.captionChooser.take(frame);
-    const loss = this.#elections.take(frame);
-    if (loss !== null && this.questions.asked === null && this.#open !== null) {
-      this.page.notice = () => lossText(loss, this.page.language);
-    }
     this.timeLine.take(frame, this.#cluster.now());
     this.firstRun.take(frame);
     this.drawers.handleFrame(this.time.lane, frame);
-    if (captions.some(({ key }) => key === "action")) this.reportOpen = false;
-    if (this.#stepFrom !== null && captions.length > 0 && this.captionChooser.eventNumber > this.#stepFrom) {
-      this.#stepFrom = null;
+    const notable = this.time.handleFrame(frame);
+    if (notable.some(({ key }) => key === "action")) this.reportOpen = false;
+    if (this.#isStepping && notable.length > 0) {
+      this.#isStepping = false;
       this.#cluster.pauseClock();
     }
-    this.time.handleFrame(frame, captions);
     this.questions.handleFrame(frame, this.#cluster.now());
     if (this.autoPace) {
-      const scale = this.#pace.wish(frame, this.clientRequests.operations, this.#cluster.now());
+      // A story leaves a write waiting on purpose, so the clock must not hurry to its timeout.
+      const scale = this.#pace.wish(
+        frame,
+        this.story ? [] : this.clientRequests.operations,
+        this.#cluster.now(),
+      );
       if (scale !== null) this.#cluster.speed(scale);
     }
     this.ticker.touch();

@@ -21,6 +21,8 @@ export class Settings {
    * Letters, digits and signs work as keys without Ctrl or Alt. Enter, Escape, arrows and Ctrl K always work.
    */
   singleKeys = $state(true);
+  /** Whether the playground and the lessons show every control, or only the main ones. */
+  allControls = $state(storedSetting("allControls") === "on");
   text: Strings = $state.raw(en);
   /** Settles when the visitor's language has been loaded. If that fails, the page is in English. */
   readonly ready: Promise<void>;

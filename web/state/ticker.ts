@@ -2,8 +2,9 @@
 // message marks and timer hands move, and each of them registers a callback with the ticker. Without
 // callbacks, or while the clock is paused, the loop stops.
 //
-// Messages move in every animation frame. Slow parts, such as timer hands and the time bar, move only in
-// steps of half a pixel, and all of them in the same animation frame: any change, however small, makes the
+// Messages move in every animation frame, or in fewer while there are only heartbeats.
+// Slow parts, such as timer hands and the time bar, move only in
+// steps of a pixel, and all of them in the same animation frame: any change, however small, makes the
 // browser redraw the area around it.
 
 /** Called with the virtual time in milliseconds. */
@@ -12,12 +13,17 @@ export type OnTick = (nowMs: number) => void;
 /** With reduced motion, rings move four times a second. */
 const CALM_INTERVAL_MS = 250;
 
+/** Every other frame at 60 Hz. An idle cluster can stay open for hours, and painting is most of its cost. */
+const IDLE_INTERVAL_MS = 30;
+
 export interface Pace {
+  /** Whether only heartbeats move. */
+  idle(): boolean;
   /** Whether marks move in steps: the visitor prefers reduced motion, or the clock is paused. */
   calm(): boolean;
   /** Whether time stands still until the next `touch`. */
   paused(): boolean;
-  /** Virtual milliseconds in which slow parts move by half a pixel. */
+  /** Virtual milliseconds in which slow parts move by a pixel. */
   creepMs(): number;
 }
 
@@ -43,7 +49,7 @@ export class Ticker {
     return this.#add(this.#frameListeners, onTick);
   }
 
-  /** Like `flow`, for slow parts: `onTick` is called again when they have half a pixel to move. */
+  /** Like `flow`, for slow parts: `onTick` is called again when they have a pixel to move. */
   creep(onTick: OnTick): () => void {
     return this.#add(this.#slowListeners, onTick);
   }
@@ -77,7 +83,8 @@ export class Ticker {
     this.#request = isPaused ? null : requestAnimationFrame(this.#frame);
     const now = this.#now();
     const isCalm = this.#pace.calm();
-    if (isCalm && !isPaused && realMs - this.#lastCallMs < CALM_INTERVAL_MS) return;
+    const intervalMs = isCalm ? CALM_INTERVAL_MS : this.#pace.idle() ? IDLE_INTERVAL_MS : 0;
+    if (!isPaused && realMs - this.#lastCallMs < intervalMs) return;
     this.#lastCallMs = realMs;
     for (const listener of this.#frameListeners) listener(now);
     const creep = Math.floor(now / this.#pace.creepMs());

@@ -15,6 +15,7 @@ import { list, plural, quorum, quorumHolders, situation, term, wait, Word, word 
 import type { Flight } from "#core/cluster/frame.ts";
 import { flightsEn, flightText } from "./flights_en.ts";
 import type { Reason } from "#core/base/reason.ts";
+import { watchEn } from "./watch_en.ts";
 
 const roles: Record<DrawnRole, string> = {
   leader: "leader",
@@ -29,7 +30,7 @@ const roles: Record<DrawnRole, string> = {
 export const en = {
   htmlLang: "en",
   title: "Flotilla: a Raft cluster in this tab",
-  ...eventText(ENGLISH, term),
+  ...eventText(ENGLISH),
   situation,
   quorum,
   quorumHolders,
@@ -150,13 +151,6 @@ export const en = {
     heal: "Heal",
     healTitle: "Heal all links",
     count: (count: number) => `×${count}`,
-    tools: {
-      undo: "Undo: go back to just before the last fault (U)",
-      label: "Tools",
-      select: "Select: drag around several members",
-      knife: "Partition: drag across links to cut them; hold Alt for one direction (P)",
-      write: "Write a key",
-    },
     key: {
       open: "Legend",
       follower: "follower",
@@ -396,7 +390,7 @@ export const en = {
     hurry: "Speed up",
     at: (seconds: string, event: number) => `${seconds} s of cluster time · event ${event}`,
     seed: "Seed",
-    track: "What happened",
+    track: "Timeline",
     start: "start",
     replayed: (count: number) => `replayed ${plural(count, "entry", "entries")}`,
   },
@@ -416,14 +410,14 @@ export const en = {
       [`${name} lost power. The others are still waiting for its heartbeats.`] as Rich,
     askingFirst: (
       name: string,
-    ): Rich => [`${name} timed out first. It requests pre-votes to see whether it could win.`],
+    ): Rich => [`${name} timed out. It requests pre-votes to see whether it could win.`],
     asking: (name: string, number: number): Rich => [
-      `${name} timed out first. It requests votes in `,
+      `${name} timed out. It requests votes in `,
       term(number),
       ".",
     ],
     after: (name: string, number: number, needed: number, size: number): Rich => [
-      `${name} timed out first. It requested votes in `,
+      `${name} timed out, requested votes in `,
       term(number),
       ` and got them. ${Word(needed)} of ${word(size)} is a quorum.`,
     ],
@@ -432,6 +426,7 @@ export const en = {
     next: {
       break: ["Break it yourself", "crashes, pauses, partitions"],
       learn: ["Learn how it works", "lesson 1: five minutes, on a cluster like this"],
+      partition: ["Cause a partition", "and write to both sides, step by step"],
       write: ["Write a key", "and watch it replicate to a quorum"],
       grow: ["Make it five", "a new cluster that survives two failures"],
       open: "Open",
@@ -467,9 +462,7 @@ export const en = {
 
   phone: {
     tabs: { lesson: "Lesson", stage: "Cluster", log: "Log", member: "Member", keys: "Keys", time: "Time" },
-    crash: (name: string) => `Crash ${name}`,
     bringBack: (name: string) => `Bring ${name} back`,
-    heal: "Heal all links",
     waiting: "No leader yet",
     touch: "Select a member or a link to see its actions. Drag around several members to act on all of them.",
   },
@@ -507,6 +500,7 @@ export const en = {
 
   offline: offlineEn,
   runs: runsEn,
+  watch: watchEn,
 };
 
 /** The texts that every language must have. */

@@ -22,12 +22,13 @@ export function termChip(text: string, term: number): Mark {
   return { text, term };
 }
 
-/** What follows the first full stop. */
-export function withoutFirstSentence(rich: Rich): Rich {
-  const end = new RegExp(`[.。][ ${PHRASE_BREAK}]*`, "u");
-  const at = rich.findIndex((piece) => typeof piece === "string" && end.test(piece));
-  const [piece, ...others] = rich.slice(at);
-  return at < 0 ? rich : [(piece as string).replace(/^[^.。]*/, "").replace(end, ""), ...others];
+/** The first sentence, and what follows it. */
+export function splitAfterSentence(rich: Rich): readonly [Rich, Rich] {
+  const texts = rich.map((piece) => typeof piece === "string" ? piece : piece.text);
+  const at = texts.findIndex((text) => /[.。]/.test(text));
+  if (at < 0) return [rich, []];
+  const end = texts[at]!.search(/[.。]/) + 1;
+  return [[...rich.slice(0, at), texts[at]!.slice(0, end)], [texts[at]!.slice(end), ...rich.slice(at + 1)]];
 }
 
 /**

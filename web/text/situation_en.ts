@@ -3,8 +3,7 @@
 
 import { byKind } from "#core/base/by_kind.ts";
 import type { QuorumLoss } from "#core/cluster/quorum.ts";
-import type { QuorumFact, Situation } from "../state/captions/situation.ts";
-import type { Wait } from "../state/time/auto_pace.ts";
+import type { QuorumFact, Situation } from "#core/cluster/situation.ts";
 import { bold, type Rich, termChip } from "./rich.ts";
 
 const ONES = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -22,9 +21,13 @@ export const term = (number: number) => termChip(`term ${number}`, number);
 export function situation(now: Situation): Rich {
   return byKind({
     leads: (now) =>
-      now.size === 1
-        ? [`${now.name} is the leader in `, term(now.term), ". It is a quorum by itself."]
-        : [`${now.name} is the leader in `, term(now.term), ". Its heartbeats prevent an election."],
+      now.size === 1 ? [`${now.name} is the leader in `, term(now.term), ". It is a quorum by itself."] : [
+        `${now.name} is the leader in `,
+        term(now.term),
+        now.reach
+          ? `. It reaches ${now.reach.count} of ${now.reach.of} voters, counting itself: a quorum.`
+          : ". Its heartbeats prevent an election.",
+      ],
     stale: (now) => [
       `${now.name} is still the leader in `,
       term(now.term),
@@ -37,9 +40,9 @@ export function situation(now: Situation): Rich {
     ) => [`${list(names)} are both leaders, each with a majority of its own configuration.`],
     splitBrain: ({ names }) => [bold("Split brain."), ` ${list(names)} both accept writes.`],
     waiting: ({ next }) => [`No leader. ${next} will time out next.`],
-    campaign: () => ["No leader yet. A candidate is waiting for votes."],
+    campaign: () => ["No leader. A candidate is waiting for votes."],
     noQuorum: ({ needed, size }) => [
-      `No quorum: no member can get ${needed} of ${size} votes. Nothing can commit.`,
+      `No quorum. No member can get ${needed} of ${size} votes. Nothing can commit.`,
     ],
     noJointQuorum: () => ["No leader reaches a majority of both configurations. Nothing can commit."],
     starting: () => ["The members are reading their disks."],
@@ -62,7 +65,7 @@ export function situation(now: Situation): Rich {
 }
 
 /** A timeout that takes long at the chosen speed. */
-export function wait(awaited: Wait["for"], seconds: number): string {
+export function wait(awaited: "election" | "request", seconds: number): string {
   return awaited === "election"
     ? `At this speed, the next election begins in ${seconds} s.`
     : `At this speed, the request times out in ${seconds} s.`;
@@ -92,9 +95,12 @@ export function quorum(fact: QuorumFact): Rich {
 }
 
 /** A short form of `quorum`. */
-export function quorumHolders({ holders, size }: QuorumFact): Rich {
+export function quorumHolders({ holders, size, needed }: QuorumFact): Rich {
   if (holders.length === 0) return [bold("No group has a quorum.")];
-  return [bold("Quorum: "), holders.length > 3 ? `${holders.length} of ${size} members` : holders.join(", ")];
+  return [
+    bold(`Quorum is ${needed} of ${size};`),
+    ` ${holders.length} ${holders.length === 1 ? "is" : "are"} connected`,
+  ];
 }
 
 function quorumLoss(fact: QuorumFact, why: Exclude<QuorumLoss, "starting">): string {

@@ -2,8 +2,7 @@
 
 import { byKind } from "#core/base/by_kind.ts";
 import type { QuorumLoss } from "#core/cluster/quorum.ts";
-import type { QuorumFact, Situation } from "../state/captions/situation.ts";
-import type { Wait } from "../state/time/auto_pace.ts";
+import type { QuorumFact, Situation } from "#core/cluster/situation.ts";
 import { bold, PHRASE_BREAK as B, type Rich, termChip } from "./rich.ts";
 
 export const list = (names: readonly string[]) => names.join("、");
@@ -12,9 +11,14 @@ export const term = (number: number) => termChip(`任期 ${number}`, number);
 export function situation(now: Situation): Rich {
   return byKind({
     leads: (now) =>
-      now.size === 1
-        ? [term(now.term), `的领导者是 ${now.name}。${B}它是唯一的成员，${B}自己就能提交。`]
-        : [term(now.term), `的领导者是 ${now.name}。${B}它的心跳阻止其他成员${B}发起选举。`],
+      now.size === 1 ? [term(now.term), `的领导者是 ${now.name}。${B}它是唯一的成员，${B}自己就能提交。`] : [
+        term(now.term),
+        `的领导者是 ${now.name}。${B}${
+          now.reach
+            ? `算上自己，${B}它能连通 ${now.reach.of} 个成员${B}中的 ${now.reach.count} 个，${B}达到法定人数。`
+            : `它的心跳阻止其他成员${B}发起选举。`
+        }`,
+      ],
     stale: (now) => [
       `${now.name} 仍是`,
       term(now.term),
@@ -23,18 +27,18 @@ export function situation(now: Situation): Rich {
       }。${B}它什么都无法提交。`,
     ],
     twoMajorities: ({ names }) => [`${list(names)} 都是领导者，${B}各自拥有自己列表的多数。`],
-    splitBrain: ({ names }) => [bold("脑裂："), `${B}${list(names)} ${B}都在接受写入。`],
+    splitBrain: ({ names }) => [bold("脑裂。"), `${B}${list(names)} ${B}都在接受写入。`],
     waiting: ({ next }) => [`现在没有领导者。${B}${next} 的选举计时器${B}会最先到期。`],
-    campaign: () => [`还没有领导者。${B}候选者正在等待选票。`],
+    campaign: () => [`现在没有领导者。${B}候选者正在等待选票。`],
     noQuorum: ({ needed, size }) => [
-      `当选需要 ${needed} 票（共 ${size} 票），${B}目前没有成员能得到。${B}什么都无法提交。`,
+      `达不到法定人数。${B}当选需要 ${needed} 票（共 ${size} 票），${B}目前没有成员能得到。${B}什么都无法提交。`,
     ],
     noJointQuorum: () => [`没有领导者能同时连通${B}两份列表的多数。${B}什么都无法提交。`],
     starting: () => ["成员正在打开各自的磁盘。"],
     splitVote: (
       now,
     ) => [
-      bold("选票被瓜分："),
+      bold("选票被瓜分。"),
       `${B}${list(now.names)} 在`,
       term(now.term),
       `都投给了自己，${B}无人当选。${B}随机的超时时间${B}会让某个成员抢先。`,
@@ -48,7 +52,7 @@ function answersOf(count: number, peers: number): string {
   return peers === 1 ? "另一个成员没有响应" : `其他 ${peers} 个成员${B}都没有响应`;
 }
 
-export function wait(awaited: Wait["for"], seconds: number): string {
+export function wait(awaited: "election" | "request", seconds: number): string {
   return awaited === "election"
     ? `按现在的速度，${seconds} 秒后开始下一次选举。`
     : `按现在的速度，请求 ${seconds} 秒后超时。`;
@@ -72,9 +76,9 @@ export function quorum(fact: QuorumFact): Rich {
   return [head, `${who} 构成多数，${fact.spare === 0 ? "不能再有故障" : `还可容忍 ${fact.spare} 个故障`}。`];
 }
 
-export function quorumHolders({ holders }: QuorumFact): Rich {
+export function quorumHolders({ holders, size, needed }: QuorumFact): Rich {
   if (holders.length === 0) return [bold("目前达不到法定人数。")];
-  return [bold(holders.length > 3 ? `${holders.length} 个成员` : `${list(holders)} `), "构成多数"];
+  return [bold(`法定人数为 ${needed}（共 ${size} 个），`), `${holders.length} 个互相连通`];
 }
 
 function quorumLoss(fact: QuorumFact, why: Exclude<QuorumLoss, "starting">): string {

@@ -15,6 +15,7 @@ import { flightText } from "./flights_en.ts";
 import { flightsZh } from "./flights_zh.ts";
 import { phrased } from "#core/base/reason.ts";
 import { REASONS_ZH } from "./reasons_zh.ts";
+import { watchZh } from "./watch_zh.ts";
 
 const roles: Record<DrawnRole, string> = {
   leader: "领导者",
@@ -29,7 +30,7 @@ const roles: Record<DrawnRole, string> = {
 export const zh: Strings = {
   htmlLang: "zh-Hans",
   title: "Flotilla：标签页里的 Raft 集群",
-  ...eventText(CHINESE, term),
+  ...eventText(CHINESE),
   situation,
   quorum,
   quorumHolders,
@@ -140,13 +141,6 @@ export const zh: Strings = {
     heal: "恢复网络",
     healTitle: "恢复所有连接",
     count: (count) => `×${count}`,
-    tools: {
-      undo: "撤销：回到上一次故障之前（U）",
-      label: "工具",
-      select: "选择：圈住几个成员就是一组",
-      knife: "剪刀：划过连接即可切断，按住 Alt 只切单向（P）",
-      write: "写一个键",
-    },
     key: {
       open: "这些记号是什么意思",
       follower: "跟随者",
@@ -367,7 +361,7 @@ export const zh: Strings = {
     hurry: "加快",
     at: (seconds, event) => `集群时间 ${seconds} 秒 · 事件 ${event}`,
     seed: "种子",
-    track: "发生过的事",
+    track: "时间线",
     start: "开始",
     replayed: (count) => `重放了 ${count} 条日志`,
   },
@@ -386,7 +380,7 @@ export const zh: Strings = {
     askingFirst: (name) => [`${name} 的选举计时器${B}最先到期。${B}它先询问${B}自己能否当选。`],
     asking: (name, number) => [`${name} 的选举计时器${B}最先到期。${B}它在`, term(number), "请求投票。"],
     after: (name, number, needed, size) => [
-      `${name} 的选举计时器${B}最先到期，${B}在`,
+      `${name} 的选举计时器到期，${B}在`,
       term(number),
       `当选。${B}${size} 个成员，${B}法定人数（quorum）为 ${needed}。`,
     ],
@@ -395,6 +389,7 @@ export const zh: Strings = {
     next: {
       break: ["自己动手弄坏它", "崩溃、暂停、切断连接"],
       learn: ["学习它的原理", "第 1 课：五分钟，用一个同样的集群"],
+      partition: ["制造网络分区", "一步步向两侧写入"],
       write: ["写一个键", "看它写入多数成员的磁盘"],
       grow: ["换成五个成员", "可容忍 2 个故障"],
       open: "打开",
@@ -424,9 +419,7 @@ export const zh: Strings = {
 
   phone: {
     tabs: { lesson: "课程", stage: "舞台", log: "日志", member: "成员", keys: "键值", time: "时间" },
-    crash: (name) => `让 ${name} 崩溃`,
     bringBack: (name) => `让 ${name} 回来`,
-    heal: "恢复所有连接",
     waiting: "还没有领导者",
     touch: "点一个成员或一条连接，查看可用的操作。圈住几个成员，可以一起操作。",
   },
@@ -462,4 +455,5 @@ export const zh: Strings = {
 
   offline: offlineZh,
   runs: runsZh,
+  watch: watchZh,
 };

@@ -2,7 +2,7 @@
 // state of a cluster, so a finished line stays as it is when the run goes on.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { TraceEvent } from "../../member/trace.ts";
+import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { OperatorEvent } from "../operator_event.ts";
 import type { ClusterPlan } from "../plan.ts";
@@ -64,6 +64,13 @@ export class AccountBuilder {
 
   #takeAction(event: OperatorEvent): void {
     const action = event.facts;
+    if (action?.kind === "cancel") {
+      return this.#requests.take(action.member, {
+        kind: "responded",
+        requestId: action.requestId,
+        outcome: CANCELLED,
+      });
+    }
     this.#faults.take(event);
     if (action?.kind === "crash") this.#stop(action.member);
     if (action?.kind === "wipe") this.#requests.wipe(action.member);

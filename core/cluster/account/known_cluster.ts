@@ -4,7 +4,7 @@ import type { MemberId, Term } from "../../base/ids.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import type { ConfState, Role } from "../../member/raft/types.ts";
 import type { TraceEvent } from "../../member/trace.ts";
-import type { OperatorAction } from "../actions.ts";
+import type { ClusterAction } from "../actions.ts";
 import type { ClusterFrame } from "../frame.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../link_changes.ts";
 import { isCut } from "../links.ts";
@@ -53,7 +53,7 @@ export class KnownCluster {
       .sort(([, a], [, b]) => b.term - a.term)[0]?.[0] ?? null;
   }
 
-  act(action: OperatorAction): void {
+  act(action: ClusterAction): void {
     if (isLinkAction(action)) {
       const base = { ...linkDelaysOf(this.plan), lossPerMille: 0, duplicatePerMille: 0 };
       this.links = linksAfter(this.links, action, { members: [...this.members.keys()], base });

@@ -132,7 +132,7 @@ export type RequestOutcome =
   }
   | {
     readonly kind: "failed";
-    readonly how: "timeout" | "disconnected";
+    readonly how: "timeout" | "disconnected" | "cancelled";
     /** Whether the client must assume that the request may take effect. */
     readonly isUncertain: boolean;
     readonly progress: Progress;

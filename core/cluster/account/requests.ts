@@ -4,7 +4,7 @@
 import { ETCD_ERRORS } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { EventFacts, RequestFacts } from "../../member/facts/event_facts.ts";
-import type { TraceEvent } from "../../member/trace.ts";
+import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import { EntryCopies } from "./entry_copies.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";
@@ -141,6 +141,7 @@ export class Requests {
 
   #answer(request: Request, { outcome, facts }: Extract<TraceEvent, { kind: "responded" }>): void {
     const { member, line, config, summary } = request;
+    if (outcome === CANCELLED) return this.#fail(request, "cancelled");
     if (TIMEOUTS.includes(outcome)) {
       // A follower learns of its leader without an event, so the response has the last word.
       const leader = facts?.leader ?? null;
@@ -154,7 +155,7 @@ export class Requests {
     this.#ledger.finish(line, { kind: "refused", member, error: outcome, tally });
   }
 
-  #fail(request: Request, how: "timeout" | "disconnected"): void {
+  #fail(request: Request, how: "timeout" | "disconnected" | "cancelled"): void {
     const isUncertain = request.summary.kind !== "read";
     this.#ledger.finish(request.line, {
       kind: "failed",

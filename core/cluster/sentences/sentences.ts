@@ -1,5 +1,5 @@
-// The sentences that describe events: one key for each kind of sentence, with its values. Captions, the event
-// list, screen readers and scenario output all take their sentences from here; each language is one table of
+// The sentences that describe events: one key for each kind of sentence, with its values. The event list,
+// the time bar and scenario output all take their sentences from here; each language is one table of
 // these keys.
 
 import type { ActionVerb } from "../action_rows.ts";
@@ -75,20 +75,6 @@ export interface SentenceValues {
     readonly disks: number;
     readonly size: number;
   };
-  /** A client's write before its commit. `sure`: its leader commits it when a quorum has it. */
-  "write.onDisks": {
-    readonly label: string;
-    readonly disks: number;
-    readonly needed: number;
-    readonly sure: boolean;
-  };
-  /** A client's write among the entries that a leader has overwritten. */
-  "write.discarded": MemberValues & {
-    readonly label: string;
-    readonly index: number;
-    readonly entryTerm: number;
-  };
-  "member.removed": MemberValues;
   "log.applied": MemberValues & { readonly index: number; readonly revision: number };
   "peer.probed": MemberValues & { readonly peer: string; readonly match: number; readonly next: number };
   "peer.replicated": MemberValues & { readonly peer: string; readonly match: number; readonly next: number };
@@ -127,8 +113,8 @@ export type Description = {
 }[SentenceKey];
 
 /**
- * A sentence, or what happened and what follows from it. A caption prints the first part in bold, and a mark
- * on the time bar has room only for that part. The second part begins with its own space.
+ * A sentence, or what happened and what follows from it. The time bar has room only for the first part.
+ * The second part begins with its own space.
  */
 export type Wording = string | readonly [headline: string, rest: string];
 

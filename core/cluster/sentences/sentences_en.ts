@@ -71,23 +71,6 @@ export const ENGLISH: Sentences = {
     `${abbreviate(label)} is on ${disks} of ${size} disks: committed.`,
     " The write is acknowledged.",
   ],
-  "write.onDisks": ({ label, disks, needed, sure }) => [
-    `${abbreviate(label)} is on ${disks === 0 ? "no disk yet" : count(disks, "disk")}.`,
-    !sure
-      ? ` A quorum is ${needed}.`
-      : disks < needed
-      ? ` ${needed - disks === 1 ? "One" : needed - disks} more, and it is committed.`
-      : " That is a quorum. The leader does not know it yet.",
-  ],
-  "write.discarded": (
-    { member, label },
-  ) => [
-    `${member} discards the write ${abbreviate(label)}.`,
-    " It was never committed, so the leader's log replaces it.",
-  ],
-  "member.removed": (
-    { member },
-  ) => [`${member} has left the cluster.`, " A member exits when it learns that it was removed."],
   "log.applied": ({ member, index, revision }) =>
     `${member} has applied entry ${index}. Its store is at revision ${revision}.`,
   "peer.probed": ({ member, peer, match, next }) =>

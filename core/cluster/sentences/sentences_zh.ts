@@ -64,18 +64,6 @@ export const CHINESE: Sentences = {
     `${abbreviate(label)} 已提交：${B}${size} 个成员中有 ${disks} 个${B}已落盘。`,
     `${B}客户端收到响应。`,
   ],
-  "write.onDisks": ({ label, disks, needed, sure }) => [
-    `${abbreviate(label)} ${disks === 0 ? "还没有落盘" : `已写入 ${disks} 块磁盘`}。`,
-    !sure
-      ? `${B}达到多数需要 ${needed} 块。`
-      : disks < needed
-      ? `${B}再写入 ${needed - disks} 块，${B}就能提交。`
-      : `${B}已达到多数，${B}但领导者还不知道。`,
-  ],
-  "write.discarded": (
-    { member, label },
-  ) => [`${member} 丢弃了${B}写入 ${abbreviate(label)}。`, `${B}它从未提交，${B}被领导者的日志覆盖。`],
-  "member.removed": ({ member }) => [`${member} 已离开集群。`, `${B}成员得知自己被移除后${B}就会退出。`],
   "log.applied": ({ member, index, revision }) =>
     `${member} 已应用到第 ${index} 条，修订版本为 ${revision}。`,
   "peer.probed": ({ member, peer, match, next }) =>

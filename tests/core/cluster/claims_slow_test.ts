@@ -9,7 +9,7 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { isStale, nextToTimeOut, workingLeader } from "#core/cluster/reading.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { EventDescriber } from "#core/cluster/sentences/event_describer.ts";
-import { quorumFact, situationOf } from "#web/state/captions/situation.ts";
+import { quorumFact, situationOf } from "#core/cluster/situation.ts";
 import { pictureOf } from "#web/state/disk_picture.ts";
 import { FaultyCluster } from "./faulty_cluster.ts";
 
@@ -146,9 +146,9 @@ Deno.test("the page's statements about leaders, disks and commits agree with the
     for (const event of cluster.commitEvents) {
       const description = new EventDescriber().describe(event, frame);
       if (description.key !== "write.committed") continue;
-      const { index, disks } = description.values;
+      const { index, disks, size } = description.values;
       const holding = started.filter(({ id }) => entriesOnDisk(cluster, id).last >= index);
-      assert(disks >= fact.needed && disks <= holding.length, `${where}: on ${disks} disks`);
+      assert(disks > size / 2 && disks <= holding.length, `${where}: on ${disks} disks`);
       commitCount += 1;
     }
   });

@@ -1,10 +1,10 @@
-// Tests the sentences and captions that describe cluster events.
+// Tests the sentences that describe cluster events.
 
 import assert from "node:assert/strict";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { EventDescriber, lastCaption, weightOf } from "#core/cluster/sentences/event_describer.ts";
+import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
@@ -35,7 +35,7 @@ Deno.test("a leader that stopped by itself does not step down when it starts aga
   );
 
   assert.equal(last!.key, "role.starts");
-  assert.equal(weightOf(last!), 0);
+  assert.equal(isNotable(last!), false);
 });
 
 Deno.test("every action has a sentence in both languages, without a missing value", () => {
@@ -46,23 +46,4 @@ Deno.test("every action has a sentence in both languages, without a missing valu
       assert.match(sentenceOf(description, language), /^(?!.*(undefined|NaN)).+[.。]$/);
     }
   }
-});
-
-Deno.test("the caption of a past moment describes the latest notable event", () => {
-  const events = [
-    makeEvent(1, { kind: "operator", verb: "crash", names: ["infra2"] }, null),
-    makeEvent(2, { kind: "electionTimer", deadlineTicks: 12 }),
-    makeEvent(3, { kind: "operator", verb: "pin", names: ["infra2", "4"] }, null),
-  ];
-
-  const members = frame.members.map((one) =>
-    one.name === "infra2" ? { ...one, state: "stopped" as const } : one
-  );
-
-  assert.equal(lastCaption({ ...frame, events }), null, "infra2 is running again");
-  assert.deepEqual(lastCaption({ ...frame, members, events }), {
-    key: "action",
-    values: { verb: "crash", names: ["infra2"] },
-  });
-  assert.equal(lastCaption({ ...frame, events: events.slice(1) }), null);
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { clusterActions } from "#web/state/actions/action_table.ts";
-import { quorumFact, situationOf } from "#web/state/captions/situation.ts";
+import { quorumFact, situationOf } from "#core/cluster/situation.ts";
 import { en } from "#web/text/en.ts";
 import { plain, withoutFirstSentence } from "#web/text/rich.ts";
 import { quorum, situation } from "#web/text/situation_en.ts";

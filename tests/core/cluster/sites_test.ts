@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
-import { withSiteCaptions } from "#core/cluster/sentences/site_captions.ts";
 import { placementOf } from "#core/cluster/placement.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
 import { areSitesCut, siteCommands, sitedClusterOf, type SiteVerb } from "#core/cluster/site_commands.ts";
@@ -153,25 +152,6 @@ Deno.test("force-new-cluster on the smaller site gives two clusters, until the o
   cluster.do({ kind: "healSites", a: "A" });
   assert.equal(run.sim.member(run.sim.idOf("infra1")).why, "it was removed from the cluster");
   assert.equal(leaders(run), 1);
-});
-
-Deno.test("actions on all members of a site, or on all links between two, get one caption", () => {
-  const { layout } = planFor(2, 2, 1);
-  const members = ["infra1", "infra2", "infra3", "infra4", "infra5"].map((name) =>
-    ({ name }) as HostedMember
-  );
-  const captionFor = (verb: "crash" | "cut", ...lists: readonly string[]) => {
-    const parts = lists.map((list) => [...list].map((digit) => `infra${digit}`));
-    const descriptions = parts.map((names) => ({ key: "action", values: { verb, names } }) as const);
-    return withSiteCaptions(descriptions, { layout, members }).map(({ values }) =>
-      Object.values(values).join()
-    );
-  };
-
-  assert.deepEqual(captionFor("crash", "3", "4"), ["failSite,B"]);
-  assert.deepEqual(captionFor("crash", "2", "3"), ["crash,infra2", "crash,infra3"]);
-  assert.deepEqual(captionFor("cut", "15", "25"), ["cutSites,A,C"]);
-  assert.deepEqual(captionFor("cut", "15"), ["cut,infra1,infra5"]);
 });
 
 Deno.test("a run with sites is saved as format 8 and replays, and one without keeps format 2", async () => {

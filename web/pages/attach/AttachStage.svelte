@@ -10,7 +10,7 @@ import { Session, setSession } from "../../state/session.svelte.ts";
 import LogMatrix from "../../view/matrix/LogMatrix.svelte";
 import Stage from "../../view/stage/Stage.svelte";
 import ActionMenu from "../../view/stage/ActionMenu.svelte";
-import ToolStrip from "../../view/stage/ToolStrip.svelte";
+import ActionBar from "../../view/watch/ActionBar.svelte";
 import { AttachedCluster } from "./attached_cluster.ts";
 import { attachedFrame } from "./attached_frame.ts";
 import { getAttachment } from "./attachment.svelte.ts";
@@ -43,7 +43,7 @@ const isFlotilla = $derived(
 const text = $derived(words.text.log);
 </script>
 
-<!-- The button that heals the network names this key. -->
+<!-- H heals the network, as in the playground. -->
 <svelte:window onkeydown={(event) => {
   if (shortcutKey(event) === "h" && frame.cuts.length > 0 && isSingleKey(event, page)) page.act(session.operator.act({ kind: "heal" }));
 }} />
@@ -52,10 +52,11 @@ const text = $derived(words.text.log);
   <div class="centre region">
     <div class="ring region relative" bind:clientWidth={stageWidth}>
       <Stage {form}>
-        {#snippet children(layout)}<LinkRates {layout} />{#if frame.reported?.actions && !page.phone}<ToolStrip />{/if}{/snippet}
+        {#snippet children(layout)}<LinkRates {layout} />{/snippet}
       </Stage>
       <AttachWords {stageWidth} />
     </div>
+    {#if frame.reported?.actions}<ActionBar />{/if}
     <div class="log region relative" style:--members={frame.members.length}>
       <LogMatrix compact={page.phone} />
     </div>

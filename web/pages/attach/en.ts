@@ -304,7 +304,7 @@ export const attachEn = {
     label: "Since we attached",
     attached: (at: string, now: string) => `attached ${at}, now ${now}`,
     live: "live",
-    events: "What happened",
+    events: "Events",
   },
   eventLine: (what: ObservedEvent): string =>
     byKind({

@@ -267,7 +267,7 @@ export const attachZh: AttachStrings = {
     label: "连接以来",
     attached: (at, now) => `${at} 连接，现在 ${now}`,
     live: "实时",
-    events: "发生了什么",
+    events: "事件",
   },
   eventLine: (what) =>
     byKind({

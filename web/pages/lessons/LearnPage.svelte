@@ -15,7 +15,6 @@ import { tableOf } from "./lesson_table.ts";
 import LessonPanel from "./LessonPanel.svelte";
 import SizingLessons from "./SizingLessons.svelte";
 import LessonScreen from "./LessonScreen.svelte";
-import { allControls } from "./AllControls.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import type { Part } from "../../router.svelte.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
@@ -46,7 +45,7 @@ $effect(() => {
 // A key or a menu has opened a panel that only the playground has.
 $effect(() => {
   if (opened && (session.drawers.open.length > 0 || session.earlyKey !== null || session.tool === "knife")) {
-    allControls.isOn = true;
+    page.settings.allControls = true;
   }
 });
 </script>
@@ -57,7 +56,7 @@ $effect(() => {
   <SizingLessons {progress} {text} />
 {:else if !opened}
   <LearnIndex {course} {progress} {text} unknown={path.length > 0} />
-{:else if table !== null || !allControls.isOn || opened.view.step === null}
+{:else if table !== null || !page.settings.allControls || opened.view.step === null}
   {#key opened}<LessonScreen lessonSession={opened} {table} {text} />{/key}
 {:else}
   <Playground>

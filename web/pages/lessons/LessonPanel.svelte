@@ -7,7 +7,7 @@ import { hashOf } from "../../router.ts";
 import { isSingleKey } from "../../state/actions/keyboard.ts";
 import { getPage } from "../../state/page.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
-import AllControls from "./AllControls.svelte";
+import AllControls from "../../view/shell/AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
 import LessonEnd from "./LessonEnd.svelte";
@@ -72,7 +72,7 @@ function onkeydown(event: KeyboardEvent): void {
     <div class="hstack spread gap-8 text-md muted mb-8">
       {#if !isDocked}<span>{place === null ? "" : `${text.lesson(place)} · `}{title.replace(/^[a-z]/, (letter) => letter.toUpperCase())}</span>{/if}
       <StepDots {lesson} current={view.stepIndex} {text} />
-      {#if isDocked}<AllControls label={text.allControls} />{/if}
+      {#if isDocked}<AllControls />{/if}
     </div>
   {/if}
   {#if step === null}<LessonEnd {lessonSession} {text} />

@@ -9,7 +9,7 @@ import { getPage } from "../../state/page.svelte.ts";
 import Notice from "../../view/shell/Notice.svelte";
 import PageBar from "../../view/shell/PageBar.svelte";
 import StageLayers from "../../view/shell/StageLayers.svelte";
-import AllControls from "./AllControls.svelte";
+import AllControls from "../../view/shell/AllControls.svelte";
 import BoardTable from "./BoardTable.svelte";
 import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
@@ -24,6 +24,7 @@ import StressTable from "./StressTable.svelte";
 import Timeline from "./Timeline.svelte";
 import WhatIfCard from "./WhatIfCard.svelte";
 import YearsTable from "./YearsTable.svelte";
+import WhatHappened from "../../view/watch/WhatHappened.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -39,6 +40,7 @@ const TABLES = { starts: StartTable, years: YearsTable, stress: StressTable };
 const TIMELINE_HEIGHT_MIN = 720;
 
 const { lesson, view } = $derived(lessonSession);
+let showsAccount = $state(false);
 const { step } = $derived(view);
 const words = $derived(step?.texts[page.language]);
 const place = $derived(lessonPosition(course.lessons, lesson));
@@ -50,7 +52,7 @@ const hasTimeline = $derived(
 );
 </script>
 
-{#snippet controls()}<AllControls label={text.allControls} />{/snippet}
+{#snippet controls()}<AllControls />{/snippet}
 
 <div class="page-layout">
   {#if page.phone}
@@ -74,6 +76,12 @@ const hasTimeline = $derived(
                 <ClusterPicture {lessonSession} {step} {text} />
                 {#if hasProxy && view.phase !== "asking"}<ProxyPicture crowd={lessonSession.figures.crowd} words={text.crowd} />{/if}
                 <WhatIfCard />
+              {#if view.phase === "revealed"}
+                <details class="mt-8" bind:open={showsAccount}>
+                  <summary class="accent-text size-md">{page.text.watch.account}</summary>
+                  {#if showsAccount}<div class="happened flex-column"><WhatHappened /></div>{/if}
+                </details>
+              {/if}
               {:else if table === "board"}<BoardTable {lessonSession} />
               {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
             </div>
@@ -116,6 +124,9 @@ main {
 .drawing {
   margin: 0 calc(-1 * var(--s-12));
   padding: var(--s-12) var(--s-12) var(--s-20);
+}
+.happened {
+  max-height: 40dvh;
 }
 .label {
   font-size: var(--t-lg);

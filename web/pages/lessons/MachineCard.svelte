@@ -3,8 +3,8 @@
 import { MediaQuery } from "svelte/reactivity";
 import { shortId } from "#core/base/ids.ts";
 import type { MachineView } from "#core/teaching/lessons/mod.ts";
-import { allControls } from "./AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
+import { getPage } from "../../state/page.svelte.ts";
 
 interface Props {
   readonly machine: MachineView;
@@ -29,6 +29,7 @@ const QUIET: ReadonlySet<string> = new Set([
 const given = $derived(machine.argv.join(" "));
 /** The values of the fields: the machine's own flags, until the reader edits them. */
 let flags = $derived(flagsOf(given.split(" ")));
+const page = getPage();
 const phone = new MediaQuery("max-width: 799.9px");
 const isUp = $derived(["runs", "stranger"].includes(machine.state));
 
@@ -74,7 +75,7 @@ const start = () =>
         maxlength="400"
         spellcheck="false"
         autocomplete="off"
-        readonly={isUp || !allControls.isOn}
+        readonly={isUp || !page.settings.allControls}
         {value}
         oninput={(event) => type(name, event.currentTarget.value)}></textarea
       >
@@ -92,23 +93,23 @@ const start = () =>
   }}>
   <header class="hstack spread gap-8 mb-6">
     <h2 class="text-md">{machine.name} <span class="sub">{words.states[machine.state]}</span></h2>
-    {#if allControls.isOn && isUp}<button type="button" class="btn sm" onclick={() => onrun(`kill ${machine.dataDir}`)}>
+    {#if page.settings.allControls && isUp}<button type="button" class="btn sm" onclick={() => onrun(`kill ${machine.dataDir}`)}>
         {words.stop}
       </button>
-    {:else if allControls.isOn}<button type="submit" class="btn sm" disabled={waits}>{words.start}</button>{/if}
+    {:else if page.settings.allControls}<button type="submit" class="btn sm" disabled={waits}>{words.start}</button>{/if}
   </header>
   {#if lines.length > 0}<div class="output code-block mb-8" role="status">
       {#each lines as line, at (at)}<p>{line}</p>{/each}
     </div>{/if}
   <!-- Folded flags leave room for every machine and its output. -->
-  {#if phone.current || !isStatic || (lines.length > 0 && !allControls.isOn)}<details>
+  {#if phone.current || !isStatic || (lines.length > 0 && !page.settings.allControls)}<details>
       <summary class="sub size-sm">{words.flags}</summary>{@render fields(false)}{@render fields(true)}
     </details>
   {:else}
     {@render fields(false)}
     <details><summary class="sub size-sm">{words.more}</summary>{@render fields(true)}</details>
   {/if}
-  {#if allControls.isOn && !isUp && machine.id !== ""}<button
+  {#if page.settings.allControls && !isUp && machine.id !== ""}<button
       type="button"
       class="btn sm"
       title="rm -rf {machine.dataDir}"

@@ -2,7 +2,6 @@
 // Runs of a hundred writes in clusters of each size, and the two curves to compare.
 import { SIZES } from "#core/teaching/sizing/sizes.ts";
 import { getPage } from "../../state/page.svelte.ts";
-import { allControls } from "./AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import StressCurve from "./StressCurve.svelte";
@@ -28,7 +27,7 @@ const rows = $derived([...lessonSession.figures.stress].sort(([a], [b]) => a - b
     </div>
   {/each}
 </div>
-{#if allControls.isOn && lessonSession.view.phase !== "asking"}
+{#if page.settings.allControls && lessonSession.view.phase !== "asking"}
   <div class="hstack wrap gap-6 mt-12">
     {#each SIZES as size (size)}
       <button type="button" class="btn" onclick={() => page.act(lessonSession.run(`stress ${size}`))}>{text.stressRun(size)}</button>

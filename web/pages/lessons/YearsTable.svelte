@@ -2,7 +2,6 @@
 // Thousands of years of failures, simulated in a second, beside the formula.
 import { MINUTES_PER_YEAR } from "#core/teaching/sizing/formulas.ts";
 import SmallRing from "../../kit/SmallRing.svelte";
-import { allControls } from "./AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { getPage } from "../../state/page.svelte.ts";
@@ -56,7 +55,7 @@ function simulate(size: number): void {
 
 <h2 class="text-xl mb-4 not-on-phone">{words.title}</h2>
 <p class="sub text-sm mb-8">{words.how}</p>
-{#if allControls.isOn}
+{#if page.settings.allControls}
 <div class="set hstack wrap">
   <span>{words.up}</span>
   <span class="seg" role="group" aria-label={words.up}>
@@ -114,7 +113,7 @@ function simulate(size: number): void {
     </tbody>
 </table>
 
-{#if allControls.isOn && !awaitsPrediction}<section class="mt-24">
+{#if page.settings.allControls && !awaitsPrediction}<section class="mt-24">
     <h3 class="mb-4">{words.formulaTitle}</h3>
     {#each SIZES as size (size)}<p class="mb-4">
         {words.formulaFor(size)} <span class="mono nowrap">{FORMULAS[size]}</span>

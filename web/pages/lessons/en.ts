@@ -70,7 +70,6 @@ export const learnEn = {
   steps: "Steps",
   back: "All lessons",
   unknown: "There is no such lesson. Here is the full list.",
-  allControls: "All controls",
   story: "About this step",
   background: "Background",
   timeline: "What has happened",

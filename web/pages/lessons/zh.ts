@@ -65,7 +65,6 @@ export const learnZh: LearnStrings = {
   steps: "步骤",
   back: "全部课程",
   unknown: "没有这一课。现有的都在这里。",
-  allControls: "全部控件",
   story: "这一步的说明",
   background: "背景",
   timeline: "已经发生的事",

@@ -31,7 +31,9 @@ export interface ActionRow {
   readonly writesThrough?: string;
   /** The same for a read of the key that was used last. */
   readonly readsThrough?: string;
-  /** A disk or clock fault, which a member's menu lists in a submenu. */
+  /** Reads the key that the stage shows instead, with this consistency. */
+  readonly shownKeyRead?: "linearizable" | "serializable";
+  /** The menu lists it in a submenu, as it does disk and clock faults. */
   readonly inSubmenu?: true;
   /** This row begins a new group in a menu. */
   readonly apart?: true;

@@ -51,6 +51,8 @@ const MOMENT_COUNT_MAX = 100;
 const UNDO_BEFORE_MS = 1;
 
 export class Operator {
+  actionCount = 0;
+
   readonly #cluster: TimeMachine;
   readonly #session: OperatorSession;
   /** Actions that can be undone, from all runs, the newest last. */
@@ -83,6 +85,7 @@ export class Operator {
     if (lookingAtMs !== null || branching !== null) {
       return this.#try(() => this.#cluster.present()).then(() => this.act(...commands));
     }
+    this.actionCount += 1;
     const run = async () => {
       try {
         for (const command of commands) await abortable(this.#cluster.act(command), signal);
@@ -141,9 +144,10 @@ export class Operator {
   }
 
   /** Carries out a row of a menu, a key or the palette. */
-  async perform({ commands, writesThrough, readsThrough }: ActionRow): Promise<void> {
+  async perform({ commands, writesThrough, readsThrough, shownKeyRead }: ActionRow): Promise<void> {
     this.#session.closeMenu();
     if (writesThrough !== undefined) return await this.#session.client.writeNext(writesThrough);
+    if (shownKeyRead) return await this.#session.client.readShown(readsThrough, shownKeyRead);
     if (readsThrough !== undefined) return await this.#session.client.readAgain(readsThrough);
     await this.act(...commands);
   }

@@ -9,6 +9,8 @@ import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Strings } from "../../text/en.ts";
 import type { ClientRequestRecord } from "../../geometry/history_lanes.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { shortText } from "#core/member/facts/request_facts.ts";
 
 export interface ClientBoxData {
   readonly who: "you" | "shell" | "load";
@@ -64,6 +66,40 @@ export function clientBoxes(
       answered: last.response === null ? null : { by: last.member, atMs: last.returnedAtMs! },
     }];
   });
+}
+
+export interface OwnRequest {
+  readonly member: MemberId;
+  readonly what: string;
+  readonly outcome: OperationOutcome;
+  /** The value that a read returned; null if there was none. */
+  readonly found?: string | null;
+}
+
+const OWN_REQUEST_COUNT_MAX = 2;
+
+/** The visitor's latest request to each of the members asked last. Answered ones go with the next fault or repair. */
+export function ownRequests(
+  operations: readonly ClientRequestRecord[],
+  { events, past }: ClusterFrame,
+): readonly OwnRequest[] {
+  const nowMs = past?.atMs ?? Infinity;
+  const faultMs = events.findLast(({ event }) => event.kind === "operator" && event.facts)?.atMs ?? -1;
+  const own = operations.slice(-LOOK_BACK).filter(({ client, invokedAtMs }) =>
+    client === "you" && invokedAtMs <= nowMs
+  );
+  return own.filter((one) => own.findLast(({ member }) => member === one.member) === one)
+    .filter(({ outcome, returnedAtMs, invokedAtMs }) =>
+      outcome === "waiting" || (returnedAtMs ?? Infinity) > faultMs + 1 || invokedAtMs > faultMs
+    )
+    .slice(-OWN_REQUEST_COUNT_MAX)
+    .map(({ member, request, response, outcome, returnedAtMs }) => {
+      const what = typed(request);
+      if ((returnedAtMs ?? 0) > nowMs) return { member, what, outcome: "waiting" };
+      if (response?.kind !== "ok" || response.result.kind !== "range") return { member, what, outcome };
+      const [first] = response.result.kvs;
+      return { member, what, outcome, found: first ? shortText(first.value) : null };
+    });
 }
 
 function typed(request: ClientRequest): string {

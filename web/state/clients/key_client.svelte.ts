@@ -2,13 +2,15 @@
 // request.
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
-import { isEtcdError } from "#core/base/etcd_error.ts";
+import { ETCD_ERRORS, isEtcdError } from "#core/base/etcd_error.ts";
 import { deleteRangeRequest, putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
 import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
-import type { KeyAnswer } from "#workers/browser/cluster.ts";
+import { type KeyAnswer, NotSent } from "#workers/browser/cluster.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { SHOWN_KEY } from "#core/member/view/view.ts";
 
 /** The state of the last request, for the short text beside the client. */
 export type ClientState =
@@ -27,18 +29,17 @@ export type SendRequest = (at: string | null, request: ClientRequest) => Promise
 /** Text, or bytes for keys that may not be valid text. */
 type Key = string | Uint8Array;
 
-/** Keys that the small writes use in turn. */
-const SMALL_KEYS = ["y", "z", "a", "b", "c", "x"];
-
 export class KeyClient {
   state: ClientState = $state.raw({ kind: "idle" });
   readonly #ask: SendRequest;
   /** Requests may overlap. Only the newest one is shown, so a late response never passes for its result. */
   #newest: ClientRequest | null = null;
-  #writeCount = 0;
-  #lastKey: Key = "x";
+  readonly #newestFrame: () => ClusterFrame;
+  #lastValue = $state(0);
+  #lastKey: Key = SHOWN_KEY;
 
-  constructor(ask: SendRequest) {
+  constructor(ask: SendRequest, newestFrame: () => ClusterFrame) {
+    this.#newestFrame = newestFrame;
     this.#ask = ask;
   }
 
@@ -90,18 +91,27 @@ export class KeyClient {
     return { deleted, revision };
   }
 
-  /** Sends the next of the small writes, y=1, z=2 …, through `at`, or through the leader. */
+  /** One more than any value of the shown key that was sent, or that a member has. */
+  nextValue({ members }: ClusterFrame): number {
+    const logged = members.flatMap(({ view }) => view?.log.filter(({ index }) => index > view.applied) ?? [])
+      .flatMap(({ label }) => label.startsWith(`${SHOWN_KEY}=`) ? label.slice(SHOWN_KEY.length + 1) : []);
+    const known = [...logged, ...members.map(({ view }) => view?.shownValue ?? "")];
+    return Math.max(this.#lastValue, ...known.filter((value) => /^\d{1,6}$/.test(value)).map(Number)) + 1;
+  }
+
+  /** Counts up the shown key, x=1, x=2 …, through `at`, or through the leader. */
   async writeNext(at?: string): Promise<void> {
-    this.#writeCount += 1;
-    const key = SMALL_KEYS[(this.#writeCount - 1) % SMALL_KEYS.length]!;
-    // The refusal of a write is already shown beside the client, so it is not reported as a failure of the
-    // page.
-    await this.put(key, String(this.#writeCount), at).catch(() => undefined);
+    this.#lastValue = this.nextValue(this.#newestFrame());
+    await this.put(SHOWN_KEY, String(this.#lastValue), at).catch(unlessNotSent);
+  }
+
+  async readShown(at?: string, consistency: "linearizable" | "serializable" = "linearizable"): Promise<void> {
+    await this.get(SHOWN_KEY, { at, serializable: consistency === "serializable" }).catch(unlessNotSent);
   }
 
   /** Reads the key that was written or read last. */
   async readAgain(at?: string): Promise<void> {
-    await this.get(this.#lastKey, at === undefined ? {} : { at }).catch(() => undefined);
+    await this.get(this.#lastKey, at === undefined ? {} : { at }).catch(unlessNotSent);
   }
 
   #show(request: ClientRequest, state: ClientState): void {
@@ -127,6 +137,14 @@ export class KeyClient {
       throw error;
     }
   }
+}
+
+/** "What happened" explains a failed request, unless no member received it. */
+function unlessNotSent(error: unknown): void {
+  if (
+    error instanceof NotSent ||
+    (error instanceof Error && error.message === ETCD_ERRORS.notSupportedForLearner.message)
+  ) throw error;
 }
 
 function bytesOf(key: Key): Uint8Array {

@@ -3,12 +3,17 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
 import { answersTo, quorumIn } from "#core/cluster/quorum.ts";
 import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/reading.ts";
 import { SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
-const WAIT_REAL_MS_MAX = 3000;
+/** Real milliseconds for a whole wait. While a leader is cut off, the visitor gets time to write to it. */
+const WAIT_REAL_MS = { request: 3000, election: 1800, cutOffLeader: 5000 };
+/** The last tick before a timeout plays at most this much faster than a message, so the campaign's start is seen. */
+const LAST_TICK_SPEED_UP = 4;
+/** After a split vote, the second round plays twice as fast, and later ones this much. */
+const ROUND_SPEED_UP_MAX = 3;
 /** Smaller changes of speed than this share are not made. */
 const CHANGE_SHARE_MIN = 0.25;
 /** Real seconds from which on the page explains a wait in words. With "auto" no wait takes that long. */
@@ -76,10 +81,19 @@ function electionIn(frame: ClusterFrame): number | null {
     if (view === null || !isUp(member) || view.role === "learner" || !answersTo(frame, member).enough) {
       continue;
     }
-    if (view.role === "candidate" || view.role === "preCandidate") return null;
+    if (awaitsVotes(frame, member)) return null;
     leftTicks = Math.min(leftTicks, view.timer.deadlineTicks - view.timer.elapsedTicks);
   }
   return leftTicks === Infinity ? null : Math.max(leftTicks, 1) * tickMs;
+}
+
+/** False for a candidate that has all the answers that it will get, and can only wait for its timer. */
+function awaitsVotes(frame: ClusterFrame, member: HostedMember): boolean {
+  const { role, votes, timer } = member.view!;
+  if (role !== "candidate" && role !== "preCandidate") return false;
+  const isInFlight = frame.flights.some(({ kind, dropped }) => !dropped && /vote/i.test(kind));
+  // Between a request and its reply, the voter writes to disk and no message is in flight.
+  return isInFlight || (timer.elapsedTicks < 2 && votes.length <= answersTo(frame, member).count);
 }
 
 /** Whether only a timeout can end this request: there is no leader to answer it, or its response was lost. */
@@ -98,7 +112,9 @@ function canOnlyTimeOut(
 
 export class AutoPace {
   #begun = false;
-  #waitScale: number | null = null;
+  #waitScale = 0;
+  /** Election timeouts that were awaited since the cluster lost its leader. */
+  #roundCount = 0;
   /** The lowest speed that is wanted at the moment; a lesson raises it while its reader waits. */
   minScale = 0;
 
@@ -109,19 +125,30 @@ export class AutoPace {
   wish(frame: ClusterFrame, requests: readonly AskedRequest[], nowMs: number): number | null {
     this.#begun ||= frame.run !== undefined || leaderOf(frame) !== null;
     if (!this.#begun || frame.clock.paused) return null;
-    const calm = calmScale(frame);
-    const wait = waitOf(frame, requests, nowMs);
-    // The speed chosen at the beginning holds for the whole wait. If it fell with the remaining time, the
-    // wait would never end.
-    if (wait === null) this.#waitScale = null;
-    else this.#waitScale ??= Math.max(calm, Math.min(wait.leftMs / WAIT_REAL_MS_MAX, 1));
-    const wanted = Math.max(this.#waitScale ?? calm, this.minScale);
+    const wanted = Math.max(this.#scaleFor(frame, waitOf(frame, requests, nowMs)), this.minScale);
     const change = Math.abs(wanted - frame.clock.scale) / frame.clock.scale;
     return change > CHANGE_SHARE_MIN ? wanted : null;
   }
 
+  #scaleFor(frame: ClusterFrame, wait: Wait | null): number {
+    if (workingLeader(frame) !== null || quorumIn(frame).lostBecause !== null) this.#roundCount = 0;
+    else if (wait !== null && this.#waitScale === 0) this.#roundCount += 1;
+    const speedUp = Math.min(Math.max(this.#roundCount, 1), ROUND_SPEED_UP_MAX);
+    const calm = Math.min(calmScale(frame) * speedUp, 1);
+    if (wait === null) {
+      this.#waitScale = 0;
+      return calm;
+    }
+    const realMs =
+      WAIT_REAL_MS[wait.for === "election" && leaderOf(frame) !== null ? "cutOffLeader" : wait.for];
+    // The speed does not fall with the remaining time, or the wait would never end.
+    this.#waitScale = Math.max(this.#waitScale, calm, Math.min(wait.leftMs * speedUp / realMs, 1));
+    const isLastTick = wait.for === "election" && wait.leftMs <= timingOf(frame).tickMs;
+    return Math.min(this.#waitScale, isLastTick ? calm * LAST_TICK_SPEED_UP : 1);
+  }
+
   reset(): void {
     this.#begun = false;
-    this.#waitScale = null;
+    this.#waitScale = this.#roundCount = 0;
   }
 }

@@ -9,9 +9,8 @@ import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { hashOf, inLanguage } from "../../router.ts";
-import { lastCaption } from "#core/cluster/sentences/event_describer.ts";
+import { describeIn, EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
-import type { CaptionChooser } from "../captions/caption_chooser.svelte.ts";
 import { saveFile } from "../save_file.ts";
 import type { Ticker } from "../ticker.ts";
 import { type Divergence, divergenceOf, isInteresting, isStop } from "./time_events.ts";
@@ -64,7 +63,6 @@ export interface InvariantStatus {
 export interface TimeSession {
   readonly page: Page;
   readonly frame: ClusterFrame;
-  readonly captionChooser: CaptionChooser;
   readonly ticker: Ticker;
   /** The time line of the run on the stage, which the time bar shows. */
   timeLine: TimeLine;
@@ -83,6 +81,8 @@ export class TimeTravel {
   readonly #checkers = new WeakMap<Lane, FrameInvariants>();
   /** The event under the playhead; null in the present. */
   event: ClusterEvent | null = $state.raw(null);
+  /** What that event was, for as long as the past is shown. */
+  description: Description | null = $state.raw(null);
   /** A run from a link or a file that holds code. It plays only after the visitor has allowed it. */
   awaitsConsent: RunFile | null = $state.raw(null);
   stopAt: StopName = $state("never");
@@ -92,7 +92,8 @@ export class TimeTravel {
   parting: Divergence | null = $state.raw(null);
   /** The run beside this one has another algorithm. */
   besideIsOther: boolean = $state(false);
-  #lastEventNumber = 0;
+  #lastEventNumber = $state(0);
+  #describer = new EventDescriber();
 
   constructor(machine: TimeMachine, session: TimeSession) {
     this.machine = machine;
@@ -115,7 +116,7 @@ export class TimeTravel {
   /** Number of the newest event before the moment on the stage. */
   get eventNumber(): number {
     const { frame } = this.#session;
-    return frame.run?.eventNumber ?? this.event?.number ?? this.#session.captionChooser.eventNumber;
+    return frame.run?.eventNumber ?? this.event?.number ?? this.#lastEventNumber;
   }
 
   /** Hash that identifies the run up to this moment; null for a live cluster. */
@@ -123,11 +124,12 @@ export class TimeTravel {
     return this.#session.frame.run?.hash ?? null;
   }
 
-  /** Takes every frame of the present, with the events in it that are worth a caption. */
-  handleFrame(frame: ClusterFrame, captions: readonly Description[]): void {
+  /** Takes every frame of the present. @returns the notable ones among its new events. */
+  handleFrame(frame: ClusterFrame): readonly Description[] {
     const fresh = frame.events.filter(({ number }) => number > this.#lastEventNumber);
+    const notable = fresh.map((event) => this.#describer.describe(event, frame)).filter(isNotable);
     this.#checkInvariants(frame);
-    if (this.#hitsBreakpoint(fresh, captions)) {
+    if (this.#hitsBreakpoint(fresh, notable)) {
       const { stopAt } = this;
       const { page } = this.#session;
       this.#session.pauseClock();
@@ -137,16 +139,17 @@ export class TimeTravel {
       this.parting = divergenceOf(this.lane, this.machine.beside);
     }
     for (const { number } of fresh) this.#lastEventNumber = Math.max(this.#lastEventNumber, number);
+    return notable;
   }
 
-  /**
-   * Called when a moment of the past has come on the stage: its caption is that of the last event before it.
-   */
+  /** Called when a moment of the past has come on the stage. */
   handlePastFrame(frame: ClusterFrame): void {
     const event = frame.events.findLast(isStop);
-    // A step lands exactly on an event, so the caption describes that event even if it is minor.
-    const isStep = event !== undefined && event.atMs === this.machine.lookingAtMs;
-    this.#session.captionChooser.hold(lastCaption(frame, isStep ? event : undefined));
+    // One step of a member has several events, of which the last is often the least telling.
+    const step = frame.events.filter((one) => isStop(one) && event!.atMs - one.atMs < 0.5).map((one) =>
+      describeIn(frame, one)
+    );
+    this.description = step.findLast(isNotable) ?? step.at(-1) ?? null;
     this.event = event ?? null;
     this.#session.ticker.touch();
   }
@@ -272,7 +275,7 @@ export class TimeTravel {
     const newest = lane.cluster.archive.reduce((most, { number }) => Math.max(most, number), 0);
     this.#lastEventNumber = newest;
     this.#session.timeLine = line;
-    this.#session.captionChooser.skipTo(newest, lane.cluster.frame);
+    this.#describer = new EventDescriber(lane.cluster.frame);
     this.event = null;
     this.shared = null;
     this.proof = { checkCount: 0, broken: null };
@@ -282,7 +285,7 @@ export class TimeTravel {
     this.#session.entered(lane);
   }
 
-  #hitsBreakpoint(fresh: readonly ClusterEvent[], captions: readonly Description[]): boolean {
+  #hitsBreakpoint(fresh: readonly ClusterEvent[], notable: readonly Description[]): boolean {
     const has = (isMeant: (event: ClusterEvent["event"]) => boolean) =>
       fresh.some(({ event }) => isMeant(event));
     switch (this.stopAt) {
@@ -297,7 +300,7 @@ export class TimeTravel {
       case "leader":
         return has((event) => event.kind === "role" && event.role === "leader");
       case "commit":
-        return captions.some(({ key }) => key === "write.committed");
+        return notable.some(({ key }) => key === "write.committed");
       case "overwritten":
       case "snapshot":
         return has((event) => event.kind === this.stopAt);

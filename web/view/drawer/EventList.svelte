@@ -3,7 +3,7 @@
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { equivalentCommand } from "#core/cluster/action_rows.ts";
-import { EventDescriber, weightOf } from "#core/cluster/sentences/event_describer.ts";
+import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import { memberNameOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
@@ -38,7 +38,7 @@ const rows = $derived.by(() => {
       : "";
     return {
       event,
-      isNotable: weightOf(description) > 0,
+      isNotable: isNotable(description),
       twin,
       sentence: page.text.sentence(description),
       name: event.member === null ? "" : memberNameOf(session.frame, event.member as MemberId),

@@ -31,7 +31,11 @@ import ReportedRow from "./ReportedRow.svelte";
 import RowName from "./RowName.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 
-let { compact = false, run }: { compact?: boolean; run?: string } = $props();
+let { compact = false, run, hasCard = run === undefined }: {
+  compact?: boolean;
+  run?: string;
+  hasCard?: boolean;
+} = $props();
 const uid = $props.id();
 
 const FADING_MAX = 3;
@@ -86,7 +90,7 @@ const oldestIndex = $derived(
     : Math.min(lastIndex, ...views.flatMap((view) => (view?.log[0] ? [view.log[0].index] : []))),
 );
 
-const legendBeside = $derived(!compact && width >= 900 && hasEntries);
+const legendBeside = $derived(page.settings.allControls && !compact && width >= 900 && hasEntries);
 const nameWidth = $derived(compact ? 84 : 166);
 const room = $derived(Math.max(width - nameWidth - (legendBeside ? 232 : 16), 100));
 const blockWidth = $derived(compact ? 0 : 60);
@@ -136,7 +140,9 @@ const heads = $derived.by(
       : heads;
   }),
 );
-const marks = $derived(leader?.view && !isReported ? progressPlaces(leader.view, shownWindow) : []);
+const marks = $derived(
+  page.settings.allControls && leader?.view && !isReported ? progressPlaces(leader.view, shownWindow) : [],
+);
 const cellsX = $derived(nameWidth + blockWidth + (blockWidth > 0 ? 8 : 0));
 /** Columns have fixed places on a strip. The strip moves under the window when the log grows. */
 const origin = $derived(columnOrigin(shownWindow));
@@ -381,7 +387,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
     </div>
   </div>
   {#if legendBeside}<div class="beside"><LogLegend /></div>{/if}
-  {#if run === undefined}<LogCard {compact} />{/if}
+  {#if hasCard}<LogCard {compact} />{/if}
   {#if hasEntries && (compact || back.max > 0 || startIndex > 0)}
     <LogButtons
       {compact}

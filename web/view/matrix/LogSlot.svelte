@@ -47,7 +47,7 @@ const threatened = $derived.by(() => {
   {width}
   {height}
   title={text.cellLabel({ name, index, term: cell.term, label: labels.long, safety: text[cell.safety] })}
-  followed={session.followed?.index === index && session.followed.term === cell.term}
+  followed={[session.followed, session.highlighted?.entry].some((one) => one?.index === index && one.term === cell.term)}
   threatened={threatened?.index === index && threatened.term === cell.term}
   onfollow={slot.canFollow ? () => onfollow(index, cell) : undefined} />
 {:else}

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The page from 800 px on: top bar, stage over matrix, inspector, time bar. A first visit shows the stage
-// alone.
+// The page from 800 px on: top bar, the account beside the stage and the logs, inspector, time bar. A first
+// visit shows the stage alone.
 import type { Snippet } from "svelte";
 import { areasOf, roomAtLeft, wordsWidth } from "../../geometry/ring_layout.ts";
 import { isEmbedded } from "../../state/embed.ts";
@@ -15,9 +15,11 @@ import LogMatrix from "../matrix/LogMatrix.svelte";
 import Notice from "./Notice.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
-import StageWords from "../stage/StageWords.svelte";
+import ActionBar from "../watch/ActionBar.svelte";
+import Headline from "../watch/Headline.svelte";
+import WatchColumn from "../watch/WatchColumn.svelte";
+import WhatHappened from "../watch/WhatHappened.svelte";
 import TimeBar from "../time/TimeBar.svelte";
-import ToolStrip from "../stage/ToolStrip.svelte";
 import TopBar from "./TopBar.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import Banners from "./Banners.svelte";
@@ -29,10 +31,10 @@ const page = getPage();
 const session = getSession();
 const first = $derived(session.firstRun.active && !isEmbedded && lesson === undefined);
 const drawer = $derived(!first && session.drawers.open.length > 0);
-/** A shorter stage has no space for the caption above the expanded legend. */
-const KEY_STAGE_HEIGHT_MIN = 460;
-/** An open drawer leaves no space for the caption. */
-const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet" : "desktop");
+const { allControls } = $derived(page.settings);
+/** A lesson takes the column, so the headline and the account move onto the stage. A drawer leaves no room for them. */
+const hasColumn = $derived(!first && !drawer && !isEmbedded && lesson === undefined);
+const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narrow ? "tablet" : "desktop");
 </script>
 
 <!-- Nine rows need more room than three. -->
@@ -41,38 +43,35 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   class:drawer
   class:taught={lesson !== undefined}
   style:--matrix-rows="{70 + session.members.length * 24}px">
-  {#if !isEmbedded}<TopBar />{/if}
+  {#if !isEmbedded}<TopBar hasSwitch={lesson === undefined} />{/if}
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
   {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
   <main class="main relative on-panel" class:first class:inspected={!first && session.inspectorOpen}>
     {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>{#snippet children(ComparedStages)}<ComparedStages />{/snippet}</Lazy>{:else}
+      {#if hasColumn}<Boundary><WatchColumn /></Boundary>{/if}
       <div class="centre region" class:first={first || isEmbedded}>
-        <Boundary><Stage {form} reserve={form === "tablet" ? 104 : 0}>
+        <Boundary><Stage {form} reserve={form === "tablet" && !hasColumn ? 104 : 0}>
           {#snippet children(layout, box)}
             {#if first}
               <FirstRun {layout} width={box.width} height={box.height} />
             {:else if !drawer}
-              <div
-                class="words click-through"
-                class:report={session.reportOpen}
-                style:--words-width="{wordsWidth(box.width)}px">
-                {#if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else}<Boundary><StageWords /></Boundary>{/if}
-              </div>
-              <!-- The report of what was read from disk is shown in the key's place until the reader continues. -->
-              {#if !isEmbedded && !session.reportOpen}<div class="key">
-                  <StageKey
-                    room={box.height < KEY_STAGE_HEIGHT_MIN
-                      ? 0
-                      : roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT)} />
-                </div>{/if}
-              {#if !isEmbedded}<ToolStrip />{/if}
+              {#if !hasColumn}
+                <div class="words flex-column gap-8" style:--words-width="{wordsWidth(box.width)}px">
+                  <Headline />
+                  {#if !session.stage.overlay.hidesQuorum}<WhatHappened isBrief={page.narrow} />{/if}
+                </div>
+              {/if}
+              {#if allControls && !isEmbedded}<div class="key">
+                <StageKey room={hasColumn ? roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT) : 0} />
+              </div>{/if}
             {/if}
             <Notice />
           {/snippet}
         </Stage></Boundary>
-        {#if !first && !isEmbedded}<Boundary><LogMatrix /></Boundary>{/if}
+        {#if !first && !drawer && !isEmbedded && !session.story}<Boundary><ActionBar /></Boundary>{/if}
+        {#if !first && !isEmbedded}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
       </div>
     {/if}
     {#if !first && session.inspectorOpen}<div class="dock region no-shrink"><Boundary><Inspector /></Boundary></div>{/if}
@@ -82,7 +81,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   {#if first}<FirstRunFoot />{:else}
     <Boundary><TimeBar /></Boundary>
     {#if drawer}<Drawer />{/if}
-    {#if !isEmbedded}<Boundary><DrawerTabs /></Boundary>{/if}
+    {#if (allControls || drawer) && !isEmbedded}<Boundary><DrawerTabs /></Boundary>{/if}
   {/if}
 </div>
 
@@ -114,7 +113,10 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
 }
 .centre {
   flex: 1;
-  grid-template: minmax(0, 1fr) var(--log-height) / minmax(0, 1fr);
+  grid-template: minmax(0, 1fr) auto var(--log-height) / minmax(0, 1fr);
+}
+.centre > :global(.matrix) {
+  grid-row: -2;
 }
 .centre.first {
   grid-template-rows: minmax(0, 1fr);
@@ -155,47 +157,13 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
 .words {
   position: absolute;
   left: 28px;
-  top: 26px;
+  top: 16px;
+  --headline-size: var(--t-lg);
   bottom: 48px;
   width: var(--words-width);
 }
-.words > :global(*) {
-  pointer-events: auto;
-}
-/* A card over the words would cut them in the middle of a line. The time bar has their beginning. */
-@media (min-width: 960px) and (max-height: 1099.9px) {
-  .centre:has(:global(.answer)) .words :global(p:not(.state)) {
-    display: none;
-  }
-}
-@media (min-width: 960px) and (max-height: 819.9px) {
-  .centre:has(:global(.answer)) .words,
-  .centre:has(:global(.story)) .words :global(p:not(.state)) {
-    display: none;
-  }
-}
-.centre:has(:global(.story)) .key {
+.centre:has(:global(.story)) :is(.words, .key) {
   display: none;
-}
-.words.report {
-  bottom: auto;
-  width: clamp(220px, 29%, 380px);
-}
-/* The narrow stage has no room for this line above the names. The chip already shows that this is the past. */
-.taught .words :global(.wait) {
-  display: none;
-}
-@media (min-width: 960px) {
-  .taught .words {
-    top: 16px;
-  }
-  .taught .words :global(.state),
-  .taught .words :global(.caption) {
-    margin-bottom: var(--s-6);
-  }
-  .taught .words :global(.second) {
-    margin-top: 0;
-  }
 }
 /* Beside a lesson a selected member takes the log's place: the stage stays as it is. */
 @media (min-width: 800px) and (max-width: 1699.9px) {
@@ -229,8 +197,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   }
 }
 @media (max-width: 959.9px) {
-  .words,
-  .words.report {
+  .words {
     top: auto;
     bottom: 12px;
     left: 16px;
@@ -239,6 +206,17 @@ const form = $derived(first ? "hero" : drawer ? "strip" : page.narrow ? "tablet"
   }
   .key {
     display: none;
+  }
+}
+/* In a short window, the stage and its buttons get the whole height. The logs and a drawer are below them. */
+@media (max-height: 619.9px) {
+  .app:not(.drawer) .centre:not(.first) {
+    grid-template-rows: calc(100% - 50px) auto max(180px, var(--matrix-rows));
+    overflow-y: auto;
+  }
+  .app.drawer {
+    grid-template-rows: auto auto minmax(170px, 1fr) repeat(3, max-content);
+    overflow-y: auto;
   }
 }
 </style>

@@ -5,6 +5,7 @@ import Lazy from "./Lazy.svelte";
 import StartOverAsk from "./StartOverAsk.svelte";
 import { loadSiteView, siteViewFailure } from "../site_view.svelte.ts";
 import LoadFailure from "./LoadFailure.svelte";
+import UnsavedRun from "../watch/UnsavedRun.svelte";
 
 const session = getSession();
 const { banner } = $derived(session.stage.overlay);
@@ -23,4 +24,5 @@ const failure = $derived(siteViewFailure(session.topology));
   <Lazy
   load={() => import("../../puzzles/VoterLists.svelte")}>{#snippet children(VoterLists)}<VoterLists />{/snippet}</Lazy>
 {/if}
+<UnsavedRun />
 <StartOverAsk />

@@ -7,8 +7,8 @@ import type { Rich } from "../../text/rich.ts";
 import NextSteps from "./NextSteps.svelte";
 import RichText from "../../kit/RichText.svelte";
 import { getPage } from "../../state/page.svelte.ts";
-import { clusterActions } from "../../state/actions/action_table.ts";
-import { situationOf } from "../../state/captions/situation.ts";
+import { startPartitionStory } from "../../story/start.ts";
+import { situationOf } from "#core/cluster/situation.ts";
 
 const page = getPage();
 const session = getSession();
@@ -36,16 +36,6 @@ const line = $derived.by((): Rich => {
   const first = inRole("preCandidate");
   return first ? text.askingFirst(first.name) : text.waiting(run.crashed ?? "");
 });
-
-/** Opens the playground with the leader cut off, or the first member while there is none. */
-function partition(): void {
-  run.leave();
-  page.act(
-    session.operator.choose((frame) =>
-      clusterActions(frame, page.text).find(({ verb }) => verb === "leaderAlone")
-    ),
-  );
-}
 </script>
 
 <h2 class="phrases extra-bold balanced">
@@ -67,7 +57,7 @@ function partition(): void {
 {:else}
   <p class="skip sub mt-16 hstack wrap">
   <button class="quiet-link" type="button" onclick={() => run.leave()}>{text.skip}</button>
-  {#if run.phase === "before"}<button class="quiet-link" type="button" onclick={partition}>{text.partition}</button>{/if}
+  {#if run.phase === "before"}<button class="quiet-link" type="button" onclick={() => page.act(startPartitionStory(session))}>{text.partition}</button>{/if}
 </p>
 {/if}
 

@@ -1,14 +1,14 @@
 <script lang="ts">
-// The events as text for screen readers: a polite live region with at most one sentence in two seconds.
-import { getSession } from "../../state/session.svelte.ts";
-import { plain } from "../../text/rich.ts";
+// The headline for screen readers. "What happened" announces the outcomes.
 import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "../../state/session.svelte.ts";
+import { headlineOf } from "../../text/headline.ts";
+import { plain } from "../../text/rich.ts";
+import Spoken from "./Spoken.svelte";
 
 const page = getPage();
 const session = getSession();
-const sentence = $derived(
-  session.captionChooser.spoken === null ? "" : plain(page.text.caption(session.captionChooser.spoken)),
-);
+const isSilent = $derived(session.isVacant || session.stage.overlay.hidesQuorum);
 </script>
 
-<div class="visually-hidden" aria-live="polite" data-narration>{sentence}</div>
+<Spoken text={isSilent ? "" : headlineOf(session.logFrame, page.text).lines.map(plain).join(" ")} />

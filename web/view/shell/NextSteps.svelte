@@ -5,6 +5,7 @@ import { changedPlan } from "#core/cluster/plan.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import Icon from "../../kit/Icon.svelte";
 import { getPage } from "../../state/page.svelte.ts";
+import { startPartitionStory } from "../../story/start.ts";
 
 const page = getPage();
 const session = getSession();
@@ -27,6 +28,11 @@ function grow(): void {
     </a>
   </li>
   <li>
+    <button type="button" class="row" onclick={() => page.act(startPartitionStory(session))}>
+      <span><b>{text.partition[0]}</b><small>{text.partition[1]}</small></span><Icon name="next" />
+    </button>
+  </li>
+  <li>
     <button type="button" class="row" onclick={() => session.showKeys()}>
       <span><b>{text.write[0]}</b><small>{text.write[1]}</small></span><Icon name="next" />
     </button>
@@ -47,7 +53,7 @@ li,
   gap: var(--s-20);
 }
 li {
-  min-height: 58px;
+  min-height: 52px;
   border-bottom: 1px solid var(--line);
 }
 a {
@@ -56,7 +62,7 @@ a {
 }
 .row {
   width: 100%;
-  min-height: 57px;
+  min-height: 51px;
   padding-right: var(--s-12);
 }
 .row:hover {

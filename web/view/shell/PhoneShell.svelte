@@ -1,6 +1,5 @@
 <script lang="ts">
-// Below 800 px: the stage on top, one sentence, one primary button, and a bar of tabs that swaps the lower
-// half.
+// Below 800 px: the headline, the stage, its buttons and the account. A bar of tabs swaps the lower half.
 import { timingOf, workingLeader } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { siteViewFor } from "../site_view.svelte.ts";
@@ -26,7 +25,12 @@ import RaftPanel from "../inspector/RaftPanel.svelte";
 import PageNav from "./PageNav.svelte";
 import RulesPicker from "./RulesPicker.svelte";
 import Stage from "../stage/Stage.svelte";
-import StageWords from "../stage/StageWords.svelte";
+import ActionBar from "../watch/ActionBar.svelte";
+import Headline from "../watch/Headline.svelte";
+import StoryStep from "../watch/StoryStep.svelte";
+import WhatHappened from "../watch/WhatHappened.svelte";
+import AllControls from "./AllControls.svelte";
+import RunSeed from "../time/RunSeed.svelte";
 import ThemeSwitch from "./ThemeSwitch.svelte";
 import Transport from "../time/Transport.svelte";
 import ActionGrid from "../stage/ActionGrid.svelte";
@@ -54,13 +58,11 @@ $effect(() => {
 });
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
-/** The primary action: heal the cut links, else start the stopped members, else crash the leader. */
+const isWatching = $derived(tab === "stage" && !first);
+const hasTabs = $derived(tab !== "stage" || (page.settings.allControls && !first));
+
+/** The button of the intro. */
 const primary = $derived.by(() => {
-  if (session.frame.cuts.length > 0) {
-    return { label: text.heal, run: () => session.operator.act({ kind: "heal" }) };
-  }
-  const row = siteViewFor(session.frame)?.undoAction(session.frame, page);
-  if (row) return { label: row.label, run: () => session.operator.perform(row) };
   if (stopped !== null && session.firstRun.phase !== "gone") {
     return {
       label: text.bringBack(stopped.name),
@@ -68,10 +70,7 @@ const primary = $derived.by(() => {
     };
   }
   if (leader !== null) {
-    return {
-      label: first ? page.text.firstRun.crash : text.crash(leader.name),
-      run: () => first ? session.operator.actOnLeader("crash") : session.operator.actOn("crash", leader.name),
-    };
+    return { label: page.text.firstRun.crash, run: () => session.operator.actOnLeader("crash") };
   }
   return null;
 });
@@ -79,7 +78,8 @@ const primary = $derived.by(() => {
 
 <div class="phone columns clips on-panel" class:strip={tab !== "stage"} class:lesson={tab === "lesson"}
   class:first
-  class:sited={siteViewFor(session.topology) !== null}>
+  class:watching={isWatching}
+  class:crowded={session.members.length > 3 || siteViewFor(session.topology) !== null}>
   <header class="top-bar hstack gap-8">
     <h1 class="brand"><BrandMark />Flotilla</h1>
     <span class="grow"></span>
@@ -94,29 +94,10 @@ const primary = $derived.by(() => {
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
+  {#if isWatching && !session.story && !session.reportOpen}<div class="state"><Boundary><Headline /></Boundary></div>{/if}
   <Later>
     <Boundary><Stage form={tab === "stage" ? "phone" : "strip"}>
       {#snippet children(_)}
-        {#if tab === "stage" && !first}
-          {@const tools = page.text.stage.tools}
-          <button
-            type="button"
-            class="corner centered on-panel"
-            class:on={session.tool === "knife"}
-            aria-pressed={session.tool === "knife"}
-            aria-label={tools.knife}
-            onclick={() => (session.tool = session.tool === "knife" ? "select" : "knife")}>
-            <Icon name="knife" size={18} />
-          </button>
-          <button
-            type="button"
-            class="corner right centered on-panel"
-            aria-disabled={session.operator.undoable.length === 0}
-            aria-label={tools.undo}
-            onclick={() => page.act(session.operator.undo())}>
-            <Icon name="undo" size={18} />
-          </button>
-        {/if}
         <Notice />
       {/snippet}
     </Stage></Boundary>
@@ -125,12 +106,20 @@ const primary = $derived.by(() => {
   <main class="half scrolls ruled" class:say={tab === "stage"}>
     {#if tab === "lesson"}
       <Boundary>{@render lesson?.()}</Boundary>
-    {:else if tab === "stage"}
-      <div class="words">
-        {#if first}<FirstRunWords />{:else if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>{:else if card}<card.component {...card.props} />{:else}<Boundary><StageWords /></Boundary>{/if}
+    {:else if isWatching}
+      {#if session.story}<StoryStep story={session.story} />
+      {:else if session.reportOpen}<Lazy load={() => import("./ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>
+      {:else}<Boundary><ActionBar /></Boundary>{/if}
+      {#if card}<div class="no-shrink mb-8"><card.component {...card.props} /></div>{/if}
+      <div class="views hstack gap-16 no-shrink">
+        <h2 class="size-md muted">{page.text.watch.account}</h2>
+        {#if !hasTabs}<button type="button" class="accent-text bold size-md" onclick={() => (session.phoneTab = "log")}>{page.text.watch.logs}</button>{/if}
+        <AllControls />
       </div>
-      <!-- The first visit and the report of a return have their own buttons. -->
-      {#if !(first && session.firstRun.phase === "after") && !session.reportOpen}
+      {#if !session.stage.overlay.hidesQuorum}<WhatHappened />{/if}
+    {:else if tab === "stage"}
+      <div class="words"><FirstRunWords /></div>
+      {#if session.firstRun.phase !== "after"}
         <div class="acts columns gap-8">
           <button
             type="button"
@@ -181,11 +170,12 @@ const primary = $derived.by(() => {
   <footer class="columns middle bottom-bar" aria-label={page.text.time.label}>
     <Transport large />
     <Later>
-      <Boundary><EventTrack height={76} {spanMs} /></Boundary>
+      <Boundary><EventTrack height={56} {spanMs} /></Boundary>
     </Later>
+    {#if isWatching}<RunSeed isBrief />{/if}
   </footer>
   <Later>
-    <BottomTabs lesson={lesson !== undefined} />
+    {#if hasTabs}<BottomTabs lesson={lesson !== undefined} />{/if}
   </Later>
 </div>
 
@@ -205,23 +195,38 @@ const primary = $derived.by(() => {
 
 <style>
 .phone {
-  grid-template: 52px auto min(408px, 48dvh) minmax(0, 1fr) 76px auto / minmax(0, 1fr);
+  --stage-height: min(250px, 32dvh);
+  grid-template: "bar" 52px "under" auto "state" auto "stage" var(--stage-height) "half" minmax(0, 1fr) "time"
+    auto "tabs" auto / minmax(0, 1fr);
   height: 100dvh;
 }
-.phone.strip {
-  grid-template-rows: 52px auto min(204px, 25dvh) minmax(0, 1fr) 76px auto;
+.crowded {
+  --stage-height: min(340px, 38dvh);
 }
-.phone.first:not(.strip) {
-  grid-template-rows: 52px auto min(380px, 43dvh) minmax(0, 1fr) 76px auto;
+.first {
+  --stage-height: min(380px, 43dvh);
+}
+.strip {
+  --stage-height: min(204px, 25dvh);
+}
+.lesson {
+  --stage-height: min(190px, 24dvh);
 }
 .under {
-  grid-row: 2;
+  grid-area: under;
+}
+.state {
+  --headline-size: var(--t-lead);
+  grid-area: state;
+  min-height: 58px;
+  padding: var(--s-8) var(--s-12) 0;
+}
+.state :global(.second) {
+  font-size: var(--t-sm);
+  line-height: 18px;
 }
 .phone > :global(.stage) {
-  grid-row: 3;
-}
-.phone.lesson {
-  grid-template-rows: 52px auto min(190px, 24dvh) minmax(0, 1fr) 0 auto;
+  grid-area: stage;
 }
 .lesson > footer {
   display: none;
@@ -230,41 +235,17 @@ const primary = $derived.by(() => {
   display: grid;
   overflow: hidden;
 }
-.corner {
-  position: absolute;
-  left: 12px;
-  top: 12px;
-  width: 44px;
-  height: 44px;
-  border: 1px solid var(--line-strong);
-  border-radius: var(--r-md);
-}
-/* Sites fill the upper corners. */
-.sited .corner {
-  top: auto;
-  bottom: var(--s-8);
-}
-.corner.right {
-  left: auto;
-  right: 12px;
-}
-.corner.on {
-  background: var(--ink);
-  color: var(--on-ink);
-}
-.corner[aria-disabled="true"] {
-  color: var(--ink-3);
-}
 .half {
-  grid-row: 4;
+  grid-area: half;
 }
 .phone > footer {
-  grid-row: 5;
+  grid-area: time;
 }
 .phone > :global(.tabs) {
-  grid-row: 6;
+  grid-area: tabs;
 }
 header {
+  grid-area: bar;
   padding: 0 var(--s-4) 0 var(--s-12);
 }
 header :global(.quorum) {
@@ -291,27 +272,23 @@ header :global(.ibtn) {
 .words {
   flex: 1 0 auto;
 }
-.words :global(.caption) {
-  line-height: 27px;
+.watching .half {
+  padding: 0 var(--s-12);
+  border-top: 0;
 }
-.words :global(.second) {
-  margin-top: var(--s-8);
+.half :global(.actions) {
+  padding: var(--s-4) 0 0;
 }
-/* Why a member does not run matters more than the state, and there is room for one of them. */
-.words:has(:global(.warn)) :global(.second) {
-  display: none;
+.half :global(.account) {
+  flex: 1 0 80px;
 }
-/* Under the gauge of a paused write, the buttons would cut the command in half. */
-.words:has(:global(.state)):has(:global(.gauge)) :global(.twin) {
-  display: none;
+/* An open explanation needs more height than the list has, so the buttons scroll away. */
+.half :global(.account:has([data-why])) {
+  flex-basis: 100%;
 }
-/* A long wait and its button are complete above the buttons at the bottom. */
-.say:has(:global(.wait .btn)) {
-  padding-top: var(--s-8);
-}
-.words:has(:global(.wait .btn)) :global(.second),
-.words :global(.wait:has(.btn)) {
-  margin-top: var(--s-2);
+.views :global(button) {
+  min-width: 44px;
+  min-height: 44px;
 }
 /* The buttons stay visible, however long the words above are. */
 .acts {
@@ -339,7 +316,8 @@ header :global(.ibtn) {
   height: 44px;
 }
 footer {
-  grid-template-columns: 64px minmax(0, 1fr);
+  grid-template-columns: 64px minmax(0, 1fr) auto;
+  padding-right: var(--s-8);
 }
 footer > :global(.transport) {
   margin-left: var(--s-8);
@@ -354,25 +332,24 @@ footer > :global(.transport) {
 .touch {
   padding: 0 var(--s-8);
 }
-/* Too low for the stage and its words, as a laptop at 200%: the page scrolls, and every part is complete. */
-@media (max-height: 619.9px) {
+/* Too short for all parts: the page scrolls. */
+@media (max-height: 619.9px) and (max-width: 559.9px) {
   .phone {
+    --stage-height: min(290px, 100dvh - 110px);
     height: auto;
     min-height: 100dvh;
     overflow: visible;
   }
-  .phone:not(.strip),
-  .phone.first:not(.strip) {
-    grid-template-rows: 52px auto 372px minmax(150px, auto) 76px auto;
-  }
   .phone.strip {
-    grid-template-rows: 52px auto 204px minmax(150px, auto) 76px auto;
-  }
-  .phone.strip.lesson {
-    grid-template-rows: 52px auto 190px minmax(150px, auto) 0 auto;
+    --stage-height: 190px;
   }
   .phone .half {
+    min-height: 150px;
     overflow: visible;
+  }
+  .half :global(.account) {
+    flex: none;
+    max-height: 70dvh;
   }
   .phone > :global(.tabs) {
     position: sticky;
@@ -380,6 +357,16 @@ footer > :global(.transport) {
     z-index: 2;
   }
   :global(body:has(.phone)) {
+    overflow: auto;
+  }
+}
+/* Short and wide, as a laptop at 200%: the stage has the whole height, beside the rest. */
+@media (max-height: 619.9px) and (min-width: 560px) {
+  .phone {
+    grid-template: "bar bar" 44px "under under" auto "stage state" auto "stage half" minmax(0, 1fr)
+      "time half" auto "time tabs" auto / minmax(0, 1fr) 350px;
+  }
+  .phone .half {
     overflow: auto;
   }
 }

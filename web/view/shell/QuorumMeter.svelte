@@ -2,7 +2,7 @@
 // Shows the quorum as one dot per voter, followed by a sentence. A divider separates partitions, and a
 // capsule encloses each site.
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { quorumFact } from "../../state/captions/situation.ts";
+import { quorumFact } from "#core/cluster/situation.ts";
 import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
 import { isUp, isVoter, splitLeaders } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";

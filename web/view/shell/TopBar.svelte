@@ -11,6 +11,10 @@ import PageNav from "./PageNav.svelte";
 import RulesPicker from "./RulesPicker.svelte";
 import ThemeSwitch from "./ThemeSwitch.svelte";
 import { getPage } from "../../state/page.svelte.ts";
+import AllControls from "./AllControls.svelte";
+
+/** A lesson has the switch for all controls in its own column. */
+let { hasSwitch }: { readonly hasSwitch: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
@@ -24,7 +28,8 @@ const session = getSession();
   <span class="grow"></span>
   {#if !session.firstRun.active}
     <MemberStepper />
-    <RulesPicker />
+    {#if page.settings.allControls}<RulesPicker />{/if}
+    {#if hasSwitch}<AllControls />{/if}
     <span class="vr no-shrink"></span>
   {/if}
   <LanguageSwitch />

@@ -4,7 +4,7 @@
 // ends after a set time.
 import { getSession } from "../../state/session.svelte.ts";
 import { memberNameOf } from "#core/cluster/reading.ts";
-import { eventName } from "../../state/captions/event_name.ts";
+import { eventName } from "../../text/event_name.ts";
 import { isStop, markOf } from "../../state/time/time_events.ts";
 import { getPage } from "../../state/page.svelte.ts";
 

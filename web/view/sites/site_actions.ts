@@ -9,7 +9,7 @@ import { areSitesCut, siteCommands } from "#core/cluster/site_commands.ts";
 import { bySite, roundTripMs, type SiteLayout, siteOf } from "#core/cluster/sites.ts";
 import { type ActionRow, actionRow, clusterActions } from "../../state/actions/action_table.ts";
 import type { Page } from "../../state/page.svelte.ts";
-import { siteFacts, siteText } from "./site_facts.ts";
+import { siteText } from "./site_facts.ts";
 
 type Words = Pick<Page, "language" | "text">;
 
@@ -71,12 +71,6 @@ function recoveryActions({ id, name, view }: HostedMember, { language, text }: W
       disabledReason: view?.config.learners.includes(id) ? text.reason(REASONS.forcedLearner(name)) : null,
     }),
   ];
-}
-
-/** Restarts the first site that is down, for a phone's main button. */
-export function undoAction(frame: ClusterFrame, words: Words): ActionRow | null {
-  const [site] = siteFacts(frame).down;
-  return site === undefined ? null : siteActions(frame, site, words)[0]!;
 }
 
 /** The first free letter; null when there is no room for another site. */

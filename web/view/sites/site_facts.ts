@@ -9,7 +9,7 @@ import { splitLeaders } from "#core/cluster/reading.ts";
 import { isUp as hasProcess, placementIn } from "#core/cluster/site_commands.ts";
 import { bySite, ONE_SITE, roundTripMs, siteOf } from "#core/cluster/sites.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
-import type { QuorumFact } from "../../state/captions/situation.ts";
+import type { QuorumFact } from "#core/cluster/situation.ts";
 import type { Rich } from "../../text/rich.ts";
 import { sitesEn, type SiteStrings } from "./en.ts";
 import { sitesZh } from "./zh.ts";

@@ -7,6 +7,7 @@ import { getSession } from "../../state/session.svelte.ts";
 import { siteViewFor } from "../site_view.svelte.ts";
 import {
   type ActionRow,
+  actionRow,
   clusterActions,
   groupActions,
   linkActions,
@@ -19,6 +20,8 @@ import { getPage } from "../../state/page.svelte.ts";
 import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 import Lazy from "../shell/Lazy.svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
+import { choiceRows, suitsStory } from "../../state/actions/watch_menus.ts";
+import { startPartitionStory } from "../../story/start.ts";
 
 const page = getPage();
 const session = getSession();
@@ -57,7 +60,22 @@ const content = $derived.by(() => {
     return {
       title: page.text.verbs.cluster,
       rest: "",
-      items: itemsOf(clusterActions(session.frame, page.text)),
+      items: clusterItems(),
+    };
+  }
+  if (menu.kind !== "link") {
+    return {
+      title: page.text.watch.choices[menu.kind],
+      rest: "",
+      items: [
+        ...itemsOf(choiceRows(menu.kind, session.frame, page.text)),
+        ...(menu.kind === "crash" ? [] : [
+          item(
+            actionRow("keys", page.text.watch.otherKey, "keys", { apart: true }),
+            () => session.showKeys(),
+          ),
+        ]),
+      ],
     };
   }
   const a = memberByName(session.frame, menu.a);
@@ -69,6 +87,30 @@ const content = $derived.by(() => {
     items: itemsOf(linkActions(session.frame, a, b, page.text)),
   };
 });
+
+/** An item that changes the page instead of the cluster. */
+function item(row: ActionRow, run: () => void) {
+  return { ...row, run: () => (session.closeMenu(), run()) };
+}
+
+/** Partitions come first: the guided one, the presets, and the visitor's own line. */
+function clusterItems() {
+  const { frame, time } = session, text = page.text.watch;
+  const rows = clusterActions(frame, page.text);
+  const additions = rows.filter(({ verb }) => verb.startsWith("add"));
+  const disabledReason = suitsStory(frame) && time.machine.stageOwner === null ? null : text.storyNeeds;
+  return [
+    ...(frame.reported
+      ? []
+      : [item(actionRow("story", text.story, "play", { disabledReason }), () =>
+        page.act(startPartitionStory(session)))]),
+    item(
+      actionRow("draw", text.draw, "knife", { key: frame.reported ? null : "P" }),
+      () => (session.tool = "knife"),
+    ),
+    ...itemsOf([...rows.filter((row) => !additions.includes(row)), ...additions]),
+  ];
+}
 
 /** Ways to recover from a lost quorum follow the four frequent actions. Moves between sites come last. */
 function memberRows(member: HostedMember): readonly ActionRow[] {
@@ -122,7 +164,11 @@ const left = $derived(Math.max(8, Math.min((session.menu?.x ?? 0) + 10, right - 
 /** The height of the longest menu, a stopped member's. Reserving it puts Restart where Crash was. */
 const MEMBER_HEIGHT = 650;
 const room = $derived(session.menu?.kind === "member" ? Math.max(height, MEMBER_HEIGHT) : height);
-const top = $derived(Math.max(8, Math.min((session.menu?.y ?? 0) - 30, innerHeight - room - 8)));
+/** The menu of a button under the stage opens above it. */
+const rise = $derived(
+  ["write", "read", "crash", "cluster"].includes(session.menu?.kind ?? "") ? height + 6 : 30,
+);
+const top = $derived(Math.max(8, Math.min((session.menu?.y ?? 0) - rise, innerHeight - room - 8)));
 
 /** Focus moves into the menu and, when it closes, back to the element that opened it. */
 function holdFocus(node: HTMLElement): () => void {
@@ -164,7 +210,7 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
       {#if at === submenuAt}
         <button type="button" role="menuitem" class="item columns middle full-width" aria-haspopup="menu"
   aria-expanded={isInSubmenu} onclick={() => (isInSubmenu = !isInSubmenu)}>
-          <Icon name={isInSubmenu ? "next" : "disk"} /><span>{page.text.verbs.faults}</span><span></span>
+          <Icon name={isInSubmenu ? "next" : "disk"} /><span>{session.menu?.kind === "read" ? page.text.watch.serializable : page.text.verbs.faults}</span><span></span>
           {#if !isInSubmenu}<Icon name="next" />{/if}
         </button>
         {#if isInSubmenu}<hr />{/if}

@@ -1,10 +1,3 @@
-<script module lang="ts">
-/** The middle of the first or the second client's box. Its words are on the side away from the ring. */
-export function clientPlace(at: number, stage: { width: number; height: number }) {
-  const y = at === 0 ? 62 : stage.height - 74;
-  return { x: stage.width - 62, y, wordsY: at === 0 ? y - 30 : y + 38 };
-}
-</script>
 
 <script lang="ts">
 // The clients of this page at the side of the stage, each with a line to the member that it waits for. The
@@ -26,6 +19,12 @@ let {
   height,
 }: { layout: RingLayout; areas: readonly Area[]; width: number; height: number } = $props();
 
+/** The middle of the first or the second client's box. Its words are on the side away from the ring. */
+function clientPlace(at: number) {
+  const y = at === 0 ? 62 : height - 74;
+  return { x: width - 62, y, wordsY: at === 0 ? y - 30 : y + 38 };
+}
+
 /** The number of free corners at this side of the stage. */
 const CLIENTS_MAX = 2;
 const LINE_UNITS = 40;
@@ -44,8 +43,10 @@ const state = $derived(session.client.state);
 const clients = $derived.by(() => {
   void session.frame;
   return clientBoxes(session.clientRequests.operations, session.now())
+    // The visitor's direct requests are drawn beside their members.
+    .filter((client) => client.who !== "you" || usesProxy(client))
     .slice(0, CLIENTS_MAX)
-    .map((client, at) => ({ client, ...clientPlace(at, { width, height }) }));
+    .map((client, at) => ({ client, ...clientPlace(at) }));
 });
 const door = $derived(
   session.proxy.member !== null && width >= DOOR_WIDTH_MIN ? { x: width - 150, y: height / 2 } : null,

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Shows two runs with a common history side by side, and says where they diverge.
 import { getSession } from "../../state/session.svelte.ts";
-import { eventName } from "../../state/captions/event_name.ts";
+import { eventName } from "../../text/event_name.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Lane } from "../../state/time/time_machine.svelte.ts";
 import BesideStage from "./BesideStage.svelte";

@@ -9,6 +9,7 @@ import ContactRing from "./ContactRing.svelte";
 import RoleBadge from "./RoleBadge.svelte";
 import TimerRing from "./TimerRing.svelte";
 import VoteDots from "./VoteDots.svelte";
+import { getPage } from "../../state/page.svelte.ts";
 
 interface Props {
   place: Place;
@@ -24,9 +25,12 @@ interface Props {
 }
 let { place, layout, term, outline, badge, reading, votes }: Props = $props();
 
+const page = getPage();
 const r = $derived(layout.discRadius);
 const k = $derived(layout.scale);
 const stopped = $derived(outline === "stopped");
+/** A bare number could be taken for the member's own. Vote marks and small discs leave no room for the word. */
+const hasWord = $derived(term !== null && votes.length === 0 && r >= 23);
 const badgeScale = $derived(Math.max(0.72, k * 0.95));
 /** On the disc's edge; in a crowded ring further in, so that it does not reach the next disc. */
 const badgePlace = $derived.by(() => {
@@ -58,11 +62,13 @@ const badgePlace = $derived.by(() => {
   discRadius={r}
   scale={k}
   places={layout.places} />{/if}
+{#if hasWord}<text class="disc-number not-bold" class:stopped x={place.x} y={round(place.y - 5 * k)}
+  text-anchor="middle" font-size={Math.max(11, 9 * k)}>{page.text.watch.term}</text>{/if}
 <text
   class="disc-number"
   class:stopped={stopped || term === null}
   x={place.x}
-  y={round(place.y + 7.4 * k)}
+  y={round(place.y + (hasWord ? 15 : 7.4) * k)}
   text-anchor="middle"
   font-size={21 * k}>
   {term ?? "?"}

@@ -21,6 +21,7 @@ import MemberDisc from "./MemberDisc.svelte";
 import MemberLabel from "./MemberLabel.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import { siteOf } from "#core/cluster/sites.ts";
+import AppliedValue from "./AppliedValue.svelte";
 
 interface Props {
   member: HostedMember;
@@ -220,7 +221,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (!pressedLong) openMenu(event.clientX, event.clientY);
   }}>
   <circle class="hit" cx={place.x} cy={place.y} r={Math.max(r + 14 * k, 22)} />
-  {#if selected}<circle class="selected-halo" cx={place.x} cy={place.y} r={r + (place.inSite ? 13.5 : 18) * k} />{/if}
+  {#if selected || session.highlighted?.names.includes(member.name)}<circle class="selected-halo" cx={place.x} cy={place.y} r={r + (place.inSite ? 13.5 : 18) * k} />{/if}
   {#if report && view && !reading}<circle class="no-timer guide-line" cx={place.x} cy={place.y} r={r + 9 * k} />{/if}
   <MemberDisc
     {place}
@@ -239,6 +240,10 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     </text>
   {/if}
 </g>
+{#if view?.shownValue != null && !stopped && form !== "strip"}
+  <AppliedValue value={view.shownValue} x={place.x} y={place.y + r + (place.inSite ? 2 : 8 * k)}
+  isSmall={r < 26} />
+{/if}
 <!-- The label is outside the button: the button is the disc, so that both have the same centre. -->
 <MemberLabel
   {place}
@@ -249,7 +254,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
   role={roleWord}
   {note}
   secondNote={report?.notes[1]}
-  crowded={layout.places.length > 5}
+  crowded={layout.places.length > 5 || (form === "phone" && layout.places[0]!.labelSide === "above")}
   centreX={layout.centre.x} />
 
 <style>

@@ -20,10 +20,11 @@ import { inNextTask } from "../../state/next_task.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites.ts";
-import ClientBox, { clientPlace } from "./ClientBox.svelte";
+import ClientBox from "./ClientBox.svelte";
 import DiskGauge from "./DiskGauge.svelte";
 import { spreadOverFrames } from "./spread_over_frames.svelte.ts";
-import HealButton from "./HealButton.svelte";
+import KnifeHint from "./KnifeHint.svelte";
+import RequestBubbles from "./RequestBubbles.svelte";
 import Link from "./Link.svelte";
 import MemberGlyph from "./MemberGlyph.svelte";
 import Message from "./Message.svelte";
@@ -39,7 +40,7 @@ interface Props {
   reserve?: number;
   /** The name of this run, where two are shown. */
   run?: string;
-  /** Overlays such as the caption, legend and tools. */
+  /** Overlays such as the headline and the legend. */
   children?: Snippet<[RingLayout, { width: number; height: number }]>;
 }
 let { form, reserve = 0, run, children }: Props = $props();
@@ -77,6 +78,7 @@ const layout = $derived.by(
   withStableIdentity((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
 );
 const areas = $derived(sited?.boxes ?? areasOf(layout, form));
+const wordsArea = $derived({ left: 0, right: box.taken?.left ?? 0, top: 0, bottom: height });
 const isReady = $derived(width > 0 && !awaitsSiteView(session.topology));
 const indexOf = $derived(new Map(members.map((member, index) => [member.id, index])));
 const pad = $derived((form === "phone" ? 52 : WATER_PAD) * layout.scale);
@@ -236,6 +238,7 @@ $effect(() => {
     {/if}
     {#if isReady}
       {#if wideForm}<ClientBox {layout} {areas} {width} {height} />{/if}
+      {#if wideForm || form === "phone"}<RequestBubbles {layout} areas={[...areas, wordsArea]} {width} height={box.height} />{/if}
       {#each drawnBundles as bundle (bundle.key)}
         <Message
           flight={bundle.lead}
@@ -255,18 +258,14 @@ $effect(() => {
       {#if session.write.shown}<WriteCopies
           write={session.write.shown}
           {layout}
-          client={wideForm ? clientPlace(0, { width, height }) : null} />{/if}
+          />{/if}
       {#if svg && form !== "hero"}<StageStroke {layout} {sited} {svg} />{/if}
     {/if}
   </svg>
-  {#if width > 0 && wideForm && cuts.length > 0}<HealButton
-      ends={walls[0]?.ends ?? []}
-      {areas}
-      {width}
-      {height} />{/if}
-  <!-- These layouts have no caption area for the gauge. -->
-  {#if session.write.told && (form === "strip" || form === "embed")}<div class="gauge">
-      <DiskGauge write={session.write.told} small />
+  {#if session.tool === "knife"}<KnifeHint />{/if}
+  <!-- These layouts have no account that counts the disks. -->
+  {#if session.write.shown && (form === "strip" || form === "embed")}<div class="gauge">
+      <DiskGauge write={session.write.shown} small />
     </div>{/if}
   {#if width > 0}{@render children?.(layout, { width, height })}{/if}
 </section>

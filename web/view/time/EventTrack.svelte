@@ -21,7 +21,7 @@ let width = $state(0);
 /** The visible span of the past, as a share of the normal one. The wheel changes it. */
 let zoom = $state(1);
 
-const Y = 37;
+const Y = $derived(height < 60 ? 30 : 37);
 const narrow = $derived(width < 500);
 const nowX = $derived(Math.max(width * (narrow ? 0.72 : 0.8), 40));
 const line = $derived(session.timeLine);
@@ -51,7 +51,7 @@ const pastFromMs = $derived(Math.max(reachMs, line.startMs));
 const others = $derived(lanes ? machine.lanes.filter((lane) => lane !== machine.lane) : []);
 const parent = $derived(machine.lane.parent);
 const playheadX = $derived(fixed === null || atMs === null ? nowX : xOf(fixed, atMs));
-const headline = $derived(session.caption === null ? "" : page.text.headline(session.caption));
+const headline = $derived(time.isPast && time.description ? page.text.headline(time.description) : "");
 /** The label is beside the playhead, on the side with more room; on a phone it is under the track. */
 const label = $derived.by(() => {
   if (narrow) return { x: width - 6, y: height - 6, anchor: "end", room: width - 12 } as const;
@@ -70,7 +70,7 @@ function windowNow(): TimeWindow {
 const drift = (node: SVGGElement) =>
   session.ticker.creep((nowMs) => {
     const window = fixed ?? timeWindow({ width, nowX, spanMs: visibleMs, nowMs, atMs: null });
-    updateAttribute(node, "transform", `translate(${xOf(window, line.startMs).toFixed(1)} 0)`);
+    updateAttribute(node, "transform", `translate(${xOf(window, line.startMs).toFixed(0)} 0)`);
   });
 /** Hides a word that would be partly outside the window. */
 const hideIfClipped = (node: SVGTextElement) =>
@@ -82,8 +82,10 @@ const grow = (node: SVGRectElement) =>
   session.ticker.creep(() => {
     const span = line.spans[line.spans.length - 1];
     const nowMs = machine.lane.cluster.now();
-    if (span?.toMs === null) {
-      updateAttribute(node, "width", String(Math.max((nowMs - span.fromMs) * perMs, 1)));
+    if (span?.toMs !== null) return;
+// In whole pixels of the track, so that it changes in the same frame as the track's position.
+const endX = fixed === null ? nowX - Math.round(nowX - (nowMs - line.startMs) * perMs) : (nowMs - line.startMs) * perMs;
+updateAttribute(node, "width", Math.max(endX - (span.fromMs - line.startMs) * perMs, 1).toFixed(1));
     }
   });
 
@@ -169,7 +171,7 @@ function wheel(event: WheelEvent): void {
                 height="6"
                 rx="1" />{/if}
           {/each}
-          {#if width >= 500}<text class="axis" x={(pastFromMs - line.startMs) * perMs} y="62" {@attach hideIfClipped}>
+          {#if width >= 500}<text class="axis" x={(pastFromMs - line.startMs) * perMs} y={Math.min(62, height - 6)} {@attach hideIfClipped}>
               {reachMs > line.startMs + 1
                 ? page.text.runs.reach((reachMs / 1000).toFixed(1))
                 : page.text.time.start}
@@ -218,7 +220,7 @@ function wheel(event: WheelEvent): void {
   {/if}
 </div>
 <!-- It lies over the track, which must keep its size while it is dragged. -->
-{#if time.isPast}<button type="button" class="chip dark" title={page.text.runs.nowTitle} onclick={() => time.now()}>
+{#if time.isPast}<button type="button" class="chip dark" style:top="{Y}px" title={page.text.runs.nowTitle} onclick={() => time.now()}>
   {page.text.runs.now}
 </button>{/if}
 </div>
@@ -227,7 +229,6 @@ function wheel(event: WheelEvent): void {
 .chip {
   position: absolute;
   right: 4px;
-  top: 37px;
   transform: translateY(-50%);
 }
 .track {

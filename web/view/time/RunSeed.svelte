@@ -10,6 +10,9 @@ import FilePicker from "../../kit/FilePicker.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import Lazy from "../shell/Lazy.svelte";
 
+/** `isBrief`: one button, whose box has the other ways to share. */
+let { isBrief = false }: { readonly isBrief?: boolean } = $props();
+
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
@@ -36,7 +39,10 @@ async function openFile(file: File): Promise<void> {
 }
 </script>
 
-<div class="run hstack gap-8 nowrap relative">
+<div class="run hstack gap-8 nowrap relative" class:brief={isBrief}>
+  {#if isBrief}
+    <button type="button" class="btn touch-target" onclick={() => page.act(session.time.share())}>{text.shareShort}</button>
+  {:else}
   <span class="small-label">{page.text.time.seed}</span>
   <span class="mono" data-seed>{session.frame.plan.seed.toString(16).padStart(4, "0")}</span>
   {#if session.time.hash}<span class="mono small-label" data-run-hash={session.time.hash} title={session.time.hash}>
@@ -55,6 +61,7 @@ async function openFile(file: File): Promise<void> {
     onclick={() => (open = !open)}>
     {text.shareMore}<Icon name="down" size={14} />
   </button>
+  {/if}
   {#if embedding}
     <Lazy load={() => import("../../embed/EmbedLines.svelte")} onclose={() => (embedding = false)}>{#snippet children(EmbedLines)}<EmbedLines
         onclose={() => (embedding = false)} />{/snippet}</Lazy>
@@ -77,6 +84,7 @@ async function openFile(file: File): Promise<void> {
           {shared?.kind === "link" && shared.holds === "moment" ? text.saveSession : text.download}
         </button>
         <button type="button" class="btn sm" onclick={() => picker?.open()}>{text.upload}</button>
+        {#if isBrief && !page.phone}<button type="button" class="btn sm" onclick={() => (embedding = true)}>{text.embed}</button>{/if}
         <IconButton icon="close" label={text.close} size={14} onclick={close} />
       </p>
       <FilePicker accept=".json,application/json" bind:this={picker} onfile={(file) => page.act(openFile(file))} />
@@ -94,7 +102,7 @@ async function openFile(file: File): Promise<void> {
   .run {
     flex-wrap: wrap;
   }
-  .box {
+  .run:not(.brief) .box {
     position: static;
     flex: 1 1 100%;
     width: auto;

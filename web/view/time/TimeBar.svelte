@@ -18,8 +18,9 @@ const text = $derived(page.text.time);
 const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
 /** Read from the present even while the past is shown, so that the track keeps its width. */
 const returned = $derived(session.frame && session.time.lane.cluster.frame.returned);
-const number = $derived(session.time.event?.number ?? session.captionChooser.eventNumber);
+const number = $derived(session.time.event?.number ?? session.time.eventNumber);
 
+const { allControls } = $derived(page.settings);
 let seconds = $state("0.000");
 const clock = (_node: HTMLElement) =>
   session.ticker.creep((nowMs) => {
@@ -27,17 +28,19 @@ const clock = (_node: HTMLElement) =>
   });
 </script>
 
-<footer class="time bottom-bar" aria-label={text.label}>
+<footer class="time bottom-bar" class:brief={!allControls} aria-label={text.label}>
   <div class="bar columns middle gap-20">
     <div class="left">
-      <div class="controls hstack gap-8"><Transport /><SpeedControl /></div>
-      <div class="small-label line hstack gap-8" {@attach clock}>
-        <div><p class="clock" class:short={session.time.machine.lanes.length > 2} data-now>{text.at(seconds, number)}</p></div>
-        <LanePicker />
-      </div>
+      <div class="controls hstack gap-8"><Transport /><SpeedControl />{#if !allControls}<LanePicker />{/if}</div>
+      {#if allControls}
+        <div class="small-label line hstack gap-8" {@attach clock}>
+          <div><p class="clock" class:short={session.time.machine.lanes.length > 2} data-now>{text.at(seconds, number)}</p></div>
+          <LanePicker />
+        </div>
+      {/if}
     </div>
-    <EventTrack {spanMs} />
-    {#if !isEmbedded}<div class="right vstack gap-2 nowrap">
+    <EventTrack {spanMs} height={allControls ? 80 : 56} lanes={allControls} />
+    {#if !allControls && !isEmbedded}<RunSeed isBrief />{:else if !isEmbedded}<div class="right vstack gap-2 nowrap">
         <div class="line hstack gap-8">
           <StopAt />{#if returned}<span
               class="small-label"
@@ -58,6 +61,9 @@ const clock = (_node: HTMLElement) =>
   container-type: inline-size;
   height: var(--h-time);
 }
+.brief {
+  height: 57px;
+}
 .bar {
   grid-template-columns: auto minmax(0, 1fr) auto;
   height: 100%;
@@ -74,7 +80,7 @@ const clock = (_node: HTMLElement) =>
   height: 20px;
   white-space: nowrap;
 }
-/* Many runs take their page from the clock, and not from the timeline. */
+/* Many runs take their room from the clock, and not from the timeline. */
 .clock.short {
   width: 150px;
   overflow: hidden;

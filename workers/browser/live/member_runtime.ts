@@ -37,6 +37,7 @@ import { type ClockNotice, FollowingClock } from "../virtual_clock.ts";
 import { type Reason, reasonOf, verbatim } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import { WAL_REASONS } from "#core/member/wal/reasons.ts";
+import { CANCELLED } from "#core/member/trace.ts";
 
 /**
  * Shortest time between two reports, because the page draws no more often. Events in between are sent
@@ -160,7 +161,12 @@ export class MemberRuntime implements MemberControl {
   cancel(askId: number): void {
     const requestId = this.#driverRequestIds.get(askId);
     this.#driverRequestIds.delete(askId);
-    if (requestId !== undefined) this.#running?.driver.cancel(requestId);
+    if (requestId === undefined) return;
+    this.#running?.driver.cancel(requestId);
+    this.#note(this.#events, {
+      atMs: this.#clock!.now(),
+      event: { kind: "responded", requestId, outcome: CANCELLED },
+    });
   }
 
   /** Ends the member after an unexpected error, because its state can be inconsistent. */

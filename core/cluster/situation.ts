@@ -1,20 +1,29 @@
 // Summarizes a cluster's leader and quorum as data, which the language files turn into sentences.
 
-import type { Term } from "#core/base/ids.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { answersTo, failureMarginOf, isWhole, quorumIn, type QuorumLoss } from "#core/cluster/quorum.ts";
+import type { Term } from "../base/ids.ts";
+import type { ClusterFrame } from "./frame.ts";
+import { answersTo, failureMarginOf, isWhole, quorumIn, type QuorumLoss } from "./quorum.ts";
 import {
+  connectivity,
   isStale,
   isUp,
   nextToTimeOut,
   outsiders,
   splitLeaders,
   workingLeader,
-} from "#core/cluster/reading.ts";
+} from "./reading.ts";
+import { linkState } from "./links.ts";
 
-/** The state of the cluster, for the less prominent line under the caption. */
+/** The state of the cluster, for the headline. */
 export type Situation =
-  | { readonly kind: "leads"; readonly name: string; readonly term: Term; readonly size: number }
+  | {
+    readonly kind: "leads";
+    readonly name: string;
+    readonly term: Term;
+    readonly size: number;
+    /** The voters in contact with the leader, itself included; null if all are. */
+    readonly reach: { readonly count: number; readonly of: number } | null;
+  }
   | {
     readonly kind: "stale";
     readonly name: string;
@@ -42,7 +51,7 @@ export type Situation =
 
 export function situationOf(frame: ClusterFrame): Situation {
   const { members } = frame;
-  const { lostBecause, needed, voterCount, isJoint } = quorumIn(frame);
+  const { lostBecause, needed, voterCount, isJoint, holders } = quorumIn(frame);
   if (lostBecause === "starting") return { kind: "starting" };
   if (lostBecause !== null && isJoint) return { kind: "noJointQuorum" };
   if (frame.plan.broken === "oneChangeAtATime" && frame.plan.literal !== undefined) {
@@ -54,6 +63,8 @@ export function situationOf(frame: ClusterFrame): Situation {
   if (split.length > 0) return { kind: "splitBrain", names: split.map(({ name }) => name) };
   const outside = outsiders(frame).filter(isUp);
   if (outside.length > 0) return { kind: "outsiders", names: outside.map(({ name }) => name) };
+  const splitVote = lostBecause === null && workingLeader(frame) === null && splitVoteIn(frame, needed);
+  if (splitVote) return splitVote;
   const stale = members.find((member) => isStale(frame, member));
   if (stale?.view) {
     const { count, peerCount, enough } = answersTo(frame, stale);
@@ -67,23 +78,54 @@ export function situationOf(frame: ClusterFrame): Situation {
   }
   if (lostBecause !== null) return { kind: "noQuorum", needed, size: voterCount };
   const leader = workingLeader(frame);
-  if (leader?.view) return { kind: "leads", name: leader.name, term: leader.view.term, size: members.length };
+  if (leader?.view) {
+    const reach = holders.length < voterCount ? { count: holders.length, of: voterCount } : null;
+    return { kind: "leads", name: leader.name, term: leader.view.term, size: members.length, reach };
+  }
   const next = nextToTimeOut(frame);
   if (next !== null) return { kind: "waiting", next: next.member.name };
-  return splitVoteIn(frame, needed) ?? { kind: "campaign" };
+  return { kind: "campaign" };
 }
 
-/** Several candidates in the newest term, none of which can still get a quorum from the running voters. */
+/** Several candidates in the newest term, none of which can still get a quorum from the voters it reaches. */
 function splitVoteIn(frame: ClusterFrame, needed: number): Situation | null {
   const voters = frame.members.filter((member) => isUp(member) && member.view!.role !== "learner");
-  const term = Math.max(...voters.map(({ view }) => view!.term));
-  const candidates = voters.filter(({ view }) => view!.role === "candidate" && view!.term === term);
+  const connected = voters.filter((member) => answersTo(frame, member).enough);
+  const term = Math.max(...connected.map(({ view }) => view!.term));
+  const candidates = connected.filter(({ view }) => view!.role === "candidate" && view!.term === term);
   const canWin = candidates.some(({ id }) =>
-    voters.filter(({ view }) => view!.term < term || (view!.votedFor ?? id) === id).length >= needed
+    voters.filter((voter) => linkState(frame.cuts, id, voter.id) === "open").filter(({ view }) =>
+      view!.term < term || (view!.votedFor ?? id) === id
+    ).length >= needed
   );
   return candidates.length < 2 || canWin
     ? null
     : { kind: "splitVote", names: candidates.map(({ name }) => name), term };
+}
+
+/** The running members on the side of a partition that has a quorum, and all others. */
+export interface Sides {
+  readonly majority: readonly string[];
+  readonly others: readonly string[];
+  readonly hasLeader: boolean;
+  readonly needed: number;
+  readonly size: number;
+}
+
+/** Null without a partition, or if no side or several sides can have a quorum. */
+export function sidesOf(frame: ClusterFrame): Sides | null {
+  if (frame.cuts.length === 0 || frame.forced || frame.plan.broken || frame.plan.learner) return null;
+  const { holders, leader, needed, voterCount: size, isJoint } = quorumIn(frame);
+  const side = connectivity(frame).groups.find(({ indexes }) => indexes.includes(holders[0]!))?.indexes;
+  if (side === undefined || isJoint) return null;
+  const [inside, outside] = [true, false].map((isInside) =>
+    frame.members.filter((one, index) => isUp(one) && side.includes(index) === isInside)
+  );
+  // Over a link that works one way, a member can still forward writes to the leader.
+  const isApart = outside!.every((a) => inside!.every((b) => linkState(frame.cuts, a.id, b.id) === "cut"));
+  if (outside!.length === 0 || !isApart) return null;
+  const majority = holders.map((index) => frame.members[index]!.name);
+  return { majority, others: outside!.map(({ name }) => name), hasLeader: leader !== null, needed, size };
 }
 
 /** The state of the quorum, for the top bar. */

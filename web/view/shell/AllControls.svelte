@@ -1,22 +1,22 @@
 <script module lang="ts">
-import { remember, storedSetting } from "../../state/settings.svelte.ts";
-
-/** Whether lessons are shown beside the whole playground. */
-export const allControls = $state({ isOn: storedSetting("allControls") === "on" });
 /** Each layout has a switch of its own, so the new one takes the focus from the one that was pressed. */
 let wasPressed = false;
 </script>
 
 <script lang="ts">
+// The switch between the main controls and all of them, in the playground and in lessons.
+import { getPage } from "../../state/page.svelte.ts";
+import { remember } from "../../state/settings.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
 
-let { label }: { readonly label: string } = $props();
+const page = getPage();
+const { settings } = page;
 const session = getSession();
 
 function toggle(): void {
   wasPressed = true;
-  allControls.isOn = !allControls.isOn;
-  remember("allControls", allControls.isOn ? "on" : "off");
+  settings.allControls = !settings.allControls;
+  remember("allControls", settings.allControls ? "on" : "off");
   session.phoneTab = "lesson";
   session.drawers.open = [];
   session.earlyKey = null;
@@ -29,9 +29,10 @@ function keepFocus(button: HTMLElement): void {
 }
 </script>
 
-<button type="button" class="hstack gap-8 sub nowrap no-shrink" role="switch" aria-checked={allControls.isOn}
+<button type="button" class="hstack gap-8 sub nowrap no-shrink" role="switch"
+  aria-checked={settings.allControls}
   onclick={toggle} {@attach keepFocus}>
-  {label}<i></i>
+  {page.text.watch.allControls}<i></i>
 </button>
 
 <style>

@@ -1,0 +1,219 @@
+/// <reference lib="dom" />
+// The default screen of Watch, on live workers and by its visible buttons.
+
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import type { FlotillaConsole } from "#web/console_api.ts";
+import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
+import { violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+
+declare const flotilla: FlotillaConsole;
+
+const accountOf = (page: Page) => page.getByRole("region", { name: "What happened" });
+const says = (page: Page, words: RegExp) =>
+  accountOf(page).locator("li", { hasText: words }).last().waitFor();
+const valuesOn = (page: Page) =>
+  page.locator("[data-value]").evaluateAll((all) => all.map(({ dataset }) => dataset["value"]).sort().join());
+
+function isInView(part: Locator): Promise<boolean> {
+  return part.evaluate((node) =>
+    new Promise<boolean>((resolve) =>
+      new IntersectionObserver(([seen]) => resolve(seen!.intersectionRatio > 0.99)).observe(node)
+    )
+  );
+}
+
+/** Presses a button without scrolling to it. */
+async function press(page: Page, name: string | RegExp): Promise<void> {
+  const button = page.getByRole("button", { name, exact: true });
+  await assertShown(() => isInView(button), true);
+  await button.click();
+}
+
+async function openWatch(page: Page): Promise<void> {
+  await press(page, "Skip the intro");
+  await page.evaluate(() => flotilla.speed(1 / 8));
+  await waitForAllMembers(page);
+}
+
+for (const [width, height, isSplit] of [[1366, 768, false], [390, 740, true]] as const) {
+  const title = `the partition story waits at each step at ${width}×${height}${
+    isSplit ? ", through a split vote" : ""
+  }`;
+  browserTest(title, "site", async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    const step = async (name: string | RegExp) => {
+      await page.locator("[data-story=waiting]").getByRole("button", { name }).waitFor();
+      await page.locator("[data-clock=paused]").waitFor();
+      await press(page, name);
+    };
+
+    await press(page, "Cause a partition");
+    await step(/^Cut off infra/);
+    const old = (await page.evaluate(() => flotilla.leader()))!;
+    await step(`Write to ${old}`);
+    await says(page, /Still waiting: on 1 of 3 disks/);
+    await page.getByRole("button", { name: "See the election" }).waitFor();
+    if (isSplit) await startRivalCampaigns(page, old);
+    await step("See the election");
+    await step(new RegExp(`^Write to (?!${old})`));
+    await step("Read on both sides");
+    await says(page, /Got x=1\. Stale: x=3 was already committed/);
+    await assertShown(() => valuesOn(page), "1,3,3");
+    await step("Heal the network");
+    await step("Keep playing");
+
+    await page.locator("[data-clock=running]").waitFor();
+    await assertShown(() => valuesOn(page), "3,3,3");
+    await says(page, new RegExp(`${old} discarded x=2`));
+    const election = await accountOf(page).locator("[data-section=isolate]").innerText();
+    assert.match(election, isSplit ? /Split vote[^]*won/ : /won\s+term \d+\s+with 2 of 3 votes/);
+    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
+    await press(page, "Write x=4");
+    await assertShown(() => valuesOn(page), "4,4,4");
+  });
+}
+
+/**
+ * Does what two timers do that run out together. It calls the workers directly, as Comlink would, because an
+ * action of the visitor ends the story.
+ */
+async function startRivalCampaigns(page: Page, leader: string): Promise<void> {
+  for (const worker of page.workers()) {
+    await worker.evaluate((leader) => {
+      if (!/infra/.test(self.name) || self.name.includes(leader)) return;
+      const argumentList = [-1, { kind: "campaign" }].map((value) => ({ type: "RAW", value }));
+      dispatchEvent(
+        new MessageEvent("message", {
+          data: { id: "rival", type: "APPLY", path: ["request"], argumentList },
+        }),
+      );
+    }, leader);
+  }
+}
+
+browserTest(
+  "an action of the visitor's own ends the story, and the clock runs on",
+  "site",
+  async ({ page }) => {
+    await press(page, "Cause a partition");
+    await page.locator("[data-story=waiting]").waitFor();
+
+    await page.keyboard.press("x");
+
+    await page.getByRole("button", { name: /^Restart infra/ }).waitFor();
+    await page.locator("[data-clock=running]").waitFor();
+  },
+);
+
+browserTest(
+  "Why? shows the ballot, replays it, and loads the code that the members run",
+  "site",
+  async ({ page }) => {
+    await openWatch(page);
+    const loaded = () =>
+      page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
+    const places = () =>
+      page.locator("[data-tool]").evaluateAll((all) =>
+        all.map((one) => Math.round(one.getBoundingClientRect().x))
+      );
+    const before = await places();
+    await press(page, "Crash the leader");
+    const won = accountOf(page).locator("[data-section=crash] li", { hasText: / won / }).first();
+
+    await won.getByRole("button", { name: "Why?" }).click();
+
+    assert.match(await won.innerText(), /timer ran out after \d+ ms[^]*voted for itself[^]*was down/);
+    assert.deepEqual(await places(), before, "the buttons keep their places");
+    await assertShown(() => page.locator(".member .selected-halo").count(), 2);
+    assert.deepEqual(await violationsOf(page, "main"), []);
+
+    await press(page, "Replay");
+    await assertShown(() => page.locator("[data-headline] h2").innerText(), /No leader|split vote/);
+    const next = won.getByRole("button", { name: /^Next step/ });
+    while (await next.count() > 0) await next.click();
+    await assertShown(() => page.locator("[data-step]").innerText(), /is the leader in term/);
+    await won.getByRole("button", { name: /^Back to the present/ }).click();
+
+    assert.doesNotMatch(await loaded(), /RuleSheet/);
+    await press(page, "The rule and its code");
+    const code = (await page.locator("dialog code", { hasText: "function isUpToDate" }).textContent())!;
+    const source = await Deno.readTextFile(new URL("../../core/member/raft/rules.ts", import.meta.url));
+    assert(code.includes("return") && source.includes(`${code}\n\n`), code);
+    await page.getByRole("link", { name: /without this rule/ }).first().click();
+    await page.waitForURL(/gallery\/oneVotePerTerm/);
+  },
+);
+
+browserTest(
+  "a write in the minority says why it fails, and Events keeps the disks of the commit",
+  "site",
+  async ({ page }) => {
+    await openWatch(page);
+    const follower = await page.evaluate(() =>
+      flotilla.members().find(({ role }) => role === "follower")!.name
+    );
+    await page.evaluate((name) => flotilla.isolate(name), follower);
+    await assertShown(
+      () => page.locator("[data-headline] h2").innerText(),
+      RegExp(`carry on.\\s+${follower} cannot commit`),
+    );
+    await says(page, RegExp(`${follower} asked for pre-votes.*no reply`));
+
+    await press(page, "Write x=1");
+    await press(page, "Write through which member?");
+    await page.getByRole("menuitem", { name: `Through ${follower}` }).click();
+    await says(page, /Timed out: no leader known/);
+    await press(page, "Heal the network");
+    await assertShown(() => valuesOn(page), "1,1,1");
+
+    await page.keyboard.press("l");
+    await page.getByText("x=1 is on 2 of 3 disks: committed.").waitFor();
+  },
+);
+
+browserTest(
+  "after Undo, the page says that the run is not saved, and leads back",
+  "site",
+  async ({ page }) => {
+    await openWatch(page);
+    await press(page, "Write x=1");
+    await says(page, /Committed/);
+    await press(page, "Crash the leader");
+    assert.equal(await page.locator("[data-unsaved]").count(), 0);
+
+    await press(page, "Undo");
+    await page.getByText("This run is not saved.").waitFor();
+    await assertShown(() => accountOf(page).innerText(), /^(?![^]*You crashed)[^]*You wrote x=1/);
+    await press(page, "Back to your saved cluster");
+
+    await page.locator("[data-unsaved]").waitFor({ state: "detached" });
+    await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
+  },
+);
+
+browserTest(
+  "All controls is off at first and is remembered, and short windows show every member",
+  "site",
+  async ({ page }) => {
+    await openWatch(page);
+    assert.equal(await page.locator("[data-drawer], [data-seed], select, .match-mark").count(), 0);
+    const hiddenCount = async () =>
+      (await Promise.all([0, 1, 2].map((at) => isInView(page.locator("[data-member] .disc").nth(at)))))
+        .filter((is) => !is).length;
+
+    for (const [width, height] of [[683, 325], [844, 390]] as const) {
+      await page.setViewportSize({ width, height });
+      await page.locator(width < 800 ? ".phone" : ".app").waitFor();
+      await assertShown(hiddenCount, 0);
+    }
+    await page.keyboard.press("l");
+    await page.locator(".pane.events").waitFor();
+    await assertShown(hiddenCount, 0);
+
+    await page.getByRole("switch", { name: "All controls" }).click();
+    await page.reload();
+    await page.locator("[data-drawer=events]").waitFor();
+  },
+);

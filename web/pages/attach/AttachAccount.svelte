@@ -1,0 +1,26 @@
+<script lang="ts">
+// What happened since the page attached.
+import AccountList from "../../account/AccountList.svelte";
+import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "../../state/session.svelte.ts";
+import { getAttachment } from "./attachment.svelte.ts";
+import { observedAccount } from "./observed_account.ts";
+import { getWords } from "./words.svelte.ts";
+
+const page = getPage();
+const attachment = getAttachment();
+const words = getWords();
+const { plan } = getSession().frame;
+const account = $derived(observedAccount(plan, attachment.events));
+</script>
+
+<div class="flex-column full-width ruled">
+  <h2 class="size-md muted mt-8">{page.text.watch.account}</h2>
+  <AccountList {account} nameOf={String} timeOf={(ms) => words.clock(ms)} />
+</div>
+
+<style>
+div {
+  max-height: 260px;
+}
+</style>

@@ -1,0 +1,17 @@
+// A guided story on the visitor's cluster, as the playground shows it. The story itself is loaded on demand.
+
+export interface Story {
+  readonly words: {
+    readonly title: string;
+    readonly text: string;
+    readonly button: string;
+    readonly progress: string;
+    /** Null at the last step. */
+    readonly leave: string | null;
+  };
+  /** False while the clock is stopped for the reader. */
+  readonly isPlaying: boolean;
+  advance(): Promise<void>;
+  /** Leaves the run as it is, free to play. */
+  end(): void;
+}

@@ -1,0 +1,155 @@
+<script lang="ts">
+// The labelled actions under the stage. Each keeps its place, and the filled one is the natural next step.
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
+import { SHOWN_KEY } from "#core/member/view/view.ts";
+import Icon from "../../kit/Icon.svelte";
+import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "../../state/session.svelte.ts";
+
+const page = getPage();
+const session = getSession();
+const { operator } = session;
+const text = $derived(page.text.watch);
+/** A real cluster has no undo, and takes writes from its side pane. */
+const isReal = $derived(session.frame.reported !== undefined);
+const isBroken = $derived(session.topology.cuts.length + (session.topology.troubles?.length ?? 0) > 0);
+const down = $derived.by(
+  withStableIdentity(() =>
+    session.members.filter(({ state, wiped }) => (state === "stopped" && !wiped) || state === "paused")
+      .map((
+        { id, name, state },
+      ) => ({ member: id, name, kind: state === "paused" ? "resume" : "restart" } as const))
+  ),
+);
+const hasLeader = $derived(session.leader !== null);
+const nextValue = $derived(session.client.nextValue(session.logFrame));
+
+function open(
+  kind: "write" | "read" | "crash" | "cluster",
+  { currentTarget }: { currentTarget: Element },
+): void {
+  const { left, top } = currentTarget.parentElement!.getBoundingClientRect();
+  session.openMenu({ kind, x: left - 10, y: top });
+}
+</script>
+
+{#snippet choices(kind: "write" | "read" | "crash", isPrimary = false)}
+  <button type="button" class="btn arrow" class:primary={isPrimary} aria-haspopup="menu"
+  aria-label={text.choices[kind]}
+  title={text.choices[kind]} onclick={(event) => open(kind, event)}><Icon name="down" size={14} /></button>
+{/snippet}
+
+<div class="actions on-panel" role="group" aria-label={text.actions}>
+  <div class="buttons">
+    {#if !isReal}
+      <span class="write">
+        <button type="button" class="btn" data-tool="write" onclick={() => page.act(session.client.writeNext())}>
+          {text.write(`${SHOWN_KEY}=${nextValue}`)}
+        </button>{@render choices("write")}
+      </span>
+      <span class="read">
+        <button type="button" class="btn" data-tool="read" onclick={() => page.act(session.client.readShown())}>
+          {text.read(SHOWN_KEY)}
+        </button>{@render choices("read")}
+      </span>
+      <span class="undo">
+        <button type="button" class="btn" data-tool="undo" title={text.undoTitle} aria-disabled={operator.undoable.length === 0}
+          onclick={() => page.act(operator.undo())}>{text.undo}</button>
+      </span>
+    {/if}
+    <span class="crash">
+      <button type="button" class="btn" data-tool="crash" class:primary={!isBroken && (hasLeader || down.length > 0)}
+        aria-disabled={!hasLeader && down.length === 0}
+        onclick={() => page.act(down.length === 0 ? operator.actOnLeader("crash") : operator.act(...down.map(({ kind, member }) => ({ kind, member }))))}>
+        {down.length === 0 ? page.text.firstRun.crash : down.length === 1 ? text[down[0]!.kind](down[0]!.name) : text.bringAllBack}
+      </button>{@render choices("crash", !isBroken && (hasLeader || down.length > 0))}
+    </span>
+    <span class="partition">
+      <button type="button" class="btn" data-tool="cluster" aria-haspopup="menu" onclick={(event) => open("cluster", event)}>
+        {text.partition}<Icon name="down" size={14} />
+      </button>
+    </span>
+    <span class="heal">
+      <button type="button" class="btn" data-tool="heal" class:primary={isBroken} aria-disabled={!isBroken} aria-label={text.heal}
+        onclick={() => isBroken && page.act(operator.act({ kind: "heal" }))}>
+        {page.phone ? page.text.stage.heal : text.heal}
+      </button>
+    </span>
+  </div>
+</div>
+
+<style>
+.actions {
+  container-type: inline-size;
+  padding: var(--s-4) var(--s-12) var(--s-8);
+}
+.buttons {
+  display: flex;
+  justify-content: center;
+  gap: var(--s-8);
+}
+span {
+  display: flex;
+  min-width: 0;
+}
+.write {
+  min-width: 134px;
+}
+.crash {
+  min-width: 172px;
+}
+.undo {
+  order: 1;
+}
+.btn {
+  flex: auto;
+  height: max(38px, var(--hit));
+  border-radius: var(--r-md);
+  font-size: var(--t-md);
+  font-weight: var(--w-bold);
+}
+.btn:not(:last-child) {
+  border-radius: var(--r-md) 0 0 var(--r-md);
+}
+.arrow {
+  flex: 0 0 32px;
+  padding: 0;
+  border-left: 0;
+  border-radius: 0 var(--r-md) var(--r-md) 0;
+}
+.arrow.primary {
+  margin-left: 1px;
+}
+@container (max-width: 759.9px) {
+  .buttons {
+    display: grid;
+    grid-template-columns: 17fr 12fr 7fr;
+    gap: var(--s-6);
+    max-width: 640px;
+    margin-inline: auto;
+  }
+  .write,
+  .crash {
+    min-width: auto;
+  }
+  .heal,
+  .read,
+  .partition {
+    min-width: auto;
+  }
+  .undo {
+    order: 0;
+  }
+  .btn:not(.arrow) {
+    padding: 0 var(--s-4);
+  }
+}
+@media (max-width: 799.9px) {
+  .btn {
+    height: 44px;
+  }
+  .arrow {
+    flex-basis: clamp(30px, 11.3vw, 44px);
+  }
+}
+</style>

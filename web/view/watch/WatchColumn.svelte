@@ -1,0 +1,57 @@
+<script lang="ts">
+// The column beside the stage: the state of the cluster, and what happened.
+import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "../../state/session.svelte.ts";
+import LogCard from "../matrix/LogCard.svelte";
+import Lazy from "../shell/Lazy.svelte";
+import Headline from "./Headline.svelte";
+import StoryStep from "./StoryStep.svelte";
+import WhatHappened from "./WhatHappened.svelte";
+
+const page = getPage();
+const session = getSession();
+</script>
+
+<div class="words flex-column no-shrink scrolls">
+  <div class="state no-shrink" class:tall={session.time.isPast}>
+    {#if session.story}<StoryStep story={session.story} />
+    {:else if session.reportOpen}
+      <Lazy load={() => import("../shell/ReplayReport.svelte")}>{#snippet children(ReplayReport)}<ReplayReport />{/snippet}</Lazy>
+    {:else}<Headline />{/if}
+  </div>
+  <LogCard compact />
+  <h2 class="title ruled size-md muted mt-12 mb-4">{page.text.watch.account}</h2>
+  <WhatHappened />
+</div>
+
+<style>
+.words {
+  width: clamp(290px, 31vw, 440px);
+  padding: var(--s-20) var(--s-16) var(--s-4) var(--s-20);
+  border-right: 1px solid var(--line);
+}
+.title {
+  padding-top: var(--s-8);
+}
+.words > :global(.story.compact) {
+  max-width: none;
+  margin-inline: 0;
+}
+.words :global(.account) {
+  flex: 1 0 140px;
+}
+@media (min-width: 1200px) {
+  .words {
+    --headline-size: var(--t-head);
+  }
+}
+/* The list keeps its place while the headline changes. */
+@media (min-height: 620px) {
+  .state {
+    min-height: 86px;
+  }
+  .tall {
+    min-height: 172px;
+  }
+}
+</style>
