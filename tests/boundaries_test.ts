@@ -117,7 +117,7 @@ const LIBRARIES: Readonly<Record<string, readonly RegExp[]>> = {
     /^qrcode-generator$/,
     /^svelte/,
     /^d3/,
-    /^virtual:(lessons|essay|write-raft|incidents)$/,
+    /^virtual:(rule-code|lessons|essay|write-raft|incidents)$/,
   ],
 };
 

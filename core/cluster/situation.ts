@@ -7,6 +7,7 @@ import {
   connectivity,
   isStale,
   isUp,
+  leaderOf,
   nextToTimeOut,
   outsiders,
   splitLeaders,
@@ -65,7 +66,9 @@ export function situationOf(frame: ClusterFrame): Situation {
   if (outside.length > 0) return { kind: "outsiders", names: outside.map(({ name }) => name) };
   const splitVote = lostBecause === null && workingLeader(frame) === null && splitVoteIn(frame, needed);
   if (splitVote) return splitVote;
-  const stale = members.find((member) => isStale(frame, member));
+  // A leader is also stale once its followers have entered a higher term.
+  const stale = members.find((member) => isStale(frame, member)) ??
+    (lostBecause === null && workingLeader(frame) === null ? leaderOf(frame) : null);
   if (stale?.view) {
     const { count, peerCount, enough } = answersTo(frame, stale);
     return {

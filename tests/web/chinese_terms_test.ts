@@ -59,7 +59,7 @@ async function* texts(folder = ""): AsyncGenerator<string> {
 Deno.test("Chinese texts use one term for one thing, and none that was replaced", async () => {
   const found: string[] = [];
   let lineCount = 0;
-  const paths = ["README.zh.md", "web/text/elections.ts", "core/etcd/setup/sentences.ts"];
+  const paths = ["README.zh.md", "core/etcd/setup/sentences.ts"];
   for (const folder of ["web/", "core/", "lessons/"]) {
     paths.push(...await Array.fromAsync(texts(folder)));
   }

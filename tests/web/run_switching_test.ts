@@ -12,7 +12,7 @@ Deno.test("seeking to an unavailable time leaves the view unchanged", async () =
     kind: "live",
     span: { fromMs: 0, toMs: 100 },
     get frame() {
-      return { ...frameWith(), clock: { paused: !isRunning } };
+      return { members: [], clock: { paused: !isRunning } };
     },
     now: () => 100,
     subscribe: () => () => {},
@@ -21,7 +21,7 @@ Deno.test("seeking to an unavailable time leaves the view unchanged", async () =
     frameAt: (atMs: number) =>
       atMs < 10
         ? Promise.reject(new Error("too long ago"))
-        : Promise.resolve({ ...frameWith(), past: { atMs } }),
+        : Promise.resolve({ members: [], past: { atMs } }),
   } as unknown as Cluster);
 
   await assert.rejects(machine.lookAt(5), /too long ago/);

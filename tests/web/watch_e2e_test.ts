@@ -154,7 +154,8 @@ browserTest(
     const follower = await page.evaluate(() =>
       flotilla.members().find(({ role }) => role === "follower")!.name
     );
-    await page.evaluate((name) => flotilla.isolate(name), follower);
+    await page.locator(`[data-member=${follower}]`).click({ button: "right" });
+    await page.getByRole("menuitem", { name: "Isolate" }).click();
     await assertShown(
       () => page.locator("[data-headline] h2").innerText(),
       RegExp(`carry on.\\s+${follower} cannot commit`),

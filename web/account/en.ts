@@ -162,7 +162,7 @@ function election({ member, isPreVote, tally, count, result, ...one }: Election,
       return ["Split vote in ", chip, `: ${name} got only ${share(tally, vote)}.`];
     case "yielded":
       return `${name} stopped campaigning${
-        result.isLeader ? ` and followed ${n.one(result.to)}` : `: ${n.one(result.to)} was in a higher term`
+        result.isLeader ? ` and followed ${n.one(result.to)}` : `: ${n.one(result.to)} was ahead`
       }.`;
     case "interrupted":
       return `${name} went down during its campaign.`;

@@ -140,7 +140,9 @@ function election({ member, cause, isPreVote, last, tally, result }: Election, n
     result.kind === "split" &&
     `${n.all(result.rivals)} campaigned too, and each member has one vote per term.`,
     result.kind === "yielded" &&
-    `Then it heard from ${n.one(result.to)}${result.isLeader ? ", the leader" : ""}.`,
+    `Then it heard from ${n.one(result.to)}${
+      result.isLeader ? ", the leader" : ", which was already in a higher term"
+    }.`,
   ].filter(Boolean).join(" ");
 }
 

@@ -292,7 +292,9 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
   const reach = LABEL_REACH[form] * scale;
   return places.flatMap(({ x, y, labelSide, labelRoom }): Area[] => {
     const disc = { left: x - pad, right: x + pad, top: y - pad, bottom: y + pad };
-    const width = Math.min(labelRoom, LABEL_WIDTH);
+    const hasNamesOnly = form === "phone" && places[0]!.labelSide === "above";
+    const width = Math.min(labelRoom, hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH);
+    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : ABOVE_HALF;
     const beside = { top: y - LABEL_HEIGHT, bottom: y + LABEL_HEIGHT * 1.5 };
     switch (labelSide) {
       case "left":
@@ -301,8 +303,8 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
         return [disc, { ...beside, left: x + reach, right: x + reach + width }];
       case "above":
         return [disc, {
-          left: x - ABOVE_HALF,
-          right: x + ABOVE_HALF,
+          left: x - aboveHalf,
+          right: x + aboveHalf,
           top: y - reach - LABEL_HEIGHT,
           bottom: y - reach,
         }];

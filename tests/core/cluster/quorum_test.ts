@@ -5,7 +5,7 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { clusterActions } from "#web/state/actions/action_table.ts";
 import { quorumFact, situationOf } from "#core/cluster/situation.ts";
 import { en } from "#web/text/en.ts";
-import { plain, withoutFirstSentence } from "#web/text/rich.ts";
+import { plain, splitAfterSentence } from "#web/text/rich.ts";
 import { quorum, situation } from "#web/text/situation_en.ts";
 import { situation as situationZh } from "#web/text/situation_zh.ts";
 import { FaultyCluster } from "./faulty_cluster.ts";
@@ -83,13 +83,15 @@ Deno.test("a crashed member with an empty disk has no log, and the others keep t
   assert.match(statusText(cluster), /have it, with none to spare\. \/ infra\d is the leader/);
 });
 
-Deno.test("a sentence that a caption has already shown is left out below it, in both languages", () => {
-  const leads = { kind: "leads", name: "infra1", term: 2, size: 3 } as const;
+Deno.test("the headline ends after its first sentence, in both languages", () => {
+  const leads = { kind: "leads", name: "infra1", term: 2, size: 3, reach: null } as const;
 
-  assert.equal(
-    plain(withoutFirstSentence(situation(leads))),
-    "Its heartbeats prevent an election.",
+  const parts = [situation(leads), situationZh(leads), ["no stop"]].map((rich) =>
+    splitAfterSentence(rich).map(plain)
   );
-  assert.equal(plain(withoutFirstSentence(situationZh(leads))), "它的心跳阻止其他成员发起选举。");
-  assert.equal(plain(withoutFirstSentence(["no stop"])), "no stop");
+
+  assert.deepEqual(parts, [["infra1 is the leader in term 2.", " Its heartbeats prevent an election."], [
+    "任期 2 的领导者是 infra1。",
+    "它的心跳阻止其他成员发起选举。",
+  ], ["no stop", ""]]);
 });

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import { placementOf } from "#core/cluster/placement.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";

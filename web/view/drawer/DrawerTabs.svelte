@@ -5,6 +5,7 @@ import { getSession } from "../../state/session.svelte.ts";
 import InvariantStrip from "./InvariantStrip.svelte";
 import Kbd from "../../kit/Kbd.svelte";
 import { getPage } from "../../state/page.svelte.ts";
+import RulesPicker from "../shell/RulesPicker.svelte";
 
 const page = getPage();
 const session = getSession();
@@ -35,6 +36,8 @@ const KEYS: Readonly<Record<DrawerName, string>> = {
     </button>
   {/each}
   <span class="grow"></span>
+  <!-- A narrow top bar has no room for it. -->
+  {#if !page.wide}<RulesPicker />{/if}
   <span class="small-label">
     {session.time.machine.kind === "live" ? text.workers(running) : page.text.runs.simulator}
   </span>
@@ -66,7 +69,7 @@ button:hover {
   border-color: currentColor;
   background: none;
 }
-@media (max-width: 959.9px) {
+@media (max-width: 1199.9px) {
   .small-label {
     display: none;
   }

@@ -87,7 +87,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
 
 <style>
 .app {
-  --log-height: max(clamp(150px, 24.2dvh, 260px), min(var(--matrix-rows), 34dvh));
+  --log-height: max(clamp(150px, 24.2dvh, 260px), min(var(--matrix-rows), 37dvh));
   grid-template: auto auto minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
   height: 100dvh;
 }

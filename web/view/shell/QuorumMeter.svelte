@@ -118,7 +118,7 @@ const capsules = $derived.by(() => {
 .brief {
   display: none;
 }
-@media (max-width: 1499.9px) {
+@media (min-width: 1100px) and (max-width: 1499.9px) {
   .brief {
     display: block;
     flex-shrink: 1000;

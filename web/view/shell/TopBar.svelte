@@ -28,7 +28,7 @@ const session = getSession();
   <span class="grow"></span>
   {#if !session.firstRun.active}
     <MemberStepper />
-    {#if page.settings.allControls}<RulesPicker />{/if}
+    {#if page.settings.allControls && page.wide}<RulesPicker />{/if}
     {#if hasSwitch}<AllControls />{/if}
     <span class="vr no-shrink"></span>
   {/if}

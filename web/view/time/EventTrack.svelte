@@ -83,10 +83,11 @@ const grow = (node: SVGRectElement) =>
     const span = line.spans[line.spans.length - 1];
     const nowMs = machine.lane.cluster.now();
     if (span?.toMs !== null) return;
-// In whole pixels of the track, so that it changes in the same frame as the track's position.
-const endX = fixed === null ? nowX - Math.round(nowX - (nowMs - line.startMs) * perMs) : (nowMs - line.startMs) * perMs;
-updateAttribute(node, "width", Math.max(endX - (span.fromMs - line.startMs) * perMs, 1).toFixed(1));
-    }
+    // In whole pixels of the track, so that it changes in the same frame as the track's position.
+    const endX = fixed === null
+      ? nowX - Math.round(nowX - (nowMs - line.startMs) * perMs)
+      : (nowMs - line.startMs) * perMs;
+    updateAttribute(node, "width", Math.max(endX - (span.fromMs - line.startMs) * perMs, 1).toFixed(1));
   });
 
 let held: TimeWindow | null = null;

@@ -21,6 +21,9 @@ const down = $derived.by(
       ) => ({ member: id, name, kind: state === "paused" ? "resume" : "restart" } as const))
   ),
 );
+let width = $state(0);
+const isCompact = $derived(width < 790);
+const hasTwoRows = $derived(page.phone || width < 550);
 const hasLeader = $derived(session.leader !== null);
 const nextValue = $derived(session.client.nextValue(session.logFrame));
 
@@ -39,8 +42,8 @@ function open(
   title={text.choices[kind]} onclick={(event) => open(kind, event)}><Icon name="down" size={14} /></button>
 {/snippet}
 
-<div class="actions on-panel" role="group" aria-label={text.actions}>
-  <div class="buttons">
+<div class="actions on-panel" role="group" aria-label={text.actions} bind:clientWidth={width}>
+  <div class="buttons" class:compact={isCompact && !hasTwoRows} class:two-rows={hasTwoRows}>
     {#if !isReal}
       <span class="write">
         <button type="button" class="btn" data-tool="write" onclick={() => page.act(session.client.writeNext())}>
@@ -51,10 +54,6 @@ function open(
         <button type="button" class="btn" data-tool="read" onclick={() => page.act(session.client.readShown())}>
           {text.read(SHOWN_KEY)}
         </button>{@render choices("read")}
-      </span>
-      <span class="undo">
-        <button type="button" class="btn" data-tool="undo" title={text.undoTitle} aria-disabled={operator.undoable.length === 0}
-          onclick={() => page.act(operator.undo())}>{text.undo}</button>
       </span>
     {/if}
     <span class="crash">
@@ -72,15 +71,21 @@ function open(
     <span class="heal">
       <button type="button" class="btn" data-tool="heal" class:primary={isBroken} aria-disabled={!isBroken} aria-label={text.heal}
         onclick={() => isBroken && page.act(operator.act({ kind: "heal" }))}>
-        {page.phone ? page.text.stage.heal : text.heal}
+        {isCompact ? page.text.stage.heal : text.heal}
       </button>
     </span>
+    {#if !isReal}
+      <span class="undo">
+        <button type="button" class="btn" data-tool="undo" title={text.undoTitle} aria-disabled={operator.undoable.length === 0}
+          onclick={() => page.act(operator.undo())}>{text.undo}</button>
+      </span>
+    {/if}
   </div>
 </div>
 
 <style>
 .actions {
-  container-type: inline-size;
+  min-width: 0;
   padding: var(--s-4) var(--s-12) var(--s-8);
 }
 .buttons {
@@ -90,16 +95,12 @@ function open(
 }
 span {
   display: flex;
-  min-width: 0;
 }
 .write {
   min-width: 134px;
 }
 .crash {
   min-width: 172px;
-}
-.undo {
-  order: 1;
 }
 .btn {
   flex: auto;
@@ -120,29 +121,36 @@ span {
 .arrow.primary {
   margin-left: 1px;
 }
-@container (max-width: 759.9px) {
-  .buttons {
-    display: grid;
-    grid-template-columns: 17fr 12fr 7fr;
-    gap: var(--s-6);
-    max-width: 640px;
-    margin-inline: auto;
-  }
-  .write,
-  .crash {
-    min-width: auto;
-  }
-  .heal,
-  .read,
-  .partition {
-    min-width: auto;
-  }
-  .undo {
-    order: 0;
-  }
-  .btn:not(.arrow) {
-    padding: 0 var(--s-4);
-  }
+.compact {
+  gap: var(--s-4);
+}
+.compact .btn {
+  padding: 0 var(--s-6);
+  font-size: var(--t-sm);
+}
+.compact .arrow {
+  flex-basis: 26px;
+  padding: 0;
+}
+.compact .write {
+  min-width: 100px;
+}
+.compact .crash {
+  min-width: 142px;
+}
+.two-rows {
+  display: grid;
+  grid-template-columns: 35fr 23fr 14fr;
+  gap: var(--s-6);
+}
+.two-rows span {
+  min-width: auto;
+}
+.two-rows .undo {
+  grid-area: 1 / 3;
+}
+.two-rows .btn:not(.arrow) {
+  padding: 0 var(--s-4);
 }
 @media (max-width: 799.9px) {
   .btn {

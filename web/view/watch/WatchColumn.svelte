@@ -45,6 +45,12 @@ const session = getSession();
     --headline-size: var(--t-head);
   }
 }
+@media (max-height: 619.9px) {
+  .words {
+    --headline-size: var(--t-lg);
+    padding-top: var(--s-8);
+  }
+}
 /* The list keeps its place while the headline changes. */
 @media (min-height: 620px) {
   .state {

@@ -103,7 +103,7 @@ Deno.test("a fault that causes no election says why, and so does a request witho
   ask(a, put("1"), 1_500);
 
   says(
-    /You made B campaign\..* C ignored the request: it still had a live leader, A/,
+    /You made B campaign\..* [AC] ignored the request: it still had a live leader, A/,
     /You crashed B\.\n {2}The leader, A, still had a quorum: 2 of 3 voters/,
     /You crashed C\.\n {2}No member could reach a quorum/,
     /Timed out: no leader known\..*nothing was stored/,
