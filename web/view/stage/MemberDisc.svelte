@@ -63,7 +63,7 @@ const badgePlace = $derived.by(() => {
   scale={k}
   places={layout.places} />{/if}
 {#if hasWord}<text class="disc-number not-bold" class:stopped x={place.x} y={round(place.y - 5 * k)}
-  text-anchor="middle" font-size={Math.max(11, 9 * k)}>{page.text.watch.term}</text>{/if}
+  text-anchor="middle" font-size={Math.max(11, 9 * k)}>{page.text.watch.term}{" "}</text>{/if}
 <text
   class="disc-number"
   class:stopped={stopped || term === null}
