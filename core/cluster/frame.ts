@@ -142,6 +142,8 @@ export interface ClusterFrame {
    * that.
    */
   readonly forced?: readonly MemberId[];
+  /** A member has run on a wiped disk, so Raft guarantees nothing any more. */
+  readonly hasLostDisk?: true;
   /** Members that were removed and have stopped. Events can still name them. */
   readonly former?: readonly { readonly id: MemberId; readonly name: string }[];
   /** Name of the next member; null when no name is left. */

@@ -18,8 +18,10 @@ export interface ListedMember {
   /** 0 for infra1. */
   readonly place: number;
   readonly bootstrap: Bootstrap;
-  /** Its disk was wiped and its votes are lost, so it must not come back under its id. */
+  /** Its disk was wiped, and it has not run since. */
   readonly wiped: boolean;
+  /** It has run on a wiped disk, because no peer that remembered it answered. */
+  readonly restartedEmpty?: true;
   /** The other members agreed to remove it. */
   readonly removed: boolean;
 }
@@ -87,7 +89,7 @@ export function joiner(
 export function withMember(
   members: readonly ListedMember[],
   id: MemberId,
-  change: Partial<Pick<ListedMember, "wiped" | "removed">>,
+  change: Partial<Pick<ListedMember, "wiped" | "restartedEmpty" | "removed">>,
 ): readonly ListedMember[] {
   return members.map((member) => member.info.id === id ? { ...member, ...change } : member);
 }

@@ -7,6 +7,7 @@ import { type AddressPlan, MEMBER_COUNT_MAX } from "./identity.ts";
 import type { LinkSettings } from "./links.ts";
 import { hasValidSites, type PlannedSites } from "./sites.ts";
 import { isStudentCode, type StudentCode } from "./student_code.ts";
+import { BEHAVIOUR, type Behaviour } from "./behaviour.ts";
 
 /** "teaching" is slow enough to watch. */
 export type ProfileName = "teaching" | "etcd";
@@ -26,6 +27,8 @@ export interface ClusterPlan extends PlannedSites {
   readonly rules: RulesName;
   /** Safe integer >= 0: the seed for election deadlines and delays. */
   readonly seed: number;
+  /** New clusters get `BEHAVIOUR`. Runs that were saved without it replay as they did then. */
+  readonly behaviour?: Behaviour;
   /** Settings of a scripted run that differ from those of a cluster in a tab; default: none. */
   readonly limits?: ClusterLimits;
   /**
@@ -107,10 +110,10 @@ const LIMIT_RANGES: Readonly<Record<keyof ClusterLimits, readonly [number, numbe
   segmentBytesMax: [256, 64 * 1024 * 1024],
 };
 
-/** The plan with these changes. A size without a layout of its own puts all members into one site. */
+/** The plan of a new cluster with these changes. A size without a layout puts all members into one site. */
 export function changedPlan(plan: ClusterPlan, change: Partial<ClusterPlan>): ClusterPlan {
   const { layout: _layout, nonVoters: _nonVoters, ...unplaced } = plan;
-  return { ...(change.size === undefined ? plan : unplaced), ...change };
+  return { ...(change.size === undefined ? plan : unplaced), behaviour: BEHAVIOUR, ...change };
 }
 
 export function isClusterPlan(value: unknown): value is ClusterPlan {
@@ -119,7 +122,7 @@ export function isClusterPlan(value: unknown): value is ClusterPlan {
 
 /** The name of the first field that is missing or invalid, or null if the plan is valid. */
 export function invalidPlanField(value: unknown): string | null {
-  const { size, profile, rules, seed, limits, literal, broken, learner, addresses } =
+  const { size, profile, rules, seed, limits, literal, broken, learner, addresses, behaviour } =
     (value ?? {}) as Partial<
       ClusterPlan
     >;
@@ -128,6 +131,7 @@ export function invalidPlanField(value: unknown): string | null {
     profile: profile === "teaching" || profile === "etcd",
     rules: RULES_NAMES.includes(rules),
     seed: Number.isSafeInteger(seed) && seed! >= 0,
+    behaviour: behaviour === undefined || behaviour === BEHAVIOUR,
     limits: limits === undefined || areLimits(limits),
     literal: literal === undefined ||
       (Number.isInteger(literal?.voterCount) && literal.voterCount >= 1 && literal.voterCount <= size!),

@@ -6,7 +6,7 @@ import type { MemberId, Term } from "../base/ids.ts";
 import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
 import { type LinkQuality, linkState } from "./links.ts";
 import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../member/options.ts";
-import { answersTo, isUp, isVoter, type Quorum, quorumIn } from "./quorum.ts";
+import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
 import { Failure } from "../base/reason.ts";
 import { REASONS } from "./reasons.ts";
 
@@ -133,19 +133,6 @@ export function leaderOf(frame: Pick<ClusterFrame, "members">): HostedMember | n
 export function workingLeader(frame: ClusterFrame): HostedMember | null {
   const { leader } = quorumIn(frame);
   return leader === null ? null : frame.members[leader]!;
-}
-
-/**
- * A voter from which the leader has had no recent response. Until it responds, etcd refuses to add members.
- * Null when there is none.
- */
-export function voterWithoutHeartbeat(frame: ClusterFrame, leader: HostedMember): HostedMember | null {
-  const longTicks = 2 * timingOf(frame).electionTicks;
-  const heardTicksAgo = (id: MemberId) =>
-    leader.view?.progress.find(({ peer }) => peer === id)?.heardTicksAgo ?? Infinity;
-  return frame.members.find((member) =>
-    member.id !== leader.id && isVoter(frame, member) && heardTicksAgo(member.id) > longTicks
-  ) ?? null;
 }
 
 /**

@@ -7,6 +7,10 @@ const ENGLISH = {
   removed: () => "it was removed from the cluster",
   notStarted: () => "It was added and has not started yet.",
   bootstrapped: (id: string) => `member ${id} has already been bootstrapped; remove it and add it again`,
+  noPeerAnswers: () => "cannot fetch cluster info from peer urls: no other member answers",
+  staleMemberList: (name: string) =>
+    `error validating peerURLs: it asked ${name}, whose member list differs from its own`,
+  panicked: () => "it panicked: after a wipe, its log no longer matches what the leader knows of it",
   noSpace: () => "no space left on device",
   // Actions.
   noMember: (name: string, names: string) => `there is no member ${name}; the members are ${names}`,

@@ -13,6 +13,7 @@ import type { ClientRequest, ClientResponse, Input, Output, WatchMessage } from 
 import type { Disk, Network } from "./ports.ts";
 import type { TraceEvent } from "./trace.ts";
 import type { Reason } from "../base/reason.ts";
+import { isQuorumQuery } from "./clients/request_kinds.ts";
 
 /** Inputs that are handled before the host does other work: a few milliseconds. */
 const TURN_INPUTS_MAX = 256;
@@ -134,7 +135,9 @@ export class MemberDriver {
   request(request: ClientRequest, onResponse: OnResponse, credentials?: Credentials): number {
     const requestId = this.#nextRequestId++;
     this.#waiting.set(requestId, onResponse);
-    this.#enqueue({ kind: "request", requestId, request, ...(credentials ? { credentials } : {}) });
+    const input = { kind: "request", requestId, request, ...(credentials ? { credentials } : {}) } as const;
+    const connectedPeers = isQuorumQuery(request) && this.#options.network.connectedPeers?.();
+    this.#enqueue(connectedPeers ? { ...input, connectedPeers } : input);
     return requestId;
   }
 
@@ -164,6 +167,11 @@ export class MemberDriver {
   /** The disk refused a write: the member stops for good. */
   diskFailed(why: Reason): void {
     this.#stopFor({ kind: "diskFailed", why });
+  }
+
+  /** A peer has answered that this member was removed: it stops for good. */
+  removed(): void {
+    this.#stopFor({ kind: "removed" });
   }
 
   /** Continues a request that a restored member got before its keyframe was taken. */
@@ -267,6 +275,7 @@ export class MemberDriver {
             () => this.written(writeId),
             (why) => this.#stopFor({ kind: "diskFailed", why }),
           );
+          if (this.#running && this.#options.disk.blocksLeader?.()) this.#enqueue({ kind: "slowWrite" });
           break;
         }
         case "send":

@@ -56,7 +56,11 @@ export type Input =
     readonly requestId: number;
     readonly request: ClientRequest;
     readonly credentials?: Credentials;
+    /** For a membership change; see `Network.connectedPeers`. */
+    readonly connectedPeers?: readonly MemberId[];
   }
+  /** The write in flight is slow; see `Disk.blocksLeader`. */
+  | { readonly kind: "slowWrite" }
   /** A client's message on the stream that `requestId` opened. Ignored after the stream has ended. */
   | { readonly kind: "streamMessage"; readonly requestId: number; readonly message: WatchMessage }
   /**

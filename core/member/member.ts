@@ -239,7 +239,14 @@ export class Member {
       case "written":
         return this.#consensus.onWritten(input.writeId);
       case "request":
-        return this.#service.request(input.requestId, input.request, input.credentials ?? null);
+        return this.#service.request(
+          input.requestId,
+          input.request,
+          input.credentials ?? null,
+          input.connectedPeers,
+        );
+      case "slowWrite":
+        return this.#consensus.onSlowWrite();
       case "streamMessage":
         return this.#service.onStreamMessage(input.requestId, input.message);
       case "responsesAcked":

@@ -150,6 +150,11 @@ export interface MemberOptions {
    * entries. Off by default, so that saved runs replay unchanged.
    */
   readonly toleratesSlowLinks?: boolean;
+  /**
+   * Holds back local reads after a start until there is a leader, as etcd does. Off by default, so that saved
+   * runs replay unchanged.
+   */
+  readonly waitsForFirstLeader?: boolean;
   /** Limits the size of the `catchUpEntries` in memory. It needs `sendsPresentState`. Default: no limit. */
   readonly catchUpBytes?: number;
   /** Whether defragmentation replaces the log on disk by a snapshot. Left out, it only resets `dbSize`. */

@@ -15,6 +15,8 @@ export interface Disk {
    * is lost.
    */
   write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void;
+  /** Set by a host that imitates etcd, whose leader does nothing else while a slow write is in flight. */
+  blocksLeader?(): boolean;
   close(): void;
 }
 
@@ -34,6 +36,11 @@ export interface Network {
    * MESSAGE_BYTES_MAX.
    */
   sendSnapshot?(message: Message): void;
+  /**
+   * The peers whose connections are open, which is how etcd judges a membership change. If omitted, the leader
+   * judges it by the messages that it has received, which also detects a silent peer.
+   */
+  connectedPeers?(): readonly MemberId[];
   /** Replaces the list of members to keep connections to. */
   setPeers(members: readonly MemberAddress[]): void;
   close(): void;

@@ -5,6 +5,7 @@ import {
   readRunText,
   runFileToText,
   type RunReading,
+  versionOf,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { parseCommand, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
@@ -52,7 +53,7 @@ Deno.test("a promoted learner can be forced", () => {
   assert.match(play("get x"), /^x=1/);
 });
 
-Deno.test("a restored cluster and the old one keep running side by side, also in a saved run of format 9", async () => {
+Deno.test("a restored cluster and the old one keep running side by side, also in a saved run", async () => {
   const runner = new ScenarioRunner({ carry: RecordedRun.carry });
   const play = clusterOf("3+2", runner);
 
@@ -62,7 +63,7 @@ Deno.test("a restored cluster and the old one keep running side by side, also in
   assert.match(play("get x at=n4"), /^x=1/);
   const run = runner.cluster!.run.moment!();
   const text = runFileToText(fileOf(run));
-  assert(text.startsWith('{"flotillaRun":9,'));
+  assert.equal(versionOf(fileOf(run)), 9);
   const copies = [
     run.at(run.nowMs),
     replayed(readRunText(text)),
@@ -89,12 +90,12 @@ Deno.test("the proxy stays with an isolated member, and leaves a crashed one", (
   assert.match(play("crash n2", "run for=1s", "proxy show"), /at n3/);
 });
 
-Deno.test("a run with a quota has format 9, because older releases would ignore the quota", () => {
+Deno.test("a run with a quota needs format 9, because older releases would ignore the quota", () => {
   const runner = new ScenarioRunner({ carry: RecordedRun.carry });
   clusterOf("2+1 quota=1048576", runner);
 
   const text = runFileToText(fileOf(runner.cluster!.run.moment!()));
 
-  assert(text.startsWith('{"flotillaRun":9,'));
+  assert.equal(versionOf(fileOf(replayed(readRunText(text)))), 9);
   assert.equal(replayed(readRunText(text)).plan.limits?.quotaBytes, 1048576);
 });

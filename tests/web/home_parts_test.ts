@@ -67,7 +67,7 @@ Deno.test("chunks that no member wrote are reported, whatever they contain", () 
 });
 
 Deno.test("a stored cluster in an unknown format is ignored", () => {
-  const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1 };
+  const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1, behaviour: 2 };
   const incarnation = "0a1b2c3d-0000-4000-8000-000000000000";
   const roster = founders(3);
   assert.deepEqual(asStoredCluster({ plan, incarnation, roster }), { plan, incarnation, roster });

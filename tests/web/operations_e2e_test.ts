@@ -147,7 +147,7 @@ browserTest(
 );
 
 browserTest(
-  "a member whose addition timed out is there once the others agree; while it is silent, no other member is added",
+  "a member whose addition timed out is there once the others agree",
   "site",
   async ({ page }) => {
     await openPlayground(page);
@@ -163,11 +163,6 @@ browserTest(
 
     await page.waitForSelector("[data-member=infra4][data-state=stopped]");
     await page.waitForFunction(() => flotilla.leader() !== null);
-    await page.locator("[data-tool=cluster]").click();
-    const add = page.getByRole("menuitem", { name: /Add infra5 as learner/ });
-    await assertShown(() => add.getAttribute("aria-disabled"), "true");
-    await assertShown(() => add.innerText(), /infra4 is not responding to the leader/);
-    await page.keyboard.press("Escape");
 
     await page.evaluate(() => flotilla.restart("infra4"));
     await page.waitForFunction(() =>

@@ -25,7 +25,7 @@ export class NewestWrite {
     const { frame } = this.#session;
     // After a forced restart, two different entries can have the same index and term, so copies cannot be
     // counted.
-    if (this.isHidden || frame.forced !== undefined) return null;
+    if (this.isHidden || frame.forced !== undefined || frame.hasLostDisk) return null;
     const found = findNewestWrite(frame);
     const write = frame.past === undefined ? (this.#cachedWrite = found ?? this.#cachedWrite) : found;
     return write && progressOf(frame, write);

@@ -211,8 +211,6 @@ export const en = {
       nobodyLeads: "Not now: there is no leader, and this change has to go through the log.",
       noQuorum: (name: string) =>
         `Not now: the leader ${name} has no quorum, and this change has to go through the log.`,
-      voterWithoutHeartbeat: (name: string) =>
-        `Not now: ${name} is not responding to the leader. All voters must be connected to add a member.`,
       lastVoter: "Not now: this is the only voter.",
       tooFew: (count: number) => `Not now: this needs ${count} members.`,
       whole: "Not now: no link is cut.",

@@ -57,6 +57,9 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
 
   removed: () => "它已被移出集群",
   notStarted: () => "它刚加入集群，还没有启动。",
+  noPeerAnswers: () => "无法获取集群信息：其他成员都没有响应",
+  staleMemberList: (name) => `成员地址校验失败：它询问的 ${name} 持有不同的成员列表`,
+  panicked: () => "进程崩溃：有磁盘被清空过，它的日志与领导者记录的不符",
   bootstrapped: (id) => `集群里已经有成员 ${id}，而它的磁盘是空的。请移除它，再添加一个新成员`,
   noSpace: () => "磁盘已满",
   noMember: (name, names) => `没有成员 ${name}。现有的成员：${names}。`,

@@ -200,7 +200,6 @@ export const zh: Strings = {
       noLeader: "不可用：现在没有领导者。",
       nobodyLeads: "不可用：没有领导者，变更无法写入日志。",
       noQuorum: (name) => `不可用：领导者 ${name} 连不上多数成员。`,
-      voterWithoutHeartbeat: (name) => `不可用：${name} 没有响应领导者。有投票权的成员都在线，才能添加成员。`,
       lastVoter: "不可用：这是唯一有投票权的成员。",
       tooFew: (count) => `不可用：需要 ${count} 个成员。`,
       whole: "不可用：没有被切断的连接。",

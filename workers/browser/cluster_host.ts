@@ -33,6 +33,7 @@ import { type ClockNotice, LeadingClock } from "./virtual_clock.ts";
 import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "./reasons.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 export type OpenedCluster =
   | { readonly kind: "open"; readonly cluster: ClusterHost }
@@ -103,6 +104,7 @@ export class ClusterHost implements Cluster {
       memberSet: this.#memberSet,
       clock: () => this.#clock,
       start: (handle) => this.#startMember(handle),
+      startEmpty: (handle) => this.#lifecycle.startEmpty(handle),
       wipe: (handle) => this.#lifecycle.wipe(handle),
       record: (action) => this.#memory.noteAction(this.#clock.now(), action),
       report: (action) => this.#report(operatorEvent(action, (id) => this.#nameOf(id))),
@@ -282,8 +284,7 @@ export class ClusterHost implements Cluster {
 
   #startMember(handle: MemberHandle): void {
     if (handle.member.wiped) {
-      // A member that has lost its votes must not come back under its id. etcd detects this by asking the
-      // other members.
+      // Only the user starts a wiped member. After a reload it would race with the peers that it must ask.
       return handle.halt("refused", TAB_REASONS.refusesToStart(REASONS.bootstrapped(handle.info.id)));
     }
     const { plan, incarnation } = this.#registry.cluster;
@@ -347,7 +348,12 @@ export class ClusterHost implements Cluster {
   #linkState(): NetworkState {
     const { layout, cluster: { roster } } = this.#registry;
     const names = Object.fromEntries(roster.map(({ info }) => [info.id, info.name]));
-    return { ...this.#actions.links, down: this.#memberSet.down, ...(layout && { layout, names }) };
+    return {
+      ...this.#actions.links,
+      down: this.#memberSet.down,
+      up: this.#memberSet.up,
+      ...(layout && { layout, names }),
+    };
   }
 
   /** Handles a member's batch of events or, without a batch, its start or stop. */
@@ -355,6 +361,9 @@ export class ClusterHost implements Cluster {
     const { info, view, why, member } = handle;
     // Stored as a wipe, so that the member does not start empty after a reload either.
     if (why?.kind === "diskDeleted" && !member.wiped) this.#lifecycle.wipe(handle).catch(() => {});
+    if (why?.kind === "brokePromise" && this.#registry.cluster.roster.some((one) => one.restartedEmpty)) {
+      return handle.halt("stopped", REASONS.panicked());
+    }
     if (batch === null) return this.#sendLinks();
     for (const { atMs, event } of batch.events) this.#eventLog.addEvent(atMs, info.id, event);
     this.#eventLog.addFlights(batch.flights);
@@ -398,6 +407,7 @@ export class ClusterHost implements Cluster {
       flights: this.#eventLog.flights,
       ...this.#actions.links,
       layout: this.#registry.layout,
+      ...(this.#registry.cluster.roster.some((one) => one.restartedEmpty) && { hasLostDisk: true }),
       former: this.#registry.cluster.roster.filter(({ removed }) => removed).map((
         { info: { id, name } },
       ) => ({
@@ -428,5 +438,5 @@ function painted(): Promise<void> {
 
 export function defaultPlan(): ClusterPlan {
   const seed = crypto.getRandomValues(new Uint32Array(1))[0]!;
-  return { size: 3, profile: "teaching", rules: "etcd", seed };
+  return { size: 3, profile: "teaching", rules: "etcd", seed, behaviour: BEHAVIOUR };
 }

@@ -5,6 +5,7 @@
 //   #/run?sites=2+2+1&rtt=A-B=2                                 a new cluster with this placement
 //   #/run?v=4&s=7c1f&n=5&p=teach&r=etcd&c=…                     one moment of it: `c` holds the cluster, packed
 //   #/run?v=3&…&c=…                                             the same, deflated, as older releases wrote it
+//   #/run?v=10&…                                                a run or a moment with behaviour 2
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
@@ -14,6 +15,7 @@ import { profileFor } from "#core/cluster/site_commands.ts";
 import { placedPlan } from "#core/cluster/sites.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import {
+  BEHAVIOUR_RUN_VERSION,
   fileOf,
   NETWORK_RUN_VERSION,
   PAPER_RUN_VERSION,
@@ -31,6 +33,7 @@ import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import { deflate, inflate } from "./deflated.ts";
 import { momentSample } from "./moment_sample.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** The longest URL that chat and mail programs pass on intact. */
 export const SHORT_LINK_LENGTH = 2_000;
@@ -120,9 +123,9 @@ export function momentQuery(run: SimRun): URLSearchParams | null {
   return query;
 }
 
-function planQuery({ seed, size, profile, rules }: ClusterPlan, version: number): URLSearchParams {
+function planQuery({ seed, size, profile, rules, behaviour }: ClusterPlan, version: number): URLSearchParams {
   return new URLSearchParams({
-    v: String(version),
+    v: String(behaviour ? BEHAVIOUR_RUN_VERSION : version),
     s: seed.toString(16),
     n: String(size),
     p: profile === "teaching" ? "teach" : "etcd",
@@ -134,18 +137,24 @@ function planQuery({ seed, size, profile, rules }: ClusterPlan, version: number)
 export async function readRunQuery(query: URLSearchParams): Promise<RunReading> {
   const file = query.get("file");
   if (file !== null) return await readServedRun(file);
-  const version = Number(query.get("v") ?? RUN_FILE_VERSION);
+  const isNewCluster = !["j", "c", "at"].some((name) => query.has(name));
+  const version = Number(query.get("v") ?? (isNewCluster ? BEHAVIOUR_RUN_VERSION : RUN_FILE_VERSION));
+  const hasBehaviour = version === BEHAVIOUR_RUN_VERSION;
   const moment = query.get("c");
   const newest = moment === null ? RUN_FILE_VERSION : MOMENT_VERSION;
   const isPaper = moment === null && version === PAPER_RUN_VERSION;
-  if (Number.isInteger(version) && version > newest && !isPaper) return { kind: "newer", version };
+  if (Number.isInteger(version) && version > newest && !isPaper && !hasBehaviour) {
+    return { kind: "newer", version };
+  }
   const sites = query.get("sites");
   const parsed = sites === null ? null : parsePlacement(sites, query.get("rtt") ?? "");
   if (parsed?.ok === false) return { kind: "broken", why: parsed.error };
   const chosen = parsePlan(query, parsed?.placement);
   if (chosen === null) return { kind: "broken", why: REASONS.badSettings() };
   if (moment !== null) return await readMoment(moment, version, chosen);
-  const plan = planOfVersion(chosen, version);
+  const plan: ClusterPlan = hasBehaviour
+    ? { ...chosen, behaviour: BEHAVIOUR }
+    : planOfVersion(chosen, version);
   const at = parsePosition(query);
   if (at === undefined) return { kind: "broken", why: REASONS.badEvent() };
   const packed = query.get("j");

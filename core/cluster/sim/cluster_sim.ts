@@ -16,7 +16,7 @@ import type { RaftRules } from "../../member/raft/rules.ts";
 import { clusterIdOf, initialMembers, withLearners } from "../identity.ts";
 import { cutOffFrom, sitedClusterOf } from "../site_commands.ts";
 import { layoutAfter } from "../sites.ts";
-import type { SimSettings } from "./sim_settings.ts";
+import { imitatesEtcd, type SimSettings } from "./sim_settings.ts";
 import { EventQueue, type EventQueueState, HELD_AT_MS, type PlannedEvent } from "./event_queue.ts";
 import { MemberSlot, type SimMember, type SlotHost, type SlotState } from "./member_slot.ts";
 import { SimNetwork, type SimNetworkState } from "./sim_network.ts";
@@ -25,6 +25,8 @@ import { addTrace } from "./trace_hash.ts";
 import type { Reason } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
 import { leaderAmong } from "./cluster_reader.ts";
+import { isLinkAction } from "../link_changes.ts";
+import { isToldOfRemoval, peerLinksOf, surroundingsIn } from "./sim_peers.ts";
 
 export { type SimMemberState } from "./member_slot.ts";
 export type { SimObserver, TraceRecord } from "./sim_observer.ts";
@@ -79,6 +81,7 @@ export class ClusterSim {
       this.#restored = from.restored ?? [];
       this.#host = this.#slotHost();
       for (const state of from.slots) this.#setSlot(MemberSlot.restore(this.#host, state));
+      if (this.restartedEmpty.length > 0) this.#stopChecking();
       return;
     }
     this.#queue = new EventQueue();
@@ -148,6 +151,11 @@ export class ClusterSim {
     return this.#forced;
   }
 
+  /** Members that have run on a wiped disk. Raft assumes that none does, so its invariants are not checked. */
+  get restartedEmpty(): readonly MemberId[] {
+    return this.ids.filter((id) => this.#slot(id).restartedEmpty);
+  }
+
   /** The planned events, in no particular order: frames in flight, ticks, completed writes. For views. */
   planned(): readonly PlannedEvent[] {
     return this.#queue.planned();
@@ -215,6 +223,12 @@ export class ClusterSim {
     if (event.kind === "frame" && this.#forced.includes(id) && slot.member?.isRemoved(event.from)) {
       this.#slot(event.from).shutDown(REASONS.removed());
     }
+    if (
+      event.kind === "tick" && imitatesEtcd(this.plan) && this.#forced.length === 0 &&
+      isToldOfRemoval(this, id)
+    ) {
+      slot.stopAsRemoved();
+    }
     return true;
   }
 
@@ -268,9 +282,17 @@ export class ClusterSim {
     this.#queue.plan(0, { kind: "cancel", member, requestId });
   }
 
-  // Long: one case for each action.
   /** @returns why the action would change nothing, or null when it was done. */
   act(action: SimAction): Reason | null {
+    if (!imitatesEtcd(this.plan) || !isLinkAction(action)) return this.#perform(action);
+    const before = this.ids.map((id) => peerLinksOf(this, id));
+    const why = this.#perform(action);
+    this.ids.forEach((id, at) => this.#slot(id).onLinksChanged(before[at]!));
+    return why;
+  }
+
+  // Long: one case for each action.
+  #perform(action: SimAction): Reason | null {
     switch (action.kind) {
       case "crash":
         return this.#slot(action.member).crash();
@@ -432,6 +454,10 @@ export class ClusterSim {
 
   #setForced(forced: readonly MemberId[]): void {
     this.#forced = forced;
+    this.#stopChecking();
+  }
+
+  #stopChecking(): void {
     this.#observers = this.#observers.withoutCheckers();
   }
 
@@ -470,6 +496,10 @@ export class ClusterSim {
       raftRules: (id) => this.#raftRules(id),
       algorithm: this.#algorithm(),
       prng: this.#prng,
+      peerLinksOf: (id) => peerLinksOf(this, id),
+      surroundings: () => surroundingsIn(this),
+      hasLostDisk: () => this.restartedEmpty.length > 0,
+      onEmptyRestart: () => this.#stopChecking(),
       tracesFacts: this.#observers.needsFacts,
       onTrace: (member, event) => {
         if (event.kind === "readConfirmed") return this.#observers.onReadConfirmed(member, event);

@@ -17,25 +17,28 @@ import type { ClientResponse, MemberInfo, Output } from "../../member/io.ts";
 import { type ForcedCluster, forceNewCluster } from "../../member/membership/force_new_cluster.ts";
 import { Member, type MemberState } from "../../member/member.ts";
 import { type Bootstrap, MEMBER_DEFAULTS, type MemberOptions } from "../../member/options.ts";
-import type { Disk } from "../../member/ports.ts";
+import type { Disk, Network } from "../../member/ports.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { RaftAlgorithm } from "../../member/raft/raft.ts";
 import type { RaftRules } from "../../member/raft/rules.ts";
 import type { Step } from "../../member/raft/step_trace.ts";
-import type { SimSettings } from "./sim_settings.ts";
+import { imitatesEtcd, type SimSettings } from "./sim_settings.ts";
 import { eventOf, type EventQueue, type SavedEvent, savedEvent, type SimEvent } from "./event_queue.ts";
 import type { SimFrame } from "./frame.ts";
 import { SimDisk, type SimDiskState } from "./sim_disk.ts";
 import type { SimNetwork } from "./sim_network.ts";
 import { type Reason, verbatim } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
+import { SLOW_SYNC_MS } from "../behaviour.ts";
+import { refusalOfEmptyDisk, type Surroundings } from "../empty_disk.ts";
+import { connectedPeers, type PeerLinks, type SilentPeers, silentPeersAfter } from "../peer_connections.ts";
 
 export type SimMemberState = "running" | "paused" | "stopped" | "refused" | "removed";
 
 /** A member's slot, as checkers and views see it. */
 export type SimMember = Pick<
   MemberSlot,
-  "info" | "state" | "why" | "refusal" | "member" | "disk" | "damaged" | "wiped" | "isLearner"
+  "info" | "bootstrap" | "state" | "why" | "refusal" | "member" | "disk" | "damaged" | "wiped" | "isLearner"
 >;
 
 /** What the cluster provides to each slot. */
@@ -50,6 +53,11 @@ export interface SlotHost {
   readonly algorithm: RaftAlgorithm | null;
   /** One generator for all slots. The order of draws is the same in every run. */
   readonly prng: Prng;
+  peerLinksOf(member: MemberId): PeerLinks;
+  surroundings(): Surroundings;
+  /** Whether any member has run on a wiped disk. */
+  hasLostDisk(): boolean;
+  onEmptyRestart(): void;
   readonly tracesFacts: boolean;
   onTrace(member: MemberId, event: TraceEvent): void;
   onSend(from: MemberId, to: MemberId, frame: SimFrame, isLost: boolean): void;
@@ -89,6 +97,12 @@ interface SlotFacts {
   wiped: boolean;
   /** Its disk no longer holds what was made durable on it: it was wiped, corrupted or overwritten. */
   damaged: boolean;
+  /** It has run on a wiped disk. */
+  restartedEmpty?: true;
+  /** `why` as data, where the disk cannot tell it. */
+  exit?: Reason;
+  /** Left out while there are none. */
+  silentPeers?: SilentPeers;
   /** Its disk refuses writes. */
   full: boolean;
   /** While it is stopped: its last applied index, which etcd would have in its database file. */
@@ -175,6 +189,14 @@ export class MemberSlot {
     return this.#facts.info;
   }
 
+  get bootstrap(): Bootstrap {
+    return this.#facts.bootstrap;
+  }
+
+  get restartedEmpty(): boolean {
+    return this.#facts.restartedEmpty ?? false;
+  }
+
   get state(): SimMemberState {
     return this.#facts.state;
   }
@@ -186,7 +208,8 @@ export class MemberSlot {
 
   /** Why it refused to start, as data. Saved runs hold only the English `why`, so the disk is asked again. */
   get refusal(): Reason | null {
-    const { state, why, wiped, info } = this.#facts;
+    const { state, why, wiped, info, exit } = this.#facts;
+    if (exit?.text === why) return exit;
     if (state !== "refused" || why === null) return null;
     if (wiped) return REASONS.bootstrapped(info.id);
     if (this.#refusal?.why !== why) {
@@ -239,12 +262,16 @@ export class MemberSlot {
   /** Starts the member from its disk. The state becomes "refused" when the disk must not be used. */
   start(): void {
     const facts = this.#facts;
+    const refusal = this.#refusalOfEmptyDisk();
+    if (refusal !== null) {
+      facts.exit = refusal;
+      return this.#refuse(refusal.text);
+    }
+    delete facts.exit;
     if (facts.wiped) {
-      // A member that has lost its votes must not come back under its id. etcd detects this by asking the
-      // other members.
-      return this.#refuse(
-        REASONS.bootstrapped(facts.info.id).text,
-      );
+      Object.assign(facts, { wiped: false, restartedEmpty: true });
+      delete facts.shelf;
+      this.#host.onEmptyRestart();
     }
     const { prng, queue } = this.#host;
     facts.start += 1;
@@ -260,6 +287,13 @@ export class MemberSlot {
     this.#attachDriver(recovery.member, recovery.outputs);
     const phaseMs = 1 + prng.below(facts.tickEveryMs);
     queue.plan(phaseMs, { kind: "tick", member: facts.info.id, start: facts.start });
+  }
+
+  #refusalOfEmptyDisk(): Reason | null {
+    const { info, bootstrap, wiped, start } = this.#facts;
+    if (!imitatesEtcd(this.#host.plan)) return wiped ? REASONS.bootstrapped(info.id) : null;
+    const isEmpty = wiped || (start === 0 && bootstrap.kind === "join");
+    return isEmpty ? refusalOfEmptyDisk(info.id, bootstrap, this.#host.surroundings()) : null;
   }
 
   #refuse(why: string): void {
@@ -285,6 +319,20 @@ export class MemberSlot {
   /** Ends a running member's process, which gives this reason. */
   shutDown(why: Reason): void {
     if (this.state === "running" && this.crash() === null) this.#facts.why = why.text;
+  }
+
+  stopAsRemoved(): void {
+    this.#driver?.removed();
+  }
+
+  onLinksChanged(before: PeerLinks): void {
+    const facts = this.#facts, after = this.#host.peerLinksOf(facts.info.id);
+    facts.silentPeers = silentPeersAfter(facts.silentPeers ?? {}, {
+      before,
+      after,
+      nowMs: this.#host.queue.nowMs,
+    });
+    if (Object.keys(facts.silentPeers).length === 0) delete facts.silentPeers;
   }
 
   /**
@@ -344,11 +392,7 @@ export class MemberSlot {
     this.#driver = new MemberDriver({
       member,
       disk: this.#diskPort(),
-      network: this.#host.network.portOf(id, {
-        onSend: (to, frame, isLost) => this.#host.onSend(id, to, frame, isLost),
-        // A student's algorithm may put anything into its messages, so they are always encoded.
-        sendsBytes: this.#host.algorithm !== null,
-      }),
+      network: this.#networkPort(),
       schedule: (flush) => flush(),
       onTrace: (event) => this.#host.onTrace(id, event),
       onStopped: (reason) => this.#onStopped(reason),
@@ -356,11 +400,30 @@ export class MemberSlot {
     }, outputs);
   }
 
+  #networkPort(): Network {
+    const host = this.#host, { id } = this.info;
+    const port = host.network.portOf(id, {
+      onSend: (to, frame, isLost) => host.onSend(id, to, frame, isLost),
+      // A student's algorithm may put anything into its messages, so they are always encoded.
+      sendsBytes: host.algorithm !== null,
+    });
+    if (!imitatesEtcd(host.plan)) return port;
+    return {
+      ...port,
+      connectedPeers: () =>
+        connectedPeers(host.peerLinksOf(id), this.#facts.silentPeers ?? {}, host.queue.nowMs),
+    };
+  }
+
   #onStopped(reason: StopReason): void {
-    if (reason.kind === "violation") throw reason.error;
+    if (reason.kind === "violation" && !this.#host.hasLostDisk()) throw reason.error;
     this.#host.onCrash(this.info.id);
     if (reason.kind === "removed") this.#endProcess("removed", REASONS.removed().text);
-    else this.#endProcess("stopped", reason.why.text);
+    else if (reason.kind === "diskFailed") this.#endProcess("stopped", reason.why.text);
+    else {
+      this.#facts.exit = REASONS.panicked();
+      this.#endProcess("stopped", this.#facts.exit.text);
+    }
   }
 
   /** Ends the member's process. Its disk stays as the last write left it, possibly torn. */
@@ -371,6 +434,7 @@ export class MemberSlot {
     // Requests that arrived while it was paused are lost too.
     for (const event of facts.held) if (event.kind === "request") lost.push(event.requestId);
     Object.assign(facts, { state, why, held: [], requests: new Map() });
+    delete facts.silentPeers;
     facts.appliedAtStop = this.#member?.applied ?? 0;
     this.#member = null;
     this.#driver = null;
@@ -413,6 +477,7 @@ export class MemberSlot {
         toleratesSlowLinks: !plan.ignoresSlowLinks,
       }),
       ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
+      ...(imitatesEtcd(plan) && { waitsForFirstLeader: true }),
       trace: true,
       tracesFacts: this.#host.tracesFacts,
     };
@@ -478,6 +543,7 @@ export class MemberSlot {
         if (full) queue.plan(delayMs, { kind: "refusedWrite", member: info.id, start });
         else queue.plan(delayMs, { kind: "written", member: info.id, start, writeId: write.writeId });
       },
+      blocksLeader: () => imitatesEtcd(this.#host.plan) && this.#facts.diskDelayMs.max >= SLOW_SYNC_MS,
       close: () => {},
     };
   }

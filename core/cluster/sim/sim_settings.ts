@@ -20,7 +20,7 @@ import type { RaftRules } from "../../member/raft/rules.ts";
 export interface SimSettings extends
   Pick<
     ClusterPlan,
-    "seed" | "size" | "literal" | "broken" | "learner" | "addresses" | "layout" | "nonVoters"
+    "seed" | "size" | "behaviour" | "literal" | "broken" | "learner" | "addresses" | "layout" | "nonVoters"
   >,
   Pick<ClusterLimits, "appendBytesMax" | "quotaBytes">,
   Required<
@@ -54,6 +54,11 @@ export function rulesNameOf({ preVote, checkQuorum, emptyFirstEntry = true }: Ru
   return preVote && checkQuorum ? "etcd" : "textbook";
 }
 
+/** The paper's rules and students' code are about Raft alone, whatever the plan's behaviour. */
+export function imitatesEtcd({ behaviour, rules, learner }: SimSettings): boolean {
+  return behaviour !== undefined && rules.emptyFirstEntry !== false && learner === undefined;
+}
+
 /** The simulator's settings for a plan: the same clocks, links and limits as a live cluster in a tab has. */
 export function settingsOf(
   { size, profile, rules, seed, limits = {}, literal, broken, learner, addresses, ...more }: ClusterPlan,
@@ -83,6 +88,7 @@ export function settingsOf(
     ...(broken === undefined ? {} : { broken }),
     ...(learner === undefined ? {} : { learner }),
     ...(addresses === undefined ? {} : { addresses }),
+    ...(more.behaviour && { behaviour: more.behaviour }),
     ...sitesOfPlan(more),
   };
 }
@@ -118,6 +124,7 @@ export function planOf(plan: SimSettings): ClusterPlan {
     ...(broken !== undefined && { broken }),
     ...(learner !== undefined && { learner }),
     ...(addresses !== undefined && { addresses }),
+    ...(plan.behaviour && { behaviour: plan.behaviour }),
     ...sitesOfPlan(plan),
   };
 }

@@ -9,7 +9,7 @@ import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
 import type { ClusterSimState } from "../sim/cluster_sim.ts";
 import type { SlotState } from "../sim/member_slot.ts";
-import type { LinkSettings } from "../links.ts";
+import { type LinkSettings, linkState } from "../links.ts";
 import type { ClusterPlan } from "../plan.ts";
 import type { SiteLayout } from "../sites.ts";
 import { settingsOf, type SimSettings } from "../sim/sim_settings.ts";
@@ -18,7 +18,10 @@ import { stateToText } from "./saved_runs/state_text.ts";
 
 export interface ForkedMember extends
   Readonly<
-    Pick<SlotState, "info" | "bootstrap" | "state" | "why" | "member" | "seed" | "startId" | "wiped">
+    Pick<
+      SlotState,
+      "info" | "bootstrap" | "state" | "why" | "member" | "seed" | "startId" | "wiped" | "restartedEmpty"
+    >
   > {
   readonly nextRequestId: number;
   /** The files without the write in flight, and that write. */
@@ -62,7 +65,10 @@ export function forkOf(moment: LiveMoment): ClusterSimState {
   const happen = (atMs: number, event: SavedEvent): void => {
     planned.push({ atMs: Math.max(nowMs, Math.round(atMs)), order: planned.length, event });
   };
-  const slots = moment.members.map((forked) => slotOf(forked, { plan, nowMs, prng, happen }));
+  const slots = moment.members.map((forked) => ({
+    ...slotOf(forked, { plan, nowMs, prng, happen }),
+    ...silentPeersOf(forked, moment),
+  }));
   for (const { from, to, frame, deliverAtMs } of moment.frames) {
     // The branch begins after all events of its first millisecond, so a message in flight arrives in the next
     // at the earliest.
@@ -87,6 +93,16 @@ export function forkOf(moment: LiveMoment): ClusterSimState {
   };
   // The hash begins with the state at the fork, so forks of different moments never have the same hash.
   return { ...state, hash: new StateHash().addText(stateToText(state)).capture() };
+}
+
+/** Connections are not recorded, so each cut between two processes counts as new. */
+function silentPeersOf(
+  { info, member }: ForkedMember,
+  { plan, members, cuts, atMs }: LiveMoment,
+): Pick<SlotState, "silentPeers"> {
+  const silent = members.filter((peer) => peer.member && linkState(cuts, info.id, peer.info.id) !== "open");
+  if (!plan.behaviour || member === null || silent.length === 0) return {};
+  return { silentPeers: Object.fromEntries(silent.map((peer) => [peer.info.id, Math.round(atMs)])) };
 }
 
 interface ForkContext {
@@ -141,6 +157,7 @@ function slotOf(
     startId,
     wiped,
     damaged: wiped,
+    ...(forked.restartedEmpty && { restartedEmpty: true }),
     full,
     member,
     disk: { files, pending: member === null ? null : pendingWrite, newest: new Map() },

@@ -30,8 +30,8 @@ const JUDGED_AT_END: readonly InvariantName[] = ["convergence", "leadershipStays
 
 /** The invariants that the page may say hold in this run, because it checks them as the run plays. */
 export function checkedInvariants(
-  { plan, forced, reported }: Pick<ClusterFrame, "plan" | "forced" | "reported">,
+  { plan, forced, hasLostDisk, reported }: Pick<ClusterFrame, "plan" | "forced" | "hasLostDisk" | "reported">,
 ): readonly InvariantName[] {
-  if (forced !== undefined || reported !== undefined) return [];
+  if (forced !== undefined || hasLostDisk || reported !== undefined) return [];
   return [...invariantsFor(plan) ?? SHOWN_INVARIANTS].filter((name) => !JUDGED_AT_END.includes(name));
 }

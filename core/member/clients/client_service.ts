@@ -36,6 +36,7 @@ import { ReadQueue, type ReadQueueState, roundContext, roundOf } from "./read_qu
 import {
   isForLeader,
   isLeaseQuery,
+  isLocalRead,
   isQuorumQuery,
   isQuorumRead,
   isRead,
@@ -61,6 +62,7 @@ export interface ClientServiceState extends MemberPublisherState {
   /** Left out while there are none. */
   readonly longReads?: readonly LongReadState[];
   readonly defragmentations?: DefragmentationsState;
+  readonly beforeFirstLeader?: readonly number[];
 }
 
 type IncomingRequest = Pick<PendingRequest, "requestId" | "request" | "credentials" | "readsKeysHere">;
@@ -91,6 +93,8 @@ export class ClientService implements ConsensusListener {
   readonly #defragmentations: Defragmentations;
   /** Proposals that timed out or were given up. Only metrics read it, so it is not captured. */
   #failedCount = 0;
+  /** The requests that `waitsForFirstLeader` holds back; null once this member serves. */
+  #beforeFirstLeader: readonly number[] | null;
 
   /** @param from the state of an earlier `capture` to continue from. */
   constructor(options: MemberOptions, outbox: Outbox, consensus: Consensus, from?: ClientServiceState) {
@@ -109,6 +113,7 @@ export class ClientService implements ConsensusListener {
         request.kind === "moveLeader" ? [[requestId, request.target] as const] : []
       ),
     );
+    this.#beforeFirstLeader = from?.beforeFirstLeader ?? (!from && options.waitsForFirstLeader ? [] : null);
     this.#reads = new ReadQueue(from?.reads);
     this.#longReads = LongReads.restore(from?.longReads ?? []);
     this.#forwarded = new ForwardedRequests(options, from?.asks);
@@ -157,6 +162,7 @@ export class ClientService implements ConsensusListener {
       fileBytes: this.#quota.fileBytes,
       ...(this.#longReads.count > 0 && { longReads: this.#longReads.capture() }),
       ...(this.#defragmentations.isActive && { defragmentations: this.#defragmentations.capture() }),
+      ...(this.#beforeFirstLeader && { beforeFirstLeader: this.#beforeFirstLeader }),
       ...this.#publisher.capture(),
     };
   }
@@ -192,6 +198,20 @@ export class ClientService implements ConsensusListener {
     if (this.#leases.leads) this.#publisher.publishClusterVersion();
   }
 
+  /** Whether there is a leader, and this member has applied an entry of its term. */
+  get #isCaughtUp(): boolean {
+    const { raft, machine } = this.#consensus;
+    return raft.leader !== null && raft.termAt(machine.applied) === raft.term;
+  }
+
+  #startServing(held: readonly number[]): void {
+    this.#beforeFirstLeader = null;
+    for (const requestId of held) {
+      const pending = this.#pending.take(requestId);
+      if (pending) this.request(requestId, pending.request, pending.credentials);
+    }
+  }
+
   /**
    * Removes a request from every queue it may be in.
    * @returns the error for its client.
@@ -207,19 +227,28 @@ export class ClientService implements ConsensusListener {
     return isUnanswered && changesMembers ? ETCD_ERRORS.unhealthy : ETCD_ERRORS.timeout;
   }
 
-  request(requestId: number, request: ClientRequest, credentials: Credentials | null): void {
+  request(
+    requestId: number,
+    request: ClientRequest,
+    credentials: Credentials | null,
+    connectedPeers?: readonly MemberId[],
+  ): void {
     const facts = this.#options.tracesFacts &&
       requestFacts(this.#consensus, { request, entryId: this.#entryIds.peek() });
     this.#outbox.trace({ kind: "requested", requestId, what: request.kind, ...(facts && { facts }) });
     if (request.kind === "watch") return this.#openStream(requestId, request.requireLeader, credentials);
     if (this.#waitForToken(requestId, { kind: "request", request }, credentials)) return;
-    const answer = this.#local.answerLocally(request, credentials);
+    if (this.#beforeFirstLeader && (isLocalRead(request) || isQuorumQuery(request))) {
+      this.#beforeFirstLeader = [...this.#beforeFirstLeader.filter((id) => this.#pending.get(id)), requestId];
+      return this.#addPending({ requestId, request, credentials }, null);
+    }
+    const answer = this.#local.answerLocally(request, credentials, connectedPeers);
     if (request.kind === "defragment" && answer?.kind === "done" && this.#options.defragmentsDisk) {
       return this.#defragmentations.add(requestId);
     }
     if (answer) return this.#respond(requestId, answer);
     const incoming = { requestId, request, credentials };
-    if (isForLeader(request) && !this.#consensus.leads) {
+    if (isForLeader(request) && !this.#consensus.leads && connectedPeers === undefined) {
       if (this.#local.hasManyKeys(request)) {
         this.#addPending({ ...incoming, readsKeysHere: true }, null);
         return this.#reads.add(requestId);
@@ -296,6 +325,7 @@ export class ClientService implements ConsensusListener {
 
   /** Call this at the end of a step: it sends every response that the step made possible. */
   serve(): void {
+    if (this.#beforeFirstLeader && this.#isCaughtUp) this.#startServing(this.#beforeFirstLeader);
     for (const { requestId, input, credentials } of this.#auth.takeReady(this.#consensus.machine.applied)) {
       if (input.kind === "streamMessage") this.#onWatchMessage(requestId, input.message);
       else this.request(requestId, input.request, credentials);

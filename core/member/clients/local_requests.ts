@@ -23,7 +23,7 @@ import { isSerializableTxn, type LeaseId, type RangeRequest, type TxnRequest } f
 import type { ClientRequest, ClientResult } from "../io.ts";
 import type { MembershipChange } from "../membership/cluster_members.ts";
 import type { MemberPublisher } from "../membership/member_publisher.ts";
-import { refusalOfMembershipChange } from "../membership/membership_rules.ts";
+import { refusalByConnections, refusalOfMembershipChange } from "../membership/membership_rules.ts";
 import type { MemberOptions } from "../options.ts";
 import { DEFAULT_RELEASE, type ReleaseName, RELEASES } from "../release.ts";
 import { describeAlarm } from "../replication/alarms.ts";
@@ -95,6 +95,7 @@ export class LocalRequests {
   answerLocally(
     request: Exclude<ClientRequest, { kind: "watch" }>,
     credentials: Credentials | null,
+    connectedPeers?: readonly MemberId[],
   ): ClientResult | EtcdError | LongRead | null {
     const { machine, raft } = this.#consensus;
     const lacking = this.#options.algorithm?.refusalOf(request.kind) ?? null;
@@ -173,7 +174,7 @@ export class LocalRequests {
       case "memberRemove":
       case "memberUpdate":
         return this.#refusalOfAdmin(credentials) ??
-          this.#refusalOf(membershipChangeOf(request, machine.members)!);
+          this.#refusalOf(membershipChangeOf(request, machine.members)!, connectedPeers);
       case "roleGrantPermission":
         if (isValidRange(request.permission)) return null;
         return this.#refusalOfAdmin(credentials) ?? ETCD_ERRORS.invalidAuthManagement;
@@ -310,8 +311,13 @@ export class LocalRequests {
     return refusal && otherError(internalText(refusal));
   }
 
-  #refusalOf(change: MembershipChange): EtcdError | null {
+  #refusalOf(change: MembershipChange, connectedPeers?: readonly MemberId[]): EtcdError | null {
     const { machine, raft, leads } = this.#consensus;
+    if (connectedPeers) {
+      // Only a leader's list is new enough to foresee what applying the entry would answer.
+      return refusalByConnections(change, machine.members, [this.#options.id, ...connectedPeers]) ??
+        (leads ? machine.members.check(change, this.#options.learnerCountMax) : null);
+    }
     return refusalOfMembershipChange(change, {
       addsWithQuorum: !this.#isOf34,
       self: this.#options.id,

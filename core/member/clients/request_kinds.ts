@@ -1,6 +1,6 @@
 // Groups of client requests that are served in the same way.
 
-import { isReadOnlyTxn, type RangeRequest, type TxnRequest } from "../kv/requests.ts";
+import { isReadOnlyTxn, isSerializableTxn, type RangeRequest, type TxnRequest } from "../kv/requests.ts";
 import { memberIdFor } from "../wire/etcd_ids.ts";
 import type { ClientRequest } from "../io.ts";
 import type { ClusterMembers, MembershipChange } from "../membership/cluster_members.ts";
@@ -13,6 +13,13 @@ export function isRead(request: ClientRequest): request is RangeRequest | TxnReq
 /** Answered from this member's state, under the same condition as a read. */
 export function isQuorumRead(request: ClientRequest): boolean {
   return isRead(request) || ["passwordOf", "authStatus", "downgrade"].includes(request.kind);
+}
+
+/** Answered from this member's state alone, however old that is. */
+export function isLocalRead(request: ClientRequest): boolean {
+  if (request.kind === "range") return request.serializable;
+  if (request.kind === "txn") return isReadOnlyTxn(request) && isSerializableTxn(request);
+  return ["memberList", "leaseLeases", "status", "hash", "hashKv"].includes(request.kind);
 }
 
 type RequestOf<Kind extends ClientRequest["kind"]> = Extract<ClientRequest, { readonly kind: Kind }>;

@@ -22,8 +22,8 @@ export interface MembershipSituation {
   /** Highest index at which a peer's log matches this leader's. */
   readonly matchOf: (id: MemberId) => LogIndex;
   /**
-   * Since etcd 3.5, adding a member needs a connected quorum of the enlarged cluster. 3.4 needs all voters
-   * connected.
+   * In etcd 3.5.30, adding a member needs a connected quorum of the enlarged cluster. Older releases need all
+   * voters connected.
    */
   readonly addsWithQuorum: boolean;
   /**
@@ -55,6 +55,33 @@ export function refusalOfMembershipChange(
     case "update":
       return null;
   }
+}
+
+/**
+ * The check exactly as etcd 3.5.30 makes it: by the open connections of the member that was asked, whether or
+ * not it leads. Everything else is checked when the entry is applied. (mayAddMember, mayRemoveMember)
+ * @param connected includes that member.
+ */
+export function refusalByConnections(
+  change: MembershipChange,
+  members: ClusterMembers,
+  connected: readonly MemberId[],
+): EtcdError | null {
+  const { voters, started } = votersOf(members);
+  const connectedCount = voters.filter(({ id }) => connected.includes(id)).length;
+  if (change.kind === "add" && voters.length > 1) {
+    if (!change.member.isLearner && !isQuorum(started.length, voters.length + 1)) {
+      return ETCD_ERRORS.memberNotEnoughStarted;
+    }
+    if (!isQuorum(connectedCount, voters.length + 1)) return ETCD_ERRORS.unhealthy;
+  }
+  if (change.kind === "remove" && !members.get(change.id)?.isLearner) {
+    const remaining = (list: readonly MemberInfo[]) => list.filter(({ id }) => id !== change.id).length;
+    if (!isQuorum(remaining(started), remaining(voters))) return ETCD_ERRORS.memberNotEnoughStarted;
+    const losesConnection = members.get(change.id) && connected.includes(change.id);
+    if (losesConnection && !isQuorum(connectedCount - 1, voters.length - 1)) return ETCD_ERRORS.unhealthy;
+  }
+  return null;
 }
 
 function isBehind(id: MemberId, { matchOf, lastIndex }: MembershipSituation): boolean {

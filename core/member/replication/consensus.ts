@@ -96,6 +96,8 @@ export interface ConsensusState extends SavedOf<typeof STATE>, DiskWritesState, 
   readonly catchingUp?: readonly MemberId[];
   /** Left out unless the host reports the time. */
   readonly elapsedTicks?: number;
+  /** Left out while it is false. */
+  readonly isBlocked?: true;
   /** Null unless this member was removed. */
   readonly departure: MemberRemovalState | null;
 }
@@ -115,6 +117,8 @@ export class Consensus {
   #state = STATE.first();
   /** The time since the start, if the host reports it. */
   hostTicks: number | undefined;
+  /** Until the write in flight is durable, Raft neither ticks nor sends. */
+  #isBlocked = false;
   #proposals = new Proposals();
   readonly #buffered: BufferedProposals;
   #removal: MemberRemoval;
@@ -174,6 +178,7 @@ export class Consensus {
     consensus.#proposals = new Proposals(state.proposals);
     consensus.#removal = new MemberRemoval(options.timing, state.departure ?? undefined);
     consensus.hostTicks = state.elapsedTicks;
+    consensus.#isBlocked = state.isBlocked ?? false;
     consensus.#toContinue = state.longApply;
     return consensus;
   }
@@ -192,6 +197,7 @@ export class Consensus {
       ...(longApply && { longApply }),
       ...(this.#retention.followers.length > 0 && { catchingUp: this.#retention.followers }),
       ...(this.hostTicks !== undefined && { elapsedTicks: this.hostTicks }),
+      ...(this.#isBlocked && { isBlocked: true }),
       departure: this.#removal.capture(),
     };
   }
@@ -264,7 +270,7 @@ export class Consensus {
 
   tick(): void {
     this.#state.tick += 1;
-    if (!this.#state.recovering) this.#raft.tick();
+    if (!this.#state.recovering && !this.#isBlocked) this.#raft.tick();
     this.#trimmer.trimByBytes(this.#raft, this.#machine.applied, this.#writes.written.bytes);
     for (const peer of this.#snapshots.takeLost(this.#state.tick)) this.#raft.reportSnapshot(peer, false);
     if (this.#removal.isDue(this.#state.tick)) this.#outbox.push({ kind: "removed" });
@@ -305,7 +311,16 @@ export class Consensus {
     return this.#proposals.withoutRepeats(message);
   }
 
+  /**
+   * etcd ticks, sends and syncs in one loop, so a leader's slow sync also delays its heartbeats and commits.
+   * (raftNode.start in etcdserver/raft.go)
+   */
+  onSlowWrite(): void {
+    this.#isBlocked = this.leads && this.writeInFlight;
+  }
+
   onWritten(writeId: number): void {
+    this.#isBlocked = false;
     const { ready, snapshot } = this.#writes.complete(writeId);
     this.#state.recovering = false;
     if (snapshot) this.#onSnapshotSaved(snapshot);
@@ -364,7 +379,7 @@ export class Consensus {
 
   /** Processes each Ready that Raft has now. */
   advance(): void {
-    if (this.#state.recovering) return;
+    if (this.#state.recovering || this.#isBlocked) return;
     if (this.#applying.isEmpty) this.#machine.kv.continueCompaction();
     this.#continueSaving();
     for (;;) {

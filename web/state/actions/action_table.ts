@@ -11,7 +11,7 @@ import { linkDelaysOf } from "#core/cluster/plan.ts";
 import type { Strings } from "../../text/en.ts";
 import type { IconName } from "../../kit/icons.ts";
 import { cutsOf, PARTITION_SIZE_MIN, type PartitionName, PARTITIONS } from "./partitions.ts";
-import { faultBetween, leaderOf, voterWithoutHeartbeat, workingLeader } from "#core/cluster/reading.ts";
+import { faultBetween, leaderOf, workingLeader } from "#core/cluster/reading.ts";
 
 export interface ActionRow {
   /** Rows with the same slot are one button, which keeps the focus when Crash becomes Restart. */
@@ -152,12 +152,7 @@ export function noLeaderReason(frame: ClusterFrame, { verbs: { off } }: Strings)
 export function clusterActions(frame: ClusterFrame, text: Strings): ActionRow[] {
   const t = text.verbs;
   const { nextName, members, cuts } = frame;
-  const leader = leaderOf(frame);
-  // Real etcd reports no heartbeats, and refuses an unsafe addition itself.
-  const silentVoter = frame.reported ? null : leader && voterWithoutHeartbeat(frame, leader);
-  const disabledReason = nextName == null
-    ? t.off.noName
-    : noLeaderReason(frame, text) ?? (silentVoter && t.off.voterWithoutHeartbeat(silentVoter.name));
+  const disabledReason = nextName == null ? t.off.noName : noLeaderReason(frame, text);
   const newMemberName = nextName ?? "";
   return [
     actionRow("add", t.add(newMemberName), "plus", {

@@ -319,7 +319,7 @@ export class TimeTravel {
     // With a rule removed from the core, these checks do not apply: the invariant that the rule protects and
     // the simulator's own checkers find the violation. A forced restart ends all checks.
     const isCorrectRaft = frame.plan.broken === undefined && frame.plan.learner === undefined;
-    const seen = isCorrectRaft && !frame.forced ? checker.violation : null;
+    const seen = isCorrectRaft && !frame.forced && !frame.hasLostDisk ? checker.violation : null;
     const reported = frame.violation ?? null;
     const checkCount = frame.checkCount ?? checker.checkCount;
     const eventNumber = this.proof.broken?.eventNumber ?? frame.events[frame.events.length - 1]?.number ?? 0;

@@ -29,7 +29,7 @@ let open = $state(false);
       <span class="mark failed status-mark" aria-hidden="true">!</span><b class="ink-text">{text.broken(names.length)}</b>
       {text.atEvent(proof.broken.eventNumber)}
     {:else if names.length === 0}
-      {session.frame.forced ? text.notChecked : text.noneChecked}
+      {session.frame.forced ? text.notChecked : session.frame.hasLostDisk ? text.notCheckedAfterWipe : text.noneChecked}
     {:else}
       <svg width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
         <path d="M2 6.5l2.8 2.8L10 3.4" />

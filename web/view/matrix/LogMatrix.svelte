@@ -351,7 +351,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 {head}
                 memberCount={members.length}
                 isAtLeast={hasGaps}
-                isCounted={session.logFrame.forced === undefined}
+                isCounted={session.logFrame.forced === undefined && !session.logFrame.hasLostDisk}
                 x={(head.index - origin) * cellWidth}
                 y={top}
                 width={cellWidth}

@@ -6,6 +6,7 @@ import type { VirtualTimers } from "../live/virtual_timers.ts";
 import { type DiskFault, HEALTHY_DISK } from "#core/cluster/frame.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
+import { SLOW_SYNC_MS } from "#core/cluster/behaviour.ts";
 
 export class FaultyDisk implements Disk {
   readonly #disk: Disk;
@@ -37,6 +38,10 @@ export class FaultyDisk implements Disk {
     // Delay the write itself, not only its confirmation: after a crash in the meantime, the disk must have
     // the old bytes.
     later(() => this.#disk.write(write, onWritten, onFailed));
+  }
+
+  blocksLeader(): boolean {
+    return this.#fault.slowMs >= SLOW_SYNC_MS;
   }
 
   close(): void {

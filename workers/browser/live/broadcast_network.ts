@@ -19,8 +19,9 @@ import type { Flight } from "#core/cluster/frame.ts";
 import { isCut } from "#core/cluster/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import { siteDelayMs } from "#core/cluster/sites.ts";
-import { faultOf, inboxName, linkPrng, type NetworkState } from "./link_state.ts";
+import { faultOf, inboxName, linkPrng, type NetworkState, peerLinksIn } from "./link_state.ts";
 import { summarize } from "../message_summary.ts";
+import { connectedPeers, type SilentPeers, silentPeersAfter } from "#core/cluster/peer_connections.ts";
 
 /** The format of the data on a channel. */
 interface Envelope extends Pick<Flight, "from" | "to" | "messageId" | "sentAtMs" | "deliverAtMs"> {
@@ -79,6 +80,7 @@ export class BroadcastNetwork implements Network {
   #strangerCount = 0;
   #overflowCount = 0;
   #silentTicks = 0;
+  #silentPeers: SilentPeers = {};
 
   constructor(options: BroadcastNetworkOptions) {
     this.#options = options;
@@ -112,7 +114,18 @@ export class BroadcastNetwork implements Network {
   }
 
   setLinks(links: NetworkState): void {
+    const { self, now } = this.#options;
+    const change = { before: peerLinksIn(this.#links, self), after: peerLinksIn(links, self), nowMs: now() };
+    this.#silentPeers = silentPeersAfter(this.#silentPeers, change);
     this.#links = links;
+  }
+
+  connectedPeers(): readonly MemberId[] {
+    return connectedPeers(
+      peerLinksIn(this.#links, this.#options.self),
+      this.#silentPeers,
+      this.#options.now(),
+    );
   }
 
   setPeers(members: readonly MemberAddress[]): void {

@@ -133,7 +133,7 @@ export class ClusterRegistry {
   }
 
   /**
-   * Records that a member's disk is about to be wiped, so that the member never comes back under its id.
+   * Records that a member's disk is about to be wiped, so that a reload does not start it.
    * @throws Error with a plain sentence when the browser cannot store this.
    */
   async markWiped(id: MemberId): Promise<void> {
@@ -148,7 +148,18 @@ export class ClusterRegistry {
     }
   }
 
-  #change(id: MemberId, how: Partial<Pick<ListedMember, "wiped" | "removed">>): void {
+  /** @throws Error with a plain sentence when the browser cannot store this. */
+  async markRestartedEmpty(id: MemberId): Promise<void> {
+    this.#change(id, { wiped: false, restartedEmpty: true });
+    try {
+      await this.#store.save(this.#cluster);
+    } catch (error) {
+      this.#change(id, { wiped: true });
+      throw new Failure(describeStorageError(error));
+    }
+  }
+
+  #change(id: MemberId, how: Partial<Pick<ListedMember, "wiped" | "restartedEmpty" | "removed">>): void {
     this.#cluster = { ...this.#cluster, roster: withMember(this.#cluster.roster, id, how) };
   }
 

@@ -11,6 +11,7 @@ import { hasValidSites, isSiteLayout, type SiteLayout, sitesOfPlan } from "#core
 import { Failure } from "#core/base/reason.ts";
 import { openedInTime, withStorageDeadline } from "../deadline.ts";
 import { TAB_REASONS } from "../reasons.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 export interface StoredCluster {
   readonly plan: ClusterPlan;
@@ -128,7 +129,14 @@ export class ClusterStore {
  * dropped, so a live cluster always runs correct Raft.
  */
 export function livePlan({ size, profile, rules, seed, ...more }: ClusterPlan): ClusterPlan {
-  return { size, profile, rules: rules === "paper" ? "textbook" : rules, seed, ...sitesOfPlan(more) };
+  return {
+    size,
+    profile,
+    rules: rules === "paper" ? "textbook" : rules,
+    seed,
+    behaviour: BEHAVIOUR,
+    ...sitesOfPlan(more),
+  };
 }
 
 /** Checks a stored value: a newer or older version of this page, or another script, can have written it. */

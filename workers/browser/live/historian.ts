@@ -20,6 +20,7 @@ import { FlightLog } from "./flight_log.ts";
 import type { JournalReport } from "./member_protocol.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
+import { NEVER_RAN } from "#core/cluster/empty_disk.ts";
 
 /** A message is timed when it leaves, a little after the step that sent it. In virtual milliseconds. */
 const SEND_LAG_MS_MAX = 1_000;
@@ -170,7 +171,7 @@ export class Historian implements HistorianControl {
       ms,
     );
     let sizeBytes = 0;
-    for (const { info, bootstrap } of roster) {
+    for (const { info, bootstrap, restartedEmpty } of roster) {
       const { state: shown, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) =>
         id === info.id
       ) ??
@@ -183,6 +184,7 @@ export class Historian implements HistorianControl {
       const place = {
         info,
         bootstrap,
+        restartedEmpty,
         state: lives || state === "refused" ? state : "stopped" as const,
         why: why?.text ?? null,
         disk,
@@ -195,7 +197,8 @@ export class Historian implements HistorianControl {
         members.push({
           ...place,
           ...UNSEEN,
-          wiped: wiped || state === "refused" || bootstrap.kind === "new",
+          wiped: wiped || bootstrap.kind === "new" ||
+            (state === "refused" && !NEVER_RAN.includes(why?.kind ?? "")),
         });
         continue;
       }

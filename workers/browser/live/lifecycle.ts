@@ -95,6 +95,28 @@ export class Lifecycle {
     });
   }
 
+  /** Starts a wiped member that its peers have not refused. */
+  async startEmpty(handle: MemberHandle): Promise<void> {
+    const { registry, startMember } = this.#host;
+    const { member } = handle;
+    // Another wipe, or a removal, replaces the entry.
+    const isCurrent = () => handle.member === member;
+    handle.expect();
+    try {
+      await this.#enqueue(async () => {
+        if (!isCurrent() || !handle.isExpected) return;
+        // A reload may have interrupted the wipe.
+        await emptyDisk(diskName(registry.cluster.incarnation, handle.name));
+        await registry.markRestartedEmpty(member.info.id);
+        if (!isCurrent()) return;
+        handle.acceptEmptyDisk();
+        if (handle.isExpected) startMember(handle);
+      });
+    } finally {
+      if (handle.isExpected && (isCurrent() || handle.member.removed)) handle.halt("stopped", null);
+    }
+  }
+
   /** Ends all workers, and rejects the queued tasks. The disks stay. */
   close(): void {
     this.#isClosed = true;

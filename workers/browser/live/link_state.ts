@@ -4,6 +4,7 @@
 import { StateHash } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { LinkCut, LinkFault } from "#core/cluster/links.ts";
+import { type PeerLinks, peerLinks } from "#core/cluster/peer_connections.ts";
 import type { SiteLayout } from "#core/cluster/sites.ts";
 import { Prng } from "#core/base/prng.ts";
 
@@ -16,6 +17,12 @@ export interface NetworkState {
   readonly names?: Readonly<Record<MemberId, string>>;
   /** Members without a worker. A connection to them is refused, as by a host without a running process. */
   readonly down: readonly MemberId[];
+  /** Members with a worker. One that was added with a foreign URL is in neither list. */
+  readonly up?: readonly MemberId[];
+}
+
+export function peerLinksIn({ cuts, down, up = [] }: NetworkState, self: MemberId): PeerLinks {
+  return peerLinks(self, { cuts, up, down });
 }
 
 /** The fault on this direction of a link, or null. */

@@ -25,6 +25,7 @@ import type { LeadingClock } from "../virtual_clock.ts";
 import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
+import { isToldOfRemoval, refusalOfStart } from "./live_peers.ts";
 
 export interface LiveActionsHost {
   readonly home: ClusterRegistry;
@@ -32,6 +33,7 @@ export interface LiveActionsHost {
   readonly clock: () => LeadingClock;
   /** Starts the worker of a member that has none. */
   readonly start: (handle: MemberHandle) => void;
+  readonly startEmpty: (handle: MemberHandle) => Promise<void>;
   readonly wipe: (handle: MemberHandle) => Promise<void>;
   /** Records an action, for replays of the same plan. */
   readonly record: (action: ClusterAction) => void;
@@ -122,7 +124,7 @@ export class LiveActions {
       case "restart":
         if (!isDown) throw new Failure(TAB_REASONS.runsAlready(name));
         this.#recordAndReport(action);
-        return this.#host.start(handle);
+        return await this.#start(handle);
       case "pause":
         if (state !== "running") throw new Failure(REASONS.isInState(name, state));
         this.#recordAndReport(action);
@@ -164,6 +166,15 @@ export class LiveActions {
     this.#host.changed();
   }
 
+  async #start(handle: MemberHandle): Promise<void> {
+    const { memberSet, start, startEmpty } = this.#host;
+    const refusal = refusalOfStart(handle, memberSet.all, this.links.cuts);
+    if (refusal !== null) {
+      handle.halt("refused", handle.member.wiped ? TAB_REASONS.refusesToStart(refusal) : refusal);
+    } else if (handle.member.wiped) await startEmpty(handle);
+    else start(handle);
+  }
+
   /** Shows what a crashed member really has on its disk: the write in flight may have been completed. */
   async #readStopped(handle: MemberHandle): Promise<void> {
     const { home } = this.#host;
@@ -190,7 +201,7 @@ export class LiveActions {
   }
 
   async #add(learner: boolean): Promise<void> {
-    const { home, memberSet, start, report } = this.#host;
+    const { home, memberSet, report } = this.#host;
     const unixSeconds = Math.floor(Date.now() / 1000);
     const { name, request } = additionTo(home.cluster.roster, { learner, unixSeconds });
     await this.#requestOrThrow(requireLeader(memberSet.leader), request);
@@ -201,7 +212,7 @@ export class LiveActions {
     }
     report({ kind: "join", info: handle.info, members: [] });
     // The member is listed before the response arrives, so it may have been started meanwhile.
-    if (handle.state === "stopped") start(handle);
+    if (handle.state === "stopped") await this.#start(handle);
   }
 
   /** @throws Error with the member's own message when it refuses. */
@@ -240,6 +251,11 @@ export class LiveActions {
     for (const { info, removed: isGone } of this.#host.home.cluster.roster) {
       if (!isGone && removed.includes(info.id)) this.#markRemoved(info.id);
     }
+    const { all } = this.#host.memberSet;
+    all.find((handle) => isToldOfRemoval(handle, all, this.links.cuts))?.halt(
+      "stopped",
+      TAB_REASONS.wasRemoved(),
+    );
   }
 
   /** Gives each added member a place. The member stays stopped until the user starts it. */

@@ -117,6 +117,13 @@ export class MemberHandle {
     };
   }
 
+  acceptEmptyDisk(): void {
+    this.member = { ...this.member, wiped: false, restartedEmpty: true };
+    this.#view = null;
+    this.#hadData = false;
+    this.#watcher.onNews(this, null);
+  }
+
   /** Shows this member as starting before its worker exists. */
   expect(): void {
     this.#set("starting", null);

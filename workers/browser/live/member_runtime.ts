@@ -354,6 +354,7 @@ function memberOptions(
     segmentBytesMax: SEGMENT_BYTES_MAX,
     ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
     quotaBackendBytes,
+    waitsForFirstLeader: true,
     trace: true,
     tracesFacts: true,
   };

@@ -67,6 +67,10 @@ export class MemberSet {
     return this.#handles.filter(({ isReachable }) => !isReachable).map(({ info }) => info.id);
   }
 
+  get up(): readonly MemberId[] {
+    return this.#handles.filter(({ isReachable }) => isReachable).map(({ info }) => info.id);
+  }
+
   /** Total number of messages that members dropped because they were not from their cluster. */
   get dropped(): DroppedCounts {
     const sum = (count: (dropped: DroppedCounts) => number) =>

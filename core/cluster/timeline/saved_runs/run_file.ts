@@ -38,6 +38,8 @@ export const LITERAL_RUN_VERSION = 7;
 export const NETWORK_RUN_VERSION = 8;
 /** The version of runs with a restored snapshot or a quota. Runs of older versions need no conversion. */
 export const RESTORE_RUN_VERSION = 9;
+/** The version of runs whose plan names a behaviour. A run without one keeps the behaviour that it had. */
+export const BEHAVIOUR_RUN_VERSION = 10;
 const VERSIONS: readonly number[] = [
   1,
   RUN_FILE_VERSION,
@@ -47,6 +49,7 @@ const VERSIONS: readonly number[] = [
   LITERAL_RUN_VERSION,
   NETWORK_RUN_VERSION,
   RESTORE_RUN_VERSION,
+  BEHAVIOUR_RUN_VERSION,
 ];
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds
@@ -114,7 +117,7 @@ export function fileOf(run: SimRun): RunFile {
 
 export function runFileToText({ plan, actions, from, eventsBefore, at, verdict = null }: RunFile): string {
   return plainToJson({
-    flotillaRun: versionOf({ plan, actions, from }),
+    flotillaRun: plan.behaviour ? BEHAVIOUR_RUN_VERSION : versionOf({ plan, actions, from }),
     plan: knownPlan(plan),
     actions: actions.map(({ atMs, action }) => [atMs, action]),
     ...(from === null ? {} : { from: packState(from), eventsBefore }),
@@ -123,7 +126,7 @@ export function runFileToText({ plan, actions, from, eventsBefore, at, verdict =
   });
 }
 
-/** The lowest version that can describe such a run. */
+/** The lowest version that can describe such a run, apart from its behaviour. */
 export function versionFor({ learner, rules, literal, limits }: ClusterPlan): number {
   if (limits?.quotaBytes !== undefined) return RESTORE_RUN_VERSION;
   if (limits?.bytesPerSecond !== undefined) return NETWORK_RUN_VERSION;
@@ -247,6 +250,7 @@ function knownPlan(
     ...(broken === undefined ? {} : { broken }),
     ...(learner === undefined ? {} : { learner: knownCode(learner) }),
     ...(addresses === undefined ? {} : { addresses }),
+    ...(more.behaviour && { behaviour: more.behaviour }),
     ...sitesOfPlan(more),
   };
 }

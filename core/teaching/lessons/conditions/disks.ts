@@ -1,9 +1,17 @@
 // Lesson conditions about disks: torn writes, log recovery, snapshots and wiped members.
 // course/condition_table.ts describes each one.
 
+import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { LessonMoment, MemberNow } from "../course/lesson_events.ts";
-import { type ConditionMonitor, eventOfKind, operatorAction, until, when } from "./parts.ts";
+import {
+  completedOperation,
+  type ConditionMonitor,
+  eventOfKind,
+  operatorAction,
+  until,
+  when,
+} from "./parts.ts";
 
 /** A member's last observed state before it stopped. */
 type LastState = Pick<MemberNow, "term" | "votedFor" | "durableIndex" | "lastIndex">;
@@ -57,3 +65,9 @@ export function* wipedRefused(): ConditionMonitor {
     return moment.cluster?.members.some(({ id, state }) => state === "refused" && wiped.has(id)) ?? false;
   });
 }
+
+export const readMisses = when((moment, [key]) => {
+  const { request, response } = completedOperation(moment) ?? {};
+  return request?.kind === "range" && !request.serializable && fromUtf8(request.key) === key &&
+    response?.kind === "ok" && response.result.kind === "range" && response.result.kvs.length === 0;
+});

@@ -108,6 +108,7 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "kept-log : a restart reads the log back from its disk": disks.keptLog,
   "snapshot-installed": disks.snapshotInstalled,
   "wiped-refused : a member with an emptied disk is not let back in": disks.wipedRefused,
+  "read-misses <key> : a linearizable read does not find it": disks.readMisses,
 
   // --- starting
   "started static|discovery|dns <count> : so many members of one cluster run": starting.started,

@@ -67,9 +67,14 @@ export function readActions(
       return args.command.words.length === 0
         ? mendAll(cluster)
         : directions(args, cluster).map(([from, to]) => ({ kind: "mend", from, to }));
-    case "partition":
-      // A new partition replaces the one before it.
-      return [...mendAll(cluster), { kind: "partition", groups: groups(args, cluster) }];
+    case "partition": {
+      // A new partition replaces the one before it. A link that stays cut must not reconnect in between.
+      const sides = groups(args, cluster);
+      const mends = mendAll(cluster).filter(({ from, to }) =>
+        sides.some((side) => side.includes(from) && side.includes(to))
+      );
+      return [...mends, { kind: "partition", groups: sides }];
+    }
     case "heal":
       return [{ kind: "heal" }];
     case "site":
@@ -81,7 +86,7 @@ export function readActions(
   }
 }
 
-function mendAll(cluster: ScriptCluster): readonly OperatorAction[] {
+function mendAll(cluster: ScriptCluster): readonly (OperatorAction & { kind: "mend" })[] {
   return cluster.sim.network.cuts().map(([from, to]) => ({ kind: "mend", from, to }));
 }
 

@@ -14,6 +14,7 @@ import {
 } from "#core/member/options.ts";
 import { suggestion } from "../scenario_error.ts";
 import type { Arguments, SpanMs } from "./arguments.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** The port numbering of the etcd tutorials allows no more members. */
 const MEMBER_COUNT_MAX = 9;
@@ -59,6 +60,7 @@ export function readClusterPlan(args: Arguments): SimSettings {
   const disk = args.namedSpan("disk") ?? profile.disk;
   return {
     seed: args.namedNumber("seed", 1),
+    ...(rules.emptyFirstEntry !== false && { behaviour: BEHAVIOUR }),
     size,
     ...placed,
     timing: profile.timing,

@@ -8,7 +8,7 @@ import type { ClientRequest, MemberInfo } from "#core/member/io.ts";
 import { readMember } from "./action_words.ts";
 import type { Arguments } from "./arguments.ts";
 import { longName } from "../member_names.ts";
-import type { ScriptCluster, Waits } from "../script_cluster.ts";
+import { type ScriptCluster, type Waits, withShortNames } from "../script_cluster.ts";
 
 export const MEMBERSHIP_USAGES = {
   member:
@@ -101,7 +101,9 @@ export function startMember(args: Arguments, cluster: ScriptCluster, announced: 
   if (!addition) return args.fail(`no member called ${name} was added`);
   announced.delete(name);
   cluster.act({ kind: "join", ...addition });
-  return `${cluster.names.shown(addition.info.id)} started with an empty disk`;
+  const { id } = addition.info, shown = cluster.names.shown(id);
+  const refusal = cluster.sim.ids.includes(id) ? cluster.sim.member(id).refusal : null;
+  return refusal ? `${shown} exited: ${withShortNames(refusal.text)}` : `${shown} started with an empty disk`;
 }
 
 function listText(members: readonly MemberInfo[], cluster: ScriptCluster): string {
