@@ -70,6 +70,7 @@ const PUBLIC: Readonly<Record<string, string>> = {
   "core/teaching/logs": "contradictions.ts crash_loss.ts log_rules.ts note.ts plain_line.ts played_shiviz.ts",
   "core/teaching/possible":
     "exam.ts picture.ts sentences.ts sentences_en.ts sentences_zh.ts story.ts story_run.ts",
+  "core/teaching/run": "mod.ts",
   "core/teaching/sizing":
     "formulas.ts links.ts losses.ts measured/writes.ts monte_carlo.ts progress.ts shared_failures.ts tolerance_table.ts " +
     "essay/essay_text.ts essay/figure.ts essay/mod.ts sizes.ts verdict.ts answers/answer.ts answers/en.ts " +

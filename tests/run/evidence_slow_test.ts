@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { evidenceForSection, evidenceForStep, lessonName } from "#core/teaching/lessons/evidence/mod.ts";
-import { GUIDE_STEPS, REPLAYED_STEPS } from "#core/teaching/lessons/evidence/replayed.ts";
+import { CLAIMS, GUIDE_STEPS } from "#core/teaching/lessons/evidence/replayed.ts";
 import { parseScenario } from "#core/teaching/lessons/mod.ts";
 import { essayQuestions, readCourse } from "#lessons/course.ts";
 import { stepScenarios } from "#workers/tools/run/lesson_steps.ts";
-import { simulate } from "#workers/tools/run/simulation.ts";
-import { whySimulatorOnly } from "#workers/tools/run/simulator_only.ts";
+import { loadScenario } from "#workers/tools/run/scenario_source.ts";
+import { mirror } from "./mirror_members.ts";
 import { played } from "./played.ts";
 
 const SCENARIOS = stepScenarios();
@@ -27,7 +27,7 @@ Deno.test("exactly the replayed steps carry the label", () => {
   ];
   const labelled = evidence.flatMap(({ command }) => /lesson:(\S+)/.exec(command ?? "")?.[1] ?? []);
 
-  assert.deepEqual(new Set(labelled), new Set(REPLAYED_STEPS));
+  assert.deepEqual(new Set(labelled), new Set(Object.keys(CLAIMS)));
   assert.deepEqual(
     Object.keys(GUIDE_STEPS).filter((anchor) => evidenceForSection(anchor).command === null),
     [],
@@ -44,15 +44,20 @@ Deno.test("the command plays the same lines as the lesson", () => {
   }
 });
 
-Deno.test("every replayed step meets its expectations, can run on processes, and ends in a settled state", async () => {
-  for (const name of REPLAYED_STEPS) {
-    const text = SCENARIOS.get(name)!;
-    const steps = parseScenario(text, name, { allowsBareCommands: true });
+for (const [step, { observations }] of Object.entries(CLAIMS)) {
+  Deno.test(`${step} passes with its observations, and fails with the opposite of each`, async () => {
+    const scenario = loadScenario(`lesson:${step}`)!;
+    const { code, output } = await played(scenario, mirror());
+    assert.equal(code, 0, output);
+    assert(observations.length > 0);
 
-    const { code, output } = await played(text);
+    for (const [line, seen, opposite] of observations) {
+      const contrary = await played(
+        scenario,
+        mirror((outcome, at) => at === line ? outcome.replace(seen, opposite) : outcome),
+      );
 
-    assert.equal(code, 0, `${name}\n${output}`);
-    assert.deepEqual(steps.flatMap(({ command }) => whySimulatorOnly(command) ?? []), [], name);
-    assert.notEqual(simulate(steps).at(-1)!.state!.leaders, undefined, name);
-  }
-});
+      assert.equal(contrary.code, 1, contrary.output);
+    }
+  });
+}

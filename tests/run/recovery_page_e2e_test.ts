@@ -42,7 +42,7 @@ browserTest(
     const evidence = page.locator(".evidence", { hasText: "lesson:guide/recover" });
 
     await steps.locator("summary").click();
-    await evidence.getByText("Checked against etcd 3.4 and 3.5").click();
+    await evidence.getByText("Checked against etcd 3.5.30").click();
 
     assert.deepEqual(
       await steps.locator("pre").allInnerTexts(),

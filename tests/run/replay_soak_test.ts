@@ -1,29 +1,27 @@
-// Replays every step that carries the label "Checked against etcd".
+// Replays every step that carries the label "Checked against etcd", and the files in scenarios/.
 
 import assert from "node:assert/strict";
-import { CHECKED_RELEASES, REPLAYED_STEPS } from "#core/teaching/lessons/evidence/replayed.ts";
-import { stepScenarios } from "#workers/tools/run/lesson_steps.ts";
-import { releaseTests } from "../support/etcd_releases.ts";
+import { CLAIMS } from "#core/teaching/lessons/evidence/mod.ts";
+import { loadScenario } from "#workers/tools/run/scenario_source.ts";
 import { played } from "./played.ts";
+import { REFERENCE_ETCD, referenceTest } from "./reference_etcd.ts";
 
-/** These steps claim who leads, so the replay may choose only the first leader. */
-const NAMES_THE_LEADER = ["tie-breaker/witness", "guide/link"];
+for (const step of Object.keys(CLAIMS)) {
+  referenceTest(`etcd shows what ${step} claims`, async () => {
+    const { code, output } = await played(loadScenario(`lesson:${step}`)!, { etcd: REFERENCE_ETCD });
 
-for (const step of REPLAYED_STEPS) {
-  releaseTests(`${step} agrees with etcd RELEASE`, async ({ program }) => {
-    const log: string[] = [];
+    assert.equal(code, 0, output);
+  });
+}
 
-    const { code, output } = await played(stepScenarios().get(step)!, {
-      etcd: program,
-      write: (line) => void log.push(line),
+const FOLDER = new URL("scenarios/", import.meta.url);
+
+for (const { name } of Deno.readDirSync(FOLDER)) {
+  referenceTest(`${name} agrees with etcd`, async () => {
+    const { code, output } = await played(Deno.readTextFileSync(new URL(name, FOLDER)), {
+      etcd: REFERENCE_ETCD,
     });
 
     assert.equal(code, 0, output);
-    if (step.endsWith("/snapshot")) {
-      assert(log.some((line) => line.includes("applied snapshot")), "no snapshot was installed");
-    }
-    if (NAMES_THE_LEADER.includes(step)) {
-      assert.doesNotMatch(output.slice(output.search(/^site /m)), /moved leadership/);
-    }
-  }, [...CHECKED_RELEASES]);
+  });
 }

@@ -75,7 +75,7 @@ export function longName(word: string): string {
   return word.replace(/^n(?=[1-9]\d*$)/, "infra");
 }
 
-function shortName(name: string): string {
+export function shortName(name: string): string {
   return name.replace(/^infra(?=[1-9]\d*$)/, "n");
 }
 

@@ -16,7 +16,7 @@ export { readPlan } from "./course/lesson_plan.ts";
 export { Journal } from "./journal.ts";
 export * from "./parse.ts";
 export { PROXY_STREAM } from "./proxy.ts";
-export { longName } from "./member_names.ts";
+export { longName, shortName } from "./member_names.ts";
 export { ScenarioError } from "./scenario_error.ts";
 export { ScenarioRunner, USAGES } from "./scenario_runner.ts";
 export { sentenceOf } from "../../cluster/sentences/sentences.ts";

@@ -20,10 +20,16 @@ const shared = $derived(session.time.shared);
 let open = $state(false);
 /** Whether the embed code is shown. */
 let embedding = $state(false);
+let triesOnEtcd = $state(false);
 let picker: FilePicker | undefined = $state();
 
+// A new link or file takes the place of the scenario.
+$effect(() => {
+  if (shared !== null) triesOnEtcd = false;
+});
+
 function close(): void {
-  open = false;
+  open = triesOnEtcd = false;
   session.time.shared = null;
 }
 
@@ -67,7 +73,9 @@ async function openFile(file: File): Promise<void> {
         onclose={() => (embedding = false)} />{/snippet}</Lazy>
   {:else if open || shared}
     <div class="float box popover columns gap-8" role="status" {@attach closedByEscape(close)}>
-      {#if shared?.kind === "link"}
+      {#if triesOnEtcd}
+        <Lazy load={() => import("./TryOnEtcd.svelte")} onclose={close}>{#snippet children(TryOnEtcd)}<TryOnEtcd />{/snippet}</Lazy>
+      {:else if shared?.kind === "link"}
         <p>{shared.copied ? text.copied : text.copyThis}</p>
         <input
           class="url mono field full-width"
@@ -85,6 +93,7 @@ async function openFile(file: File): Promise<void> {
         </button>
         <button type="button" class="btn sm" onclick={() => picker?.open()}>{text.upload}</button>
         {#if isBrief && !page.phone}<button type="button" class="btn sm" onclick={() => (embedding = true)}>{text.embed}</button>{/if}
+        <button type="button" class="btn sm" aria-expanded={triesOnEtcd} onclick={() => (triesOnEtcd = !triesOnEtcd)}>{text.tryOnEtcd}</button>
         <IconButton icon="close" label={text.close} size={14} onclick={close} />
       </p>
       <FilePicker accept=".json,application/json" bind:this={picker} onfile={(file) => page.act(openFile(file))} />

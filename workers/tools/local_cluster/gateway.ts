@@ -16,6 +16,7 @@ export interface RequestOptions {
   readonly timeoutMs?: number;
   /** From /v3/auth/authenticate. */
   readonly token?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -48,10 +49,14 @@ export async function askMember<T extends object = StatusResponse>(
 export function request(
   url: string,
   body?: object,
-  { timeoutMs = TIMEOUT_MS, token }: RequestOptions = {},
+  { timeoutMs = TIMEOUT_MS, token, headers }: RequestOptions = {},
 ): Promise<{ readonly status: number; readonly content: string }> {
   const { promise, resolve, reject } = Promise.withResolvers<{ status: number; content: string }>();
-  const options = { agent, method: body ? "POST" : "GET", headers: token ? { authorization: token } : {} };
+  const options = {
+    agent,
+    method: body ? "POST" : "GET",
+    headers: { ...headers, ...(token && { authorization: token }) },
+  };
   const sent = http.request(url, options, (response) => {
     text(response).then((content) => resolve({ status: response.statusCode!, content }), reject);
   });

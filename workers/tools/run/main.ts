@@ -5,7 +5,7 @@ import { QUESTION_FORMS, questionFromWords } from "#core/teaching/what_if/named_
 import { type ArgumentsOf, defineCommand, expect, runTool } from "../cli/tool.ts";
 import { playScenario } from "./report.ts";
 import { playShared } from "./saved_run.ts";
-import { loadScenario } from "./scenario_source.ts";
+import { loadScenario, type Scenario, scenarioOfRun } from "./scenario_source.ts";
 
 export { playShared };
 
@@ -13,8 +13,8 @@ const RUN = defineCommand({
   name: `${FLOTILLA} run`,
   usage: ["LINK|FILE [FLAGS]", "lesson:LESSON/STEP [FLAGS]"],
   about: `Plays a scenario file, a lesson's step, a saved run or a shared link (…#/run?…) in the simulator.
-A scenario or a step, such as lesson:two-sites/force, can also run on real processes, with free ports and
-temporary data. The simulated and real outcomes are then printed side by side.`,
+Each can also run on real processes, with free ports and temporary data; a run or a link is first turned
+into a scenario. The simulated and real outcomes are then printed side by side.`,
   operandsMax: 1,
   flags: {
     real: { help: "also run the scenario on Flotilla's members" },
@@ -37,13 +37,19 @@ async function main({ flags, operands: [what] }: ArgumentsOf<typeof RUN>): Promi
   expect(flags.ask === null || question !== null, `--ask takes ${QUESTION_FORMS}, not ${flags.ask}`);
   expect(what !== undefined, "run needs a link or a file, or a step such as lesson:two-sites/force");
   const isReal = flags.real || flags.etcd !== null;
-  const scenario = loadScenario(what);
+  const scenario = loadScenario(what) ?? (isReal ? await printedScenarioOf(what) : null);
   if (scenario !== null) {
     const text = flags.ask === null ? scenario.text : `${scenario.text}\n\nask ${flags.ask}`;
     return await playScenario({ ...scenario, text }, isReal ? { etcd: flags.etcd } : null);
   }
-  expect(!isReal, "--real and --etcd need a scenario; saved runs and links play only in the simulator");
   const { lines, code } = await playShared(what, flags.code, question);
   for (const line of lines) console.log(line);
   return code;
+}
+
+/** Its comments name what is left out, before anything starts. */
+async function printedScenarioOf(run: string): Promise<Scenario> {
+  const { text } = await scenarioOfRun(run);
+  console.log(text);
+  return { name: "scenario", text };
 }

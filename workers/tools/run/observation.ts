@@ -1,6 +1,8 @@
 // What an operator can see of a cluster, in the same words for simulated and real members. Times, terms,
 // indexes and revisions are left out, because they differ from run to run.
 
+import type { UncertainKeys } from "./uncertain_keys.ts";
+
 /** A missing field or member is not compared. */
 export interface Observation {
   /** Several after a split brain. */
@@ -32,14 +34,15 @@ export function describeMembers(
   return `members: ${nameList(members.map(({ name, isLearner }) => isLearner ? `${name} (learner)` : name))}`;
 }
 
-/** @param ignored prefixes of keys to leave out. */
+/** An uncertain key is left out if it has one of its possible values. */
 export function describeKeys(
   pairs: readonly (readonly [string, string])[],
-  ignored: readonly string[],
+  uncertain: UncertainKeys,
 ): string {
-  return pairs.filter(([key]) => !ignored.some((prefix) => key.startsWith(prefix))).map((pair) =>
-    pair.join("=")
-  ).join(" ");
+  const found = new Map(pairs);
+  return [...new Set([...found.keys(), ...uncertain.keys()])]
+    .filter((key) => !uncertain.get(key)?.has(found.get(key) ?? null))
+    .map((key) => found.has(key) ? `${key}=${found.get(key)}` : `no ${key}`).join(" ");
 }
 
 /** Scenarios call infra1 n1. */

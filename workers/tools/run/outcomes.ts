@@ -6,13 +6,19 @@ import { nameAt } from "#core/cluster/identity.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { ResponseOp } from "#core/member/kv/requests.ts";
 import { fromBase64 } from "./gateway_calls.ts";
-import { describeMembers } from "./observation.ts";
+import { describeKeys, describeMembers } from "./observation.ts";
+import type { Outcome } from "./comparison.ts";
+import type { Attempt } from "./observed_run.ts";
+import type { SimulatedLine, SimulatedRequest } from "./simulation.ts";
+import { covers, touches } from "./uncertain_keys.ts";
 
 /** The gateway leaves out fields that are zero, false or empty. */
 export interface GatewayResponse {
   readonly error?: string;
   readonly header?: { readonly member_id: string };
   readonly leader?: string;
+  readonly raftTerm?: string;
+  readonly version?: string;
   readonly kvs?: readonly { readonly key: string; readonly value?: string; readonly version: string }[];
   readonly deleted?: string;
   readonly succeeded?: boolean;
@@ -29,6 +35,62 @@ export interface GatewayResponse {
   }[];
 }
 
+/** What real members did for one line, in the words and the order of `simulatedResults`. */
+export interface RealResult {
+  readonly text: string;
+  readonly response?: GatewayResponse;
+}
+
+/** A line's results apart from the state: those of its responses, then its actions, then its watch. */
+export function simulatedResults(line: SimulatedLine): readonly string[] {
+  return [
+    ...line.answered.map(({ response }) => simulatedOutcome(response!)),
+    ...line.attempts.flatMap((attempt) => attemptOutcome(attempt, line) ?? []),
+    ...(line.command.name === "heard" ? [line.output.replace(/^(\d+: |\w+: (?=nothing yet$))/gm, "")] : []),
+  ];
+}
+
+export function compareResults(line: SimulatedLine, real: readonly RealResult[]): Outcome[] {
+  return simulatedResults(line).map((simulated, at) => {
+    const { text = "no result", response } = real[at] ?? {}, request = line.answered[at];
+    const dependsOnTiming = simulated !== text && request && response &&
+      isExplainedByTimeout(request, response);
+    return { simulated, real: text, ...(dependsOnTiming && { dependsOnTiming }) };
+  });
+}
+
+export const FROM_SNAPSHOT = "catches up from a snapshot";
+
+/** Null for an action whose effect shows only in the next state. */
+export function attemptOutcome(
+  { action, refusal, needsSnapshot }: Attempt,
+  { command, output }: SimulatedLine,
+): string | null {
+  if (action.kind === "restart" || action.kind === "join") {
+    if (refusal === null) return needsSnapshot ? FROM_SNAPSHOT : null;
+    return / is (running|paused)$/.test(refusal) ? null : "fails";
+  }
+  const mayFail = ["force", "restoreSnapshot", "transfer", "move"].includes(action.kind) &&
+    command.name !== "member";
+  if (!mayFail) return null;
+  return refusal !== null || output.startsWith("nothing done") ? "fails" : "ok";
+}
+
+/** Whether two successful responses differ only by an earlier write that timed out. */
+function isExplainedByTimeout(
+  { request, response, uncertain }: SimulatedRequest,
+  real: GatewayResponse,
+): boolean {
+  if (response?.kind !== "ok" || real.error !== undefined || !touches(request, uncertain)) return false;
+  if (request.kind !== "range" || response.result.kind !== "range") return true;
+  const asked = new Map([...uncertain].filter(([key]) => covers(request, key)));
+  return describeKeys(
+    response.result.kvs.map(({ key, value }) => [fromUtf8(key), fromUtf8(value)]),
+    asked,
+  ) ===
+    describeKeys((real.kvs ?? []).map(({ key, value }) => [fromBase64(key), fromBase64(value)]), asked);
+}
+
 /** Which of these errors a client gets depends on timing. */
 const UNAVAILABLE =
   /timed out|deadline|no response|no leader|leader changed|proposal dropped|connection|socket hang up|ECONNRESET|server stopped/i;
@@ -39,7 +101,7 @@ export function errorOutcome(message: string): string {
     : `fails: ${message.replace(/^.*etcdserver: /, "").trim()}`;
 }
 
-export function simulatedOutcome(response: ClientResponse): string {
+function simulatedOutcome(response: ClientResponse): string {
   if (isEtcdError(response)) return errorOutcome(response.message);
   const { result } = response;
   switch (result.kind) {

@@ -4,54 +4,67 @@ import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { equivalentCommand } from "#core/cluster/action_rows.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
-import { nameAt } from "#core/cluster/identity.ts";
 import { operatorEvent } from "#core/cluster/operator_event.ts";
 import { ROUND_TRIP_MS_MAX } from "#core/cluster/placement.ts";
-import { cutOffFrom } from "#core/cluster/site_commands.ts";
 import { deleteRangeRequest } from "#core/member/kv/requests.ts";
 import type { Comparison } from "./comparison.ts";
 import { gatewayCall } from "./gateway_calls.ts";
 import { type RealCluster, realMs, waitFor } from "./real_cluster.ts";
 import { forceNewCluster, restoreSnapshot } from "./real_recovery.ts";
-import type { Attempt, SimulatedLine } from "./simulation.ts";
+import type { Attempt } from "./observed_run.ts";
+import { attemptOutcome, FROM_SNAPSHOT, type RealResult } from "./outcomes.ts";
+import { joinMember, startMember } from "./real_starts.ts";
+import type { SimulatedLine } from "./simulation.ts";
 
 /** etcd keeps 5,000 entries behind its last snapshot. Before 3.6, no flag changes that. */
 const CATCH_UP_ENTRIES = 5_000;
 const FILLER_CLIENTS = 50;
 
+/** @returns a result for each attempt that has an `attemptOutcome`. */
 export async function performActions(
   cluster: RealCluster,
   line: SimulatedLine,
   comparison: Comparison,
-): Promise<void> {
-  const faults: OperatorAction[] = [];
-  for (const attempt of line.attempts) {
-    const action = forRealMembers(attempt.action, line);
+): Promise<RealResult[]> {
+  const faults: OperatorAction[] = [], results: RealResult[] = [];
+  for (const simulated of line.attempts) {
+    const attempt = { ...simulated, action: forRealMembers(simulated.action, line) }, { action } = attempt;
+    describeAction(simulated.action, line, comparison);
     if (attempt.needsSnapshot) comparison.notes.push(await compactLeaderLog(cluster, line));
-    const operation = operate(cluster, { ...attempt, action }, comparison);
-    if (operation !== null) {
-      const failure = await operation;
-      const isRefused = attempt.refusal !== null || line.output.startsWith("nothing done");
-      comparison.outcomes.push({
-        simulated: isRefused ? "fails" : "ok",
-        real: failure === null ? "ok" : "fails",
-      });
-      if (failure !== null) comparison.notes.push(`real error: ${failure}`);
-    } else if (attempt.refusal === null) {
-      if (action.kind === "join") await join(cluster, action);
-      else if (action.kind === "elect") {
-        comparison.notes.push(
-          "real members cannot be told to campaign; the next wait moves leadership instead",
-        );
-      } else faults.push(action);
+    const operation = operate(cluster, attempt, comparison);
+    if (operation === null && attempt.refusal === null && action.kind !== "elect") faults.push(action);
+    const failure = await operation;
+    if (failure !== null) comparison.notes.push(`real error: ${failure}`);
+    if (action.kind === "restart" && attempt.needsSnapshot) {
+      const isInstalled = await waitFor(() => cluster.hasInstalledSnapshot(action.member));
+      results.push({ text: isInstalled ? FROM_SNAPSHOT : "gets no snapshot" });
+    } else if (attemptOutcome(attempt, line) !== null) {
+      results.push({ text: failure === null ? "ok" : "fails" });
     }
-    const { verb, names } = operatorEvent(attempt.action, line.nameOf);
-    const command = action.kind === "transfer" ? "" : equivalentCommand(verb, names);
-    if (command !== "") comparison.commands.push(command);
-    if (action.kind !== "crash") cluster.connectedAtMs = performance.now();
+    if (!/^(crash|pause|wipe|cut|partition)/.test(action.kind)) cluster.connectedAtMs = performance.now();
   }
   // Together, so that a site fails in one instant.
   await cluster.local.act(faults);
+  return results;
+}
+
+function describeAction(action: OperatorAction, line: SimulatedLine, { commands, notes }: Comparison): void {
+  if (action.kind === "transfer") return;
+  if (action.kind === "elect") {
+    notes.push("real members cannot be told to campaign; the next wait moves leadership instead");
+  }
+  let { verb, names } = operatorEvent(action, line.nameOf);
+  if (action.kind === "cut" || action.kind === "mend") {
+    const isBothWays = line.attempts.some(({ action: other }) =>
+      other.kind === action.kind && other.from === action.to && other.to === action.from
+    );
+    if (isBothWays && names[0]! < names[1]!) verb = action.kind;
+    if (!isBothWays && action.kind === "cut") {
+      notes.push("the relay stops Raft's messages in one direction; a firewall rule would stall both");
+    }
+  }
+  const command = equivalentCommand(verb, names);
+  if (command !== "") commands.push(command);
 }
 
 /** The local cluster uses names as IDs, and its delays are in real time. */
@@ -68,9 +81,10 @@ function forRealMembers(action: OperatorAction, { nameOf, plan }: SimulatedLine)
  */
 function operate(
   cluster: RealCluster,
-  { action, refusal }: Attempt,
+  attempt: Attempt,
   comparison: Comparison,
 ): Promise<string | null> | null {
+  const { action } = attempt;
   switch (action.kind) {
     case "force":
       return forceNewCluster(cluster, action.member);
@@ -84,10 +98,9 @@ function operate(
         ? move(cluster, action, comparison)
         : null;
     case "restart":
-      // If a member exits where the simulated one runs, the next comparison of states shows it.
-      return refusal === null || cluster.local.isRunning(action.member)
-        ? null
-        : startUntilExit(cluster, action.member);
+      return cluster.local.isRunning(action.member) ? null : startMember(cluster, action.member, attempt);
+    case "join":
+      return joinMember(cluster, action.info.name, attempt);
     default:
       return null;
   }
@@ -116,26 +129,6 @@ async function move(
   });
   if (error === undefined) await cluster.local.act([action]);
   return error ?? null;
-}
-
-async function startUntilExit({ local }: RealCluster, name: string): Promise<string | null> {
-  local.startMember(name);
-  await waitFor(() => local.exitOf(name) !== null);
-  return local.exitOf(name)?.cause ?? null;
-}
-
-async function join(
-  { local, unstarted }: RealCluster,
-  { info, members }: OperatorAction & { kind: "join" },
-): Promise<void> {
-  const member = info.name as MemberId;
-  const peers = members.map(({ peerUrls }) => local.member(nameAt(peerUrls))).map(({ name, peerUrl }) =>
-    `${name}=${peerUrl}`
-  );
-  const cuts = cutOffFrom(local.sited, member).map((b) => ({ kind: "cutBoth", a: member, b }) as const);
-  await local.act([{ kind: "wipe", member }, ...cuts]);
-  local.startMember(member, [`--initial-cluster=${peers.join()}`, "--initial-cluster-state=existing"]);
-  unstarted.delete(member);
 }
 
 /** Deleting a key that does not exist adds an entry to the log, and changes neither keys nor revision. */

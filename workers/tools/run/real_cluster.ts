@@ -23,6 +23,8 @@ const STATE_TIMEOUT_MS = 30_000;
 /** etcd syncs its disk several times for each snapshot. */
 const SNAPSHOT_COUNT_MIN = 100;
 
+const INSTALLED_SNAPSHOT = /applied snapshot|snapshot.*install|install.*snapshot/;
+
 const STATUS = { path: "maintenance/status", body: {} };
 const MEMBER_LIST = gatewayCall({ kind: "memberList", linearizable: false });
 const ALL_KEYS = gatewayCall(rangeRequest({ key: FROM_KEY_END, rangeEnd: FROM_KEY_END, serializable: true }));
@@ -48,8 +50,11 @@ export class RealCluster {
   /** When a member last started or a link last changed. */
   connectedAtMs = performance.now();
   readonly #ids = new Map<string, string>();
+  /** The processes that have logged the installation of a leader's snapshot. */
+  readonly #installed: Set<string>;
 
-  private constructor(local: LocalCluster, etcd: string | null) {
+  private constructor(local: LocalCluster, etcd: string | null, installed: Set<string>) {
+    this.#installed = installed;
     this.local = local;
     this.etcd = etcd;
   }
@@ -71,9 +76,15 @@ export class RealCluster {
       // A learner of 3.4 gives no snapshot, and our members have no database file to copy instead.
       ...(options.etcd ? [] : ["--experimental-flotilla-release=3.5"]),
     ];
+    const installed = new Set<string>();
+    const write = (line: string) => {
+      if (INSTALLED_SNAPSHOT.test(line)) installed.add(/etcd\d/.exec(line)![0]);
+      options.write?.(line);
+    };
     const cluster = new RealCluster(
-      await startTemporaryCluster(placement, { ...options, flags }),
+      await startTemporaryCluster(placement, { ...options, flags, write }),
       options.etcd ?? null,
+      installed,
     );
     for (const name of names) await cluster.call(name, STATUS);
     return cluster;
@@ -103,14 +114,14 @@ export class RealCluster {
     await waitFor(async () => {
       response = await askMember<GatewayResponse>(this.local.member(name).clientUrl, `/v3/${path}`, body, {
         timeoutMs,
+        // As etcdctl does. Without a deadline, etcd keeps a membership change until it next has a leader.
+        headers: { "grpc-timeout": `${timeoutMs}m` },
       });
       return response.error !== "connection refused" || !this.local.isRunning(name);
     });
     if (response.header?.member_id && path === STATUS.path) this.#ids.set(name, response.header.member_id);
     for (const { ID, peerURLs } of response.members ?? []) this.#ids.set(this.nameAt(peerURLs), ID);
-    // A stream, such as a lease's keep-alive, reports its error as an object.
-    const error = response.error as string | { message: string } | undefined;
-    return typeof error === "object" ? { error: error.message } : response;
+    return response;
   }
 
   nameAt(peerUrls: readonly string[]): string {
@@ -126,6 +137,18 @@ export class RealCluster {
   async leads(name: string): Promise<boolean> {
     const { leader, header } = await this.call(name, STATUS, PROBE_TIMEOUT_MS);
     return leader !== undefined && leader === header?.member_id;
+  }
+
+  status(name: string): Promise<GatewayResponse> {
+    return this.call(name, STATUS, PROBE_TIMEOUT_MS);
+  }
+
+  hasInstalledSnapshot(name: string): boolean {
+    return this.#installed.has(this.local.member(name).process);
+  }
+
+  forgetSnapshots(name: string): void {
+    this.#installed.delete(this.local.member(name).process);
   }
 
   moveLeader({ from, to }: Readonly<Record<"from" | "to", string>>): Promise<GatewayResponse> {
@@ -148,7 +171,7 @@ export class RealCluster {
         return [
           name,
           error ??
-            describeKeys(kvs.map(({ key, value }) => [fromBase64(key), fromBase64(value)]), like.ignoredKeys),
+            describeKeys(kvs.map(({ key, value }) => [fromBase64(key), fromBase64(value)]), like.uncertain),
         ];
       }),
     );

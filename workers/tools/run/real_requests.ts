@@ -5,7 +5,7 @@ import { nameAt } from "#core/cluster/identity.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { Comparison } from "./comparison.ts";
 import { type GatewayCall, gatewayCall } from "./gateway_calls.ts";
-import { type GatewayResponse, realOutcome, simulatedOutcome } from "./outcomes.ts";
+import { type GatewayResponse, realOutcome, type RealResult } from "./outcomes.ts";
 import { type RealCluster, waitFor } from "./real_cluster.ts";
 import type { SimulatedLine } from "./simulation.ts";
 
@@ -41,16 +41,18 @@ export class RealRequests {
   }
 
   /** Waits for the responses that the simulated clients have received by the end of this line. */
-  async compare({ answered }: SimulatedLine, { outcomes, notes }: Comparison): Promise<void> {
-    for (const { requestId, request, response } of answered) {
+  async receive({ answered }: SimulatedLine, { notes }: Comparison): Promise<RealResult[]> {
+    const results: RealResult[] = [];
+    for (const { requestId, request } of answered) {
       const received = await this.#pending.get(requestId)!;
       this.#pending.delete(requestId);
-      const real = received.members
+      const text = received.members
         ? this.#cluster.describeMembers(received)
         : realOutcome(request.kind, received);
-      outcomes.push({ simulated: simulatedOutcome(response!), real });
+      results.push({ text, response: received });
       if (received.error !== undefined) notes.push(`real error: ${received.error}`);
     }
+    return results;
   }
 
   async #callFor(request: ClientRequest, nameOf: SimulatedLine["nameOf"]): Promise<GatewayCall> {

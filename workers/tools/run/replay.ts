@@ -1,141 +1,125 @@
-// Repeats a simulated scenario on real members, line by line.
+// Repeats a simulated scenario on real members, line by line, and decides whether they differ.
 
-import { setTimeout as delay } from "node:timers/promises";
-import { agrees, type Comparison } from "./comparison.ts";
-import { keyRange } from "./gateway_calls.ts";
-import { describeObservation, nameList } from "./observation.ts";
-import { performActions } from "./real_actions.ts";
-import { ELECTION_MS, RealCluster, realMs, type RealOptions, waitFor } from "./real_cluster.ts";
-import { restoreToolOf } from "./real_recovery.ts";
-import { RealRequests } from "./real_requests.ts";
-import { RealWatch } from "./real_watch.ts";
+import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
+import type { ScenarioStep } from "#core/teaching/lessons/mod.ts";
+import { agrees, type Comparison, type Outcome } from "./comparison.ts";
+import { describeObservation } from "./observation.ts";
+import { findTiming, type Timing } from "./other_timings.ts";
+import { compareResults, type RealResult } from "./outcomes.ts";
 import type { SimulatedState } from "./simulated_state.ts";
-import { FINAL_STATE, showsState, type SimulatedLine } from "./simulation.ts";
+import { showsState, type SimulatedLine } from "./simulation.ts";
+import type { Claim } from "#core/teaching/lessons/evidence/mod.ts";
 
-/** Long enough for every election timer to fire, and for a leader without a quorum to step down. */
-const QUIET_MS_MAX = 2.5 * ELECTION_MS;
+/** The cluster that the simulator is compared with. */
+export interface Members {
+  /** Adds its commands and notes to the comparison. */
+  perform(line: SimulatedLine, comparison: Comparison): Promise<readonly RealResult[]>;
+  /** @returns their state, once it is this one or cannot become it. */
+  reach(state: SimulatedState, notes: string[], patience: "wait" | "once"): Promise<string>;
+  explainDifference(line: SimulatedLine): readonly string[];
+  close(): Promise<void>;
+}
+
+export type StartMembers = (plan: SimSettings) => Promise<Members>;
 
 /**
  * Stops after the first difference, because later lines would start from different states.
  * @throws ClusterError
  */
 export async function* replay(
+  steps: readonly ScenarioStep[],
   lines: readonly SimulatedLine[],
-  options: RealOptions,
+  { start, claim }: { readonly start: StartMembers; readonly claim: Claim | undefined },
 ): AsyncGenerator<[SimulatedLine, Comparison]> {
-  if (options.etcd && lines.some(({ command }) => command.name === "restore-snapshot")) {
-    restoreToolOf(options.etcd);
-  }
-  let current: ClusterReplay | undefined;
+  const judge = new Judge(steps, lines);
+  let members: Members | undefined;
   try {
-    for (const line of lines) {
+    for (const [at, line] of lines.entries()) {
       if (line.command.name === "cluster") {
-        await current?.close();
-        current = new ClusterReplay(await RealCluster.start(line.plan, options));
+        await members?.close();
+        members = await start(line.plan);
       }
-      const comparison = await current!.play(line);
+      const comparison = await judge.play(
+        at,
+        members!,
+        !claim?.observations.some(([text]) => text === line.command.text),
+      );
+      if (!agrees(comparison)) comparison.notes.push(...members!.explainDifference(line));
       yield [line, comparison];
       if (!agrees(comparison)) return;
     }
   } finally {
-    await current?.close();
+    await members?.close();
   }
 }
 
-class ClusterReplay {
-  readonly #cluster: RealCluster;
-  readonly #requests: RealRequests;
-  readonly #watches = new Map<string, RealWatch>();
-  #longestLeaseMs = 0;
+class Judge {
+  readonly #steps: readonly ScenarioStep[];
+  /** The simulation that the real members have matched so far. */
+  #timing: Timing;
 
-  constructor(cluster: RealCluster) {
-    this.#cluster = cluster;
-    this.#requests = new RealRequests(cluster);
+  constructor(steps: readonly ScenarioStep[], lines: readonly SimulatedLine[]) {
+    this.#steps = steps;
+    this.#timing = { lines, perturbations: new Map() };
   }
 
-  async play(line: SimulatedLine): Promise<Comparison> {
-    const { command, state, plan } = line;
-    const comparison: Comparison = { commands: [], outcomes: [], notes: [] };
-    if (command.name === "cluster" && !plan.rules.checkQuorum) {
-      comparison.notes.push(
-        "real members always use CheckQuorum, so only leaders with a quorum are compared",
+  async play(at: number, members: Members, mayRetime: boolean): Promise<Comparison> {
+    const comparison: Comparison = { commands: [], outcomes: [], notes: [] }, { notes } = comparison;
+    const results = await members.perform(this.#timing.lines[at]!, comparison);
+    const hasResults = (line: SimulatedLine) => agrees({ outcomes: compareResults(line, results) });
+    const record = async (outcomes: Outcome[], fits: (line: SimulatedLine) => boolean | Promise<boolean>) => {
+      const isRetimed = mayRetime && !agrees({ outcomes }) && await this.#retime(at, fits);
+      if (isRetimed) {
+        notes.push("the simulator gives this outcome too under other timing, and continues from it");
+      } else if (outcomes.some((one) => one.dependsOnTiming)) {
+        notes.push("an earlier write to this key timed out, so either is correct");
+      }
+      comparison.outcomes.push(
+        ...outcomes.map((one) =>
+          isRetimed && one.simulated !== one.real ? { ...one, dependsOnTiming: true } : one
+        ),
       );
+    };
+    await record(compareResults(this.#timing.lines[at]!, results), hasResults);
+
+    const { state, command } = this.#timing.lines[at]!;
+    if (state === null || !agrees(comparison)) return comparison;
+    const outcome = {
+      simulated: describeObservation(state),
+      real: await members.reach(state, notes, "wait"),
+    };
+    if (outcome.simulated === outcome.real && (!showsState(command) || outcome.real === "")) {
+      return comparison;
     }
-    for (const { request } of line.sent) {
-      if (request.kind === "leaseGrant") {
-        this.#longestLeaseMs = Math.max(this.#longestLeaseMs, 1000 * request.ttl);
+    comparison.commands.push("etcdctl endpoint status --cluster");
+    const tried = new Set([identityOf(state)]);
+    await record([outcome], async (line) => {
+      const other = line.state;
+      if (!other || !isAsSettled(other, state) || !hasResults(line) || tried.has(identityOf(other))) {
+        return false;
       }
-    }
-    await performActions(this.#cluster, line, comparison);
-    await this.#requests.send(line, comparison);
-    await this.#playWatch(line, comparison);
-    if (command.name === "run") await delay(this.#quietMs(line));
-    await this.#requests.compare(line, comparison);
-    if (state !== null && agrees(comparison)) {
-      const outcome = { simulated: describeObservation(state), real: await this.#reach(state, comparison) };
-      if (outcome.simulated !== outcome.real || (showsState(command) && outcome.real !== "")) {
-        comparison.commands.push("etcdctl endpoint status --cluster");
-        comparison.outcomes.push(outcome);
-      }
-    }
+      tried.add(identityOf(other));
+      return await members.reach(other, notes, "once") === describeObservation(other);
+    });
     return comparison;
   }
 
-  close(): Promise<void> {
-    for (const watch of this.#watches.values()) watch.close();
-    return this.#cluster.local.close();
+  /** Switches to a timing under which the line fits; false if none is found. */
+  async #retime(at: number, fits: (line: SimulatedLine) => boolean | Promise<boolean>): Promise<boolean> {
+    const found = await findTiming(this.#steps, this.#timing, { at, fits });
+    this.#timing = found ?? this.#timing;
+    return found !== null;
   }
+}
 
-  /** There is no state to wait for when a lease ages, or when the claim is that nothing happens. */
-  #quietMs({ command, state, plan, elapsedMs }: SimulatedLine): number {
-    const isTimed = command.text !== FINAL_STATE && command.words.some((word) => word.startsWith("for="));
-    if (isTimed && this.#longestLeaseMs > 0) return Math.min(elapsedMs, this.#longestLeaseMs + QUIET_MS_MAX);
-    return isTimed || state?.leaders?.length === 0 ? Math.min(realMs(plan, elapsedMs), QUIET_MS_MAX) : 0;
-  }
+function identityOf(state: SimulatedState): string {
+  return `${describeObservation(state)} ${state.election !== null}`;
+}
 
-  /**
-   * Waits until the real cluster is in this state. The winner of an election is chance, and later lines name
-   * members, so leadership is moved to the simulated winner.
-   * @returns the last real state.
-   */
-  async #reach(state: SimulatedState, { notes }: Comparison): Promise<string> {
-    let real = "";
-    await waitFor(async () => {
-      const seen = await this.#cluster.observe(state);
-      const from = seen.leaders?.find((name) => !state.leaders!.includes(name));
-      const to = state.leaders?.find((name) => !seen.leaders!.includes(name));
-      if (
-        from && to && this.#areConnected(from, to) && !(await this.#cluster.moveLeader({ from, to })).error
-      ) {
-        notes.push(`${nameList([from])} won the real election; moved leadership to ${nameList([to])}`);
-      }
-      real = describeObservation(seen);
-      return real === describeObservation(state);
-    });
-    return real;
-  }
-
-  #areConnected(...pair: readonly string[]): boolean {
-    return !this.#cluster.local.status.cuts.some(({ from, to }) => pair.includes(from) && pair.includes(to));
-  }
-
-  async #playWatch({ command, watch, output, nameOf }: SimulatedLine, comparison: Comparison): Promise<void> {
-    const name = command.words.find((word) => !/^(prefix$|from=|times=|at=)/.test(word)) ?? "";
-    if (watch !== null || command.name === "unwatch") this.#watches.get(name)?.close();
-    if (watch !== null) {
-      const member = nameOf(watch.member), { startRevision } = watch.create;
-      const opened = new RealWatch(this.#cluster.local.member(member).clientUrl, watch.create);
-      this.#watches.set(name, opened);
-      const words = `watch ${startRevision > 0 ? `--rev=${startRevision} ` : ""}${
-        keyRange(watch.create).words
-      }`;
-      comparison.commands.push(this.#cluster.etcdctl(member, words));
-      await waitFor(() => opened.isAnswered);
-    } else if (command.name === "heard") {
-      const simulated = output.replace(/^(\d+: |\w+: (?=nothing yet$))/gm, "");
-      const heard = () => this.#watches.get(name)?.events.join("\n") || "nothing yet";
-      await waitFor(() => heard() === simulated);
-      comparison.outcomes.push({ simulated, real: heard() });
-    }
-  }
+/** A state that is still changing says less, so it would match anything. */
+function isAsSettled(other: SimulatedState, state: SimulatedState): boolean {
+  if (!other.leaders || !other.down) return false;
+  const isSameCluster = String([other.leaders, other.down]) === String([state.leaders, state.down]);
+  return !isSameCluster ||
+    (Object.keys(state.keys).every((name) => name in other.keys) && !(state.members && !other.members));
 }

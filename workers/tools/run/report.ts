@@ -1,19 +1,23 @@
 // Plays a scenario and prints its outcomes.
 
 import { Violation } from "#core/cluster/violation.ts";
+import type { Claim } from "#core/teaching/lessons/evidence/mod.ts";
 import {
+  type ParsedCommand,
   parseScenario,
   ScenarioError,
   ScenarioRunner,
   type ScenarioStep,
 } from "#core/teaching/lessons/mod.ts";
 import { ClusterError } from "../local_cluster/local_cluster.ts";
-import { agrees, type Comparison } from "./comparison.ts";
+import { agrees, type Comparison, type Outcome } from "./comparison.ts";
 import type { RealOptions } from "./real_cluster.ts";
-import { replay } from "./replay.ts";
+import { RealMembers } from "./real_members.ts";
+import { restoreToolOf } from "./real_recovery.ts";
+import { replay, type StartMembers } from "./replay.ts";
 import type { Scenario } from "./scenario_source.ts";
 import { runCommand, simulate, type SimulatedLine } from "./simulation.ts";
-import { whySimulatorOnly } from "./simulator_only.ts";
+import { whyOutcomeIsSimulatorOnly, whySimulatorOnly } from "./simulator_only.ts";
 
 const EXIT = { agree: 0, differ: 1, cannotRun: 2 } as const;
 const COLUMN_WIDTH = 42;
@@ -26,8 +30,8 @@ type Output = Pick<Console, "log" | "error">;
  * @returns the exit code.
  */
 export async function playScenario(
-  { name, text }: Scenario,
-  real: RealOptions | null,
+  { name, text, claim }: Scenario,
+  real: RealOptions & { readonly start?: StartMembers } | null,
   out: Output = console,
 ): Promise<number> {
   try {
@@ -36,13 +40,18 @@ export async function playScenario(
       throw new ScenarioError(1, "there are no commands; begin with: cluster members=3");
     }
     if (real === null) return playSimulated(steps, out);
-    const problems = steps.flatMap(({ command }) => {
-      const why = whySimulatorOnly(command);
-      return why === null
-        ? []
-        : [`${name}:${command.line}: only the simulator can do "${command.text}": ${why}`];
-    });
-    if (problems.length === 0) return await playSideBySide(simulate(steps), real, out);
+    const notReplayable = ({ line, text }: ParsedCommand, why: string | null) =>
+      why === null ? [] : [`${name}:${line}: only the simulator can do "${text}": ${why}`];
+    const problems = steps.flatMap(({ command }) => notReplayable(command, whySimulatorOnly(command)));
+    const lines = problems.length === 0 ? simulate(steps) : [];
+    problems.push(...lines.flatMap((line) => notReplayable(line.command, whyOutcomeIsSimulatorOnly(line))));
+    if (problems.length === 0) {
+      if (real.etcd && steps.some(({ command }) => command.name === "restore-snapshot")) {
+        restoreToolOf(real.etcd);
+      }
+      const { start = (plan) => RealMembers.start(plan, real), etcd = null } = real;
+      return await printSideBySide(replay(steps, lines, { start, claim }), { etcd, claim }, out);
+    }
     out.error([...problems, "Nothing was started. Leave out --real and --etcd to simulate it."].join("\n"));
   } catch (error) {
     if (error instanceof ScenarioError) out.error(`${name}:${error.line}: ${error.reason}`);
@@ -68,39 +77,41 @@ function playSimulated(steps: readonly ScenarioStep[], out: Output): number {
   return unmetCount > 0 ? EXIT.differ : EXIT.agree;
 }
 
-async function playSideBySide(
-  lines: readonly SimulatedLine[],
-  real: RealOptions,
+async function printSideBySide(
+  replayed: ReturnType<typeof replay>,
+  { etcd, claim }: { readonly etcd: string | null; readonly claim: Claim | undefined },
   out: Output,
 ): Promise<number> {
-  const members = real.etcd ? "etcd" : "Flotilla's members";
-  let [outcomeCount, unmetCount] = [0, 0];
+  const members = etcd ? "etcd" : "Flotilla's members";
+  const outcomes: (Outcome & { readonly line: string })[] = [];
+  let unmetCount = 0;
   out.log(
-    `Starting ${real.etcd ?? members} on free ports, with temporary data.\n\n${
-      columns("SIMULATED", " ", "REAL")
-    }`,
+    `Starting ${etcd ?? members} on free ports, with temporary data.\n\n${columns("SIMULATED", " ", "REAL")}`,
   );
-  for await (const [line, comparison] of replay(lines, real)) {
+  for await (const [line, comparison] of replayed) {
     out.log(describeLine(line, comparison));
     const unmet = unmetExpectation(line);
     if (unmet !== null) {
       out.log(`${indented(line.output)}\n${unmet}`);
       unmetCount += 1;
     }
-    outcomeCount += comparison.outcomes.length;
+    outcomes.push(...comparison.outcomes.map((outcome) => ({ ...outcome, line: line.command.text })));
     if (agrees(comparison)) continue;
     out.log(`\nThe simulator and ${members} differ at line ${line.command.line}: ${line.command.text}`);
-    const earlier = lines.slice(0, lines.indexOf(line)).flatMap(({ answered }) => answered);
-    if (
-      earlier.some(({ request, outcome }) =>
-        outcome === "unknown" && /^(put|txn|deleteRange)$/.test(request.kind)
-      )
-    ) {
-      out.log("An earlier write may or may not have been applied, so both results could be correct.");
-    }
     return EXIT.differ;
   }
-  out.log(`\nThe simulator and ${members} agree. Outcomes compared: ${outcomeCount}.`);
+  // Timing is no excuse for the observation that a lesson relies on.
+  const missing = claim?.observations.find(([line, seen]) =>
+    !outcomes.some((outcome) => outcome.line === line && outcome.real.includes(seen))
+  );
+  if (missing) {
+    out.log(`\nNot observed on ${members}: ${claim!.en}\n"${missing[0]}" should give: ${missing[1]}`);
+    return EXIT.differ;
+  }
+  out.log(`\nThe simulator and ${members} agree. Outcomes compared: ${outcomes.length}.`);
+  const timedCount = outcomes.filter(({ dependsOnTiming }) => dependsOnTiming).length;
+  if (timedCount > 0) out.log(`Outcomes that depend on timing (≈): ${timedCount}.`);
+  if (claim) out.log(`Observed: ${claim.en}`);
   if (unmetCount > 0) out.log(`Unmet expectations: ${unmetCount}.`);
   return unmetCount > 0 ? EXIT.differ : EXIT.agree;
 }
@@ -126,7 +137,9 @@ function describeLine(
     command.text,
     ...commands.slice(0, COMMANDS_SHOWN).map((one) => `  $ ${one}`),
     ...(hidden > 0 ? [`  # and ${hidden} more`] : []),
-    ...outcomes.map(({ simulated, real }) => columns(simulated, simulated === real ? "=" : "≠", real)),
+    ...outcomes.map(({ simulated, real, dependsOnTiming }) =>
+      columns(simulated, simulated === real ? "=" : dependsOnTiming ? "≈" : "≠", real)
+    ),
     ...(isOnlyShown ? [indented(output), "  # simulated only, not compared"] : []),
     ...notes.map((note) => `  # ${note}`),
   ].join("\n");

@@ -18,10 +18,30 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { openSandbox } from "../../jobs/write_raft/sandbox/quickjs_sandbox.ts";
 import { readRunQuery } from "../../share/run_link.ts";
 
-async function read(what: string): Promise<RunReading> {
+/**
+ * @param what a link or a path.
+ * @returns the run, or why it cannot be read.
+ */
+export async function readRun(what: string): Promise<RunFile | string> {
   const query = /#\/run\?(.*)$/s.exec(what)?.[1];
-  if (query !== undefined) return await readRunQuery(new URLSearchParams(query));
-  return readRunText(await Deno.readTextFile(what));
+  let reading: RunReading;
+  try {
+    reading = query === undefined
+      ? readRunText(await Deno.readTextFile(what))
+      : await readRunQuery(new URLSearchParams(query));
+  } catch (error) {
+    return `cannot be read: ${(error as Error).message}`;
+  }
+  switch (reading.kind) {
+    case "notARun":
+      return "this is not a Flotilla run";
+    case "newer":
+      return `this run was made by a newer version of Flotilla (its format is ${reading.version})`;
+    case "broken":
+      return `this run is broken: ${reading.why.text}`;
+    case "run":
+      return reading.file;
+  }
 }
 
 /** How long a run without a saved moment goes on after its last action, in virtual milliseconds. */
@@ -48,23 +68,9 @@ export async function playShared(
   question: NamedQuestion | null = null,
 ): Promise<{ readonly lines: readonly string[]; readonly code: number }> {
   const failed = (line: string) => ({ lines: [line], code: 1 });
-  let reading: RunReading;
-  try {
-    reading = await read(what);
-  } catch (error) {
-    return failed(`cannot be read: ${(error as Error).message}`);
-  }
-  switch (reading.kind) {
-    case "notARun":
-      return failed("this is not a Flotilla run");
-    case "newer":
-      return failed(`this run was made by a newer version of Flotilla (its format is ${reading.version})`);
-    case "broken":
-      return failed(`this run is broken: ${reading.why.text}`);
-    case "run":
-      break;
-  }
-  const code = codeIn(reading.file);
+  const file = await readRun(what);
+  if (typeof file === "string") return failed(file);
+  const code = codeIn(file);
   if (code !== null && !runsCode) {
     return {
       lines: [
@@ -76,12 +82,12 @@ export async function playShared(
     };
   }
   installHost(code === null ? undefined : await openSandbox());
-  const { plan, actions, at } = reading.file;
-  const opening = openRun(reading.file);
+  const { plan, actions, at } = file;
+  const opening = openRun(file);
   if (opening.kind === "broken") return failed(`this run is broken: ${opening.why.text}`);
   const { run, agrees } = opening;
   // The judge saves a run at the moment before its mistake.
-  if (at === null || (plan.learner?.kind === "program" && question === null)) playOut(run, reading.file);
+  if (at === null || (plan.learner?.kind === "program" && question === null)) playOut(run, file);
   const rows = run.sim.views().map(({ name, role, term, commit, applied, kvHash }) =>
     `  ${name}  ${role}, term ${term}, committed ${commit}, applied ${applied}, keys ${kvHash}`
   );

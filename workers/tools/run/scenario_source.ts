@@ -1,14 +1,18 @@
 // Finds the scenario that the command line names.
 
-import { lessonName } from "#core/teaching/lessons/evidence/mod.ts";
+import { type Claim, CLAIMS, lessonName } from "#core/teaching/lessons/evidence/mod.ts";
 import { suggestion } from "#core/teaching/lessons/scenario_error.ts";
+import { type ExportedScenario, exportScenario, recordingOf } from "#core/teaching/run/mod.ts";
 import { decodeText } from "../../deno/text_file.ts";
 import { expect, UsageError } from "../cli/tool.ts";
 import { stepScenarios } from "./lesson_steps.ts";
+import { readRun } from "./saved_run.ts";
 
 export interface Scenario {
   readonly name: string;
   readonly text: string;
+  /** For a step that is labelled "Checked against etcd". */
+  readonly claim?: Claim | undefined;
 }
 
 const BYTES_MAX = 1 << 20;
@@ -19,7 +23,8 @@ const BYTES_MAX = 1 << 20;
  */
 export function loadScenario(name: string): Scenario | null {
   if (/^lesson:/i.test(name)) {
-    return { name, text: stepText(lessonName(name.toLowerCase().slice("lesson:".length))) };
+    const step = lessonName(name.toLowerCase().slice("lesson:".length)), claim = CLAIMS[step];
+    return { name, text: [stepText(step), ...claim?.moreLines ?? []].join("\n\n"), claim };
   }
   if (name.includes("#/run?")) return null;
   const bytes = Deno.readFileSync(name);
@@ -28,6 +33,28 @@ export function loadScenario(name: string): Scenario | null {
   const file = decodeText(name, bytes);
   if (file.kind === "refused") throw new UsageError(`${file.message}; ${file.remedy}`);
   return { name, text: file.text };
+}
+
+/**
+ * The actions of a link or a saved run.
+ * @throws UsageError
+ */
+export async function scenarioOfRun(what: string): Promise<ExportedScenario> {
+  const file = await readRun(what);
+  if (typeof file === "string") throw new UsageError(file);
+  expect(
+    file.plan.learner === undefined,
+    "this run is of a student's Raft, which only the simulator can run",
+  );
+  expect(
+    file.from === null || file.actions.length > 0,
+    'this holds one moment, but not the actions that led to it; on the page, choose Share, then "Try this on real etcd"',
+  );
+  try {
+    return exportScenario(recordingOf(file));
+  } catch (error) {
+    throw new UsageError(`this run is broken: ${(error as Error).message}`);
+  }
 }
 
 function stepText(step: string): string {

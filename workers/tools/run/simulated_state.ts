@@ -8,14 +8,17 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { nameAt } from "#core/cluster/identity.ts";
 import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
-import type { ClientRequest } from "#core/member/io.ts";
 import { FROM_KEY_END, rangeRequest } from "#core/member/kv/requests.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { describeKeys, describeMembers, type Observation } from "./observation.ts";
+import { areLinked } from "#core/cluster/sim/sim_peers.ts";
+import type { Election, SimulatedElections } from "./simulated_elections.ts";
+import { type UncertainKeys, uncertainKeys } from "./uncertain_keys.ts";
 
 export interface SimulatedState extends Observation {
-  /** Their values depend on timing: they have a lease, or the outcome of their last write is unknown. */
-  readonly ignoredKeys: readonly string[];
+  readonly uncertain: UncertainKeys;
+  /** Since the last state that has `leaders`. */
+  readonly election: Election | null;
 }
 
 export function electionMsOf({ timing }: SimSettings): number {
@@ -27,11 +30,15 @@ export function settleMsOf(plan: SimSettings): number {
   return 15 * electionMsOf(plan);
 }
 
-export function settledState(sim: ClusterSim, history: readonly ClientOperation[]): SimulatedState {
-  const ignoredKeys = uncertainKeys(history);
+export function settledState(
+  sim: ClusterSim,
+  history: readonly ClientOperation[],
+  elections: SimulatedElections,
+): SimulatedState {
+  const uncertain = uncertainKeys(history, { withLeases: true });
   const future = new ClusterSim(sim.plan, [], sim.capture());
   future.runFor(settleMsOf(sim.plan));
-  const [now, later] = [observe(sim, ignoredKeys), observe(future, ignoredKeys)];
+  const [now, later] = [observe(sim, uncertain), observe(future, uncertain)];
   const ifSame = <T>(a: T, b: T) => String(a) === String(b) ? a : undefined;
   // An election is over even if the old leader has yet to step down.
   const isElected = later.leaders!.length === 1 && now.leaders!.includes(later.leaders![0]!);
@@ -41,11 +48,12 @@ export function settledState(sim: ClusterSim, history: readonly ClientOperation[
     down: ifSame(now.down, later.down),
     members: leaders && ifSame(now.members, later.members),
     keys: Object.fromEntries(Object.entries(now.keys).filter(([name, keys]) => later.keys[name] === keys)),
-    ignoredKeys,
+    uncertain,
+    election: leaders ? elections.take() : null,
   };
 }
 
-function observe(sim: ClusterSim, ignoredKeys: readonly string[]): Observation {
+function observe(sim: ClusterSim, uncertain: UncertainKeys): Observation {
   const views = sim.views().toSorted((a, b) => a.name.localeCompare(b.name));
   // etcd cannot turn CheckQuorum off. Where a scenario does, only leaders with a quorum count.
   const leaders = views.filter(({ id, role }) =>
@@ -57,7 +65,7 @@ function observe(sim: ClusterSim, ignoredKeys: readonly string[]): Observation {
     const read = sim.member(id).member!.read(rangeRequest({ key: FROM_KEY_END, rangeEnd: FROM_KEY_END }));
     return isEtcdError(read)
       ? read.message
-      : describeKeys(read.kvs.map(({ key, value }) => [fromUtf8(key), fromUtf8(value)]), ignoredKeys);
+      : describeKeys(read.kvs.map(({ key, value }) => [fromUtf8(key), fromUtf8(value)]), uncertain);
   };
   return {
     leaders: leaders.map(({ name }) => name),
@@ -67,35 +75,15 @@ function observe(sim: ClusterSim, ignoredKeys: readonly string[]): Observation {
     // What reached a member just before it lost its leader is a race.
     keys: Object.fromEntries(
       views.filter(({ id, leader }) =>
-        leaders.some((one) => one.id === leader) && areConnected(sim, id, leader!)
+        leaders.some((one) => one.id === leader) && areLinked(sim, id, leader!)
       )
         .map(({ id, name }) => [name, keysAt(id)]),
     ),
   };
 }
 
-function hasQuorum(sim: ClusterSim, id: MemberId): boolean {
+export function hasQuorum(sim: ClusterSim, id: MemberId): boolean {
   const { voters } = sim.view(id)!.config;
-  const reached = sim.views().filter((peer) => voters.includes(peer.id) && areConnected(sim, id, peer.id));
+  const reached = sim.views().filter((peer) => voters.includes(peer.id) && areLinked(sim, id, peer.id));
   return reached.length >= majorityOf(voters.length);
-}
-
-function areConnected({ network }: ClusterSim, a: MemberId, b: MemberId): boolean {
-  return !network.isCut(a, b) && !network.isCut(b, a);
-}
-
-function uncertainKeys(history: readonly ClientOperation[]): readonly string[] {
-  const keys = new Set<string>();
-  for (const { request, outcome } of history) {
-    if (outcome === "failed") continue;
-    const isLeased = request.kind === "put" && /[^0]/.test(request.lease);
-    if (outcome !== "ok" || isLeased) writtenKeys(request).forEach((key) => keys.add(key));
-    else if (request.kind === "put") keys.delete(fromUtf8(request.key));
-  }
-  return [...keys];
-}
-
-function writtenKeys(request: ClientRequest): readonly string[] {
-  if (request.kind === "txn") return [...request.success, ...request.failure].flatMap(writtenKeys);
-  return request.kind === "put" || request.kind === "deleteRange" ? [fromUtf8(request.key)] : [];
 }

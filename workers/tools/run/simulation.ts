@@ -1,11 +1,9 @@
 // Plays a scenario in the simulator, and records what each line did, so that real members can do the same.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { Violation } from "#core/cluster/violation.ts";
-import type { WatchCreate } from "#core/member/io.ts";
 import {
   longName,
   parseCommand,
@@ -14,7 +12,9 @@ import {
   ScenarioRunner,
   type ScenarioStep,
 } from "#core/teaching/lessons/mod.ts";
-import { DirectRun } from "#core/teaching/lessons/script_runs.ts";
+import { FINAL_STATE } from "#core/teaching/lessons/evidence/mod.ts";
+import { type Attempt, ObservedRun, type OpenedWatch } from "./observed_run.ts";
+import { type UncertainKeys, uncertainKeys } from "./uncertain_keys.ts";
 import { electionMsOf, settledState, settleMsOf, type SimulatedState } from "./simulated_state.ts";
 
 export interface SimulatedLine {
@@ -25,37 +25,58 @@ export interface SimulatedLine {
   readonly plan: SimSettings;
   readonly elapsedMs: number;
   readonly attempts: readonly Attempt[];
-  readonly watch: { readonly member: MemberId; readonly create: WatchCreate } | null;
+  readonly watch: OpenedWatch | null;
   readonly sent: readonly ClientOperation[];
   /** Includes requests that earlier lines sent with `nowait`. */
-  readonly answered: readonly ClientOperation[];
+  readonly answered: readonly SimulatedRequest[];
   /** Null if the line neither waits for the cluster nor looks at it. */
   readonly state: SimulatedState | null;
   readonly nameOf: (id: MemberId) => string;
 }
 
-export interface Attempt {
-  readonly action: OperatorAction;
-  readonly refusal: string | null;
-  /** The restarted member needs entries that the leader has compacted. */
-  readonly needsSnapshot: boolean;
+/** `requestId` is the place in the history, which is the same under any timing. */
+export interface SimulatedRequest extends ClientOperation {
+  /** Because of the requests before it. */
+  readonly uncertain: UncertainKeys;
 }
 
-/** The line that is added at the end of each cluster, to compare its final state. */
-export const FINAL_STATE = "(final state)";
+/**
+ * Changes the timing before a line.
+ * @returns the command to run in its place.
+ */
+export type Perturbation = (run: ObservedRun, command: ParsedCommand) => ParsedCommand;
 
 /** @throws ScenarioError */
 export function simulate(steps: readonly ScenarioStep[]): readonly SimulatedLine[] {
+  return [...simulateLazily(steps)];
+}
+
+interface Retiming {
+  /** By line number. */
+  readonly perturbations?: ReadonlyMap<number, Perturbation>;
+  /** The first lines of an earlier simulation, whose settled states need not be computed again. */
+  readonly unchanged?: readonly SimulatedLine[];
+}
+
+/** @throws ScenarioError */
+export function* simulateLazily(
+  steps: readonly ScenarioStep[],
+  { perturbations, unchanged = [] }: Retiming = {},
+): Generator<SimulatedLine> {
   const runner = new ScenarioRunner({ carry: (plan, journal) => new ObservedRun(plan, journal) });
-  return steps.flatMap((step, at) => {
-    const line = simulateLine(runner, step);
-    if (at + 1 < steps.length && steps[at + 1]!.command.name !== "cluster") return [line];
+  for (const [at, step] of steps.entries()) {
+    const line = simulateLine(runner, step, {
+      perturb: perturbations?.get(step.command.line),
+      known: unchanged.find(({ command }) => command === step.command),
+    });
+    yield line;
+    if (at + 1 < steps.length && steps[at + 1]!.command.name !== "cluster") continue;
     const command = {
       ...parseCommand(`run for=${settleMsOf(line.plan)}ms`, step.command.line),
       text: FINAL_STATE,
     };
-    return [line, simulateLine(runner, { command, expected: "" })];
-  });
+    yield simulateLine(runner, { command, expected: "" });
+  }
 }
 
 /** @throws ScenarioError, with a `Violation` as its cause if an invariant is violated. */
@@ -82,13 +103,21 @@ export function showsState({ name, words }: ParsedCommand): boolean {
 function simulateLine(
   runner: ScenarioRunner,
   { command, expected }: Omit<ScenarioStep, "expectedLine">,
+  { perturb, known }: { readonly perturb?: Perturbation; readonly known?: SimulatedLine } = {},
 ): SimulatedLine {
   const before = command.name === "cluster" ? null : runner.cluster;
   const earlier = [...before?.journal.history.operations ?? []];
+  const timed = before && perturb ? perturb(before.run as ObservedRun, command) : command;
   const [startMs, leaderBefore] = [before?.sim.nowMs ?? 0, before?.sim.leader() ?? null];
-  const output = runCommand(runner, command);
-  const { run, names, journal: { history: { operations } } } = runner.cluster!;
-  const { sim, attempts, watches } = run as ObservedRun;
+  const output = runCommand(runner, timed);
+  const { run, names, journal: { history } } = runner.cluster!;
+  const operations = history.operations.map((operation, requestId) => ({ ...operation, requestId }));
+  const { sim, attempts, watches, elections } = run as ObservedRun;
+  if (known !== undefined) {
+    attempts.length = watches.length = 0;
+    if (known.state?.leaders) elections.take();
+    return known;
+  }
   const elapsedMs = sim.nowMs - startMs;
   const hasWaited = elapsedMs >= electionMsOf(sim.plan) || (elapsedMs > 0 && sim.leader() !== leaderBefore);
   return {
@@ -100,28 +129,10 @@ function simulateLine(
     attempts: attempts.splice(0),
     watch: watches.splice(0)[0] ?? null,
     sent: operations.slice(earlier.length),
-    answered: operations.filter(({ response }, at) => response !== null && !earlier[at]?.response),
-    state: showsState(command) || hasWaited ? settledState(sim, operations) : null,
+    answered: operations.filter(({ response }, at) => response !== null && !earlier[at]?.response).map((
+      one,
+    ) => ({ ...one, uncertain: uncertainKeys(operations.slice(0, one.requestId)) })),
+    state: showsState(command) || hasWaited ? settledState(sim, operations, elections) : null,
     nameOf: (id) => sim.ids.includes(id) ? sim.member(id).info.name : longName(names.shown(id)),
   };
-}
-
-class ObservedRun extends DirectRun {
-  readonly attempts: Attempt[] = [];
-  readonly watches: NonNullable<SimulatedLine["watch"]>[] = [];
-
-  override act(action: OperatorAction): string | null {
-    const refusal = super.act(action);
-    const leader = this.sim.leader();
-    const restarted = action.kind === "restart" ? this.sim.member(action.member).member : null;
-    const needsSnapshot = leader !== null && restarted !== null &&
-      restarted.lastIndex + 1 < this.sim.member(leader).member!.firstIndex;
-    this.attempts.push({ action, refusal, needsSnapshot });
-    return refusal;
-  }
-
-  override watch(member: MemberId, create: WatchCreate, requireLeader?: boolean): number {
-    this.watches.push({ member, create });
-    return super.watch(member, create, requireLeader);
-  }
 }

@@ -1,6 +1,7 @@
 // The lines of a scenario that real processes cannot perform.
 
 import { type ParsedCommand, USAGES } from "#core/teaching/lessons/mod.ts";
+import type { SimulatedLine } from "./simulation.ts";
 
 /** A verb that is added to the language counts as simulator-only until it is listed here. */
 const REPLAYABLE = new Set(
@@ -28,4 +29,11 @@ export function whySimulatorOnly({ name, words }: ParsedCommand): string | null 
     /^(rules=(paper|literal)|without=|quota=|(loss|duplicate|drift)=(?!0%))/.test(word)
   );
   return setting === undefined ? null : `${setting} cannot be replayed on real members`;
+}
+
+/** The same, for what shows only once the line has been simulated. */
+export function whyOutcomeIsSimulatorOnly({ attempts }: SimulatedLine): string | null {
+  return attempts.some(({ dependsOnCheckQuorum }) => dependsOnCheckQuorum)
+    ? "its outcome depends on CheckQuorum, which rules=textbook turns off and etcd cannot"
+    : null;
 }

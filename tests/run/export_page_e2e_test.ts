@@ -1,0 +1,50 @@
+/// <reference lib="dom" />
+
+import assert from "node:assert/strict";
+import type { FlotillaConsole } from "#web/console_api.ts";
+import { browserTest } from "../support/browser.ts";
+import { has } from "../support/programs.ts";
+import { runTask } from "../support/task.ts";
+import { openPlayground } from "../web/drawer_steps.ts";
+
+declare const flotilla: FlotillaConsole;
+
+browserTest(
+  "a partition of the live cluster is exported, and its printed command agrees",
+  "site",
+  async ({ page }) => {
+    await openPlayground(page);
+    const old = await page.evaluate(async () => {
+      const old = flotilla.leader()!;
+      flotilla.pauseClock();
+      for (const { name } of flotilla.members()) if (name !== old) await flotilla.cut(old, name);
+      flotilla.resumeClock();
+      await flotilla.put("x", "minority", old).catch(() => {});
+      return old;
+    });
+    await page.waitForFunction((old) => ![null, old].includes(flotilla.leader()), old);
+    await page.evaluate(() => flotilla.put("x", "majority").then(() => flotilla.heal()));
+
+    await page.getByRole("button", { name: /^Share/ }).click();
+    await page.getByRole("button", { name: "Try this on real etcd" }).click();
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("button", { name: "Download the scenario" }).click(),
+    ]);
+
+    const command = await page.getByRole("region", { name: "Your run as a scenario" }).locator("pre")
+      .innerText();
+    assert.equal(command.trim(), `flotilla run ${download.suggestedFilename()} --etcd etcd`);
+    await page.evaluate(() => flotilla.pauseClock());
+    const { code, stdout, stderr } = await runTask([
+      "run",
+      await download.path(),
+      ...has("etcd") ? ["--etcd", "etcd"] : ["--real"],
+    ]);
+    assert.equal(code, 0, stdout + stderr);
+    assert.match(
+      stdout,
+      /^partition .*^put x minority .*= fails: unavailable.*^put x majority .*= ok.*^heal$/ms,
+    );
+  },
+);

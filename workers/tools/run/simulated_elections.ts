@@ -1,0 +1,71 @@
+// Records the elections of a simulated cluster, and who could have won them.
+
+import type { MemberId } from "#core/base/ids.ts";
+import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { areLinked } from "#core/cluster/sim/sim_peers.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
+
+export interface Election {
+  /** The members that would have won, had their timer fired first. */
+  readonly eligible: readonly string[];
+  /** The scenario chose the winner with `elect`, which real members cannot be told. */
+  readonly isStaged: boolean;
+}
+
+export class SimulatedElections {
+  readonly #sim: ClusterSim;
+  readonly #wonTerms = new Map<MemberId, number>();
+  #lastAction: OperatorAction | null = null;
+  #held: Election | null = null;
+
+  constructor(sim: ClusterSim) {
+    this.#sim = sim;
+  }
+
+  onAction(action: OperatorAction): void {
+    this.#lastAction = action;
+  }
+
+  /** Call this after every event, while the voters' logs are still those that decided the election. */
+  afterEvent(): void {
+    const sim = this.#sim;
+    for (const id of sim.ids) {
+      const { member } = sim.member(id), action = this.#lastAction;
+      if (!member?.leads || this.#wonTerms.get(id) === member.term) continue;
+      this.#wonTerms.set(id, member.term);
+      this.#lastAction = null;
+      const eligible = action?.kind === "transfer" && action.to === id ? [id] : this.#rivalsOf(id);
+      this.#held = {
+        eligible: [...this.#held?.eligible ?? [], ...eligible.map((one) => sim.member(one).info.name)],
+        isStaged: this.#held?.isStaged || (action?.kind === "elect" && action.member === id),
+      };
+    }
+  }
+
+  /** All elections since the last call, as one; null if there was none. */
+  take(): Election | null {
+    const held = this.#held;
+    this.#held = null;
+    return held;
+  }
+
+  /** The voters whose log is at least as up to date as that of a quorum within their reach. (§5.4.1) */
+  #rivalsOf(winner: MemberId): readonly MemberId[] {
+    const sim = this.#sim, { term, config: { voters } } = sim.member(winner).member!;
+    const logs = sim.ids.filter((id) => voters.includes(id) && sim.member(id).state === "running").map(
+      (id) => {
+        const member = sim.member(id).member!;
+        let index = member.lastIndex;
+        while (member.termAt(index) === term) index -= 1;
+        return { id, index, term: member.termAt(index) ?? 0 };
+      },
+    );
+    return logs.filter((own) =>
+      logs.filter((other) =>
+        areLinked(sim, own.id, other.id) && (own.term - other.term || own.index - other.index) >= 0
+      )
+        .length >= majorityOf(voters.length)
+    ).map(({ id }) => id);
+  }
+}
