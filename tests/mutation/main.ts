@@ -1,34 +1,45 @@
-// deno task mutation [raft|wal|kv|core/member/raft/leader.ts …]
+// deno task mutation [raft|wal|…|core/member/raft/leader.ts …] [--sample N] [--seed N]
 //
 // Makes every change that Stryker supports to these packages or files, one at a time, and checks whether a
 // test fails. Prints each file's score, and the surviving mutants without an explanation (explained.txt).
 // Writes nothing into the tree. Exits with 1 when a score is too low or an explanation is outdated.
 
 import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
-import { readExplained } from "./explained.ts";
+import { nameOf, readExplained } from "./explained.ts";
 import { testMutants } from "./runner.ts";
 import { reportOn } from "./report.ts";
-import { PACKAGES, sourcesOf, testsOf } from "./packages.ts";
+import { folderOf, PACKAGES, sourcesOf, testsOf } from "./packages.ts";
 import { makeSandbox } from "./sandbox.ts";
 
 const PERCENT_MIN = 85;
+/** A sample can afford slower tests. */
+const SAMPLE_TEST_MS_MAX = 2_000;
 const PROGRESS_EVERY = 50;
 const COMMAND = defineCommand({
   name: "deno task mutation",
-  usage: [`[${PACKAGES.join("|")}|FILE …]`],
+  usage: [`[${PACKAGES.join("|")}|FILE …] [FLAGS]`],
   about: "Mutation testing of the core.",
   operandsMax: Infinity,
-  flags: {},
+  flags: {
+    sample: {
+      value: "N",
+      range: [0, 100_000],
+      default: 0,
+      help: "mutants to try in each package; 0 for all",
+    },
+    seed: { value: "N", range: [0, 2 ** 31], default: 1, help: "chooses the sample" },
+  },
 });
 
-const { operands } = readArguments(COMMAND);
+const { operands, flags } = readArguments(COMMAND);
+const sample = flags.sample === 0 ? undefined : { count: flags.sample, seed: flags.seed };
 
 /** The packages, or single files, that are tested together. */
 const subjects = (operands.length === 0 ? PACKAGES : operands).map((name) => {
   const pkg = PACKAGES.find((pkg) => pkg === name || sourcesOf(pkg).includes(name));
   if (pkg === undefined) exitWithUsage(COMMAND, `no such package or file: ${name}`);
   return pkg === name
-    ? { name: `core/member/${pkg}`, sources: sourcesOf(pkg), pkg }
+    ? { name: folderOf(pkg), sources: sourcesOf(pkg), pkg }
     : { name, sources: [name], pkg };
 });
 const root = await Deno.makeTempDir({ prefix: "flotilla-mutation-" });
@@ -41,9 +52,10 @@ try {
 }
 
 async function test({ name, sources, pkg }: (typeof subjects)[number]): Promise<boolean> {
-  const sandbox = await makeSandbox(await Deno.makeTempDir({ dir: root }), sources);
+  const sandbox = await makeSandbox(await Deno.makeTempDir({ dir: root }), sources, sample);
   let testedCount = 0;
   const results = await testMutants(sandbox, testsOf(pkg), {
+    ...(sample && { testMsMax: SAMPLE_TEST_MS_MAX }),
     onResult: () => {
       testedCount += 1;
       if (testedCount % PROGRESS_EVERY === 0 && Deno.stderr.isTerminal()) {
@@ -53,7 +65,11 @@ async function test({ name, sources, pkg }: (typeof subjects)[number]): Promise<
       }
     },
   });
-  const { text, percent, outdated } = reportOn(name, results, readExplained());
+  // An explanation is not outdated just because its mutant is outside the sample.
+  const explained = sample
+    ? readExplained().intersection(new Set(sandbox.mutants.map(nameOf)))
+    : readExplained();
+  const { text, percent, outdated } = reportOn(name, results, explained);
   console.log(`${text}\n`);
   return percent >= PERCENT_MIN && outdated.length === 0;
 }

@@ -27,13 +27,13 @@ const MEMORY_MB_MAX = 1_500;
 export async function testMutants(
   sandbox: Sandbox,
   testFiles: readonly string[],
-  { processCount = 2, onResult = (_: MutantResult) => {} } = {},
+  { processCount = 2, testMsMax = TEST_MS_MAX, onResult = (_: MutantResult) => {} } = {},
 ): Promise<MutantResult[]> {
   const first = new WorkerProcess(sandbox, testFiles);
   const survey = await first.ask({ kind: "survey" }, 10 * HANG_MS);
   if (survey?.kind !== "survey") throw new Error("the tests do not pass without a mutant, or do not end");
   const quickFirst = survey.tests.map((record, test) => ({ ...record, test, hits: new Map(record.hits) }))
-    .filter(({ ms }) => ms <= TEST_MS_MAX)
+    .filter(({ ms }) => ms <= testMsMax)
     .sort((a, b) => a.ms - b.ms);
   const onLoad = new Set(survey.onLoad);
   const waiting = [...sandbox.mutants];

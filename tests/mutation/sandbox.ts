@@ -4,6 +4,7 @@
 
 import { fileURLToPath } from "node:url";
 import { Instrumenter } from "@stryker-mutator/instrumenter";
+import { Prng } from "#core/base/prng.ts";
 
 export interface Mutant {
   readonly id: number;
@@ -18,6 +19,11 @@ export interface Mutant {
 export interface Sandbox {
   readonly root: string;
   readonly mutants: readonly Mutant[];
+}
+
+export interface Sample {
+  readonly count: number;
+  readonly seed: number;
 }
 
 const CHANGE_LENGTH_MAX = 70;
@@ -57,13 +63,20 @@ const LOGGER = {
  * Copies the files for the core's tests into `root`, which must be an empty directory, and adds the mutants
  * to `sources`.
  * @param sources files of the tree, relative to its root.
+ * @param sample left out: every mutant.
  */
-export async function makeSandbox(root: string, sources: readonly string[]): Promise<Sandbox> {
-  for (const folder of ["core", "workers", "tests"]) {
+export async function makeSandbox(
+  root: string,
+  sources: readonly string[],
+  sample?: Sample,
+): Promise<Sandbox> {
+  for (const folder of ["core", "workers", "web", "tests"]) {
     await copyModules(`${ROOT}${folder}`, `${root}/${folder}`);
   }
   for (const file of ["package.json", "deno.json"]) await Deno.copyFile(`${ROOT}${file}`, `${root}/${file}`);
-  await Deno.symlink(`${ROOT}node_modules`, `${root}/node_modules`);
+  for (const name of ["node_modules", "lessons", "docs", "README.md", "README.zh.md"]) {
+    await Deno.symlink(`${ROOT}${name}`, `${root}/${name}`);
+  }
 
   const texts = new Map(
     sources.map((file) => [file, Deno.readTextFileSync(`${ROOT}${file}`)]),
@@ -72,13 +85,15 @@ export async function makeSandbox(root: string, sources: readonly string[]): Pro
     [...texts].map(([name, content]) => ({ name, content, mutate: true })),
     { plugins: [], excludedMutations: [], ignorers: [ASSERT_MESSAGES], noHeader: true },
   );
+  const candidates = mutants.filter(({ status }) => status !== "Ignored");
+  const chosen = choose(candidates.map(({ id }) => Number(id)), sample);
   for (const { name, content } of files) {
-    await Deno.writeTextFile(`${root}/${name}`, withSwitches(root, content));
+    await Deno.writeTextFile(`${root}/${name}`, withSwitches(content, { root, chosen }));
   }
   const seen = new Map<string, number>();
   return {
     root,
-    mutants: mutants.filter(({ status }) => status !== "Ignored").map(
+    mutants: candidates.map(
       ({ id, fileName: file, location: { start, end }, replacement }) => {
         const lines = texts.get(file)!.split("\n").slice(start.line, end.line + 1);
         lines[lines.length - 1] = lines.at(-1)!.slice(0, end.column);
@@ -93,8 +108,15 @@ export async function makeSandbox(root: string, sources: readonly string[]): Pro
           change: count === 1 ? change : `${change} #${count}`,
         };
       },
-    ),
+    ).filter(({ id }) => chosen.has(id)),
   };
+}
+
+function choose(ids: readonly number[], sample?: Sample): ReadonlySet<number> {
+  if (sample === undefined || sample.count >= ids.length) return new Set(ids);
+  const prng = new Prng(sample.seed), chosen = new Set<number>();
+  while (chosen.size < sample.count) chosen.add(prng.pick(ids));
+  return chosen;
 }
 
 function short(code: string): string {
@@ -106,8 +128,11 @@ function short(code: string): string {
  * Replaces Stryker's functions: a number is faster than a string, and each call also counts as reaching the
  * mutant.
  */
-function withSwitches(root: string, code: string): string {
-  const calls = code.replace(/stryMutAct_9fa48\("(\d+)"\)/g, "isActive_9fa48($1)")
+function withSwitches(code: string, { root, chosen }: { root: string; chosen: ReadonlySet<number> }): string {
+  const calls = code.replace(
+    /stryMutAct_9fa48\("(\d+)"\)/g,
+    (_, id) => chosen.has(Number(id)) ? `isActive_9fa48(${id})` : "false",
+  )
     .replace(/stryCov_9fa48\([^)]*\)/g, "0");
   return `import { isActive as isActive_9fa48 } from "${root}/tests/mutation/switches.ts";\n${calls}`;
 }

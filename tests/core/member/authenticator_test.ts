@@ -99,6 +99,7 @@ Deno.test("requests and watches wait for a token whose entry this member has not
   member.handle({ kind: "cancel", requestId: cancelled });
   assert.deepEqual([stream, read, cancelled].map((id) => member.responsesTo(id).length), [0, 0, 0]);
 
+  member.swapForCopy();
   logIn(member, "ann");
   member.tick();
 

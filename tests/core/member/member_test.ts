@@ -520,3 +520,10 @@ Deno.test("a serializable transaction is answered at once, one with a linearizab
     0,
   );
 });
+
+Deno.test("replacing all voters at once is unimplemented under etcd's rules", () => {
+  const response = ManualMember.alone().ask({ kind: "voters", voters: [A] });
+
+  assert(response.kind === "error");
+  assert.deepEqual([response.code, response.message], ["unimplemented", "etcd changes one member at a time"]);
+});

@@ -336,3 +336,15 @@ Deno.test("a stream restored from a keyframe behaves like the original", () => {
     30,
   );
 });
+
+Deno.test("a cancelled watch gets no progress notifications", () => {
+  const watcher = new Watcher({ watchProgressMs: 1_000 });
+  watcher.create("a", { progressNotify: true, watchId: 7 });
+  watcher.cancel(7);
+  watcher.create("b", { watchId: 7 });
+  watcher.results();
+
+  watcher.member.tick(30);
+
+  assert.deepEqual(watcher.texts(), []);
+});

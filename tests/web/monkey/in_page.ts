@@ -1,6 +1,8 @@
 /// <reference lib="dom" />
 // The monkey's eyes. Each function runs in the page, so it uses nothing else of this module.
 
+export type Use = "click" | "type" | "drag";
+
 export interface Control {
   readonly name: string;
   readonly x: number;
@@ -10,7 +12,7 @@ export interface Control {
 }
 
 /** The controls that a pointer can reach now, found by their explicit or implicit role. */
-export function controlsFor(use: "click" | "type" | "drag"): Control[] {
+export function controlsFor(use: Use): Control[] {
   const selector = {
     click: "button, a[href], summary, select, [type=checkbox], [type=radio], [role=button], [role=tab], " +
       "[role^=menuitem], [role=option], [role=gridcell], [role=switch], [data-link], [data-flight]",

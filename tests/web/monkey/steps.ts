@@ -3,7 +3,7 @@
 
 import type { Page } from "playwright-core";
 import type { Prng } from "#core/base/prng.ts";
-import { type Control, controlsFor } from "./in_page.ts";
+import { type Control, controlsFor, type Use } from "./in_page.ts";
 
 export type Step = readonly [description: string, perform: () => Promise<unknown>];
 
@@ -34,7 +34,7 @@ export async function nextStep(page: Page, prng: Prng): Promise<Step> {
     await mouse.up();
   };
   const dice = prng.below(100);
-  const use = dice < 46 ? "click" : dice < 54 ? "type" : dice < 60 ? "drag" : null;
+  const use: Use | null = dice < 46 ? "click" : dice < 54 ? "type" : dice < 60 ? "drag" : null;
   const control = use && pickWeighted(await page.evaluate(controlsFor, use), prng);
   if (control) {
     const { name, x, y } = control, text = prng.pick(TEXTS);

@@ -166,10 +166,7 @@ export class Historian implements HistorianControl {
     if (!this.#reaches(ms)) return null;
     const frames: ForkedFrame[] = [];
     const members: ForkedMember[] = [];
-    const oldestSentMs = this.#flights.at(ms).reduce(
-      (oldest, { sentAtMs }) => Math.min(oldest, sentAtMs),
-      ms,
-    );
+    const oldestSentMs = this.#flights.at(ms).reduce((min, { sentAtMs }) => Math.min(min, sentAtMs), ms);
     let sizeBytes = 0;
     for (const { info, bootstrap, restartedEmpty } of roster) {
       const { state: shown, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) =>
