@@ -44,10 +44,7 @@ export function startInNewCluster(
   if (remembered !== undefined && remembered.clientUrls.length > 0) {
     return refusal(
       `member ${shortId(id)} has already been bootstrapped, and its data directory is empty`,
-      `restore its data, or remove it (etcdctl member remove ${
-        shortId(id)
-      }), add it again (etcdctl member add ` +
-        `${config.name} --peer-urls=…) and start it with --initial-cluster-state existing`,
+      emptyDiskRemedy(config, id),
     );
   }
   return { kind: "identity", id, clusterId, bootstrap: { kind: "new", members } };
@@ -96,9 +93,7 @@ export function startInRunningCluster(
   if (clientUrls.length > 0) {
     return refusal(
       `member ${shortId(id)} has already started once, and its data directory is empty`,
-      `remove it (etcdctl member remove ${
-        shortId(id)
-      }) and add it again before starting it with an empty disk`,
+      emptyDiskRemedy(config, id),
     );
   }
   // With too low a limit, this member would skip the entries that added learners, possibly its own.
@@ -166,6 +161,13 @@ export function refusalOfNewerPeer({ release }: MemberConfig, version: string): 
     `another member runs etcd ${version}, which cannot read the entries of release ${release}`,
     releaseRemedy(version),
   );
+}
+
+function emptyDiskRemedy({ name, advertisePeerUrls }: MemberConfig, id: MemberId): string {
+  return `start ${name} with its earlier --data-dir; if that data is lost, remove it (etcdctl member remove ${
+    shortId(id)
+  }), ` +
+    `add it again (etcdctl member add ${name} --peer-urls=${advertisePeerUrls.join()}) and start it with --initial-cluster-state existing`;
 }
 
 function releaseRemedy(version: string): string {

@@ -245,6 +245,8 @@ Deno.test("a member that is down or cut off produces advice", () => {
     steps: [{ urls: ["http://10.0.0.3:2380"] }],
   }]);
   assert.partialDeepStrictEqual(duties("css"), [{ kind: "noLeader", steps: [{ names: ["e2", "e3"] }] }]);
+  assert.match(JSON.stringify(duties("css")), /1 of 3 members is reachable, and 2 are needed/);
+  assert.doesNotMatch(JSON.stringify(duties("ccc")), /waiting for a majority/);
   assert.partialDeepStrictEqual(duties("ccc"), [{ kind: "noLeader", steps: [{ kind: "checkPeers" }] }]);
   for (const states of ["aaa", "aan", "aaaA", "sss"]) assert.deepEqual(duties(states), [], states);
 });

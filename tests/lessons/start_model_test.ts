@@ -59,6 +59,10 @@ Deno.test("another token makes another cluster, whose members are refused by the
 
   assert.equal(other.result, "stranger");
   assert.match(other.output[1]!, /request cluster ID mismatch/);
+  assert.deepEqual(model.table().map(({ diagnosis }) => diagnosis.flat()[1]?.kind), [
+    "otherToken",
+    "otherToken",
+  ]);
 });
 
 Deno.test("a restart takes its identity from the data directory and ignores the initial flags", () => {

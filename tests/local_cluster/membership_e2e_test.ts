@@ -44,7 +44,7 @@ Deno.test("members are added behind relays, wiped and replaced, and a restart re
 
     assert.match(
       (await terminal.start(...flags).ended).output,
-      /the data of infra2 is gone, .* not a quorum; delete cluster-/,
+      /the data of infra2 is gone, .* not a quorum; move cluster-/,
     );
   }));
 

@@ -29,8 +29,11 @@ export class Authority {
     return this.#path("crt");
   }
 
-  /** A certificate for localhost with this common name. */
-  async sign(commonName: string): Promise<Certificate> {
+  /** A certificate with this common name; by default a valid one for localhost. */
+  async sign(
+    commonName: string,
+    options: { days?: number; extensions?: string | null; rsaBits?: number } = {},
+  ): Promise<Certificate> {
     const stem = `${this.#directory}/${this.#name}-${commonName}`;
     const [cert, key, request, extensions] = ["crt", "key", "csr", "ext"].map((end) => `${stem}.${end}`) as [
       string,
@@ -38,13 +41,20 @@ export class Authority {
       string,
       string,
     ];
-    Deno.writeTextFileSync(extensions, "subjectAltName=DNS:localhost,IP:127.0.0.1\n");
+    Deno.writeTextFileSync(
+      extensions,
+      `${options.extensions ?? "subjectAltName=DNS:localhost,IP:127.0.0.1"}\n`,
+    );
+    const keyKind = options.rsaBits
+      ? [`rsa:${options.rsaBits}`]
+      : ["ec", "-pkeyopt", "ec_paramgen_curve:prime256v1"];
     // deno-fmt-ignore
-    await openssl("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes",
+    await openssl("req", "-new", "-newkey", ...keyKind, "-nodes",
       "-subj", `/CN=${commonName}`, "-keyout", key, "-out", request);
     // deno-fmt-ignore
     await openssl("x509", "-req", "-in", request, "-CA", this.file, "-CAkey", this.#path("key"),
-      "-CAcreateserial", "-days", "2", "-extfile", extensions, "-out", cert);
+      "-CAcreateserial", "-days", `${options.days ?? 2}`, "-out", cert,
+      ...(options.extensions === null ? [] : ["-extfile", extensions]));
     return { cert, key };
   }
 

@@ -18,7 +18,14 @@ import {
   taskArguments,
   withClient,
 } from "#workers/tools/local_members/member_process.ts";
-import { type Bench, LINUX, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
+import {
+  baseMemberFlags,
+  type Bench,
+  LINUX,
+  singleMemberFlags,
+  toolTest,
+  withBench,
+} from "../support/tools.ts";
 
 const ALL_KEYS = { key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0) };
 
@@ -114,6 +121,25 @@ Deno.test("defragmentation frees the disk space of compacted values, and keeps t
     await start().ready();
     assert.equal(await count(), 4);
   }));
+
+toolTest(
+  [LINUX, "script"],
+  "on a terminal, the welcome waits until the member serves",
+  () =>
+    withBench(async (bench) => {
+      const ports = freePorts(2),
+        list = ports.map(([, peer], at) => `m${at}=http://127.0.0.1:${peer}`).join();
+      const flagsOf = (at: number) =>
+        baseMemberFlags(bench, `m${at}`, ports[at]!, `--initial-cluster=${list}`);
+      const command = [Deno.execPath(), ...taskArguments(), ...flagsOf(0)].map(shellWord).join(" ");
+      const first = bench.run("script", ["-qec", `exec ${command}`, "/dev/null"]);
+
+      await first.printed(/W \| diagnosis: m0 is waiting for a majority.* Start m1\./);
+      assert.doesNotMatch(first.output, /serves clients/);
+      bench.member(flagsOf(1));
+      await first.printed(/The member serves clients/);
+    }),
+);
 
 toolTest(
   [LINUX, "script"],

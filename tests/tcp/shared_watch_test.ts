@@ -38,7 +38,7 @@ Deno.test("a client whose progress request is ignored is sent to another watch, 
 Deno.test("a watch that has lost its member takes no client that watches from now on", () => {
   using running = runningWatch();
 
-  running.upstream[0]!.onStatus("unavailable", "");
+  running.upstream[0]!.onStatus("unavailable", "", true);
 
   assert.equal(running.watch.join(client()), false);
 });

@@ -318,7 +318,12 @@ async function startAsProxy(
     return proxy;
   }
   await notifySystemd(log);
-  return { kind: "running", ended: new Promise(() => {}), stop: () => proxy.stop() };
+  return {
+    kind: "running",
+    serving: Promise.resolve(),
+    ended: new Promise(() => {}),
+    stop: () => proxy.stop(),
+  };
 }
 
 function refusalOfErrors(errors: readonly string[]): Refusal {

@@ -8,8 +8,10 @@ import {
   parseCommandLine,
   parseConfigValues,
 } from "#core/etcd/flags.ts";
+import { SAY } from "#core/etcd/diagnosis/sentences.ts";
+import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
-import { isConsoleJson, openLog, writeFatal } from "./log.ts";
+import { isConsoleJson, type Log, openLog, writeFatal } from "./log.ts";
 import { startMember } from "./member_host.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { usageHints } from "./usage_hints.ts";
@@ -44,18 +46,31 @@ async function main(): Promise<number> {
   // A release changes only defaults, so the flags stay valid.
   const started = await startMember(command, log, { configFor: (release) => parse(release) as MemberConfig });
   if (started.kind === "refused") return refuse(started);
-  if (Deno.stdout.isTerminal() && !isConsoleJson()) console.log(usageHints(command.advertiseClientUrls));
+  if (Deno.stdout.isTerminal() && !isConsoleJson()) {
+    void started.serving.then(() => console.log(usageHints(command.advertiseClientUrls)));
+  }
   const reason = await Promise.race([started.ended, waitForSignal(log)]);
   await started.stop();
-  if (reason === "signal") return 0;
+  return reason === "signal" ? 0 : explainEnd(reason, command, log);
+}
+
+/** @returns the exit code. */
+function explainEnd(
+  reason: StopReason | Refusal,
+  { name, dataDir, advertisePeerUrls }: MemberConfig,
+  log: Log,
+): number {
   switch (reason.kind) {
-    case "removed":
+    case "removed": {
       log.info(
         "etcdserver",
-        "the member has been permanently removed from the cluster: its data-dir can be deleted",
+        "the member has been permanently removed from the cluster",
         { msg: "server error", error: "the member has been permanently removed from the cluster" },
       );
+      const msg = SAY.removed(name, advertisePeerUrls.join(), dataDir).text;
+      log.warn("diagnosis", msg, { msg, diagnosis: "removed", mistake: false });
       return 0;
+    }
     case "refused":
       return refuse(reason);
     case "diskFailed":
@@ -63,7 +78,9 @@ async function main(): Promise<number> {
       return EXIT_FAILED;
     case "violation":
       writeFatal(
-        `${reason.error.stack ?? reason.error.message}; this is a bug: keep the data-dir and report it`,
+        reason.error.message.startsWith("told to commit")
+          ? `${reason.error.message}. ${SAY.lostLog(name, dataDir).text}`
+          : `${reason.error.stack ?? reason.error.message}; this is a bug: keep the data-dir and report it`,
       );
       return EXIT_FAILED;
   }

@@ -11,6 +11,7 @@ import { watchForCorruption } from "./corruption_checks.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { refusalOfNewerPeer } from "#core/etcd/first_start.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
+import { ClusterWatch } from "./diagnosis/cluster_watch.ts";
 import { handOver } from "./handover.ts";
 import type { TlsSides } from "./credentials/tls_files.ts";
 import { hastenElection } from "./start/first_election.ts";
@@ -22,6 +23,8 @@ import type { Versions } from "./version.ts";
 
 export interface RunningMember {
   readonly kind: "running";
+  /** Resolves when it has a leader and has caught up. */
+  readonly serving: Promise<void>;
   /** Resolves when the member stops by itself. */
   readonly ended: Promise<StopReason | Refusal>;
   /** Closes ports and files. This is safe at any moment, because acknowledged data is on disk. */
@@ -65,20 +68,26 @@ export function runMember(parts: MemberParts): RunningMember {
       "answering clients before there is a leader; etcd differs: it waits for one",
     );
   }
+  const watch = new ClusterWatch(parts), serving = Promise.withResolvers<void>();
   const published = waitUntilPublished({
     ...{ ...parts, driver },
-    serve: () => isWatched || services.serveClients(),
+    serve: () => {
+      if (!isWatched) services.serveClients();
+      watch.onServing();
+      serving.resolve();
+    },
     logVersion: () => memberLog.serving(),
   });
   const timers = [...startTimers(parts, driver), published];
   const stop = async (): Promise<void> => {
+    watch.stop();
     await handOver(parts, driver);
     for (const timer of timers) clearInterval(timer);
     await services.closeGateway();
     driver.stop();
     await services.close();
   };
-  return { kind: "running", ended, stop };
+  return { kind: "running", serving: serving.promise, ended, stop };
 }
 
 /** Connects the member to its disk and its peers. The first step follows later. */

@@ -11,6 +11,8 @@ import { readInitialCluster } from "../../etcd/initial_cluster.ts";
 import { shortId } from "../../base/ids.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import { memberIdFor } from "../../member/wire/etcd_ids.ts";
+import type { Reason } from "../../base/reason.ts";
+import { diagnoseMachine, type Machine } from "./start_diagnosis.ts";
 
 /** The two versions of etcd's discovery: over the v2 API until 3.5, and only over v3 since 3.6. */
 export type Era = "v2" | "today";
@@ -69,17 +71,10 @@ export interface MachineView
     | "stopped";
   /** The member id in its data directory; empty while there is no directory. */
   readonly id: string;
+  /** What a real member would say now: the sentences of each finding. */
+  readonly diagnosis: readonly (readonly Reason[])[];
   /** Of its last start. */
   readonly result: StartResult | null;
-}
-
-interface Machine {
-  readonly id: string;
-  readonly clusterId: string;
-  readonly memberIds: readonly string[];
-  readonly peerUrls: readonly string[];
-  readonly listedUrls: readonly string[];
-  runs: boolean;
 }
 
 interface Registry {
@@ -133,6 +128,7 @@ export class StartModel {
         argv,
         state: stateOf(machine, outcome),
         id: machine?.id ?? "",
+        diagnosis: machine?.runs ? diagnoseMachine(machine, [...this.#machines.values()]) : [],
         result: outcome?.result ?? null,
         ignoredFlags: outcome?.ignoredFlags ?? [],
         output: outcome?.output ?? [],
@@ -199,7 +195,8 @@ export class StartModel {
     const known = this.#machines.get(config.dataDir);
     if (known?.runs) return outcome(name, "refused", [`${config.dataDir} is in use: ${name} runs already`]);
     if (known) {
-      known.runs = true;
+      known.runs = known.isRestart = true;
+      known.flags = config;
       const ignored = config.initialFlagsGiven.map((flag) => `--${flag.replace(/^--/, "")}`);
       const output = [
         `the data directory ${config.dataDir} says who this is: member ${shortId(known.id)}`,
@@ -257,23 +254,25 @@ export class StartModel {
     const machine: Machine = {
       id: initial.self,
       clusterId: initial.clusterId,
-      memberIds: initial.members.map(({ id }) => id),
+      members: initial.members,
       peerUrls: initial.members.find(({ id }) => id === initial.self)!.peerUrls,
-      listedUrls: initial.members.flatMap(({ peerUrls }) => peerUrls),
+      flags: config,
+      isRestart: false,
       runs: true,
     };
     this.#machines.set(config.dataDir, machine);
     const counts = this.#countsOf(machine);
     const { runningCount, memberCount } = counts;
     const who = `${config.name} is member ${shortId(initial.self)} of cluster ${shortId(initial.clusterId)}`;
+    const listedUrls = initial.members.flatMap(({ peerUrls }) => peerUrls);
     const other = [...this.#machines.values()].find((one) =>
       one.runs && one.clusterId !== machine.clusterId &&
-      one.peerUrls.some((url) => machine.listedUrls.includes(url))
+      one.peerUrls.some((url) => listedUrls.includes(url))
     );
     // A minority does not keep the majority from electing a leader, whichever of them started first.
     if (other && runningCount < majorityOf(memberCount)) {
       const output = `request cluster ID mismatch: ${
-        machine.listedUrls.find((url) => other.peerUrls.includes(url))
+        listedUrls.find((url) => other.peerUrls.includes(url))
       } ` +
         `belongs to cluster ${shortId(other.clusterId)}`;
       return outcome(config.name, "stranger", [who, output], counts);
@@ -359,7 +358,7 @@ export class StartModel {
   }
 
   #countsOf(machine: Machine): Pick<StartOutcome, "clusterId" | "runningCount" | "memberCount"> {
-    const { clusterId, memberIds } = machine;
+    const { clusterId } = machine, memberIds = machine.members.map(({ id }) => id);
     const running = [...this.#machines.values()].filter((one) =>
       one.runs && one.clusterId === clusterId && memberIds.includes(one.id)
     );

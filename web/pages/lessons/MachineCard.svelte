@@ -52,7 +52,7 @@ const lines = $derived.by(() => {
   if (result === "waits" || result === "quorum") {
     return [
       words.isMember(shortId(id), shortId(clusterId)),
-      ...(phone.current ? [] : [words.running(runningCount, memberCount)]),
+      ...(phone.current || machine.diagnosis.length > 0 ? [] : [words.running(runningCount, memberCount)]),
     ];
   }
   if (result !== "restarted") return output;
@@ -100,6 +100,7 @@ const start = () =>
   </header>
   {#if lines.length > 0}<div class="output code-block mb-8" role="status">
       {#each lines as line, at (at)}<p>{line}</p>{/each}
+      {#each machine.diagnosis as sentences, at (at)}<p>{words.diagnosis(sentences)}</p>{/each}
     </div>{/if}
   <!-- Folded flags leave room for every machine and its output. -->
   {#if phone.current || !isStatic || (lines.length > 0 && !page.settings.allControls)}<details>

@@ -1,6 +1,7 @@
 // The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
 // each lesson is in the lesson's folder.
 
+import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 
 /** What is true now, and what it means. */
@@ -230,6 +231,7 @@ export const learnEn = {
       stopped: "stopped",
     },
     isMember: (id: string, cluster: string) => `Member ${id} of cluster ${cluster}.`,
+    diagnosis: inEnglish,
     running: (running: number, all: number) => {
       const quorum = majorityOf(all);
       return `${running} of ${all} running, ${quorum} needed: ${

@@ -1,5 +1,6 @@
 // 课程页面的中文文本，随页面一起加载；结构与 `en.ts` 相同。课程本身的文字在各自的文件夹里。
 
+import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import type { LearnStrings } from "./en.ts";
 
@@ -208,6 +209,7 @@ export const learnZh: LearnStrings = {
       stopped: "已停止",
     },
     isMember: (id, cluster) => `集群 ${cluster} 的成员 ${id}。`,
+    diagnosis: inChinese,
     running: (running, all) => {
       const quorum = majorityOf(all);
       return `${all} 个成员中有 ${running} 个在运行，需要 ${quorum} 个：${

@@ -8,7 +8,9 @@ import { PREFACE } from "../http2/frames.ts";
 import { limitConnections } from "../net/descriptors.ts";
 import { closeServer, type ListenAddress, listenOn } from "../net/listen.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { tlsServer, type TlsSides, type WarnOfTls } from "../credentials/tls_files.ts";
+import { rejectionLog, TLS_HANDSHAKE, type WarnOfTls } from "../credentials/rejections.ts";
+import type { TlsSides } from "../credentials/tls_files.ts";
+import { tlsServer } from "../credentials/tls_server.ts";
 import { sharedServer } from "./shared_port.ts";
 
 /** "PRI * HTTP/2.0\r\n…": three bytes are enough. */
@@ -31,6 +33,7 @@ export class ClientPort {
   readonly #sockets = new Set<net.Socket>();
   readonly #tls: TlsSides | null;
   readonly #warn: WarnOfTls;
+  readonly #logRejection = rejectionLog("client", (...line) => this.#warn(...line));
   #handlers: ClientHandlers | null = null;
 
   /** @param tls for https:// URLs. */
@@ -92,6 +95,7 @@ export class ClientPort {
       const more: Buffer | null = socket.read();
       if (more === null) return;
       start = Buffer.concat([start, more]);
+      if (start[0] === TLS_HANDSHAKE) this.#logRejection(socket, { kind: "notPlain" });
       const decisive = Math.min(start.length, HTTP2_START.length);
       const isHttp2 = start.subarray(0, decisive).equals(HTTP2_START.subarray(0, decisive));
       if (isHttp2 && decisive < HTTP2_START.length) return;

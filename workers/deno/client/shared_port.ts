@@ -3,8 +3,7 @@
 
 import type { Buffer } from "node:buffer";
 import net from "node:net";
-
-const HANDSHAKE = 22;
+import { TLS_HANDSHAKE } from "../credentials/rejections.ts";
 
 /**
  * @param secure takes the connections with TLS. It needs no port of its own.
@@ -25,7 +24,7 @@ export function sharedServer(
       socket.off("readable", onReadable);
       socket.off("timeout", giveUp);
       socket.setTimeout(0);
-      const isSecure = start[0] === HANDSHAKE;
+      const isSecure = start[0] === TLS_HANDSHAKE;
       if (!isSecure) onPlain(socket);
       socket.unshift(start);
       if (isSecure) secure.emit("connection", socket);

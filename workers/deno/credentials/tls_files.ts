@@ -3,11 +3,9 @@
 // etcd. (etcd: pkg/transport/listener.go)
 
 import { Buffer } from "node:buffer";
-import { X509Certificate } from "node:crypto";
 import tls from "node:tls";
 import type net from "node:net";
 import type { TlsFlags, TlsVersions } from "#core/etcd/tls_flags.ts";
-import type { StructuredLine } from "../log.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { type CertificatePair, expectPair, OwnCertificate } from "./own_certificate.ts";
 import { type PemKind, readPem } from "./pem.ts";
@@ -15,9 +13,6 @@ import { RevocationList } from "./revocation_list.ts";
 
 /** The ALPN protocols, in order of preference. Some gRPC clients offer both, and then expect HTTP/2. */
 const PROTOCOLS = { client: ["h2", "http/1.1"], peer: ["http/1.1"] };
-
-/** Logs a connection that was refused. */
-export type WarnOfTls = (line: string, structured?: StructuredLine) => void;
 
 /** The TLS options of a port, and of connections to other members. */
 export interface TlsSides {
@@ -171,76 +166,6 @@ export function readFile(path: string, kind: PemKind): Buffer | string {
 
 export function refusalOfFile(path: string, flag: string, why: string): Refusal {
   return refusal(`cannot use ${path} (--${flag}): ${why}`, "name a file in PEM or DER form");
-}
-
-/**
- * A TLS server that passes on connections after the handshake and all checks. Failed ones are logged and
- * closed.
- */
-export function tlsServer(
-  sides: TlsSides,
-  onConnection: (socket: net.Socket) => void,
-  warn: WarnOfTls,
-): net.Server {
-  const reject = (socket: net.Socket, line: string, error: string) => {
-    warn(`rejected connection${line}`, {
-      msg: `rejected connection on ${sides.port} endpoint`,
-      "remote-addr": socket.remoteAddress === undefined ? "" : `${socket.remoteAddress}:${socket.remotePort}`,
-      "server-name": (socket as { readonly servername?: string | false }).servername || "",
-      error,
-    });
-    socket.destroy();
-  };
-  let shown = sides.own.current;
-  const server = tls.createServer({ ...sides.server, ...shown }, (socket) => {
-    const why = refusalOf(socket, sides);
-    if (why === null) return onConnection(socket);
-    reject(socket, `${from(socket)}: ${why}`, why);
-  });
-  // Before the handshake begins.
-  server.prependListener("connection", () => {
-    const { current } = sides.own;
-    if (current !== shown) server.setSecureContext({ ...sides.server, ...current });
-    shown = current;
-  });
-  server.on("tlsClientError", (error: Error, socket: net.Socket) => {
-    reject(socket, `${from(socket)} (${error.message})`, error.message);
-  });
-  return server;
-}
-
-/** Why a client with a valid certificate is refused, or null. */
-function refusalOf(socket: tls.TLSSocket, sides: TlsSides): string | null {
-  const { allowedCommonNames, allowedHostnames, cipherSuites, revoked, versions } = sides;
-  const { name: cipher, standardName, version } = socket.getCipher();
-  const protocol = socket.getProtocol() ?? version;
-  if (protocol < versions.min || protocol > versions.max) {
-    return `tls: client offered only unsupported versions (${protocol})`;
-  }
-  const suite = standardName ?? cipher;
-  // TLS 1.3 suites cannot be selected, in Go either.
-  if (cipherSuites.length > 0 && version !== "TLSv1.3" && !cipherSuites.includes(suite)) {
-    return `cipher suite ${suite} is not among --cipher-suites`;
-  }
-  if (revoked !== null) {
-    const why = revoked.refusalOf(socket.getPeerCertificate()?.serialNumber ?? "");
-    if (why !== null) return why;
-  }
-  const failed = "client certificate authentication failed";
-  const name = commonNameOf(socket);
-  if (allowedCommonNames.length > 0 && !allowedCommonNames.includes(name ?? "")) {
-    return `${failed}: its common name is "${name ?? ""}"`;
-  }
-  if (allowedHostnames.length === 0) return null;
-  const raw = socket.authorized ? socket.getPeerCertificate()?.raw : undefined;
-  const certificate = raw === undefined ? null : new X509Certificate(raw);
-  const isGood = allowedHostnames.some((host) => certificate?.checkHost(host) !== undefined);
-  return isGood ? null : `${failed}: its certificate is not valid for ${allowedHostnames.join(" or ")}`;
-}
-
-/** A broken connection may have no remote address any more. */
-function from({ remoteAddress, remotePort }: net.Socket): string {
-  return remoteAddress === undefined ? "" : ` from "${remoteAddress}:${remotePort}"`;
 }
 
 /** The common name of the other side's verified certificate. */

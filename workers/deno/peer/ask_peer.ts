@@ -3,6 +3,7 @@
 
 import { once } from "node:events";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import { isIP } from "node:net";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { clusterId, type Revision } from "#core/base/ids.ts";
 import { parsedJson } from "#core/base/json.ts";
@@ -29,12 +30,18 @@ export async function fetchMembers(
 ): Promise<ClusterAnswer | null> {
   const answers = peerUrls.map(async (url) => {
     const answer = await askPeer(url, { path: "/members", tls, msMax });
-    const cluster = String(answer?.headers["x-etcd-cluster-id"] ?? "");
-    const members = answer && /^[0-9a-f]{1,16}$/.test(cluster) ? membersFromJson(answer.text) : null;
-    if (members === null) throw new Error(`no answer from ${url}`);
-    return { clusterId: clusterId(cluster.padStart(16, "0")), members };
+    const cluster = answer.kind === "response" ? clusterAnswerOf(answer) : null;
+    if (cluster === null) throw new Error(`no answer from ${url}`);
+    return cluster;
   });
   return await Promise.any(answers).catch(() => null);
+}
+
+/** Reads a response to GET /members; null if it is not a member's. */
+export function clusterAnswerOf({ status, headers, text }: PeerResponse): ClusterAnswer | null {
+  const cluster = String(headers["x-etcd-cluster-id"] ?? "");
+  const members = status === 200 && /^[0-9a-f]{1,16}$/.test(cluster) ? membersFromJson(text) : null;
+  return members && { clusterId: clusterId(cluster.padStart(16, "0")), members };
 }
 
 /** Members without an answer are left out. */
@@ -45,7 +52,7 @@ export async function fetchVersions(
   const answers = await Promise.all(
     members.flatMap(({ peerUrls }) => peerUrls).map(async (url) => {
       const answer = await askPeer(url, { path: "/version", tls, msMax: LONG_RESPONSE_MS_MAX });
-      const { etcdserver, etcdcluster } = fieldsOf(answer?.text ?? "");
+      const { etcdserver, etcdcluster } = fieldsOf(answer.kind === "response" ? answer.text : "");
       return typeof etcdcluster === "string" ? [{ server: String(etcdserver), cluster: etcdcluster }] : [];
     }),
   );
@@ -65,40 +72,64 @@ export async function fetchPeerHash(
 ): Promise<PeerHash | null> {
   const body = JSON.stringify({ revision });
   const answer = await askPeer(peerUrl, { path: "/members/hashkv", tls, body, msMax: LONG_RESPONSE_MS_MAX });
-  if (answer === null) return null;
+  if (answer.kind === "failure" || answer.status !== 200) return null;
   const { hash = 0, compact_revision: compactRevision = 0 } = fieldsOf(answer.text);
   if (!Number.isSafeInteger(hash) || !Number.isSafeInteger(compactRevision)) return null;
   return { hash: hash as number, compactRevision: compactRevision as number };
 }
 
-interface Answer {
+interface PeerResponse {
+  readonly kind: "response";
+  readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
 }
 
+export interface PeerFailure {
+  readonly kind: "failure";
+  /** As in Node's errors, such as ECONNREFUSED. */
+  readonly code: string;
+  readonly stage: "resolving" | "connecting" | "connected";
+}
+
 /**
- * Sends a GET request. Null for any answer but a complete one with status 200.
+ * Sends a GET request.
  * @param question.body as JSON. etcd reads a body here, although this is a GET.
  */
-async function askPeer(peerUrl: string, { path, tls, body = "", msMax = RESPONSE_MS_MAX }: {
+export async function askPeer(peerUrl: string, { path, tls, headers = {}, body = "", msMax }: {
   readonly path: string;
   readonly tls: PeerTls | null;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
-  readonly msMax?: number;
-}): Promise<Answer | null> {
-  const headers = body === "" ? {} : { "Content-Type": "application/json", "Content-Length": body.length };
-  const request = requestPeer(peerUrl, path, { agent: false, headers }, tls);
-  if (request === null) return null;
-  const deadline = setTimeout(() => request.destroy(new Error("no answer in time")), msMax);
+  readonly msMax: number;
+}): Promise<PeerResponse | PeerFailure> {
+  const content = body === "" ? {} : { "Content-Type": "application/json", "Content-Length": body.length };
+  const request = requestPeer(peerUrl, path, { agent: false, headers: { ...headers, ...content } }, tls);
+  if (request === null) return { kind: "failure", code: "EINVAL", stage: "resolving" };
+  let stage: PeerFailure["stage"] = isIP(request.host) === 0 && request.host !== "localhost"
+    ? "resolving"
+    : "connecting";
+  request.on("socket", (socket) => {
+    if (!socket.connecting) stage = "connected";
+    socket.once("lookup", () => stage = "connecting").once("connect", () => stage = "connected");
+  });
+  const late = () => Object.assign(new Error("no answer in time"), { code: "ETIMEDOUT" });
+  const deadline = setTimeout(() => request.destroy(late()), msMax);
   // Ignore errors that arrive after the response.
   request.on("error", () => {});
   try {
     request.end(body);
     const [response] = await once(request, "response") as [IncomingMessage];
-    const bytes = response.statusCode === 200 ? await readBody(response, ANSWER_BYTES_MAX) : null;
-    return bytes && { headers: response.headers, text: fromUtf8(bytes) };
-  } catch {
-    return null;
+    const bytes = await readBody(response, ANSWER_BYTES_MAX);
+    if (bytes === null) return { kind: "failure", code: "EMSGSIZE", stage };
+    return {
+      kind: "response",
+      status: response.statusCode!,
+      headers: response.headers,
+      text: fromUtf8(bytes),
+    };
+  } catch (error) {
+    return { kind: "failure", code: (error as { code?: string }).code ?? "", stage };
   } finally {
     clearTimeout(deadline);
     request.destroy();

@@ -27,9 +27,12 @@ import type { PeerTraffic } from "./peer_traffic.ts";
 import { membersToJson } from "./members_json.ts";
 import { LINK_HEARTBEAT } from "./peer_frames.ts";
 import { receiveSnapshot } from "./snapshot_transfer.ts";
-import { type LinkEvents, PeerLink, STREAM_FRAME_BYTES_MAX } from "./peer_link.ts";
+import { type LinkEvents, type LinkState, PeerLink, STREAM_FRAME_BYTES_MAX } from "./peer_link.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { tlsServer, type TlsSides, type WarnOfTls } from "../credentials/tls_files.ts";
+import type { WarnOfTls } from "../credentials/rejections.ts";
+import type { TlsSides } from "../credentials/tls_files.ts";
+import { tlsServer } from "../credentials/tls_server.ts";
+import { ForeignCallers } from "./foreign_callers.ts";
 import { readBody } from "../net/read_body.ts";
 import { requestTarget } from "../net/request_url.ts";
 import { versionJson, type Versions } from "../version.ts";
@@ -58,6 +61,7 @@ export interface PeerEvents extends LinkEvents {
 }
 
 export class PeerHttp implements Network {
+  readonly callers = new ForeignCallers();
   readonly #servers: http.Server[] = [];
   /** The listening servers: the HTTP servers themselves, or the TLS servers before them. */
   readonly #ports: net.Server[] = [];
@@ -150,6 +154,10 @@ export class PeerHttp implements Network {
   /** Number of peers with an open stream from this member. */
   get connectedCount(): number {
     return [...this.#links.values()].filter((link) => link.connected).length;
+  }
+
+  stateOf(peer: MemberId): LinkState {
+    return this.#links.get(peer)?.state ?? "down";
   }
 
   /** The releases of all other members; null for one that has not answered yet. */
@@ -258,6 +266,7 @@ export class PeerHttp implements Network {
     const { "x-etcd-cluster-id": theirCluster, "x-raft-to": to } = request.headers;
     // etcd compares these texts. It has both ids from the headers.
     if (theirCluster !== shortId(identity.clusterId)) {
+      this.#onForeignCaller(String(theirCluster), request);
       return this.#refuse(response, 412, "cluster ID mismatch");
     }
     if (to !== undefined && to !== shortId(identity.id)) {
@@ -288,6 +297,16 @@ export class PeerHttp implements Network {
     this.#appendStreams.add(response);
     response.on("close", () => this.#appendStreams.delete(response));
     keepAppendStream(response, () => this.#links.get(from) === link);
+  }
+
+  #onForeignCaller(cluster: string, { headers }: http.IncomingMessage): void {
+    if (!this.callers.add({ cluster, peerUrls: String(headers["x-peerurls"]) })) return;
+    const own = shortId(this.#identity!.clusterId);
+    this.#events!.warn(`request cluster ID mismatch (got ${cluster} want ${own})`, {
+      msg: "request cluster ID mismatch",
+      "local-member-cluster-id": own,
+      "remote-peer-cluster-id": cluster,
+    });
   }
 
   #addRemote(id: MemberId, peerUrls: string | string[] | undefined): void {

@@ -92,6 +92,12 @@ const REDIAL_MS_MIN = 50;
 const REDIAL_MS_MAX = 500;
 const SNAPSHOT_MS_MAX = 60_000;
 
+/** An open stream has missed a heartbeat after this long. */
+const QUIET_MS_MAX = HEARTBEAT_MS + 500;
+
+/** Of the stream that this member dials. "otherMember": the URL leads to another member of this cluster. */
+export type LinkState = "up" | "silent" | "otherMember" | "down";
+
 export class PeerLink {
   readonly peer: MemberId;
   readonly traffic = new PeerTraffic();
@@ -110,6 +116,8 @@ export class PeerLink {
   #incoming: PeerStream | null = null;
   /** Heartbeats sent to the peer since it was last heard. */
   #silentBeatCount = 0;
+  /** When the stream last carried something; null unless the peer has accepted it. */
+  #heardAtMs: number | null = null;
   #redialMs = REDIAL_MS_MIN;
   #redialTimer: ReturnType<typeof setTimeout> | null = null;
   readonly #heartbeatTimer: ReturnType<typeof setInterval>;
@@ -142,6 +150,11 @@ export class PeerLink {
   /** The etcd release that the peer names; null until it has answered once. */
   get version(): string | null {
     return this.#version;
+  }
+
+  get state(): LinkState {
+    if (this.#heardAtMs === null) return this.#lastError.startsWith("answered 412") ? "otherMember" : "down";
+    return performance.now() - this.#heardAtMs > QUIET_MS_MAX ? "silent" : "up";
   }
 
   get connected(): boolean {
@@ -275,6 +288,7 @@ export class PeerLink {
 
   #onAccepted({ headers }: ResponseHead): void {
     this.#redialMs = REDIAL_MS_MIN;
+    this.#heardAtMs = performance.now();
     this.#version = headers.get("x-server-version") || this.#version;
     // etcd's streams begin without a content type.
     this.#isEtcd = !headers.has("content-type");
@@ -295,6 +309,7 @@ export class PeerLink {
 
   #onStreamBytes(frames: Uint8Array[] | null): void {
     this.#silentBeatCount = 0;
+    this.#heardAtMs = performance.now();
     if (frames === null) return this.#hangUp("it sent a frame larger than the limit");
     for (const frame of frames) {
       if (isLinkHeartbeat(frame)) continue;
@@ -316,7 +331,7 @@ export class PeerLink {
   }
 
   #redialLater(why: string | null): void {
-    this.#incoming = null;
+    this.#incoming = this.#heardAtMs = null;
     this.#isOurs = false;
     if (this.#closed) return;
     if (why !== null && why !== this.#lastError) {

@@ -13,6 +13,9 @@ import {
 import type { MemberConfig } from "#core/etcd/flags.ts";
 import type { InitialCluster } from "#core/etcd/initial_cluster.ts";
 import { DEFAULT_RELEASE, type ReleaseName } from "#core/member/release.ts";
+import { peerFinding } from "#core/etcd/diagnosis/peer_answers.ts";
+import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
+import { probeAll } from "../diagnosis/probe.ts";
 import { fetchMembers, fetchVersions, LONG_RESPONSE_MS_MAX } from "../peer/ask_peer.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
 import { respell } from "./url_aliases.ts";
@@ -41,7 +44,11 @@ export async function firstStart(
     initial.members.map(async (member) => ({ ...member, peerUrls: await respell(member.peerUrls, known) })),
   );
   const start = startInRunningCluster(config, { ...initial, members }, found);
-  if (start.kind === "refused") return start;
+  if (start.kind === "refused") {
+    return found !== null
+      ? start
+      : { ...start, remedy: [`${start.remedy}.`, ...await whyNoAnswer(config, initial, tls)].join(" ") };
+  }
   const versions = await fetchVersions(found!.members.filter(({ id }) => id !== start.id), tls);
   const release = config.isReleaseGiven || config.release !== DEFAULT_RELEASE
     ? null
@@ -50,4 +57,16 @@ export async function firstStart(
     return { kind: "otherRelease", release, why: "like the cluster that this member joins" };
   }
   return refusalOfNewerCluster(config, versions.map(({ cluster }) => cluster)) ?? start;
+}
+
+async function whyNoAnswer(
+  config: MemberConfig,
+  initial: InitialCluster,
+  tls: TlsSides | null,
+): Promise<string[]> {
+  const answers = await probeAll(otherPeerUrls(config, initial), { tls, peerUrls: config.advertisePeerUrls });
+  return initial.members.flatMap((peer) =>
+    peerFinding(peer, answers, { name: config.name, cluster: "joining" }) ?? []
+  )
+    .map(({ sentences }) => inEnglish(sentences));
 }

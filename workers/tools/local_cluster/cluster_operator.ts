@@ -28,15 +28,17 @@ export class ClusterOperator {
   readonly wiped = new WeakSet<LocalMember>();
   /** The members that commands have meant by the word "leader", oldest first. */
   readonly formerLeaders = new Set<string>();
+  /** Called when the status may have changed. */
+  onChange: () => void = () => {};
   readonly #watch: MembershipWatch;
   #isChanging = false;
-  #log: (line: string) => void = () => {};
+  #onRemoved: (name: string) => void = () => {};
 
   constructor(cluster: LocalCluster) {
     this.cluster = cluster;
     this.#watch = new MembershipWatch(
       cluster,
-      ({ name }) => this.#log(`${name} was removed from the cluster.`),
+      ({ name }) => this.#onRemoved(name),
     );
   }
 
@@ -51,12 +53,15 @@ export class ClusterOperator {
 
   /** Asks the members for the leader and the membership. */
   refresh(): Promise<void> {
-    return this.#watch.refresh();
+    return this.#watch.refresh().then(this.onChange);
   }
 
   /** Keeps refreshing until the cluster is closed. */
-  async follow(log: (line: string) => void): Promise<void> {
-    this.#log = log;
+  async follow(
+    log: (line: string) => void,
+    onRemoved = (name: string) => log(`${name} was removed from the cluster.`),
+  ): Promise<void> {
+    this.#onRemoved = onRemoved;
     while (!this.cluster.runner.isClosed) {
       await this.refresh().catch((error: Error) => log(`error: ${error.message}`));
       await new Promise((resume) => setTimeout(resume, REFRESH_EVERY_MS));
@@ -80,6 +85,7 @@ export class ClusterOperator {
     for (const action of actions) {
       if (action.kind === "wipe") this.wiped.add(this.cluster.member(action.member));
     }
+    this.onChange();
     if (actions.some(({ kind }) => kind === "wipe" || kind === "move")) this.#watch.save();
     for (const change of commands.filter(isMembershipChange)) await this.#change(change, options);
   }

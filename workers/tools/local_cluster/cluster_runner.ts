@@ -64,6 +64,10 @@ export class ClusterRunner {
   #printedAtMs = 0;
   /** Once set, no process may start, because it would outlive the runner. */
   isClosed = false;
+  /** Once set, it receives the processes' lines, and nothing is printed. */
+  divert: ((process: string, line: string) => void) | null = null;
+  /** Called when a process starts or ends. */
+  onChange: () => void = () => {};
 
   constructor(options: RunnerOptions) {
     this.#options = options;
@@ -163,10 +167,12 @@ export class ClusterRunner {
     slot.running = group;
     slot.isStopping = false;
     slot.exit = null;
+    this.onChange();
     void group.ended.then(({ code, signal }) => {
       if (slot.partial !== "") this.#onOutput(slot, "\n");
       this.#print(slot, `Terminating ${name}${code === 0 ? "" : ` (${signal ?? `status ${code}`})`}`);
       slot.running = null;
+      this.onChange();
       if (slot.isStopping) return;
       const cause = signal === null ? log.cause : `it was ended by ${signal}`;
       slot.exit = { code, signal, cause, tail: log.lines, wasRemoved: log.saysRemoved };
@@ -202,12 +208,13 @@ export class ClusterRunner {
     }
     for (const line of lines) {
       slot.log!.add(line);
+      this.divert?.(slot.entry.name, line);
       this.#print(slot, line);
     }
   }
 
   #print({ entry, index, isMuted }: Slot, line: string): void {
-    if (isMuted) return;
+    if (isMuted || this.divert !== null) return;
     this.#printedAtMs = performance.now();
     const { write, isColoured } = this.#options;
     const width = Math.max(...this.names.map((name) => name.length));

@@ -2,6 +2,8 @@
 // has data, so such a member runs, and may even lead, without being part of this cluster.
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import { listOf, urlsOf } from "#core/etcd/diagnosis/evidence.ts";
+import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import type { ClusterAnswer } from "#core/etcd/first_start.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import { type LocalMember, memberAt } from "./members.ts";
@@ -31,10 +33,12 @@ export async function findForeign({ awake, template }: LocalCluster): Promise<re
   return answers.filter(({ clusterId }) => clusterId !== ours?.id);
 }
 
-export function describeForeign(foreign: readonly ForeignMember[]): string {
-  return foreign.map(({ member: { name, dataDir }, members }) =>
-    `${name} belongs to another cluster. Its data in ${dataDir} lists ${
-      members.map((one) => `${one.name}=${one.peerUrls.join()}`).join()
-    }, and stored data overrides --initial-cluster. Rename ${dataDir}, which keeps that data, and start again.`
-  ).join("\n");
+export function describeForeign(foreign: readonly ForeignMember[], cluster: LocalCluster): string {
+  const ours = cluster.members.map(({ peerUrl }) => peerUrl).sort().join();
+  return foreign.map(({ member: { name, dataDir }, members }) => {
+    const cause = urlsOf(members).join() === ours
+      ? SAY.storedId(name, dataDir)
+      : SAY.storedList(name, dataDir, listOf(members));
+    return `${cause.text} Rename ${dataDir}, which keeps that data, and start the cluster again.`;
+  }).join("\n");
 }

@@ -58,6 +58,9 @@ run controls the cluster from another terminal. A and B are sites, members, or t
       help: "use three ports per member from here on, instead of the tutorials' ports",
     },
     open: { help: "open the cluster's page in the browser" },
+    "raw-logs": {
+      help: "start: print the members' logs on a terminal too, instead of one line for each event",
+    },
     json: { help: "start, run status, run wait: print the members, the leader and the faults as JSON" },
     learner: { help: "run add: add a learner" },
     user: {
@@ -147,6 +150,7 @@ function start(
     needsPortFlag: flags.p !== null || controlPort === 0,
     opensPage: flags.open,
     isJson: flags.json,
+    isPlain: isPlaced && !flags["raw-logs"] && (flags.json ? Deno.stderr : Deno.stdout).isTerminal(),
     write: outputOf(flags).write,
   });
 }
@@ -178,12 +182,12 @@ function placed(flags: Flags, etcdFlags: readonly string[]): ClusterOperator {
   }
   throw new ClusterError(
     `the data of ${operator.status.wiped.join(", ")} is gone, and the other members are not a quorum; ` +
-      `delete ${dataLocation(cluster)} to start over`,
+      `move ${dataLocation(cluster)} elsewhere to start over: it may hold the last copy`,
   );
 }
 
 function exec(flags: Flags, etcdFlags: readonly string[], command: readonly string[]): Promise<number> {
-  const unused = (["first-port", "open", "json", "f"] as const).find((name) => flags[name]);
+  const unused = (["first-port", "open", "raw-logs", "json", "f"] as const).find((name) => flags[name]);
   expect(unused === undefined, `${unused === "f" ? "-" : "--"}${unused} does not apply to exec`);
   const options = {
     etcd: flags.etcd,

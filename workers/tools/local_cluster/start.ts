@@ -1,5 +1,7 @@
 // `cluster start`: runs a cluster until Ctrl-C, and says how to use it once it is ready.
 
+import { join } from "node:path";
+import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { openBrowser } from "../../command/open_browser.js";
@@ -9,6 +11,8 @@ import { servePage } from "../cli/page_server.ts";
 import { serveControl } from "./cluster_control.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { ClusterError, type LocalCluster } from "./local_cluster.ts";
+import { EventLines } from "./event_lines.ts";
+import { lackOfMajority } from "./status_changes.ts";
 import { PageControl } from "./page_control.ts";
 import { alarmsOf } from "./probes.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
@@ -26,6 +30,8 @@ export interface StartOptions {
   readonly opensPage: boolean;
   /** Prints the summary as one line of JSON. */
   readonly isJson: boolean;
+  /** Prints a line for each event instead of the members' logs. */
+  readonly isPlain: boolean;
   /** Prints everything else. */
   readonly write: (line: string) => void;
 }
@@ -58,9 +64,18 @@ export async function runCluster(operator: ClusterOperator, options: StartOption
 
 async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl: string): Promise<void> {
   const { cluster } = operator, { runner, template } = cluster;
-  if (template !== null) options.write(`Starting the members with ${flagsOf(cluster)}`);
-  const onWait = (notice: string) => console.error(`\n${notice}\nLive view: ${pageUrl}\n`);
-  if (template !== null) void operator.follow(options.write);
+  const events = options.isPlain ? new EventLines(operator, options.write) : null;
+  const logs = events && join(events.folder, "infra*.log");
+  if (logs !== null) options.write(`Starting the members. Their logs go to ${logs}`);
+  else if (template !== null) options.write(`Starting the members with ${flagsOf(cluster)}`);
+  const reminders = new Reminders();
+  const onWait = (notice: string) => {
+    const lack = events && lackOfMajority(operator.status);
+    if (lack && !reminders.isDue(lack, performance.now())) return;
+    console.error(`\n${lack ?? notice}\nLive view: ${pageUrl}\n`);
+  };
+  if (events !== null) void operator.follow(events.say, () => {});
+  else if (template !== null) void operator.follow(options.write);
   const failed = await startProcesses(cluster, options.processes, { onWait });
   // A Procfile runs on without a process that has failed.
   if (failed.length > 0 && template !== null) throw new ClusterError(describeFailures(cluster, failed));
@@ -74,7 +89,7 @@ async function bringUp(operator: ClusterOperator, options: StartOptions, pageUrl
   console.log(
     options.isJson
       ? JSON.stringify({ ...operator.status, controlPort, liveView: pageUrl })
-      : summary(operator, { pageUrl, runCommand, alarms }),
+      : summary(operator, { pageUrl, runCommand, alarms, logs }),
   );
   if (options.opensPage) openBrowser(pageUrl);
 }
@@ -98,7 +113,12 @@ export function flagsOf({ template }: LocalCluster): string {
 
 function summary(
   { status, cluster }: ClusterOperator,
-  { pageUrl, runCommand, alarms }: { pageUrl: string; runCommand: string; alarms: readonly string[] },
+  { pageUrl, runCommand, alarms, logs }: {
+    logs: string | null;
+    pageUrl: string;
+    runCommand: string;
+    alarms: readonly string[];
+  },
 ): string {
   const members = status.members.filter(({ running }) => running);
   const hasSites = status.layout.sites.length > 1;
@@ -130,6 +150,7 @@ function summary(
     ...(notes.length > 0 ? ["", ...notes] : []),
     "",
     ...(status.hasRelays ? [`Flags:        ${flagsOf(cluster)}`] : []),
+    ...(logs === null ? [] : [`Logs:         ${logs}    (--raw-logs prints them here)`]),
     `Write to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl))}`,
     `Break it:     ${runCommand} ${faults}`,
     `Watch it:     ${pageUrl}`,

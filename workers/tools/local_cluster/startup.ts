@@ -13,12 +13,12 @@ import { waitFor, type WaitOptions } from "./waiting.ts";
 const REMEDIES: readonly [RegExp, (data: string) => string][] = [
   [
     /downgrade/i,
-    (data) => `A newer etcd wrote this data. Run that version, or delete ${data} to start over.`,
+    (data) => `A newer etcd wrote this data. Run that version, or move ${data} elsewhere to start over.`,
   ],
   [
     /already been bootstrapped|tocommit|lost its/i,
     (data) =>
-      `It has lost its data. Start only the other members and replace it, or delete ${data} to start over.`,
+      `It has lost its data. Start only the other members and replace it, or move ${data} elsewhere to start over.`,
   ],
 ];
 
@@ -43,7 +43,7 @@ export async function startProcesses(
     waitFor("the cluster", async () => {
       const problem = isOver() ? null : await whyNotAllServing(cluster.awake);
       const foreign = isOver() ? [] : await findForeign(cluster);
-      if (foreign.length > 0) throw new ClusterError(describeForeign(foreign));
+      if (foreign.length > 0) throw new ClusterError(describeForeign(foreign, cluster));
       return problem && problem + quorumNote(cluster);
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>

@@ -1,5 +1,8 @@
 // What to do about members that are down, cut off or not receiving entries.
 
+import type { Reason } from "#core/base/reason.ts";
+import { countVoters, hasMajority, type Voter } from "#core/etcd/diagnosis/majority.ts";
+import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { isHealthUnknown } from "../attached_nodes.ts";
 import type { HexId } from "../responses.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
@@ -56,7 +59,9 @@ export function availabilityAdvice(
   const { members, leader, working, absent, quorum } = situation;
   const answering = members.filter(isAnswering);
   if (answering.length === 0) return [];
-  if (leader === null) return [{ kind: "noLeader", quorum, steps: stepsToReach(absent) }];
+  if (leader === null) {
+    return [{ kind: "noLeader", quorum, diagnosis: lackOfMajority(situation), steps: stepsToReach(absent) }];
+  }
 
   const duties: Advice[] = [];
   const silent = members.filter(({ state }) => state === "silent");
@@ -75,6 +80,17 @@ export function availabilityAdvice(
     duties.push({ kind: "cutOff", names: labelsOf(cutOff), steps: stepsToReach(cutOff) });
   }
   return duties;
+}
+
+/** Empty if a majority answers, or if the page has not heard from every voter that might. */
+function lackOfMajority({ members }: Situation): readonly Reason[] {
+  const voting = members.filter(({ isLearner }) => !isLearner);
+  // A browser cannot tell a stopped member from one that it cannot reach.
+  const voters = voting.map((one): Voter => ({
+    name: one.label,
+    state: isAnswering(one) ? "up" : "unreachable",
+  }));
+  return hasMajority(voters) || voting.some(isHealthUnknown) ? [] : [SAY.clusterWaits(countVoters(voters))];
 }
 
 function appliedIndex({ status }: AnsweringMember): number {

@@ -1,5 +1,6 @@
 // The advice at an attached cluster, in English. `zh.ts` has the same shape.
 
+import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { byKind } from "#core/base/by_kind.ts";
 import { PROCEDURES_EN } from "#core/etcd/procedures/en.ts";
 import type { ChangeRisk, StopAnswer } from "./may_stop.ts";
@@ -56,8 +57,10 @@ export const adviceEn = {
       nearlyFull: () => "When one member reaches 100%, all of them reject writes.",
       replace: () => "Until then the cluster is one member short.",
       unstarted: () => "Unless it is a learner, it already counts towards the quorum.",
-      noLeader: ({ quorum }) =>
-        `An election needs a quorum of ${quorum} voters that can reach each other. With that, it takes a few seconds. Repair the members if you can. If too many are gone for good, restore a snapshot of the survivor with the highest commit index.`,
+      noLeader: ({ quorum, diagnosis }) =>
+        (inEnglish(diagnosis) ||
+          `An election needs a quorum of ${quorum} voters that can reach each other. With that, it takes a few seconds.`) +
+        ` Repair the members if you can. If too many are gone for good, restore a snapshot of the survivor with the highest commit index.`,
       down: ({ spare }) =>
         spare === null
           ? "A learner does not count towards the quorum."

@@ -1,6 +1,7 @@
 // Defines the kinds of advice and their steps, and builds etcdctl commands. Every command passes --endpoints,
 // because the default, 127.0.0.1:2379, may be another cluster.
 
+import type { Reason } from "#core/base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { type AnsweringMember, labelsOf, type Situation } from "./situation.ts";
 
@@ -21,7 +22,7 @@ export type Advice =
     | { readonly kind: "noSpace" | "alarmLeft" }
     | { readonly kind: "nearlyFull"; readonly names: readonly string[]; readonly percent: number }
     | { readonly kind: "replace" | "unstarted"; readonly name: string }
-    | { readonly kind: "noLeader"; readonly quorum: number }
+    | { readonly kind: "noLeader"; readonly quorum: number; readonly diagnosis: readonly Reason[] }
     /** `spare`: further voters that may fail; null when only learners are down. */
     | { readonly kind: "down"; readonly spare: number | null } & Names
     /** They answer the page, but get nothing from the leader. */

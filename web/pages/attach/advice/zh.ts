@@ -1,5 +1,6 @@
 // 对已连接集群的处置建议：中文。
 
+import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
 import { byKind } from "#core/base/by_kind.ts";
 import { PROCEDURES_ZH } from "#core/etcd/procedures/zh.ts";
 import type { AdviceStrings } from "./en.ts";
@@ -48,8 +49,10 @@ export const adviceZh: AdviceStrings = {
       nearlyFull: () => "只要有一个成员用到 100%，所有成员都会拒绝写入。",
       replace: () => "补上之前，集群少一个成员。",
       unstarted: () => "只要不是学习者，计算法定人数时就已经算上它了。",
-      noLeader: ({ quorum }) =>
-        `选举需要 ${quorum} 个能互相通信的投票成员。满足这个条件，几秒内就能选出领导者。能修复成员就先修复。如果永久丢失的成员太多，就用提交索引最大的幸存成员的快照来恢复。`,
+      noLeader: ({ quorum, diagnosis }) =>
+        (inChinese(diagnosis) ||
+          `选举需要 ${quorum} 个能互相通信的投票成员。满足这个条件，几秒内就能选出领导者。`) +
+        `能修复成员就先修复。如果永久丢失的成员太多，就用提交索引最大的幸存成员的快照来恢复。`,
       down: ({ spare }) =>
         spare === null
           ? "学习者不计入法定人数。"

@@ -1,0 +1,94 @@
+// Finds out what is at a peer URL. It asks only what etcd's peer port answers too.
+
+import net from "node:net";
+import tls from "node:tls";
+import { type TlsProblem } from "#core/etcd/diagnosis/certificates.ts";
+import type { PeerAnswer } from "#core/etcd/diagnosis/evidence.ts";
+import { type Endpoint, parseUrl } from "#core/etcd/urls.ts";
+import { askPeer, clusterAnswerOf, type PeerFailure } from "../peer/ask_peer.ts";
+import type { PeerTls } from "../peer/peer_target.ts";
+import { certificatesIn, type Chain, chainOf, problemOfChain } from "../credentials/certificate_facts.ts";
+
+const PROBE_MS_MAX = 1_000;
+
+export interface Prober {
+  readonly tls: PeerTls | null;
+  /** A local cluster's relays recognize the sender by these. */
+  readonly peerUrls: readonly string[];
+}
+
+export async function probeAll(urls: readonly string[], prober: Prober): Promise<Map<string, PeerAnswer>> {
+  return new Map(
+    await Promise.all([...new Set(urls)].map(async (url) => [url, await probe(url, prober)] as const)),
+  );
+}
+
+async function probe(url: string, { tls, peerUrls }: Prober): Promise<PeerAnswer> {
+  const endpoint = parseUrl(url);
+  if ("why" in endpoint) return { kind: "unreachable" };
+  const ask = (path: string) =>
+    askPeer(url, { path, tls, msMax: PROBE_MS_MAX, headers: { "X-PeerURLs": peerUrls.join() } });
+  const answer = await ask("/members");
+  if (answer.kind === "failure") return await explainFailure(answer, endpoint, tls);
+  const cluster = clusterAnswerOf(answer);
+  if (cluster !== null) return { kind: "member", ...cluster };
+  if (answer.status === 503) return { kind: "starting" };
+  if (answer.status === 400 && answer.text.includes("HTTPS")) return { kind: "speaksTls" };
+  const version = await ask("/version");
+  return {
+    kind: version.kind === "response" && version.text.includes("etcdserver") ? "clientPort" : "notEtcd",
+  };
+}
+
+async function explainFailure(
+  { code, stage }: PeerFailure,
+  endpoint: Endpoint,
+  own: PeerTls | null,
+): Promise<PeerAnswer> {
+  if (code === "ECONNREFUSED" || code === "ENOENT") return { kind: "refused" };
+  if (stage === "resolving" || /^(ENOTFOUND|EAI_)/.test(code)) return { kind: "unresolved" };
+  if (stage === "connecting") return { kind: "unreachable" };
+  if (code === "ETIMEDOUT") return { kind: "silent" };
+  if (endpoint.scheme === "unix") return { kind: "closed" };
+  const chain = await handshake(endpoint, own);
+  if (endpoint.scheme === "http") {
+    return { kind: chain !== null ? "speaksTls" : code.startsWith("HPE_") ? "notEtcd" : "closed" };
+  }
+  if (chain === null) {
+    const plain = await askPeer(endpoint.url, { path: "/version", tls: null, msMax: PROBE_MS_MAX });
+    return {
+      kind: plain.kind === "response" || code === "ERR_SSL_WRONG_VERSION_NUMBER" ? "speaksHttp" : "closed",
+    };
+  }
+  if (own === null) return { kind: "rejected", problem: { kind: "missing" } };
+  const { ca, cert } = own.client;
+  if (/PROTOCOL/.test(code)) return { kind: "rejected", problem: { kind: "version" } };
+  if (/ALERT|^ECONNRESET|^EPIPE/.test(code)) {
+    return { kind: "rejected", problem: problemOfChain(certificatesIn(cert), "clientAuth", ca) };
+  }
+  const problem: TlsProblem = code === "ERR_TLS_CERT_ALTNAME_INVALID"
+    ? { kind: "host", detail: endpoint.host }
+    : problemOfChain(chain, "serverAuth", ca) ??
+      { kind: "other", detail: `its certificate cannot be verified: ${code}` };
+  return { kind: "badCertificate", problem };
+}
+
+/** Fetches the port's certificates without verifying them, and sends no data. Null if it does not speak TLS. */
+function handshake({ host, port }: Endpoint, own: PeerTls | null): Promise<Chain | null> {
+  const { promise, resolve } = Promise.withResolvers<Chain | null>();
+  const named = net.isIP(host) === 0 ? { servername: host } : {};
+  const socket = tls.connect(
+    { ca: [], ...own?.client, ...named, host, port, rejectUnauthorized: false },
+    () => {
+      resolve(chainOf(socket));
+      socket.end();
+    },
+  );
+  const timer = setTimeout(() => socket.destroy(), PROBE_MS_MAX);
+  socket.on("error", ({ message }) => resolve(message.includes("fatal alert") ? [] : null));
+  socket.resume().on("close", () => {
+    clearTimeout(timer);
+    resolve(null);
+  });
+  return promise;
+}

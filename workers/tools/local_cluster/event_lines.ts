@@ -1,0 +1,81 @@
+// What `cluster start` shows on a terminal: one plain line for each event. The members' logs go to files.
+
+import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parsedJson } from "#core/base/json.ts";
+import { errorText } from "#core/base/refusal.ts";
+import type { LocalStatus } from "#core/cluster/local_status.ts";
+import type { ClusterOperator } from "./cluster_operator.ts";
+import { describeChanges } from "./status_changes.ts";
+
+const WARNING_COUNT_MAX = 100;
+
+export class EventLines {
+  /** Has one log for each member, from this run only. */
+  readonly folder: string;
+  readonly #operator: ClusterOperator;
+  readonly #write: (line: string) => void;
+  readonly #opened = new Set<string>();
+  readonly #warnings = new Set<string>();
+  #status: LocalStatus;
+  #isCheckDue = false;
+
+  /** Call this before the members start. */
+  constructor(operator: ClusterOperator, write: (line: string) => void) {
+    const { runner, template } = operator.cluster;
+    this.folder = template!.folder === "." ? "logs.flotilla" : template!.folder;
+    this.#operator = operator;
+    this.#write = write;
+    this.#status = operator.status;
+    runner.divert = (process, line) => this.#onLogLine(process, line);
+    runner.onChange = operator.onChange = () => this.#checkSoon();
+  }
+
+  readonly say = (line: string): void => this.#write(`${new Date().toTimeString().slice(0, 8)}  ${line}`);
+
+  /** Changes that happen in the same instant are described together. */
+  #checkSoon(): void {
+    if (this.#isCheckDue) return;
+    this.#isCheckDue = true;
+    queueMicrotask(() => {
+      this.#isCheckDue = false;
+      const { cluster } = this.#operator, now = this.#operator.status;
+      // A new member counts from its first start, because the cluster may still refuse to add it.
+      const exists = ({ name, running }: LocalStatus["members"][number]) =>
+        running || this.#status.members.some((member) => member.name === name);
+      const status = { ...now, members: now.members.filter(exists) };
+      if (cluster.runner.isClosed) return;
+      describeChanges(this.#status, status, (name) => cluster.exitOf(name)?.cause ?? null).forEach(this.say);
+      this.#status = status;
+    });
+  }
+
+  #onLogLine(process: string, line: string): void {
+    const name = this.#operator.cluster.members.find((member) => member.process === process)?.name ?? process;
+    this.#save(join(this.folder, `${name}.log`), line);
+    const { level, caller, msg, error, mistake } = Object(parsedJson(line));
+    if (mistake === true) this.#warnOnce(msg);
+    else if (level === "error") this.#warnOnce(`${name}: ${[msg, error].filter(Boolean).join(": ")}`);
+    // These are about flags and variables, which all members share. The user did not ask for --enable-pprof.
+    else if (level === "warn" && caller === "etcdmain" && !line.includes("--enable-pprof")) {
+      this.#warnOnce(`Warning: ${msg}`);
+    }
+  }
+
+  #save(path: string, line: string): void {
+    try {
+      if (this.#opened.has(path)) return appendFileSync(path, `${line}\n`);
+      mkdirSync(this.folder, { recursive: true });
+      writeFileSync(path, `${line}\n`);
+      this.#opened.add(path);
+    } catch (error) {
+      this.#warnOnce(`Cannot write ${path}: ${errorText(error)}`);
+    }
+  }
+
+  #warnOnce(line: string): void {
+    if (this.#warnings.has(line) || this.#warnings.size >= WARNING_COUNT_MAX) return;
+    this.#warnings.add(line);
+    if (!this.#operator.cluster.runner.isClosed) this.say(line);
+  }
+}
