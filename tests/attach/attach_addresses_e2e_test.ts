@@ -136,10 +136,10 @@ browserTest(
           await connect(visitor, url, [secure]);
         };
         await logInAs("", "");
-        await visitor.getByText(/user name is empty\. Log in first/).waitFor();
+        await visitor.getByText("Log in to read from this cluster.").waitFor();
         await detach(visitor);
         await logInAs("ann", "wrong");
-        await visitor.getByText(/authentication failed, .*\. Log in first/).waitFor();
+        await visitor.getByText("The user name or password is wrong.").waitFor();
         await detach(visitor);
         await logInAs("ann", "annpw");
         await visitor.locator("[data-member=alone][data-role=leader]").waitFor();

@@ -62,8 +62,9 @@ export const notice = (kind: string, ...sentences: Reason[]): Finding => ({
   sentences,
 });
 
-/** A member has no name until it has started. */
-export function nameOrId({ id, name }: MemberInfo): string {
+/** A member has no name until it has started, and only a number if it was found in DNS. */
+export function nameOrId({ id, name, peerUrls: [url], clientUrls }: MemberInfo): string {
+  if (/^\d+$/.test(name) && clientUrls.length === 0 && url !== undefined) return url.replace(/^\w+:\/\//, "");
   return name || `member ${shortId(id)}`;
 }
 

@@ -28,16 +28,19 @@ export function diagnoseMachine(machine: Machine, all: readonly Machine[]): (rea
       : { kind: "refused" };
   };
   const strangers = running.filter((one) => one.clusterId !== clusterId);
+  const hasMajority = running.length - strangers.length >= majorityOf(members.length);
   const findings = diagnose({
     ...{ id, flags, isRestart },
     stored: { clusterId, members, hasRemovals: false },
-    leader: running.length - strangers.length >= majorityOf(members.length) ? "known" : "awaited",
+    leader: hasMajority ? "known" : "awaited",
     answers: new Map(urlsOf(members).map((url) => [url, answerAt(url)])),
     callers: strangers.filter((one) => urlsOf(one.members).some((url) => peerUrls.includes(url)))
       .map((one) => ({ clusterId: one.clusterId, peerUrl: one.peerUrls[0]! })),
   });
   const mistakes = findings.filter(({ isMistake }) => isMistake);
-  return (mistakes.length > 0 ? mistakes : findings.filter(({ kind }) => kind === "waiting")).map((
-    { sentences },
-  ) => sentences);
+  const shown = mistakes.length > 0 ? mistakes : findings.filter(({ kind }) => kind === "waiting");
+  // The page shows both sides of a mismatch, so the side that works leaves the explanation to the other.
+  return shown.map(({ kind, sentences }) =>
+    hasMajority && kind !== "storedData" ? sentences.slice(0, 1) : sentences
+  );
 }

@@ -55,6 +55,7 @@ const lines = $derived.by(() => {
       ...(phone.current || machine.diagnosis.length > 0 ? [] : [words.running(runningCount, memberCount)]),
     ];
   }
+  if (result === "stranger") return [words.isMember(shortId(id), shortId(clusterId)), ...output.slice(1)];
   if (result !== "restarted") return output;
   return [
     words.knownFrom(dataDir, shortId(id)),
