@@ -70,8 +70,10 @@ export interface HostedMember {
   readonly disk?: DiskFault;
   /** Virtual milliseconds between its ticks; undefined for a clock at the usual speed. */
   readonly tickEveryMs?: number;
-  /** Its disk was wiped, so it must not come back under its id. */
+  /** Its disk was wiped, and it has not run since. */
   readonly wiped?: true;
+  /** A live member that has run on a wiped disk. */
+  readonly restartedEmpty?: true;
   /**
    * Set for a member that runs elsewhere. Its view has only what it reports, and is null while it does not
    * answer.

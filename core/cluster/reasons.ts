@@ -10,7 +10,7 @@ const ENGLISH = {
   noPeerAnswers: () => "cannot fetch cluster info from peer urls: no other member answers",
   staleMemberList: (name: string) =>
     `error validating peerURLs: it asked ${name}, whose member list differs from its own`,
-  panicked: () => "it panicked: after a wipe, its log no longer matches what the leader knows of it",
+  panicked: () => "it panicked, because a wiped disk left its log at odds with the leader's",
   noSpace: () => "no space left on device",
   // Actions.
   noMember: (name: string, names: string) => `there is no member ${name}; the members are ${names}`,

@@ -20,6 +20,7 @@ referenceTest("random scenarios agree with etcd", async () => {
   await Promise.all(Array.from({ length: PARALLEL_COUNT }, async () => {
     for (const seed of seeds) {
       const { code, stdout, stderr } = await replayed(randomScenario(seed));
+      console.log(`seed ${seed}: ${code === 0 ? "agrees" : `\n${stdout}${stderr}`}`);
       if (code !== 0) differences.set(seed, stdout + stderr);
       else if (stdout.includes("≈")) timedCount += 1;
     }
@@ -31,7 +32,7 @@ referenceTest("random scenarios agree with etcd", async () => {
     } of ${count} agree, ${timedCount} of them with an outcome that depends on timing`,
   );
   for (const [seed, output] of differences) {
-    console.log(`${output}\nShrunk to ${await saveShrunk(seed, output)}`);
+    console.log(`Shrunk to ${await saveShrunk(seed, output)}`);
   }
   assert.deepEqual([...differences.keys()], []);
 });

@@ -25,6 +25,7 @@ Deno.test("leadership is moved only after an election on both sides, from a memb
   assert.deepEqual(steeredFrom("crash n1", false), []);
   assert.deepEqual(steeredFrom("crash n2; restart n2"), []);
   assert.deepEqual(steeredFrom("crash n2; put x 2; crash n1; restart n2"), ["infra3"]);
+  assert.deepEqual(steeredFrom("cluster members=1; run for=1s; crash n1; wipe n1; restart n1"), ["infra1"]);
   assert.deepEqual(steeredFrom("transfer n2"), ["infra2"]);
 });
 

@@ -71,6 +71,9 @@ Deno.test("a stored cluster in an unknown format is ignored", () => {
   const incarnation = "0a1b2c3d-0000-4000-8000-000000000000";
   const roster = founders(3);
   assert.deepEqual(asStoredCluster({ plan, incarnation, roster }), { plan, incarnation, roster });
+  // A cluster that was stored without a behaviour gets the current one.
+  const { behaviour: _, ...oldPlan } = plan;
+  assert.deepEqual(asStoredCluster({ plan: oldPlan, incarnation, roster }), { plan, incarnation, roster });
   // Data that was stored before members could be added has only the initial members.
   assert.deepEqual(asStoredCluster({ plan, incarnation }), { plan, incarnation, roster });
 

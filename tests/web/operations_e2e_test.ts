@@ -106,7 +106,7 @@ browserTest(
 );
 
 browserTest(
-  "a wiped disk never returns under its old name; another member takes its place",
+  "a wiped member is refused while its peers run; another member takes its place",
   "site",
   async ({ page }) => {
     await openPlayground(page);

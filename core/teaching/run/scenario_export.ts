@@ -31,8 +31,8 @@ const LINE_COUNT_MAX = 300;
 /** With etcd's timing: enough for a leader to step down, and for the next election. */
 const SETTLE_SECONDS = 5;
 const LEASE_WAIT_SECONDS_MAX = 600;
-/** One gesture, such as the failure of a site, is several actions within this many virtual milliseconds. */
-const GESTURE_MS = 5;
+/** One gesture, such as the failure of a site, is several actions with no time for an election between them. */
+const GESTURE_MS = 150;
 const CUT_KINDS = ["cut", "mend", "cutBoth", "mendBoth", "partition"];
 
 export function exportScenario(recording: Recording, language: Language = "en"): ExportedScenario {

@@ -67,7 +67,12 @@ const file = untrack(() =>
 
 <style>
 section {
+  max-height: max(160px, 100dvh - 240px);
+  overflow-y: auto;
   white-space: normal;
+}
+section > :global(*) {
+  flex: none;
 }
 textarea {
   height: auto;

@@ -73,7 +73,10 @@ export interface ForkOptions {
   readonly plan: ClusterPlan;
   /** The member list at that time. */
   readonly roster: readonly ListedMember[];
-  readonly states: readonly Pick<HostedMember, "id" | "state" | "why" | "disk" | "wiped">[];
+  readonly states: readonly Pick<
+    HostedMember,
+    "id" | "state" | "why" | "disk" | "wiped" | "restartedEmpty"
+  >[];
   readonly cuts: readonly LinkCut[];
   readonly troubles: readonly LinkFault[];
   readonly layout?: ClusterPlan["layout"];
@@ -168,15 +171,14 @@ export class Historian implements HistorianControl {
     const members: ForkedMember[] = [];
     const oldestSentMs = this.#flights.at(ms).reduce((min, { sentAtMs }) => Math.min(min, sentAtMs), ms);
     let sizeBytes = 0;
-    for (const { info, bootstrap, restartedEmpty } of roster) {
-      const { state: shown, why, disk = HEALTHY_DISK, wiped = false } = states.find(({ id }) =>
-        id === info.id
-      ) ??
-        { state: "stopped", why: null };
+    for (const { info, bootstrap } of roster) {
+      const status: ForkOptions["states"][number] = states.find(({ id }) => id === info.id) ??
+        { id: info.id, state: "stopped", why: null };
+      const { state: shown, why, disk = HEALTHY_DISK, wiped = false, restartedEmpty } = status;
       const journal = this.#journal.lifeAt(info.id, ms);
       const replayed = journal?.at(ms, ms - oldestSentMs + SEND_LAG_MS_MAX) ?? null;
       // A worker takes its first steps before the page hears of them.
-      const state = shown === "starting" && replayed !== null ? "running" : shown;
+      const state = shown === "starting" && replayed !== null && !wiped ? "running" : shown;
       const lives = state === "running" || state === "paused";
       const place = {
         info,
@@ -188,15 +190,7 @@ export class Historian implements HistorianControl {
       };
       if (journal === undefined || replayed === null) {
         if (lives) return null;
-        // The content of a disk that was not read since the page was opened is unknown, and a member that
-        // starts without its disk has lost its votes. Only a member that was added later can have had no disk
-        // yet.
-        members.push({
-          ...place,
-          ...UNSEEN,
-          wiped: wiped || bootstrap.kind === "new" ||
-            (state === "refused" && !NEVER_RAN.includes(why?.kind ?? "")),
-        });
+        members.push({ ...place, ...UNSEEN, wiped: wiped || mayHaveHadData(bootstrap, status) });
         continue;
       }
       const { startId, seed } = journal.options;
@@ -253,4 +247,15 @@ export class Historian implements HistorianControl {
     const span = this.span();
     return span !== null && ms >= span.fromMs;
   }
+}
+
+/**
+ * The content of a disk that was not read since the page was opened is unknown, so it counts as wiped. Only a
+ * member that was added later can have had no disk yet.
+ */
+function mayHaveHadData(
+  { kind }: ListedMember["bootstrap"],
+  { state, why }: ForkOptions["states"][number],
+): boolean {
+  return kind === "new" || (state === "refused" && !NEVER_RAN.includes(why?.kind ?? ""));
 }

@@ -114,6 +114,7 @@ export class MemberHandle {
       ...shown,
       ...(this.#disk === HEALTHY_DISK ? {} : { disk: this.#disk }),
       ...(this.member.wiped ? { wiped: true } : {}),
+      ...(this.member.restartedEmpty && { restartedEmpty: true }),
     };
   }
 

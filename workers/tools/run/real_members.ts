@@ -50,6 +50,9 @@ export class RealMembers implements Members {
         this.#longestLeaseMs = Math.max(this.#longestLeaseMs, 1000 * request.ttl);
       }
     }
+    for (const { action } of line.attempts) {
+      if (action.kind === "wipe") this.#state.forgetTermOf(line.nameOf(action.member));
+    }
     const ofActions = await performActions(this.#cluster, line, comparison);
     await this.#requests.send(line, comparison);
     const ofWatch = await this.#playWatch(line, comparison);

@@ -24,7 +24,7 @@ export function maySteer(
 export class RealState {
   readonly #cluster: RealCluster;
   /** The real term of each leader in the last state that was reached. */
-  #terms: ReadonlyMap<string, number> = new Map();
+  #terms = new Map<string, number>();
   readonly #stalls = new StallWatch();
   #reachedAtMs = performance.now();
 
@@ -62,6 +62,11 @@ export class RealState {
     return real;
   }
 
+  /** A wiped member's terms begin again. */
+  forgetTermOf(name: string): void {
+    this.#terms.delete(name);
+  }
+
   close(): void {
     this.#stalls.close();
   }
@@ -83,7 +88,7 @@ export class RealState {
     const reads = await Promise.all(leaders.map((name) => this.#cluster.call(name, QUORUM_READ)));
     const terms = await this.#termsOf(leaders);
     if (reads.some(({ error }) => error) || terms.values().some(Number.isNaN)) return false;
-    this.#terms = terms;
+    this.#terms = new Map(terms);
     return true;
   }
 

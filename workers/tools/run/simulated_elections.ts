@@ -25,6 +25,8 @@ export class SimulatedElections {
 
   onAction(action: OperatorAction): void {
     this.#lastAction = action;
+    // Its terms begin again.
+    if (action.kind === "wipe") this.#wonTerms.delete(action.member);
   }
 
   /** Call this after every event, while the voters' logs are still those that decided the election. */
