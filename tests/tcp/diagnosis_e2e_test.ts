@@ -2,6 +2,7 @@
 // cluster. The seed picks the member with the mistake and the order of the starts; `-- --seed N` tries another.
 
 import assert from "node:assert/strict";
+import { cpSync } from "node:fs";
 import { Prng } from "#core/base/prng.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { toolTest, withBench } from "../support/tools.ts";
@@ -207,6 +208,36 @@ clusterTest("a peer URL that was changed to https after the first start", async 
   await others[0].says("speaksTls");
   await cluster.follow(await odd.says("storedUrl"));
 });
+
+clusterTest("an older copy of a member's data", async (cluster) => {
+  const { odd, others } = cluster, dataDir = odd.flags["data-dir"]!;
+  await odd.start();
+  await odd.says("waiting");
+  await odd.stop();
+  cpSync(dataDir, `${dataDir}.copy`, { recursive: true });
+  await cluster.start(others);
+  await others[0].process.ready();
+  await odd.start();
+  await cluster.assertWorks();
+  await odd.start({ "data-dir": `${dataDir}.copy` });
+  // Only a leader that has had its acknowledgements notices, so an election at this moment hides the loss.
+  await odd.process.printed(/replaced by an older copy\. Start it with its latest data|ready to serve/);
+  await odd.start();
+});
+
+toolTest(["etcd"], "another token, among members that are etcd", () =>
+  withBench(async (bench) => {
+    const cluster = new HandCluster(bench, new Prng(1));
+    for (const { flags: { "log-format": _, ...flags } } of cluster.others) {
+      bench.run("etcd", Object.entries(flags).map(([name, value]) => `--${name}=${value}`));
+    }
+    cluster.odd.flags["initial-cluster-token"] = "theirs";
+
+    await cluster.odd.start();
+    await cluster.follow(await cluster.odd.says("otherToken", /Stop/));
+
+    await cluster.assertWorks();
+  }));
 
 tlsTest("plain HTTP at an https URL", async (cluster) => {
   const { odd, others } = cluster;
