@@ -214,12 +214,12 @@ Deno.test("a feature is used only through its public files", async () => {
 });
 
 /** The layers inside `web`, lowest first. A layer imports none above it, not even lazily. */
-const WEB_LAYERS = [["kit", "state", "text", "geometry", "addresses"], ["view", "what_if", "puzzles"], [
+const WEB_LAYERS = [["text", "geometry", "addresses"], ["kit", "state"], ["view", "what_if", "puzzles"], [
   "pages",
   "pages.ts",
 ]];
 
-Deno.test("state and kit import no view, and no shared layer imports a page", async () => {
+Deno.test("text and geometry import no state, state and kit no view, and no shared layer imports a page", async () => {
   const layerOf = (path: string) =>
     WEB_LAYERS.findIndex((names) => names.includes(/^web\/([^/]+)/.exec(path)?.[1] ?? ""));
   const violations: string[] = [];

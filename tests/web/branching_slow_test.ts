@@ -30,6 +30,17 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 2); seed++) {
   });
 }
 
+Deno.test("of two branches that are made at once, only the one on the stage runs", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load();
+  await tab.untilLed();
+  const machine = new TimeMachine(tab.host);
+
+  await tab.loop.settle(Promise.all([machine.branch(), machine.branch()]));
+
+  assert.deepEqual(machine.lanes.map(({ cluster }) => cluster.frame.clock.paused), [true, true, false]);
+});
+
 /** Writes, faults and membership changes, some of them while the clock is paused or changes its speed. */
 async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
   await tab.load({

@@ -213,7 +213,8 @@ export class TimeMachine implements Cluster {
       ),
       this.signal,
     );
-    parent.cluster.pauseClock();
+    // Another branch may have taken the stage meanwhile, and must not run on unseen.
+    for (const { cluster } of [parent, this.lane]) cluster.pauseClock();
     const startMs = run.nowMs;
     const before = eventsBefore(run, parent, atMs);
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
