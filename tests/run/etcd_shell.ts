@@ -8,12 +8,11 @@ import { waitFor } from "#workers/tools/run/real_cluster.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** Its name, folder and addresses, in the variables of the printed commands. */
+/** Its name and addresses, in the variables of the printed commands. */
 export function newMachine(name: string) {
   const port = freePortRange(2);
   return {
     NAME: name,
-    NEW_DIR: `${name}.etcd`,
     CLIENT_URL: `http://127.0.0.1:${port}`,
     PEER_URL: `http://127.0.0.1:${port + 1}`,
   };

@@ -86,7 +86,9 @@ export const DISASTERS = {
     await subject.stop();
     await succeeded(subject.run("cd $ROOT/var/lib/etcd; rm -r member; mv member.* member"));
     subject.launch();
-    await subject.process!.printed(/permanently removed/);
+    // It is told that it was removed, unless a heartbeat for its replacement makes it panic first.
+    await subject.process!.printed(/permanently removed|tocommit.* is out of range/);
+    await subject.process!.ended;
   },
 
   "history fills the database": async (cluster, manual) => {

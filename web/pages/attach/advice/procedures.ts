@@ -59,6 +59,10 @@ function knownCluster(situation: Situation, { at = situation.working, member }: 
   const { members, working } = situation;
   // Only addresses at which a member has answered: an advertised localhost may be another cluster.
   const endpoints = shellWord(at.flatMap(({ endpoint }) => endpoint ?? []).join(","));
+  const advertised = shellWord(
+    at.flatMap(({ endpoint, clientUrls }) => endpoint ?? clientUrls.slice(0, 1)).join(","),
+  );
+  const etcdctl = (endpoints: string, words: string) => etcdctlAt(situation, endpoints, words);
   const peers = members.filter(({ isLearner, name }) => !isLearner && name !== "")
     .flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`));
   const quotaBytes = Math.max(0, ...members.map(({ figures }) => figures?.quotaBytes ?? 0));
@@ -66,7 +70,11 @@ function knownCluster(situation: Situation, { at = situation.working, member }: 
   return {
     ...(release !== undefined && { release }),
     ...(working.length > 0 && { revision: Math.max(...working.map(({ status }) => status.header.revision)) }),
-    etcdctl: (endpoints, words) => etcdctlAt(situation, endpoints, words),
+    etcdctl,
+    // The final check changes nothing, and must include the members that have not answered yet.
+    scripted: {
+      check: { command: STEPS.check.command(commandContext({ etcdctl, values: { VOTERS: advertised } })) },
+    },
     values: {
       ...(at.some(({ endpoint }) => endpoint !== null) && { VOTERS: endpoints, CLIENT_URL: endpoints }),
       MEMBERS: shellWord(peers.join(",")),
