@@ -1,4 +1,4 @@
-// The capacity model against runs of `sizing --measure 100s` on etcd 3.4.23 and 3.5.16.
+// The capacity model against runs of `sizing --measure` on etcd 3.4 and 3.5.
 
 import assert from "node:assert/strict";
 import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
@@ -25,6 +25,19 @@ const FILLED = [
   ["3.5", 1000, 40, 24000, 40, 80000000, 25018368, 54.5, 258146304],
   ["3.5", 20000, 36, 90, 120, 5500000, 3973120, 64.8, 65380352],
   ["3.5", 1500, 24, 1200, 15, 4000000, 3158016, 27.9, 49627136],
+] as const;
+/** Release, keys, value bytes, writes per second, retention, snapshot count, seconds; then the peak on disk. */
+const DEFRAGMENTED = [
+  ["3.5", 2000, 400, 20, 10, null, 40.0, 146898944],
+  ["3.5", 300000, 1500, 19.9, 10, null, 40.1, 1840349528],
+  ["3.4", 20000, 10000, 49.9, 15, null, 70.2, 775210136],
+  ["3.5", 200, 200000, 25, 10, null, 120.1, 1096117496],
+  ["3.5", 500, 100000, 39.9, 15, 1000, 200.6, 900821186],
+  ["3.4", 300, 150000, 27.6, 20, 3000, 240.5, 1144679752],
+  ["3.5", 1000, 50000, 56.8, "none", null, 81.4, 991956568],
+  ["3.5", 900, 300000, 7.99, 25, 400, 240.3, 1400150868],
+  ["3.4", 60000, 2600, 39.9, 20, null, 60.1, 761456600],
+  ["3.5", 3000, 30000, 50, 30, 2000, 240.2, 856137847],
 ] as const;
 
 function assertNear(predicted: number | null, measured: number, share: number): void {
@@ -58,6 +71,19 @@ Deno.test("without compaction, the quota fills when it does on etcd", () => {
     assertNear(capacity.liveBytes, live, 0.03);
     assertNear(capacity.secondsUntilQuota, seconds, 0.1);
     assert.ok(memory <= footprintOf(workload).memoryBytes.max);
+  }
+});
+
+Deno.test("the disk estimate is at least the peak of a defragmentation on etcd, and at most twice that", () => {
+  for (
+    const [release, keys, valueBytes, writesPerSecond, retention, snapshotCount, seconds, peak]
+      of DEFRAGMENTED
+  ) {
+    const load = { release, keys, valueBytes, writesPerSecond, retention, snapshotCount };
+
+    const { diskBytes } = footprintOf({ ...presetWorkload(), ...load }, seconds);
+
+    assert.ok(peak <= diskBytes && diskBytes <= 2 * peak, `predicted ${diskBytes}, measured ${peak}`);
   }
 });
 

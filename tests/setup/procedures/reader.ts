@@ -122,7 +122,7 @@ class Reader {
     for (const [, name, value] of output.matchAll(/^(TOKEN|ETCD_INITIAL_CLUSTER)="?([^"\n]*)/gm)) {
       this.#noted[name!] = value!;
     }
-    const [head = [], ...rows] = (output.match(/^\|.*/gm) ?? []).map((row) => row.split(/ *\| */));
+    const [head = [], ...rows] = (output.match(/^[|│].*/gm) ?? []).map((row) => row.split(/ *[|│] */));
     const id = /Member +(\w+) added/.exec(output)?.[1] ??
       rows.find((row) => row.includes(this.#subject.name))?.[1];
     if (id) this.#noted["ID"] = id;
