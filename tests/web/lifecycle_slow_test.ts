@@ -78,6 +78,8 @@ async function shuffle(seed: number, outcomes: Set<string>): Promise<void> {
   assertWorkersMatch(tab);
   const disks = (await tab.storage.factory.databases()).flatMap(({ name }) => name!.split("/")[1] ?? []);
   assert(new Set(disks).size <= 1, "the disks of an old cluster remain");
+  // A wiped member that no peer refuses starts empty, as in etcd, and may lose writes.
+  if (tab.host.frame.hasLostDisk) return;
   for (const [cluster, key] of acknowledged) {
     const isThere = await loop.settle(tab.has(key));
     if (isThere === null) return;

@@ -28,7 +28,6 @@ browserTest("an action in the past can be undone", "site", async ({ page }) => {
 
 browserTest("an undo during a start over waits for it, and takes it back", "site", async ({ page }) => {
   await openPlayground(page);
-  await page.evaluate(() => flotilla.startOver({ size: 2 }));
 
   await page.evaluate(async () => {
     const started = flotilla.startOver({ size: 5 });
@@ -37,10 +36,10 @@ browserTest("an undo during a start over waits for it, and takes it back", "site
     await started;
   });
 
-  await page.waitForFunction(() => flotilla.members().length === 2 && flotilla.leader() !== null);
+  await page.waitForFunction(() => flotilla.members().length === 3 && flotilla.leader() !== null);
   await assertShown(
     async () => page.workers().filter((worker) => /member_worker/.test(worker.url())).length,
-    2,
+    3,
   );
 });
 

@@ -1,7 +1,7 @@
 // Reads, transactions and snapshots that are large enough to take their own paths.
 
 import assert from "node:assert/strict";
-import { utf8 } from "#core/base/bytes.ts";
+import { equalBytes, utf8 } from "#core/base/bytes.ts";
 import { LongReads } from "#core/member/clients/long_reads.ts";
 import { KvStore } from "#core/member/kv/kv_store.ts";
 import { STEP_KEYS } from "#core/member/kv/range_reader.ts";
@@ -69,5 +69,5 @@ Deno.test("a large snapshot holds the state of its own moment, however late it i
   const snapshot = snapshotOf(machine, { index: 9, term: 1, confState: EMPTY_CONFIG });
   machine.kv.apply(putRequest({ key: utf8("b") }));
 
-  assert.deepEqual(snapshot.data, expected);
+  assert(equalBytes(snapshot.data, expected));
 });
