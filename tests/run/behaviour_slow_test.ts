@@ -29,7 +29,7 @@ Deno.test("whatever wiped members do to each other, the run goes on", async () =
     "restart N",
     "crash N\nwipe N\nrestart N",
     "put x N",
-    "partition N | n1",
+    "partition n1,n2 | n3\ncrash n3\nwipe n3\nrestart n3\nheal",
     "heal",
   ];
   for (let seed = 1; seed <= 40; seed++) {

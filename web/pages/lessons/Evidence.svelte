@@ -52,7 +52,7 @@ const words = $derived(WORDS[language]);
   cursor: pointer;
 }
 .claim {
-  margin-top: 8px;
+  margin: 8px 0;
 }
 .evidence pre {
   margin: 8px 0;
