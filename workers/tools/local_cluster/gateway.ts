@@ -16,7 +16,6 @@ export interface RequestOptions {
   readonly timeoutMs?: number;
   /** From /v3/auth/authenticate. */
   readonly token?: string | undefined;
-  readonly headers?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -49,19 +48,21 @@ export async function askMember<T extends object = StatusResponse>(
 export function request(
   url: string,
   body?: object,
-  { timeoutMs = TIMEOUT_MS, token, headers }: RequestOptions = {},
+  { timeoutMs = TIMEOUT_MS, token }: RequestOptions = {},
 ): Promise<{ readonly status: number; readonly content: string }> {
   const { promise, resolve, reject } = Promise.withResolvers<{ status: number; content: string }>();
   const options = {
     agent,
     method: body ? "POST" : "GET",
-    headers: { ...headers, ...(token && { authorization: token }) },
+    headers: token ? { authorization: token } : {},
   };
   const sent = http.request(url, options, (response) => {
     text(response).then((content) => resolve({ status: response.statusCode!, content }), reject);
   });
   const timer = setTimeout(() => {
     reject(new Error(`no response within ${timeoutMs / 1000} s`));
+    // Deno sends a request again when its reused socket closes, even if the caller closed it.
+    sent.reusedSocket = false;
     sent.destroy();
   }, timeoutMs);
   sent.on("error", reject).end(body && JSON.stringify(body));

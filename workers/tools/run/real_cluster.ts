@@ -114,8 +114,6 @@ export class RealCluster {
     await waitFor(async () => {
       response = await askMember<GatewayResponse>(this.local.member(name).clientUrl, `/v3/${path}`, body, {
         timeoutMs,
-        // As etcdctl does. Without a deadline, etcd keeps a membership change until it next has a leader.
-        headers: { "grpc-timeout": `${timeoutMs}m` },
       });
       return response.error !== "connection refused" || !this.local.isRunning(name);
     });
