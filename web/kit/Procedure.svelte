@@ -28,26 +28,29 @@ let open = $state(startsOpen);
 
 <details bind:open ontoggle={(event) => ontoggle?.(event.currentTarget.open)} data-procedure={name}>
   <summary>{printed.title}</summary>
-  <div class="steps vstack gap-8 mb-12" data-nosnippet>
-    <div>{printed.purpose}</div>
-    <div class="sub"><CodeText text={procedureWords(language).assumptions} /></div>
-    {#if printed.variables.length > 0}
-      <div class="sub">{procedureWords(language).setVariables}</div>
-      <ul class="sub">{#each printed.variables as line (line)}<li><CodeText text={line} /></li>{/each}</ul>
-    {/if}
-    <ol>
-      {#each printed.steps as { place, text, settings, command }, at (at)}
-        <li class="mb-12">
-          <b>{place}</b> <CodeText {text} />
-          {#each settings === null ? [command] : [settings, command] as code, index (index)}
-            <div class="mt-8">
-              {#if copy}<CopyBlock command={code} text={copy} />{:else}<pre class="code-block">{code}</pre>{/if}
-            </div>
-          {/each}
-        </li>
-      {/each}
-    </ol>
-  </div>
+  <!-- A static page has no script that could render the steps later. -->
+  {#if open || import.meta.env.SSR}
+    <div class="steps vstack gap-8 mb-12" data-nosnippet>
+      <div>{printed.purpose}</div>
+      <div class="sub"><CodeText text={procedureWords(language).assumptions} /></div>
+      {#if printed.variables.length > 0}
+        <div class="sub">{procedureWords(language).setVariables}</div>
+        <ul class="sub">{#each printed.variables as line (line)}<li><CodeText text={line} /></li>{/each}</ul>
+      {/if}
+      <ol>
+        {#each printed.steps as { place, text, settings, command }, at (at)}
+          <li class="mb-12">
+            <b>{place}</b> <CodeText {text} />
+            {#each settings === null ? [command] : [settings, command] as code, index (index)}
+              <div class="mt-8">
+                {#if copy}<CopyBlock command={code} text={copy} />{:else}<pre class="code-block">{code}</pre>{/if}
+              </div>
+            {/each}
+          </li>
+        {/each}
+      </ol>
+    </div>
+  {/if}
 </details>
 
 <style>

@@ -19,6 +19,7 @@ export async function stepsOnPage(page: Page, title: string): Promise<readonly R
   const summary = page.locator("summary", { hasText: title });
   const folded = summary.locator("..");
   if (await folded.getAttribute("open") === null) await summary.click();
+  await folded.locator("ol").waitFor();
   return await folded.locator("ol > li").evaluateAll((items) =>
     items.map((item) => ({
       text: (item as HTMLElement).innerText,
