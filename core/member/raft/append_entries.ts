@@ -47,7 +47,7 @@ function rejectAppend(
 
 /** The paper's empty AppendEntries. As in etcd, it carries a commit index but no log position. (§5.2) */
 export function handleHeartbeat(core: RaftCore, heartbeat: Message): void {
-  // The leader never sends a commit index beyond what it knows to match here.
+  // The leader never sends a commit index beyond what it knows to match here, so it is its own upper bound.
   core.commitTo(core.rules.followerCommitIndex(heartbeat.commit, heartbeat.commit, core.log.lastIndex));
   const reply = core.draft("heartbeatReply", heartbeat.from);
   reply.context = heartbeat.context;

@@ -74,6 +74,7 @@ export function handleRequestVote(core: RaftCore, request: Message): void {
     ? core.vote !== null ? `voted for ${core.vote}` : `follows ${core.leader}`
     : `log ends at ${core.log.last().term}/${core.log.last().index}, candidate's at ${candidate.term}/${candidate.index}`;
   core.emit({ kind: "voteCast", for: request.from, term: request.term, pre, granted, reason });
+  // `send` only queues the reply: it leaves once the vote below is on disk.
   // A grant carries the requested term. A pre-candidate requests a term that no member has entered yet, and
   // would ignore an answer with the present one as outdated.
   core.send({

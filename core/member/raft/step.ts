@@ -84,6 +84,7 @@ function rejectionReason(core: RaftCore, message: Message): string | null {
 /** The paper replies false to every stale request. Like etcd, we reply only where progress needs it. */
 function answerStaleTerm(core: RaftCore, message: Message): void {
   const fromOldLeader = message.kind === "append" || message.kind === "heartbeat";
+  // The correct rule says no here. The gallery replaces it to show the effect.
   if (fromOldLeader && core.rules.resetsElectionTimer(message.term, core.term)) core.electionElapsed = 0;
   const mayBeStuck = core.options.checkQuorum || core.options.preVote || !core.tracker.isVoter(core.id);
   if (fromOldLeader && mayBeStuck) {
@@ -91,6 +92,7 @@ function answerStaleTerm(core: RaftCore, message: Message): void {
     // its vote requests are ignored, and a member that is not a voter in its own configuration sends none, so
     // it would be stuck in its term. This answer raises the leader to the newer term, and the next election
     // joins them again. (Paper §5.1; etcd's raft does not answer in the last case)
+    // Only its term matters: the leader steps down before it reads the rest.
     core.send({ kind: "appendReply", to: message.from });
   } else if (message.kind === "preVote") {
     // This is answered and not ignored: the sender may have the better log in an older term, and must learn
