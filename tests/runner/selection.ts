@@ -98,13 +98,20 @@ export function featureNames(): readonly string[] {
   return [...new Set(folders)].filter((name) => name !== "" && !GROUP_NAMES.includes(name));
 }
 
+const FEATURE_ALIASES = new Map([
+  ["ask", "what_if"],
+  ["boards", "puzzles"],
+  ["moments", "classic_scenarios"],
+  ["cluster", "local_cluster"],
+]);
+
 function filesOf(word: string, files: readonly string[]): readonly string[] {
   if (word === "all") return files;
   if (word === "quick") return files.filter((file) => tierOf(file) === "quick");
   if (Object.hasOwn(GROUPS, word)) {
     return files.filter((file) => Object.keys(GROUPS).find((group) => GROUPS[group]!(file)) === word);
   }
-  const feature = `tests/${word.replaceAll("-", "_")}`;
+  const feature = `tests/${FEATURE_ALIASES.get(word) ?? word.replaceAll("-", "_")}`;
   const path = [feature, `${feature}s`].find((folder) => existsSync(folder)) ?? pathOf(word);
   return files.filter((file) => file === path || file.startsWith(`${path}/`));
 }

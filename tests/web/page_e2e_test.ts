@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
+import { turnOnAllControls } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -136,6 +137,7 @@ browserTest("members that are starting are not shown as stopped", "site", async 
 
 browserTest("a reload restores the same keys and shows how much was replayed", "site", async ({ page }) => {
   await openPlayground(page);
+  await turnOnAllControls(page);
   const { revision } = await page.evaluate(() => flotilla.put("x", "7"));
   const hash = await waitForOneHash(page, { revision });
 

@@ -53,7 +53,7 @@ for (const [width, height, isSplit] of [[1366, 768, false], [390, 740, true]] as
     await step(/^Cut off infra/);
     const old = (await page.evaluate(() => flotilla.leader()))!;
     await step(`Write to ${old}`);
-    await says(page, /Still waiting: on 1 of 3 disks/);
+    await says(page, /Still waiting, with a copy on 1 of 3 disks/);
     await page.getByRole("button", { name: "See the election" }).waitFor();
     if (isSplit) await startRivalCampaigns(page, old);
     await step("See the election");
@@ -68,7 +68,7 @@ for (const [width, height, isSplit] of [[1366, 768, false], [390, 740, true]] as
     await assertShown(() => valuesOn(page), "3,3,3");
     await says(page, new RegExp(`${old} discarded x=2`));
     const election = await accountOf(page).locator("[data-section=isolate]").innerText();
-    assert.match(election, isSplit ? /Split vote[^]*won/ : /won\s+term \d+\s+with 2 of 3 votes/);
+    assert.match(election, isSplit ? /split vote[^]*won/ : /won\s+term \d+\s+with 2 of 3 votes/);
     assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
     await press(page, "Write x=4");
     await assertShown(() => valuesOn(page), "4,4,4");

@@ -27,7 +27,9 @@ browserTest(
     });
 
     await page.locator("[data-clock=paused]").waitFor();
-    await page.getByRole("region", { name: "What happened" }).getByText("Still waiting: on 1 of 3 disks.")
+    await page.getByRole("region", { name: "What happened" }).getByText(
+      "Still waiting, with a copy on 1 of 3 disks.",
+    )
       .waitFor();
     await assertShown(() => page.locator("[data-copy=disk]").count(), 1);
 

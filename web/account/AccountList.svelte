@@ -69,7 +69,8 @@ function noteScroll(
   <section class="account scrolls relative size-md" aria-label={page.text.watch.account} tabindex="0"
   bind:this={list} bind:clientHeight={height} onscroll={noteScroll}>
     {#if droppedCount > 0}<p class="small-label mb-8">{words.labels.dropped(droppedCount)}</p>{/if}
-    {#each rows as row (row.id)}
+    {#each rows as row, at (row.id)}
+      {@const next = rows.slice(at + 1, at + 3).find((one) => "atMs" in one)}
       {#if "foldedCount" in row}
         <button type="button" class="quiet-link accent-text mb-8" onclick={() => (isUnfolded = true)}>
           {words.labels.moreRequests(row.foldedCount)}
@@ -84,7 +85,10 @@ function noteScroll(
               {@const isShown = line.id === openedId}
               <li data-line={line.id} data-outcome={line.outcome.kind} data-open={line.isOpen}>
                 <p class="row relative" class:later={line.atMs > shownMs}>
-                  <span id="{uid}-{line.id}"><RichText rich={words.line(line, names)} /></span>
+                  <span id="{uid}-{line.id}"><RichText rich={words.line(line, names)} />
+                    <!-- A line that came after the next heading needs a time of its own. -->
+                    {#if !line.isOpen && line.atMs > (next?.atMs ?? Infinity)}<span class="small-label nowrap">({timeOf(line.atMs)})</span>{/if}
+                  </span>
                   <button type="button" class="why quiet-link accent-text size-sm nowrap" aria-expanded={isShown}
                     aria-describedby="{uid}-{line.id}" onclick={() => (openedId = isShown ? null : line.id)}>
                     {isShown ? words.labels.hide : words.labels.why}

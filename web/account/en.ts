@@ -7,7 +7,7 @@ import { majorityOf } from "#core/member/raft/quorum.ts";
 import type { Rich } from "../text/rich.ts";
 import { list, plural, term } from "../text/situation_en.ts";
 import { part, why } from "./why_en.ts";
-import { type AccountWords, durationMs, hasAnswers, type Names, refusalOf } from "./words.ts";
+import { type AccountWords, durationMs, hasAnswers, isLost, type Names, refusalOf } from "./words.ts";
 
 export const accountEn: AccountWords = {
   heading,
@@ -46,7 +46,6 @@ const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   promoted: (name) => `${name} became a voter.`,
   removed: (name) => `${name} was removed.`,
   noLeader: () => "No member reported a leader.",
-  elect: (name) => `You made ${name} campaign.`,
   join: (name) => `${name} started on an empty disk.`,
 };
 
@@ -61,6 +60,8 @@ function heading(heading: Heading, n: Names): string | null {
     case "cut":
     case "mend":
       return `You ${heading.kind === "cut" ? "cut" : "healed"} ${heading.linkCount} links.`;
+    case "elect":
+      return `You made ${n.all(heading.members)} campaign.`;
     case "heal":
       return "You healed the network.";
     case "other":
@@ -108,12 +109,14 @@ function line(line: Line, n: Names): Rich | string {
       `The leader, ${n.one(member)}, still had a quorum: ${share(tally, "voter")}.`,
     heldOff: ({ member }) => `${n.one(member)} lost its quorum, but its heartbeats still arrived.`,
     noQuorum: () => "No member could reach a quorum.",
-    recovered: (one) => [`${n.one(one.member)} read `, term(one.term), " and its log from disk."],
+    recovered: (one) => [`${n.one(one.member)} came back in `, term(one.term), ", with its log."],
     stopped: ({ member }) => `${n.one(member)} shut down.`,
-    discard: ({ member, writes, first, last }) =>
-      `${n.one(member)} discarded ${
-        writes.length > 0 && writes.length < 4 ? list(writes) : entries(first, last)
-      }.`,
+    discard: ({ member, writes, first, last, wasLastCopy }) =>
+      wasLastCopy
+        ? `Lost: ${n.one(member)} discarded the last copy.`
+        : `${n.one(member)} discarded ${
+          writes.length > 0 && writes.length < 4 ? list(writes) : entries(first, last)
+        }.`,
     catchUp: ({ member, first, last }) =>
       first === null
         ? `${n.one(member)} caught up from a snapshot.`
@@ -128,7 +131,7 @@ function line(line: Line, n: Names): Rich | string {
     committed: ({ commit, isLate }) =>
       `Committed ${isLate ? "after all" : `in ${durationMs(line)} ms`}${
         commit ? `, once ${share(commit.tally, "disk")} had it` : ""
-      }.`,
+      }.${isLate ? " The client was not told." : ""}`,
     read: ({ key, found, basis }) =>
       (found === null
         ? "Answered."
@@ -140,9 +143,13 @@ function line(line: Line, n: Names): Rich | string {
       (basis.kind === "local" && basis.newer
         ? ` Stale: ${key}=${basis.newer.value} was already committed.`
         : ""),
-    failed: ({ how, isUncertain, progress }) =>
-      `${FAILURES[how]}${holdUp(progress, n)}.` +
-      (isUncertain ? " The client cannot tell whether it took effect." : ""),
+    failed: (one) =>
+      `${FAILURES[one.how]}${holdUp(one.progress, n)}.` +
+      (!one.isUncertain
+        ? ""
+        : isLost(one)
+        ? " It was not stored, but the client cannot know that."
+        : " The client cannot tell whether it took effect."),
     refused: ({ error }) =>
       `Refused: ${
         refusalOf(error) === "noSpace" ? "the database is full" : error.replace("etcdserver: ", "")
@@ -153,23 +160,26 @@ function line(line: Line, n: Names): Rich | string {
 
 function election({ member, isPreVote, tally, count, result, ...one }: Election, n: Names): Rich | string {
   const [name, chip, vote] = [n.one(member), term(one.term), isPreVote ? "pre-vote" : "vote"];
+  const behind = tally.parts.some(({ kind }) => kind === "newerLog") ? " Its log was behind." : "";
   switch (result.kind) {
     case "running":
       return [`${name} is asking for ${vote}s for `, chip, `: ${tally.count} so far.`];
     case "won":
       return [`${name} won `, chip, ` with ${share(tally, vote)}.`];
     case "split":
-      return ["Split vote in ", chip, `: ${name} got only ${share(tally, vote)}.`];
+      return [`${name} got only ${share(tally, vote)} in `, chip, ": a split vote."];
     case "yielded":
-      return `${name} stopped campaigning${
-        result.isLeader ? ` and followed ${n.one(result.to)}` : `: ${n.one(result.to)} was ahead`
-      }.`;
+      return `${name} stopped asking for ${vote}s${
+        result.isLeader
+          ? ` and followed ${n.one(result.to)}`
+          : `: ${n.one(result.to)} had started a newer term`
+      }.${behind}`;
     case "interrupted":
       return `${name} went down during its campaign.`;
     case "lost":
       return `${name} asked for ${vote}s${count === 1 ? "" : count === 2 ? " twice" : ` ${count} times`}${
         hasAnswers(tally.parts) ? `, but got only ${tally.count} of ${tally.parts.length}` : "; no reply"
-      }.`;
+      }.${behind}`;
   }
 }
 
@@ -183,7 +193,7 @@ function holdUp(progress: Progress, n: Names): string {
         : `: forwarded to ${n.one(leader)}`,
     unconfirmed: () => ": leader not confirmed",
     undecided: () => "",
-    replicating: ({ tally }) => `: on ${share(tally, "disk")}`,
+    replicating: ({ tally }) => `, with a copy on ${share(tally, "disk")}`,
     unapplied: () => ": committed, but no response",
     discarded: () => ": entry discarded",
     unknown: () => "",

@@ -99,7 +99,9 @@ export function why(outcome: Outcome, n: Names): string {
         }, committed entry ${commit.entry.index} once it knew that a quorum (${
           quorum(commit.tally)
         }) had it on disk.` +
-          (isLate ? " The client had already given up: an error does not mean that a write failed." : ""),
+          (isLate
+            ? " The client had already given up: an error does not mean that a write failed."
+            : " Then the client was told that it had succeeded."),
     read: ({ member, applied, basis }) =>
       byKind({
         confirmed: ({ leader, tally }) =>
@@ -136,7 +138,7 @@ function election({ member, cause, isPreVote, last, tally, result }: Election, n
   return [
     start,
     isPreVote && "A pre-vote asks whether it could win, without raising its term.",
-    `It needed ${quorum(tally)}. Its log ended at ${position(last)}.`,
+    `It needed ${quorum(tally)}${tally.needed === null ? "" : " votes"}. Its log ended at ${position(last)}.`,
     result.kind === "split" &&
     `${n.all(result.rivals)} campaigned too, and each member has one vote per term.`,
     result.kind === "yielded" &&
@@ -216,7 +218,7 @@ export function part(part: Part, outcome: Outcome, n: Names): string {
       `${voted} for ${"member" in outcome ? n.one(outcome.member!) : "it"}` +
       (last === null
         ? "."
-        : `: its vote${inTerm} was still free, and its own log was no newer (${position(last)}).`),
+        : `: it had not yet voted${inTerm}, and its own log was no newer (${position(last)}).`),
     newerLog: ({ last }) => `refused: its own log was newer (${position(last)}).`,
     newerTerm: ({ term }) => `was already in term ${term}.`,
     votedFor: ({ other }) => `refused: it had already voted for ${n.one(other)}.`,

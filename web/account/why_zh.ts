@@ -93,7 +93,7 @@ export function why(outcome: Outcome, n: Names): string {
         : `领导者 ${n.one(commit.leader)} 得知${
           quorum(commit.tally)
         }已写入磁盘后，提交了第 ${commit.entry.index} 条。` +
-          (isLate ? "那时客户端已经放弃等待：报错不代表写入失败。" : ""),
+          (isLate ? "那时客户端已经放弃等待：报错不代表写入失败。" : "随后客户端收到了成功的响应。"),
     read: ({ member, applied, basis }) =>
       byKind({
         confirmed: ({ leader, tally }) =>

@@ -42,7 +42,6 @@ export function partsOf(outcome: Outcome): Parts {
 
 /** The entry that a line is about. */
 export function entryOf(outcome: Outcome): LogPosition | null {
-  if (outcome.kind === "election") return outcome.last;
   if (outcome.kind === "discard") {
     return outcome.conflict && { index: outcome.first, term: outcome.conflict.newTerm };
   }
@@ -73,6 +72,11 @@ export function refusalOf(error: string): keyof typeof REFUSALS | "other" {
 /** Whether any voter other than the candidate is known to have answered. */
 export function hasAnswers(parts: Parts): boolean {
   return parts.some(({ kind }) => !/^(ownVote.*|down|paused|cut|lossy|unanswered|reply.*)$/.test(kind));
+}
+
+/** Whether a failed write is known to be in no log, and on its way to none. */
+export function isLost({ how, progress }: Extract<Outcome, { kind: "failed" }>): boolean {
+  return progress.kind === "discarded" || (how === "timeout" && progress.kind === "noLeader");
 }
 
 export function durationMs({ fromMs, atMs }: Line): number {

@@ -7,7 +7,7 @@ import { majorityOf } from "#core/member/raft/quorum.ts";
 import type { Rich } from "../text/rich.ts";
 import { list, term } from "../text/situation_zh.ts";
 import { part, why } from "./why_zh.ts";
-import { type AccountWords, durationMs, hasAnswers, type Names, refusalOf } from "./words.ts";
+import { type AccountWords, durationMs, hasAnswers, isLost, type Names, refusalOf } from "./words.ts";
 
 export const accountZh: AccountWords = {
   heading,
@@ -40,7 +40,6 @@ const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   promoted: (name) => `${name} 获得了投票权。`,
   removed: (name) => `${name} 被移除了。`,
   noLeader: () => "各成员都报告没有领导者。",
-  elect: (name) => `你让 ${name} 发起了选举。`,
   join: (name) => `${name} 以空磁盘启动了。`,
 };
 
@@ -55,6 +54,8 @@ function heading(heading: Heading, n: Names): string | null {
     case "cut":
     case "mend":
       return `你${heading.kind === "cut" ? "切断" : "恢复"}了 ${heading.linkCount} 条连接。`;
+    case "elect":
+      return `你让 ${n.all(heading.members)} 发起了选举。`;
     case "heal":
       return "你恢复了网络。";
     case "other":
@@ -100,10 +101,12 @@ function line(line: Line, n: Names): Rich | string {
     noQuorum: () => "任何成员都凑不够法定人数。",
     recovered: (one) => [`${n.one(one.member)} 从磁盘读回了`, term(one.term), "和日志。"],
     stopped: ({ member }) => `${n.one(member)} 退出了。`,
-    discard: ({ member, writes, first, last }) =>
-      `${n.one(member)} 丢弃了${
-        writes.length > 0 && writes.length < 4 ? ` ${list(writes)}` : entries(first, last)
-      }。`,
+    discard: ({ member, writes, first, last, wasLastCopy }) =>
+      wasLastCopy
+        ? `写入丢失：${n.one(member)} 丢弃了最后一个副本。`
+        : `${n.one(member)} 丢弃了${
+          writes.length > 0 && writes.length < 4 ? ` ${list(writes)}` : entries(first, last)
+        }。`,
     catchUp: ({ member, first, last }) =>
       first === null
         ? `${n.one(member)} 通过快照追上了进度。`
@@ -117,7 +120,7 @@ function line(line: Line, n: Names): Rich | string {
     waiting: ({ progress }) => `仍在等待${holdUp(progress, n)}。`,
     committed: ({ commit, isLate }) =>
       `${isLate ? "后来还是提交了" : "已提交"}${commit ? `：${disks(commit.tally)}` : ""}${
-        isLate ? "" : `，用时 ${durationMs(line)} 毫秒`
+        isLate ? "，但客户端并不知道" : `，用时 ${durationMs(line)} 毫秒`
       }。`,
     read: ({ key, found, basis }) =>
       (found === null
@@ -128,8 +131,9 @@ function line(line: Line, n: Names): Rich | string {
         ? `读到 ${found.count} 个键。`
         : `读到 ${key}=${found.value}。`) +
       (basis.kind === "local" && basis.newer ? `结果已过期：${key}=${basis.newer.value} 当时已经提交。` : ""),
-    failed: ({ how, isUncertain, progress }) =>
-      `${FAILURES[how]}${holdUp(progress, n)}。${isUncertain ? "客户端无法知道它是否生效。" : ""}`,
+    failed: (one) =>
+      `${FAILURES[one.how]}${holdUp(one.progress, n)}。` +
+      (!one.isUncertain ? "" : isLost(one) ? "它没有生效，但客户端无从得知。" : "客户端无法知道它是否生效。"),
     refused: ({ error }) =>
       `被拒绝：${refusalOf(error) === "noSpace" ? "数据库已满" : error.replace("etcdserver: ", "")}。`,
     transferred: ({ member }) => `${n.one(member)} 已接任。`,
@@ -139,6 +143,7 @@ function line(line: Line, n: Names): Rich | string {
 function election({ member, isPreVote, tally, count, result, ...one }: Election, n: Names): Rich | string {
   const [name, chip, vote] = [n.one(member), term(one.term), isPreVote ? "预投票" : "投票"];
   const votes = `${tally.count} 票（共 ${tally.parts.length} 票）`;
+  const behind = tally.parts.some(({ kind }) => kind === "newerLog") ? "它的日志落后了。" : "";
   switch (result.kind) {
     case "running":
       return [`${name} 正在为`, chip, `请求${vote}，已得 ${tally.count} 票。`];
@@ -149,13 +154,13 @@ function election({ member, isPreVote, tally, count, result, ...one }: Election,
     case "yielded":
       return `${name} 停止竞选${
         result.isLeader ? `，转而跟随 ${n.one(result.to)}` : `：${n.one(result.to)} 的任期更高`
-      }。`;
+      }。${behind}`;
     case "interrupted":
       return `${name} 在竞选途中停止了运行。`;
     case "lost":
       return `${name} 发起了${count === 1 ? "" : ` ${count} 次`}${vote}，${
         hasAnswers(tally.parts) ? `只得到 ${votes}` : "没有收到响应"
-      }。`;
+      }。${behind}`;
   }
 }
 

@@ -215,8 +215,9 @@ export function ringLayout(
     ),
   );
   const reach = LABEL_REACH[box.form];
-  const labelMin = box.form === "strip" || box.form === "embed" ? NAME_WIDTH : LABEL_WIDTH_MIN;
-  const free = taken === undefined ? Infinity : box.width - taken.left - taken.right;
+  const hasNamesOnly = box.form === "strip" || box.form === "embed" || (box.form === "phone" && isCrowded);
+  const labelMin = hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH_MIN;
+  const free = taken ? box.width - taken.left - taken.right : hasNamesOnly ? box.width : Infinity;
   const between = (free / 2 - labelMin - reach * (discOf(wanted) / 34)) / across;
   const oneRing = memberCount === 1 ? 0 : Math.max(Math.min(wanted, fitting, between), 40);
   const ringRadius = oneRing * (outside.size > 0 ? INNER_SHARE : 1);

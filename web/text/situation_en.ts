@@ -98,8 +98,8 @@ export function quorum(fact: QuorumFact): Rich {
 export function quorumHolders({ holders, size, needed }: QuorumFact): Rich {
   if (holders.length === 0) return [bold("No group has a quorum.")];
   return [
-    bold(`Quorum is ${needed} of ${size};`),
-    ` ${holders.length} ${holders.length === 1 ? "is" : "are"} connected`,
+    bold(`Quorum is ${needed} of ${size}.`),
+    ` ${holders.length} ${holders.length === 1 ? "is" : "are"} connected.`,
   ];
 }
 

@@ -78,7 +78,7 @@ export function quorum(fact: QuorumFact): Rich {
 
 export function quorumHolders({ holders, size, needed }: QuorumFact): Rich {
   if (holders.length === 0) return [bold("目前达不到法定人数。")];
-  return [bold(`法定人数为 ${needed}（共 ${size} 个），`), `${holders.length} 个互相连通`];
+  return [bold(`法定人数为 ${needed}（共 ${size} 个）。`), `${holders.length} 个互相连通。`];
 }
 
 function quorumLoss(fact: QuorumFact, why: Exclude<QuorumLoss, "starting">): string {

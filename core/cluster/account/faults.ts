@@ -38,7 +38,9 @@ export class Faults {
       return;
     }
     const verb = event.verb.replace(" one way", "");
-    if (this.#action?.verb !== verb || !/^(cut|mend|crash|restart|pause|resume|link|.*Timers)$/.test(verb)) {
+    if (
+      this.#action?.verb !== verb || !/^(cut|mend|crash|restart|pause|resume|elect|link|.*Timers)$/.test(verb)
+    ) {
       this.end();
       const verdict = this.#ledger.newLine(this.#ledger.begin({ kind: "other", verb: event.verb, names }));
       this.#action = { verb, atMs: this.#ledger.nowMs, events: [], leader: this.#cluster.leader, verdict };
@@ -69,6 +71,7 @@ export class Faults {
       case "crash":
       case "restart":
       case "pause":
+      case "elect":
       case "resume": {
         const members = events.flatMap(({ facts }) => facts && "member" in facts ? [facts.member] : []);
         return { kind: verb, members, leader };

@@ -18,7 +18,7 @@ export type Heading =
   | { readonly kind: "start"; readonly isPartial: boolean }
   | { readonly kind: "request"; readonly member: MemberId; readonly request: RequestSummary }
   | {
-    readonly kind: "crash" | "restart" | "pause" | "resume" | "isolate";
+    readonly kind: "crash" | "restart" | "pause" | "resume" | "elect" | "isolate";
     readonly members: readonly MemberId[];
     /** The leader just before. */
     readonly leader: MemberId | null;
@@ -90,6 +90,8 @@ export interface Discard {
   readonly conflict: { readonly leader: MemberId; readonly oldTerm: Term; readonly newTerm: Term } | null;
   /** Whether Raft's guarantees hold in this run, so that none of the entries was committed. */
   readonly isSafe: boolean;
+  /** Set on a request's own line: no log holds the request any more. */
+  readonly wasLastCopy?: true;
 }
 
 export interface CatchUp {

@@ -115,7 +115,10 @@ export class Requests {
       this.#ledger.finish(this.#ledger.newLine(line.section, line.fromMs), outcome);
       this.#open.delete(request);
     } else if (isGone && event.kind === "overwritten") {
-      this.#ledger.finish(this.#ledger.newLine(line.section), discardIn({ member, event }, this.#cluster));
+      this.#ledger.finish(this.#ledger.newLine(line.section), {
+        ...discardIn({ member, event }, this.#cluster),
+        wasLastCopy: true,
+      });
     }
   }
 
@@ -147,7 +150,9 @@ export class Requests {
       const leader = facts?.leader ?? null;
       const wasKept = outcome === neverProposed.message;
       if (summary.kind === "read" || wasKept || request.leader === null) this.#route(request, leader);
-      return this.#fail(request, "timeout");
+      // A write that left its member did go to a leader, even if none was recorded.
+      const isUntraced = !wasKept && request.leader === null && request.copies?.appended === null;
+      return this.#fail(request, "timeout", isUntraced ? { kind: "unknown" } : undefined);
     }
     this.#open.delete(request);
     if (outcome === "ok") return this.#ledger.finish(line, this.#successOf(request, facts!));
@@ -155,13 +160,17 @@ export class Requests {
     this.#ledger.finish(line, { kind: "refused", member, error: outcome, tally });
   }
 
-  #fail(request: Request, how: "timeout" | "disconnected" | "cancelled"): void {
+  #fail(
+    request: Request,
+    how: "timeout" | "disconnected" | "cancelled",
+    progress = this.#progressOf(request),
+  ): void {
     const isUncertain = request.summary.kind !== "read";
     this.#ledger.finish(request.line, {
       kind: "failed",
       how,
       isUncertain,
-      progress: this.#progressOf(request),
+      progress,
     });
     request.isAnswered = true;
     if (request.copies?.commit !== null) this.#open.delete(request);

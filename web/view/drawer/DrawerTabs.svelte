@@ -36,8 +36,7 @@ const KEYS: Readonly<Record<DrawerName, string>> = {
     </button>
   {/each}
   <span class="grow"></span>
-  <!-- A narrow top bar has no room for it. -->
-  {#if !page.wide}<RulesPicker />{/if}
+  <RulesPicker />
   <span class="small-label">
     {session.time.machine.kind === "live" ? text.workers(running) : page.text.runs.simulator}
   </span>

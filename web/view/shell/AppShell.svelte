@@ -3,7 +3,6 @@
 // visit shows the stage alone.
 import type { Snippet } from "svelte";
 import { areasOf, roomAtLeft, wordsWidth } from "../../geometry/ring_layout.ts";
-import { isEmbedded } from "../../state/embed.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import Boundary from "../../kit/Boundary.svelte";
 import Drawer from "../drawer/Drawer.svelte";
@@ -29,11 +28,11 @@ import Lazy from "./Lazy.svelte";
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
-const first = $derived(session.firstRun.active && !isEmbedded && lesson === undefined);
+const first = $derived(session.firstRun.active && lesson === undefined);
 const drawer = $derived(!first && session.drawers.open.length > 0);
 const { allControls } = $derived(page.settings);
 /** A lesson takes the column, so the headline and the account move onto the stage. A drawer leaves no room for them. */
-const hasColumn = $derived(!first && !drawer && !isEmbedded && lesson === undefined);
+const hasColumn = $derived(!first && !drawer && lesson === undefined);
 const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narrow ? "tablet" : "desktop");
 </script>
 
@@ -43,7 +42,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   class:drawer
   class:taught={lesson !== undefined}
   style:--matrix-rows="{70 + session.members.length * 24}px">
-  {#if !isEmbedded}<TopBar hasSwitch={lesson === undefined} />{/if}
+  <TopBar hasSwitch={lesson === undefined} />
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
@@ -51,7 +50,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   <main class="main relative on-panel" class:first class:inspected={!first && session.inspectorOpen}>
     {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>{#snippet children(ComparedStages)}<ComparedStages />{/snippet}</Lazy>{:else}
       {#if hasColumn}<Boundary><WatchColumn /></Boundary>{/if}
-      <div class="centre region" class:first={first || isEmbedded}>
+      <div class="centre region" class:first>
         <Boundary><Stage {form} reserve={form === "tablet" && !hasColumn ? 104 : 0}>
           {#snippet children(layout, box)}
             {#if first}
@@ -63,15 +62,15 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
                   {#if !session.stage.overlay.hidesQuorum}<WhatHappened isBrief={page.narrow} />{/if}
                 </div>
               {/if}
-              {#if allControls && !isEmbedded}<div class="key">
+              {#if allControls}<div class="key">
                 <StageKey room={hasColumn ? roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT) : 0} />
               </div>{/if}
             {/if}
             <Notice />
           {/snippet}
         </Stage></Boundary>
-        {#if !first && !drawer && !isEmbedded && !session.story}<Boundary><ActionBar /></Boundary>{/if}
-        {#if !first && !isEmbedded}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
+        {#if !first && !drawer && !session.story}<Boundary><ActionBar /></Boundary>{/if}
+        {#if !first}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
       </div>
     {/if}
     {#if !first && session.inspectorOpen}<div class="dock region no-shrink"><Boundary><Inspector /></Boundary></div>{/if}
@@ -81,7 +80,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   {#if first}<FirstRunFoot />{:else}
     <Boundary><TimeBar /></Boundary>
     {#if drawer}<Drawer />{/if}
-    {#if (allControls || drawer) && !isEmbedded}<Boundary><DrawerTabs /></Boundary>{/if}
+    {#if allControls || drawer}<Boundary><DrawerTabs /></Boundary>{/if}
   {/if}
 </div>
 

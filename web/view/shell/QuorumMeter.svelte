@@ -19,9 +19,9 @@ const siteLine = $derived.by(
   withStableIdentity(() => sites?.quorumLine(session.frame, fact, page.language) ?? null),
 );
 
-/** In a degraded cluster, name the members that form the quorum, unless there are too many to fit. */
+/** A degraded cluster has a short form, for a bar that has no room for the names. */
 const isAtRisk = $derived(
-  siteLine === null && !fact.whole && fact.size <= 5 && fact.lostBecause !== "starting" &&
+  siteLine === null && !fact.whole && fact.lostBecause !== "starting" &&
     !session.firstRun.active,
 );
 
@@ -92,7 +92,7 @@ const capsules = $derived.by(() => {
   {:else if short && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
   {:else}
-    {#if isAtRisk}<span class="brief" aria-hidden="true"><RichText rich={page.text.quorumHolders(fact)} /></span>{/if}
+    {#if isAtRisk}<span class="brief words wrap" aria-hidden="true"><RichText rich={page.text.quorumHolders(fact)} /></span>{/if}
     <span class="words hstack stretch wrap"><RichText rich={siteLine ?? page.text.quorum(fact)} /></span>
   {/if}
 </div>
@@ -118,12 +118,9 @@ const capsules = $derived.by(() => {
 .brief {
   display: none;
 }
-@media (min-width: 1100px) and (max-width: 1499.9px) {
+@media (max-width: 1499.9px) {
   .brief {
-    display: block;
-    flex-shrink: 1000;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    display: flex;
   }
   .brief + .words {
     position: absolute;

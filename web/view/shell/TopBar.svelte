@@ -8,7 +8,6 @@ import LanguageSwitch from "./LanguageSwitch.svelte";
 import MemberStepper from "./MemberStepper.svelte";
 import QuorumMeter from "./QuorumMeter.svelte";
 import PageNav from "./PageNav.svelte";
-import RulesPicker from "./RulesPicker.svelte";
 import ThemeSwitch from "./ThemeSwitch.svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import AllControls from "./AllControls.svelte";
@@ -28,7 +27,6 @@ const session = getSession();
   <span class="grow"></span>
   {#if !session.firstRun.active}
     <MemberStepper />
-    {#if page.settings.allControls && page.wide}<RulesPicker />{/if}
     {#if hasSwitch}<AllControls />{/if}
     <span class="vr no-shrink"></span>
   {/if}

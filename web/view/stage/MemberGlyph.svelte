@@ -32,6 +32,8 @@ interface Props {
 let { member, index, layout, form }: Props = $props();
 
 const LONG_PRESS_MS = 500;
+/** In a smaller ring of eight or nine, a note would run into the next member's name. */
+const NOTE_RING_RADIUS_MIN = 125;
 
 const page = getPage();
 const session = getSession();
@@ -252,7 +254,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
   {form}
   name={member.name}
   role={roleWord}
-  {note}
+  note={layout.places.length > 7 && layout.ringRadius < NOTE_RING_RADIUS_MIN ? null : note}
   secondNote={report?.notes[1]}
   crowded={layout.places.length > 5 || (form === "phone" && layout.places[0]!.labelSide === "above")}
   centreX={layout.centre.x} />

@@ -100,7 +100,7 @@ const withRole = $derived(
     : isSmall
     ? place.angle === TWELVE_O_CLOCK && nameAndRole <= room
     : form !== "phone" ||
-      (!crowded && (beside || nameAndRole / 2 <= Math.min(place.x, 2 * centreX - place.x) + 8)),
+      (!crowded && (beside || nameAndRole / 2 <= Math.min(place.x, 2 * centreX - place.x))),
 );
 </script>
 

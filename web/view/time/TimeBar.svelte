@@ -1,6 +1,5 @@
 <script lang="ts">
 // The bar below the stage: playback controls, the event track and sharing.
-import { isEmbedded } from "../../state/embed.ts";
 import { timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "../../state/session.svelte.ts";
 import EventTrack from "./EventTrack.svelte";
@@ -40,7 +39,7 @@ const clock = (_node: HTMLElement) =>
       {/if}
     </div>
     <EventTrack {spanMs} height={allControls ? 80 : 56} lanes={allControls} />
-    {#if !allControls && !isEmbedded}<RunSeed isBrief />{:else if !isEmbedded}<div class="right vstack gap-2 nowrap">
+    {#if !allControls}<RunSeed isBrief />{:else}<div class="right vstack gap-2 nowrap">
         <div class="line hstack gap-8">
           <StopAt />{#if returned}<span
               class="small-label"

@@ -63,7 +63,7 @@ Deno.test("a partition is told from the cut to the discarded write, and healing 
     /[BC] won term \d with 2 of 3 votes\. \| [BC]’s election timer ran out after \d+ ms.* A never got the request/,
     /A stepped down: it had lost its quorum\..* It counted 1/,
     /A asked for pre-votes (twice|\d times); no reply/,
-    /x=2 through A\.\n {2}Timed out: on 1 of 3 disks\. The client cannot tell.*\n {2}A discarded x=2\..*no client had been told/,
+    /x=2 through A\.\n {2}Timed out, with a copy on 1 of 3 disks\. The client cannot tell.*\n {2}Lost: A discarded the last copy\..*no client had been told/,
     /x=3 through B\.\n {2}Committed in \d+ ms, once 2 of 3 disks had it\..* A was unreachable/,
     /from B\.\n {2}Got x=3\..* [BC] replied/,
     /from C\.\n {2}Got x=3\..* [BC] replied/,
@@ -81,7 +81,7 @@ Deno.test("a write that timed out and is committed later gets a further line", (
 
   says(
     /A lost its quorum, but its heartbeats still arrived/,
-    /Timed out: on 3 of 3 disks.*\n {2}Committed after all/,
+    /Timed out, with a copy on 3 of 3 disks.*\n {2}Committed after all/,
   );
 });
 
@@ -91,7 +91,7 @@ Deno.test("a request stops waiting when its client gives up", () => {
   ask(a, put("1"), 5);
   act({ kind: "cancel", member: a, requestId: run.nextRequestId - 1 });
 
-  says(/The client gave up: on 1 of 3 disks.*\n {2}Committed after all/);
+  says(/The client gave up, with a copy on 1 of 3 disks.*\n {2}Committed after all/);
 });
 
 Deno.test("a fault that causes no election says why, and so does a request without a leader", () => {
@@ -106,7 +106,7 @@ Deno.test("a fault that causes no election says why, and so does a request witho
     /You made B campaign\..* [AC] ignored the request: it still had a live leader, A/,
     /You crashed B\.\n {2}The leader, A, still had a quorum: 2 of 3 voters/,
     /You crashed C\.\n {2}No member could reach a quorum/,
-    /Timed out: no leader known\..*nothing was stored/,
+    /Timed out: no leader known\. It was not stored.*nothing was stored/,
   );
 });
 
@@ -118,7 +118,7 @@ Deno.test("a split vote names the rival", () => {
   act({ kind: "elect", member: c }, 1_500);
 
   says(
-    /Split vote in term \d: B got only 1 of 3 votes\..* C refused: it had already voted for C[^]*won term/,
+    /You made B\+C campaign[^]*B got only 1 of 3 votes in term \d: a split vote\..* C refused: it had already voted for C[^]*won term/,
   );
 });
 
