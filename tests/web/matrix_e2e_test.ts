@@ -112,7 +112,7 @@ browserTest(
     const door = page.locator("[data-proxy]");
     await door.waitFor({ state: "attached" });
     const first = (await door.getAttribute("data-proxy"))!;
-    await page.locator("[data-request=ok]").getByText("put x=1").waitFor();
+    await page.locator("[data-client=you]").getByText("x=1 is stored").waitFor();
 
     await page.evaluate((name) => flotilla.crash(name), first);
     await page.waitForFunction((old) => ![null, old].includes(flotilla.leader()), first);
@@ -121,6 +121,6 @@ browserTest(
       (old) => document.querySelector("[data-proxy]")?.getAttribute("data-proxy") !== old,
       first,
     );
-    await page.locator("[data-request=ok]").getByText("→ 1").waitFor();
+    await page.locator("[data-client=you]").getByText("x=1", { exact: true }).waitFor();
   },
 );

@@ -272,6 +272,7 @@ browserTest(
     await page.setViewportSize({ width: 390, height: 844 });
     await openPlayground(page);
 
+    await turnOnAllControls(page);
     for (const tab of ["Log", "Member", "Keys", "Cluster"]) {
       await page.getByRole("navigation").getByRole("button", { name: tab }).click();
       const overflow = await page.evaluate(() => {
@@ -284,7 +285,7 @@ browserTest(
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, tab);
       await assertShown(() => page.locator("[data-member]").count(), 3, "the stage stays in sight");
     }
-    const small = await page.locator("header button, nav button, .acts button, .transport button")
+    const small = await page.locator("header button, nav button, .actions button, .transport button")
       .evaluateAll((nodes) =>
         nodes.filter((node) =>
           node.getBoundingClientRect().height < 44 || node.getBoundingClientRect().width < 44

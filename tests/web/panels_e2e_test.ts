@@ -78,7 +78,7 @@ browserTest(
     await assertShown(() => page.locator("[data-state=cut]").count(), 1);
     await assertShown(() => page.locator(".fields").innerText(), /body check\s+does not match/);
 
-    await page.getByRole("button", { name: `Restart ${name}` }).click();
+    await page.getByRole("tabpanel").getByRole("button", { name: `Restart ${name}` }).click();
     await page.locator(`[data-member=${name}]:not([data-role=stopped])`).waitFor();
     await page.locator("[data-verdict]").waitFor({ state: "detached" });
     await waitForOneHash(page);

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { openPlayground, turnOnAllControls, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -100,6 +100,7 @@ browserTest(
     });
 
     await page.waitForSelector("[data-site=A][data-down=true]");
+    await turnOnAllControls(page);
     await page.getByText("Invariants are not checked").waitFor();
     assert.equal(await page.locator(".violated").count(), 0);
   },
@@ -118,7 +119,7 @@ browserTest(
 
     await page.locator("[data-site=A]").click({ position: { x: 20, y: 12 } });
     await page.getByRole("menuitem", { name: "Fail site A" }).click();
-    await page.getByText("Site A fails.").first().waitFor();
+    await page.getByText(/^You crashed infra1 and infra2/).first().waitFor();
     await page.getByText("Sites B and C have it, with none to spare.").waitFor({ state: "attached" });
     await page.locator('[data-trunk="B C"]').focus();
     await page.keyboard.press("x");

@@ -28,7 +28,7 @@ browserTest(
 );
 
 async function separateByLasso(page: Page): Promise<void> {
-  await draw(page, await boxAround(page, ["infra2", "infra3"]));
+  await draw(page, await boxAround(page, ["infra2", "infra3"], 20));
   const menu = page.getByRole("menu", { name: "infra2 and infra3" });
   await menu.waitFor();
   assert.deepEqual(await violationsOf(page, "[role=menu]"), []);
@@ -209,14 +209,14 @@ async function middle(page: Page, name: string): Promise<Point> {
 }
 
 /** Corners of a box around these members, with a margin. */
-async function boxAround(page: Page, names: readonly string[]): Promise<readonly Point[]> {
+async function boxAround(page: Page, names: readonly string[], margin = 50): Promise<readonly Point[]> {
   const places = await Promise.all(names.map((name) => middle(page, name)));
   const [left, right] = [
-    Math.min(...places.map(({ x }) => x)) - 50,
+    Math.min(...places.map(({ x }) => x)) - margin,
     Math.max(...places.map(({ x }) => x)) + 50,
   ];
   const [top, bottom] = [
-    Math.min(...places.map(({ y }) => y)) - 50,
+    Math.min(...places.map(({ y }) => y)) - margin,
     Math.max(...places.map(({ y }) => y)) + 50,
   ];
   return [{ x: left, y: top }, { x: right, y: top }, { x: right, y: bottom }, { x: left, y: bottom }];

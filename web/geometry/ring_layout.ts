@@ -253,16 +253,15 @@ export function ringLayout(
 /** On a short stage the discs shrink, so that messages and partitions have room between them. */
 function rulesFor({ form, height }: StageBox, isCrowded: boolean): FormRules {
   const rules = (isCrowded ? CROWDED[form] : undefined) ?? FORMS[form];
+  // Names do not shrink with the discs, so they need relatively more room.
+  const roomy = { ...rules, topRoom: rules.topRoom + 14, bottomRoom: rules.bottomRoom + 14 };
+  if (form === "desktop") return isCrowded ? roomy : rules;
   if (form !== "tablet" && (form !== "phone" || height >= rules.discRadiusMax * 10 && !isCrowded)) {
     return rules;
   }
   const discRadiusMax = Math.max(DISC_RADIUS_MIN, Math.min(rules.discRadiusMax, height / 10));
-  return {
-    ...rules,
-    discRadiusMax,
-    ringPerHeight: 0.4,
-    topRoom: rules.topRoom + (discRadiusMax < 26 && form === "tablet" ? 14 : 0),
-  };
+  const isSmall = form === "tablet" && (isCrowded || discRadiusMax < 26);
+  return { ...(isSmall ? roomy : rules), discRadiusMax, ringPerHeight: 0.4 };
 }
 
 const isBeside = (side: LabelSide): boolean => side === "left" || side === "right";

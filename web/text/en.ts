@@ -387,6 +387,7 @@ export const en = {
     autoTitle: "Fast between events, slow during elections",
     hurry: "Speed up",
     at: (seconds: string, event: number) => `${seconds} s of cluster time · event ${event}`,
+    seconds: (seconds: string) => `${seconds} s`,
     seed: "Seed",
     track: "Timeline",
     start: "start",

@@ -359,6 +359,7 @@ export const zh: Strings = {
     autoTitle: "等待时快进，选举时放慢",
     hurry: "加快",
     at: (seconds, event) => `集群时间 ${seconds} 秒 · 事件 ${event}`,
+    seconds: (seconds) => `${seconds} 秒`,
     seed: "种子",
     track: "时间线",
     start: "开始",

@@ -12,7 +12,7 @@ import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
 import { counts, type Obstacle, type Part, type Tally } from "./lines.ts";
 
 /** The state before the first event of a recording that begins in the middle of a run. */
-export type Origin = Pick<ClusterFrame, "members" | "cuts" | "troubles" | "forced">;
+export type Origin = Pick<ClusterFrame, "members" | "cuts" | "troubles" | "forced" | "hasLostDisk">;
 
 interface KnownMember {
   role: Role;
@@ -30,12 +30,14 @@ export class KnownCluster {
   isComplete = true;
   /** False once a rule is missing or a disk has lost data. */
   isSafe: boolean;
-  /** After a forced restart, there can be two clusters. */
+  /** After a forced restart, or a start on a wiped disk, there can be two clusters. */
   isForced: boolean;
+
+  readonly #wiped = new Set<MemberId>();
 
   constructor(plan: ClusterPlan, origin: Origin | null) {
     this.plan = plan;
-    this.isForced = origin?.forced !== undefined;
+    this.isForced = origin?.forced !== undefined || origin?.hasLostDisk === true;
     this.isSafe = plan.broken === undefined && plan.learner === undefined && !this.isForced;
     if (origin === null) return;
     this.links = { cuts: origin.cuts, troubles: origin.troubles ?? [] };
@@ -61,6 +63,7 @@ export class KnownCluster {
     if (action.kind === "crash") this.#stop(action.member);
     if (action.kind === "pause") this.#member(action.member).state = "paused";
     if (action.kind === "resume") this.#member(action.member).state = "running";
+    if (action.kind === "wipe") this.#wiped.add(action.member);
     this.isForced ||= action.kind === "force" || action.kind === "restoreSnapshot";
     if (this.isForced || action.kind === "wipe" || action.kind === "corruptDisk") this.isSafe = false;
   }
@@ -68,6 +71,7 @@ export class KnownCluster {
   take(id: MemberId, event: TraceEvent): void {
     if (event.kind === "stopped") this.#stop(id);
     if (event.kind === "recovered") this.#member(id).state = "running";
+    this.isForced ||= event.kind === "recovered" && this.#wiped.has(id);
     if (event.kind === "config" && id === this.leader) this.config = event.config;
     if (event.kind !== "role") return;
     Object.assign(this.#member(id), { role: event.role, term: event.term });

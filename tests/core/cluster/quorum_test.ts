@@ -36,7 +36,7 @@ Deno.test("members that reach each other only through a crashed one have no quor
   assert.equal(
     statusText(cluster),
     "Quorum is 2 of 3. No group has it. No member reaches 1 other voter. / " +
-      "No quorum: no member can get 2 of 3 votes. Nothing can commit.",
+      "No quorum. No member can get 2 of 3 votes. Nothing can commit.",
   );
 });
 
@@ -50,7 +50,7 @@ Deno.test("a partition of four into halves leaves no side with a quorum, and no 
   assert.equal(
     statusText(cluster),
     "Quorum is 3 of 4. No group has it. No member reaches 2 other voters. / " +
-      "No quorum: no member can get 3 of 4 votes. Nothing can commit.",
+      "No quorum. No member can get 3 of 4 votes. Nothing can commit.",
   );
 });
 

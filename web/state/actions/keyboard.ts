@@ -72,7 +72,7 @@ type KeyHandler = (session: Session, event: KeyboardEvent) => void | false;
 const drawer = (name: DrawerName): KeyHandler => (session) => session.drawers.toggle(name);
 
 const KEY_HANDLERS: Readonly<Record<string, KeyHandler>> = {
-  enter: openMenu,
+  Enter: openMenu,
   x: crash,
   z: pressRow("Z"),
   i: pressRow("I"),

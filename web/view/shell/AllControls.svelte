@@ -5,6 +5,7 @@ let wasPressed = false;
 
 <script lang="ts">
 // The switch between the main controls and all of them, in the playground and in lessons.
+import { tick } from "svelte";
 import { getPage } from "../../state/page.svelte.ts";
 import { remember } from "../../state/settings.svelte.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -15,6 +16,7 @@ const session = getSession();
 
 function toggle(): void {
   wasPressed = true;
+  void tick().then(() => (wasPressed = false));
   settings.allControls = !settings.allControls;
   remember("allControls", settings.allControls ? "on" : "off");
   session.phoneTab = "lesson";
@@ -41,6 +43,8 @@ button {
   margin-left: auto;
 }
 i {
+  /* Forced colours would remove the knob. */
+  forced-color-adjust: none;
   width: 32px;
   height: 18px;
   border: 1px solid var(--ink-4);

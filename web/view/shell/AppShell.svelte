@@ -114,7 +114,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   flex: 1;
   grid-template: minmax(0, 1fr) auto var(--log-height) / minmax(0, 1fr);
 }
-.centre > :global(.matrix) {
+.app:not(.drawer) .centre > :global(.matrix) {
   grid-row: -2;
 }
 .centre.first {

@@ -33,7 +33,7 @@ const UNIT = 6.9;
 /** A text with fewer units than this is not readable. */
 const LINE_UNITS_MIN = 8;
 /** A narrower stage has no room for a door between the ring and the side. */
-const DOOR_WIDTH_MIN = 900;
+const DOOR_WIDTH_MIN = 480;
 const LETTERS = { shell: "$", load: "W" } as const;
 
 const page = getPage();
@@ -49,7 +49,7 @@ const clients = $derived.by(() => {
     .map((client, at) => ({ client, ...clientPlace(at) }));
 });
 const door = $derived(
-  session.proxy.member !== null && width >= DOOR_WIDTH_MIN ? { x: width - 150, y: height / 2 } : null,
+  session.proxy.member !== null && width >= DOOR_WIDTH_MIN ? { x: width - 130, y: 72 } : null,
 );
 
 function memberPosition(found: (member: { id: string; name: string }) => boolean) {

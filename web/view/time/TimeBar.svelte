@@ -20,6 +20,8 @@ const returned = $derived(session.frame && session.time.lane.cluster.frame.retur
 const number = $derived(session.time.event?.number ?? session.time.eventNumber);
 
 const { allControls } = $derived(page.settings);
+/** Many runs take their room from the clock, and not from the timeline. */
+const isCrowded = $derived(session.time.machine.lanes.length > 4);
 let seconds = $state("0.000");
 const clock = (_node: HTMLElement) =>
   session.ticker.creep((nowMs) => {
@@ -33,7 +35,7 @@ const clock = (_node: HTMLElement) =>
       <div class="controls hstack gap-8"><Transport /><SpeedControl />{#if !allControls}<LanePicker />{/if}</div>
       {#if allControls}
         <div class="small-label line hstack gap-8" {@attach clock}>
-          <div><p class="clock" class:short={session.time.machine.lanes.length > 2} data-now>{text.at(seconds, number)}</p></div>
+          <div><p class="clock" class:short={isCrowded} data-now>{isCrowded ? text.seconds(seconds) : text.at(seconds, number)}</p></div>
           <LanePicker />
         </div>
       {/if}
@@ -79,11 +81,8 @@ const clock = (_node: HTMLElement) =>
   height: 20px;
   white-space: nowrap;
 }
-/* Many runs take their room from the clock, and not from the timeline. */
 .clock.short {
-  width: 150px;
-  overflow: hidden;
-  text-overflow: ellipsis;
+  width: 80px;
 }
 .right {
   justify-items: end;
