@@ -46,6 +46,12 @@ const DIFFERENCES: readonly Difference[] = [
       /user name is empty|permission denied|invalid auth token/.test((ours.body as Refusal).message ?? ""),
   },
   {
+    why: "etcd before its security fixes ignores an expired token here; like 3.5.30, we refuse it",
+    explains: ({ method }, etcd, ours) =>
+      /^(Status|MemberList|LeaseTimeToLive)$/.test(method.name) && etcd.code === 0 &&
+      (ours.body as Refusal).message === "etcdserver: invalid auth token",
+  },
+  {
     why: "the error message for invalid JSON depends on the parser",
     explains: ({ nonsense }, etcd, ours) => nonsense !== undefined && etcd.code === 3 && ours.code === 3,
   },

@@ -41,7 +41,7 @@ Deno.test("six runs stay open, among them those in sight, however long the chain
       kind: "run",
       span: { fromMs: 0, toMs: 100 },
       archive: [],
-      frame: { ...frameWith(), clock: { paused: true, scale: 1 } },
+      frame: { members: [], clock: { paused: true, scale: 1 } },
       now: () => 100,
       subscribe: () => () => {},
       pauseClock: () => {},

@@ -62,7 +62,7 @@ const badgePlace = $derived.by(() => {
   discRadius={r}
   scale={k}
   places={layout.places} />{/if}
-{#if hasWord}<text class="disc-number not-bold" class:stopped x={place.x} y={round(place.y - 5 * k)}
+{#if hasWord}<text class="disc-number not-bold" class:stopped x={place.x} y={round(place.y - 3.5 * k - 3)}
   text-anchor="middle" font-size={Math.max(11, 9 * k)}>{page.text.watch.term}{" "}</text>{/if}
 <text
   class="disc-number"
