@@ -54,8 +54,8 @@ const MEMBER = {
     "--min-semi-space-size=4",
     "--max-semi-space-size=4",
     "--no-parallel-scavenge",
-    // In a new cluster, the optimizing compilers of all members would compete with the first requests.
-    "--invocation-count-for-turbofan=10000",
+    // Hot code is optimized early, so that the compiler is done before it competes with a steady load.
+    "--invocation-count-for-turbofan=800",
     // These tasks block the event loop for up to 100 ms.
     "--no-incremental-marking-task",
     // Limits the heap's growth between full collections.
