@@ -203,3 +203,11 @@ Deno.test("workers that report out of order give the same account", () => {
 
   assert.deepEqual(accountOf(lane), builder.account);
 });
+
+Deno.test("a leader that steps down names the followers that still replied", () => {
+  const { run, a, b, act, says } = settled({ size: 5 });
+
+  act({ kind: "partition", groups: [[a, b], run.sim.ids.filter((id) => id !== a && id !== b)] }, 1_000);
+
+  says(/A stepped down: it had lost its quorum\..* It counted 2.* B replied/);
+});
