@@ -2,8 +2,10 @@
 // ServerConfig.VerifyBootstrap and VerifyJoinExisting)
 
 import type { ClusterId, MemberId } from "../base/ids.ts";
+import { type Reason, verbatim } from "../base/reason.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { clusterIdFor, memberIdFor } from "../member/wire/etcd_ids.ts";
+import { SAY_AT_START } from "./diagnosis/start_sentences.ts";
 import type { MemberConfig } from "./flags.ts";
 import { strayCharacterAdvice, visible } from "./stray_characters.ts";
 import { parseUrl } from "./urls.ts";
@@ -21,11 +23,18 @@ export interface InitialCluster {
   readonly members: readonly MemberInfo[];
 }
 
+interface ListErrors {
+  readonly kind: "errors";
+  readonly errors: readonly string[];
+  /** The same, for translation. */
+  readonly reasons: readonly Reason[];
+}
+
 /** The initial cluster, or all its errors, one line each: the cause with etcd's text, then what to do. */
 export function readInitialCluster(
   config: MemberConfig,
-): InitialCluster | { readonly kind: "errors"; readonly errors: readonly string[] } {
-  const errors: string[] = [];
+): InitialCluster | ListErrors {
+  const errors: (string | Reason)[] = [];
   const urlsByName = new Map<string, string[]>();
   const nameByUrl = new Map<string, string>();
   for (const part of config.initialCluster.split(",").filter((part) => part !== "")) {
@@ -55,7 +64,10 @@ export function readInitialCluster(
   if (errors.length === 0) {
     errors.push(...localMemberErrors(config, urlsByName), ...tlsErrors(config, nameByUrl, urlsByName));
   }
-  if (errors.length > 0) return { kind: "errors", errors };
+  if (errors.length > 0) {
+    const reasons = errors.map((error) => typeof error === "string" ? verbatim(error) : error);
+    return { kind: "errors", errors: reasons.map(({ text }) => text), reasons };
+  }
 
   const members = [...urlsByName]
     .map(([name, urls]): MemberInfo => ({
@@ -84,7 +96,7 @@ export function listedMembers(config: MemberConfig): InitialCluster | null {
 function localMemberErrors(
   config: MemberConfig,
   urlsByName: ReadonlyMap<string, readonly string[]>,
-): string[] {
+): (string | Reason)[] {
   const { name, advertisePeerUrls } = config;
   const listed = urlsByName.get(name);
   if (listed === undefined) {
@@ -96,12 +108,7 @@ function localMemberErrors(
           (strayCharacterAdvice(name + near) ?? "remove the space, which counts as part of the name"),
       )];
     }
-    return [
-      `couldn't find local name "${name}" in the initial cluster configuration; add ${name}=${
-        advertisePeerUrls[0]
-      } ` +
-      "to --initial-cluster, or set --name to a name that is in it",
-    ];
+    return [SAY_AT_START.nameNotListed(name, advertisePeerUrls[0]!)];
   }
   // A joining member's URLs are in the cluster's member list already.
   if (config.initialClusterState === "existing") return [];
@@ -118,10 +125,11 @@ function localMemberErrors(
     const copied = meant === undefined || meant === name
       ? ""
       : `, or start it with --name ${meant}, as the list calls it`;
-    return [
-      `--initial-cluster has ${missing.map((url) => `${name}=${url}`).join(",")} but missing from ` +
-      `--initial-advertise-peer-urls=${advertisePeerUrls.join(",")}; make the two agree${copied}${orName}`,
-    ];
+    const error = SAY_AT_START.urlNotAdvertised(
+      missing.map((url) => `${name}=${url}`).join(),
+      advertisePeerUrls.join(),
+    );
+    return [copied || orName ? error.text + copied + orName : error];
   }
   const extra = advertisePeerUrls.filter((url) => !includesUrl(listed, url));
   if (extra.length > 0) {

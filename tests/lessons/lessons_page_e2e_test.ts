@@ -257,27 +257,28 @@ browserTest(
     await page.goto(`${url}${lessonHash(lesson)}`);
     const card = (name: string) => page.locator(`[data-card=${name}]`);
     const start = (name: string) =>
-      card(name).getByRole("button", { name: learnEn.machines.start, exact: true });
+      card(name).getByRole("button", { name: learnEn.machines.edit.start, exact: true });
     await showAllControls(page);
     assert.equal(await start("etcd0").isDisabled(), true, "nothing starts before a guess");
     await answer(page, lesson.steps[0]!);
-    for (const name of ["etcd2", "etcd0", "etcd1"]) await start(name).click();
-    await assertShown(() => page.locator(".picture .water-fill").count(), 1);
+    await start("etcd2").click();
+    await page.locator("[data-log=etcd2]").getByText("Start etcd0 or etcd1.").waitFor();
+    await start("etcd0").click();
+    await assertShown(() => page.locator("[data-cluster=A]:has(.quorum) [data-machine]").count(), 3);
 
-    // The next step has another table; its errors are corrected in the fields that the messages name.
     await page.locator("[data-act=next]").click();
     await answer(page, lesson.steps[1]!);
-    for (const name of ["etcd0", "etcd1"]) {
-      await start(name).click();
-      await page.waitForSelector(`[data-machine=${name}][data-state=refused]`);
-    }
-    await card("etcd0").getByText(/couldn't find local name "etcd0"/).waitFor();
+    await start("etcd2").click();
+    await page.locator("[data-log=etcd2]").getByText(/but missing from/).waitFor();
+    await assertShown(() => page.locator("[data-flag] mark").allInnerTexts(), ["10.0.1.99:2380"]);
     assert.deepEqual(await violationsOf(page, "#app"), []);
-    const list = "etcd0=http://10.0.1.10:2380,etcd1=http://10.0.1.11:2380,etcd2=http://10.0.1.12:2380";
-    await card("etcd0").getByLabel("--initial-cluster", { exact: true }).fill(list);
-    await card("etcd1").getByLabel("--initial-advertise-peer-urls").fill("http://10.0.1.11:2380");
-    for (const name of ["etcd0", "etcd1", "etcd2"]) await start(name).click();
-    await page.waitForSelector("[data-machine=etcd2][data-state=stranger]");
-    await waitForPhase(page, "revealed");
+
+    await card("etcd2").getByLabel("--initial-advertise-peer-urls").fill("http://10.0.1.12:2380");
+    await card("etcd2").getByLabel("--initial-cluster-token").fill("other");
+    await start("etcd2").click();
+    await page.waitForSelector("[data-cluster=B] [data-machine=etcd2][data-state=waiting]");
+    await page.getByRole("button", { name: learnEn.machines.advice }).click();
+    await page.locator("[data-log=etcd2]").getByText("rename /var/lib/etcd2").waitFor();
+    assert.deepEqual(await violationsOf(page, "#app"), []);
   },
 );

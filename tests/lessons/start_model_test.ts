@@ -59,7 +59,7 @@ Deno.test("another token makes another cluster, whose members are refused by the
 
   assert.equal(other.result, "stranger");
   assert.match(other.output[1]!, /request cluster ID mismatch/);
-  assert.deepEqual(model.table().map(({ diagnosis }) => diagnosis.flat()[1]?.kind), [
+  assert.deepEqual(model.view().machines.map(({ log }) => log[0]!.sentences[1]?.kind), [
     "otherToken",
     "otherToken",
   ]);
@@ -148,16 +148,41 @@ Deno.test("the table shows a machine however its flags are spelled", () => {
     ["--name=a", "a.etcd"],
     ["-name=a --data-dir=/d", "/d"],
     ["--name x --name a -data-dir /d", "/d"],
-  ];
+  ] as const;
   for (const [words, dataDir] of spellings) {
     const model = new StartModel();
 
     model.start([...words.split(" "), ...flags("a").slice(2)]);
 
-    assert.deepEqual(model.table().map((row) => [row.name, row.dataDir, row.state]), [[
+    assert.deepEqual(model.view().machines.map((row) => [row.name, row.dataDir, row.state]), [[
       "a",
       dataDir,
-      "runs",
+      "waiting",
     ]]);
   }
+});
+
+Deno.test("a leader stays until it stops, and the last member left says that it has lost its majority", () => {
+  const model = new StartModel();
+  const roles = () => model.view().machines.map(({ state, stored }) => `${state} ${stored!.term}`).join(", ");
+  for (const name of ["a", "b", "c"]) model.start(flags(name));
+  assert.equal(roles(), "leader 2, follower 2, follower 2");
+
+  model.kill("a");
+  model.start(flags("a"));
+  assert.equal(roles(), "follower 3, leader 3, follower 3");
+
+  model.kill("a");
+  model.kill("c");
+  assert.equal(roles(), "stopped 3, waiting 3, stopped 3");
+  assert.equal(model.view().machines[1]!.log[0]!.sentences[0]!.kind, "majorityLost");
+});
+
+Deno.test("a member that has served cannot come back without its data", () => {
+  const model = new StartModel();
+  for (const name of ["a", "b", "c"]) model.start(flags(name));
+  model.kill("c");
+  model.removeData("c.etcd");
+
+  assert.match(model.start(flags("c")).output[0]!, /has already been bootstrapped/);
 });

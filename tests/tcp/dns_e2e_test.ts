@@ -4,9 +4,8 @@
 import assert from "node:assert/strict";
 import { etcdctl } from "../support/etcdctl.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
-import { baseMemberFlags, type Bench, toolTest, withBench } from "../support/tools.ts";
-
-const DOMAIN = "flotilla.test";
+import { baseMemberFlags, toolTest, withBench } from "../support/tools.ts";
+import { DOMAIN, startDns } from "../support/name_server.ts";
 
 toolTest(["dnsmasq", "etcdctl"], "three members find each other by their SRV records", async () => {
   await withBench(async (bench) => {
@@ -94,19 +93,3 @@ Deno.test("a name server that does not answer, or does not exist, is reported", 
     assert.match(dead.output, /^error: couldn't resolve during SRV discovery/);
   });
 });
-
-/** The environment that makes a member use this name server. */
-async function startDns(
-  bench: Bench,
-  port: number,
-  records: readonly string[],
-): Promise<Record<string, string>> {
-  // deno-fmt-ignore
-  const dns = bench.run("dnsmasq", [
-    "--keep-in-foreground", "--log-facility=-", "--port", String(port), "--listen-address=127.0.0.1",
-    "--bind-interfaces", "--no-resolv", "--no-hosts", "--conf-file=/dev/null", "--user=root", "--pid-file=",
-    `--local=/${DOMAIN}/`, "--address=/localhost/127.0.0.1", ...records,
-  ]);
-  await dns.printed(/started, version/);
-  return { FLOTILLA_NAME_SERVER: `127.0.0.1:${port}` };
-}

@@ -17,6 +17,10 @@ export const SHARED_SENTENCES = {
   reachableCount: (up: number, all: number, needed: number) =>
     `${share(up, all)} reachable, and ${needed} ${be(needed)} needed`,
   waiting: (name: string, count: string) => `${name} is waiting for a majority: ${count}.`,
+  majorityLost: (name: string, count: string) =>
+    `${name} has lost its majority: ${count}. Writes and linearizable reads fail.`,
+  keepLastCopy: (dataDir: string) =>
+    `If the others are gone for good, back up ${dataDir}: it may be the last copy.`,
   clusterWaits: (count: string) => `The cluster is waiting for a majority: ${count}.`,
   start: (names: string) => `Start ${names}.`,
   startSome: (count: number, names: string) => `Start ${count} of ${names}.`,
@@ -51,10 +55,6 @@ export const SHARED_SENTENCES = {
 
 /** Only a real member has the evidence for these. */
 const LOG_SENTENCES = {
-  majorityLost: (name: string, count: string) =>
-    `${name} has lost its majority: ${count}. Writes and linearizable reads fail.`,
-  keepLastCopy: (dataDir: string) =>
-    `If the others are gone for good, back up ${dataDir}: it may be the last copy.`,
   noLeader: (name: string) =>
     `${name} reaches a majority, but has no leader. Either the leader cannot reach it, or --election-timeout is too short for this network or disk.`,
   noMembership: (name: string) =>

@@ -2,8 +2,10 @@
 
 import { phrased, type Reason } from "../../base/reason.ts";
 import type { SHARED_SENTENCES } from "./sentences.ts";
+import { START_SENTENCES_ZH } from "./start_sentences_zh.ts";
 
-const SENTENCES: typeof SHARED_SENTENCES = {
+const SENTENCES: typeof SHARED_SENTENCES & typeof START_SENTENCES_ZH = {
+  ...START_SENTENCES_ZH,
   comma: (first, next) => `${first}、${next}`,
   and: (first, last) => `${first} 和 ${last}`,
   or: (first, last) => `${first} 或 ${last}`,
@@ -12,6 +14,8 @@ const SENTENCES: typeof SHARED_SENTENCES = {
   upCount: (up, all, needed) => `${all} 个成员中有 ${up} 个在运行，需要 ${needed} 个`,
   reachableCount: (up, all, needed) => `${all} 个成员中有 ${up} 个可以访问，需要 ${needed} 个`,
   waiting: (name, count) => `${name} 在等待多数派：${count}。`,
+  majorityLost: (name, count) => `${name} 失去了多数派：${count}。写入和线性一致读都会失败。`,
+  keepLastCopy: (dataDir) => `如果其他成员无法恢复，请备份 ${dataDir}：它可能是最后一份数据。`,
   clusterWaits: (count) => `集群在等待多数派：${count}。`,
   start: (names) => `请启动 ${names}。`,
   startSome: (count, names) => `请启动 ${names} 中的 ${count} 个。`,

@@ -23,5 +23,7 @@ export { sentenceOf } from "../../cluster/sentences/sentences.ts";
 export { type Wait } from "./script_cluster.ts";
 export type { ScriptRun } from "./script_run.ts";
 export { RecordedRun, RunReporter } from "./script_runs.ts";
-export { type MachineView, StartModel, type StartOutcome } from "./start_model.ts";
+export { flagIn } from "./start_flags.ts";
+export * from "./start_view.ts";
+export { StartModel, type StartOutcome } from "./start_model.ts";
 export { type Outcome, outcomeOf } from "./course/outcome.ts";

@@ -1,7 +1,7 @@
 // Models cluster bootstrap without a network: what happens when each machine starts with given flags. Data
 // directories, the discovery service and DNS are in-memory maps. Flags, error messages and ids come from the
-// code that starts a real member (core/etcd). There is no log or election: the model only reports when a
-// majority is running. The "table" is the list of machines that the page shows.
+// code that starts a real member (core/etcd). There is no log, and start_machine.ts stands in for the
+// elections. The "table" is the list of machines that the page shows.
 //
 // etcd: embed.Config.PeerURLsMapAndToken, etcdserver.NewServer, v2discovery (era "v2"), v3discovery (era
 // "today").
@@ -11,8 +11,13 @@ import { readInitialCluster } from "../../etcd/initial_cluster.ts";
 import { shortId } from "../../base/ids.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import { memberIdFor } from "../../member/wire/etcd_ids.ts";
-import type { Reason } from "../../base/reason.ts";
-import { diagnoseMachine, type Machine } from "./start_diagnosis.ts";
+import { type Reason, verbatim } from "../../base/reason.ts";
+import { SAY_AT_START } from "../../etcd/diagnosis/start_sentences.ts";
+import { otherPeerUrls, startInNewCluster, startInRunningCluster } from "../../etcd/first_start.ts";
+import { diagnoseMachine } from "./start_diagnosis.ts";
+import { dataDirIn, type DiscoveryFlag, flagIn, nameIn, takeDiscoveryFlags, tokenIn } from "./start_flags.ts";
+import { hasQuorum, holdElections, type Machine, runningWith } from "./start_machine.ts";
+import type { LogLine, MachineView, MemberSource, StartsView } from "./start_view.ts";
 
 /** The two versions of etcd's discovery: over the v2 API until 3.5, and only over v3 since 3.6. */
 export type Era = "v2" | "today";
@@ -49,32 +54,8 @@ export interface StartOutcome {
   readonly ignoredFlags: readonly string[];
   /** The output for the operator, one line each, in etcd's words where etcd has a message. */
   readonly output: readonly string[];
-}
-
-/** A machine on the page's table, as plain data. */
-export interface MachineView
-  extends
-    Pick<StartOutcome, "name" | "clusterId" | "runningCount" | "memberCount" | "ignoredFlags" | "output"> {
-  readonly dataDir: string;
-  /** Flags and values of its last start, or of the next one. */
-  readonly argv: readonly string[];
-  readonly state:
-    /** Not started yet. */
-    | "ready"
-    | "refused"
-    /** Registered with discovery, waiting for the other members. */
-    | "registered"
-    /** It runs, but the members in its flags belong to another cluster. */
-    | "stranger"
-    | "proxy"
-    | "runs"
-    | "stopped";
-  /** The member id in its data directory; empty while there is no directory. */
-  readonly id: string;
-  /** What a real member would say now: the sentences of each finding. */
-  readonly diagnosis: readonly (readonly Reason[])[];
-  /** Of its last start. */
-  readonly result: StartResult | null;
+  /** What a real member logs if it gets no further than this. */
+  readonly log: readonly LogLine[];
 }
 
 interface Registry {
@@ -83,15 +64,8 @@ interface Registry {
   readonly entries: { readonly id: string; readonly text: string }[];
 }
 
-/** Removed before etcd's other flags are parsed: members of this release do not support them. */
-const DISCOVERY_FLAGS = [
-  "discovery",
-  "discovery-fallback",
-  "discovery-srv",
-  "discovery-token",
-  "discovery-endpoints",
-] as const;
-type DiscoveryFlag = (typeof DISCOVERY_FLAGS)[number];
+/** As many as a picture has room for. */
+const SLOT_COUNT_MAX = 9;
 
 export class StartModel {
   era: Era = "v2";
@@ -107,6 +81,8 @@ export class StartModel {
     { readonly argv: readonly string[]; readonly outcome: StartOutcome | null }
   >();
 
+  #latest: string | null = null;
+
   /** Adds a machine with these flags to the table, for the reader to edit and start. */
   offer(argv: readonly string[]): void {
     this.#table.set(dataDirIn(argv), { argv, outcome: null });
@@ -118,42 +94,63 @@ export class StartModel {
     this.#table.clear();
   }
 
-  /** Every machine on the table, as it is now. */
-  table(): readonly MachineView[] {
-    return [...this.#table].map(([dataDir, { argv, outcome }]) => {
+  view(): StartsView {
+    const all = [...this.#machines.values()];
+    const machines = [...this.#table].map(([dataDir, { argv, outcome }]): MachineView => {
       const machine = this.#machines.get(dataDir);
       return {
         name: nameIn(argv),
         dataDir,
         argv,
-        state: stateOf(machine, outcome),
-        id: machine?.id ?? "",
-        diagnosis: machine?.runs ? diagnoseMachine(machine, [...this.#machines.values()]) : [],
-        result: outcome?.result ?? null,
-        ignoredFlags: outcome?.ignoredFlags ?? [],
-        output: outcome?.output ?? [],
-        ...(machine ? this.#countsOf(machine) : { clusterId: "", runningCount: 0, memberCount: 0 }),
+        state: machine ? memberState(machine, all) : stateWithoutData(outcome),
+        stored: machine === undefined ? null : {
+          clusterId: machine.clusterId,
+          term: machine.term,
+          peerUrls: machine.members.flatMap(({ peerUrls }) => peerUrls),
+          names: machine.members.map(({ name }) => name),
+        },
+        isRestart: machine?.isRestart ?? false,
+        log: machine?.runs ? diagnoseMachine(machine, all) : outcome?.log ?? [],
       };
     });
+    return { machines, source: this.#sourceOf(machines[0]?.argv ?? []), latest: this.#latest };
   }
 
-  /** Discovery's lists, by token. */
-  get registries(): ReadonlyMap<
-    string,
-    { readonly size: number; readonly entries: readonly { readonly text: string }[] }
-  > {
-    return this.#registries;
-  }
-
-  /** SRV records: their targets, by service. */
-  get zone(): ReadonlyMap<string, readonly string[]> {
-    return this.#srv;
+  #sourceOf(argv: readonly string[]): MemberSource {
+    const slotOf = (entry: string) => {
+      const [name = "", url = ""] = entry.split(/[=,]/);
+      return { name, url };
+    };
+    const domain = flagIn(argv, "discovery-srv"), token = tokenIn(argv);
+    if (domain !== undefined) {
+      const key = `_etcd-server._tcp.${domain}`;
+      const slots = (this.#srv.get(key) ?? []).map((target) => ({ name: "", url: `http://${target}` }));
+      return { flag: "discovery-srv", key, slots };
+    }
+    if (token === "") {
+      return {
+        flag: "initial-cluster",
+        key: "",
+        slots: flagIn(argv, "initial-cluster")?.split(",").map(slotOf) ?? [],
+      };
+    }
+    const { size = 0, entries = [] } = this.#registries.get(token) ?? {};
+    return {
+      flag: this.era === "v2" ? "discovery" : "discovery-token",
+      key: token,
+      slots: Array.from(
+        { length: Math.min(size, SLOT_COUNT_MAX) },
+        (_, at) => entries[at] ? slotOf(entries[at].text) : null,
+      ),
+    };
   }
 
   /** Starts etcd with these arguments, as a shell would pass them. */
   start(argv: readonly string[]): StartOutcome {
     const outcome = this.#start(argv);
-    this.#table.set(dataDirIn(argv), { argv, outcome });
+    this.#latest = dataDirIn(argv);
+    this.#table.set(this.#latest, { argv, outcome });
+    holdElections([...this.#machines.values()]);
     return outcome;
   }
 
@@ -186,6 +183,7 @@ export class StartModel {
       memberCount: 0,
       ignoredFlags: [],
       output,
+      log: result === "refused" ? output.map((text) => logLine(verbatim(text))) : [],
       ...more,
     });
     if (config.kind === "errors") return outcome(nameIn(argv), "refused", config.errors);
@@ -197,6 +195,11 @@ export class StartModel {
     if (known) {
       known.runs = known.isRestart = true;
       known.flags = config;
+      known.leader = null;
+      known.hasWaited = false;
+      // The map is in the order of the latest starts.
+      this.#machines.delete(config.dataDir);
+      this.#machines.set(config.dataDir, known);
       const ignored = config.initialFlagsGiven.map((flag) => `--${flag.replace(/^--/, "")}`);
       const output = [
         `the data directory ${config.dataDir} says who this is: member ${shortId(known.id)}`,
@@ -206,9 +209,8 @@ export class StartModel {
     }
 
     if (method === "discovery") return this.#discover(config, discovery, outcome);
-    const initial = method === "dns" ? this.#initialFromDns(config, discovery.get("discovery-srv")!) : config;
-    if (typeof initial === "string") return outcome(name, "refused", [initial]);
-    return this.#join(initial, outcome);
+    if (method === "dns") return this.#joinByDns(config, discovery.get("discovery-srv")!, outcome);
+    return this.#join(config, outcome);
   }
 
   /**
@@ -219,6 +221,7 @@ export class StartModel {
     const machine = this.#machines.get(dataDir) ?? this.#machines.get(`${dataDir}.etcd`);
     if (!machine?.runs) return `nothing runs on ${dataDir}`;
     machine.runs = false;
+    holdElections([...this.#machines.values()]);
     return null;
   }
 
@@ -250,20 +253,36 @@ export class StartModel {
 
   #join(config: MemberConfig, outcome: Outcome): StartOutcome {
     const initial = readInitialCluster(config);
-    if (initial.kind === "errors") return outcome(config.name, "refused", initial.errors);
+    if (initial.kind === "errors") {
+      return outcome(config.name, "refused", initial.errors, {
+        log: initial.reasons.map((one) => logLine(one)),
+      });
+    }
+    const asked = otherPeerUrls(config, initial);
+    const peer = [...this.#machines.values()].find((one) =>
+      one.runs && one.peerUrls.some((url) => asked.includes(url))
+    );
+    const begin = config.initialClusterState === "new" ? startInNewCluster : startInRunningCluster;
+    const first = begin(config, initial, peer ?? null);
+    if (first.kind === "refused") {
+      return outcome(config.name, "refused", [`${first.message}; ${first.remedy}`]);
+    }
     const machine: Machine = {
-      id: initial.self,
-      clusterId: initial.clusterId,
-      members: initial.members,
+      id: first.id,
+      clusterId: first.clusterId,
+      members: first.bootstrap.members,
       peerUrls: initial.members.find(({ id }) => id === initial.self)!.peerUrls,
       flags: config,
       isRestart: false,
       runs: true,
+      term: 1,
+      leader: null,
+      hasWaited: false,
     };
     this.#machines.set(config.dataDir, machine);
     const counts = this.#countsOf(machine);
     const { runningCount, memberCount } = counts;
-    const who = `${config.name} is member ${shortId(initial.self)} of cluster ${shortId(initial.clusterId)}`;
+    const who = `${config.name} is member ${shortId(first.id)} of cluster ${shortId(first.clusterId)}`;
     const listedUrls = initial.members.flatMap(({ peerUrls }) => peerUrls);
     const other = [...this.#machines.values()].find((one) =>
       one.runs && one.clusterId !== machine.clusterId &&
@@ -307,15 +326,20 @@ export class StartModel {
       : flags.get("discovery-token") ?? "";
     const registry = this.#registries.get(token);
     if (!registry) return outcome(name, "refused", ["discovery: size key not found"]);
-    const id = memberIdFor(config.advertisePeerUrls, token);
+    // In v2, the IDs are derived from the whole URL.
+    const clusterToken = flags.get("discovery") ?? token;
+    const id = memberIdFor(config.advertisePeerUrls, clusterToken);
     if (registry.entries.some((entry) => entry.id === id)) {
       return outcome(name, "refused", ["discovery: found duplicate id"]);
     }
     if (registry.entries.length >= registry.size) {
       if (era === "v2" && flags.get("discovery-fallback") !== "exit") {
-        return outcome(name, "proxy", ["discovery cluster full, falling back to proxy"]);
+        const line = SAY_AT_START.becomesProxy();
+        return outcome(name, "proxy", [line.text], { log: [logLine(line)] });
       }
-      return outcome(name, "full", ["discovery: cluster is full"]);
+      return outcome(name, "full", ["discovery: cluster is full"], {
+        log: [logLine(SAY_AT_START.clusterFull(clusterToken), SAY_AT_START.addInstead())],
+      });
     }
     registry.entries.push({
       id,
@@ -324,13 +348,12 @@ export class StartModel {
     const initialCluster = registry.entries.map(({ text }) => text).join(",");
     const missing = registry.size - registry.entries.length;
     this.#waiting.set(token, [...this.#waiting.get(token) ?? [], config]);
-    if (missing > 0) {
-      const output = `found ${registry.entries.length} peer(s), waiting for ${missing} more`;
-      return outcome(name, "registered", [output], { memberCount: registry.size });
-    }
-    // This was the last missing member: now all of them get the list and start with it.
+    const line = SAY_AT_START.awaitsPeers(registry.entries.length, missing);
+    // Every registered machine sees the new one. Once none is missing, they all start with the list.
     const starts = this.#waiting.get(token)!.map((one) =>
-      this.#join({ ...one, initialCluster, initialClusterToken: token }, outcome)
+      missing > 0
+        ? outcome(one.name, "registered", [line.text], { memberCount: registry.size, log: [logLine(line)] })
+        : this.#join({ ...one, initialCluster, initialClusterToken: clusterToken }, outcome)
     );
     this.#waiting.get(token)!.forEach(({ dataDir }, at) => {
       const { argv } = this.#table.get(dataDir) ?? { argv: [] };
@@ -341,28 +364,30 @@ export class StartModel {
 
   readonly #waiting = new Map<string, readonly MemberConfig[]>();
 
-  #initialFromDns(config: MemberConfig, domain: string): MemberConfig | string {
-    const service = `_etcd-server._tcp.${domain}`;
-    const targets = this.#srv.get(service) ?? [];
-    if (targets.length === 0) return `error querying DNS SRV records for ${service}: no such host`;
-    const own = (url: string) => config.advertisePeerUrls.includes(url);
-    if (!targets.some((target) => own(`http://${target}`))) {
-      return `cannot find local etcd member "${config.name}" in SRV records`;
+  #joinByDns(config: MemberConfig, domain: string, outcome: Outcome): StartOutcome {
+    const { name, advertisePeerUrls } = config, service = `_etcd-server._tcp.${domain}`;
+    const urls = (this.#srv.get(service) ?? []).map((target) => `http://${target}`);
+    if (urls.length === 0) {
+      return outcome(name, "refused", [`error querying DNS SRV records for ${service}: no such host`]);
     }
     // The zone has no names for the other members, so etcd numbers them.
-    const initialCluster = targets.map((target, place) => {
-      const url = `http://${target}`;
-      return `${own(url) ? config.name : place}=${url}`;
-    }).join(",");
-    return { ...config, initialCluster };
+    const others = urls.filter((url) => !advertisePeerUrls.includes(url));
+    const initialCluster = urls.map((url) => `${others.includes(url) ? others.indexOf(url) : name}=${url}`)
+      .join();
+    if (others.length < urls.length) return this.#join({ ...config, initialCluster }, outcome);
+    return outcome(name, "refused", [`cannot find local etcd member "${name}" in SRV records`], {
+      log: [
+        logLine(
+          SAY_AT_START.noOwnRecord(name, initialCluster),
+          SAY_AT_START.addRecord(advertisePeerUrls.join()),
+        ),
+      ],
+    });
   }
 
   #countsOf(machine: Machine): Pick<StartOutcome, "clusterId" | "runningCount" | "memberCount"> {
-    const { clusterId } = machine, memberIds = machine.members.map(({ id }) => id);
-    const running = [...this.#machines.values()].filter((one) =>
-      one.runs && one.clusterId === clusterId && memberIds.includes(one.id)
-    );
-    return { clusterId, runningCount: running.length, memberCount: memberIds.length };
+    const runningCount = runningWith(machine, [...this.#machines.values()]).length;
+    return { clusterId: machine.clusterId, runningCount, memberCount: machine.members.length };
   }
 }
 
@@ -373,41 +398,17 @@ type Outcome = (
   more?: Partial<StartOutcome>,
 ) => StartOutcome;
 
-const FLAG = /^--?([a-z-]+)(?:=(.*))?$/;
-
-function takeDiscoveryFlags(
-  argv: readonly string[],
-): { readonly plain: readonly string[]; readonly discovery: ReadonlyMap<DiscoveryFlag, string> } {
-  const plain: string[] = [];
-  const discovery = new Map<DiscoveryFlag, string>();
-  for (let at = 0; at < argv.length; at++) {
-    const [, name, value] = FLAG.exec(argv[at]!) ?? [];
-    const flag = DISCOVERY_FLAGS.find((one) => one === name);
-    if (flag === undefined) plain.push(argv[at]!);
-    else discovery.set(flag, value ?? argv[++at] ?? "");
-  }
-  return { plain, discovery };
+function logLine(sentence: Reason, ...advice: Reason[]): LogLine {
+  return { sentences: [sentence], advice };
 }
 
-function nameIn(argv: readonly string[]): string {
-  return flagIn(argv, "name") ?? "default";
+function memberState(machine: Machine, all: readonly Machine[]): MachineView["state"] {
+  if (!machine.runs) return "stopped";
+  if (!hasQuorum(machine, all)) return "waiting";
+  return machine.leader === machine ? "leader" : "follower";
 }
 
-/** etcd's own default is the name followed by `.etcd`. */
-function dataDirIn(argv: readonly string[]): string {
-  return flagIn(argv, "data-dir") || `${nameIn(argv)}.etcd`;
-}
-
-/** Reads one flag, even from a command line that etcd would refuse. As in Go, its last value counts. */
-function flagIn(argv: readonly string[], flag: string): string | undefined {
-  return argv.flatMap((word, at) => {
-    const [, name, value] = FLAG.exec(word) ?? [];
-    return name === flag ? value ?? argv[at + 1] ?? [] : [];
-  }).at(-1);
-}
-
-function stateOf(machine: Machine | undefined, outcome: StartOutcome | null): MachineView["state"] {
-  if (machine) return !machine.runs ? "stopped" : outcome?.result === "stranger" ? "stranger" : "runs";
+function stateWithoutData(outcome: StartOutcome | null): MachineView["state"] {
   switch (outcome?.result) {
     case "registered":
     case "proxy":

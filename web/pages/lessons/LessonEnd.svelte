@@ -7,6 +7,7 @@ import { getPage } from "../../state/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { nextPages } from "./next_pages.ts";
+import RealCommands from "./start/RealCommands.svelte";
 import { takesFocus } from "./takes_focus.ts";
 
 let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly text: LearnStrings } =
@@ -39,6 +40,7 @@ const recalled = $derived(
   <span class="text-md sub">{following?.texts[language].question ?? text.exam.question}</span>
 </p>
 {/if}
+<RealCommands slug={lesson.slug} text={text.machines.real} />
 {#if recalled.length > 0}
   <h2 class="text-md mt-24">{text.recap(text.parts[lesson.part]!)}</h2>
   <ul class="links plain-list text-md">

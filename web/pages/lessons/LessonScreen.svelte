@@ -18,7 +18,7 @@ import type { LessonSession } from "./lesson_session.svelte.ts";
 import type { LessonTable } from "./lesson_table.ts";
 import ClusterPicture from "./picture/ClusterPicture.svelte";
 import ProxyPicture from "./ProxyPicture.svelte";
-import StartTable from "./StartTable.svelte";
+import StartPicture from "./start/StartPicture.svelte";
 import StepDots from "./StepDots.svelte";
 import StressTable from "./StressTable.svelte";
 import Timeline from "./Timeline.svelte";
@@ -35,7 +35,7 @@ interface Props {
 let { lessonSession, table, text }: Props = $props();
 const page = getPage();
 
-const TABLES = { starts: StartTable, years: YearsTable, stress: StressTable };
+const TABLES = { starts: StartPicture, years: YearsTable, stress: StressTable };
 /** In a shorter window, the timeline is hidden to leave space for the question. */
 const TIMELINE_HEIGHT_MIN = 720;
 
@@ -45,6 +45,8 @@ const { step } = $derived(view);
 const words = $derived(step?.texts[page.language]);
 const place = $derived(lessonPosition(course.lessons, lesson));
 const hasMoreControls = $derived(step !== null && table !== "board" && table !== "nothing");
+/** These pictures put the button and the labels under their targets. */
+const pointsAtMembers = $derived(table === null || table === "starts");
 const hasProxy = $derived(step?.goals.some(({ commands }) => commands[0]!.name === "proxy"));
 const hasTimeline = $derived(
   table === null && !page.phone && (innerHeight.current ?? 0) >= TIMELINE_HEIGHT_MIN && words !== undefined &&
@@ -86,8 +88,8 @@ const hasTimeline = $derived(
               {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
             </div>
           {/if}
-          {#if table !== null && view.goal}<div class="mt-12"><GoalButton {lessonSession} {text} /></div>
-          {:else if table !== null && view.phase === "revealed" && !view.hasStrayed}
+          {#if !pointsAtMembers && view.goal}<div class="mt-12"><GoalButton {lessonSession} {text} /></div>
+          {:else if !pointsAtMembers && view.phase === "revealed" && !view.hasStrayed}
             {#each Object.entries(words!.evidence) as [key, label] (key)}
               <p class="label bold text-center balanced mt-8" data-evidence={key}>{label}</p>
             {/each}

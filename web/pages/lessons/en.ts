@@ -1,8 +1,7 @@
 // The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
 // each lesson is in the lesson's folder.
 
-import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
-import { majorityOf } from "#core/member/raft/quorum.ts";
+import { startEn } from "./start/en.ts";
 
 /** What is true now, and what it means. */
 export type Caption = readonly [fact: string, meaning: string];
@@ -220,33 +219,7 @@ export const learnEn = {
     stress: "Writes to measure",
     board: "Exercise",
   },
-  machines: {
-    states: {
-      ready: "not started",
-      refused: "failed to start",
-      registered: "waiting for peers",
-      stranger: "rejected by peers",
-      proxy: "a proxy",
-      runs: "running",
-      stopped: "stopped",
-    },
-    isMember: (id: string, cluster: string) => `Member ${id} of cluster ${cluster}.`,
-    diagnosis: inEnglish,
-    running: (running: number, all: number) => {
-      const quorum = majorityOf(all);
-      return `${running} of ${all} running, ${quorum} needed: ${
-        running >= quorum ? "they can elect a leader." : "waiting for the others."
-      }`;
-    },
-    knownFrom: (folder: string, id: string) => `The data in ${folder} identifies it as member ${id}.`,
-    ignored: (flags: string) => `A restart ignores ${flags}.`,
-    more: "More flags",
-    flags: "Flags",
-    start: "Start",
-    stop: "Stop",
-    removeData: "Remove its data",
-    free: "free",
-  },
+  machines: startEn,
   years: {
     title: "How long is the cluster down?",
     how: "Bars are calculated, dots simulated. Each kind of machine has its own scale.",

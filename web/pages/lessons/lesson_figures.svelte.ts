@@ -5,22 +5,12 @@ import {
   type LessonEvent,
   type LessonMoment,
   longName,
-  type MachineView,
+  NO_STARTS,
   outcomeOf,
   PROXY_STREAM,
   type StartModel,
+  type StartsView,
 } from "#core/teaching/lessons/mod.ts";
-
-/** The machines that were started by hand, and the services through which they find each other. */
-export interface StartsView {
-  readonly machines: readonly MachineView[];
-  /** Discovery tokens with the members registered under them, and services of the zone with their records. */
-  readonly lists: readonly {
-    readonly name: string;
-    readonly size: number;
-    readonly entries: readonly string[];
-  }[];
-}
 
 /** Clients that watch keys, directly and through a proxy. */
 export interface WatchersView {
@@ -44,7 +34,7 @@ export class LessonFigures {
   );
   /** Simulated years of failures: the newest result for each size and availability. */
   years: ReadonlyMap<string, SimulatedYears> = $state.raw(new Map());
-  starts: StartsView = $state.raw({ machines: [], lists: [] });
+  starts: StartsView = $state.raw(NO_STARTS);
   crowd: WatchersView = $state.raw({ direct: 0, proxy: null });
   /** The writes that succeeded, such as "x=1". */
   readonly acknowledged = new Set<string>();
@@ -76,21 +66,7 @@ export class LessonFigures {
 
   /** Publishes the changes since the last command. */
   update(starts: StartModel): void {
-    this.starts = startsView(starts);
+    this.starts = starts.view();
     if (this.crowd.direct !== this.#watchCount) this.crowd = { ...this.crowd, direct: this.#watchCount };
   }
-}
-
-function startsView(starts: StartModel): StartsView {
-  return {
-    machines: starts.table(),
-    lists: [
-      ...[...starts.registries].map(([name, { size, entries }]) => ({
-        name,
-        size,
-        entries: entries.map(({ text }) => text.split("=")[0]!),
-      })),
-      ...[...starts.zone].map(([name, targets]) => ({ name, size: targets.length, entries: targets })),
-    ],
-  };
 }

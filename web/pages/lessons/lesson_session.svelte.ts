@@ -293,6 +293,8 @@ export class LessonSession implements StageOwner {
       this.#stop();
       this.show();
       const answer = this.#stage.runner.run(command);
+      // These change the machines of a bootstrap lesson without an event.
+      if (command.name === "kill" || command.name === "rm") this.#run.stray();
       if (command.name === "cluster") this.#stage.runner.run(parseCommand("run until=converged"));
       this.#stage.present();
       this.#publish();

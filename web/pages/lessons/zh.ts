@@ -1,7 +1,6 @@
 // 课程页面的中文文本，随页面一起加载；结构与 `en.ts` 相同。课程本身的文字在各自的文件夹里。
 
-import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
-import { majorityOf } from "#core/member/raft/quorum.ts";
+import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
 
 export const learnZh: LearnStrings = {
@@ -198,33 +197,7 @@ export const learnZh: LearnStrings = {
     stress: "要测量的写入",
     board: "动手试试",
   },
-  machines: {
-    states: {
-      ready: "未启动",
-      refused: "拒绝启动",
-      registered: "等待其他成员",
-      stranger: "其他成员不接受它",
-      proxy: "代理",
-      runs: "运行中",
-      stopped: "已停止",
-    },
-    isMember: (id, cluster) => `集群 ${cluster} 的成员 ${id}。`,
-    diagnosis: inChinese,
-    running: (running, all) => {
-      const quorum = majorityOf(all);
-      return `${all} 个成员中有 ${running} 个在运行，需要 ${quorum} 个：${
-        running >= quorum ? "可以选出领导者。" : "还要等其他成员。"
-      }`;
-    },
-    knownFrom: (folder, id) => `${folder} 里的数据记着它的身份：成员 ${id}。`,
-    ignored: (flags) => `重启时不看 ${flags}。`,
-    more: "更多参数",
-    flags: "参数",
-    start: "启动",
-    stop: "停止",
-    removeData: "删除它的数据",
-    free: "空位",
-  },
+  machines: startZh,
   years: {
     title: "集群会停多久？",
     how: "条形是计算值，圆点是模拟值。每种机器各用一个比例尺。",

@@ -3,9 +3,16 @@
 
 import { errorText } from "#core/base/refusal.ts";
 import { diagnose } from "#core/etcd/diagnosis/diagnose.ts";
-import { type Evidence, type Finding, type PeerAnswer, urlsOf } from "#core/etcd/diagnosis/evidence.ts";
+import {
+  type Evidence,
+  type Finding,
+  nameOrId,
+  type PeerAnswer,
+  urlsOf,
+} from "#core/etcd/diagnosis/evidence.ts";
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { listedMembers } from "#core/etcd/initial_cluster.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { ServedMember } from "../client/member_services.ts";
@@ -152,8 +159,13 @@ export class ClusterWatch {
     const { log, member, config: { name } } = this.#parts;
     const say = (diagnosis: string, msg: string) => log.info("diagnosis", msg, { msg, diagnosis });
     const hadNoLeader = LEADERLESS.filter((kind) => this.#reported.delete(kind)).length > 0;
-    const leader = member.machine.members.get(member.leader!)?.name || "another member";
-    if (hadNoLeader) say("majority", `${name} has a majority now, and ${leader} is the leader.`);
+    const leader = member.machine.members.get(member.leader!);
+    if (hadNoLeader) {
+      say(
+        "majority",
+        SAY_AT_START.hasMajority(name, leader?.name ? nameOrId(leader) : "another member").text,
+      );
+    }
     if (!isHealthy || this.#reported.size === 0) return;
     this.#reported.clear();
     say("healthy", `The problem is over: ${name} reaches every member of its cluster.`);

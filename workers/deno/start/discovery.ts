@@ -3,6 +3,7 @@
 // that all members get the same cluster. A member that comes later finds the cluster full.
 // (etcdserver/api/v2discovery, v3discovery)
 
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { ClusterError } from "../admin/api_client.ts";
 import type { Log } from "../log.ts";
@@ -122,7 +123,7 @@ class Discovery {
       const { size, members, index } = registrations;
       if (members.length >= size) break;
       const missing = size - members.length;
-      this.#log.info("discovery", `found ${members.length} peer(s), waiting for ${missing} more`);
+      this.#log.info("discovery", SAY_AT_START.awaitsPeers(members.length, missing).text);
       // The event only shows that something changed. The members are read again, so that a lost part of the
       // history does no harm.
       const step = "waiting for other nodes";

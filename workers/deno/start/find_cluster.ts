@@ -1,6 +1,7 @@
 // Finds the other members for a first start: from the flags, a discovery service, or DNS. The result always
 // has the format of --initial-cluster. (embed.Config.PeerURLsMapAndToken, etcdserver.NewServer)
 
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import type { MemberConfig } from "#core/etcd/flags.ts";
 import { shortId } from "#core/base/ids.ts";
 import { memberIdFor } from "#core/member/wire/etcd_ids.ts";
@@ -34,10 +35,8 @@ export async function findCluster(config: MemberConfig, log: Log): Promise<Found
   logDnsResult(found.initialCluster, log);
   if (found.ownUrls.length === 0) {
     return refusal(
-      `cannot find local etcd member "${config.name}" in SRV records (${found.initialCluster})`,
-      `let one of the records point to ${
-        config.advertisePeerUrls.join(",")
-      }, this member's advertised peer URL`,
+      SAY_AT_START.noOwnRecord(config.name, found.initialCluster).text,
+      SAY_AT_START.addRecord(config.advertisePeerUrls.join()).text,
     );
   }
   // This member recognized itself by its address, and gets the name of the record.
@@ -62,14 +61,12 @@ async function findByToken(
     return { kind: "config", config: { ...config, initialCluster, initialClusterToken: token } };
   }
   if (discovery?.fallback === "proxy") {
-    log.info("etcdmain", "discovery cluster full, falling back to proxy");
+    log.info("etcdmain", SAY_AT_START.becomesProxy().text);
     return { kind: "proxy", peerUrls: urlsIn(initialCluster) };
   }
   return refusal(
-    `failed to join discovery cluster (discovery: cluster is full); discovery token ${token} was used, but failed ` +
-      "to bootstrap the cluster",
-    "start fewer members than the token has members, use a new token" +
-      (discovery === null ? "" : ", or let --discovery-fallback be proxy"),
+    SAY_AT_START.clusterFull(token).text,
+    SAY_AT_START.addInstead().text + (discovery === null ? "" : ", or let --discovery-fallback be proxy"),
   );
 }
 

@@ -2,6 +2,7 @@
 // started. It then serves clients, logs the lines that scripts wait for, and notifies systemd. (etcdserver:
 // publish)
 
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { shortId } from "#core/base/ids.ts";
@@ -49,7 +50,7 @@ export function waitUntilPublished(
     serve();
     logPublished(log, options);
     logVersion();
-    log.info("embed", "ready to serve client requests");
+    log.info("embed", SAY_AT_START.serves().text);
     void notifySystemd(log);
   }, CHECK_MS);
   return timer;

@@ -1,5 +1,6 @@
 // The log lines of a member's start.
 
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { shortId } from "#core/base/ids.ts";
 import { isNewer } from "#core/base/versions.ts";
 import { releaseFor } from "#core/member/release.ts";
@@ -47,9 +48,6 @@ export function logStart({ config, log, options, isRestart, member }: StartedMem
   }
   if (config.initialFlagsGiven.length > 0) {
     const flags = config.initialFlagsGiven.map((name) => `--${name}`).join(", ");
-    log.info(
-      "etcdserver",
-      `the data-dir already holds this member: ${flags} ignored, they only have an effect at the first start`,
-    );
+    log.info("etcdserver", SAY_AT_START.flagsIgnored(flags).text);
   }
 }

@@ -1,0 +1,27 @@
+// What a member logs while it starts. Tools search for etcd's wording, so each line keeps it where etcd has one.
+
+import { reasonsOf } from "../../base/reason.ts";
+
+/** The bootstrap lessons show these too, so start_sentences_zh.ts translates them. */
+export const START_SENTENCES = {
+  nameNotListed: (name: string, url: string) =>
+    `couldn't find local name "${name}" in the initial cluster configuration; add ${name}=${url} to --initial-cluster, or set --name to a name that is in it`,
+  urlNotAdvertised: (listed: string, advertised: string) =>
+    `--initial-cluster has ${listed} but missing from --initial-advertise-peer-urls=${advertised}; make the two agree`,
+  flagsIgnored: (flags: string) =>
+    `the data-dir already holds this member: ${flags} ignored, they only have an effect at the first start`,
+
+  awaitsPeers: (found: number, missing: number) => `found ${found} peer(s), waiting for ${missing} more`,
+  clusterFull: (token: string) =>
+    `failed to join discovery cluster (discovery: cluster is full); discovery token ${token} is used up`,
+  addInstead: () => "join that cluster with etcdctl member add, or use a new token for another",
+  becomesProxy: () => "discovery cluster full, falling back to proxy",
+  noOwnRecord: (name: string, list: string) =>
+    `cannot find local etcd member "${name}" in SRV records (${list})`,
+  addRecord: (urls: string) => `let one of the records point to ${urls}, this member's advertised peer URL`,
+
+  hasMajority: (name: string, leader: string) => `${name} has a majority now, and ${leader} is the leader.`,
+  serves: () => "ready to serve client requests",
+};
+
+export const SAY_AT_START = reasonsOf(START_SENTENCES);

@@ -1,0 +1,92 @@
+// The commands that repeat a bootstrap lesson with real members on one machine.
+
+import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
+import { StartModel } from "#core/teaching/lessons/mod.ts";
+import type { StartStrings } from "./en.ts";
+
+export interface RealCommands {
+  /** A pattern for the data directories. Each lesson has its own, since old data would override the flags. */
+  readonly folders: string;
+  readonly steps: readonly RealStep[];
+}
+
+interface RealStep {
+  readonly kind: keyof StartStrings["real"]["steps"];
+  readonly name: string;
+  readonly command: string;
+  /** Part of its output. */
+  readonly prints: string;
+}
+
+const NAMES = ["etcd0", "etcd1", "etcd2"];
+/** None is etcd's default, which an installed etcd may be using. */
+const CLIENT_PORTS: Readonly<Record<string, number>> = {
+  service: 2479,
+  etcd0: 12379,
+  etcd1: 22379,
+  etcd2: 32379,
+};
+const clientUrl = (name: string) => `http://127.0.0.1:${CLIENT_PORTS[name]}`;
+const peerUrl = (name: string) => `http://127.0.0.1:${CLIENT_PORTS[name]! + 1}`;
+const listOf = (names: readonly string[]) => names.map((name) => `${name}=${peerUrl(name)}`).join();
+
+/** Null for any other lesson. */
+export function realCommandsOf(slug: string): RealCommands | null {
+  if (slug === "10-static-start") return staticCommands();
+  return slug === "11-discovery" ? discoveryCommands() : null;
+}
+
+function staticCommands(): RealCommands {
+  const model = new StartModel(), folders = "static-*.etcd";
+  const bootstrap = `--initial-cluster=${
+    listOf(NAMES)
+  } --initial-cluster-token=prod --initial-cluster-state=new`;
+  const start = (name: string) => member(name, { model, folders, bootstrap });
+  return { folders, steps: [start("etcd0"), start("etcd1"), WRITE, start("etcd2"), READ] };
+}
+
+function discoveryCommands(): RealCommands {
+  const model = new StartModel(), folders = "discovery-*.etcd";
+  model.era = "today";
+  model.setSize("prod", 3);
+  const bootstrap = `--discovery-token=prod --discovery-endpoints=${clientUrl("service")}`;
+  return {
+    folders,
+    steps: [
+      {
+        ...member("service", { model, folders, bootstrap: `--initial-cluster=${listOf(["service"])}` }),
+        kind: "service",
+      },
+      { ...etcdctl("service", "put /_etcd/registry/prod/_config/size 3"), kind: "size", prints: "OK" },
+      ...NAMES.map((name) => member(name, { model, folders, bootstrap })),
+      WRITE,
+      READ,
+    ],
+  };
+}
+
+const WRITE: RealStep = { ...etcdctl("etcd0", "put hello world"), kind: "write", prints: "OK" };
+const READ: RealStep = { ...etcdctl("etcd2", "get hello"), kind: "read", prints: "world" };
+
+function member(
+  name: string,
+  { model, folders, bootstrap }: {
+    readonly model: StartModel;
+    readonly folders: string;
+    readonly bootstrap: string;
+  },
+): RealStep {
+  const flags = [
+    `--name=${name} --data-dir=${folders.replace("*", name)}`,
+    `--listen-peer-urls=${peerUrl(name)} --initial-advertise-peer-urls=${peerUrl(name)}`,
+    `--listen-client-urls=${clientUrl(name)} --advertise-client-urls=${clientUrl(name)}`,
+    bootstrap,
+  ].join(" ");
+  model.start(flags.split(" "));
+  const prints = inEnglish(model.view().machines.at(-1)!.log[0]!.sentences);
+  return { kind: "member", name, command: `deno task member ${flags}`, prints };
+}
+
+function etcdctl(name: string, request: string) {
+  return { name, command: `etcdctl --endpoints=${clientUrl(name)} ${request}` };
+}
