@@ -11,15 +11,7 @@ import type { Flight, HostedMember } from "#core/cluster/frame.ts";
 import { historyPicture } from "#web/geometry/history_lanes.ts";
 import { keyLanes } from "#web/geometry/key_lanes.ts";
 import { latest, linePath, measure, scaleTop } from "#web/geometry/meters.ts";
-import {
-  countHeartbeats,
-  labelledRays,
-  laneSegments,
-  rayOf,
-  type RayPicture,
-  rulerTicks,
-  timeRuler,
-} from "#web/geometry/space_time.ts";
+import { countHeartbeats, laneSegments, rayOf, rulerTicks, timeRuler } from "#web/geometry/space_time.ts";
 import type { ClientRequestRecord } from "#web/geometry/history_lanes.ts";
 import { Recorder } from "#web/state/recorder.ts";
 import { checkKey } from "#web/state/clients/linearizability.ts";
@@ -294,10 +286,3 @@ function read(
     response: ok(result),
   });
 }
-
-Deno.test("the label of a message does not cover the terms on the lanes", () => {
-  const ray = { x1: 0, y1: 0, x2: 100, y2: 100 } as RayPicture;
-
-  assert.equal(labelledRays([ray], [[62, 90]]).size, 0);
-  assert.equal(labelledRays([ray], [[62, 100]]).size, 1);
-});

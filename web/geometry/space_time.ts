@@ -176,31 +176,6 @@ export interface RayPicture {
   readonly markY: number;
 }
 
-/** The position of a message's label, as a fraction of its line. */
-export const LABEL_FRACTION = 0.62;
-/** The clearance around a label, in pixels. */
-const LABEL_CLEARANCE = 30;
-
-/**
- * Returns the messages whose labels fit without overlap, preferring newer ones.
- * @param taken positions of other labels.
- */
-export function labelledRays(
-  rays: readonly RayPicture[],
-  taken: readonly (readonly [number, number])[] = [],
-): ReadonlySet<RayPicture> {
-  const worded = new Map<RayPicture, readonly [number, number]>();
-  for (const ray of rays.toReversed()) {
-    const x = ray.x1 + (ray.x2 - ray.x1) * LABEL_FRACTION;
-    const y = ray.y1 + (ray.y2 - ray.y1) * LABEL_FRACTION;
-    const isFree = [...taken, ...worded.values()].every(([otherX, otherY]) =>
-      Math.hypot(otherX - x, otherY - y) >= LABEL_CLEARANCE
-    );
-    if (isFree) worded.set(ray, [x, y]);
-  }
-  return new Set(worded.keys());
-}
-
 /** Place of a landed message's mark, as a share of the way: near the sender. */
 const MARK_SHARE = 0.3;
 /** Place at which a lost message ends, as a share of the way. */

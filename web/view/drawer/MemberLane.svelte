@@ -18,9 +18,6 @@ const HALF = 6.5;
         height={HALF * 2}
         fill="url(#hatch)" />{/if}
     <path class="edge {segment.role} ink-line" d="M{x1} {y - HALF}H{x2}M{x1} {y + HALF}H{x2}" />
-    {#if segment.role !== "stopped" && x2 - x1 > 14}<text class="number chart-label" x={x1 + 6} y={y + 4}>
-        {segment.term}
-      </text>{/if}
   </g>
 {/each}
 
@@ -49,8 +46,5 @@ const HALF = 6.5;
 .edge.learner {
   stroke-width: 1.25;
   stroke-dasharray: 1 2;
-}
-.number {
-  fill: var(--hue-ink);
 }
 </style>

@@ -1,25 +1,24 @@
 <script lang="ts">
 // A message, drawn from lane to lane. Its content is written along the line.
-import { LABEL_FRACTION, type RayPicture } from "../../geometry/space_time.ts";
+import type { RayPicture } from "../../geometry/space_time.ts";
+import type { Label } from "../../geometry/space_time_labels.ts";
 import MessageMark from "../stage/MessageMark.svelte";
 
 interface Props {
   ray: RayPicture;
   dim: boolean;
-  label: string;
+  label: Label | undefined;
   selected: boolean;
   title: string;
   onselect: (event: MouseEvent) => void;
 }
 let { ray, dim, label, selected, title, onselect }: Props = $props();
 const angle = $derived((Math.atan2(ray.y2 - ray.y1, ray.x2 - ray.x1) * 180) / Math.PI);
-const length = $derived(Math.hypot(ray.x2 - ray.x1, ray.y2 - ray.y1));
-const hasLabel = $derived(label !== "" && length > label.length * 5.6 + 34);
 /**
  * The accessible name begins with the visible word, so that speech input can select the message by that word.
  * (WCAG 2.5.3)
  */
-const name = $derived(hasLabel ? `${label}: ${title}` : title);
+const name = $derived(label ? `${label.text}: ${title}` : title);
 
 /** A key press has no pointer position: the position of the mark is used. */
 function press(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
@@ -52,15 +51,8 @@ function press(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     <MessageMark shape={ray.shape} reply={ray.reply} reject={ray.flight.reject} scale={0.8} />
     {#if ray.state === "lost"}<path class="slash" d="M-7 7L7 -7" />{/if}
   </g>
-  {#if hasLabel}
-    <text
-      class="word halo"
-      transform="translate({ray.x1 + (ray.x2 - ray.x1) * LABEL_FRACTION} {ray.y1 +
-        (ray.y2 - ray.y1) * LABEL_FRACTION}) rotate({angle})"
-      y="-4"
-      text-anchor="middle">
-      {label}
-    </text>
+  {#if label}
+    <text class="word halo text-middle" transform="translate({label.x} {label.y}) rotate({label.angle})">{label.text}</text>
   {/if}
 </g>
 

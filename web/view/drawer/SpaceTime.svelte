@@ -4,14 +4,13 @@
 import {
   countHeartbeats,
   isHeartbeat,
-  labelledRays,
   laneSegments,
   rayOf,
   type RayPicture,
   rulerTicks,
   timeRuler,
 } from "../../geometry/space_time.ts";
-import { axisWordWidth } from "../../geometry/log_window.ts";
+import { placeLabels } from "../../geometry/space_time_labels.ts";
 import type { MessageShape } from "../../geometry/marks.ts";
 import { carries } from "../../state/followed_entry.ts";
 import { drawnRole, timingOf } from "#core/cluster/reading.ts";
@@ -36,16 +35,13 @@ const text = $derived(panelStrings(page.language).spaceTime);
 const recorder = $derived(session.drawers.recorder);
 
 const NAME_WIDTH = 118;
-/**
- * Room for a time label before the line of the present, in pixels, and for the label of the present behind
- * it.
- */
-const NOW_LABEL_SPACE = { before: 18, after: 104 } as const;
-/** Room for the label of a quiet span. */
-const FOLD_LABEL_SPACE = 16;
 const RIGHT = 44;
+/** The drawing's padding, which `width` includes. */
+const LEFT = 12;
 const TOP = 30;
 const RAYS_MAX = 260;
+/** More messages than this get no labels. */
+const LABELLED_RAYS_MAX = 30;
 /** The fraction of the diagram that lies after the current moment. */
 const AHEAD = 1 / 3;
 /** Room for the label of the last moment. */
@@ -116,27 +112,25 @@ const rays = $derived(
   ),
 );
 const ticks = $derived(rulerTicks(picture.ruler, 84));
-/** Whether a time label fits between the labels of quiet spans and that of the present. */
-function hasRoom(x: number): boolean {
-  const { folds, x: xOf } = picture.ruler;
-  const fromNow = x - xOf(shownMs);
-  return (
-    (fromNow < -NOW_LABEL_SPACE.before || fromNow > NOW_LABEL_SPACE.after) &&
-    folds.every(({ fromMs, toMs }) => x < xOf(fromMs) - FOLD_LABEL_SPACE || x > xOf(toMs) + FOLD_LABEL_SPACE)
-  );
-}
-/** Messages get labels only if there are few of them, and only where no term number is in the way. */
-const worded = $derived(rays.length <= 30 ? labelledRays(rays, termPlaces()) : null);
 const bottom = $derived(TOP + 18 + lanes.length * pitch - pitch / 2);
-
-function termPlaces(): [number, number][] {
-  return lanes.flatMap((member) =>
-    laneSegments(member, recorder.events, picture.ruler).map(({ fromMs }): [number, number] => [
-      picture.ruler.x(fromMs) + 9,
-      yOf.get(member.id)!,
-    ])
-  );
-}
+const bands = $derived(
+  lanes.map((one) => ({ y: yOf.get(one.id)!, segments: laneSegments(one, recorder.events, picture.ruler) })),
+);
+const labels = $derived(placeLabels({
+  ruler: picture.ruler,
+  bounds: { left: 0, right: width - NAME_WIDTH - LEFT + 2, top: 0, bottom: Math.max(height, bottom + 20) },
+  axisY: TOP - 14,
+  countY: TOP + 22 + pitch / 2,
+  now: { atMs: shownMs, text: session.time.isPast ? text.here : heldMs === null ? text.now : text.held },
+  ticks,
+  folds: picture.ruler.folds.map((fold) => ({
+    ...fold,
+    ...countHeartbeats(heartbeats === "hidden" ? [] : picture.inSight, fold),
+    texts: [text.quiet(fold.toMs - fold.fromMs), text.ms(fold.toMs - fold.fromMs)],
+  })),
+  lanes: bands,
+  rays: rays.length > LABELLED_RAYS_MAX ? [] : rays.map((ray) => ({ ray, text: text.short(ray.flight) })),
+}));
 
 function point(event: MouseEvent & { currentTarget: SVGRectElement }): void {
   const box = event.currentTarget.getBoundingClientRect();
@@ -221,25 +215,11 @@ function hide(name: string): void {
     {#if width > 0}
       <svg {width} height={Math.max(height, bottom + 20)} role="group" aria-label={text.title}>
         <g transform="translate({NAME_WIDTH} 0)">
-          {#each picture.ruler.folds as { fromMs, toMs, x, width }}
-            {@const label = [text.quiet(toMs - fromMs), text.ms(toMs - fromMs)].find(
-              (one) => axisWordWidth(one) <= width,
-            )}
+          {#each picture.ruler.folds as { x, width }}
             <rect class="fold well-fill" {x} y={TOP - 16} {width} height={Math.max(0, bottom - TOP + 16)} />
-            {#if label}<text class="axis" x={x + width / 2} y={TOP - 14} text-anchor="middle">
-                {label}
-              </text>{/if}
           {/each}
-          {#each ticks as ms (ms)}
-            <path class="tick grid-line" d="M{picture.ruler.x(ms)} {TOP - 8}V{bottom}" />
-            {#if hasRoom(picture.ruler.x(ms))}<text
-                class="axis"
-                x={picture.ruler.x(ms)}
-                y={TOP - 14}
-                text-anchor="middle">
-                {(ms / 1000).toFixed(2)}
-              </text>{/if}
-          {/each}
+          {#each ticks as ms (ms)}<path class="tick grid-line" d="M{picture.ruler.x(ms)} {TOP - 8}V{bottom}" />{/each}
+          {#each labels.axis as { text, x, y }}<text class="axis text-middle" {x} {y}>{text}</text>{/each}
         </g>
         {#each lanes as member, at (member.id)}
           {@const y = TOP + 18 + at * pitch}
@@ -254,12 +234,15 @@ function hide(name: string): void {
           </foreignObject>
           <g transform="translate({NAME_WIDTH} 0)">
             <MemberLane
-              segments={laneSegments(member, recorder.events, picture.ruler)}
+              segments={bands[at]!.segments}
               ruler={picture.ruler}
               {y} />
           </g>
         {/each}
         <g transform="translate({NAME_WIDTH} 0)">
+          {#each labels.terms as { term, x, y }}
+            <text class="lane-term t{term % 6} chart-label text-middle" {x} {y}>{term}</text>
+          {/each}
           <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
           <rect
             class="ground hit"
@@ -281,7 +264,7 @@ function hide(name: string): void {
             <Ray
               {ray}
               dim={isDim(ray)}
-              label={worded?.has(ray) ? text.short(ray.flight) : ""}
+              label={labels.rays.get(ray)}
               selected={session.drawers.message?.messageId === ray.flight.messageId}
               title={page.text.stage.summary(ray.flight)}
               onselect={(event) =>
@@ -291,35 +274,16 @@ function hide(name: string): void {
                   y: event.clientY,
                 })} />
           {/each}
-          {#if heartbeats !== "hidden"}
-            {#each picture.ruler.folds as fold}
-              {@const { acked, lost } = countHeartbeats(picture.inSight, fold)}
-              {@const x = fold.x + fold.width / 2}
-              {@const y = TOP + 18 + pitch / 2}
-              {#if acked > 0}<g>
-                  <title>{acked} {text.acked}</title><circle class="dot" cx={x} cy={y} r="9" /><text
-                    class="count chart-label"
-                    {x}
-                    y={y + 4}
-                    text-anchor="middle">
-                    {acked}
-                  </text>
-                </g>{/if}
-              {#if lost > 0}<g class="lost">
-                  <title>{lost} {text.lost}</title><circle class="dot" cx={x} cy={y + 26} r="9" /><text
-                    class="count chart-label"
-                    {x}
-                    y={y + 30}
-                    text-anchor="middle">
-                    {lost}
-                  </text><path class="slash" d="M{x - 9} {y + 35}L{x + 9} {y + 17}" />
-                </g>{/if}
-            {/each}
-          {/if}
+          {#each labels.counts as { kind, text: count, x, y }}
+            <g class:lost={kind === "lost"}>
+              <title>{count} {text[kind]}</title>
+              <circle class="dot" cx={x} cy={y - 4} r="9" />
+              <text class="count chart-label text-middle" {x} {y}>{count}</text>
+              {#if kind === "lost"}<path class="slash" d="M{x - 9} {y + 5}l18 -18" />{/if}
+            </g>
+          {/each}
           <path class="now" d="M{picture.ruler.x(shownMs)} {TOP - 6}V{bottom}" />
-          <text class="nowword chart-label" x={picture.ruler.x(shownMs) + 4} y={TOP - 14}>
-            {session.time.isPast ? text.here : heldMs === null ? text.now : text.held}
-          </text>
+          {#each labels.now as { text, x, y }}<text class="nowword chart-label text-middle" {x} {y}>{text}</text>{/each}
         </g>
       </svg>
     {/if}
@@ -374,6 +338,9 @@ header {
 .now {
   stroke: var(--accent);
   stroke-width: 1.75;
+}
+.lane-term {
+  fill: var(--hue-ink);
 }
 .nowword {
   fill: var(--accent);
