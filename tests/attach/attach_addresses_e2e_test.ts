@@ -78,7 +78,7 @@ browserTest(
     }
 
     assert.equal(askedCounts[second], before[second]);
-    await page.getByRole("complementary").getByRole("button", { name: "Members" }).click();
+    await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
     await page.getByText("healthy", { exact: true }).waitFor();
     // An alarm is shown first, with the commands that clear it.
     errors = ["memberID:1 alarm:NOSPACE "];
@@ -148,7 +148,7 @@ browserTest(
         await row(visitor, "ann/1").getByText("hers").waitFor();
         await visitor.getByText("Changes appear live.").waitFor();
         await visitor.getByLabel("Key", { exact: true }).fill("ann/2");
-        await visitor.getByRole("button", { name: "Put" }).click();
+        await visitor.getByRole("button", { name: "Put", exact: true }).click();
         await row(visitor, "ann/2").waitFor();
         await detach(visitor);
 
@@ -220,10 +220,10 @@ browserTest(
     await page.goto(`${url}#/attach?at=127.0.0.1:1,10.0.0.1:2379`);
     assert.equal(await page.getByLabel("Client URLs").inputValue(), "127.0.0.1:1,10.0.0.1:2379");
     await page.getByLabel("Client URLs").fill("http://root:secret@127.0.0.1:1");
-    await page.getByRole("button", { name: "Connect" }).click();
+    await page.getByRole("button", { name: "Connect", exact: true }).click();
     await page.getByText("contains a user name or password").waitFor();
     await page.getByLabel("Client URLs").fill("file:///etc/hosts");
-    await page.getByRole("button", { name: "Connect" }).click();
+    await page.getByRole("button", { name: "Connect", exact: true }).click();
     await page.getByText("only use http:// and https://").waitFor();
     assert.deepEqual(asked, []);
 
@@ -232,7 +232,7 @@ browserTest(
     await page.route(/^http:\/\/127\.0\.0\.1:[23]?2379\//, (route) => route.abort());
     const shown = [2379, 22379, 32379].map((port) => page.waitForRequest(`http://127.0.0.1:${port}/v3/**`));
     await page.getByLabel("Client URLs").fill("");
-    await page.getByRole("button", { name: "Connect" }).click();
+    await page.getByRole("button", { name: "Connect", exact: true }).click();
     await Promise.all(shown);
     await detach(page);
     ignoreNetworkErrors(complaints);

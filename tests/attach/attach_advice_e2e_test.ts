@@ -70,7 +70,7 @@ if (!has("etcd") || !has("etcdctl")) {
         const paste = (command: string) => outputOf("sh", "-c", `cd ${bench.root} && ${command}`);
         await ctl("move-leader", /^(\w+), started, e3/m.exec(await ctl("member", "list"))![1]!);
         await page.goto(`${url}#/attach?at=${endpoints[0]}`);
-        await page.getByRole("button", { name: "Connect" }).click();
+        await page.getByRole("button", { name: "Connect", exact: true }).click();
 
         await page.getByRole("alert").getByText("e3 has different data from the majority").waitFor();
         for (const command of await commandsOf(page, "corruptMembers")) {

@@ -42,12 +42,12 @@ async function checkFailover(
 
   await page.getByLabel("Key", { exact: true }).fill("inside");
   await page.getByLabel("Value", { exact: true }).fill("钥匙");
-  await page.getByRole("button", { name: "Put" }).click();
+  await page.getByRole("button", { name: "Put", exact: true }).click();
   await row(page, "inside").getByText("钥匙").waitFor();
   await page.getByLabel("Value", { exact: true }).fill("");
   await page.getByLabel("Key", { exact: true }).press("Enter");
   await page.getByText(/inside is “钥匙”, since revision \d+\./).waitFor();
-  await page.getByRole("button", { name: "Get" }).click();
+  await page.getByRole("button", { name: "Get", exact: true }).click();
   await page.getByText(/inside is “钥匙”, since revision \d+\./).waitFor();
 
   const old = (await leaderNode(page).getAttribute("data-member"))!;
@@ -62,17 +62,17 @@ async function checkFailover(
     [old, oldTerm] as const,
   );
   const next = (await leaderNode(page).getAttribute("data-member"))!;
-  await page.getByRole("log").getByText(`${old} stopped responding.`).waitFor();
+  await page.getByRole("log").getByText(`${old} stopped responding.`).first().waitFor();
   await page.getByRole("log").getByText(new RegExp(`^\\S+ ${next} is the leader in term \\d+\\.$`)).first()
     .waitFor();
-  await page.getByText("Quorum is 2 of 3.").waitFor();
+  await page.locator("header").getByText("Quorum is 2 of 3.").waitFor();
 
   await gatewayPut(fleet.endpoints[fleet.names.indexOf(next)]!, "after", "the fall");
   await row(page, "after").getByText("the fall").waitFor();
 
   await fleet.launch(fleet.names.indexOf(old));
   await page.locator(`[data-member=${old}][data-state=answers]`).waitFor();
-  await page.getByRole("log").getByText(`${old} is responding again.`).waitFor();
+  await page.getByRole("log").getByText(`${old} is responding again.`).first().waitFor();
 
   await detach(page);
   ignoreNetworkErrors(complaints);
@@ -83,7 +83,7 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   await leaderNode(page).waitFor();
   await page.locator("[data-member][data-state=answers]").nth(2).waitFor();
   const pane = page.getByRole("complementary");
-  await pane.getByRole("button", { name: "Members" }).click();
+  await pane.getByRole("button", { name: "Members", exact: true }).click();
   await pane.locator("[data-row]").first().getByText("Applied index").waitFor();
   await pane.locator("[data-row]").first().getByText("healthy", { exact: true }).waitFor();
 
@@ -116,12 +116,12 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   const hex = BigInt.asUintN(64, -4818471203321290000n).toString(16);
   await pane.locator(`[data-lease="${hex}"]`).getByText(/left of 600 s/).waitFor();
 
-  await pane.getByRole("button", { name: "Keys" }).click();
+  await pane.getByRole("button", { name: "Keys", exact: true }).click();
   await gatewayPut(fleet.endpoints[0]!, "doomed", "one");
   await row(page, "doomed").getByRole("button").click();
   await gatewayPut(fleet.endpoints[0]!, "doomed", "two");
   await pane.getByText("2 changes since we attached.").waitFor();
-  await pane.getByRole("button", { name: "Delete" }).click();
+  await pane.getByRole("button", { name: "Delete", exact: true }).click();
   await pane.getByText("Deleted doomed.").waitFor();
   await row(page, "doomed").waitFor({ state: "detached" });
   await detach(page);
@@ -248,7 +248,7 @@ browserTest(
       await page.locator(".matrix [data-safety=applied]", { hasText: "x=7" }).nth(2).waitFor();
 
       await cluster.processes[cluster.specs.findIndex(({ name }) => name === leader)]!.kill();
-      await page.locator("[data-votes='2']").waitFor();
+      await page.locator("[data-votes='2']").first().waitFor();
       await page.getByRole("log").getByText(/votes for itself in term \d+\./).first().waitFor();
       await page.getByRole("log").getByText(/votes for infra\d in term \d+\./).first().waitFor();
       await page.locator(`[data-role=leader]:not([data-member=${leader}])`).waitFor();
@@ -295,7 +295,7 @@ browserTest(
           await pane.click();
           await look(`${scheme} ${width} ${await pane.textContent()}`);
         }
-        await page.getByRole("button", { name: "中" }).click();
+        await page.getByRole("button", { name: "中", exact: true }).click();
         await page.locator("html[lang^=zh]").waitFor();
       }
       await detach(page);

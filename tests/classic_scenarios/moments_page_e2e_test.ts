@@ -46,7 +46,7 @@ browserTest(
     const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1 };
     const buffer = Buffer.from(JSON.stringify({ flotillaRun: 1, plan, actions: [] }));
     await turnOnAllControls(page);
-    await page.getByRole("button", { name: "Files" }).click();
+    await page.getByRole("button", { name: "Files", exact: true }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "run.json",
       mimeType: "application/json",

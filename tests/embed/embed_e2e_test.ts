@@ -38,8 +38,8 @@ browserTest(
       const [moment, cluster] = [await frameOf(page, "moments"), await frameOf(page, "run")];
 
       // The moment is past its split vote when a later term has a leader.
-      await moment.locator("[data-role=leader]").waitFor();
-      await cluster.locator("[data-role=leader]").waitFor();
+      await moment.locator("[data-role=leader]").first().waitFor();
+      await cluster.locator("[data-role=leader]").first().waitFor();
       await assertShown(() => cluster.locator("[data-member]").count(), 5);
       assert.equal(await cluster.evaluate(() => document.documentElement.dataset["theme"]), "dark");
       await page.waitForFunction(() => /^start,leader infra\d/.test(document.body.dataset["told"] ?? ""));

@@ -290,7 +290,7 @@ browserTest(
   "site",
   async ({ page }) => {
     const nowMs = () => page.evaluate(() => flotilla.run().nowMs);
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
 
     await page.evaluate(() => (location.hash = "#/incidents"));
     await page.locator("[data-incident]").first().waitFor();

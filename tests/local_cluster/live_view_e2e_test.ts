@@ -11,6 +11,7 @@ import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cl
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
+import { accountOf } from "../support/page_parts.ts";
 
 const shows = (what: string, isSo: () => boolean) => eventually(what, () => Promise.resolve(isSo() || null));
 
@@ -55,7 +56,7 @@ liveViewTest(
     await shows("the partition", () => cluster.status.cuts.length === 4);
     await page.locator(".wall").first().waitFor({ state: "attached" });
     await page.getByText("3 responding, 1 out of touch with the leader.").waitFor({ state: "attached" });
-    await page.getByText("infra1 is isolated.").waitFor();
+    await page.locator("[data-fault]").getByText("infra1 is isolated.").waitFor();
     assert.equal(await page.locator("[data-duty=cutOff]").count(), 0, "no advice about firewalls");
     await page.getByRole("button", { name: /^Heal/ }).click();
     await shows("the healing", () => cluster.status.cuts.length === 0);
@@ -64,10 +65,10 @@ liveViewTest(
     await page.locator("[data-fault=paused]").getByRole("button", { name: "Resume" }).click();
     await shows("the end of the pause", () => !cluster.runner.isPaused("etcd2"));
     await choose(page, "infra2", /^Crash/);
-    await page.getByText("infra2 is stopped.").waitFor();
-    const account = page.getByRole("region", { name: "What happened" });
+    await page.locator("[data-fault]").getByText("infra2 is stopped.").waitFor();
+    const account = accountOf(page);
     await account.getByText("infra2 stopped responding.").first().waitFor();
-    await account.getByRole("button", { name: "Why?" }).first().click();
+    await account.locator("[data-outcome=leads]").getByRole("button", { name: "Why?" }).first().click();
     await account.getByText(/does not reveal what started the election/).waitFor();
     await choose(page, "infra2", /^Restart/);
     await writes(cluster.member("infra2").clientUrl);
@@ -92,9 +93,9 @@ liveViewTest(
       await page.getByRole("button", { name: "Log in" }).click();
     };
     const events = page.getByRole("log", { name: "Events" });
-    await events.getByText("The leader is unknown.").waitFor();
+    await events.getByText("The leader is unknown.").first().waitFor();
     assert.doesNotMatch(await events.innerText(), /stopped responding/);
-    await events.getByText("infra2 requires a login.").waitFor();
+    await events.getByText("infra2 requires a login.").first().waitFor();
     await logIn("Log in to read from this cluster.", "wrong");
     await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
     await page.getByText("All 2 members respond.").waitFor();

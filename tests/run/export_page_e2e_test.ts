@@ -5,7 +5,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { has } from "../support/programs.ts";
 import { runTask } from "../support/task.ts";
-import { openPlayground } from "../web/drawer_steps.ts";
+import { openPlayground, steadyLeader } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -14,10 +14,12 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
+    await steadyLeader(page);
     const old = await page.evaluate(async () => {
       const old = flotilla.leader()!;
       flotilla.pauseClock();
       for (const { name } of flotilla.members()) if (name !== old) await flotilla.cut(old, name);
+      flotilla.speed(1 / 4);
       flotilla.resumeClock();
       await flotilla.put("x", "minority", old).catch(() => {});
       return old;

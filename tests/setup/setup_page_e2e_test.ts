@@ -150,7 +150,7 @@ browserTest(
       await page.setViewportSize({ width, height: 900 });
       for (const line of await violationsOf(page, "body")) found.push(`${scheme} ${width}: ${line}`);
       assert.equal(await widerThanItself(page), false, `${width} px: nothing to scroll sideways`);
-      await page.getByRole("button", { name: "中" }).click();
+      await page.getByRole("button", { name: "中", exact: true }).click();
       await page.locator("html[lang^=zh]").waitFor();
     }
     assert.deepEqual(found, []);

@@ -3,9 +3,8 @@
 // that has waited for one part cannot read another part just once.
 
 import assert from "node:assert/strict";
+import { STEP_MS_MAX } from "./shared_page.ts";
 
-/** The slowest part is redrawn within four animation frames; the rest is for a busy machine. */
-const REDRAW_MS_MAX = 3_000;
 const POLL_MS = 40;
 
 /** Asserts that `read` gives `expected`, or matches it, once the page has been redrawn. */
@@ -14,7 +13,7 @@ export async function assertShown<T>(
   expected: T | RegExp,
   message?: string,
 ): Promise<void> {
-  const endMs = performance.now() + REDRAW_MS_MAX;
+  const endMs = performance.now() + STEP_MS_MAX;
   for (;;) {
     // Check the deadline first, because a single read can take longer than the whole timeout.
     const isLast = performance.now() > endMs;

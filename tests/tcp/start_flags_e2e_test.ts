@@ -86,7 +86,10 @@ Deno.test("a data directory remembers its release, and a joining member adopts i
       const member = await bench.member([...flags, ...more]).ready();
       return { version: await versionAt(first[0]), ...await member.kill("SIGTERM") };
     };
-    assert.equal((await run("--etcd-release=3.5")).version, "3.5.30");
+    const founder = await bench.member([...flags, "--etcd-release=3.5"]).ready();
+    // A member can be ready before the cluster's version is in its log.
+    await founder.printed(/initial cluster version/);
+    await founder.kill("SIGTERM");
     assert.equal((await run()).version, "3.5.30");
     Deno.writeTextFileSync(file, "{");
     assert.match((await bench.member(flags).ended).output, /flotilla.json is damaged.*--etcd-release/);

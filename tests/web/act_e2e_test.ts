@@ -7,6 +7,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";
+import { alertWith } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -44,7 +45,7 @@ browserTest("a key does what its button does, or gives the same reason", "site",
 
   for (const key of ["c", "g", "z", "e"]) {
     await page.keyboard.press(key);
-    await page.getByText(reason!).first().waitFor();
+    await alertWith(page, reason!).waitFor();
   }
 
   await assertShown(() => button.getAttribute("aria-disabled"), "true");

@@ -8,7 +8,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, openRun, waitForAllMembers } from "./drawer_steps.ts";
+import { openPlayground, openRun, steadyLeader, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -27,7 +27,7 @@ browserTest(
 
     await page.evaluate(() => flotilla.startOver());
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
-    assert.equal(await page.locator(".track .cross").count(), 0);
+    await assertShown(() => page.locator(".track .cross").count(), 0);
 
     await undoCrash(page);
     await page.evaluate(() => flotilla.put("x", "short"));
@@ -135,7 +135,7 @@ browserTest(
     await page.getByRole("tab", { name: "Keys" }).click();
     await page.getByRole("button", { name: "mine", exact: true }).waitFor();
     // A single running member commits nothing, and time passes so slowly that no client gives up.
-    const leader = await page.evaluate(() => flotilla.leader()!);
+    const leader = await steadyLeader(page);
     await page.evaluate(async (leader) => {
       flotilla.speed(1 / 1000);
       for (const { name } of flotilla.members()) if (name !== leader) await flotilla.cut(leader, name);
@@ -258,7 +258,7 @@ browserTest(
 /** Crashes the leader and undoes it: the result is a branch of three running members. */
 async function undoCrash(page: Page): Promise<void> {
   await waitForAllMembers(page);
-  await page.evaluate(() => flotilla.crash(flotilla.leader()!));
+  await page.evaluate((name) => flotilla.crash(name), await steadyLeader(page));
   await page.keyboard.press("u");
   await page.locator("[data-lane=B][aria-pressed=true]").waitFor();
   await page.evaluate(() => flotilla.speed(1));

@@ -15,7 +15,7 @@ browserTest("a key of ten thousand characters is kept whole and shown in part", 
   const key = "k".repeat(10_000);
   await page.getByLabel("Key", { exact: true }).fill(key);
   await page.getByLabel("Value", { exact: true }).fill("v".repeat(10_000));
-  await page.getByRole("button", { name: "Put" }).click();
+  await page.getByRole("button", { name: "Put", exact: true }).click();
   await page.locator("[data-answer=put]").waitFor();
 
   assert.equal((await page.evaluate((key) => flotilla.get(key), key))?.value.length, 10_000);

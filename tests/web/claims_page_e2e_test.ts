@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
+import { drawingOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -26,7 +27,7 @@ browserTest(
 
     await page.locator("header [data-quorum=lost]").waitFor();
     await assertShown(() => quorum.innerText(), /No group has it\.\s+No member reaches 1 other voter\./);
-    assert.equal(await page.locator(".water-fill").count(), 0);
+    await assertShown(() => page.locator(".water-fill").count(), 0);
     const startMs = performance.now();
     await page.evaluate((at) => flotilla.put("x", "7", at).catch(() => null), leader);
     // At the speed of messages these are 96 s.
@@ -44,11 +45,11 @@ browserTest("a disk that was wiped is empty wherever it is shown", "site", async
   await page.evaluate(() => (flotilla.speed(1), flotilla.put("x", "1")));
   await page.locator(".matrix [data-safety=applied]", { hasText: "x=1" }).nth(2).waitFor();
   await page.evaluate((name) => flotilla.crash(name), name);
-  await page.getByText(/entries on its disk/).waitFor();
+  await drawingOf(page).getByText(/entries on its disk/).waitFor();
 
   await page.evaluate((name) => flotilla.wipe(name), name);
 
-  await page.getByText("its disk is empty").waitFor();
+  await drawingOf(page).getByText("its disk is empty").waitFor();
   await page.locator(`[data-member=${name}][data-commit="0"][data-term="0"]`).waitFor();
   await page.locator(".matrix").getByText("3/3").first().waitFor({ state: "detached" });
   assert(await page.locator(".matrix").getByText("2/3").count() > 0);
@@ -56,7 +57,9 @@ browserTest("a disk that was wiped is empty wherever it is shown", "site", async
 
 /** @returns the leader's name. */
 async function openPlayground(page: Page): Promise<string> {
-  await page.waitForFunction(() => flotilla.leader() !== null);
+  await page.waitForFunction(() =>
+    flotilla.leader() !== null && flotilla.members().every(({ leader }) => leader !== null)
+  );
   await page.getByRole("button", { name: "Skip the intro" }).click();
   return (await page.evaluate(() => flotilla.leader()))!;
 }

@@ -39,6 +39,18 @@ export async function waitForAllMembers(page: Page): Promise<void> {
 }
 
 /**
+ * Slows the clock until a busy machine cannot cause an election, and waits until all members follow one leader.
+ * @returns its name.
+ */
+export async function steadyLeader(page: Page): Promise<string> {
+  await page.evaluate(() => flotilla.speed(1 / 8));
+  const name = await page.waitForFunction(() =>
+    flotilla.members().every(({ leader }) => leader === flotilla.leader()) && flotilla.leader()
+  );
+  return String(await name.jsonValue());
+}
+
+/**
  * The same page over a simulated cluster, for "blank" tests: live members take several times as long to
  * start, and most parts of the page treat both alike.
  */

@@ -19,7 +19,8 @@ browserTest(
     await page.keyboard.press("s");
     await page.keyboard.press("v");
     await page.evaluate(() => flotilla.speed(1 / 10));
-    await page.evaluate(() => flotilla.put("x", "2"));
+    // While the clock runs, the messages move out of the diagram.
+    await page.evaluate(() => flotilla.put("x", "2").then(() => flotilla.pauseClock()));
 
     await page.locator("[data-ray=append]").first().waitFor();
     await page.getByRole("button", { name: "Freeze" }).click();
@@ -52,7 +53,7 @@ browserTest("the load drives the meters, and an outage leaves a gap", "site", as
         )
       )
   );
-  const before = await page.evaluate(() => flotilla.leader()!);
+  const before = (await (await page.waitForFunction(() => flotilla.leader())).jsonValue())!;
   await page.evaluate((leader) => flotilla.crash(leader), before);
   await page.waitForFunction((old) => ![null, old].includes(flotilla.leader()), before);
   await page.locator("figure .hole").first().waitFor();
@@ -131,7 +132,7 @@ browserTest("no drawer breaks a rule of axe, in either language or theme", "site
       for (const line of await violationsOf(page, ".drawer")) found.push(`${scheme} ${name}: ${line}`);
     }
     await page.locator("[data-drawer=terminal]").click();
-    await page.getByRole("button", { name: "中" }).click();
+    await page.getByRole("button", { name: "中", exact: true }).click();
     await page.locator("html[lang^=zh]").waitFor();
   }
   assert.deepEqual(found, []);

@@ -34,7 +34,7 @@ for (
       await page.locator("[data-role=leader]").first().waitFor();
       await page.getByRole("button", { name: "Skip the intro" }).click();
       await turnOnAllControls(page);
-      await page.getByRole("button", { name: "Files" }).click();
+      await page.getByRole("button", { name: "Files", exact: true }).click();
       await page.locator("input[type=file]").setInputFiles({
         name: `${key}.json`,
         mimeType: "application/json",

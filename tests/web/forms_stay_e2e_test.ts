@@ -7,6 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
+import { headlineOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -33,7 +34,7 @@ browserTest(
     await page.locator("[data-member][data-role=stopped]").nth(1).waitFor();
     await page.keyboard.type("2x");
 
-    assert.equal(await value.inputValue({ timeout: 5_000 }), "42x");
+    assert.equal(await value.inputValue(), "42x");
   },
 );
 
@@ -51,7 +52,7 @@ browserTest("a second write can be sent while the first one waits", "blank", asy
   await page.locator("[data-answer=waiting]").waitFor();
 
   await through.selectOption("");
-  await page.locator("[data-verb=put]").click({ timeout: 5_000 });
+  await page.locator("[data-verb=put]").click();
   await page.evaluate(() => flotilla.resumeClock());
 
   await page.locator("[data-answer=put]").waitFor();
@@ -62,7 +63,7 @@ browserTest("Crash keeps the focus when it becomes Restart", "blank", async ({ p
 
   await page.locator("[data-verb=crash]").press("Enter");
 
-  await page.locator("[data-verb=restart]:focus").waitFor({ timeout: 5_000 });
+  await page.locator("[data-verb=restart]:focus").waitFor();
 });
 
 browserTest(
@@ -73,7 +74,7 @@ browserTest(
     const stopAt = page.getByRole("combobox", { name: "Stop at" });
     await stopAt.selectOption("candidate");
     await page.evaluate(() => flotilla.crash(flotilla.leader()!));
-    await page.getByText("Paused because “Stop at” is set to “next candidate”.").first().waitFor();
+    await headlineOf(page).getByText("Paused because “Stop at” is set to “next candidate”.").waitFor();
 
     await page.evaluate(() => (location.hash = "#/learn/1"));
     await page.locator("[data-lesson][data-step]").waitFor();

@@ -9,6 +9,7 @@ import { en } from "#web/text/en.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { openPlayground } from "./drawer_steps.ts";
+import { alertWith } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -20,7 +21,7 @@ browserTest(
     await page.evaluate(() => flotilla.speed(1));
 
     assert.match(await fill(page), /database space exceeded/);
-    await page.getByText(en.keys.noSpace).waitFor();
+    await alertWith(page, en.keys.noSpace).waitFor();
     await assertShown(() => page.locator("[data-member]:not([data-role=stopped])").count(), 3);
     await page.getByRole("button", { name: en.error.dismiss }).click();
 

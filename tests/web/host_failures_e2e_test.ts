@@ -7,10 +7,9 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openPlayground, openRun, waitForAllMembers } from "./drawer_steps.ts";
+import { alertWith } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
-
-const alertWith = (page: Page, text: string) => page.getByRole("alert").filter({ hasText: text });
 
 browserTest("cleared site data is named, and a new cluster starts and is saved", "site", async (test) => {
   const { page, context, url } = test;

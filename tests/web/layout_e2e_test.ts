@@ -122,7 +122,7 @@ browserTest(
 
 browserTest("on a phone an overlay closes when another page opens", "site", async ({ page }) => {
   await page.setViewportSize(PHONE);
-  await page.locator("[data-role=leader]").waitFor();
+  await page.locator("[data-role=leader]").first().waitFor();
   const sheet = page.locator(".sheet");
 
   await page.getByRole("button", { name: "Skip the intro" }).click();

@@ -47,7 +47,7 @@ browserTest("hundreds of entries scroll smoothly, and stay while the log grows",
   const seen = await oldest();
   await write(12);
   assert.equal(await oldest(), seen, "whoever looks back stays where they are");
-  await page.getByRole("button", { name: "Newest" }).click();
+  await page.getByRole("button", { name: "Newest", exact: true }).click();
   await page.waitForFunction(() =>
     [...document.querySelectorAll("[data-column]")].some((head) =>
       Number(head.getAttribute("data-column")) > 192
@@ -108,7 +108,7 @@ browserTest(
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
     await page.getByLabel("Endpoint").selectOption("proxy");
-    await page.getByRole("button", { name: "Put" }).click();
+    await page.getByRole("button", { name: "Put", exact: true }).click();
     const door = page.locator("[data-proxy]");
     await door.waitFor({ state: "attached" });
     const first = (await door.getAttribute("data-proxy"))!;
@@ -116,7 +116,7 @@ browserTest(
 
     await page.evaluate((name) => flotilla.crash(name), first);
     await page.waitForFunction((old) => ![null, old].includes(flotilla.leader()), first);
-    await page.getByRole("button", { name: "Get" }).click();
+    await page.getByRole("button", { name: "Get", exact: true }).click();
     await page.waitForFunction(
       (old) => document.querySelector("[data-proxy]")?.getAttribute("data-proxy") !== old,
       first,

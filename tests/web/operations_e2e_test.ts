@@ -7,7 +7,8 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground } from "./drawer_steps.ts";
+import { openPlayground, steadyLeader } from "./drawer_steps.ts";
+import { drawingOf, quorumOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -76,14 +77,14 @@ browserTest(
       flotilla.members().length === 4 && new Set(flotilla.members().map(({ hash }) => hash)).size === 1
     );
     // Four members, three votes: the quorum stays two.
-    await page.getByText(/Quorum is 2 of 3/).waitFor();
+    await quorumOf(page).getByText(/Quorum is 2 of 3/).waitFor();
     const distances = await ringDistances(page);
     assert.ok(distances["infra4"]! > 1.2 * distances["infra1"]!, JSON.stringify(distances));
 
     await page.locator("[data-member=infra4]").first().click({ button: "right" });
     await page.getByRole("menuitem", { name: /Promote/ }).click();
     await page.waitForSelector("[data-member=infra4][data-role=follower]");
-    await page.getByText(/Quorum is 3 of 4/).waitFor();
+    await quorumOf(page).getByText(/Quorum is 3 of 4/).waitFor();
 
     const other = await page.evaluate(() =>
       flotilla.members().map(({ name }) => name).find((name) =>
@@ -92,7 +93,7 @@ browserTest(
     );
     await page.evaluate((name) => flotilla.remove(name), other);
     await page.waitForSelector(`[data-member=${other}]`, { state: "detached" });
-    await page.getByText(/Quorum is 2 of 3/).waitFor();
+    await quorumOf(page).getByText(/Quorum is 2 of 3/).waitFor();
 
     await page.reload();
     await page.waitForSelector("[data-member]");
@@ -193,12 +194,12 @@ browserTest(
 
 browserTest("partitions have names, and each cuts the links it describes", "site", async ({ page }) => {
   await openPlayground(page);
+  const leader = await steadyLeader(page);
   await page.locator("[data-tool=cluster]").click();
   const chain = page.getByRole("menuitem", { name: /Chain/ });
   await assertShown(() => chain.getAttribute("aria-disabled"), "true");
   await assertShown(() => chain.innerText(), /needs 4 members/);
-  // Read before the cut: afterwards the others elect another one.
-  const leader = await page.evaluate(() => flotilla.leader()!);
+
   await page.getByRole("menuitem", { name: /Isolate the leader/ }).click();
   await page.waitForFunction(
     (name) => {
@@ -283,7 +284,7 @@ for (const width of [1280, 390]) {
 browserTest("undoing a crash begins a branch just before it", "site", async ({ page }) => {
   await openPlayground(page);
   await page.evaluate(() => flotilla.put("x", "1"));
-  const leader = await page.evaluate(() => flotilla.leader()!);
+  const leader = await steadyLeader(page);
   await page.locator(`[data-member=${leader}]`).first().click({ button: "right" });
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await page.waitForSelector(`[data-member=${leader}][data-state=stopped]`);
@@ -302,24 +303,30 @@ browserTest(
     await page.locator("[data-link]").first().locator("xpath=following-sibling::*[contains(@class,'hit')][1]")
       .dispatchEvent("contextmenu", { clientX: 500, clientY: 300 });
     await page.getByRole("menuitem", { name: /Add 100 ms delay/ }).click();
-    await page.getByText("+100 ms", { exact: true }).waitFor();
+    await drawingOf(page).getByText("+100 ms", { exact: true }).waitFor();
     await page.evaluate(() =>
       flotilla.link("infra2", "infra3", { lossPerMille: 400, duplicatePerMille: 300 })
     );
-    await page.getByText("−40% ×2").waitFor();
-    for (const value of ["1", "2", "3"]) await page.evaluate((wanted) => flotilla.put("x", wanted), value);
+    await drawingOf(page).getByText("−40% ×2").waitFor();
+    // With one slow link and one lossy link, a leader can lose its quorum, and a write can fail.
+    for (const value of ["1", "2", "3"]) {
+      await assertShown(
+        () => page.evaluate((value) => flotilla.put("x", value).then(() => "ok", String), value),
+        "ok",
+      );
+    }
     const refused = await page.evaluate(() =>
       flotilla.link("infra1", "infra2", { delayMs: 5_000 }).catch((error: Error) => error.message)
     );
     assert.match(String(refused), /delays by 0 to 1000 ms/);
     // A branch includes the state of the links.
     await page.evaluate(() => flotilla.lookAt(flotilla.run().nowMs - 5));
-    await page.evaluate(() => flotilla.elect("infra2"));
+    await page.evaluate(() => flotilla.elect(flotilla.members().find(({ role }) => role !== "leader")!.name));
     await page.waitForFunction(() => flotilla.run().kind === "run");
     await page.evaluate(() => flotilla.resumeClock());
-    await page.getByText("−40% ×2").waitFor();
+    await drawingOf(page).getByText("−40% ×2").waitFor();
     await page.evaluate(() => flotilla.heal());
-    await page.getByText("−40% ×2").waitFor({ state: "detached" });
+    await drawingOf(page).getByText("−40% ×2").waitFor({ state: "detached" });
     await page.waitForFunction(() => new Set(flotilla.members().map(({ hash }) => hash)).size === 1);
   },
 );

@@ -7,7 +7,8 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { turnOnAllControls } from "./drawer_steps.ts";
+import { steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
+import { headlineOf, inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -37,11 +38,12 @@ browserTest(
     await page.locator(`[data-member=${first}][data-role=stopped]`).waitFor();
     await page.evaluate(() => flotilla.speed(1));
     await page.locator(`[data-role=leader]:not([data-member=${first}])`).waitFor();
-    await page.getByText("The cluster is not.").waitFor();
+    await page.evaluate(() => flotilla.speed(1 / 8));
+    await page.getByRole("heading", { name: "The cluster is not." }).waitFor();
     await page.getByRole("button", { name: `Bring ${first} back` }).waitFor();
     await page.keyboard.press("x");
     await page.locator(`[data-member=${first}]:not([data-role=stopped])`).waitFor();
-    await page.getByRole("button", { name: "Open" }).click();
+    await page.getByRole("button", { name: "Open", exact: true }).click();
 
     await waitForLeader(page);
     assert.notEqual(await leaderName(page), first);
@@ -54,6 +56,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
+    await steadyLeader(page);
     const { revision } = await page.evaluate(() => flotilla.put("x", "7"));
     await waitForOneHash(page, { revision });
 
@@ -92,7 +95,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
-    const leader = await leaderName(page);
+    const leader = await steadyLeader(page);
     const [a, b] = ["infra1", "infra2", "infra3"].filter((name) => name !== leader);
 
     await page.locator(`[data-member=${leader}]`).click({ button: "right" });
@@ -110,8 +113,9 @@ browserTest(
     );
     await page.evaluate((at) => flotilla.put("kept", "2", at), a!);
 
-    await page.getByRole("button", { name: "Heal" }).click();
+    await page.getByRole("button", { name: "Heal the network" }).click();
     await page.locator("g.wall").waitFor({ state: "detached" });
+    await page.evaluate(() => flotilla.speed(1));
     await lost;
     await waitForOneHash(page);
     assert.equal((await page.evaluate(() => flotilla.get("kept")))?.value, "2");
@@ -154,7 +158,7 @@ browserTest("keys trigger actions, and never while a visitor types in a field", 
   await openPlayground(page);
 
   await page.keyboard.press("2");
-  await page.getByRole("heading", { name: "infra2" }).waitFor();
+  await inspectorOf(page).getByRole("heading", { name: "infra2", exact: true }).waitFor();
   await page.keyboard.press("x");
   await page.locator("[data-member=infra2][data-role=stopped]").waitFor();
   await page.keyboard.press("x");
@@ -176,6 +180,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
+    await steadyLeader(page);
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
 
@@ -183,16 +188,16 @@ browserTest(
 
     await page.getByLabel("Key", { exact: true }).fill("colour");
     await page.getByLabel("Value", { exact: true }).fill("red");
-    await page.getByRole("button", { name: "Put" }).click();
+    await page.getByRole("button", { name: "Put", exact: true }).click();
     await answer.filter({ hasText: /^colour=red is stored, revision [1-9]\d*\.$/ }).waitFor();
-    await page.getByRole("button", { name: "Get" }).click();
+    await page.getByRole("button", { name: "Get", exact: true }).click();
     await answer.filter({ hasText: /^colour=red, last changed/ }).waitFor();
-    await page.getByRole("button", { name: "Delete" }).click();
+    await page.getByRole("button", { name: "Delete", exact: true }).click();
     await answer.filter({ hasText: /^colour is deleted/ }).waitFor();
 
     await page.evaluate(() => flotilla.crash("infra1"));
     await page.getByLabel("Endpoint").selectOption("infra1");
-    await page.getByRole("button", { name: "Get" }).click();
+    await page.getByRole("button", { name: "Get", exact: true }).click();
     await page.locator("[data-answer=failed]").waitFor();
     await assertShown(() => answer.innerText(), /^Error: .*infra1/);
   },
@@ -200,7 +205,7 @@ browserTest(
 
 browserTest("an action that would change nothing stays and shows the reason", "site", async ({ page }) => {
   await openPlayground(page);
-  const leader = await leaderName(page);
+  const leader = await steadyLeader(page);
 
   await page.locator(`[data-member=${leader}]`).focus();
   await page.keyboard.press("Enter");
@@ -220,9 +225,9 @@ browserTest(
   async ({ page, url }) => {
     await openPlayground(page);
 
-    await page.getByRole("button", { name: "中" }).click();
+    await page.getByRole("button", { name: "中", exact: true }).click();
     await page.locator("html[lang=zh-Hans]").waitFor();
-    await page.getByText("领导者").first().waitFor();
+    await headlineOf(page).getByText("领导者").first().waitFor();
     await page.locator("[data-theme-choice]").click();
     await page.locator("[data-theme-choice]").click();
     assert.equal(await page.evaluate(() => document.documentElement.dataset["theme"]), "dark");
@@ -357,6 +362,7 @@ async function openPlayground(page: Page): Promise<void> {
   await waitForLeader(page);
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await page.evaluate(() => flotilla.speed(1));
+  await waitForAllMembers(page);
 }
 
 /**

@@ -8,7 +8,8 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, steadyLeader, violationsOf } from "./drawer_steps.ts";
+import { inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -28,14 +29,14 @@ browserTest(
 
     await page.locator("[data-record=segmentHead]").waitFor();
     await page.locator("[data-record^=entry]", { hasText: /^\d+$/ }).first().waitFor();
-    await page.getByRole("heading", { name: /Record of entry \d+/ }).waitFor();
+    await inspectorOf(page).getByRole("heading", { name: /Record of entry \d+/ }).waitFor();
     // The value's field is in the bytes that are shown: 12 02 68 69, "hi".
     await page.waitForFunction(() =>
       [...document.querySelectorAll(".hex b")].map((byte) => byte.textContent).join("").includes("12026869")
     );
     assert.equal(await page.locator("[data-verdict]").count(), 0);
     await page.locator("[data-record=hardState]").last().click();
-    await page.getByRole("heading", { name: "Term, vote and commit" }).waitFor();
+    await inspectorOf(page).getByRole("heading", { name: "Term, vote and commit" }).waitFor();
     await page.locator(".fields").getByRole("button", { name: /vote [0-9a-f]{16}/ }).waitFor();
     assert.deepEqual(await violationsOf(page, ".inspector"), []);
   },
@@ -48,7 +49,7 @@ browserTest(
     await openPlayground(page);
     await page.evaluate(() => flotilla.put("x", "1"));
     await waitForOneHash(page);
-    const name = await page.evaluate(() => flotilla.leader()!);
+    const name = await steadyLeader(page);
     const last = await page.evaluate(
       (leader) => flotilla.members().find(({ name }) => name === leader)!.lastIndex,
       name,
@@ -96,9 +97,9 @@ browserTest(
     await openTab(page, "infra3", "keys");
 
     await page.getByRole("button", { name: "x", exact: true }).click();
-    await page.getByText("created at 2, changed at 4, version 2").waitFor();
-    await page.getByText("future revision").waitFor();
-    await page.getByText("Revision 4 here").waitFor();
+    await inspectorOf(page).getByText("created at 2, changed at 4, version 2").waitFor();
+    await inspectorOf(page).getByText("future revision").waitFor();
+    await inspectorOf(page).getByText("Revision 4 here").waitFor();
   },
 );
 

@@ -8,6 +8,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { openPlayground, turnOnAllControls, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { accountOf, quorumOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -92,7 +93,7 @@ browserTest(
     await page.keyboard.press("Enter");
 
     await page.getByRole("menuitem", { name: "Force a new cluster" }).click();
-    await page.getByText("Two clusters accept writes.").waitFor({ state: "attached" });
+    await quorumOf(page).getByText("Two clusters accept writes.").waitFor({ state: "attached" });
     await page.evaluate(async () => {
       await flotilla.put("x", "old", "infra1");
       await flotilla.put("x", "new", "infra4");
@@ -114,13 +115,15 @@ browserTest(
     await page.waitForSelector("[data-member=infra5]");
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
     await page.waitForSelector("[data-role=leader]");
-    await page.getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
+    await quorumOf(page).getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.locator("[data-site=A]").click({ position: { x: 20, y: 12 } });
     await page.getByRole("menuitem", { name: "Fail site A" }).click();
-    await page.getByText(/^You crashed infra1 and infra2/).first().waitFor();
-    await page.getByText("Sites B and C have it, with none to spare.").waitFor({ state: "attached" });
+    await accountOf(page).getByText(/^You crashed infra1 and infra2/).waitFor();
+    await quorumOf(page).getByText("Sites B and C have it, with none to spare.").waitFor({
+      state: "attached",
+    });
     await page.locator('[data-trunk="B C"]').focus();
     await page.keyboard.press("x");
     await page.waitForSelector("[data-quorum=lost]");
@@ -128,7 +131,7 @@ browserTest(
     await page.getByRole("menuitem", { name: "Heal the link" }).click();
     await page.locator("[data-site=A]").focus();
     await page.keyboard.press("x");
-    await page.getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
+    await quorumOf(page).getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
 
     await page.mouse.move(...await middleOf(page, "[data-member=infra5]"));
     await page.mouse.down();

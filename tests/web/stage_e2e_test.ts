@@ -6,7 +6,8 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, openRun, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { openPlayground, openRun, steadyLeader, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { accountOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -89,7 +90,7 @@ browserTest(
     const phone = await context.newPage();
     await phone.setViewportSize({ width: 390, height: 844 });
     await phone.goto(url);
-    await phone.locator("[data-role=leader]").waitFor();
+    await phone.locator("[data-role=leader]").first().waitFor();
     await waitForAllMembers(phone);
 
     await draw(phone, await boxAround(phone, ["infra3"]));
@@ -98,7 +99,7 @@ browserTest(
     await phone.getByRole("button", { name: /^Undo/ }).click();
     await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
 
-    await phone.getByRole("button", { name: "Partition" }).click();
+    await phone.getByRole("button", { name: "Partition", exact: true }).click();
     await phone.getByRole("menuitem", { name: "Draw your own" }).click();
     // Measured now, since buttons that come and go move the stage.
     const [a, b] = [await middle(phone, "infra2"), await middle(phone, "infra3")];
@@ -132,20 +133,26 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
-    const leader = await page.evaluate(() => flotilla.leader()!);
+    await steadyLeader(page);
 
     await page.keyboard.press("c");
     await page.locator("[data-request=ok]").getByText("put x=1").waitFor();
     await page.keyboard.press("g");
     await page.locator("[data-request=ok]").getByText("→ 1").waitFor();
     await page.keyboard.press("a");
-    await page.getByText("The election timers are aligned.").first().waitFor();
+    await accountOf(page).getByText("The election timers are aligned.").waitFor();
     await page.keyboard.press("t");
-    await page.getByText("The election timers are staggered.").first().waitFor();
+    await accountOf(page).getByText("The election timers are staggered.").waitFor();
+    const leader = await steadyLeader(page);
+    const oldTerm = await page.evaluate(() => flotilla.members()[0]!.term);
     await page.keyboard.press("r");
-    await page.waitForFunction((old) => flotilla.leader() !== null && flotilla.leader() !== old, leader);
-    // An election can be quicker than the restart of the old leader.
-    await page.locator(`[data-member=${leader}][data-role=follower]`).waitFor();
+    await accountOf(page).getByText(`You restarted ${leader}`).waitFor();
+    // The restarted member may win again.
+    await page.waitForFunction(
+      (old) => flotilla.members().every(({ term, leader }) => term > old && leader !== null),
+      oldTerm,
+    );
+    await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
     await page.evaluate((name) => flotilla.crash(name), leader);
     await page.locator("[data-role=stopped]").waitFor();
     await page.keyboard.press("b");
@@ -178,7 +185,7 @@ browserTest(
     assert.equal(await page.locator("[data-role=stopped]").count(), 0);
     assert.equal(await page.locator("[data-clock=paused]").count(), 0);
     await page.reload();
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
     await page.keyboard.press("?");
     assert.equal(await sheet.count(), 0, "it is remembered");
   },
@@ -193,10 +200,10 @@ browserTest(
     await page.reload();
     assert.equal(await language(), "zh-Hans");
     await page.goto(url);
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
     assert.equal(await language(), "zh-Hans");
 
-    await page.getByRole("button", { name: "EN" }).click();
+    await page.getByRole("button", { name: "EN", exact: true }).click();
     assert.equal(new URL(page.url()).searchParams.get("lang"), "en");
     await page.goto(`${page.url().split("#")[0]}#/lab?lang=zh`);
     assert.equal(await language(), "en", "what stands before the # is the newer wish");

@@ -17,6 +17,7 @@ import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { turnOnAllControls } from "./drawer_steps.ts";
+import { headlineOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -39,7 +40,7 @@ async function lookBack(page: Page): Promise<void> {
 
   await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
   await page.locator(".track:not([data-at=now])").waitFor();
-  await page.getByText("Rewound", { exact: true }).waitFor();
+  await headlineOf(page).getByText("Rewound", { exact: true }).waitFor();
   assert.ok(Number(await track.getAttribute("data-at")) > 0);
   assert.deepEqual(await track.boundingBox(), box, "the track keeps its place under the pointer");
 
@@ -51,7 +52,7 @@ async function lookBack(page: Page): Promise<void> {
     Number(document.querySelector<HTMLElement>(".track")!.dataset["event"]) > 0
   );
   assert.ok((await track.getAttribute("aria-valuetext"))!.length > 10);
-  assert.ok(await playheadMatchesCaption(page));
+  await assertShown(() => playheadMatchesCaption(page), true);
   const back = await at();
   await page.keyboard.press("Shift+ArrowLeft");
   await waitForAt(page, "<", back);
@@ -66,9 +67,9 @@ async function lookBack(page: Page): Promise<void> {
     )
   );
 
-  await page.getByRole("button", { name: "Now" }).click();
+  await page.getByRole("button", { name: "Now", exact: true }).click();
   await page.locator(".track[data-at=now]").waitFor();
-  await page.locator("[data-role=leader]").waitFor();
+  await page.locator("[data-role=leader]").first().waitFor();
   await page.locator(".words .caption", { hasText: /is the leader|committed/ }).waitFor();
 }
 
@@ -76,7 +77,7 @@ async function lookBack(page: Page): Promise<void> {
 function playheadMatchesCaption(page: Page): Promise<boolean> {
   return page.evaluate(() => {
     const [short, long] = [".track .now", "[data-step]"].map((part) =>
-      document.querySelector(part)!.textContent.trim().replace(/…$/, "")
+      document.querySelector(part)?.textContent.trim().replace(/…$/, "") ?? ""
     );
     return short !== "" && long!.startsWith(short!);
   });
@@ -105,7 +106,7 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
     await page.goto(url + hash);
     await notice.filter({ hasText: sentence }).waitFor();
   }
-  await page.getByRole("button", { name: "Files" }).click();
+  await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles({
     name: "x.json",
     mimeType: "application/json",
@@ -124,7 +125,7 @@ async function openViolation(page: Page): Promise<void> {
   await page.locator("[data-invariants=held]").waitFor();
   assert.ok(Number(await page.locator("[data-invariants]").getAttribute("data-checks")) > 5);
 
-  await page.getByRole("button", { name: "Files" }).click();
+  await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles({
     name: "broken.json",
     mimeType: "application/json",
@@ -277,7 +278,7 @@ browserTest(
       await other.locator("[data-run-hash]").waitFor();
       assert.deepEqual(await other.evaluate(members), here);
 
-      await other.getByRole("button", { name: "Files" }).click();
+      await other.getByRole("button", { name: "Files", exact: true }).click();
       await other.locator("input[type=file]").setInputFiles(await download.path());
       await other.waitForFunction(() => flotilla.run().letter === "C");
       // The file includes the past: the crash is an event on the time bar.

@@ -6,7 +6,8 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, openRun } from "./drawer_steps.ts";
+import { openPlayground, openRun, steadyLeader } from "./drawer_steps.ts";
+import { headlineOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -15,8 +16,10 @@ const untilRun = (page: Page, letter: string) =>
 
 browserTest("an action in the past can be undone", "site", async ({ page }) => {
   await openPlayground(page);
+  await steadyLeader(page);
   await page.evaluate(() => flotilla.put("k", "v"));
   await page.keyboard.press(",");
+  await headlineOf(page).getByText("Rewound", { exact: true }).waitFor();
   await page.keyboard.press("x");
   await page.locator("[data-role=stopped]").waitFor();
 

@@ -35,6 +35,8 @@ for (const mergesFirst of [false, true]) {
     `Sizing says the same with a translator that ${translator} its text`,
     "blank",
     async ({ page, url }) => {
+      // A wider page plays an outage beside the table, whose text changes by itself.
+      await page.setViewportSize({ width: 1100, height: 800 });
       await page.goto(`${url}#/lab`);
       const field = page.getByLabel("Members per site");
       const expected = new Map<string, string>();

@@ -7,10 +7,10 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { accountOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
-const accountOf = (page: Page) => page.getByRole("region", { name: "What happened" });
 const says = (page: Page, words: RegExp) =>
   accountOf(page).locator("li", { hasText: words }).last().waitFor();
 const valuesOn = (page: Page) =>
@@ -132,7 +132,8 @@ browserTest(
     await press(page, "Replay");
     await assertShown(() => page.locator("[data-headline] h2").innerText(), /No leader|split vote/);
     const next = won.getByRole("button", { name: /^Next step/ });
-    while (await next.count() > 0) await next.click();
+    const stepCount = Number(/\/(\d+)/.exec(await next.innerText())![1]);
+    for (let step = 1; step < stepCount; step++) await next.filter({ hasText: `(${step}/` }).click();
     await assertShown(() => page.locator("[data-step]").innerText(), /is the leader in term/);
     await won.getByRole("button", { name: /^Back to the present/ }).click();
 
@@ -170,7 +171,7 @@ browserTest(
     await assertShown(() => valuesOn(page), "1,1,1");
 
     await page.keyboard.press("l");
-    await page.getByText("x=1 is on 2 of 3 disks: committed.").waitFor();
+    await page.locator(".pane.events").getByText("x=1 is on 2 of 3 disks: committed.").waitFor();
   },
 );
 

@@ -99,7 +99,7 @@ browserTest(
   async ({ page, url }) => {
     await page.setViewportSize({ width: 640, height: 400 });
     await page.goto(`${url}?embed=1&play=1#/run?n=3`);
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
     const follower = await page.locator("[data-role=follower]").first().getAttribute("data-member");
     await page.locator(`[data-member=${follower}]`).click({ button: "right" });
 

@@ -116,7 +116,7 @@ browserTest(
     await page.locator("[data-role=leader]").first().waitFor();
     await page.getByRole("button", { name: "Skip the intro" }).click();
     await turnOnAllControls(page);
-    await page.getByRole("button", { name: "Files" }).click();
+    await page.getByRole("button", { name: "Files", exact: true }).click();
     await page.locator("input[type=file]").setInputFiles({
       name: "anna.json",
       mimeType: "application/json",
@@ -147,10 +147,10 @@ browserTest(
 
     await page.locator("[data-own]").click();
     await page.evaluate(() => flotilla.speed(1));
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
     await page.locator("[data-act=own-crash]").click();
     await page.locator("[data-role=stopped]").waitFor();
-    await page.locator("[data-role=leader]").waitFor();
+    await page.locator("[data-role=leader]").first().waitFor();
     assert.deepEqual(await faultsOf(page), []);
   },
 );

@@ -5,6 +5,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { openPlayground } from "../web/drawer_steps.ts";
+import { accountOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -27,7 +28,7 @@ browserTest(
     });
 
     await page.locator("[data-clock=paused]").waitFor();
-    await page.getByRole("region", { name: "What happened" }).getByText(
+    await accountOf(page).getByText(
       "Still waiting, with a copy on 1 of 3 disks.",
     )
       .waitFor();

@@ -1,0 +1,14 @@
+// The parts of the playground that talk about the cluster. They repeat each other, and live regions repeat
+// them for screen readers, depending on who leads and on timing. So tests look for a text within one part.
+
+import type { Locator, Page } from "playwright-core";
+
+export const accountOf = (page: Page): Locator => page.getByRole("region", { name: "What happened" });
+export const headlineOf = (page: Page): Locator => page.locator("[data-headline]");
+export const inspectorOf = (page: Page): Locator => page.locator(".inspector");
+/** The members and links, without the words that lie over them. */
+export const drawingOf = (page: Page): Locator => page.locator(".stage > svg");
+/** The top bar's whole sentence, without the short form that replaces it on narrow screens. */
+export const quorumOf = (page: Page): Locator => page.locator("header .quorum .words:not([aria-hidden])");
+export const alertWith = (page: Page, text: string): Locator =>
+  page.getByRole("alert").filter({ hasText: text });
