@@ -233,3 +233,18 @@ Deno.test("frozen timers do not fire until they are resumed, then those that are
 
   assert.deepEqual(acted, ["sooner", "later"]);
 });
+
+Deno.test("the page may rest until its lease is due or a message arrives, and loses no time by it", () => {
+  const time = new HandTime();
+  const clock = new LeadingClock(1 / 8, time.read);
+  assert.equal(clock.restMs([20, 10]), 80);
+
+  for (let count = 0; count < 5; count++) {
+    time.realMs += clock.restMs([])! + 16;
+    const { notice, late } = clock.frame();
+    assert(notice !== null && !late, "each frame renews the lease in time");
+  }
+
+  clock.pause(null);
+  assert.equal(clock.restMs([1_000]), null);
+});

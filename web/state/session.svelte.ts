@@ -199,6 +199,7 @@ export class Session {
       calm: () => this.still,
       idle: () => this.#newest.flights.every(({ kind }) => kind.startsWith("heartbeat")),
       paused: () => this.clock.paused,
+      scale: () => this.#newest.clock.scale,
       creepMs: () => {
         const { electionTicks, tickMs } = timingOf(this.#newest);
         return electionTicks * tickMs / HAND_STEPS;
@@ -528,11 +529,20 @@ export class Session {
       timer = null;
       schedule.frameArrived();
     };
+    let last: ClusterFrame | null = null;
     this.#cluster.subscribe((frame) => {
-      if (timer !== null) return;
+      const hasOnlyAged = frame === last && !frame.clock.paused;
+      last = frame;
+      if (timer !== null || (hasOnlyAged && !this.#showsPassingTime)) return;
+      this.ticker.touch();
       if (isTooFast(frame)) timer = setTimeout(notify, FAST_FRAME_MS);
       else notify();
     });
+  }
+
+  /** Whether a chart or a countdown may be on the page. Messages and timers move without new frames. */
+  get #showsPassingTime(): boolean {
+    return this.drawers.open.length > 0 || this.phoneTab === "time" || !this.autoPace;
   }
 
   #updateStage(): void {
@@ -581,7 +591,6 @@ export class Session {
       );
       if (scale !== null) this.#cluster.speed(scale);
     }
-    this.ticker.touch();
   }
 
   #recordFirstViews(frame: ClusterFrame): void {

@@ -2,10 +2,11 @@
 // message marks and timer hands move, and each of them registers a callback with the ticker. Without
 // callbacks, or while the clock is paused, the loop stops.
 //
-// Messages move in every animation frame, or in fewer while there are only heartbeats.
-// Slow parts, such as timer hands and the time bar, move only in
-// steps of a pixel, and all of them in the same animation frame: any change, however small, makes the
-// browser redraw the area around it.
+// Messages move in every animation frame, or in fewer while there are only heartbeats. Slow parts, such as
+// timer hands and the time bar, move only in steps of a pixel, and all of them in the same animation frame:
+// any change, however small, makes the browser redraw the area around it. Between steps, the loop rests.
+
+import { FrameRequest } from "#workers/browser/frame_request.ts";
 
 /** Called with the virtual time in milliseconds. */
 export type OnTick = (nowMs: number) => void;
@@ -25,6 +26,8 @@ export interface Pace {
   paused(): boolean;
   /** Virtual milliseconds in which slow parts move by a pixel. */
   creepMs(): number;
+  /** Virtual seconds per real second. */
+  scale(): number;
 }
 
 export class Ticker {
@@ -32,9 +35,8 @@ export class Ticker {
   readonly #pace: Pace;
   readonly #frameListeners = new Set<OnTick>();
   readonly #slowListeners = new Set<OnTick>();
-  #lastCallMs = Number.NEGATIVE_INFINITY;
   #lastSlowStep = Number.NaN;
-  #request: number | null = null;
+  readonly #nextFrame = new FrameRequest((realMs) => this.#frame(realMs));
 
   constructor(now: () => number, pace: Pace) {
     this.#now = now;
@@ -59,39 +61,39 @@ export class Ticker {
    * changed.
    */
   touch(): void {
-    this.#lastCallMs = Number.NEGATIVE_INFINITY;
     if (this.#frameListeners.size + this.#slowListeners.size > 0) {
-      this.#request ??= requestAnimationFrame(this.#frame);
+      this.#nextFrame.now();
     }
   }
 
   #add(listeners: Set<OnTick>, onTick: OnTick): () => void {
     onTick(this.#now());
     listeners.add(onTick);
-    this.#request ??= requestAnimationFrame(this.#frame);
+    this.#nextFrame.now();
     return () => {
       listeners.delete(onTick);
     };
   }
 
-  readonly #frame = (realMs: number): void => {
-    if (this.#frameListeners.size + this.#slowListeners.size === 0) {
-      this.#request = null;
-      return;
-    }
-    const isPaused = this.#pace.paused();
-    this.#request = isPaused ? null : requestAnimationFrame(this.#frame);
+  #frame(realMs: number): void {
+    if (this.#frameListeners.size + this.#slowListeners.size === 0) return;
     const now = this.#now();
-    const isCalm = this.#pace.calm();
-    const intervalMs = isCalm ? CALM_INTERVAL_MS : this.#pace.idle() ? IDLE_INTERVAL_MS : 0;
-    if (!isPaused && realMs - this.#lastCallMs < intervalMs) return;
-    this.#lastCallMs = realMs;
+    if (!this.#pace.paused()) this.#nextFrame.after(realMs + this.#intervalMs(now) - performance.now());
     for (const listener of this.#frameListeners) listener(now);
     const creep = Math.floor(now / this.#pace.creepMs());
-    if (!isCalm && creep === this.#lastSlowStep) return;
+    if (!this.#pace.calm() && creep === this.#lastSlowStep) return;
     this.#lastSlowStep = creep;
     for (const listener of this.#slowListeners) listener(now);
-  };
+  }
+
+  /** Real time until something has to move again. */
+  #intervalMs(nowMs: number): number {
+    if (this.#pace.calm()) return CALM_INTERVAL_MS;
+    if (!this.#pace.idle()) return 0;
+    if (this.#frameListeners.size > 0) return IDLE_INTERVAL_MS;
+    const creepMs = this.#pace.creepMs();
+    return Math.max(IDLE_INTERVAL_MS, (creepMs - nowMs % creepMs) / this.#pace.scale());
+  }
 }
 
 /** Sets an attribute only if its value changes: the browser checks the whole picture after every write. */

@@ -34,6 +34,7 @@ import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "./reasons.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { FrameRequest } from "./frame_request.ts";
 
 export type OpenedCluster =
   | { readonly kind: "open"; readonly cluster: ClusterHost }
@@ -60,8 +61,7 @@ export class ClusterHost implements Cluster {
   #returned: ClusterFrame["returned"] = null;
   /** Subscribers have not received the newest frame yet, even if another caller has read it. */
   #hasNewFrame = true;
-  /** An animation frame is requested. */
-  #isAnimated = true;
+  readonly #nextFrame = new FrameRequest(() => this.#onAnimationFrame());
   #frame: ClusterFrame | null = null;
 
   /**
@@ -115,7 +115,7 @@ export class ClusterHost implements Cluster {
     this.#clock = new LeadingClock(this.#autoSpeed.scale);
     document.addEventListener("visibilitychange", this.#onVisibility);
     addEventListener("pagehide", this.#onPageHide);
-    requestAnimationFrame(this.#onAnimationFrame);
+    this.#nextFrame.now();
   }
 
   get frame(): ClusterFrame {
@@ -161,6 +161,7 @@ export class ClusterHost implements Cluster {
 
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void {
     this.#subscribers.add(onFrame);
+    this.#nextFrame.now();
     return () => this.#subscribers.delete(onFrame);
   }
 
@@ -311,20 +312,23 @@ export class ClusterHost implements Cluster {
     addEventListener("pageshow", () => location.reload(), { once: true });
   };
 
-  readonly #onAnimationFrame = (): void => {
-    // A paused cluster needs no animation frames until something changes.
-    this.#isAnimated = !this.#lifecycle.isClosed && !this.#clock.record.paused;
+  #onAnimationFrame(): void {
     if (this.#lifecycle.isClosed) return;
-    if (this.#isAnimated) requestAnimationFrame(this.#onAnimationFrame);
     const { notice, late } = this.#clock.frame();
     if (late) this.#changeClock(notice, "resumeClock", "late");
-    else this.#sendClock(notice);
+    else if (notice !== null) {
+      this.#memberSet.send((control) => control.setClock(notice));
+      // Subscribers get the same frame again, which tells them that only time has passed.
+      this.#hasNewFrame = true;
+    }
     if (this.#eventLog.expire(this.#clock.now())) this.#changed();
+    const restMs = this.#clock.restMs(this.#eventLog.flights.map(({ deliverAtMs }) => deliverAtMs));
+    if (restMs !== null) this.#nextFrame.after(restMs);
     if (!this.#hasNewFrame || this.#subscribers.size === 0) return;
     this.#hasNewFrame = false;
     const { frame } = this;
     for (const onFrame of this.#subscribers) onFrame(frame);
-  };
+  }
 
   #changeClock(notice: ClockNotice | null, verb: string, ...names: readonly string[]): void {
     if (notice === null) return;
@@ -395,8 +399,7 @@ export class ClusterHost implements Cluster {
   #changed(): void {
     this.#frame = null;
     this.#hasNewFrame = true;
-    if (!this.#isAnimated) requestAnimationFrame(this.#onAnimationFrame);
-    this.#isAnimated = true;
+    this.#nextFrame.now();
   }
 
   #buildFrame(): ClusterFrame {

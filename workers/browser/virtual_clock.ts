@@ -99,7 +99,8 @@ export class LeadingClock {
   }
 
   /**
-   * Must be called with every animation frame. It renews the lease. When the lease has already ended, the
+   * Must be called in an animation frame, after `restMs` at the latest.
+   * It renews the lease. When the lease has already ended, the
    * frame is late: the clock continues from where it stopped, and `late` is true.
    */
   frame(): { readonly notice: ClockNotice | null; readonly late: boolean } {
@@ -109,6 +110,16 @@ export class LeadingClock {
     if (this.#leaseUntilMs - realMs >= RENEW_BELOW_MS) return { notice: null, late: false };
     this.#leaseUntilMs = realMs + LEASE_MS;
     return { notice: this.notice(), late: false };
+  }
+
+  /** Real time until the lease is due for renewal or one of these virtual times comes; null while paused. */
+  restMs(virtualTimesMs: readonly number[]): number | null {
+    if (this.#record.paused) return null;
+    const firstMs = virtualTimesMs.reduce((a, b) => Math.min(a, b), Infinity);
+    return Math.min(
+      this.#leaseUntilMs - RENEW_BELOW_MS - this.#realNow(),
+      (firstMs - this.now()) / this.#record.scale,
+    );
   }
 
   /** Every change begins a new record at the current time, so virtual time never jumps. */
