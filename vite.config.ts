@@ -59,7 +59,9 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            // The first screen is one chunk, because on a slow connection twenty small requests add latency.
+            // Svelte's runtime stays cached when the site changes.
+            { name: "svelte", test: /node_modules[\\/]svelte[\\/]/, tags: ["$initial"] },
+            // The rest of the first screen is one chunk, because twenty small requests add latency.
             { name: "first", tags: ["$initial"] },
             // The code editor is most of the Write Raft page, and changes less often than the rest.
             { name: "editor", test: /node_modules[\\/]@(codemirror|lezer)/ },

@@ -180,6 +180,7 @@ async function phoneTabs(page: Page): Promise<readonly Locator[]> {
 async function select(page: Page, isWanted: boolean): Promise<void> {
   await page.keyboard.press(isWanted ? "2" : "Escape");
   await page.locator(".inspector").waitFor({ state: isWanted ? "visible" : "detached" });
+  await page.locator(".inspector .wait").waitFor({ state: "detached" });
 }
 
 async function faultsNow(page: Page): Promise<readonly string[]> {

@@ -4,7 +4,6 @@ import { discOf, drawnRole, leaderProblem } from "#core/cluster/reading.ts";
 import { getSession, type PanelName } from "../../state/session.svelte.ts";
 import { closedByEscape } from "../../kit/escape.ts";
 import LazyPanel from "./LazyPanel.svelte";
-import RaftPanel from "./RaftPanel.svelte";
 import SmallDisc from "../../kit/SmallDisc.svelte";
 import IconButton from "../../kit/IconButton.svelte";
 import ActionGrid from "../stage/ActionGrid.svelte";
@@ -84,8 +83,7 @@ function move(event: KeyboardEvent): void {
     id="tab-panel"
     aria-labelledby="tab-{session.panel}"
     tabindex="0">
-    {#if session.panel !== "raft"}<LazyPanel name={session.panel} {member} />
-    {:else if member}<RaftPanel {member} />{/if}
+    <LazyPanel name={session.panel} {member} />
   </div>
   {#if member}<div class="verbs panel-section"><ActionGrid {member} short={isShort} /></div>{/if}
 </aside>

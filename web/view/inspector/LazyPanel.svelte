@@ -4,19 +4,19 @@ import type { Component } from "svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import EarlyText from "../../kit/EarlyText.svelte";
 import { getPage } from "../../state/page.svelte.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import { getSession, type PanelName } from "../../state/session.svelte.ts";
 import Lazy from "../shell/Lazy.svelte";
 
-type Name = "disk" | "keys" | "flags";
 interface Props {
-  name: Name;
+  name: PanelName;
   /** Null while there is no member to show. */
   member: HostedMember | null;
 }
 let { name, member }: Props = $props();
 const page = getPage();
 const session = getSession();
-const LOAD: Readonly<Record<Name, () => Promise<{ default: Component<{ member: HostedMember }> }>>> = {
+const LOAD: Readonly<Record<PanelName, () => Promise<{ default: Component<{ member: HostedMember }> }>>> = {
+  raft: () => import("./RaftPanel.svelte"),
   disk: () => import("./DiskPanel.svelte"),
   keys: () => import("./KeysPanel.svelte"),
   flags: () => import("./FlagsPanel.svelte"),

@@ -21,7 +21,6 @@ import MemberStepper from "./MemberStepper.svelte";
 import Notice from "./Notice.svelte";
 import PhoneTime from "../time/PhoneTime.svelte";
 import QuorumMeter from "./QuorumMeter.svelte";
-import RaftPanel from "../inspector/RaftPanel.svelte";
 import PageNav from "./PageNav.svelte";
 import RulesPicker from "./RulesPicker.svelte";
 import Stage from "../stage/Stage.svelte";
@@ -160,7 +159,7 @@ const primary = $derived.by(() => {
             {page.text.inspector.tabs[name]}
           </button>{/each}
       </div>
-      {#if memberPanel === "raft"}<Boundary><RaftPanel {member} /></Boundary>{:else}<LazyPanel name={memberPanel} {member} />{/if}
+      <LazyPanel name={memberPanel} {member} />
     {:else if tab === "time"}
       <Boundary><PhoneTime /></Boundary>
     {:else}
