@@ -134,9 +134,11 @@ export function layoutFaults(): string[] {
   for (let text = texts.nextNode(); text !== null; text = texts.nextNode()) {
     const node = text.parentElement!;
     const words = text.textContent!.trim();
-    // Moving elements may pass over everything.
-    if (node.closest(".replaced")?.getAnimations().length) continue;
-    if (words === "" || node.closest("title, script, style, select, .flight") !== null || !isShown(node)) {
+    // Moving and fading elements may pass over everything.
+    if (
+      words === "" || node.closest("title, script, style, select, .flight, .replaced") !== null ||
+      !isShown(node)
+    ) {
       continue;
     }
     range.selectNodeContents(text);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Animates a member's just-overwritten entries: they are struck through and slide to the end of the row.
+// A member's just-overwritten entries: they are struck through in their columns, then fade to show the new ones.
 import { untrack } from "svelte";
 import type { LogCell as LogCellView } from "#core/member/view/view.ts";
 import { replacedIn } from "../../state/replaced_entries.ts";
@@ -18,8 +18,8 @@ interface Props {
 }
 let { log, xOf, y, width, height, labelOf, title }: Props = $props();
 
-/** Real milliseconds for which they are shown while the clock runs. */
-const SHOWN_MS = 3000;
+/** Real milliseconds for which they are shown. */
+const SHOWN_MS = 2000;
 const COUNT_MAX = 4;
 const session = getSession();
 let cells: readonly LogCellView[] = $state.raw([]);
@@ -37,18 +37,17 @@ $effect(() => {
     before = now;
   });
 });
-const isPaused = $derived(session.clock.paused);
 $effect(() => {
-  if (cells.length === 0 || isPaused) return;
+  if (cells.length === 0) return;
   const timer = setTimeout(() => (cells = []), SHOWN_MS);
   return () => clearTimeout(timer);
 });
-const end = $derived(log.at(-1)?.index ?? 0);
 </script>
 
-{#each cells as cell, at (`${cell.index} ${cell.term}`)}
-  {@const x = xOf(end + 1 + at)}
-  <g class="replaced" style:--from="{xOf(cell.index) - x}px" data-replaced={cell.index}>
+{#each cells as cell (`${cell.index} ${cell.term}`)}
+  {@const x = xOf(cell.index)}
+  <g class="replaced click-through" style:--shown="{SHOWN_MS}ms" data-replaced={cell.index}>
+  <rect {x} {y} {width} {height} />
   <LogCell cell={{ ...cell, safety: "memory" }} label={labelOf(cell.label)} {x} {y} {width} {height}
     {title} />
   <path d="M{x - 1} {y + height - 2}L{x + width + 1} {y + 2}" />
@@ -57,12 +56,15 @@ const end = $derived(log.at(-1)?.index ?? 0);
 
 <style>
 .replaced {
-  animation: leave calc(2 * var(--d-slow)) var(--e-inout);
+  animation: leave var(--d-slow) var(--e-inout) calc(var(--shown) - var(--d-slow)) forwards;
 }
 @keyframes leave {
-  from {
-    transform: translateX(var(--from));
+  to {
+    opacity: 0;
   }
+}
+rect {
+  fill: var(--panel);
 }
 path {
   stroke: var(--ink);
