@@ -14,13 +14,14 @@ const { plan } = getSession().frame;
 const account = $derived(observedAccount(plan, attachment.events));
 </script>
 
-<div class="flex-column full-width ruled">
+<div class="flex-column ruled ruled-left on-panel">
   <h2 class="size-md muted mt-8">{page.text.watch.account}</h2>
   <AccountList {account} nameOf={String} timeOf={(ms) => words.clock(ms)} />
 </div>
 
 <style>
 div {
-  max-height: 260px;
+  max-height: max(160px, 28dvh);
+  padding: 0 var(--s-16);
 }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
 // An attached cluster on a stage of its own: the ring, the log as far as the members report it, and the time
-// since the page attached. The pane is beside them.
+// since the page attached. The pane and the account are beside them.
 import { shortcutKey } from "../../kit/shortcuts.ts";
 import { untrack } from "svelte";
 import CodeText from "../../kit/CodeText.svelte";
@@ -19,6 +19,7 @@ import AttachTime from "./AttachTime.svelte";
 import AttachWords from "./AttachWords.svelte";
 import LinkRates from "./LinkRates.svelte";
 import { getWords } from "./words.svelte.ts";
+import AttachAccount from "./AttachAccount.svelte";
 
 const page = getPage();
 const attachment = getAttachment();
@@ -65,7 +66,10 @@ const text = $derived(words.text.log);
       {:else if answering.length > 0}{text.traced}{/if}
     </p>
   </div>
-  <AttachPane />
+  <div class="side region">
+    <AttachPane />
+    {#if attachment.events.length > 0}<AttachAccount />{/if}
+  </div>
 </main>
 <AttachTime />
 <ActionMenu />
@@ -76,6 +80,9 @@ main {
 }
 .centre {
   grid-template: minmax(0, 1fr) auto auto / minmax(0, 1fr);
+}
+.side {
+  grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
 }
 .ring,
 .log {

@@ -12,7 +12,6 @@ import { nodeNameOf } from "./observed_events.ts";
 import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "./words.svelte.ts";
 import CodeText from "../../kit/CodeText.svelte";
-import AttachAccount from "./AttachAccount.svelte";
 
 let { stageWidth }: { stageWidth: number } = $props();
 const attachment = getAttachment();
@@ -114,7 +113,6 @@ const anyUntraced = $derived(traced.includes(false));
   {#if loginProblem}<LoginForm problem={loginProblem} />{/if}
   {#if control}<InjectedFaults {control} />{/if}
   <SlowDiskNote />
-  {#if attachment.events.length > 0}<AttachAccount />{/if}
   {#if anyAnswer && !loginProblem}
     <ul class="key plain-list vstack gap-6 mt-4 sub">
       {#if anyTraced}<li class="hstack gap-6">
