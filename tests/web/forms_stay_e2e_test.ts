@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
-import { headlineOf } from "../support/page_parts.ts";
+import { alertWith } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -74,7 +74,7 @@ browserTest(
     const stopAt = page.getByRole("combobox", { name: "Stop at" });
     await stopAt.selectOption("candidate");
     await page.evaluate(() => flotilla.crash(flotilla.leader()!));
-    await headlineOf(page).getByText("Paused because “Stop at” is set to “next candidate”.").waitFor();
+    await alertWith(page, "Paused because “Stop at” is set to “next candidate”.").waitFor();
 
     await page.evaluate(() => (location.hash = "#/learn/1"));
     await page.locator("[data-lesson][data-step]").waitFor();

@@ -39,7 +39,12 @@ browserTest(
     await page.evaluate(() => flotilla.speed(1));
     await page.locator(`[data-role=leader]:not([data-member=${first}])`).waitFor();
     await page.evaluate(() => flotilla.speed(1 / 8));
-    await page.getByRole("heading", { name: "The cluster is not." }).waitFor();
+    await page.getByRole("button", { name: "Make it five" }).waitFor();
+    const heading = page.getByRole("heading", { name: "The cluster is not." });
+    assert(
+      (await heading.boundingBox())!.y >= (await page.locator("main").boundingBox())!.y,
+      "the heading is cut off",
+    );
     await page.getByRole("button", { name: `Bring ${first} back` }).waitFor();
     await page.keyboard.press("x");
     await page.locator(`[data-member=${first}]:not([data-role=stopped])`).waitFor();

@@ -140,9 +140,9 @@ browserTest(
     await page.keyboard.press("g");
     await page.locator("[data-request=ok]").getByText("→ 1").waitFor();
     await page.keyboard.press("a");
-    await accountOf(page).getByText("The election timers are aligned.").waitFor();
+    await accountOf(page).getByText("The election timers are aligned.").first().waitFor();
     await page.keyboard.press("t");
-    await accountOf(page).getByText("The election timers are staggered.").waitFor();
+    await accountOf(page).getByText("The election timers are staggered.").first().waitFor();
     const leader = await steadyLeader(page);
     const oldTerm = await page.evaluate(() => flotilla.members()[0]!.term);
     await page.keyboard.press("r");

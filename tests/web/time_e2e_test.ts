@@ -17,7 +17,7 @@ import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { turnOnAllControls } from "./drawer_steps.ts";
-import { headlineOf } from "../support/page_parts.ts";
+import { accountOf, headlineOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -277,6 +277,7 @@ browserTest(
       await turnOnAllControls(other);
       await other.locator("[data-run-hash]").waitFor();
       assert.deepEqual(await other.evaluate(members), here);
+      await accountOf(other).getByText("The recording starts here.").waitFor();
 
       await other.getByRole("button", { name: "Files", exact: true }).click();
       await other.locator("input[type=file]").setInputFiles(await download.path());

@@ -39,9 +39,17 @@ let followedTop = 0;
 const rows = $derived(isUnfolded ? sections : foldRequests(sections));
 const isOpened = $derived(sections.some(({ lines }) => lines.some(({ id }) => id === openedId)));
 const last = $derived(sections.at(-1));
+/** A link to a moment has a cluster that has held elections, and no events that lead to it. */
+const lacksPast = $derived(session.frame.run && session.members.some(({ view }) => (view?.term ?? 0) > 1));
 /** An action that has had no outcome yet is the newest thing to read. */
 const endsInHeading = $derived(last?.lines.length === 0 && last.atMs >= (newest?.atMs ?? 0));
-const newestText = $derived(endsInHeading ? [title(last!.heading)] : newest ? words.line(newest, names) : []);
+const newestText = $derived.by(() => {
+  if (endsInHeading) return [title(last!.heading)];
+  if (!newest) return [];
+  // Alone, a request's outcome would not say what was requested.
+  const heading = sections.findLast(({ lines }) => lines.some(({ id }) => id === newest.id))?.heading;
+  return [...heading?.kind === "request" ? [`${title(heading)} `] : [], ...words.line(newest, names)];
+});
 
 $effect(() => {
   void [rows, height];
@@ -61,12 +69,12 @@ function noteScroll(
 </script>
 
 {#if isBrief}
-  {#if shownMs === Infinity}<p class="sub" data-newest>
+  {#if shownMs === Infinity}<p class="sub phrases" data-newest>
   <RichText rich={newestText} />
 </p>{/if}
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <section class="account scrolls relative size-md" aria-label={page.text.watch.account} tabindex="0"
+  <section class="account phrases scrolls relative size-md" aria-label={page.text.watch.account} tabindex="0"
   bind:this={list} bind:clientHeight={height} onscroll={noteScroll}>
     {#if droppedCount > 0}<p class="small-label mb-8">{words.labels.dropped(droppedCount)}</p>{/if}
     {#each rows as row, at (row.id)}
@@ -101,7 +109,7 @@ function noteScroll(
         </div>
       {/if}
     {:else}
-      <p class="muted">{words.labels.empty}</p>
+      <p class="muted">{lacksPast ? words.labels.noPast : words.labels.empty}</p>
     {/each}
     {#if hasScrolledAway && !isOpened}
       <p class="resume text-center">

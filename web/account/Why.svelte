@@ -7,6 +7,7 @@ import Lazy from "../view/shell/Lazy.svelte";
 import { replaySteps } from "./replay_steps.ts";
 import { type AccountWords, entryOf, type Names, partsOf } from "./words.ts";
 import { rulesOf } from "./rules/rules.ts";
+import { unbroken } from "../text/rich.ts";
 
 let { line, words, names }: { readonly line: Line; readonly words: AccountWords; readonly names: Names } =
   $props();
@@ -43,7 +44,7 @@ $effect(() => {
 
 <div class="reason text-sm mt-2 mb-6" data-why
   {@attach (node) => node.parentElement!.scrollIntoView({ block: "nearest" })}>
-  <p>{words.why(outcome, names)}</p>
+  <p>{unbroken(words.why(outcome, names))}</p>
   {#if parts.length > 0}
     <table class="full-width mt-4">
       <tbody>
@@ -51,7 +52,7 @@ $effect(() => {
           <tr>
             <td aria-hidden="true">{counts(part) ? "✓" : REFUSALS.includes(part.kind) ? "✕" : "–"}</td>
             <th scope="row" class="nowrap bold" translate="no">{names.one(part.member)}</th>
-            <td class="full-width">{words.part(part, outcome, names)}</td>
+            <td class="full-width">{unbroken(words.part(part, outcome, names))}</td>
           </tr>
         {/each}
       </tbody>

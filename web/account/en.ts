@@ -22,6 +22,7 @@ export const accountEn: AccountWords = {
     backToNow: "Back to the present",
     rule: "The rule and its code",
     empty: "Nothing yet.",
+    noPast: "The recording starts here. Earlier elections and requests are not part of it.",
     newest: "Show the newest",
     dropped: (count) => `${plural(count, "earlier line is", "earlier lines are")} not kept.`,
     moreRequests: (count) => `Show ${count} more requests`,

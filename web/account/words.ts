@@ -27,6 +27,7 @@ export interface AccountWords {
     readonly backToNow: string;
     readonly rule: string;
     readonly empty: string;
+    readonly noPast: string;
     readonly newest: string;
     dropped(count: number): string;
     moreRequests(count: number): string;

@@ -22,6 +22,7 @@ export const accountZh: AccountWords = {
     backToNow: "回到现在",
     rule: "规则与代码",
     empty: "还没有记录。",
+    noPast: "记录从这里开始，不包含此前的选举和请求。",
     newest: "查看最新",
     dropped: (count) => `更早的 ${count} 条记录未保留。`,
     moreRequests: (count) => `显示另外 ${count} 个请求`,

@@ -86,9 +86,12 @@ export class Operator {
       return this.#try(() => this.#cluster.present()).then(() => this.act(...commands));
     }
     this.actionCount += 1;
+    const send = (command: ClusterCommand) => abortable(this.#cluster.act(command), signal);
     const run = async () => {
       try {
-        for (const command of commands) await abortable(this.#cluster.act(command), signal);
+        // Timers are set at one instant, without waiting for each worker in turn.
+        if (commands.every(({ kind }) => kind === "pin")) await Promise.all(commands.map(send));
+        else for (const command of commands) await send(command);
       } finally {
         // An action that began a branch was not done to this run.
         if (this.#cluster.lane !== lane) {

@@ -180,6 +180,14 @@ const left = $derived(
   transform: translateY(-58%);
   width: clamp(260px, 30vw, 430px);
 }
+@media (max-height: 819.9px) {
+  .hero {
+    transform: translate(-4px, -50%);
+    max-height: 100%;
+    padding: var(--s-4);
+    overflow-y: auto;
+  }
+}
 .notes {
   position: absolute;
   inset: 0;

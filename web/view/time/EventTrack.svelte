@@ -2,7 +2,7 @@
 // The events, above a ribbon of the leaders; the ribbon is dotted where no member led a quorum. The present
 // has a fixed place, and the past moves left by one transform per frame. Dragging on the track stops it and
 // seeks to any moment.
-import { fitLabel } from "../../geometry/log_window.ts";
+import { axisWordWidth, fitLabel } from "../../geometry/log_window.ts";
 import { thinTrack } from "../../geometry/time_track.ts";
 import { msAt, type TimeWindow, timeWindow, xOf } from "../../geometry/time_window.ts";
 import { getSession } from "../../state/session.svelte.ts";
@@ -72,11 +72,13 @@ const drift = (node: SVGGElement) =>
     const window = fixed ?? timeWindow({ width, nowX, spanMs: visibleMs, nowMs, atMs: null });
     updateAttribute(node, "transform", `translate(${xOf(window, line.startMs).toFixed(0)} 0)`);
   });
-/** Hides a word that would be partly outside the window. */
+/** Hides a word that would be partly outside the window, or beyond the present. */
 const hideIfClipped = (node: SVGTextElement) =>
-  session.ticker.creep(() =>
-    updateAttribute(node, "visibility", xOf(windowNow(), pastFromMs) < 0 ? "hidden" : "visible")
-  );
+  session.ticker.creep(() => {
+    const x = xOf(windowNow(), pastFromMs);
+    const isClipped = x < 0 || (fixed === null && x + axisWordWidth(node.textContent.trim()) > nowX);
+    updateAttribute(node, "visibility", isClipped ? "hidden" : "visible");
+  });
 /** The newest leader's span grows by itself. */
 const grow = (node: SVGRectElement) =>
   session.ticker.creep(() => {

@@ -44,6 +44,9 @@ const other = $derived(
 {/if}
 
 <style>
+.btn {
+  margin-left: var(--s-6);
+}
 .chip {
   min-width: 24px;
   padding-inline: 0;
