@@ -12,8 +12,10 @@ export interface MutantResult {
 
 /** A mutant that is reached this many times more often than the original code is in an endless loop. */
 const ENDLESS_FACTOR = 100;
-/** For endless loops that do not reach the mutant. */
+/** For endless loops that do not reach the mutant. It comes on top of the time that the tests need. */
 const HANG_MS = 60_000;
+/** A busy machine may stretch the tests' CPU time this much. A survivor must not pass for an endless loop. */
+const SLOWDOWN_MAX = 20;
 /** Slower tests are not used, because a thousand mutants would wait for them. */
 const TEST_MS_MAX = 300;
 const MEMORY_MB_MAX = 1_500;
@@ -30,7 +32,7 @@ export async function testMutants(
   { processCount = 2, testMsMax = TEST_MS_MAX, onResult = (_: MutantResult) => {} } = {},
 ): Promise<MutantResult[]> {
   const first = new WorkerProcess(sandbox, testFiles);
-  const survey = await first.ask({ kind: "survey" }, 10 * HANG_MS);
+  const survey = await first.ask({ kind: "survey" }, 30 * HANG_MS);
   if (survey?.kind !== "survey") throw new Error("the tests do not pass without a mutant, or do not end");
   const quickFirst = survey.tests.map((record, test) => ({ ...record, test, hits: new Map(record.hits) }))
     .filter(({ ms }) => ms <= testMsMax)
@@ -40,15 +42,15 @@ export async function testMutants(
   const results: MutantResult[] = [];
 
   const test = async (worker: WorkerProcess, mutant: Mutant): Promise<string | null> => {
-    const trials = quickFirst.flatMap(({ test, hits }) => {
+    const trials = quickFirst.flatMap(({ test, ms, hits }) => {
       const count = hits.get(mutant.id);
-      return count === undefined ? [] : [{ test, hitsMax: ENDLESS_FACTOR * count }];
+      return count === undefined ? [] : [{ test, ms, hitsMax: ENDLESS_FACTOR * count }];
     });
     const by = await worker.test(mutant, trials);
     if (by !== null || !onLoad.has(mutant.id)) return by;
     // Mutants in code that runs while modules are loaded need a new process, and all tests.
     const fresh = new WorkerProcess(sandbox, testFiles, mutant);
-    const late = await fresh.test(mutant, quickFirst.map(({ test }) => ({ test, hitsMax: 1e9 })));
+    const late = await fresh.test(mutant, quickFirst.map(({ test, ms }) => ({ test, ms, hitsMax: 1e9 })));
     await fresh.stop();
     return late;
   };
@@ -84,7 +86,8 @@ class WorkerProcess {
   async test(mutant: Mutant, trials: readonly Trial[]): Promise<string | null> {
     if (trials.length === 0) return null;
     const isFresh = !this.#hasTested;
-    const answer = await this.ask({ kind: "test", mutant: mutant.id, trials }, HANG_MS);
+    const msMax = HANG_MS + SLOWDOWN_MAX * trials.reduce((sum, { ms }) => sum + ms, 0);
+    const answer = await this.ask({ kind: "test", mutant: mutant.id, trials }, msMax);
     if (answer?.kind !== "result") return "the process, which broke off or did not end";
     this.#hasTested = true;
     if (!answer.hasChangedState) return answer.by;

@@ -19,6 +19,8 @@ export interface TestRecord {
 export interface Trial {
   /** The test's index in the survey. */
   readonly test: number;
+  /** Its CPU time in the survey. */
+  readonly ms: number;
   /** A mutant that is reached more often is in an endless loop. */
   readonly hitsMax: number;
 }
