@@ -9,6 +9,7 @@ import type tls from "node:tls";
 import type { ProxyTiming } from "#core/etcd/start_flags.ts";
 import { parseUrl } from "#core/etcd/urls.ts";
 import type { EndpointPool } from "./endpoint_pool.ts";
+import { abortRequest } from "../net/abort_request.ts";
 import { detachedServer, KEEP_IDLE } from "../net/listen.ts";
 import { readBody } from "../net/read_body.ts";
 import type { Log } from "../log.ts";
@@ -48,22 +49,34 @@ export function createHttpRelay(options: HttpRelayOptions): http.Server {
     "http:": new http.Agent({ keepAlive: true }),
     "https:": new https.Agent({ ...options.tls, keepAlive: true }),
   };
+  const upstream: Upstream = { agents, requests: new Map() };
   const server = http.createServer(KEEP_IDLE, (request, response) => {
     response.on("error", () => {});
     // node:http throws for a header that it cannot write.
-    relay(request, response, agents, options).catch((error) => refuse(response, 502, String(error)));
+    relay(request, response, upstream, options).catch((error) => refuse(response, 502, String(error)));
   });
   server.on("clientError", (_error, socket) => socket.destroy());
-  server.on("close", () => Object.values(agents).forEach((agent) => agent.destroy()));
+  server.on("close", () => {
+    for (const [forward, response] of upstream.requests) {
+      // Otherwise the next endpoint would be tried.
+      response.destroy();
+      abortRequest(forward);
+    }
+    for (const agent of Object.values(agents)) agent.destroy();
+  });
   return detachedServer(server);
 }
 
-type Agents = Readonly<Record<"http:" | "https:", http.Agent>>;
+interface Upstream {
+  readonly agents: Readonly<Record<"http:" | "https:", http.Agent>>;
+  /** The forwarded requests in progress, each with the response to its client. */
+  readonly requests: Map<http.ClientRequest, http.ServerResponse>;
+}
 
 async function relay(
   request: http.IncomingMessage,
   response: http.ServerResponse,
-  agents: Agents,
+  upstream: Upstream,
   { pool, timing, isReadonly, log }: HttpRelayOptions,
 ): Promise<void> {
   const body = await readBody(request, BODY_BYTES_MAX).catch(() => null);
@@ -76,7 +89,7 @@ async function relay(
   const endpoints = pool.available();
   if (endpoints.length === 0) return refuse(response, 503, "zero endpoints currently available");
   for (const url of endpoints) {
-    const outcome = await passOn(request, body, url, response, agents, timing);
+    const outcome = await passOn(request, body, url, response, upstream, timing);
     if (outcome === "answered") return;
     log.warn("httpproxy", `failed to direct request to ${url}: ${outcome}; marked endpoint unavailable`);
     pool.failed(url);
@@ -90,7 +103,7 @@ function passOn(
   body: Uint8Array,
   url: string,
   response: http.ServerResponse,
-  agents: Agents,
+  { agents, requests }: Upstream,
   timing: RelayTiming,
 ): Promise<string> {
   const headers: Record<string, string | string[]> = {};
@@ -115,20 +128,22 @@ function passOn(
       headers,
       agent: agents[isSecure ? "https:" : "http:"],
     });
+    requests.set(forward, response);
+    forward.on("close", () => requests.delete(forward));
     let answered = false;
     const dialTimer = setTimeout(
-      () => forward.destroy(new Error("dial timed out")),
+      () => abortRequest(forward, new Error("dial timed out")),
       timing.dialTimeoutMs + timing.writeTimeoutMs,
     );
     const readTimer = timing.readTimeoutMs === 0
       ? null
-      : setTimeout(() => forward.destroy(new Error("read timed out")), timing.readTimeoutMs);
+      : setTimeout(() => abortRequest(forward, new Error("read timed out")), timing.readTimeoutMs);
     const stop = () => {
       clearTimeout(dialTimer);
       if (readTimer !== null) clearTimeout(readTimer);
     };
     forward.on("finish", () => clearTimeout(dialTimer));
-    response.on("close", () => forward.destroy());
+    response.on("close", () => abortRequest(forward));
     forward.on("error", (error) => {
       stop();
       if (answered || response.destroyed) {

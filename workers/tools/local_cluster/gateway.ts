@@ -3,6 +3,7 @@
 
 import http from "node:http";
 import { text } from "node:stream/consumers";
+import { abortRequest } from "#workers/deno/net/abort_request.ts";
 
 const TIMEOUT_MS = 1_500;
 const agent = new http.Agent({ keepAlive: true, noDelay: true });
@@ -61,9 +62,7 @@ export function request(
   });
   const timer = setTimeout(() => {
     reject(new Error(`no response within ${timeoutMs / 1000} s`));
-    // Deno sends a request again when its reused socket closes, even if the caller closed it.
-    sent.reusedSocket = false;
-    sent.destroy();
+    abortRequest(sent);
   }, timeoutMs);
   sent.on("error", reject).end(body && JSON.stringify(body));
   return promise.finally(() => clearTimeout(timer));
