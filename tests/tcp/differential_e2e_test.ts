@@ -69,9 +69,9 @@ const DIFFERENCES_OF_35: readonly Difference[] = [
     },
   },
   {
-    why: "that gateway reads an empty string as the first value of an enum",
+    why: "that gateway ignores an unknown name in an enum, which etcd 3.4 and we refuse",
     explains: ({ nonsense }, etcd, ours) =>
-      nonsense?.includes('"sort_order":""') === true && etcd.code !== 3 && ours.code === 3,
+      /"sort_order":"(?!NONE"|ASCEND"|DESCEND")/.test(nonsense ?? "") && etcd.code !== 3 && ours.code === 3,
   },
   {
     why: "etcd 3.5 keeps the hashes that compacted revisions had, with the compaction before them",
