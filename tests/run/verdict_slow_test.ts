@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { parseScenario } from "#core/teaching/lessons/mod.ts";
 import { toBase64 } from "#workers/tools/run/gateway_calls.ts";
 import { compareResults } from "#workers/tools/run/outcomes.ts";
-import { maySteer } from "#workers/tools/run/real_state.ts";
+import type { RealCluster } from "#workers/tools/run/real_cluster.ts";
+import { maySteer, RealState } from "#workers/tools/run/real_state.ts";
 import { simulate } from "#workers/tools/run/simulation.ts";
 import { mirror } from "./mirror_members.ts";
 import { played } from "./played.ts";
@@ -27,6 +28,31 @@ Deno.test("leadership is moved only after an election on both sides, from a memb
   assert.deepEqual(steeredFrom("crash n2; put x 2; crash n1; restart n2"), ["infra3"]);
   assert.deepEqual(steeredFrom("cluster members=1; run for=1s; crash n1; wipe n1; restart n1"), ["infra1"]);
   assert.deepEqual(steeredFrom("transfer n2"), ["infra2"]);
+});
+
+Deno.test("a follower that could catch up while the real cluster was observed may win the next election", () => {
+  const eligibleAfter = (cuts: string) =>
+    lastLineOf(
+      `cluster members=5 seed=2 disk=4ms; run until=converged; cut n1 n4; cut n1 n5; ${cuts}put x 7; ` +
+        "crash leader; run until=new-leader; crash leader; heal; run until=new-leader",
+    ).state!.election!.eligible.filter((name) => name > "infra3").sort();
+
+  assert.deepEqual(eligibleAfter(""), ["infra4", "infra5"]);
+  assert.deepEqual(eligibleAfter("partition n1,n2,n3,n4 | n5; cut n1 n4; "), ["infra4"]);
+});
+
+Deno.test("a stall explains a deposed leader, also while another part of the cluster holds an election", async () => {
+  const state = lastLineOf("run for=1s; partition n1,n2 | n3; force-new-cluster n3; run for=2s").state!;
+  assert.deepEqual(state.leaders, ["infra1", "infra3"]);
+  const real = new RealState({
+    observe: async () => ({ ...state, leaders: ["infra2", "infra3"] }),
+    status: async () => ({ raftTerm: "9" }),
+  } as unknown as RealCluster);
+
+  // Blocks this thread for most of an election timeout.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 800);
+
+  await assert.rejects(real.reach(state, [], "wait").finally(() => real.close()), /this machine stalled/);
 });
 
 Deno.test("an outcome that the simulator gives under other timing is no difference, and any other is", async () => {

@@ -50,6 +50,8 @@ export class RealState {
       if (isUnexpected || patience === "once") return true;
       const from = leaders.find((name) => !state.leaders!.includes(name));
       const to = state.leaders?.find((name) => !leaders.includes(name));
+      // The simulated election was in another part of the cluster, where it could not depose this leader.
+      if (from && to && isNewTerm(from) && !election?.eligible.includes(to)) this.#requireNoStall();
       if (from && to && !hasSteered && maySteer(election, { winner: from, isNewTerm: isNewTerm(from) })) {
         hasSteered = await this.#steer(from, to, election!);
         if (hasSteered) {

@@ -13,9 +13,16 @@ export interface Election {
   readonly isStaged: boolean;
 }
 
+interface LogEnd {
+  readonly index: number;
+  readonly term: number;
+}
+
 export class SimulatedElections {
   readonly #sim: ClusterSim;
   readonly #wonTerms = new Map<MemberId, number>();
+  /** Where each follower's real log may end by now, even if the simulated one is still behind. */
+  readonly #caughtUp = new Map<MemberId, LogEnd>();
   #lastAction: OperatorAction | null = null;
   #held: Election | null = null;
 
@@ -25,8 +32,10 @@ export class SimulatedElections {
 
   onAction(action: OperatorAction): void {
     this.#lastAction = action;
-    // Its terms begin again.
-    if (action.kind === "wipe") this.#wonTerms.delete(action.member);
+    if (action.kind !== "wipe") return;
+    // Its terms and its log begin again.
+    this.#wonTerms.delete(action.member);
+    this.#caughtUp.delete(action.member);
   }
 
   /** Call this after every event, while the voters' logs are still those that decided the election. */
@@ -45,11 +54,28 @@ export class SimulatedElections {
     }
   }
 
-  /** All elections since the last call, as one; null if there was none. */
+  /**
+   * Call this where the real cluster will be observed.
+   * @returns all elections since the last call, as one; null if there was none.
+   */
   take(): Election | null {
+    this.#allowCatchingUp();
     const held = this.#held;
     this.#held = null;
     return held;
+  }
+
+  /** Simulated time stands still during an observation, but a real leader keeps replicating. */
+  #allowCatchingUp(): void {
+    const sim = this.#sim, running = sim.ids.filter((id) => sim.member(id).state === "running");
+    for (const leader of running) {
+      const member = sim.member(leader).member!;
+      if (!member.leads) continue;
+      for (const id of running) {
+        if (!member.config.voters.includes(id) || !areLinked(sim, leader, id)) continue;
+        this.#caughtUp.set(id, { index: member.lastIndex, term: member.term });
+      }
+    }
   }
 
   /** The voters whose log is at least as up to date as that of a quorum within their reach. (§5.4.1) */
@@ -65,9 +91,14 @@ export class SimulatedElections {
     );
     return logs.filter((own) =>
       logs.filter((other) =>
-        areLinked(sim, own.id, other.id) && (own.term - other.term || own.index - other.index) >= 0
+        areLinked(sim, own.id, other.id) &&
+        [own, this.#caughtUp.get(own.id) ?? own].some((end) => isUpToDate(end, other))
       )
         .length >= majorityOf(voters.length)
     ).map(({ id }) => id);
   }
+}
+
+function isUpToDate(own: LogEnd, other: LogEnd): boolean {
+  return (own.term - other.term || own.index - other.index) >= 0;
 }
