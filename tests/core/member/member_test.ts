@@ -527,3 +527,15 @@ Deno.test("replacing all voters at once is unimplemented under etcd's rules", ()
   assert(response.kind === "error");
   assert.deepEqual([response.code, response.message], ["unimplemented", "etcd changes one member at a time"]);
 });
+
+Deno.test("only release 3.4 refuses to hash the keys at the compacted revision", () => {
+  const hashAtCompaction = (release: "3.4" | "3.5") => {
+    const member = ManualMember.alone({ release });
+    for (const key of ["a", "b"]) member.ask(put(key));
+    member.result({ kind: "compact", revision: 2, physical: true }, "compact");
+    return member.ask({ kind: "hashKv", revision: 2 })!;
+  };
+
+  assert.deepEqual(hashAtCompaction("3.4"), ETCD_ERRORS.compacted);
+  assert.notEqual(hashAtCompaction("3.5").kind, "error");
+});

@@ -267,3 +267,26 @@ Deno.test("every operation needs permission for all keys that it reads or writes
     }
   }
 });
+
+Deno.test("a user may read their own account and roles, but no others", () => {
+  const { store, apply, ann } = storeWith();
+  apply({ kind: "roleAdd", name: "other" });
+  const read = (kind: "userGet" | "roleGet", name: string) => store.apply({ kind, name }, ann(), 8);
+
+  assert.deepEqual(read("userGet", "ann"), { kind: "user", roles: ["r"] });
+  assert.deepEqual(read("roleGet", "r"), { kind: "role", permissions: [] });
+  assert.equal(read("userGet", "root"), ETCD_ERRORS.permissionDenied);
+  assert.equal(read("roleGet", "other"), ETCD_ERRORS.permissionDenied);
+});
+
+Deno.test("granting a role again, or enabling authentication again, succeeds and changes nothing", () => {
+  const { store } = storeWith(), { revision } = store;
+
+  for (
+    const request of [{ kind: "userGrantRole", name: "ann", role: "r" }, { kind: "authEnable" }] as const
+  ) {
+    assert.deepEqual(store.apply(request, { username: "root", revision }, 8), { kind: "done" });
+  }
+
+  assert.equal(store.revision, revision);
+});

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { concatBytes } from "#core/base/bytes.ts";
 import { crc32c } from "#core/base/crc32c.ts";
 import { EMPTY_CONFIG } from "#core/member/raft/mod.ts";
+import { logIdentity } from "#core/member/wal/log_identity.ts";
 import {
   BODY_BYTES_MAX,
   decodeHeader,
@@ -140,4 +141,13 @@ Deno.test("the page gets all readable bodies, and one range for everything unrea
     header: null,
     body: new Uint8Array(0),
   }]);
+});
+
+Deno.test("a disk's identity comes from the first segment whose head can be read", () => {
+  const name = { sequence: 1, firstIndex: 9 };
+  const { bytes } = encodeWrite([headRecord(IDENTITY, name)], { previousCheck: 0, writeNumber: 1 });
+  const zeroed = [segmentFile({ sequence: 0, firstIndex: 1 }), new Uint8Array(bytes.length)] as const;
+
+  assert.deepEqual(logIdentity(new Map([zeroed, [segmentFile(name), bytes]])), IDENTITY);
+  assert.equal(logIdentity(new Map([zeroed])), null);
 });
