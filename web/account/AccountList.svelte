@@ -32,7 +32,7 @@ const shownMs = $derived(session.time.machine.lookingAtMs ?? Infinity);
 let isUnfolded = $state(false);
 let openedId: number | null = $state(null);
 let hasScrolledAway = $state(false);
-let list: HTMLElement | undefined = $state();
+let list = $state<HTMLElement | null>(null);
 let height = $state(0);
 let followedTop = 0;
 
@@ -53,7 +53,7 @@ const newestText = $derived.by(() => {
 
 $effect(() => {
   void [rows, height];
-  if (list === undefined || isOpened || hasScrolledAway) return;
+  if (!list || isOpened || hasScrolledAway) return;
   const line = endsInHeading ? null : list.querySelector<HTMLElement>(`[data-line="${newest?.id}"]`);
   list.scrollTop = Math.min(list.scrollHeight, (line?.offsetTop ?? Infinity) - 32);
   followedTop = list.scrollTop;
