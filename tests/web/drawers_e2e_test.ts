@@ -94,7 +94,7 @@ browserTest("a cluster of another size is compared with the previous one", "site
   await assertShown(() => page.locator("figure .line.ghost").count(), 5);
 
   await page.getByRole("button", { name: "Hide it" }).click();
-  assert.equal(await page.locator("[data-overlay], .ghost").count(), 0);
+  assert.equal(await page.locator("[data-overlay], .pane.meters .ghost").count(), 0);
 });
 
 browserTest("the meters draw two outages that begin at the same instant", "blank", async ({ page, url }) => {

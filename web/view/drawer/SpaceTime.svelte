@@ -118,7 +118,7 @@ const bands = $derived(
 );
 const labels = $derived(placeLabels({
   ruler: picture.ruler,
-  bounds: { left: 0, right: width - NAME_WIDTH - LEFT + 2, top: 0, bottom: Math.max(height, bottom + 20) },
+  bounds: { left: -4, right: width - NAME_WIDTH - LEFT + 2, top: 0, bottom: Math.max(height, bottom + 20) },
   axisY: TOP - 14,
   countY: TOP + 22 + pitch / 2,
   now: { atMs: shownMs, text: session.time.isPast ? text.here : heldMs === null ? text.now : text.held },
