@@ -40,12 +40,12 @@ const addressOf = (url: string) =>
 
 <div class="source" data-source={flag}>
   <p
-    class="hstack baseline gap-8"><b class="nowrap">{text.sources[flag]}</b><span class="note mono sub truncate">{detail}</span>
+    class="hstack baseline gap-8"><b class="nowrap">{text.sources[flag]}</b><span class="note mono sub grow truncate">{detail}</span>
     {#if flag === "discovery" || flag === "discovery-token"}<span class="note sub nowrap">{text.size(source.slots.length)}</span>{/if}
   </p>
   <ol class="plain-list">
     {#each slots as { slot, x, differs }, at (at)}
-      <li class="note flex-column text-center" class:free={slot === null} class:differs style:width="{pitch - 6}px" style:margin-left="{x - pitch / 2 + 2}px">
+      <li class="note flex-column text-center" class:free={slot === null} class:differs style:width="{pitch - gap + 2}px" style:margin-left="{x - (pitch - gap) / 2 - 2}px">
         {#if slot === null}{text.free}
         {:else}<b class="truncate">{slot.name || text.record}</b> <span class="truncate">{addressOf(slot.url)}</span>{/if}
       </li>

@@ -62,7 +62,7 @@ export function flagRowsOf(
   // Before a restart, the stored cluster would give away what the restart does.
   const showsData = machines.some(({ isRestart }) => isRestart) ||
     goals.some(({ commands }) => commands.some(({ name }) => name === "rm"));
-  return [
+  const rows = [
     { flag: PEER_URL_FLAG, cells: addresses },
     ...[shared("initial-cluster")].filter(hasDifference),
     shared("initial-cluster-token"),
@@ -74,6 +74,8 @@ export function flagRowsOf(
           : text.empty,
     ),
   ].filter(({ flag }) => flag !== "data-dir" || showsData);
+  // A label points at the last row, so that is the one with the difference.
+  return rows.slice(0, rows.findLastIndex(hasDifference) + 1 || rows.length);
 }
 
 export function hasDifference({ cells }: FlagRow): boolean {
