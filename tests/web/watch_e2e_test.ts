@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
+import { showAllControls } from "../lessons/page_steps.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { violationsOf, waitForAllMembers } from "./drawer_steps.ts";
@@ -217,5 +218,21 @@ browserTest(
     await page.getByRole("switch", { name: "All controls" }).click();
     await page.reload();
     await page.locator("[data-drawer=events]").waitFor();
+  },
+);
+
+browserTest(
+  "the account beside a lesson follows a window that narrows and widens",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/election`);
+    await showAllControls(page);
+    await accountOf(page).waitFor();
+
+    await page.setViewportSize({ width: 820, height: 1100 });
+    await page.locator("[data-newest]").waitFor({ state: "attached" });
+    await page.setViewportSize({ width: 1366, height: 768 });
+
+    await accountOf(page).waitFor();
   },
 );
