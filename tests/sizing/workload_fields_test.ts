@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { walBytes } from "#core/teaching/sizing/model/footprint.ts";
-import { perfLoadOf } from "#core/teaching/sizing/model/hardware.ts";
+import { machineFor, perfLoadOf } from "#core/teaching/sizing/model/hardware.ts";
+import { parseBytes, parseMs } from "#core/teaching/sizing/model/quantities.ts";
 import { storageFlags } from "#core/teaching/sizing/model/workload.ts";
 
 const workloadOf = (fields: Fields) => describeText("3", fields).workload;
@@ -19,6 +20,28 @@ Deno.test("counts may come with their noun, in either language", () => {
     clients: "90个",
   });
   assert.deepEqual([keys, watchers, clients], [70, 80, 90]);
+});
+
+Deno.test("the full stop of a Chinese keyboard is a decimal point", () => {
+  assert.deepEqual([parseMs("1。5"), parseBytes("2。5 kB")], [1.5, 2_500]);
+});
+
+Deno.test("a word that only begins or ends like a unit of time is refused", () => {
+  for (const [unit, ms] of Object.entries({ us: 0.001, ms: 1, s: 1e3, m: 6e4, h: 36e5, d: 864e5 })) {
+    assert.deepEqual([`1 ${unit}`, `1 ${unit}x`, `1 x${unit}`].map(parseMs), [ms, null, null], unit);
+  }
+});
+
+Deno.test("clients, watchers, writes and nodes each call for a larger machine on their own", () => {
+  const classOf = (fields: Fields) => machineFor(workloadOf(fields), 0).loadClass;
+  const kubernetes = (scale: number) =>
+    machineFor({ ...workloadOf({}), preset: "kubernetes", scale }, 0).loadClass;
+
+  assert.equal(classOf({ clients: "99", watchers: "99", writes: "199" }), "small");
+  for (const fields of [{ clients: "100" }, { watchers: "100" }, { writes: "200" }]) {
+    assert.equal(classOf(fields), "medium", JSON.stringify(fields));
+  }
+  assert.deepEqual([50, 51].map(kubernetes), ["small", "medium"]);
 });
 
 Deno.test("a Kubernetes cluster gets as many objects as its database size needs", () => {

@@ -2,6 +2,8 @@
 // the election timeout: on a laptop's hard disk, or a cloud volume under load.
 
 import assert from "node:assert/strict";
+import { utf8 } from "#core/base/bytes.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
 import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
 
@@ -38,6 +40,20 @@ Deno.test("a lone member leads although campaigns are requested faster than its 
 
     assert.equal(sim.leader(), member, `${syncMs} ms`);
   }
+});
+
+Deno.test("a leader that is blocked in a sync runs no timers, so it does not notice a silent quorum", () => {
+  const leadsAfterSilence = (isBlocked: boolean) => {
+    const sim = clusterWithDisk({ seed: 1, size: 3, syncMs: 20 });
+    sim.runFor(10_000);
+    const leader = sim.member(sim.leader()!).member!;
+    leader.handle([{ kind: "request", requestId: 1, request: putRequest({ key: utf8("x") }) }]);
+    if (isBlocked) leader.handle([{ kind: "slowWrite" }]);
+    for (let tick = 0; tick < 3 * ETCD_TIMING.electionTicks; tick++) leader.handle([{ kind: "tick" }]);
+    return leader.leads;
+  };
+
+  assert.deepEqual([true, false].map(leadsAfterSilence), [true, false]);
 });
 
 function isLed(sim: ClusterSim): boolean {
