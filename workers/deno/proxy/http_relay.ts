@@ -106,14 +106,6 @@ function passOn(
   { agents, requests }: Upstream,
   timing: RelayTiming,
 ): Promise<string> {
-  const headers: Record<string, string | string[]> = {};
-  for (const [name, value] of Object.entries(request.headers)) {
-    if (value !== undefined && !HOP_HEADERS.has(name)) headers[name] = value;
-  }
-  const client = request.socket.remoteAddress ?? "";
-  const before = request.headers["x-forwarded-for"];
-  headers["x-forwarded-for"] = before === undefined ? client : `${before}, ${client}`;
-  if (body.length > 0) headers["content-length"] = String(body.length);
   const endpoint = parseUrl(url);
   if ("why" in endpoint) return Promise.resolve(endpoint.why);
   const { host, port } = endpoint, isSecure = endpoint.scheme === "https";
@@ -125,7 +117,7 @@ function passOn(
       port,
       path: request.url ?? "/",
       method: request.method ?? "GET",
-      headers,
+      headers: forwardedHeaders(request, body),
       agent: agents[isSecure ? "https:" : "http:"],
     });
     requests.set(forward, response);
@@ -168,6 +160,18 @@ function passOn(
     });
     forward.end(body);
   });
+}
+
+function forwardedHeaders(request: http.IncomingMessage, body: Uint8Array): http.OutgoingHttpHeaders {
+  const headers: Record<string, string | string[]> = {};
+  for (const [name, value] of Object.entries(request.headers)) {
+    if (value !== undefined && !HOP_HEADERS.has(name)) headers[name] = value;
+  }
+  const client = request.socket.remoteAddress ?? "";
+  const before = request.headers["x-forwarded-for"];
+  headers["x-forwarded-for"] = before === undefined ? client : `${before}, ${client}`;
+  if (body.length > 0) headers["content-length"] = String(body.length);
+  return headers;
 }
 
 /** With the body of etcd's httptypes.HTTPError. */
