@@ -38,7 +38,8 @@ const REPLACED: readonly (readonly [word: RegExp, instead: string, except?: RegE
   [/没有它的候选者/, "缺少这一条的候选者"],
   [/赢得同一个?任期/, "同一任期选出两个领导者"],
   [/日志与它一致到/, "前 5 条与它一致"],
-  [/\([^()`"'$]*\p{Script=Han}[^()`"'$]*\)/u, "（全角括号）"],
+  // The target of a Markdown link is not prose.
+  [/(?<!\])\([^()`"'$]*\p{Script=Han}[^()`"'$]*\)/u, "（全角括号）"],
   // The list of discovery is a 名单.
   [/名单/, "成员列表", /discovery|setup/],
   // 法定人数 is a number: it neither votes nor answers, and has no disks.
