@@ -162,7 +162,10 @@ browserTest(
       () => page.locator("[data-headline] h2").innerText(),
       RegExp(`carry on.\\s+${follower} cannot commit`),
     );
-    await says(page, RegExp(`${follower} asked for pre-votes.*no reply`));
+    // The first member to start can have such a line, too.
+    await accountOf(page).locator("[data-section=isolate] li", {
+      hasText: RegExp(`${follower} asked for pre-votes.*no reply`),
+    }).first().waitFor();
 
     await press(page, "Write x=1");
     await press(page, "Write through which member?");
