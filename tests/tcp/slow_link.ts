@@ -10,7 +10,9 @@ import { baseMemberFlags, withBench } from "../support/tools.ts";
 export interface SlowLinkPlan {
   readonly flags: readonly string[];
   readonly bytesPerSecond: number;
-  /** Written while the follower is down. */
+  /** The follower returns before the values are written, and falls behind only because of its link. */
+  readonly returnsEarly?: boolean;
+  /** Written while the follower is down, unless it returns early. */
   readonly valueCount: number;
   readonly valueBytes: number;
   /** Small puts, ten times a second. */
@@ -52,12 +54,15 @@ export async function catchUpOverSlowLink(
           "a put",
           () => client.call(KV.method.put, { key: utf8(key), value: new Uint8Array(bytes) }),
         );
+      // Once this is committed, one of the other two leads.
+      await put("small", 8);
+      const early = plan.returnsEarly ? await start(2).ready() : null;
       let next = 0;
       await Promise.all(Array.from({ length: 32 }, async () => {
         while (next < plan.valueCount) await put(`large/${next++}`, plan.valueBytes);
       }));
 
-      const follower = start(2);
+      const follower = early ?? start(2);
       const revisions: bigint[] = [];
       for (const endMs = performance.now() + plan.limitMs; performance.now() < endMs && !result.caughtUp;) {
         const round = new Promise((resolve) => setTimeout(resolve, ROUND_MS));

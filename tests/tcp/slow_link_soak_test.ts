@@ -25,7 +25,10 @@ Deno.test("with no flags, a follower catches up with 100 MB from one snapshot, u
   assert.deepEqual(result, { snapshotCount: 1, caughtUp: true });
 });
 
-// Before its first snapshot, the leader still has all entries.
+// Before its first snapshot, the leader keeps all that a connected follower lacks. One that is down for 30 s
+// gets a snapshot instead, and a slow machine takes longer than that to write the values.
 Deno.test("with no flags, a follower catches up with 100 MB from the log, under steady writes", async () => {
-  assert.deepEqual(await catchUpOverSlowLink({ ...PLAN, flags: [] }), { snapshotCount: 0, caughtUp: true });
+  const result = await catchUpOverSlowLink({ ...PLAN, flags: [], returnsEarly: true });
+
+  assert.deepEqual(result, { snapshotCount: 0, caughtUp: true });
 });
