@@ -1,5 +1,9 @@
 // `deno task coverage`: the core's line coverage. It fails below the threshold in deno.json.
 
+import { rmSync } from "node:fs";
+import { jobsOf } from "./jobs.ts";
+import { runAll } from "./pool.ts";
+import { Report } from "./report.ts";
 import { select, startsPrograms } from "./selection.ts";
 
 /** These start other programs, but run the core in their own process, where it can be measured. */
@@ -10,18 +14,32 @@ const IN_PROCESS_E2E = [
   "tests/snapshot/real_etcd_e2e_test.ts",
 ];
 /** These only repeat what other tests run, which is slow under instrumentation. */
-const REPETITIVE = ["tests/simulator/seeds_slow_test.ts", "tests/sizing/monte_carlo_slow_test.ts"];
+const REPETITIVE = [
+  "tests/simulator/seeds_slow_test.ts",
+  "tests/sizing/monte_carlo_slow_test.ts",
+  "tests/tcp/power_loss_slow_test.ts",
+  "tests/web/branching_slow_test.ts",
+];
+/** Instrumented tests may take this many times as long. */
+const SLOWDOWN_MAX = 4;
 
 const files = select(["all"]).runs.map(({ file }) => file)
   .filter((file) => !startsPrograms(file) && !REPETITIVE.includes(file));
+const runs = [...files, ...IN_PROCESS_E2E].map((file) => ({ file, args: [] }));
+// Files share processes, as in `deno task test`: each isolate writes a profile for every module that it loads.
+const jobs = jobsOf({ checks: [], runs, unknown: [] }, { filter: null, isolated: false }).map((job) => ({
+  ...job,
+  args: [...job.args, "--coverage=coverage", "--coverage-raw-data-only"],
+  minutesMax: SLOWDOWN_MAX * job.minutesMax,
+}));
 
-await deno(
-  ...["test", "-A", "--no-check", "--quiet", "--parallel", "--reporter=dot"],
-  ...["--clean", "--coverage=coverage", "--coverage-raw-data-only", ...files, ...IN_PROCESS_E2E],
-);
-await deno("coverage", "--include=/core/", "--exclude=/gen/|/tests/", "coverage");
+rmSync("coverage", { recursive: true, force: true });
+// Tools started by tests would mistake this for the user's working directory.
+Deno.env.delete("INIT_CWD");
+const report = new Report(jobs.length);
+await runAll(jobs, report);
+const hasPassed = report.close([]);
 
-async function deno(...args: string[]): Promise<void> {
-  const { code } = await new Deno.Command(Deno.execPath(), { args }).spawn().status;
-  if (code !== 0) Deno.exit(code);
-}
+const args = ["coverage", "--include=/core/", "--exclude=/gen/|/tests/", "coverage"];
+const { success } = await new Deno.Command(Deno.execPath(), { args }).spawn().status;
+Deno.exit(hasPassed && success ? 0 : 1);
