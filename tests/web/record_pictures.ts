@@ -33,12 +33,14 @@ try {
 
 /** Five live members. The leader crashes and returns; then a partition cuts off its successor, and heals. */
 async function recordReadme(browser: Browser, url: string): Promise<void> {
-  const page = await browser.newPage({ viewport: { width: 1200, height: 720 }, serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: "block" });
   await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
   await page.goto(url);
   await page.locator("[data-role=leader]").first().waitFor();
-  await page.evaluate(() => flotilla.startOver({ size: 5 }));
+  // In real time, the first members would campaign in vain while the others start, and fill the account.
+  await page.evaluate(() => flotilla.startOver({ size: 5 }).then(() => flotilla.speed(1 / 40)));
   await page.waitForFunction(() => flotilla.members().filter(({ joined }) => joined === 5).length === 5);
+  await page.keyboard.press("0");
   const clip = (await page.locator("main").first().boundingBox())!;
   const shots: Shot[] = [];
   const film = async (isDone: () => Promise<boolean>, moreCount: number) => {
