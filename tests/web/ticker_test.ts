@@ -36,7 +36,6 @@ function playSecond(kind: "flow" | "creep", pace: Pace) {
   // A listener is also called once when it is added.
   let [realMs, frameCount, moveCount] = [0, 0, -1];
   const fakes = {
-    performance: { now: () => realMs },
     requestAnimationFrame: (run: () => void) => frames.push(run),
     setTimeout: (run: () => void, ms: number) => (timers.set(run, realMs + ms), run),
     clearTimeout: (run: () => void) => timers.delete(run),

@@ -36,7 +36,7 @@ export class Ticker {
   readonly #frameListeners = new Set<OnTick>();
   readonly #slowListeners = new Set<OnTick>();
   #lastSlowStep = Number.NaN;
-  readonly #nextFrame = new FrameRequest((realMs) => this.#frame(realMs));
+  readonly #nextFrame = new FrameRequest(() => this.#frame());
 
   constructor(now: () => number, pace: Pace) {
     this.#now = now;
@@ -75,10 +75,10 @@ export class Ticker {
     };
   }
 
-  #frame(realMs: number): void {
+  #frame(): void {
     if (this.#frameListeners.size + this.#slowListeners.size === 0) return;
     const now = this.#now();
-    if (!this.#pace.paused()) this.#nextFrame.after(realMs + this.#intervalMs(now) - performance.now());
+    if (!this.#pace.paused()) this.#nextFrame.after(this.#intervalMs(now));
     for (const listener of this.#frameListeners) listener(now);
     const creep = Math.floor(now / this.#pace.creepMs());
     if (!this.#pace.calm() && creep === this.#lastSlowStep) return;

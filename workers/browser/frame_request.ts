@@ -2,11 +2,11 @@
 // compositor, so a loop with nothing to do for a while waits on a timer instead.
 
 export class FrameRequest {
-  readonly #onFrame: (realMs: number) => void;
+  readonly #onFrame: () => void;
   #isRequested = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(onFrame: (realMs: number) => void) {
+  constructor(onFrame: () => void) {
     this.#onFrame = onFrame;
   }
 
@@ -15,9 +15,9 @@ export class FrameRequest {
     if (this.#isRequested) return;
     clearTimeout(this.#timer);
     this.#isRequested = true;
-    requestAnimationFrame((realMs) => {
+    requestAnimationFrame(() => {
       this.#isRequested = false;
-      this.#onFrame(realMs);
+      this.#onFrame();
     });
   }
 
