@@ -66,7 +66,8 @@ const PUBLIC: Readonly<Record<string, string>> = {
   "core/teaching/incidents": "case.ts",
   "core/teaching/game": "question.ts rounds.ts",
   "core/teaching/lessons":
-    "mod.ts scenario_error.ts script_runs.ts evidence/mod.ts course/lesson.ts course/lesson_prose.ts exam/topics.ts",
+    "mod.ts scenario_error.ts script_runs.ts evidence/mod.ts course/lesson.ts course/lesson_prose.ts exam/topics.ts " +
+    "course/merged_lessons.ts",
   "core/teaching/logs": "contradictions.ts crash_loss.ts log_rules.ts note.ts plain_line.ts played_shiviz.ts",
   "core/teaching/possible":
     "exam.ts picture.ts sentences.ts sentences_en.ts sentences_zh.ts story.ts story_run.ts",

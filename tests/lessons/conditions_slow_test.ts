@@ -52,9 +52,7 @@ Deno.test("two candidates of different terms are not a split vote", () => {
 
 Deno.test("a partition of three and one is not a split into halves, whichever members are on each side", () => {
   assert(!meets("wall 2|2", ...FOUR, "partition n1,n2,n3 | n4", "run for=100ms"));
-  assert(!meets("no-quorum-for 2", ...FOUR, "partition n1,n2,n3 | n4", "run for=2s"));
   assert(meets("wall 1|3", ...FOUR, "partition n4 | n1,n2,n3", "run for=100ms"));
-  assert(meets("no-quorum-for 2", ...FOUR, "partition n1,n3 | n2,n4", "run for=2s"));
 });
 
 Deno.test("a partition made link by link counts as the same partition", () => {
@@ -71,15 +69,15 @@ Deno.test("two failed writes on one side do not count as one on each side", () =
   assert(meets("writes-fail-on-both-sides", ...wall, "put x 1 at=n1", "put x 2 at=n4"));
 });
 
-Deno.test("the tolerance condition needs the last success, the first failure, and a restart", () => {
+Deno.test("the tolerance condition needs the last success and the first failure", () => {
   const down = ["crash n1", "run for=1s", "put x 1"];
   const over = ["crash n2", "put x 2"];
 
-  assert(!meets("tolerance 3", ...THREE, ...down, ...over));
+  assert(!meets("tolerance 3", ...THREE, ...down));
   assert(
     !meets("tolerance 3", ...THREE, "crash n1", "crash n2", "put x 2", "restart n2", "run for=1s", "put x 3"),
   );
-  assert(meets("tolerance 3", ...THREE, ...down, ...over, "restart n2", "run for=1s", "put x 3"));
+  assert(meets("tolerance 3", ...THREE, ...down, ...over));
 });
 
 Deno.test("a linearizable read, and a serializable one on the majority's side, are not stale", () => {
@@ -159,13 +157,11 @@ Deno.test("a watch from the current revision replays nothing, and neither does o
   assert(meets("replayed 3", ...THREE, ...puts, "watch w k from=2", "run for=100ms"));
 });
 
-Deno.test("a client that reads again after a compaction must watch from the revision after that read", () => {
-  const refused = ["put k 1", "put k 2", "compact 3", "watch w k from=2", "run for=100ms"];
-  const reread = [...refused, "get k", "put k 3", "get k"];
+Deno.test("a watch from the compacted revision itself is not ended", () => {
+  const compacted = [...THREE, "put k 1", "put k 2", "compact 3"];
 
-  assert(meets("relisted", ...THREE, ...reread, "watch w k from=5", "run for=100ms"));
-  assert(!meets("relisted", ...THREE, ...reread, "watch w k from=4", "run for=100ms"));
-  assert(!meets("relisted", ...THREE, ...refused, "watch w k from=4", "run for=100ms"));
+  assert(meets("watch-compacted", ...compacted, "watch w k from=2", "run for=100ms"));
+  assert(!meets("watch-compacted", ...compacted, "watch w k from=3", "run for=100ms"));
 });
 
 Deno.test("watches at a proxy do not count as watches at a member", () => {
@@ -266,8 +262,9 @@ Deno.test("an entry counts as replaced when the last running disk has another on
   const kept = [...open, "crash n1", "run until=new-leader", "run for=300ms"];
   const paused = [...open, "pause n2", "crash n1", "run until=new-leader", "run for=300ms"];
 
-  assert(!meets("two-ends", ...kept, ...paused));
-  assert(meets("two-ends", ...kept, ...paused, "resume n2", "run for=300ms"));
+  assert(!meets("open-entry replaced", ...kept));
+  assert(!meets("open-entry replaced", ...paused));
+  assert(meets("open-entry replaced", ...paused, "resume n2", "run for=300ms"));
 });
 
 Deno.test("old-entry-replaced counts only the Figure 8 entry that was on a majority", () => {

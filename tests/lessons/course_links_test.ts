@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
-import type { Lesson } from "#core/teaching/lessons/mod.ts";
+import { type Lesson, LessonRun } from "#core/teaching/lessons/mod.ts";
 import { lessonHash, lessonNamed, lessonNameOf, lessonPosition, stepNamed } from "#web/addresses/lessons.ts";
-import { asRecord } from "#web/pages/lessons/progress.svelte.ts";
+import { adoptMerged, asRecord } from "#web/pages/lessons/progress.svelte.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { learnZh } from "#web/pages/lessons/zh.ts";
@@ -23,7 +23,7 @@ Deno.test("both languages of the learn page have the same texts", () => {
 Deno.test("every lesson has an address of its own, and an unknown address opens none", () => {
   const names = lessons.map(lessonNameOf);
   assert.equal(new Set(names).size, lessons.length);
-  assert.equal(lessonHash(lessonCalled("6"), "half"), "#/learn/clean-cut/half");
+  assert.equal(lessonHash(lessonCalled("6"), "half"), "#/learn/tolerance/half");
   assert.equal(lessonNamed(lessons, "99"), null);
   assert.equal(lessonNamed(lessons, "null"), null);
 });
@@ -36,9 +36,7 @@ Deno.test("released lesson numbers still open the same lessons", () => {
     "02-election",
     "03-commit",
     "04-tolerance",
-    "05-odd-sizes",
-    "06-clean-cut",
-    "07-cost-of-size",
+    ...Array(3).fill("04-tolerance"),
     "08-stale-leader",
     "09-crash",
     "10-static-start",
@@ -48,7 +46,6 @@ Deno.test("released lesson numbers still open the same lessons", () => {
     "14-leases",
   ]);
   assert.equal(lessonPosition(lessons, lessonCalled("4")), 6);
-  assert.equal(stepNamed(lessonCalled("6"), "half"), stepNamed(lessonCalled("6"), "1"));
 });
 
 Deno.test("every lesson has follow-up links, and every part ends with a challenge or an exercise", () => {
@@ -81,4 +78,75 @@ Deno.test("stored progress of another version, or any other data, is ignored", (
       { ...good, progress: { ...good.progress, said: { q: "A" } } },
     ]
   ) assert.equal(asRecord(bad, "a"), null);
+});
+
+const RELEASED_STEPS = {
+  "meet-the-crew": "crash back write",
+  "election": "crash split prevote",
+  "commit": "quorum ends repair",
+  "tolerance": "stairs revive",
+  "stale-leader": "two write etcd",
+  "crash": "power tab snapshot wipe",
+  "static-start": "flags broken again",
+  "discovery": "today dns token",
+  "membership": "two learner replace",
+  "proxy": "crowd kill",
+  "leases": "expire leader replay race",
+  "shared-member": "refuse shared lose",
+  "figure-8": "elected majority replaced own",
+  "linearizable": "points swapped unanswered old-leader",
+  "two-majorities": "jump breaks one waits joint leave both",
+  "exactly-once": "twice saved snapshot",
+  "two-sites": "larger force even split",
+  "tie-breaker": "third far learner witness",
+  "moving-members": "shrink move replace",
+  "database-growth": "history compact defrag",
+  "slow-disk": "follower needed leader",
+  "real-thing": "install local grow machines",
+};
+
+Deno.test("a released step keeps its name, its number and its stored progress", () => {
+  for (const [name, ids] of Object.entries(RELEASED_STEPS)) {
+    const lesson = lessonCalled(name);
+    const finished = {
+      slug: lesson.slug,
+      step: lesson.was.length || ids.split(" ").length,
+      revealed: false,
+      said: {},
+      decidedAt: {},
+    };
+    assert.equal(new LessonRun(lesson, finished).phase, "done", name);
+    for (const [at, id] of ids.split(" ").entries()) {
+      const stored = { slug: lesson.slug, step: at, revealed: false, said: {}, decidedAt: {} };
+
+      assert.deepEqual([id, `${at + 1}`].map((word) => stepNamed(lesson, [name, word])), [id, id]);
+      assert.equal(new LessonRun(lesson, { ...stored, stepId: id }).step?.id, id);
+      if (lesson.was.length === 0) assert.equal(new LessonRun(lesson, stored).step?.id, id);
+    }
+  }
+});
+
+Deno.test("progress in a merged lesson continues at its step, and never replaces other progress", () => {
+  const old = {
+    progress: {
+      slug: "05-odd-sizes",
+      step: 0,
+      stepId: "four",
+      revealed: false,
+      said: { four: ["B"] },
+      decidedAt: {},
+    },
+    done: false,
+  };
+  const finished = { progress: { ...old.progress, slug: "04-tolerance", step: 2, stepId: "" }, done: true };
+  const [alone, both] = [[old], [old, finished]].map((records) =>
+    new Map(records.map((one) => [one.progress.slug, one]))
+  );
+
+  adoptMerged(alone!);
+  adoptMerged(both!);
+
+  const run = new LessonRun(lessonCalled("4"), alone!.get("04-tolerance")!.progress);
+  assert.deepEqual([run.step?.id, run.progress().said], ["four", { four: ["B"] }]);
+  assert.deepEqual([...both!.values()], [old, finished]);
 });

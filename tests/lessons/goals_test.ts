@@ -47,10 +47,10 @@ for (
   const [path, actions, expected] of [
     ["meet-the-crew/crash/crash", "crash n1", SAME],
     ["meet-the-crew/crash/crash", "crash n2", OTHER],
-    ["clean-cut/half/cut", "cut n1 n3; cut n1 n4; cut n2 n3; cut n2 n4", SAME],
-    ["clean-cut/half/cut", "partition n1 | n2,n3,n4", OTHER],
-    ["clean-cut/half/left", "put y 1 at=n1 nowait", SIMILAR],
-    ["clean-cut/half/left", "put x 3 at=n4 nowait", OTHER],
+    ["tolerance/half/cut", "cut n1 n3; cut n1 n4; cut n2 n3; cut n2 n4", SAME],
+    ["tolerance/half/cut", "partition n1 | n2,n3,n4", OTHER],
+    ["tolerance/half/left", "put y 1 at=n1 nowait", SIMILAR],
+    ["tolerance/half/left", "put x 3 at=n4 nowait", OTHER],
     ["two-sites/larger/cut", "site cut B", SAME],
     ["two-sites/larger/heal", "heal", SAME],
     ["two-sites/force/force", "force-new-cluster n4", SAME],
@@ -59,7 +59,7 @@ for (
     ["tie-breaker/learner/fail", "crash n2; crash n1", SAME],
     ["tie-breaker/learner/fail", "site fail B", OTHER],
     ["tie-breaker/learner/promote", "member promote n5", SAME],
-    ["tie-breaker/far/move", "transfer n1", SAME],
+    ["slow-disk/leader/move", "transfer n3", SAME],
     ["stale-leader/two/stale", "get x at=n1 nowait", OTHER],
   ] as const
 ) {
@@ -72,7 +72,7 @@ const predictions = lessons.flatMap(({ steps }) => steps.flatMap((step) => step.
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed);
 
 Deno.test("the right option comes in each position about equally often", () => {
-  for (const question of predictions.filter(({ kind }) => kind === "choice")) {
+  for (const question of predictions.filter(({ kind, isScale }) => kind === "choice" && !isScale)) {
     const places = SEEDS.map((seed) => shuffledOptions(question, seed).indexOf(`${question.right[0]}`));
 
     for (const place of question.options.keys()) {
@@ -85,20 +85,6 @@ Deno.test("the right option comes in each position about equally often", () => {
 Deno.test("an order never starts solved", () => {
   for (const question of predictions.filter(({ kind }) => kind === "order")) {
     for (const seed of SEEDS) assert.notDeepEqual(shuffledOptions(question, seed), question.right);
-  }
-});
-
-Deno.test('neither "Yes" nor "No" is a winning strategy, in the course or in its part on sizing', () => {
-  for (const some of [lessons, lessons.filter(({ part }) => part === "how-many")]) {
-    const answers = some.flatMap(({ steps }) => steps).flatMap(({ predictions, texts }) =>
-      predictions.map(({ id, right }) => `${texts.en.predictions[id]!.options[right[0]!]?.[0]}`)
-    );
-
-    const [yes = 0, no = 0] = [/^Yes\b/, /^(No|Neither|You cannot)\b/].map((word) =>
-      answers.filter((one) => word.test(one)).length
-    );
-
-    assert(yes <= 2 * no && no <= 2 * yes, `${yes} yes, ${no} no`);
   }
 });
 

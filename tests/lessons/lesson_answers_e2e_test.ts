@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { showAllControls, startStep } from "./page_steps.ts";
+import { answer, showAllControls, startStep } from "./page_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -25,6 +25,8 @@ browserTest(
     await showAllControls(page);
     await page.locator("[data-request]").getByText("→ 7").waitFor();
 
+    await page.locator("[data-act=next]").click();
+    await answer(page, lessonCalled("8").steps[1]!);
     await page.locator("[data-goal=read]").click();
     await page.getByRole("region", { name: "What happened" }).getByText(/^Timed out/).waitFor();
     await page.getByRole("button", { name: /^History/ }).click();
@@ -43,5 +45,34 @@ browserTest(
     await page.getByRole("button", { name: "infra2, not started" }).waitFor();
     await assertShown(() => page.locator("[data-caption]").innerText(), /1 of the 2 votes/);
     assert.equal(await page.evaluate(() => flotilla.members().length), 2);
+  },
+);
+
+browserTest(
+  "an election stops at the timeout, the requests, the votes and the win, and says why",
+  "blank",
+  async ({ page, url }) => {
+    const count = (selector: string) => () => page.locator(selector).count();
+    const voters = count("[data-member][aria-label$='voted for infra3']");
+    const press = async (goal: string, next: string) => {
+      await page.locator(`[data-goal=${goal}]`).click();
+      await page.locator(`[data-goal=${next}]`).waitFor();
+    };
+    await startStep(page, url, lessonCalled("election"));
+
+    await press("crash", "timeout");
+    await press("timeout", "requests");
+    await page.getByRole("button", { name: "infra3, 1 vote, term 3, voted for itself" }).waitFor();
+    await press("requests", "votes");
+    await assertShown(count("[data-flight]"), 3);
+    await assertShown(voters, 0);
+    await press("votes", "count");
+    await assertShown(voters, 3);
+    await assertShown(count("[data-role=leader]"), 0);
+    await page.locator("[data-goal=count]").click();
+    await page.locator("[data-evidence]").waitFor();
+    await page.locator("[data-ballot]").getByRole("button", { name: "Why?" }).click();
+
+    await assertShown(count("[data-why] tr"), 5);
   },
 );

@@ -248,7 +248,6 @@ Deno.test("every kind of prediction has its own answers for wrong choices", () =
   const ticks = of("ticks", ["a", "b", "c"], ["a", "b"]);
   const order = of("order", ["a", "b", "c"], ["b", "a", "c"]);
   const number = of("number", [], [2]);
-  const points = of("points", [], [0, 0, 1]);
 
   assert.deepEqual(gradePrediction(ticks, ["b", "a"], []), { right: true, answers: ["right"] });
   assert.deepEqual(gradePrediction(ticks, ["b", "c"], []), { right: false, answers: ["a", "c"] });
@@ -256,8 +255,6 @@ Deno.test("every kind of prediction has its own answers for wrong choices", () =
   assert.deepEqual(gradePrediction(number, [3], ["3"]).answers, ["3"]);
   assert.deepEqual(gradePrediction(number, [4], ["3"]).answers, ["above"]);
   assert.deepEqual(gradePrediction(number, [1], []).answers, ["below"]);
-  assert.deepEqual(gradePrediction(points, [0, 1, 1], []).answers, ["too-high"]);
-  assert.deepEqual(gradePrediction(points, [0, 1, 0], []).answers, ["mixed"]);
 });
 
 Deno.test("in Chinese a term's first use includes the English word, and later uses do not", () => {
@@ -320,6 +317,10 @@ Deno.test("each error in a lesson is reported with file and line", () => {
       /^zh.* must point at "n1"/,
     ],
     [{ "solution.txt": FILES["solution.txt"].replace("# goal up\n", "") }, /step one must begin with # goal/],
+    [
+      { "solution.txt": FILES["solution.txt"].replace("restart n1", "cluster") },
+      /step two replaces its cluster/,
+    ],
     [{ "en.md": en.replace("Press X.", "Ask the NAS.") }, /^en\.md:19: "NAS" is not in the glossary/],
     [
       { "en.md": en.replace("The leader is", `${long} is`) },

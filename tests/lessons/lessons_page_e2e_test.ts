@@ -67,12 +67,12 @@ browserTest(
       await page.locator("[data-evidence]").waitFor();
       return await page.evaluate(() => flotilla.run().hash);
     };
-    await startStep(page, url, lessonCalled("2"));
+    await startStep(page, url, lessonCalled("1"));
     await page.locator("[data-goal]").click();
     const watched = await end();
 
     await page.locator("[data-act=again]").click();
-    await answer(page, lessonCalled("2").steps[0]!);
+    await answer(page, lessonCalled("1").steps[0]!);
     await page.evaluate(() => flotilla.speed(1 / 200));
     await page.locator("[data-goal]").click();
     await page.locator("[data-act=hurry]").click();
@@ -97,7 +97,7 @@ browserTest(
       numbered.map((_, at) => `${at + 1}`),
     );
     assert.deepEqual(await violationsOf(page, "#app"), []);
-    await page.getByRole("link", { name: lessonCalled("2").texts.en.question }).click();
+    await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
     await waitForPhase(page, "asking");
     assert.equal(await page.locator("[data-act=show]").count(), 0, "nothing runs before a guess");
     assert.deepEqual(await violationsOf(page, "#app"), []);
@@ -110,19 +110,19 @@ browserTest(
     await waitForPhase(page, "revealed");
     const verdict = page.locator("[data-verdict=next]");
     await assertShown(() => verdict.getAttribute("data-right"), "false");
-    await assertShown(() => verdict.innerText(), /your prediction\s+Numbers play no part/);
+    await assertShown(() => verdict.innerText(), /your prediction\s+Two of the three/);
     await assertShown(
       () => page.locator("[data-announcement]").textContent(),
-      /wrong. The answer: The first member/,
+      /wrong. The answer: They hold an election/,
     );
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.locator("[data-act=next]").click();
-    await page.waitForSelector("[data-step=split][data-phase=asking]");
+    await page.waitForSelector("[data-step=back][data-phase=asking]");
     await reloadWhenStored(page, PROGRESS);
-    await page.waitForSelector("[data-lesson][data-step=split]");
+    await page.waitForSelector("[data-lesson][data-step=back]");
     await page.goto(`${url}#/learn`);
-    await page.waitForSelector("[data-lesson-row='02-election'][data-state=begun]");
+    await page.waitForSelector("[data-lesson-row='01-meet-the-crew'][data-state=begun]");
   },
 );
 
@@ -166,21 +166,21 @@ browserTest(
   "with all controls, a typed command counts, the step can start over, and the playground keeps the cluster",
   "blank",
   async ({ page, url }) => {
-    await startStep(page, url, lessonCalled("6"));
+    await startStep(page, url, lessonCalled("stale-leader"));
     await showAllControls(page);
     await page.getByRole("tab", { name: "Terminal" }).or(page.getByRole("button", { name: "Terminal" }))
       .click();
-    await page.locator("#terminal-line").fill("partition n1,n2 | n3,n4");
+    await page.locator("#terminal-line").fill("partition n1,n2 | n3,n4,n5");
     await page.locator("#terminal-line").press("Enter");
-    await page.locator("[data-goal=left]").waitFor();
+    await page.locator("[data-goal=write]").waitFor();
 
     await page.locator("[data-act=reset]").click();
-    for (const goal of ["cut", "left", "right"]) await page.locator(`[data-goal=${goal}]`).click();
+    for (const goal of ["cut", "write", "stale"]) await page.locator(`[data-goal=${goal}]`).click();
 
     await page.getByRole("link", { name: learnEn.sandbox }).click();
-    await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.members().length === 4);
+    await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.members().length === 5);
     await page.goBack();
-    await page.waitForSelector("[data-lesson='06-clean-cut'][data-phase=revealed]");
+    await page.waitForSelector("[data-lesson='08-stale-leader'][data-phase=revealed]");
 
     await page.goto(`${url}#/learn/99`);
     await page.getByRole("alert").filter({ hasText: learnEn.unknown }).waitFor();
@@ -193,11 +193,10 @@ browserTest(
   async ({ page }) => {
     await page.locator("[data-role=leader]").first().waitFor();
     await page.evaluate(() => flotilla.put("own", "1"));
-    await page.evaluate((hash) => (location.hash = hash), lessonHash(lessonCalled("2"), "prevote"));
-    await answer(page, lessonCalled("2").steps.find(({ id }) => id === "prevote")!);
+    await page.evaluate((hash) => (location.hash = hash), lessonHash(lessonCalled("2"), "trial"));
+    await answer(page, lessonCalled("2").steps.find(({ id }) => id === "trial")!);
     await page.evaluate(() => flotilla.speed(1));
-    await page.evaluate(() => flotilla.heal());
-    await page.locator("[data-goal=again]").waitFor();
+    await page.evaluate(() => flotilla.startOver({ rules: "textbook" }));
     await showAllControls(page);
 
     await page.getByRole("combobox", { name: "Rules" }).selectOption("etcd teaching");

@@ -36,9 +36,6 @@ Deno.test("lessons keep their numbers, and newer ones come after the lesson that
     15,
     16,
     4,
-    5,
-    6,
-    7,
     20,
     21,
     22,
@@ -58,10 +55,10 @@ Deno.test("lessons keep their numbers, and newer ones come after the lesson that
 });
 
 Deno.test("a lesson can come after another one only by its number", () => {
-  const files = { ...lessonFiles("06-clean-cut") };
+  const files = { ...lessonFiles("04-tolerance") };
   files["lesson.txt"] = files["lesson.txt"]!.replace("minutes:", "after: crash\nminutes:");
 
-  const { problems } = readLesson("06-clean-cut", files, course.glossary);
+  const { problems } = readLesson("04-tolerance", files, course.glossary);
 
   assert.equal(problems[0]!.message, "expected after: with a lesson's number");
 });
@@ -87,9 +84,9 @@ Deno.test("the examples of lessons/README.md, pasted into files, make a valid le
 });
 
 Deno.test("a lesson can be checked alone, even while it is incomplete", () => {
-  const { lessons, problems } = readCourse(["06-clean-cut", "15-begun"]);
+  const { lessons, problems } = readCourse(["04-tolerance", "15-begun"]);
 
-  assert.deepEqual(lessons.map(({ slug }) => slug), ["06-clean-cut"]);
+  assert.deepEqual(lessons.map(({ slug }) => slug), ["04-tolerance"]);
   assert.equal(problems[0]!.message, "15-begun has no lesson.txt");
 });
 

@@ -119,11 +119,11 @@ Deno.test("changes of voters among crashes, cuts and snapshots break no invarian
 
 Deno.test("progress saved by step index opens the same step after others were inserted", () => {
   const [lesson] = readCourse(["18-two-majorities"]).lessons;
-  const stored = { slug: lesson!.slug, revealed: true, said: { votes: ["b", "d"] }, decidedAt: { none: 0 } };
+  const stored = { slug: lesson!.slug, revealed: true, said: { one: ["B"] }, decidedAt: { none: 0 } };
 
   const runs = [0, 1, 2, 3, 4].map((step) => new LessonRun(lesson!, { ...stored, step }));
 
   assert.deepEqual(runs.map(({ step }) => step?.id), ["jump", "one", "joint", "leave", undefined]);
-  assert.deepEqual(runs[2]!.reveals().map(({ judgement }) => judgement.right), [true]);
-  assert.deepEqual(runs.map((run) => new LessonRun(lesson!, run.progress()).stepIndex), [0, 2, 4, 5, 7]);
+  assert.deepEqual(runs[1]!.reveals().map(({ judgement }) => judgement.right), [true]);
+  assert.deepEqual(runs.map((run) => new LessonRun(lesson!, run.progress()).stepIndex), [0, 2, 5, 6, 9]);
 });

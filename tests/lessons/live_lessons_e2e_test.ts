@@ -91,9 +91,18 @@ const LIVE_OVERRIDES: Readonly<
 > = {
   "02-election split": {
     on: "pin n2 deadline=",
-    // Two sides without a quorum each: after some terms on one side, both have asked for votes in the first.
-    commands: ["crash leader", "partition n2,n3 | n4,n5", "run until=term=8", "heal"],
+    // In slow motion, both campaign before any timer runs out.
+    commands: [
+      "speed 0.1",
+      "crash n1",
+      "partition n2,n3 | n4,n5",
+      "elect n2",
+      "elect n4",
+      "run for=60ms",
+      "speed 1",
+    ],
   },
+  "02-election retry": { on: "until=term=4", commands: ["heal", "run until=leader"] },
   "03-commit ends": {
     on: "pin n3 deadline=",
     commands: [
@@ -109,6 +118,11 @@ const LIVE_OVERRIDES: Readonly<
       "cut n4 n5",
       "run until=new-leader",
       "run until=applied=21",
+    ],
+  },
+  "03-commit paused": {
+    on: "run for=60ms",
+    commands: [
       "cluster members=5 seed=2",
       "run until=converged",
       "transfer n1",

@@ -5,11 +5,12 @@
 import assert from "node:assert/strict";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import type { Language } from "#core/base/language.ts";
-import type { Lesson, LessonStep } from "#core/teaching/lessons/mod.ts";
+import { type Lesson, type LessonStep, parseScenario } from "#core/teaching/lessons/mod.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { readScreen, type Screen, type Spot } from "./screen.ts";
+import { pictureFaults } from "./final_pictures.ts";
 
 export const SCREENS = {
   desktop: { viewport: { width: 1440, height: 900 } },
@@ -60,6 +61,7 @@ export async function completeLesson(
   { site, onScreen }: { readonly site: string; readonly onScreen?: (screen: Screen) => Promise<void> },
 ): Promise<readonly string[]> {
   const faults: string[] = [];
+  const seen = new Set<LessonStep>();
   await page.goto(site + lessonHash(lesson));
   for (let state = "";;) {
     const screen = await nextScreen(page, lesson, state);
@@ -72,11 +74,24 @@ export async function completeLesson(
     if (phase === "revealed" && screen.labelCount !== Object.keys(step.texts.en.evidence).length) {
       faults.push(`${lesson.slug} ${state}: the evidence is missing`);
     }
+    if (phase === "revealed" && site.endsWith("lang=en")) {
+      faults.push(
+        ...pictureFaults(lesson, step, screen.picture).map((fault) => `${lesson.slug} ${state}: ${fault}`),
+      );
+    }
+    if (!seen.has(step) && screen.saysNewCluster !== (startsCluster(step) && [...seen].some(startsCluster))) {
+      faults.push(`${lesson.slug} ${state}: does not say truly whether its cluster is new`);
+    }
+    seen.add(step);
     if (phase === "asking") await guess(page, screen, step);
     // These steps need members outside the browser, which real_thing_e2e_test.ts starts.
     if (action!.isLink) await page.locator("[data-act=skip]").click();
     else await press(page, action!);
   }
+}
+
+function startsCluster({ setUp }: LessonStep): boolean {
+  return parseScenario(setUp).some(({ command }) => command.name === "cluster");
 }
 
 async function nextScreen(page: Page, { slug }: Lesson, before: string): Promise<Screen> {

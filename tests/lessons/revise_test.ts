@@ -28,7 +28,7 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
     if (pageName === "write") return exercises.some((folder) => folder.name.slice(3) === name);
     const lesson = lessonNamed(lessons, name!);
     return name === SHEET_SLUG ||
-      (lesson !== null && (step === undefined || stepNamed(lesson, step) !== null));
+      (lesson !== null && (step === undefined || stepNamed(lesson, [name, step]) !== null));
   };
 
   const links = [...JSON.stringify([lessons, SHEET_RUNS, POINT_RUNS]).matchAll(/"#\/([^"]*)"/g)].map((

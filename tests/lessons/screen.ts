@@ -15,6 +15,9 @@ export interface Screen {
   readonly action: (Spot & { readonly goal: string | null; readonly isLink: boolean }) | null;
   readonly inputs: readonly (Spot & { readonly type: string; readonly value: string })[];
   readonly labelCount: number;
+  /** What the picture says by itself, as a screen reader gets it, without the labels that the lesson wrote. */
+  readonly picture: string;
+  readonly saysNewCluster: boolean;
   readonly faults: readonly string[];
 }
 
@@ -42,8 +45,14 @@ export function readScreen([slug, before]: readonly [string, string]): Screen | 
     return left >= 0 && right <= innerWidth &&
       [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(centreOf(element).x, y)));
   };
+  const read = (node: Node): string => {
+    if (!(node instanceof Element)) return node instanceof Text ? node.data : "";
+    if (node.matches("[aria-hidden=true], [data-evidence], details")) return "";
+    const text = node.getAttribute("aria-label") ?? [...node.childNodes].map(read).join("");
+    return node.matches("[aria-label], p, tr") ? ` ${text} | ` : node.matches("td, th") ? ` ${text} ` : text;
+  };
   const needed = all(
-    "main :is(h1, legend, .option, fieldset input, fieldset table, .btn.primary, [data-evidence])",
+    "main :is(h1, legend, .option, fieldset input, fieldset table, .btn.primary, [data-evidence], [data-new-cluster], [data-sizes] .current)",
   );
   const faults = needed.filter((one) => !isInView(one)).map((one) =>
     `out of view: ${one.innerText.slice(0, 40)}`
@@ -66,6 +75,11 @@ export function readScreen([slug, before]: readonly [string, string]): Screen | 
       type: one.type,
       value: one.value,
     })),
+    saysNewCluster: all("[data-new-cluster]").length > 0,
+    picture: all(".figure .drawing, [data-returned]").map(read).join("").replace(/\s+/g, " ").replace(
+      /( \|)+/g,
+      " |",
+    ),
     labelCount: all("[data-evidence]").length,
     faults,
   };

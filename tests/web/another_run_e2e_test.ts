@@ -55,7 +55,7 @@ browserTest(
     await page.locator("[data-tool=undo][aria-disabled=false]").waitFor();
     await page.getByRole("button", { name: /^Compare with/ }).click();
     await page.locator("[data-twin]").waitFor();
-    await page.evaluate(() => (location.hash = "#/learn/4"));
+    await page.evaluate(() => (location.hash = "#/learn/1"));
     await showAllControls(page);
     await page.waitForFunction(() => flotilla.run().letter === "D");
     assert.equal(await page.locator("[data-twin]").count(), 0, "the lesson has the stage for itself");
@@ -209,8 +209,8 @@ browserTest(
   "site",
   async ({ page }) => {
     await openPlayground(page);
-    await page.evaluate(() => (location.hash = "#/learn/5"));
-    await page.locator("[data-table=years]").waitFor();
+    await page.evaluate(() => (location.hash = "#/learn/linearizable"));
+    await page.locator("[data-table=board]").waitFor();
 
     await page.keyboard.press("x");
     await page.keyboard.press("Control+k");
@@ -224,7 +224,7 @@ browserTest(
     );
 
     // The actions are available again beside a lesson's own cluster, and after it.
-    await page.evaluate(() => (location.hash = "#/learn/4"));
+    await page.evaluate(() => (location.hash = "#/learn/1"));
     await showAllControls(page);
     await page.locator("[data-lane=B]").waitFor();
     await page.keyboard.press("x");

@@ -88,11 +88,11 @@ Deno.test("a count of one uses the singular", () => {
   const crowd = learnEn.crowd;
   const texts = [
     ...[logsEn.unread(1), logsEn.hidden(1), entry.held(1, 2, true), entry.open(1)],
-    ...[learnEn.point(1), crowd.direct(1), crowd.through(1, 1)],
+    ...[learnEn.picture.values(1), crowd.direct(1), crowd.through(1, 1)],
     ANSWER_EN.speed.ruledOut(500, 1),
   ];
   for (const text of texts) {
     assert.doesNotMatch(text, /\b1 (more )?(lines|servers|disks|members|clients|watches|minutes)\b/);
-    assert.match(text, /\b1 (more )?(line was|server is|disk|member|client|minute)\b/);
+    assert.match(text, /\b1 (more )?(line was|server is|disk|member|client|minute|value)\b/);
   }
 });

@@ -46,7 +46,7 @@ browserTest("an abandoned link does not replace a lesson's cluster", "blank", as
     page.goto(`${url}#/run?n=7`, { waitUntil: "commit" }),
   ]);
   await page.getByRole("navigation", { name: "Pages" }).waitFor();
-  await page.evaluate(() => location.hash = "#/learn/clean-cut");
+  await page.evaluate(() => location.hash = "#/learn/two-sites/even");
   await committed(page);
 
   release();
@@ -87,7 +87,7 @@ browserTest(
 
     await page.keyboard.press("Escape");
     blocked = /./;
-    await page.goto(`${url}#/learn/clean-cut`);
+    await page.goto(`${url}#/learn/two-sites/even`);
     await page.getByRole("alert").waitFor();
     blocked = null;
     await page.getByRole("button", { name: "Try again" }).click();

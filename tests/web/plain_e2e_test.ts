@@ -86,19 +86,6 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "blank
   );
 });
 
-browserTest(
-  "a lesson's page explains a chart's answer without its bare numbers",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}lessons/tolerance/`);
-
-    const answers = await page.locator("main > details").allTextContents();
-
-    assert.ok(answers.length > 0);
-    for (const answer of answers) assert.doesNotMatch(answer, /\d · \d · \d/);
-  },
-);
-
 browserTest("the guide has the site's menu, theme switch and search", "blank", async ({ page, url }) => {
   await page.goto(`${url}zh/sizing/`);
   const search = async (question: string, kind: string) => {

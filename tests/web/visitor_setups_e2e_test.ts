@@ -134,7 +134,7 @@ browserTest("no page requests animation frames while nothing moves", "site", asy
   await untilStill(page, "the past");
   await page.evaluate(() => flotilla.resumeClock());
 
-  for (const address of ["learn/tolerance", ...Object.keys(PAGES)]) {
+  for (const address of ["learn/meet-the-crew", ...Object.keys(PAGES)]) {
     await page.evaluate((address) =>
       new Promise((changed) => {
         addEventListener("hashchange", changed, { once: true });

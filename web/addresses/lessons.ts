@@ -1,9 +1,10 @@
-// Builds and parses lesson URLs. `#/learn/clean-cut/half` is a step of the lesson in the folder
-// `06-clean-cut`. The older form `#/learn/6` also works.
+// Builds and parses lesson URLs. `#/learn/tolerance/half` is a step of the lesson in the folder
+// `04-tolerance`. The older form `#/learn/4` also works.
 
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { hashOf, type LanguageCode } from "../router.ts";
 import { ESSAY_PATH, plainPath } from "./plain.ts";
+import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The part of an address that names a lesson. */
 export function lessonNameOf({ slug }: Lesson): string {
@@ -11,13 +12,18 @@ export function lessonNameOf({ slug }: Lesson): string {
 }
 
 export function lessonNamed(lessons: readonly Lesson[], name: string): Lesson | null {
-  return lessons.find((lesson) => lessonNameOf(lesson) === name) ??
+  return lessons.find((lesson) => lessonNameOf(lesson) === (mergedInto(name)?.name ?? name)) ??
     lessons.find(({ number }) => number !== null && String(number) === name) ?? null;
 }
 
-/** Resolves a URL segment, either a step's ID or its 1-based number, to the ID. */
-export function stepNamed({ steps }: Lesson, name: string): string | null {
-  return (steps.find(({ id }) => id === name) ?? steps[Number(name) - 1])?.id ?? null;
+/** The ID of the step in an address, which gives a lesson and then a step's ID or its 1-based number. */
+export function stepNamed(
+  { steps }: Lesson,
+  [lessonName = "", name]: readonly (string | undefined)[],
+): string | null {
+  const numbered = steps.filter(({ isInserted }) => !isInserted);
+  return mergedInto(lessonName)?.step ??
+    (steps.find(({ id }) => id === name) ?? numbered[Number(name) - 1])?.id ?? null;
 }
 
 export function lessonHash(lesson: Lesson, step?: string): string {

@@ -91,7 +91,7 @@ async function openStep(session: Session, name: string, step: string | null): Pr
   if (lesson === null) throw new Failure(TAB_REASONS.noLesson(name));
   const lessonSession = new LessonSession(lesson, session, new CourseProgress());
   lessonSession.enter(session.page.router.scope.signal);
-  lessonSession.begin(step === null ? null : stepNamed(lesson, step));
+  lessonSession.begin(stepNamed(lesson, [name, step ?? undefined]));
   const { language } = session.page;
   const { question } = lesson.texts[language];
   const words = lessonSession.view.step?.texts[language];

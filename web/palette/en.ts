@@ -39,6 +39,7 @@ export const paletteEn = {
     lab:
       "how many nodes, estimate, Kubernetes, memory, disk size, table, latency, p99, data center, data centre, availability zone",
     setup: "deno task member, TCP, set up, install, deploy, systemd, Docker",
+    "tolerance": "3 or 5 nodes, odd or even, cluster size",
     "exactly-once": "retry, idempotent, idempotency",
     "linearizable": "ReadIndex, read index",
   } as Readonly<Record<string, string>>,

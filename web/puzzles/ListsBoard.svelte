@@ -14,7 +14,7 @@ interface Props {
   readonly isShown?: boolean;
   /** A lesson has its own buttons to show the answer and to start over. */
   readonly isInLesson?: boolean;
-  /** If omitted, the board has no verdict and no answer buttons. */
+  /** If omitted, the board has no counts, no verdict and no answer buttons. */
   readonly onsolved?: (answer: "two" | "none") => void;
 }
 let { change, isShown = false, isInLesson = false, onsolved }: Props = $props();
@@ -52,11 +52,11 @@ function claimSafe(): void {
 </script>
 
 {#snippet count(side: (typeof SIDES)[number])}
-  {@const wins = elects(change[side], sides[side])}
+  {@const wins = onsolved !== undefined && elects(change[side], sides[side])}
   <div class="side {side}" class:wins>
     <p class="head hstack stretch spread text-sm">
       <span>{text.sides[side]}</span>
-      <b>{#if wins}<svg width="16" height="14" viewBox="-8 -8 16 14" aria-hidden="true"><path d={CROWN} /></svg>{/if}{wins ? text.leader : text.noLeader}</b>
+      <b>{#if wins}<svg width="16" height="14" viewBox="-8 -8 16 14" aria-hidden="true"><path d={CROWN} /></svg>{/if}{onsolved === undefined ? "?" : wins ? text.leader : text.noLeader}</b>
     </p>
     {#each change[side] as list, at (at)}
       {@const { count, needed } = countOn(list, sides[side])}
@@ -64,7 +64,7 @@ function claimSafe(): void {
       <p class="list voters hstack wrap gap-2 size-sm mt-2">
         <span>{isOld ? text.lists.old : text.lists.next}</span>
         {#each list as number (number)}<i class:here={sides[side].includes(number)}>{number}</i>{/each}
-        <span class="sub">{text.count(count, list.length, needed)}</span>
+        {#if onsolved !== undefined}<span class="sub">{text.count(count, list.length, needed)}</span>{/if}
       </p>
     {/each}
   </div>

@@ -192,10 +192,7 @@ function stepBlocks(
   ]);
   const answers = predictions.flatMap(({ id, kind, right }): Block[] => [
     ...(predictions.length > 1 ? [paragraph(...asked[id]!.ask)] : []),
-    // A chart's points mean nothing without its axes; the explanation states the rule that they follow.
-    ...(kind === "points" ? [] : [
-      paragraph(strong(right.map((key) => plainText(asked[id]!.options[key] ?? [`${key}`])).join(" · "))),
-    ]),
+    paragraph(strong(right.map((key) => plainText(asked[id]!.options[key] ?? [`${key}`])).join(" · "))),
     paragraph(...withoutYes(asked[id]!.answers[kind === "choice" ? right[0]! : "right"]!)),
   ]);
   const tasks: Block = {

@@ -27,3 +27,4 @@ export { flagIn } from "./start_flags.ts";
 export * from "./start_view.ts";
 export { StartModel, type StartOutcome } from "./start_model.ts";
 export { type Outcome, outcomeOf } from "./course/outcome.ts";
+export { resized } from "./course/size_comparison.ts";

@@ -5,9 +5,9 @@ import { hashOf, MORE_PAGES } from "../../router.ts";
 import { saveFile } from "../../state/save_file.ts";
 import type { LearnStrings } from "./en.ts";
 import PageBar from "../../view/shell/PageBar.svelte";
-import { lessonPosition, numberedOf } from "../../addresses/lessons.ts";
+import { numberedOf } from "../../addresses/lessons.ts";
 import { EXAM_HASH, EXAM_SLUG } from "../../addresses/exam.ts";
-import LessonRow from "./LessonRow.svelte";
+import LessonList from "./LessonList.svelte";
 import PurposeHead, { type Purpose } from "./PurposeHead.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
 import TopicMap from "./revise/TopicMap.svelte";
@@ -33,7 +33,6 @@ const PARTS: readonly (readonly [parts: readonly string[], Purpose])[] = [
 ];
 const GROUPS = Object.keys(MORE_PAGES) as (keyof typeof MORE_PAGES)[];
 const numbered = $derived(numberedOf(course.lessons));
-const ofPart = (part: string) => course.lessons.filter((lesson) => lesson.part === part);
 const doneIn = (lessons: readonly Lesson[]) =>
   lessons.filter((lesson) => progress.stateOf(lesson.slug) === "done").length;
 /** The lesson to continue with: the first one that was begun, otherwise the first new one. */
@@ -50,12 +49,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
 </script>
 
 {#snippet rows(part: string)}
-  <ol class="plain-list">
-    {#each ofPart(part) as lesson (lesson.slug)}
-      {@const place = lesson.number === null ? null : lessonPosition(course.lessons, lesson)}
-      <LessonRow {lesson} {place} here={lesson === current} {progress} {text} />
-    {/each}
-  </ol>
+  <LessonList {part} {current} {progress} {text} />
 {/snippet}
 
 <div class="page-layout">

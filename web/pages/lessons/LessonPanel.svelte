@@ -15,6 +15,7 @@ import type { LessonSession } from "./lesson_session.svelte.ts";
 import StepColumn from "./StepColumn.svelte";
 import StepDots from "./StepDots.svelte";
 import WhatIfCard from "./WhatIfCard.svelte";
+import SizeChoice from "./sizes/SizeChoice.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -75,7 +76,8 @@ function onkeydown(event: KeyboardEvent): void {
       {#if isDocked}<AllControls />{/if}
     </div>
   {/if}
-  {#if step === null}<LessonEnd {lessonSession} {text} />
+  {#if step === null && lesson.sizes.length > 0}<SizeChoice text={text.sizes} />
+{:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}
   {#if isDocked}
     {#if page.phone}<WhatIfCard />{/if}

@@ -20,10 +20,9 @@ import ClusterPicture from "./picture/ClusterPicture.svelte";
 import ProxyPicture from "./ProxyPicture.svelte";
 import StartPicture from "./start/StartPicture.svelte";
 import StepDots from "./StepDots.svelte";
-import StressTable from "./StressTable.svelte";
+import SizesTable from "./sizes/SizesTable.svelte";
 import Timeline from "./Timeline.svelte";
 import WhatIfCard from "./WhatIfCard.svelte";
-import YearsTable from "./YearsTable.svelte";
 import WhatHappened from "../../view/watch/WhatHappened.svelte";
 
 interface Props {
@@ -35,7 +34,7 @@ interface Props {
 let { lessonSession, table, text }: Props = $props();
 const page = getPage();
 
-const TABLES = { starts: StartPicture, years: YearsTable, stress: StressTable };
+const TABLES = { starts: StartPicture, sizes: SizesTable };
 /** In a shorter window, the timeline is hidden to leave space for the question. */
 const TIMELINE_HEIGHT_MIN = 720;
 
@@ -44,9 +43,11 @@ let showsAccount = $state(false);
 const { step } = $derived(view);
 const words = $derived(step?.texts[page.language]);
 const place = $derived(lessonPosition(course.lessons, lesson));
-const hasMoreControls = $derived(step !== null && table !== "board" && table !== "nothing");
 /** These pictures put the button and the labels under their targets. */
 const pointsAtMembers = $derived(table === null || table === "starts");
+const hasMoreControls = $derived(step !== null && pointsAtMembers);
+/** The table of sizes is the summary of its lesson, so it stays at the end. */
+const hasFigure = $derived(step !== null || table === "sizes");
 const hasProxy = $derived(step?.goals.some(({ commands }) => commands[0]!.name === "proxy"));
 const hasTimeline = $derived(
   table === null && !page.phone && (innerHeight.current ?? 0) >= TIMELINE_HEIGHT_MIN && words !== undefined &&
@@ -66,16 +67,16 @@ const hasTimeline = $derived(
       {#if hasMoreControls}{@render controls()}{/if}
     </header>
   {:else}<PageBar children={hasMoreControls ? controls : undefined} />{/if}
-  <main class={view.phase} class:alone={step === null || table === "nothing"} data-table={table}>
+  <main class={view.phase} class:alone={!hasFigure || table === "nothing"} data-table={table}>
     <LessonPanel {lessonSession} {text} />
-    {#if step !== null}
-      {#key step}
+    {#if hasFigure}
+{#key step}
         <section class="figure flex-column can-shrink" aria-label={text.table[table ?? "cluster"]}>
           {#if table !== "nothing"}
             <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
             <div class="drawing scrolls" tabindex={table === null ? undefined : 0}>
               {#if table === null}
-                <ClusterPicture {lessonSession} {step} {text} />
+<ClusterPicture {lessonSession} step={step!} {text} />
                 {#if hasProxy && view.phase !== "asking"}<ProxyPicture crowd={lessonSession.figures.crowd} words={text.crowd} />{/if}
                 <WhatIfCard />
               {#if view.phase === "revealed"}

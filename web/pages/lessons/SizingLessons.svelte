@@ -1,13 +1,12 @@
 <script lang="ts">
 // The lessons on sizing alone, as the third part of the Sizing pages.
 import { course } from "virtual:lessons";
-import { lessonPosition } from "../../addresses/lessons.ts";
 import { hashOf } from "../../router.ts";
 import { getPage } from "../../state/page.svelte.ts";
 import PageBar from "../../view/shell/PageBar.svelte";
 import SizingNav from "../sizing/SizingNav.svelte";
 import type { LearnStrings } from "./en.ts";
-import LessonRow from "./LessonRow.svelte";
+import LessonList from "./LessonList.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
 
 let { progress, text }: { readonly progress: CourseProgress; readonly text: LearnStrings } = $props();
@@ -22,11 +21,7 @@ const current = $derived(lessons.find(({ slug }) => progress.stateOf(slug) !== "
     <SizingNav current="lessons" language={page.language} />
     <h1 class="page-title">{text.parts["how-many"]}</h1>
     <p class="lede mb-16">{text.lede}</p>
-    <ol class="plain-list">
-      {#each lessons as lesson (lesson.slug)}
-        <LessonRow {lesson} place={lessonPosition(course.lessons, lesson)} here={lesson === current} {progress} {text} />
-      {/each}
-    </ol>
+    <LessonList part="how-many" {current} {progress} {text} />
     <p class="mt-16"><a class="btn" href={hashOf("learn")}>{text.back}</a></p>
   </main>
 </div>

@@ -106,7 +106,7 @@ function tryAgain(): void {
       words={words.predictions[prediction.id]!}
       said={view.said[prediction.id] ?? draft}
       reveal={view.reveals.find((reveal) => reveal.prediction === prediction.id)}
-      isBrief={(page.phone && (phase === "revealed" || !view.hasCluster || step.shows !== null)) || predictions.length > 1 || (phase === "revealed" && prediction.options.length > 3)}
+      isBrief={(page.phone && (phase === "revealed" || !view.hasCluster || step.shows !== null || step.showsBallot || lesson.sizes.length > 0)) || predictions.length > 1 || (phase === "revealed" && prediction.options.length > 3)}
       {text}
       onchange={open ? change : null} />
   {/each}

@@ -27,13 +27,17 @@ const { lesson, view } = $derived(lessonSession);
 const words = $derived(step.texts[language]);
 const { rigged } = $derived(lesson.texts[language]);
 const guide = $derived(guideAddress(lesson, language));
+const meanwhile = $derived(
+  view.hasStrayed ? undefined : words.meanwhile[step.goals[view.reachedCount - 1]?.id ?? ""],
+);
 const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(view.goal) : null);
 </script>
 
 {#if view.phase === "revealed"}
   {#if lessonSession.returned && pageToVisit(step.goals[0]!) === "page"}
     <p
-  class="bold ink-text mb-8">{text.returned(lessonSession.returned.memberCount, lessonSession.returned.entryCount)}</p>
+  class="bold ink-text mb-8"
+  data-returned>{text.returned(lessonSession.returned.memberCount, lessonSession.returned.entryCount)}</p>
   {/if}
   <Blocks blocks={words.after.slice(0, isUnfolded ? undefined : 1)} />
   {#if isUnfolded}
@@ -63,6 +67,8 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
   <div class:not-on-phone={!isUnfolded}>
   <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
 </div>
+{:else if meanwhile}
+<p class="mb-8" role="status">{meanwhile}</p>
 {:else if view.phase === "running" && step.predictions.length > 0 && lessonSession.canShow}
   <!-- The story describes the start, and would now contradict the picture. -->
   <p

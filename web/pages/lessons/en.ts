@@ -1,6 +1,7 @@
 // The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
 // each lesson is in the lesson's folder.
 
+import { sizesEn } from "./sizes/en.ts";
 import { startEn } from "./start/en.ts";
 
 /** What is true now, and what it means. */
@@ -25,6 +26,8 @@ export const learnEn = {
   continue: "Continue",
   start: "Start",
   stepsDone: (done: number, all: number) => `${done} of ${all} steps`,
+  shortRoute: "The ten-minute route",
+  ifNeeded: "If you need it",
   challenges: "Challenges",
   purposes: {
     playground: { lede: "See elections and partitions in your browser.", open: "Open the playground" },
@@ -72,12 +75,14 @@ export const learnEn = {
   unknown: "There is no such lesson. Here is the full list.",
   story: "About this step",
   background: "Background",
+  newCluster: "New cluster for this step",
+  newClusters: "New clusters for this step",
   timeline: "What has happened",
   rigged: (what: string) => `Scripted setup: ${what}`,
   commit: "Test my prediction",
   nextQuestion: "Next question",
   chooseFirst: "Choose an answer first. A guess is fine.",
-  numberFirst: "Enter a whole number in each box.",
+  numberFirst: "Enter a whole number.",
   yours: "your prediction",
   yoursUntested: "your prediction, not yet tested",
   yoursRight: "you were right",
@@ -86,8 +91,6 @@ export const learnEn = {
   orderUp: (what: string) => `Move up: ${what}`,
   orderDown: (what: string) => `Move down: ${what}`,
   number: "A whole number",
-  point: (size: number) => `for ${size} ${size === 1 ? "member" : "members"}`,
-  membersAxis: "members",
   hint: "Give me a hint",
   findIt: "Select a member to act on it. To cut single links, turn on All controls.",
   tasks: {
@@ -128,6 +131,13 @@ export const learnEn = {
     notStarted: "not started",
     timedOut: "no leader",
     votes: (count: number) => `${count} ${count === 1 ? "vote" : "votes"}`,
+    vote: {
+      for: (name: string, isShort: boolean) => `${isShort ? "for" : "voted for"} ${name}`,
+      itself: "itself",
+      newerLog: "no: my log is newer",
+      refused: "voted no",
+    },
+    values: (count: number) => count === 1 ? "1 value" : `${count} values`,
     voters: (list: string) => `voters ${list}`,
     partition: "Network partition",
     cut: (a: string, b: string, isOneWay: boolean) =>
@@ -139,8 +149,10 @@ export const learnEn = {
     inUse: (kib: number) => `in use ${kib} KiB`,
     logKey: "Logs. t2 means term 2. Solid: known to be committed.",
     snapshot: "snapshot",
-    entry: (label: string, term: number, isCommitted: boolean) =>
-      `${label} (term ${term}${isCommitted ? ", committed" : ""})`,
+    entry: (label: string, term: number, state: "writing" | "stored" | "committed") =>
+      `${label} (term ${term}${
+        { writing: ", not on disk yet", stored: "", committed: ", committed" }[state]
+      })`,
   },
   state: {
     leads: (name: string) => `${name} is the leader.`,
@@ -167,7 +179,7 @@ export const learnEn = {
     written: (pair: string, ms: number) => `The write ${pair} succeeded in ${ms} ms.`,
     read: (found: string) => `The read returned ${found}.`,
     nothing: "nothing",
-    version: (version: number) => `The key has been written ${version} times.`,
+    version: (version: number) => `The key has been written ${version === 1 ? "once" : `${version} times`}.`,
     holds: "The comparison held, and the write succeeded.",
     differs: "The comparison failed, so nothing was written.",
     found: (pairs: string) => `It returned ${pairs}.`,
@@ -215,30 +227,11 @@ export const learnEn = {
     cluster: "The cluster",
     nothing: "Next action",
     starts: "Machines to start",
-    years: "Years to simulate",
-    stress: "Writes to measure",
+    sizes: "Clusters side by side",
     board: "Exercise",
   },
   machines: startEn,
-  years: {
-    title: "How long is the cluster down?",
-    how: "Bars are calculated, dots simulated. Each kind of machine has its own scale.",
-    up: "Each machine is up",
-    formulaTitle: "The formula",
-    formulaFor: (size: number) => `${size} members stop when 2 or more are down:`,
-    formulaNote: (down: string) => `d is the fraction of time that one machine is down, here ${down}%.`,
-    live: (size: number, years: number) => `${size} members, ${years.toLocaleString("en")} years`,
-    columns: {
-      members: "Members",
-      up: "Each is up",
-      down: "Downtime per year",
-      measured: "Simulated, min",
-      formula: "Calculated, min",
-    },
-  },
-  stressTitle: "Measure writes",
-  stressRun: (size: number) => `${size} ${size === 1 ? "member" : "members"}`,
-  stressColumns: { messages: "Messages per write", median: "Median latency, in ms" },
+  sizes: sizesEn,
   /** Clients that watch a key, with and without a proxy. */
   crowd: {
     proxy: "proxy",

@@ -1,8 +1,7 @@
-// What a lesson's commands have measured or built beside its cluster, for the tables and pictures of the
+// What a lesson's commands have built beside its cluster, for the tables and pictures of the
 // lesson.
 
 import {
-  type LessonEvent,
   type LessonMoment,
   longName,
   NO_STARTS,
@@ -25,15 +24,7 @@ export interface WatchersView {
     | null;
 }
 
-type SimulatedYears = Extract<LessonEvent, { kind: "years" }>;
-
 export class LessonFigures {
-  /** Measured runs of writes: messages and median by size. */
-  stress: ReadonlyMap<number, { readonly messages: number; readonly medianMs: number }> = $state.raw(
-    new Map(),
-  );
-  /** Simulated years of failures: the newest result for each size and availability. */
-  years: ReadonlyMap<string, SimulatedYears> = $state.raw(new Map());
   starts: StartsView = $state.raw(NO_STARTS);
   crowd: WatchersView = $state.raw({ direct: 0, proxy: null });
   /** The writes that succeeded, such as "x=1". */
@@ -44,13 +35,6 @@ export class LessonFigures {
   observe({ what, cluster }: LessonMoment): void {
     const outcome = outcomeOf(what);
     if (outcome?.kind === "written") this.acknowledged.add(outcome.pair);
-    if (what.kind === "stress") {
-      const { size, messagesPerWrite: messages, medianMs } = what;
-      this.stress = new Map([...this.stress, [size, { messages, medianMs }]]);
-    }
-    if (what.kind === "years") {
-      this.years = new Map([...this.years, [`${what.size} ${what.memberAvailability}`, what]]);
-    }
     if (what.kind === "cluster") {
       this.#watchCount = 0;
       this.crowd = { direct: 0, proxy: null };

@@ -13,6 +13,7 @@ import {
   parseCommand,
   type ParsedCommand,
   type PredictionAnswer,
+  replacesCluster,
   ScenarioError,
 } from "#core/teaching/lessons/mod.ts";
 import { questionFromWords } from "#core/teaching/what_if/named_question.ts";
@@ -37,6 +38,7 @@ import { LessonStage } from "./lesson_stage.ts";
 import type { LessonView } from "./lesson_view.ts";
 import { reloadPage, watchForReturn } from "./page_reload.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
+import { SizeComparison } from "#core/teaching/lessons/course/size_comparison.ts";
 
 /** "Show me" rests this long on each result before it presses the next button. */
 const BETWEEN_GOALS_MS = 1_200;
@@ -44,6 +46,7 @@ const BETWEEN_GOALS_MS = 1_200;
 export class LessonSession implements StageOwner {
   readonly lesson: Lesson;
   readonly progress: CourseProgress;
+  readonly comparison: SizeComparison;
   figures = $state.raw(new LessonFigures());
   view: LessonView;
   /** A goal is being played. */
@@ -63,12 +66,14 @@ export class LessonSession implements StageOwner {
   #latest: Outcome | null = null;
   /** The virtual time at which the clock was last stopped. */
   #pausedAtMs = 0;
+  #startMs = 0;
   #showTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(lesson: Lesson, session: Session, progress: CourseProgress) {
     this.lesson = lesson;
     this.#session = session;
     this.progress = progress;
+    this.comparison = new SizeComparison(lesson);
     this.#run = new LessonRun(lesson, progress.records.get(lesson.slug)?.progress);
     this.#stage = new LessonStage({
       session,
@@ -165,6 +170,7 @@ export class LessonSession implements StageOwner {
       if (at < place) this.#stage.playAtOnce(steps[at]!.solution);
     }
     this.#stage.beginExperiment();
+    this.#startMs = this.#nowMs;
     this.#run.reset();
     this.#outcomes = [];
     this.#latest = null;
@@ -271,6 +277,11 @@ export class LessonSession implements StageOwner {
   databaseOf(id: MemberId): Member["database"] | null {
     const sim = this.#stage.runner.cluster?.sim;
     return sim?.ids.includes(id) ? sim.member(id).member?.database ?? null : null;
+  }
+
+  /** The virtual time for which the current goal has been playing. */
+  get playedMs(): number {
+    return this.#nowMs - this.#pausedAtMs;
   }
 
   get #nowMs(): number {
@@ -402,6 +413,8 @@ export class LessonSession implements StageOwner {
       latest: this.#latest,
       run: this.#stage.cluster?.frame.run,
       hasCluster: this.#stage.cluster !== null,
+      isNewCluster: reachedCount === 0 && !hasStrayed && replacesCluster(this.lesson, stepIndex),
+      startMs: this.#startMs,
     };
   }
 }

@@ -3,19 +3,14 @@
 import { type Lesson, pageToVisit, parseScenario } from "#core/teaching/lessons/mod.ts";
 
 /**
- * The kind of panel: "starts" starts members by hand, "years" simulates years of failures, "stress" measures
- * writes, and "board" is a puzzle. "nothing" is for a step whose commands are typed elsewhere.
+ * The kind of panel: "starts" starts members by hand, "sizes" has several clusters side by side,
+ * and "board" is a puzzle. "nothing" is for a step whose commands are typed elsewhere.
  */
-export type LessonTable = "starts" | "years" | "stress" | "board" | "nothing";
-
-const BY_COMMAND: Readonly<Record<string, LessonTable>> = {
-  etcd: "starts",
-  years: "years",
-  stress: "stress",
-};
+export type LessonTable = "starts" | "sizes" | "board" | "nothing";
 
 /** Returns null for a step with a cluster. An index past the end gives the last step's panel. */
 export function tableOf(lesson: Lesson, stepIndex: number): LessonTable | null {
+  if (lesson.sizes.length > 0) return "sizes";
   const { board, goals } = lesson.steps[stepIndex] ?? lesson.steps.at(-1)!;
   if (board !== null && board.kind !== "history") return "board";
   if (goals.some((goal) => pageToVisit(goal) !== null)) return "nothing";
@@ -23,5 +18,5 @@ export function tableOf(lesson: Lesson, stepIndex: number): LessonTable | null {
     parseScenario(`${setUp}\n${solution}`).map(({ command }) => command.name)
   );
   if (commandNames.includes("cluster")) return null;
-  return commandNames.map((name) => BY_COMMAND[name]).find((table) => table !== undefined) ?? "nothing";
+  return commandNames.includes("etcd") ? "starts" : "nothing";
 }

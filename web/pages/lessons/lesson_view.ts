@@ -28,4 +28,8 @@ export interface LessonView {
   /** The point of the run that this view belongs to. The picture may still be a frame behind it. */
   readonly run: ClusterFrame["run"];
   readonly hasCluster: boolean;
+  /** The step has replaced the previous step's cluster, and nothing has happened to the new one yet. */
+  readonly isNewCluster: boolean;
+  /** The virtual time at which the step's set-up ended. */
+  readonly startMs: number;
 }

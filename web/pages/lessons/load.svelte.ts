@@ -40,7 +40,7 @@ export async function load({ path: [name] }: Place, session: Session): Promise<P
 }
 
 function open(lesson: Lesson, session: Session, { place: { path }, signal }: Scope): void {
-  const step = path[1] === undefined ? null : stepNamed(lesson, path[1]);
+  const step = stepNamed(lesson, path);
   if (current?.lesson !== lesson) {
     // A drawer left open in the playground would take the space of the question.
     session.drawers.open = [];

@@ -3,6 +3,7 @@
 import type { LessonProgress } from "#core/teaching/lessons/mod.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { StoredRecords } from "../../state/stored_records.svelte.ts";
+import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The stored record of one lesson. */
 export interface LessonRecord {
@@ -14,6 +15,7 @@ export interface LessonRecord {
 export class CourseProgress extends StoredRecords<LessonRecord> {
   constructor() {
     super(PROGRESS, asRecord);
+    void this.ready.then(() => adoptMerged(this.records));
   }
 
   save(progress: LessonProgress, done: boolean): Promise<boolean> {
@@ -24,6 +26,18 @@ export class CourseProgress extends StoredRecords<LessonRecord> {
   /** All records as text, for export. */
   toText(): string {
     return JSON.stringify({ flotillaProgress: 1, lessons: Object.fromEntries(this.records) }, null, 2);
+  }
+}
+
+/** A reader who only knows a merged lesson continues at its step. The old records stay as they are. */
+export function adoptMerged(records: Map<string, LessonRecord>): void {
+  for (const { slug, into } of MERGED_LESSONS) {
+    const old = records.get(slug);
+    if (old === undefined || records.has(into.slug)) continue;
+    records.set(into.slug, {
+      progress: { ...old.progress, slug: into.slug, stepId: into.step },
+      done: false,
+    });
   }
 }
 

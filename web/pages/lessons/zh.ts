@@ -2,6 +2,7 @@
 
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
+import { sizesZh } from "./sizes/zh.ts";
 
 export const learnZh: LearnStrings = {
   title: "观察、规划、运行集群",
@@ -22,6 +23,8 @@ export const learnZh: LearnStrings = {
   continue: "继续",
   start: "开始",
   stepsDone: (done, all) => `${done} / ${all} 步`,
+  shortRoute: "十分钟速成",
+  ifNeeded: "按需选学",
   challenges: "挑战",
   purposes: {
     playground: { lede: "在这个标签页里看选举和网络分区。", open: "打开实验台" },
@@ -67,12 +70,14 @@ export const learnZh: LearnStrings = {
   unknown: "没有这一课。现有的都在这里。",
   story: "这一步的说明",
   background: "背景",
+  newCluster: "这一步换了新集群",
+  newClusters: "这一步换了新集群",
   timeline: "已经发生的事",
   rigged: (what) => `预设条件：${what}`,
   commit: "验证我的预测",
   nextQuestion: "下一问",
   chooseFirst: "请先选择答案，猜一个也行。",
-  numberFirst: "请在每个框里填一个整数。",
+  numberFirst: "请填一个整数。",
   yours: "你的预测",
   yoursUntested: "你的预测，尚未验证",
   yoursRight: "你答对了",
@@ -81,8 +86,6 @@ export const learnZh: LearnStrings = {
   orderUp: (what) => `上移：${what}`,
   orderDown: (what) => `下移：${what}`,
   number: "一个整数",
-  point: (size) => `${size} 个成员时`,
-  membersAxis: "成员数",
   hint: "给点提示",
   findIt: "点击成员即可操作。要切断单条连接，请打开“全部控件”。",
   tasks: {
@@ -121,6 +124,13 @@ export const learnZh: LearnStrings = {
     notStarted: "未启动",
     timedOut: "无领导者",
     votes: (count) => `${count} 票`,
+    vote: {
+      for: (name, isShort) => `${isShort ? "投" : "投给"}${/^\w/.test(name) ? " " : ""}${name}`,
+      itself: "自己",
+      newerLog: "拒绝：我的日志新",
+      refused: "拒绝",
+    },
+    values: (count) => `${count} 个值`,
     voters: (list) => `列表 ${list}`,
     partition: "网络分区",
     cut: (a, b, isOneWay) => `${a} 与 ${b} 的连接${isOneWay ? "单向" : "已"}中断`,
@@ -131,7 +141,8 @@ export const learnZh: LearnStrings = {
     inUse: (kib) => `已用 ${kib} KiB`,
     logKey: "日志。t2 表示任期 2，实线表示已知提交。",
     snapshot: "快照",
-    entry: (label, term, isCommitted) => `${label}（任期 ${term}${isCommitted ? "，已提交" : ""}）`,
+    entry: (label, term, state) =>
+      `${label}（任期 ${term}${{ writing: "，尚未落盘", stored: "", committed: "，已提交" }[state]}）`,
   },
   state: {
     leads: (name) => `${name} 是领导者。`,
@@ -193,30 +204,11 @@ export const learnZh: LearnStrings = {
     cluster: "集群",
     nothing: "下一步操作",
     starts: "要启动的机器",
-    years: "要模拟的年数",
-    stress: "要测量的写入",
+    sizes: "并排的集群",
     board: "动手试试",
   },
   machines: startZh,
-  years: {
-    title: "集群会停多久？",
-    how: "条形是计算值，圆点是模拟值。每种机器各用一个比例尺。",
-    up: "每台机器正常的时间",
-    formulaTitle: "公式",
-    formulaFor: (size) => `${size} 个成员，同时停 2 个或更多，集群就停：`,
-    formulaNote: (down) => `d 是单台机器停机的时间比例，这里是 ${down}%。`,
-    live: (size: number, years: number) => `${size} 个成员，${years.toLocaleString("zh")} 年`,
-    columns: {
-      members: "成员数",
-      up: "单台正常",
-      down: "一年停机",
-      measured: "模拟，分钟",
-      formula: "计算，分钟",
-    },
-  },
-  stressTitle: "测量写入",
-  stressRun: (size) => `${size} 个成员`,
-  stressColumns: { messages: "每次写入的消息数", median: "等到响应的时间，毫秒" },
+  sizes: sizesZh,
   crowd: {
     proxy: "代理",
     cluster: "成员",

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { lessonName } from "#core/teaching/lessons/evidence/mod.ts";
 import { pathOf } from "../../command/project.js";
+import { parseScenario, readPlan, resized } from "#core/teaching/lessons/mod.ts";
 
 const FOLDER = `${pathOf("lessons")}/`;
 
@@ -15,14 +16,22 @@ export function stepScenarios(): ReadonlyMap<string, string> {
   for (const slug of [...lessonsIn(""), ...lessonsIn("challenges/")]) {
     const [setUps, solutions] = [sectionsOf(`${slug}/scenario.txt`), sectionsOf(`${slug}/solution.txt`)];
     let text = "";
-    for (const [, id] of read(`${slug}/lesson.txt`).matchAll(/^step (\S+)/gm)) {
-      const setUp = setUps.get(id!) ?? "";
-      text = [/^cluster\b/m.test(setUp) ? "" : text, setUp, solutions.get(id!) ?? ""].join("\n\n").trim();
-      scenarios.set(`${lessonName(slug)}/${id}`, text);
+    const { steps, sizes } = readPlan(read(`${slug}/lesson.txt`), []);
+    for (const { id } of steps) {
+      const setUp = setUps.get(id) ?? "";
+      text = [/^cluster\b/m.test(setUp) ? "" : text, setUp, solutions.get(id) ?? ""].join("\n\n").trim();
+      scenarios.set(`${lessonName(slug)}/${id}`, [...otherSizes(text, sizes), text].join("\n\n"));
     }
   }
   for (const [id, text] of sectionsOf("essay/scenarios.txt")) scenarios.set(`guide/${id}`, text);
   return scenarios;
+}
+
+/** The same commands for each other size. Recorded output belongs to one size, and measurements name theirs. */
+function otherSizes(text: string, sizes: readonly number[]): readonly string[] {
+  if (sizes.length === 0 || /^(?:years|stress) /m.test(text)) return [];
+  const commands = parseScenario(text).map(({ command }) => `${command.text}\n----`).join("\n\n");
+  return sizes.map((size) => resized(commands, size)).filter((other) => other !== commands);
 }
 
 function lessonsIn(folder: string): readonly string[] {

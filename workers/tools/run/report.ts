@@ -83,7 +83,7 @@ async function printSideBySide(
   out: Output,
 ): Promise<number> {
   const members = etcd ? "etcd" : "Flotilla's members";
-  const outcomes: (Outcome & { readonly line: string })[] = [];
+  const outcomes: (Outcome & { readonly line: string; readonly size: number })[] = [];
   let unmetCount = 0;
   out.log(
     `Starting ${etcd ?? members} on free ports, with temporary data.\n\n${columns("SIMULATED", " ", "REAL")}`,
@@ -95,14 +95,22 @@ async function printSideBySide(
       out.log(`${indented(line.output)}\n${unmet}`);
       unmetCount += 1;
     }
-    outcomes.push(...comparison.outcomes.map((outcome) => ({ ...outcome, line: line.command.text })));
+    outcomes.push(
+      ...comparison.outcomes.map((outcome) => ({
+        ...outcome,
+        line: line.command.text,
+        size: line.plan.size,
+      })),
+    );
     if (agrees(comparison)) continue;
     out.log(`\nThe simulator and ${members} differ at line ${line.command.line}: ${line.command.text}`);
     return EXIT.differ;
   }
   // Timing is no excuse for the observation that a lesson relies on.
-  const missing = claim?.observations.find(([line, seen]) =>
-    !outcomes.some((outcome) => outcome.line === line && outcome.real.includes(seen))
+  const missing = claim?.observations.find(([line, seen, , size]) =>
+    !outcomes.some((outcome) =>
+      outcome.line === line && outcome.size === (size ?? outcome.size) && outcome.real.includes(seen)
+    )
   );
   if (missing) {
     out.log(`\nNot observed on ${members}: ${claim!.en}\n"${missing[0]}" should give: ${missing[1]}`);

@@ -7,6 +7,7 @@ import { decodeText } from "../../deno/text_file.ts";
 import { expect, UsageError } from "../cli/tool.ts";
 import { stepScenarios } from "./lesson_steps.ts";
 import { readRun } from "./saved_run.ts";
+import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 export interface Scenario {
   readonly name: string;
@@ -23,7 +24,9 @@ const BYTES_MAX = 1 << 20;
  */
 export function loadScenario(name: string): Scenario | null {
   if (/^lesson:/i.test(name)) {
-    const step = lessonName(name.toLowerCase().slice("lesson:".length)), claim = CLAIMS[step];
+    const asked = lessonName(name.toLowerCase().slice("lesson:".length)),
+      moved = mergedInto(asked.split("/")[0]!);
+    const step = moved ? `${moved.name}/${moved.step}` : asked, claim = CLAIMS[step];
     return { name, text: [stepText(step), ...claim?.moreLines ?? []].join("\n\n"), claim };
   }
   if (name.includes("#/run?")) return null;

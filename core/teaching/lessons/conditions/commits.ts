@@ -52,15 +52,13 @@ export const writeVia = when((moment, [role]) => {
   return write !== null && isWrite(write.request) && isOk(write) && member?.role === role;
 });
 
-export function* entryKeptAndOverwritten(): ConditionMonitor {
+export function* openEntryEnds([wanted]: readonly string[]): ConditionMonitor {
   const previousLeader = trackLeader();
   /** In the current run: the newest uncommitted entry of the leader when it crashed. */
   let open: { cluster: number; index: LogIndex; term: Term } | null = null;
   let tail: { commit: LogIndex; last: LogIndex; lastTerm: Term | null; id: MemberId } | null = null;
-  const outcomes = new Map<LogIndex, Set<"kept" | "replaced">>();
-  const isBoth = () => [...outcomes.values()].some((end) => end.size === 2);
   for (;;) {
-    const moment: LessonMoment = yield outcomes.size > 0 ? "1/2" : undefined;
+    const moment: LessonMoment = yield;
     const led = previousLeader(moment);
     const { cluster } = moment;
     if (!cluster) continue;
@@ -81,9 +79,8 @@ export function* entryKeptAndOverwritten(): ConditionMonitor {
       (member.state === "running" || member.state === "paused") && member.termAt(open!.index) === open!.term
     );
     if (end === "replaced" && isOnDisk) continue;
-    outcomes.set(open.index, (outcomes.get(open.index) ?? new Set()).add(end));
+    if (end === wanted) return;
     open = null;
-    if (isBoth()) return;
   }
 }
 
@@ -95,7 +92,6 @@ export function* tolerance([size]: readonly string[]): ConditionMonitor {
   const phases: readonly ((write: ClientOperation, down: number) => boolean)[] = [
     (write, down) => down === tolerated && isOk(write),
     (write, down) => down === tolerated + 1 && !isOk(write),
-    (write, down) => down <= tolerated && isOk(write),
   ];
   while (reached < phases.length) {
     const moment: LessonMoment = yield `${reached}/${phases.length}`;
@@ -118,14 +114,10 @@ export const years = when((moment, [size, hours, percent]) => {
   return Math.abs(run.measuredDown - run.formulaDown) <= (run.formulaDown * Number(percent)) / 100;
 });
 
-export function* availabilities([count]: readonly string[]): ConditionMonitor {
-  const seen = new Set<number>();
-  while (seen.size < Number(count)) {
-    const moment: LessonMoment = yield `${seen.size}/${count}`;
-    const run = eventOfKind(moment, "years");
-    if (run) seen.add(run.memberAvailability);
-  }
-}
+export const writeFails = when((moment) => {
+  const write = completedOperation(moment);
+  return write !== null && isWrite(write.request) && !isOk(write);
+});
 
 export function* stressed([count]: readonly string[]): ConditionMonitor {
   const sizes = new Set<number>();

@@ -1,7 +1,14 @@
 // Lesson conditions about elections, split votes and PreVote. course/condition_table.ts describes each one.
 
 import type { MemberId, Term } from "#core/base/ids.ts";
-import { type ClusterNow, leaderIn, type LessonMoment, memberIn, sidesOf } from "../course/lesson_events.ts";
+import {
+  type ClusterNow,
+  haveQuorum,
+  leaderIn,
+  type LessonMoment,
+  memberIn,
+  sidesOf,
+} from "../course/lesson_events.ts";
 import { type ConditionMonitor, eventOfKind, operatorAction, until, when, workingLeader } from "./parts.ts";
 
 export const role = when((moment, [wanted]) => {
@@ -39,33 +46,12 @@ export function* newLeaderAfterCrash(): ConditionMonitor {
   yield* until((moment) => moment.cluster?.number === number && leaderIn(moment.cluster) !== null);
 }
 
-export function* splitVote(): ConditionMonitor {
-  let clusterNumber = 0;
-  const candidates = new Map<Term, Set<MemberId>>();
-  const led = new Set<Term>();
-  let split = false;
-  for (;;) {
-    const moment: LessonMoment = yield split ? "1/2" : undefined;
-    const cluster = moment.cluster?.number ?? clusterNumber;
-    if (cluster !== clusterNumber) {
-      clusterNumber = cluster;
-      candidates.clear();
-      led.clear();
-      split = false;
-    }
-    const trace = eventOfKind(moment, "trace");
-    if (trace?.event.kind !== "role") continue;
-    const { role, term } = trace.event;
-    if (role === "leader") {
-      led.add(term);
-      if (split) return;
-    }
-    if (role !== "candidate") continue;
-    candidates.set(term, (candidates.get(term) ?? new Set()).add(trace.member));
-    // A campaign in a later term shows that the earlier term ended without a leader.
-    split ||= [...candidates].some(([other, who]) => other < term && who.size >= 2 && !led.has(other));
-  }
-}
+export const splitVote = when(({ cluster }) => {
+  const running = cluster?.members.filter(({ state }) => state === "running") ?? [];
+  if (running.some(({ term, votedFor }) => votedFor === null || term !== running[0]!.term)) return false;
+  const camps = [...Map.groupBy(running, ({ votedFor }) => votedFor).values()];
+  return camps.length > 1 && !camps.some((camp) => haveQuorum(cluster!, camp));
+});
 
 export function* electedUnder(rules: readonly string[]): ConditionMonitor {
   const missing = new Set(rules);

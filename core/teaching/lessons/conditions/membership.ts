@@ -5,15 +5,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import { leaderIn, type LessonMoment, memberIn, type MemberNow } from "../course/lesson_events.ts";
-import {
-  completedOperation,
-  type ConditionMonitor,
-  eventOfKind,
-  isOk,
-  until,
-  when,
-  workingLeader,
-} from "./parts.ts";
+import { completedOperation, type ConditionMonitor, isOk, until, when, workingLeader } from "./parts.ts";
 
 /** Tracks the members that have been added but not yet started. */
 function trackUnstartedMembers(): (
@@ -42,24 +34,6 @@ export function* addedAndStuck(): ConditionMonitor {
     const isWaiting = [...additions(moment).values()].some(({ learner }) => !learner);
     return isWaiting && moment.cluster !== null && leaderIn(moment.cluster) === null;
   });
-}
-
-export function* learnerNeverStuck(): ConditionMonitor {
-  const additions = trackUnstartedMembers();
-  let learners = new Set<MemberId>();
-  for (;;) {
-    const moment: LessonMoment = yield learners.size > 0 ? "1/2" : undefined;
-    const { cluster } = moment;
-    const waiting = additions(moment);
-    for (const [id, { learner }] of waiting) if (learner) learners.add(id);
-    if (!cluster) continue;
-    if (!leaderIn(cluster)) learners = new Set();
-    if (
-      cluster.members.some(({ id, role, applied }) => learners.has(id) && role === "learner" && applied > 0)
-    ) {
-      return;
-    }
-  }
 }
 
 const CHANGES: Readonly<Record<string, ClientRequest["kind"]>> = {
@@ -117,17 +91,6 @@ export const twoMajorities = when(({ cluster }) => {
   };
   return members.some((one) => members.some((other) => one !== other && contradicts(one, other)));
 });
-
-export function* configRolledBack(): ConditionMonitor {
-  const voterCounts = new Map<MemberId, number>();
-  yield* until((moment) => {
-    const { member, event } = eventOfKind(moment, "trace") ?? {};
-    if (event?.kind !== "config") return false;
-    const before = voterCounts.get(member!) ?? 0;
-    voterCounts.set(member!, event.config.voters.length);
-    return event.config.voters.length < before;
-  });
-}
 
 export const jointWaits = when(({ cluster }) => {
   const leader = cluster && leaderIn(cluster);

@@ -4,7 +4,7 @@
 import { toHex } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { haveQuorum, type LessonMoment, memberIn, sidesOf } from "../course/lesson_events.ts";
+import { type LessonMoment, memberIn, sidesOf } from "../course/lesson_events.ts";
 import {
   completedOperation,
   type ConditionMonitor,
@@ -36,19 +36,6 @@ export function* writesFailOnBothSides(): ConditionMonitor {
     if (sides.length !== 2 || !write || !isWrite(write.request) || isOk(write)) continue;
     failed.add(sides.find((side) => side.some(({ id }) => id === write.member))?.[0]?.id ?? "");
     if (failed.size === 2) return;
-  }
-}
-
-export function* noQuorumFor([timeouts]: readonly string[]): ConditionMonitor {
-  let since = null as { atMs: number; cluster: number } | null;
-  for (;;) {
-    const moment: LessonMoment = yield undefined;
-    const { cluster, atMs } = moment;
-    if (!cluster) continue;
-    if (sidesOf(cluster).length < 2 || sidesOf(cluster).some((side) => haveQuorum(cluster, side))) {
-      since = null;
-    } else if (since?.cluster !== cluster.number) since = { atMs, cluster: cluster.number };
-    if (since && atMs - since.atMs >= Number(timeouts) * cluster.electionMs) return;
   }
 }
 

@@ -62,17 +62,10 @@ function revisionOf(response: ClientResponse | null): Revision | null {
   return response && !isEtcdError(response) ? response.header.revision : null;
 }
 
-export function* raceAndRetry(): ConditionMonitor {
-  const succeeded = (moment: LessonMoment): boolean | null => {
-    const answer = completedOperation(moment);
-    if (!answer?.response || isEtcdError(answer.response) || answer.response.result.kind !== "txn") {
-      return null;
-    }
-    return answer.response.result.succeeded;
-  };
-  yield* until((moment) => succeeded(moment) === false);
-  yield* until((moment) => succeeded(moment) === true);
-}
+export const compareFails = when((moment) => {
+  const response = completedOperation(moment)?.response;
+  return response?.kind === "ok" && response.result.kind === "txn" && !response.result.succeeded;
+});
 
 export function* replayed([count]: readonly string[]): ConditionMonitor {
   /**
@@ -93,19 +86,7 @@ export function* replayed([count]: readonly string[]): ConditionMonitor {
   }
 }
 
-export function* relisted(): ConditionMonitor {
-  yield* until((moment) => eventOfKind(moment, "watch")?.what === "compacted");
-  /** The revision of the newest read since then. */
-  let revision: Revision | null = null;
-  yield* until((moment) => {
-    const read = completedOperation(moment);
-    if (read?.request.kind === "range" && read.request.revision === 0) {
-      revision = revisionOf(read.response) ?? revision;
-    }
-    const notice = eventOfKind(moment, "watch");
-    return revision !== null && notice?.what === "created" && notice.fromRevision === revision + 1;
-  });
-}
+export const watchCompacted = when((moment) => eventOfKind(moment, "watch")?.what === "compacted");
 
 export function* leaseOutlivesLeader(): ConditionMonitor {
   const previousLeader = trackLeader();

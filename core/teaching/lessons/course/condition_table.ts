@@ -30,7 +30,8 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   // --- elections
   "role <role> : some member takes this role": elections.role,
   "new-leader-after-crash": elections.newLeaderAfterCrash,
-  "split-vote : a term with two candidates and no leader, then one with a leader": elections.splitVote,
+  "split-vote : two candidates share all the votes of a term, and neither has a majority":
+    elections.splitVote,
   "elected-under <rules>… : a leader crashes and another follows, under each of these rules":
     elections.electedUnder,
   "returned-under <rules>… : a member that was cut off is back; its leader steps down (textbook) or stays (etcd)":
@@ -40,8 +41,8 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "commit-watched <disks> : an entry waits on so many disks, is committed, its client is answered after":
     commits.commitWatched,
   "write-via <role> : a member in this role is asked to write, and confirms it": commits.writeVia,
-  "two-ends : an entry open at its leader's crash ends committed in one run, replaced in another":
-    commits.entryKeptAndOverwritten,
+  "open-entry kept|replaced : what becomes of an entry that was uncommitted at its leader's crash":
+    commits.openEntryEnds,
   "log-repaired : entries of a follower are replaced by its leader's": when((moment) =>
     eventOfKind(moment, "trace")?.event.kind === "overwritten"
   ),
@@ -58,10 +59,11 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
     safety.oldEntryCommitted,
 
   // --- sizes
-  "tolerance <size>": commits.tolerance,
+  "tolerance <size> : a write succeeds with the most members down that this size survives, and fails with one more":
+    commits.tolerance,
   "years <size> <hours> <percent> : measured over at least so many hours, within so much of the formula":
     commits.years,
-  "availabilities <count> : measured with so many settings": commits.availabilities,
+  "write-fails": commits.writeFails,
   "stressed <count> : writes were measured at so many sizes": commits.stressed,
 
   // --- capacity
@@ -72,8 +74,6 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   // --- partitions
   "wall <count>|<count>": partitions.partitioned,
   "writes-fail-on-both-sides": partitions.writesFailOnBothSides,
-  "no-quorum-for <timeouts> : so many election timeouts with a partition, and no leader has a quorum":
-    partitions.noQuorumFor,
   "healed : a wall stood, all links are open, one leader has a quorum": partitions.healed,
   "write-under-wall <count>|<count> : a write succeeds": partitions.writeDuringPartition,
 
@@ -120,16 +120,12 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
 
   // --- membership changes
   "added-and-stuck : an added voter has not started, and there is no leader": membership.addedAndStuck,
-  "learner-never-stuck : a learner is added and started, and a leader is there all along":
-    membership.learnerNeverStuck,
   "refused-change <kind> <words>…": membership.refusedChange,
   "accepted-change <kind>": membership.acceptedChange,
   "replaced : with one stopped, it is removed, another added and started, a quorum kept throughout":
     membership.replaced,
   "two-majorities : two leaders of one term, or a committed entry that another leader contradicts":
     membership.twoMajorities,
-  "list-undone : a member counts by a longer list of voters, and then by a shorter one":
-    membership.configRolledBack,
   "joint-waits : the entry with both lists is on all disks of the old one, and on no majority of the new":
     membership.jointWaits,
   "led-by <members> : one of these leads, and they alone vote": membership.ledByNewConfig,
@@ -140,10 +136,9 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "proxy-turned : the proxy turned from a failing member to another": watching.proxyFailedOver,
   "watching <count> : so many watches were created at members": watching.watching,
   "expired <prefix> : a watch is told of a deletion that no client asked for": watching.expired,
-  "race-and-retry : a transaction's compare fails, a later one succeeds": watching.raceAndRetry,
+  "compare-fails : a transaction's comparison does not hold": watching.compareFails,
   "replayed <count> : a watch is told so many changes that were made before it": watching.replayed,
-  "relisted : a watch from too far back is ended, the keys are read, a watch goes on from there":
-    watching.relisted,
+  "watch-compacted : a watch from too far back is ended": watching.watchCompacted,
   "lease-outlives-leader : the leader changes, and a lease granted before is alive longer than its time":
     watching.leaseOutlivesLeader,
 

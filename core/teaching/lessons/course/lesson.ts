@@ -27,15 +27,16 @@ export type Block =
  *   ticks   the keys of all options that hold, in the order of the options
  *   order   the keys of all options, first to last
  *   number  a whole number
- *   points  a whole number for each of 1, 2, 3, …
  */
-export type PredictionKind = "choice" | "ticks" | "order" | "number" | "points";
+export type PredictionKind = "choice" | "ticks" | "order" | "number";
 
 export interface Prediction {
   readonly id: string;
   readonly kind: PredictionKind;
-  /** Keys of the options, which the page shuffles; empty for number and points. */
+  /** Keys of the options, which the page shuffles; empty for a number. */
   readonly options: readonly string[];
+  /** The options are quantities, and keep their order. */
+  readonly isScale: boolean;
   readonly right: PredictionAnswer;
   /**
    * The condition that decides the prediction when it becomes true; null when only the text can decide it.
@@ -93,6 +94,12 @@ export interface LessonStep {
   readonly shows: ShownLogs | { readonly kind: "database" } | null;
   /** The lesson can be finished without this step. */
   readonly optional: boolean;
+  /** The picture says who voted for whom. */
+  readonly showsBallot: boolean;
+  /** The caption of a read says how often the key has been written. */
+  readonly showsVersion: boolean;
+  /** Added to a released lesson. Addresses and progress that name a step by its position skip it. */
+  readonly isInserted: boolean;
   /** Scenario text that sets the stage for this step; empty to continue from the end of the step before. */
   readonly setUp: string;
   /** The scenario text of all goals. It makes every condition true that can become true. */
@@ -111,10 +118,14 @@ export interface StepText {
   readonly earlier: readonly string[];
   /** The label of each goal's button. */
   readonly goals: Readonly<Record<string, string>>;
+  /** What has just happened, by the goal that caused it. Shown until the next goal ends. */
+  readonly meanwhile: Readonly<Record<string, string>>;
   /** Where finding the action is the exercise, the buttons wait behind this hint. Otherwise empty. */
   readonly hint: readonly Inline[];
   /** Labels on the final picture, by what they point at: `n1,n2`, `leader`, a site, or `all`. */
   readonly evidence: Readonly<Record<string, string>>;
+  /** In a lesson with `sizes`: the heading of the row that a goal adds to the table. */
+  readonly table: Readonly<Record<string, string>>;
   /** One sentence, which replaces the title once the answer is known. */
   readonly takeaway: string;
   /** The explanation. All but its first paragraph is folded. */
@@ -129,7 +140,7 @@ export interface PredictionText {
 }
 
 export interface Lesson {
-  /** `06-clean-cut`: names its folder and its URL. */
+  /** `04-tolerance`: names its folder and its URL. */
   readonly slug: string;
   /** Starts at 1; null for a challenge. Published links contain it, so it never changes. */
   readonly number: number | null;
@@ -137,12 +148,14 @@ export interface Lesson {
   readonly after: number | null;
   readonly part: string;
   readonly minutes: number;
+  /** The sizes of the clusters that stand side by side; empty for a lesson with one cluster. */
+  readonly sizes: readonly number[];
   /** The anchor of its section in the sizing guide. */
   readonly guide: string | null;
   /** Parts of the product that some condition needs and that are not built yet. */
   readonly needs: readonly string[];
   /**
-   * The step ids of older releases, which saved progress by step index. Empty if no step was inserted since.
+   * The step ids of older releases, which saved progress by step index. Empty if `isInserted` marks all newer steps.
    */
   readonly was: readonly string[];
   readonly steps: readonly LessonStep[];
@@ -189,7 +202,6 @@ export interface PredictionGrade {
  *   ticks   every key ticked wrongly, and every one wrongly left out
  *   order   the first key that is in the place of another
  *   number  the number itself if it has a text of its own, else "below" or "above"
- *   points  "too-high", "too-low", or "mixed" where both happen
  * @param known the keys that have a text; only numbers use it.
  */
 export function gradePrediction(
@@ -214,11 +226,6 @@ export function gradePrediction(
       if (known.includes(`${number}`)) return verdict([`${number}`]);
       return verdict([Number(number) < Number(right[0]) ? "below" : "above"]);
     }
-    case "points": {
-      const high = right.some((point, i) => Number(answer[i]) > Number(point));
-      const low = right.some((point, i) => !(Number(answer[i]) >= Number(point)));
-      return verdict(high && low ? ["mixed"] : high ? ["too-high"] : low ? ["too-low"] : []);
-    }
   }
 }
 
@@ -229,14 +236,13 @@ export function answerKeys({ kind, options }: Prediction): readonly string[] {
     ticks: ["right", ...options],
     order: ["right", ...options],
     number: ["right", "below", "above"],
-    points: ["right", "too-high", "too-low", "mixed"],
   }[kind];
 }
 
 /**
  * Whether an answer has a valid form. A page must check this before it allows a prediction to be committed.
  */
-export function isValidAnswer({ kind, options, right }: Prediction, answer: PredictionAnswer): boolean {
+export function isValidAnswer({ kind, options }: Prediction, answer: PredictionAnswer): boolean {
   const isKey = (key: string | number) => typeof key === "string" && options.includes(key);
   const isWhole = (number: string | number) => Number.isInteger(number) && Number(number) >= 0;
   switch (kind) {
@@ -249,8 +255,6 @@ export function isValidAnswer({ kind, options, right }: Prediction, answer: Pred
         new Set(answer).size === answer.length;
     case "number":
       return answer.length === 1 && answer.every(isWhole);
-    case "points":
-      return answer.length === right.length && answer.every(isWhole);
   }
 }
 

@@ -19,7 +19,7 @@ import { linesOf } from "./lesson_sections.ts";
 /** Parts of the course, in order. */
 export const PARTS = ["agreement", "how-many", "breaking", "running", "real", "challenges"] as const;
 
-const KINDS: readonly string[] = ["choice", "ticks", "order", "number", "points"] satisfies PredictionKind[];
+const KINDS: readonly string[] = ["choice", "ticks", "order", "number"] satisfies PredictionKind[];
 
 /** More rows of entries do not fit on a phone. */
 const SHOWN_ENTRIES_MAX = 4;
@@ -31,12 +31,14 @@ const LINE_WORDS = [
   "guide:",
   "needs:",
   "was:",
+  "sizes:",
   "step",
   "predict",
   "done",
   "show",
   "board",
   "optional",
+  "inserted",
 ];
 
 export interface PlannedStep {
@@ -46,6 +48,9 @@ export interface PlannedStep {
   board: Board | null;
   shows: LessonStep["shows"];
   optional: boolean;
+  showsBallot: boolean;
+  showsVersion: boolean;
+  isInserted: boolean;
 }
 
 export interface Plan {
@@ -55,6 +60,7 @@ export interface Plan {
   guide: string | null;
   needs: readonly string[];
   was: readonly string[];
+  sizes: readonly number[];
   readonly steps: PlannedStep[];
 }
 
@@ -66,7 +72,16 @@ interface Decider {
 }
 
 export function readPlan(text: string, problems: Problem[]): Plan {
-  const plan: Plan = { part: "", minutes: 0, after: null, guide: null, needs: [], was: [], steps: [] };
+  const plan: Plan = {
+    part: "",
+    minutes: 0,
+    after: null,
+    guide: null,
+    needs: [],
+    was: [],
+    sizes: [],
+    steps: [],
+  };
   const deciders: Decider[] = [];
   for (const { line, text: raw } of linesOf(text)) {
     const fail = (message: string) => problems.push({ line, message });
@@ -85,18 +100,16 @@ export function readPlan(text: string, problems: Problem[]): Plan {
     } else if (word === "needs:") plan.needs = rest.map((need) => need.replace(/,$/, ""));
     else if (word === "guide:") plan.guide = rest.join(" ");
     else if (word === "was:") plan.was = rest;
-    else if (word === "step") {
+    else if (word === "sizes:") {
+      plan.sizes = rest.map(Number);
+      if (!/^[3-5]( [3-5]){1,2}$/.test(rest.join(" "))) {
+        fail("expected sizes: with two or three of 3, 4 and 5");
+      }
+    } else if (word === "step") {
       const [id = ""] = rest;
       if (!/^[a-z][a-z0-9-]*$/.test(id)) fail("expected step <id>, in small letters");
       if (plan.steps.some((other) => other.id === id)) fail(`there are two steps ${id}`);
-      plan.steps.push({
-        id,
-        predictions: [],
-        conditions: [],
-        board: null,
-        shows: null,
-        optional: false,
-      });
+      plan.steps.push(emptyStep(id));
     } else if (!step) fail(`"${word}" before the first step`);
     else if (word === "predict") {
       const prediction = readPrediction(rest, fail);
@@ -114,13 +127,38 @@ export function readPlan(text: string, problems: Problem[]): Plan {
         fail(`"${pending}" is not among the lesson's needs:`);
       }
       step.conditions.push({ id: id.slice(0, -1), words, pending, impossible });
-    } else if (word === "board") step.board = readBoard(rest, fail);
-    else if (word === "show") step.shows = readShown(rest.join(" "), fail);
-    else if (word === "optional") step.optional = true;
-    else fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
+    } else readStepSetting(step, [word, ...rest], fail);
   }
   checkPlan(plan, deciders, problems);
   return plan;
+}
+
+function emptyStep(id: string): PlannedStep {
+  return {
+    id,
+    predictions: [],
+    conditions: [],
+    board: null,
+    shows: null,
+    optional: false,
+    showsBallot: false,
+    showsVersion: false,
+    isInserted: false,
+  };
+}
+
+function readStepSetting(
+  step: PlannedStep,
+  [word = "", ...rest]: readonly string[],
+  fail: (message: string) => void,
+): void {
+  if (word === "board") step.board = readBoard(rest, fail);
+  else if (word === "inserted") step.isInserted = true;
+  else if (word === "optional") step.optional = true;
+  else if (word !== "show") fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
+  else if (rest.join() === "ballot") step.showsBallot = true;
+  else if (rest.join() === "version") step.showsVersion = true;
+  else step.shows = readShown(rest.join(" "), fail);
 }
 
 /** Reports missing fields, unknown condition ids and unused `needs:`. */
@@ -150,14 +188,15 @@ function readPrediction(words: readonly string[], fail: (message: string) => voi
     fail(`expected predict <id> ${KINDS.join("|")} [<option>…] = <right>… [by <condition>]`);
     return null;
   }
-  const options = rest.slice(0, equals);
+  const options = rest.slice(0, equals).filter((word) => word !== "<");
   const rightWords = rest.slice(equals + 1, by < 0 ? rest.length : by);
-  const isNumber = kind === "number" || kind === "points";
+  const isNumber = kind === "number";
   const right: PredictionAnswer = isNumber ? rightWords.map(Number) : rightWords;
   const prediction: Prediction = {
     id,
     kind: kind as PredictionKind,
     options,
+    isScale: rest.includes("<"),
     right,
     decidedBy: by < 0 ? null : rest[by + 1] ?? "",
   };
@@ -179,7 +218,7 @@ function readShown(text: string, fail: (message: string) => void): LessonStep["s
   const [, from = 0, to = 0] = /^logs (\d+)-(\d+)$/.exec(text)?.map(Number) ?? [];
   if (from >= 1 && from <= to && to - from < SHOWN_ENTRIES_MAX) return { kind: "logs", from, to };
   fail(
-    `expected show writes, show database, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
+    `expected show ballot, show version, show writes, show database, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
   );
   return null;
 }

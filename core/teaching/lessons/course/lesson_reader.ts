@@ -112,6 +112,9 @@ function checkedGoals(step: string, solution: string, problems: Problem[]): read
   try {
     const goals = readGoals(solution);
     for (const [at, { id, commands }] of goals.entries()) {
+      if (commands.some(({ name }) => name === "cluster")) {
+        fail(`replaces its cluster under the goal ${id}: make that a new step`);
+      }
       if (commands.length === 0) fail(`has no action under the goal ${id}`);
       if (goals.findIndex((other) => other.id === id) < at) fail(`has two goals ${id}`);
     }

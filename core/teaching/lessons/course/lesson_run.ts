@@ -306,7 +306,8 @@ export class LessonRun {
 /** The index of the step at which the reader left; null if the lesson no longer has that step. */
 export function savedStepIndex({ steps, was }: Lesson, { step, stepId }: LessonProgress): number | null {
   const ids = [...steps.map(({ id }) => id), ""];
-  const index = ids.indexOf(stepId ?? (was.length > 0 ? [...was, ""] : ids)[step] ?? "?");
+  const positions = was.length > 0 ? was : steps.filter(({ isInserted }) => !isInserted).map(({ id }) => id);
+  const index = ids.indexOf(stepId ?? [...positions, ""][step] ?? "?");
   return index < 0 ? null : index;
 }
 
@@ -322,4 +323,9 @@ export function clusterBeginsAt({ steps }: Lesson, index: number): number {
     (board !== null && board.kind !== "history") ||
     parseScenario(setUp).some(({ command }) => command.name === "cluster");
   return Math.max(0, steps.slice(0, index + 1).findLastIndex(createsCluster));
+}
+
+/** Whether the step's set-up replaces the cluster of an earlier step. */
+export function replacesCluster({ steps }: Lesson, index: number): boolean {
+  return steps.filter(({ setUp }) => /^cluster\b/m.test(setUp)).indexOf(steps[index]!) > 0;
 }

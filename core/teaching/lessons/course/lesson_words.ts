@@ -152,10 +152,19 @@ function readLabels(parts: StepParts, goals: readonly Goal[], problems: Problem[
       problems.push({ line, message: `expected members such as n1,n2, a site, leader or all, not "${key}"` });
     }
   }
+  const byGoal = (heading: string) => {
+    const { items } = itemsOf(parts.optional(heading), problems);
+    for (const [key, { line }] of items) {
+      if (!buttons.has(key)) problems.push({ line, message: `"${key}" is no goal` });
+    }
+    return mapItems(items, label);
+  };
   const { rest, restLine } = itemsOf(parts.required("takeaway"), problems);
   return {
     goals: mapItems(buttons, label),
     evidence: mapItems(evidence, label),
+    meanwhile: byGoal("meanwhile"),
+    table: byGoal("table"),
     takeaway: label({ text: rest, line: restLine }),
     earlier: proseOf(parseBlocks(parts.optional("earlier").body, problems)).map(plainText),
   };

@@ -4,7 +4,11 @@ import { Prng } from "#core/base/prng.ts";
 import type { Prediction } from "./lesson.ts";
 
 /** The same seed gives the same order. A question that asks for an order never starts solved. */
-export function shuffledOptions({ id, kind, options, right }: Prediction, seed: number): readonly string[] {
+export function shuffledOptions(
+  { id, kind, options, isScale, right }: Prediction,
+  seed: number,
+): readonly string[] {
+  if (isScale) return options;
   const prng = new Prng(
     [...id].reduce((hash, letter) => (Math.imul(hash, 31) + letter.charCodeAt(0)) >>> 0, seed),
   );

@@ -7,8 +7,11 @@ export const CHECKED_RELEASES = ["3.4", "3.5"] as const;
 /** The line that a replay adds at the end of each cluster, to compare its final state. */
 export const FINAL_STATE = "(final state)";
 
-/** A line of the scenario, a part of its real outcome, and what that part would be if the claim were false. */
-type Observation = readonly [line: string, seen: string, opposite: string];
+/**
+ * A line of the scenario, a part of its real outcome, and what that part would be if the claim were false.
+ * Where a step is played on several sizes, `size` says which cluster must show it.
+ */
+type Observation = readonly [line: string, seen: string, opposite: string, size?: number];
 
 export interface Claim {
   readonly en: string;
@@ -18,6 +21,11 @@ export interface Claim {
   readonly moreLines?: readonly string[];
 }
 
+const SIZES = [3, 4, 5];
+const among = (
+  size: number,
+  [line, seen, opposite]: Observation,
+): Observation => [line, seen, opposite, size];
 const succeeds = (line: string): Observation => [line, "ok", "fails: unavailable"];
 const timesOut = (line: string): Observation => [line, "fails: unavailable", "ok"];
 
@@ -43,47 +51,41 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
       "Three members accept writes with one down, but not with two. So do four. Five accept them with two down, but not with three.",
     zh: "三个或四个成员时，停一个还能写入，停两个就不行；五个成员时，停两个还能写入，停三个就不行。",
     observations: [
-      succeeds("put x one-down"),
-      timesOut("put x two-down"),
-      succeeds("put four 1"),
-      timesOut("put four 2"),
-      succeeds("put five 2"),
-      timesOut("put five 3"),
-    ],
-    moreLines: [
-      "cluster members=4",
-      "run until=converged",
-      "crash follower",
-      "put four 1",
-      "crash follower",
-      "put four 2",
-      "cluster members=5",
-      "run until=converged",
-      "crash follower",
-      "crash follower",
-      "put five 2",
-      "crash follower",
-      "put five 3",
+      ...SIZES.map((size) => among(size, succeeds("put x 1 at=n1"))),
+      among(3, timesOut("put y 2 at=n1")),
+      among(4, timesOut("put y 2 at=n1")),
+      among(5, succeeds("put y 2 at=n1")),
     ],
   },
   "tolerance/revive": {
-    en: "With two of three down, a write fails. Once one returns, the earlier value is still there.",
-    zh: "三个成员停掉两个时写入失败；恢复一个后，之前的值还在。",
-    observations: [timesOut("put x 2 at=n3"), ["get x", "x=1", "not found"]],
+    en: "Once the member that missed a write returns, a read through it finds the value.",
+    zh: "错过写入的成员恢复之后，通过它能读到那个值。",
+    observations: SIZES.map((size) => among(size, ["get x at=n3", "x=1", "not found"])),
   },
-  "clean-cut/half": {
-    en: "In a 2–2 partition, writes fail on both sides.",
-    zh: "2 对 2 分区时，两边都无法写入。",
-    observations: [timesOut("put x 3 at=n1"), timesOut("put x 4 at=n3")],
+  "tolerance/half": {
+    en: "With two members cut off, three and five accept a write on one side, and four on neither.",
+    zh: "隔开两个成员后，三个和五个成员的集群各有一边能写，四个成员的两边都不能。",
+    observations: [
+      among(3, succeeds("put x 3 at=n1")),
+      among(4, timesOut("put x 3 at=n1")),
+      among(4, timesOut("put x 4 at=n3")),
+      among(5, succeeds("put x 4 at=n3")),
+    ],
+  },
+  "tolerance/maintenance": {
+    en: "With a follower stopped and the leader killed, only five members accept a write.",
+    zh: "停掉一个跟随者再杀掉领导者，只有五个成员的集群还能写入。",
+    observations: SIZES.map((size) => among(size, (size === 5 ? succeeds : timesOut)("put x 5 at=n3"))),
   },
   "stale-leader/two": {
-    en: "On the minority side, a serializable read returns the old value, and a linearizable read fails.",
-    zh: "在少数派一侧，串行化读返回旧值，线性一致读则失败。",
-    observations: [["get x serializable at=n1", "x=7", "x=8"], [
-      "get x at=n1",
-      "fails: unavailable",
-      "x=7 (version 1)",
-    ]],
+    en: "On the minority side, a serializable read returns the old value.",
+    zh: "在少数派一侧，串行读返回旧值。",
+    observations: [["get x serializable at=n1", "x=7", "x=8"]],
+  },
+  "stale-leader/linear": {
+    en: "On the minority side, a linearizable read fails.",
+    zh: "在少数派一侧，线性一致读会失败。",
+    observations: [["get x at=n1", "fails: unavailable", "x=7 (version 1)"]],
   },
   "crash/snapshot": {
     en: "The restarted member logs that it has installed the leader's snapshot.",
@@ -133,14 +135,20 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
     observations: [["heard gateway", "delete /services/api/2", ""]],
   },
   "leases/leader": {
-    en: "After a change of leader, a 5-second lease is still alive more than 5 seconds after it was granted.",
-    zh: "更换领导者后，5 秒的租约在授予 5 秒多之后仍然有效。",
+    en:
+      "After a change of leader, a 10-second lease is still alive more than 10 seconds after it was granted.",
+    zh: "更换领导者后，10 秒的租约在授予 10 秒多之后仍然有效。",
     observations: [["lease timetolive 53", "is alive", "has expired"]],
   },
   "leases/replay": {
-    en: "A watch from revision 2 gets the old events. After a compaction, it is cancelled.",
-    zh: "从修订版本 2 开始的 watch 能收到旧事件；压缩之后则被取消。",
-    observations: [["heard screen", "put /config/color=green", "nothing yet"], [
+    en: "A watch from revision 2 gets the old events.",
+    zh: "从修订版本 2 开始的 watch 能收到旧事件。",
+    observations: [["heard screen", "put /config/color=green", "nothing yet"]],
+  },
+  "leases/compacted": {
+    en: "After a compaction, a watch from revision 2 is cancelled.",
+    zh: "压缩之后，从修订版本 2 开始的 watch 会被取消。",
+    observations: [[
       "heard late",
       "ended: history",
       "put /config/color=green",
@@ -230,6 +238,16 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
     observations: [["run until=leader", "leader: n3", "leader: n2"], ["get x at=n2", "x=2", "x=1"]],
   },
   "moving-members/shrink": {
+    en: "Two running members cannot write while five are listed.",
+    zh: "列表里有五个成员时，运行中的两个无法写入。",
+    observations: [timesOut("put x 1 at=n1")],
+  },
+  "moving-members/remove-first": {
+    en: "After one of three voters is removed, a learner does not save the cluster from the next failure.",
+    zh: "三个投票成员移除一个之后再坏一个，即使有学习者也无法写入。",
+    observations: [timesOut("put x 1 at=n1")],
+  },
+  "moving-members/remove": {
     en: "The same two members cannot write while two dead ones are listed, and can once those are removed.",
     zh: "两个坏掉的成员还在列表里时无法写入；移除之后，同样两个成员就能写入。",
     observations: [timesOut("put x 1 at=n1"), succeeds("put x 2")],
@@ -296,7 +314,7 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
 export const GUIDE_STEPS: Readonly<Record<string, string>> = {
   "quorum": "shared-member/lose",
   "tolerance": "tolerance/stairs",
-  "split-brain": "stale-leader/two",
+  "split-brain": "tolerance/half",
   "two-sites": "two-sites/larger",
   "three-plus-two": "two-sites/force",
   "third-site": "tie-breaker/third",

@@ -15,6 +15,7 @@ import { MOMENTS, scriptedRun, stillOf } from "#core/cluster/timeline/classic_sc
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import { lessonNameOf } from "#web/addresses/lessons.ts";
 import { stillSvg } from "#web/embed/still_svg.ts";
+import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The gallery shows a rule this long before the end of its run. */
 const BEFORE_MS = 40;
@@ -65,6 +66,9 @@ function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
       if (run === null) { for (const { command } of parseScenario(setUp)) runner.run(command); }
     }
     const names = lesson.number === null ? [] : [lesson.number, lessonNameOf(lesson)];
+    for (const { number, name, into } of MERGED_LESSONS) {
+      if (into.slug === lesson.slug) names.push(number, name);
+    }
     return names.map((name) => [`lesson-${name}`, run ?? usual] as const);
   });
 }

@@ -19,6 +19,9 @@ import RowLinks from "./RowLinks.svelte";
 import RowLogs from "./RowLogs.svelte";
 import RowMember from "./RowMember.svelte";
 import { labelColumns, middleOf, rowLayout, type Span } from "./row_layout.ts";
+import { accountOf } from "#web/account/feed.ts";
+import { latestBallot, voteOf } from "./ballot.ts";
+import BallotLines from "./BallotLines.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -37,7 +40,7 @@ const low = new MediaQuery("max-height: 619.9px");
 let width = $state(0);
 
 const { frame } = $derived(session);
-const { phase, goal, hasStrayed, run } = $derived(lessonSession.view);
+const { phase, goal, hasStrayed, run, isNewCluster, startMs } = $derived(lessonSession.view);
 const hidesQuorum = $derived(session.stage.overlay.hidesQuorum === true);
 const plannedSites = $derived(step.goals.flatMap(({ commands }) => optionOf(commands[0]!, "site") ?? []));
 const groups = $derived(groupsOf(frame, plannedSites));
@@ -45,7 +48,7 @@ const layout = $derived(rowLayout(groups.map(({ members }) => members.length), {
   left: step.shows?.kind === "logs" ? INDEX_WIDTH : 0,
   right: width,
   isCompact: width < WIDE_WIDTH_MIN || page.phone || low.current,
-  lineCount: frame.plan.literal || frame.members.some(({ disk }) => disk?.slowMs) ? 3 : 2,
+  lineCount: step.showsBallot || frame.plan.literal || frame.members.some(({ disk }) => disk?.slowMs) ? 3 : 2,
 }));
 const placed = $derived(
   groups.flatMap(({ members, site }, group) =>
@@ -54,6 +57,9 @@ const placed = $derived(
 );
 const xs = $derived(new Map(placed.map(({ member, x }) => [member.id, x])));
 const isPresent = $derived(!session.time.isPast);
+const ballot = $derived(
+  step.showsBallot ? (void frame, latestBallot(accountOf(session.time.lane), startMs)) : [],
+);
 const isBehind = $derived(frame.run?.hash !== run?.hash || frame.run?.eventNumber !== run?.eventNumber);
 const isBusy = $derived(
   lessonSession.playing || (isPresent && !hasStrayed && isBehind),
@@ -65,6 +71,7 @@ const [fact, meaning] = $derived.by(() => {
   const outcome = isBusy || !isPresent ? null : lessonSession.view.latest;
   if (outcome === null) return [state, hidesQuorum ? "" : consequence];
   const [result, detail] = outcomeWords(outcome, text.outcome);
+  if (outcome.kind === "read" && !step.showsVersion) return [result, ""];
   return [result, detail || (state === text.state.stopped ? consequence : "")];
 });
 const labels = $derived(
@@ -101,6 +108,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
 
 <div class="picture flex-column" class:compact={layout.isCompact} bind:clientWidth={width}>
   <p class="caption" role="status" aria-busy={isBusy} data-caption>
+{#if isNewCluster}<span class="fresh accent-text bold" data-new-cluster>{text.newCluster}</span>{/if}
     <b>{fact}</b> <span class="muted">{meaning}</span>
   </p>
   {#if width > 0}
@@ -125,7 +133,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
       <svg class="relative click-through full-width" height={layout.height}>
         <defs><HatchPattern id="hatch" /></defs>
         <RowLinks {groups} {xs} {layout} text={text.picture} />
-        {#each placed as { member, site, x } (member.id)}<RowMember {member} {site} {x} {layout} text={text.picture} />{/each}
+        {#each placed as { member, site, x } (member.id)}<RowMember vote={isPresent ? voteOf(ballot, member.id) : null} {member} {site} {x} {layout} text={text.picture} />{/each}
       </svg>
     </div>
     {#if step.shows?.kind === "database"}
@@ -147,6 +155,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         <Pointer {target} column={columns[at]!}><p class="label bold ink-text balanced phrases" data-evidence={key}>{label}</p></Pointer>
       {/each}
     </div>
+{#if ballot.length > 0}<BallotLines {ballot} />{/if}
   {/if}
 </div>
 
@@ -165,6 +174,10 @@ function openSiteMenu(site: string, button: HTMLElement): void {
   margin-bottom: var(--s-16);
   font-size: var(--t-xl);
   line-height: var(--lh-xl);
+}
+.fresh {
+  width: 100%;
+  font-size: var(--t-sm);
 }
 .box {
   position: absolute;

@@ -16,7 +16,12 @@ let { lessonSession, xs, layout, text }: Props = $props();
 const session = getSession();
 const quotaBytes = $derived(session.frame.plan.limits?.quotaBytes);
 const databases = $derived(
-  session.frame.members.map(({ id }) => ({ id, size: lessonSession.databaseOf(id) })),
+  session.frame.members.map(({ id, view }) => ({
+    id,
+    size: lessonSession.databaseOf(id),
+    // Revision 1 is the empty store, and a compaction keeps the value at its own revision.
+    valueCount: view ? view.revision + 1 - Math.max(2, view.compactRevision) : 0,
+  })),
 );
 const kib = (bytes: number) => Math.round(bytes / 1024);
 </script>
@@ -27,14 +32,15 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
     {#if databases.some(({ size }) => size?.hasAlarm)}<span class="chip dark">{text.alarm}</span>{/if}
   </p>
   <div class="columns mt-4 text-center">
-    {#each databases as { id, size } (id)}
+    {#each databases as { id, size, valueCount } (id)}
       {#if size}
         <div class="database" style:width="{layout.slotWidth - 12}px" style:translate="calc({xs.get(id)}px - 50%)">
           <div class="quota relative clips mb-4">
             <i class="file" style:width="{100 * size.fileBytes / quotaBytes}%"></i>
-            <i class="used" style:width="{100 * size.inUseBytes / quotaBytes}%"></i>
+            <i class="used" style:width="{100 * size.inUseBytes / quotaBytes}%" style:--block="{100 / Math.max(1, valueCount)}%"></i>
           </div>
-          <p>{text.file(kib(size.fileBytes))}</p>
+          <p class="bold">{text.values(valueCount)}</p>
+<p>{text.file(kib(size.fileBytes))}</p>
           <p class="muted">{text.inUse(kib(size.inUseBytes))}</p>
         </div>
       {/if}
@@ -62,7 +68,9 @@ i {
 .file {
   background: repeating-linear-gradient(135deg, var(--ink-4) 0 1px, var(--sunken) 1px 5px);
 }
+/* One block for each value. The last is the current one. */
 .used {
-  background: var(--ink-2);
+  background: linear-gradient(var(--accent) 0 0) right / var(--block) no-repeat, linear-gradient(to left,
+    var(--panel) 1.5px, var(--ink-4) 0) left / var(--block);
 }
 </style>

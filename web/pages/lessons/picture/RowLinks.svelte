@@ -38,14 +38,19 @@ const links = $derived.by(() => {
       ) return [];
       const cutCount = Number(isCut(a.id, b.id)) + Number(isCut(b.id, a.id));
       const isLed = frame.layout === undefined && [a, b].every(({ state }) => state === "running") &&
-        [a, b].some(({ view }) => view?.role === "leader");
+        [a, b].some(({ view }) => view?.role === "leader" || view?.role === "candidate");
       if (cutCount === 0 && !isLed) return [];
       return [{ key: a.id + b.id, a, b, cutCount, ...arc(a.id, b.id) }];
     })
   );
 });
+/** A step can stop the clock during an election, and then the requests and votes stay where they are. */
 const flights = $derived(
-  session.still || session.tooFast ? [] : bundleFlights(frame.flights.filter(({ dropped }) => !dropped)),
+  bundleFlights(
+    frame.flights.filter(({ dropped, kind }) =>
+      !dropped && (frame.clock.paused ? markOf(kind).shape === "vote" : !session.still && !session.tooFast)
+    ),
+  ),
 );
 </script>
 

@@ -25,7 +25,7 @@ const session = getSession();
 const { frame } = $derived(session);
 const { isCompact } = $derived(layout);
 const [pitch, gap, letterWidth] = $derived(isCompact ? [20, 3, 6] : [32, 5, 8]);
-const width = $derived(Math.min(layout.slotWidth - 2 * gap, shown.kind === "logs" ? 170 : 104));
+const width = $derived(Math.min(layout.slotWidth - 2 * gap, shown.kind === "logs" ? 170 : 128));
 /** The room for the term, at the left of a cell. */
 const termWidth = $derived(shown.kind === "logs" ? 2 * letterWidth + 2 : 0);
 const columns = $derived(frame.members.map((member) => ({ member, cells: entriesOf(member, shown) })));
@@ -37,9 +37,15 @@ const description = $derived(
   columns.map(({ member, cells }) => {
     const entries = cells.filter((cell) => cell !== null)
       .map((cell) =>
-        cell === "snapshot"
-          ? text.snapshot
-          : text.entry(labelOf(cell), cell.term, cell.index <= member.view!.commit)
+        cell === "snapshot" ? text.snapshot : text.entry(
+          labelOf(cell),
+          cell.term,
+          cell.index <= member.view!.commit
+            ? "committed"
+            : cell.index <= member.view!.durableIndex
+            ? "stored"
+            : "writing",
+        )
       );
     return page.text.about(member.name, entries.join(", ") || "–");
   }).join("; "),

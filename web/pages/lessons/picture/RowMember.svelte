@@ -10,17 +10,22 @@ import { getSession } from "#web/state/session.svelte.ts";
 import RoleBadge from "#web/view/stage/RoleBadge.svelte";
 import type { LearnStrings } from "../en.ts";
 import type { RowLayout } from "./row_layout.ts";
+import type { Vote } from "./ballot.ts";
 
 interface Props {
   readonly member: HostedMember;
   readonly site: string | null;
   readonly x: number;
+  /** Its answer in the election that the step shows. */
+  readonly vote: Vote | null;
   readonly layout: RowLayout;
   readonly text: LearnStrings["picture"];
 }
-let { member, site, x, layout, text }: Props = $props();
+let { member, site, x, vote, layout, text }: Props = $props();
 const page = getPage();
 const session = getSession();
+/** A narrower slot has no room for the reason of a refusal. */
+const REASON_WIDTH_MIN = 138;
 
 const { radius, lineHeight, isCompact } = $derived(layout);
 const { view, name } = $derived(member);
@@ -45,8 +50,16 @@ const voters = $derived(
     : null,
 );
 const disk = $derived(member.disk?.slowMs ? text.disk(member.disk.slowMs) : null);
+const ballot = $derived.by(() => {
+  if (vote === null || isStopped) return null;
+  if (vote.kind === "for") return text.vote.for(memberNameOf(session.frame, vote.candidate), isCompact);
+  if (vote.kind === "itself") return text.vote.for(text.vote.itself, isCompact);
+  return text.vote[layout.slotWidth < REASON_WIDTH_MIN ? "refused" : vote.kind];
+});
 const label = $derived(
-  [name, site && text.site(site), status, !isStopped && `${text.term} ${term}`, voters, disk].filter(Boolean)
+  [name, site && text.site(site), status, !isStopped && `${text.term} ${term}`, voters, ballot, disk].filter(
+    Boolean,
+  )
     .join(", "),
 );
 
@@ -93,13 +106,17 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
     <text class="name" class:member-name={!isStopped} class:member-note={isStopped} y={lineHeight}>{name}</text>
     <text class="status member-note" y={2 * lineHeight}>{status}</text>
     {#if voters}<text class="status" y={3 * lineHeight}>{isCompact || voters.includes("+") ? voters : text.voters(voters)}</text>
-    {:else if disk}<text class="status" y={3 * lineHeight}>{disk}</text>{/if}
+    {:else if ballot}<text class="status cast bold" y={3 * lineHeight}>{ballot}</text>
+{:else if disk}<text class="status" y={3 * lineHeight}>{disk}</text>{/if}
   </g>
 </g>
 
 <style>
 .place {
   transition: transform var(--d-slow) var(--e-inout);
+}
+.cast {
+  fill: var(--accent);
 }
 .word {
   fill: var(--hue-ink);

@@ -42,7 +42,7 @@ export function outcomeWords(
       return [text.written(outcome.pair, outcome.ms), "", `OK, ${outcome.ms} ms`];
     case "read": {
       const found = outcome.pair ?? text.nothing;
-      return [text.read(found), outcome.version < 2 ? "" : text.version(outcome.version), found];
+      return [text.read(found), outcome.version === 0 ? "" : text.version(outcome.version), found];
     }
     case "compared":
       return outcome.holds

@@ -4,7 +4,7 @@ import { withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
 import type { Prediction, PredictionAnswer, PredictionText, Reveal } from "#core/teaching/lessons/mod.ts";
 import InlineText from "#web/kit/prose/InlineText.svelte";
 import type { LearnStrings } from "../en.ts";
-import Numbers from "./Numbers.svelte";
+import NumberField from "./NumberField.svelte";
 import Options from "./Options.svelte";
 import Order from "./Order.svelte";
 
@@ -35,7 +35,7 @@ const isInOption = $derived(kind === "choice" || (kind === "ticks" && reasonKey 
   <legend class="bold"><InlineText text={words.ask} plain /></legend>
   {#if kind === "choice" || kind === "ticks"}<Options {...shared} {words} {isBrief} {reasonKey} {reason} />
   {:else if kind === "order"}<Order {...shared} {words} />
-  {:else}<Numbers {...shared} />{/if}
+  {:else}<NumberField {...shared} />{/if}
   {#if reveal && !isInOption}<p class="reason sub mt-6">{@render reason()}</p>{/if}
 </fieldset>
 

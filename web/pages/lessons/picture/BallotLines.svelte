@@ -1,0 +1,41 @@
+<script lang="ts">
+// Each candidate's line from "What happened", with its "Why?".
+import { memberNameOf } from "#core/cluster/reading.ts";
+import { phrasing } from "#web/account/phrasing.ts";
+import Why from "#web/account/Why.svelte";
+import RichText from "#web/kit/RichText.svelte";
+import { getPage } from "#web/state/page.svelte.ts";
+import { getSession } from "#web/state/session.svelte.ts";
+import type { ElectionLine } from "./ballot.ts";
+
+let { ballot }: { readonly ballot: readonly ElectionLine[] } = $props();
+const page = getPage();
+const session = getSession();
+const { words, names } = $derived(phrasing(page, (id) => memberNameOf(session.frame, id)));
+let openedId: number | null = $state(null);
+</script>
+
+<ul class="plain-list mt-8" data-ballot>
+  {#each ballot as line (line.id)}
+    {@const isShown = line.id === openedId}
+    <li>
+      <p class="hstack spread gap-8">
+        <span><RichText rich={words.line(line, names)} /></span>
+        <button type="button" class="quiet-link accent-text nowrap" aria-expanded={isShown} onclick={() => (openedId = isShown ? null : line.id)}>
+          {isShown ? words.labels.hide : words.labels.why}
+        </button>
+      </p>
+      {#if isShown}<Why {line} {words} {names} />{/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+li {
+  border-top: 1px solid var(--line);
+}
+button {
+  min-width: var(--hit);
+  min-height: var(--hit);
+}
+</style>
