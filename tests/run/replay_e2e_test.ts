@@ -20,7 +20,10 @@ releaseTests("etcd RELEASE cannot be forced from a learner, but restores its dat
 }, ["3.4"]);
 
 releaseTests("a watch on etcd RELEASE replays history until it is compacted", async ({ program }) => {
-  assert.match(await runPrinted(evidenceForStep("14-leases", "replay"), program), /= ended: history before/);
+  assert.match(
+    await runPrinted(evidenceForStep("14-leases", "compacted"), program),
+    /= ended: history before/,
+  );
 }, ["3.5"]);
 
 Deno.test("a difference gives exit code 1: our member can be forced from a learner, and logs that etcd differs", async () => {
