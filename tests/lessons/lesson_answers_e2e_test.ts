@@ -76,3 +76,15 @@ browserTest(
     await assertShown(count("[data-why] tr"), 5);
   },
 );
+
+browserTest(
+  "with all controls, a step still says that its cluster is new",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/election/trial`);
+
+    await showAllControls(page);
+
+    await page.locator("[data-lesson]").getByText("New cluster for this step").waitFor();
+  },
+);

@@ -42,6 +42,7 @@ browserTest(
         (text) => [...document.querySelectorAll("input")].some(({ value }) => value === text),
         placement,
       );
+      assert.doesNotMatch(await page.locator("#app").innerText(), /30 ms to C/, "all three zones are near");
       await page.goBack();
     }
   },

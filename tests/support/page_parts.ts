@@ -1,5 +1,5 @@
 // The parts of the playground that talk about the cluster. They repeat each other, and live regions repeat
-// them for screen readers, depending on who leads and on timing. So tests look for a text within one part.
+// them for screen readers, depending on the leader and on timing. So tests look for a text within one part.
 
 import type { Locator, Page } from "playwright-core";
 

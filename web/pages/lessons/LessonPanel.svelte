@@ -76,6 +76,7 @@ function onkeydown(event: KeyboardEvent): void {
       {#if isDocked}<AllControls />{/if}
     </div>
   {/if}
+  {#if isDocked && view.isNewCluster}<p class="accent-text bold text-sm" data-new-cluster>{text.newCluster}</p>{/if}
   {#if step === null && lesson.sizes.length > 0}<SizeChoice text={text.sizes} />
 {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}

@@ -29,7 +29,7 @@ export class CourseProgress extends StoredRecords<LessonRecord> {
   }
 }
 
-/** A reader who only knows a merged lesson continues at its step. The old records stay as they are. */
+/** Fills in a missing record from a merged lesson's, at its step. The old records stay as they are. */
 export function adoptMerged(records: Map<string, LessonRecord>): void {
   for (const { slug, into } of MERGED_LESSONS) {
     const old = records.get(slug);

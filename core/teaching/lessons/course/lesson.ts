@@ -94,7 +94,7 @@ export interface LessonStep {
   readonly shows: ShownLogs | { readonly kind: "database" } | null;
   /** The lesson can be finished without this step. */
   readonly optional: boolean;
-  /** The picture says who voted for whom. */
+  /** The picture shows each member's vote. */
   readonly showsBallot: boolean;
   /** The caption of a read says how often the key has been written. */
   readonly showsVersion: boolean;

@@ -6,8 +6,6 @@ import { takesFocus } from "../takes_focus.ts";
 
 let { text }: { readonly text: LearnStrings["sizes"] } = $props();
 const CHOICES = [{ size: 3, sites: "1+1+1" }, { size: 5, sites: "2+2+1" }] as const;
-/** The round trip between the zones of one region. */
-const ZONE_RTT_MS = 2;
 </script>
 
 <h1 class="balanced" tabindex="-1" {@attach takesFocus}>{text.verdict}</h1>
@@ -16,7 +14,7 @@ const ZONE_RTT_MS = 2;
     {@const { when, why, open } = text.choices[size]}
     <div class="card vstack gap-8">
       <p><b>{when}</b> {why}</p>
-      <a class="btn primary big" href="{hashOf('lab')}?sites={sites}&rtt={ZONE_RTT_MS}">{open}</a>
+      <a class="btn primary big" href="{hashOf('lab')}?sites={sites}&rtt=zones">{open}</a>
     </div>
   {/each}
   <p class="sub">{text.zones}</p>

@@ -69,7 +69,7 @@ const labels = $derived(
 );
 const columns = $derived(labelColumns(labels.flatMap(({ target }) => target ?? []), width));
 
-/** Where the machines are whose data directories these words name. */
+/** The positions of the machines with these data directories. */
 function spanOf(dataDirs: readonly string[]): Span | null {
   const found = dataDirs.flatMap((dataDir) => xs.get(dataDir) ?? []);
   return found.length === 0 ? null : { left: Math.min(...found), right: Math.max(...found) };
