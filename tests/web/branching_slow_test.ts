@@ -41,6 +41,27 @@ Deno.test("of two branches that are made at once, only the one on the stage runs
   assert.deepEqual(machine.lanes.map(({ cluster }) => cluster.frame.clock.paused), [true, true, false]);
 });
 
+Deno.test("at the moment of its restart, a crashed leader does not lead again, in the past or a branch", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load();
+  await tab.untilLed();
+  const { host, loop } = tab;
+  const { id: member } = host.frame.members.find(({ view }) => view?.role === "leader")!;
+  await loop.settle(host.act({ kind: "crash", member }));
+  await loop.pass(50);
+  await loop.settle(host.act({ kind: "restart", member }));
+  await loop.pass(500);
+  const { atMs } = host.archive.findLast((each) =>
+    each.member === member && each.event.kind === "recovered"
+  )!;
+  const stateAt = async (ms: number) =>
+    (await loop.settle(host.frameAt(ms))).members.find(({ id }) => id === member)!.state;
+
+  assert.deepEqual([await stateAt(atMs - 1), await stateAt(atMs)], ["starting", "running"]);
+  const { sim } = await loop.settle(host.branchAt(atMs - 1));
+  assert.equal(sim.view(member).role, "follower");
+});
+
 /** Writes, faults and membership changes, some of them while the clock is paused or changes its speed. */
 async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
   await tab.load({

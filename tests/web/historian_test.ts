@@ -19,11 +19,21 @@ import { founders, joiner, nextMember } from "#core/cluster/member_list.ts";
  * Begins a run of this member, on an empty disk.
  * @returns its port.
  */
-function live(historian: Historian, { id, name }: MemberInfo, atMs: number, size = 1): MessagePort {
-  const members = initialMembers(size).map((member) => ({ ...member, clientUrls: [] }));
-  const clusterId = clusterIdOf(members);
+function live(historian: Historian, member: MemberInfo, atMs: number, size = 1): MessagePort {
+  const port = listen(historian, member);
+  tell(port, began(member, atMs, size));
+  return port;
+}
+
+function listen(historian: Historian, { id }: MemberInfo): MessagePort {
   const port = {} as MessagePort;
   historian.listen(id, port);
+  return port;
+}
+
+function began({ id, name }: MemberInfo, atMs: number, size = 1): JournalReport {
+  const members = initialMembers(size).map((member) => ({ ...member, clientUrls: [] }));
+  const clusterId = clusterIdOf(members);
   const options = {
     ...MEMBER_DEFAULTS,
     id,
@@ -40,8 +50,7 @@ function live(historian: Historian, { id, name }: MemberInfo, atMs: number, size
     segmentBytesMax: 64 * 1024,
     trace: true,
   };
-  tell(port, { kind: "began", life: { options, image: new Map(), atMs } });
-  return port;
+  return { kind: "began", life: { options, image: new Map(), atMs } };
 }
 
 function tell(port: MessagePort, data: JournalReport): void {
@@ -62,6 +71,17 @@ Deno.test("when a member restarts often, its oldest runs are dropped whole, and 
   assert.ok(fromMs >= 2_000 && fromMs < toMs, String(fromMs));
   assert.equal(historian.momentAt(50), null);
   assert.notEqual(historian.momentAt(fromMs), null);
+});
+
+Deno.test("a restart that is reported before the first start still follows it", () => {
+  const historian = new Historian();
+  const member = initialMembers(1)[0]!;
+  const first = listen(historian, member), second = listen(historian, member);
+
+  tell(second, began(member, 500));
+  tell(first, began(member, 0));
+
+  assert.deepEqual([100, 600].map((ms) => historian.momentAt(ms)?.members[0]!.viewAtMs), [0, 500]);
 });
 
 Deno.test("a truncated run limits how far back the history reaches, even if the run before it is complete", () => {

@@ -38,6 +38,7 @@ export class ClusterJournal {
   readonly #inputs = new SharedInputs();
   /** The journals of every member, oldest first. */
   readonly #lives = new Map<MemberId, MemberJournal[]>();
+  readonly #orders = new WeakMap<MemberJournal, number>();
   /** Members with dropped journals. */
   readonly #shortened = new Set<MemberId>();
   /** The total size at the last measurement. */
@@ -48,9 +49,12 @@ export class ClusterJournal {
     this.#limits = { ...JOURNAL_LIMITS, ...limits };
   }
 
-  begin(member: MemberId, start: RecordedStart): MemberJournal {
+  /** @param order sorts the starts of a member, if they can be reported out of order. */
+  begin(member: MemberId, start: RecordedStart, order = 0): MemberJournal {
     const life = new MemberJournal(start, this.#limits.stepsMax, this.#inputs);
+    this.#orders.set(life, order);
     const lives = [...this.#lives.get(member) ?? [], life];
+    lives.sort((a, b) => this.#orders.get(a)! - this.#orders.get(b)!);
     this.#lives.set(member, lives);
     const stepCount = () => lives.reduce((sum, life) => sum + life.stepCount, 0);
     while (lives.length > LIFE_COUNT_MAX || (lives.length > 1 && stepCount() > this.#limits.stepsMax)) {

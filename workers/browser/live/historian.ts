@@ -38,6 +38,8 @@ export interface MemberPast {
   readonly id: MemberId;
   readonly view: MemberView;
   readonly viewAtMs: number;
+  /** When the journal that this view comes from begins. */
+  readonly sinceMs: number;
 }
 
 /** The historian's part of a moment. The page adds which members ran and which links were cut. */
@@ -77,6 +79,8 @@ export interface ForkOptions {
     HostedMember,
     "id" | "state" | "why" | "disk" | "wiped" | "restartedEmpty"
   >[];
+  /** When each member that is starting was told to. */
+  readonly startingSinceMs?: ReadonlyMap<MemberId, number>;
   readonly cuts: readonly LinkCut[];
   readonly troubles: readonly LinkFault[];
   readonly layout?: ClusterPlan["layout"];
@@ -103,15 +107,18 @@ export class Historian implements HistorianControl {
   readonly #sources = new Map<MemberId, MemberSource>();
   readonly #journal = new ClusterJournal();
   readonly #flights = new FlightLog();
+  #startCount = 0;
 
   listen(member: MemberId, life: MessagePort): void {
+    // Ports are read in no particular order, so a restart can be reported before the start that it follows.
+    const order = this.#startCount++;
     let current: MemberJournal | null = null;
     const source: MemberSource = { port: life, waiting: [] };
     this.#sources.set(member, source);
     life.onmessage = ({ data }: MessageEvent<JournalReport>) => {
       switch (data.kind) {
         case "began":
-          current = this.#journal.begin(member, data.life);
+          current = this.#journal.begin(member, data.life, order);
           return;
         case "page":
           if (current !== null) this.#journal.add(current, data.steps);
@@ -157,15 +164,21 @@ export class Historian implements HistorianControl {
     const members: MemberPast[] = [];
     let agrees = true;
     for (const id of this.#journal.members) {
-      const replayed = this.#journal.lifeAt(id, ms)?.at(ms) ?? null;
-      if (replayed === null) continue;
+      const life = this.#journal.lifeAt(id, ms), replayed = life?.at(ms) ?? null;
+      if (life === undefined || replayed === null) continue;
       agrees &&= replayed.agrees;
-      members.push({ id, view: replayed.member.view(), viewAtMs: replayed.standing.atMs });
+      members.push({
+        id,
+        view: replayed.member.view(),
+        viewAtMs: replayed.standing.atMs,
+        sinceMs: life.fromMs,
+      });
     }
     return members.length === 0 ? null : { members, flights: this.#flights.at(ms), agrees };
   }
 
-  forkAt(ms: number, { plan, roster, states, cuts, troubles, layout }: ForkOptions): string | Reason | null {
+  forkAt(ms: number, options: ForkOptions): string | Reason | null {
+    const { plan, roster, states, startingSinceMs, cuts, troubles, layout } = options;
     if (!this.#reaches(ms)) return null;
     const frames: ForkedFrame[] = [];
     const members: ForkedMember[] = [];
@@ -178,7 +191,9 @@ export class Historian implements HistorianControl {
       const journal = this.#journal.lifeAt(info.id, ms);
       const replayed = journal?.at(ms, ms - oldestSentMs + SEND_LAG_MS_MAX) ?? null;
       // A worker takes its first steps before the page hears of them.
-      const state = shown === "starting" && replayed !== null && !wiped ? "running" : shown;
+      const hasStarted = journal !== undefined &&
+        journal.fromMs >= (startingSinceMs?.get(info.id) ?? Infinity);
+      const state = hasStarted && !wiped ? "running" : shown;
       const lives = state === "running" || state === "paused";
       const place = {
         info,

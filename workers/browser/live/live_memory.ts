@@ -21,6 +21,8 @@ import { TAB_REASONS } from "../reasons.ts";
 interface ClusterStatus {
   readonly atMs: number;
   readonly members: readonly HostedMember[];
+  /** When each member that is starting was told to. An older journal is of its previous start. */
+  readonly startingSinceMs: ReadonlyMap<MemberId, number>;
   readonly links: Pick<NetworkState, "cuts" | "troubles" | "layout">;
 }
 
@@ -102,8 +104,16 @@ export class LiveMemory {
       this.#startedMs = atMs;
       this.#fromMs ??= atMs;
     }
+    const before = this.#statusHistory.at(-1)?.startingSinceMs;
+    const starting = members.filter(({ state }) => state === "starting");
+    const startingSinceMs = new Map(starting.map(({ id }) => [id, before?.get(id) ?? atMs]));
     // Drop the views: the journals have them, and here they would take the space of thousands of logs.
-    this.#statusHistory.push({ atMs, members: members.map((member) => ({ ...member, view: null })), links });
+    this.#statusHistory.push({
+      atMs,
+      members: members.map((member) => ({ ...member, view: null })),
+      startingSinceMs,
+      links,
+    });
     if (this.#statusHistory.length > STATUS_COUNT_MAX) {
       this.#statusHistory = this.#statusHistory.slice(STATUS_COUNT_MAX / 4);
     }
@@ -122,7 +132,8 @@ export class LiveMemory {
       const past = moment.members.find(({ id }) => id === member.id);
       if (past === undefined || member.wiped) return { ...member, view: null };
       // A member that was starting at that time is shown as running from its first step on.
-      const state = member.state === "starting" ? "running" : member.state;
+      const hasStarted = past.sinceMs >= (standing.startingSinceMs.get(member.id) ?? Infinity);
+      const state = hasStarted ? "running" : member.state;
       return { ...member, state, view: past.view, viewAtMs: past.viewAtMs };
     });
     return {
@@ -146,7 +157,7 @@ export class LiveMemory {
   ): Promise<SimRun> {
     const standing = this.#statusAt(ms);
     if (standing === null) throw new Failure(TAB_REASONS.tooLongAgo());
-    const { members, links: { cuts, troubles, layout } } = standing;
+    const { members, startingSinceMs, links: { cuts, troubles, layout } } = standing;
     // The first members must have read their disks. One that is added later can start in the branch instead.
     const isEarly = ms < (this.#startedMs ?? Infinity);
     const states = members.map((member) =>
@@ -159,7 +170,7 @@ export class LiveMemory {
     ]);
     const known = roster.filter(({ info }) => states.some(({ id }) => id === info.id));
     const text = await this.#ask<string | Reason | null>((control) =>
-      control.forkAt(ms, { plan, roster: known, states, cuts, troubles, layout })
+      control.forkAt(ms, { plan, roster: known, states, startingSinceMs, cuts, troubles, layout })
     );
     if (text === null) {
       throw new Failure(
