@@ -62,6 +62,25 @@ Deno.test("at the moment of its restart, a crashed leader does not lead again, i
   assert.equal(sim.view(member).role, "follower");
 });
 
+Deno.test("a branch that has to start the historian has the whole disk of a crashed member", async () => {
+  for (let seed = 1; seed <= 12; seed++) {
+    using tab = new SimulatedTab(seed);
+    await tab.load({ size: seed % 2 === 0 ? 1 : 3 });
+    await tab.untilLed();
+    const { host, loop } = tab;
+    assert(await loop.settle(tab.put("x")));
+    await loop.pass(100);
+    const { id: member, view } = host.frame.members[0]!;
+    await loop.settle(host.act({ kind: "crash", member }));
+    assert(!tab.workers.includes("historian"));
+
+    const run = await loop.settle(host.branchAt(host.now()));
+
+    run.act({ kind: "restart", member });
+    assert.equal(run.sim.view(member).lastIndex, view!.lastIndex, `seed ${seed}`);
+  }
+});
+
 /** Writes, faults and membership changes, some of them while the clock is paused or changes its speed. */
 async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
   await tab.load({

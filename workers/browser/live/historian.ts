@@ -31,6 +31,8 @@ const SEND_LAG_MS_MAX = 1_000;
 const FORK_BYTES_MAX = 150_000_000;
 /** How long to wait for a member that is busy or just stopping, in real milliseconds. */
 const ANSWER_MS_MAX = 5_000;
+/** A terminated worker cannot say that it has reported everything. This much silence says it instead. */
+const SILENT_MS_MIN = 50;
 /** Requests that are not replayed as separate actions. */
 const NO_ACTIONS: ReadonlySet<ClientRequest["kind"]> = new Set(["campaign", "pinElection", "watch"] as const);
 
@@ -53,9 +55,9 @@ export interface HistorianControl {
   /** Records a new start of a member, which reports its steps on this port. */
   listen(member: MemberId, life: MessagePort): void;
   /**
-   * Resolves when these running members have reported all their steps until now. With only some of the
-   * journals up to date, the rebuilt cluster would never have existed: one member would lack what it had
-   * already sent to another.
+   * Resolves when these running members, and all that have stopped, have reported their steps until now.
+   * With only some of the journals up to date, the rebuilt cluster would never have existed: one member would
+   * lack what it had already sent to another.
    */
   catchUp(living: readonly MemberId[]): Promise<void>;
   /** Virtual times between which moments can be rebuilt; null before the first member started. */
@@ -86,10 +88,11 @@ export interface ForkOptions {
   readonly layout?: ClusterPlan["layout"];
 }
 
-/** The current start of a member, and the calls that wait until it has reported everything, in order. */
+/** A start of a member, and the calls that wait until it has reported everything, in order. */
 interface MemberSource {
   readonly port: MessagePort;
   readonly waiting: (() => void)[];
+  reportCount: number;
 }
 
 /** Used for a member that has not run since the page was opened. */
@@ -105,6 +108,8 @@ const UNSEEN = {
 
 export class Historian implements HistorianControl {
   readonly #sources = new Map<MemberId, MemberSource>();
+  /** The starts whose ports may still hold reports. */
+  readonly #undrained = new Set<MemberSource>();
   readonly #journal = new ClusterJournal();
   readonly #flights = new FlightLog();
   #startCount = 0;
@@ -113,9 +118,11 @@ export class Historian implements HistorianControl {
     // Ports are read in no particular order, so a restart can be reported before the start that it follows.
     const order = this.#startCount++;
     let current: MemberJournal | null = null;
-    const source: MemberSource = { port: life, waiting: [] };
+    const source: MemberSource = { port: life, waiting: [], reportCount: 0 };
+    this.#undrained.add(source);
     this.#sources.set(member, source);
     life.onmessage = ({ data }: MessageEvent<JournalReport>) => {
+      source.reportCount += 1;
       switch (data.kind) {
         case "began":
           current = this.#journal.begin(member, data.life, order);
@@ -131,13 +138,25 @@ export class Historian implements HistorianControl {
   }
 
   async catchUp(living: readonly MemberId[]): Promise<void> {
-    const answers = living.flatMap((member) => this.#sources.get(member) ?? []).map(({ port, waiting }) =>
+    const running = living.flatMap((member) => this.#sources.get(member) ?? []);
+    const ended = [...this.#undrained].filter((source) => !running.includes(source));
+    const answers = running.map(({ port, waiting }) =>
       new Promise<void>((resolve) => {
         waiting.push(resolve);
         port.postMessage(null);
       })
     );
-    await Promise.race([Promise.all(answers), new Promise((resolve) => setTimeout(resolve, ANSWER_MS_MAX))]);
+    const drains = ended.map((source) => this.#drain(source));
+    await Promise.race([Promise.all([...answers, ...drains]), pause(ANSWER_MS_MAX)]);
+  }
+
+  async #drain(source: MemberSource): Promise<void> {
+    let count;
+    do {
+      count = source.reportCount;
+      await pause(SILENT_MS_MIN);
+    } while (source.reportCount > count);
+    this.#undrained.delete(source);
   }
 
   span(): { readonly fromMs: number; readonly toMs: number } | null {
@@ -273,4 +292,8 @@ function mayHaveHadData(
   { state, why }: ForkOptions["states"][number],
 ): boolean {
   return kind === "new" || (state === "refused" && !NEVER_RAN.includes(why?.kind ?? ""));
+}
+
+function pause(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
 }
