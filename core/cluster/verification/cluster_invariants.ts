@@ -11,6 +11,7 @@ import type { SimFrame } from "../sim/frame.ts";
 import { type InvariantName, Violation } from "../violation.ts";
 import type { Reason } from "../../base/reason.ts";
 import { VIOLATION_REASONS } from "./reasons.ts";
+import { NEVER_RAN } from "../empty_disk.ts";
 
 /** A member's state at its last check, since its last start. */
 interface LastCheck {
@@ -191,7 +192,8 @@ export class ClusterInvariants implements SimObserver {
     const { member, state, refusal, damaged } = sim.member(id);
     const acknowledged = this.#acknowledgedBy(id);
     if (!member) {
-      if (state === "refused" && !damaged) {
+      // A new member that its peers did not admit has promised nothing.
+      if (state === "refused" && !damaged && !NEVER_RAN.includes(refusal!.kind)) {
         this.#fail("comesBack", id, VIOLATION_REASONS.cannotComeBack(id, refusal!));
       }
       return;

@@ -9,6 +9,8 @@ import { checkRevisionOrder } from "#core/cluster/verification/revision_order.ts
 import { WatchLeaseChecker } from "#core/cluster/verification/watch_lease_checker.ts";
 import type { WatchResult } from "#core/member/io.ts";
 import type { WatchEvent } from "#core/member/kv/mod.ts";
+import { initialMembers } from "#core/cluster/identity.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
 
 /** Three members that have applied some writes and are idle. */
 function idleCluster() {
@@ -50,6 +52,18 @@ Deno.test("an acknowledged entry must be there after a restart, even if earlier 
 
   assert.throws(checkRestart([20], 15), /durableBeforeAnswer.*acknowledged entry 20/);
   assert.throws(checkRestart([20, 15], 15), /durableBeforeAnswer.*acknowledged entry 20/);
+});
+
+Deno.test("a new member that finds no peer to ask breaks no invariant, however often it is started", () => {
+  const run = new SimRun({ plan: { size: 1, profile: "teaching", rules: "etcd", seed: 1, behaviour: 1 } });
+  const members = initialMembers(2), info = members[1]!;
+  run.act({ kind: "crash", member: run.sim.ids[0]! });
+  run.act({ kind: "join", info, members });
+
+  run.act({ kind: "restart", member: info.id });
+
+  assert.equal(run.sim.member(info.id).refusal?.kind, "noPeerAnswers");
+  assert.equal(run.violation, null);
 });
 
 Deno.test("a snapshot that replaces a conflicting log cancels the acknowledgement of the entries behind it", () => {
