@@ -7,6 +7,7 @@ import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts"
 import { TimeMachine } from "#web/state/time/time_machine.svelte.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
+import { MemberRuntime } from "#workers/browser/live/member_runtime.ts";
 
 for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 2); seed++) {
   Deno.test(`a branch at any event of a live run has no violation and no exception, seed ${seed}`, async () => {
@@ -62,6 +63,29 @@ Deno.test("at the moment of its restart, a crashed leader does not lead again, i
   assert.equal(sim.view(member).role, "follower");
 });
 
+Deno.test("a member whose worker starts ahead of a paused clock has not started at that moment", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load();
+  await tab.untilLed();
+  const { host, loop } = tab;
+  const { id } = host.frame.members.find(({ view }) => view?.role === "leader")!;
+  await loop.settle(host.act({ kind: "crash", member: id }));
+  await loop.settle(host.act({ kind: "restart", member: id }));
+  await loop.pass(1);
+  // The worker hears of the pause only after its first report.
+  const { setClock } = MemberRuntime.prototype;
+  using _ = { [Symbol.dispose]: () => MemberRuntime.prototype.setClock = setClock };
+  MemberRuntime.prototype.setClock = function (notice) {
+    loop.after(200, () => setClock.call(this, notice));
+  };
+  host.pauseClock();
+  await loop.pass(300);
+
+  const { sim } = await loop.settle(host.branchAt(host.now(), true));
+
+  assert.equal(sim.view(id).role, "follower");
+});
+
 Deno.test("a branch that has to start the historian has the whole disk of a crashed member", async () => {
   for (let seed = 1; seed <= 12; seed++) {
     using tab = new SimulatedTab(seed);
@@ -102,7 +126,8 @@ async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
       () => host.act({ kind: "cutBoth", a: member, b: other }),
       () => host.act({ kind: "heal" }),
       () => host.act({ kind: "slowDisk", member, delayMs: 40 }),
-      () => host.act({ kind: "add", learner: true }),
+      () => host.act({ kind: "add", learner: prng.chance(500) }),
+      () => host.act({ kind: "transfer", to: member }),
     ];
     tab.put(`k${step}`).catch(() => {});
     await loop.pass(prng.below(40));

@@ -12,7 +12,7 @@ import type { ListedMember } from "#core/cluster/member_list.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { EVENT_COUNT_MAX } from "../event_log.ts";
-import type { HistorianControl } from "./historian.ts";
+import type { ForkOptions, HistorianControl } from "./historian.ts";
 import { HistorianClient } from "./historian_client.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
@@ -21,9 +21,15 @@ import { TAB_REASONS } from "../reasons.ts";
 interface ClusterStatus {
   readonly atMs: number;
   readonly members: readonly HostedMember[];
-  /** When each member that is starting was told to. An older journal is of its previous start. */
-  readonly startingSinceMs: ReadonlyMap<MemberId, number>;
+  readonly starts: ReadonlyMap<MemberId, LatestStart>;
   readonly links: Pick<NetworkState, "cuts" | "troubles" | "layout">;
+}
+
+interface LatestStart {
+  /** A journal that begins earlier is of the previous start. */
+  readonly askedAtMs: number;
+  /** The time of the first report, by the worker's clock, which can be ahead of the page's. */
+  readonly reportedAtMs?: number;
 }
 
 const STATUS_COUNT_MAX = 2_000;
@@ -104,14 +110,17 @@ export class LiveMemory {
       this.#startedMs = atMs;
       this.#fromMs ??= atMs;
     }
-    const before = this.#statusHistory.at(-1)?.startingSinceMs;
-    const starting = members.filter(({ state }) => state === "starting");
-    const startingSinceMs = new Map(starting.map(({ id }) => [id, before?.get(id) ?? atMs]));
+    const starts = new Map(this.#statusHistory.at(-1)?.starts);
+    for (const { id, state, viewAtMs } of members) {
+      const start = starts.get(id) ?? { askedAtMs: atMs };
+      if (!LIVING.has(state) && state !== "elsewhere") starts.delete(id);
+      else starts.set(id, state === "running" ? { reportedAtMs: viewAtMs, ...start } : start);
+    }
     // Drop the views: the journals have them, and here they would take the space of thousands of logs.
     this.#statusHistory.push({
       atMs,
       members: members.map((member) => ({ ...member, view: null })),
-      startingSinceMs,
+      starts,
       links,
     });
     if (this.#statusHistory.length > STATUS_COUNT_MAX) {
@@ -159,9 +168,9 @@ export class LiveMemory {
     if (standing === null) throw new Failure(TAB_REASONS.tooLongAgo());
     const { members, startingSinceMs, links: { cuts, troubles, layout } } = standing;
     // The first members must have read their disks. One that is added later can start in the branch instead.
-    const isEarly = ms < (this.#startedMs ?? Infinity);
+    const isEarly = ({ id }: HostedMember) => startingSinceMs.get(id)! < (this.#startedMs ?? Infinity);
     const states = members.map((member) =>
-      member.state === "starting" && isEarly ? { ...member, state: "running" as const } : member
+      member.state === "starting" && isEarly(member) ? { ...member, state: "running" as const } : member
     );
     // Load the simulator with the first branch. Pages without a branch do not need it.
     const [{ SimRun }, { stateFromText }] = await Promise.all([
@@ -192,8 +201,17 @@ export class LiveMemory {
     return run;
   }
 
-  #statusAt(ms: number): ClusterStatus | null {
-    return this.#statusHistory.findLast(({ atMs }) => atMs <= ms) ?? null;
+  #statusAt(ms: number): ClusterStatus & Required<Pick<ForkOptions, "startingSinceMs">> | null {
+    const status = this.#statusHistory.findLast(({ atMs }) => atMs <= ms);
+    if (status === undefined) return null;
+    const startingSinceMs = new Map<MemberId, number>();
+    const members = status.members.map((member): HostedMember => {
+      const start = status.starts.get(member.id);
+      if (!LIVING.has(member.state) || (start!.reportedAtMs ?? Infinity) <= ms) return member;
+      startingSinceMs.set(member.id, start!.askedAtMs);
+      return { ...member, state: "starting" };
+    });
+    return { ...status, members, startingSinceMs };
   }
 
   /**
