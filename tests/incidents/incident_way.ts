@@ -60,11 +60,12 @@ export async function playHere(
     const error = await drill.prepare();
     if (error !== null) throw new Error(error.message);
     if (drill.outageAt === null) throw new Error("clients have lost nothing");
-    for (const step of way.steps) {
+    for (const [at, step] of way.steps.entries()) {
       if (step.kind === "wait") await pause(step.ms);
       else {
         const line = onLoopback(step.line);
-        const { status, output } = await drill.run(step.machine, line);
+        const run = () => drill.run(step.machine, line);
+        const { status, output } = await (way.steps[at - 1]?.kind === "wait" ? onceHealthy(run) : run());
         outputText.push(`${step.machine}$ ${line}\n${output}(${status})`);
       }
     }
@@ -80,6 +81,16 @@ export async function playHere(
     return { isSolved: drill.solvedAtMs !== null, transcript: outputText.join("\n"), gone: lost.gone };
   } finally {
     await drill.end();
+  }
+}
+
+/** A way's wait is an estimate. If etcd is not ready for a membership change by then, an operator tries again. */
+async function onceHealthy<T extends { readonly output: string }>(run: () => Promise<T>): Promise<T> {
+  const untilMs = performance.now() + RECOVERY_MS_MAX;
+  for (;; await pause(POLL_MS)) {
+    const result = await run();
+    const isEarly = /etcdserver: (unhealthy cluster|.*not enough started members)/.test(result.output);
+    if (!isEarly || performance.now() > untilMs) return result;
   }
 }
 

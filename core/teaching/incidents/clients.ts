@@ -171,7 +171,7 @@ export class Clients {
       else {
         tally.writesAnswered += 1;
         this.#acknowledged.add(key);
-        this.#cache?.written(key, sentAtMs);
+        this.#cache?.written(key, sentAtMs, response.header.revision);
       }
     });
   }
@@ -240,6 +240,7 @@ class WatchCache {
   readonly #prefix: string;
   readonly #connect: () => Server | null;
   #revision: Revision = 0;
+  #listed = { revision: 0, atMs: 0 };
   #stop: (() => void) | null = null;
   #isClosed = false;
   /** The send time of each acknowledged write that has not reached the cache yet, by key. */
@@ -264,7 +265,9 @@ class WatchCache {
     return this.#revision === 0 && this.#site.time.nowMs - this.#beganMs < REQUEST_TIMEOUT_MS;
   }
 
-  written(key: string, sentAtMs: number): void {
+  written(key: string, sentAtMs: number, revision: Revision): void {
+    // The list already had this write. The revision alone cannot tell, because a restore reuses revisions.
+    if (revision <= this.#listed.revision && sentAtMs <= this.#listed.atMs) return;
     // The watch event may arrive before the write's response.
     if (!this.#seen.delete(key)) this.#missing.set(key, sentAtMs);
   }
@@ -295,6 +298,7 @@ class WatchCache {
       this.#missing.clear();
       this.#seen.clear();
       this.#revision = response.header.revision;
+      this.#listed = { revision: this.#revision, atMs: this.#site.time.nowMs };
       this.#watch();
     });
   }
