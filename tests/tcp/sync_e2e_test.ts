@@ -18,22 +18,7 @@ const DELAY_MS = 300;
 
 toolTest(["strace"], "the reply to a put waits for the WAL's sync", async () => {
   const root = Deno.makeTempDirSync({ prefix: "flotilla-sync-" });
-  const [clientPort, peerPort] = freePorts(1)[0]!;
-  const initialCluster = `solo=http://127.0.0.1:${peerPort}`;
-  const member = new MemberProcess("strace", [
-    // With -D the member is the child process, and strace ends with it.
-    ...["-D", "-f", "--seccomp-bpf", "-y", "-e", "trace=fdatasync"],
-    ...["-e", `inject=fdatasync:delay_exit=${DELAY_MS * 1_000}`, Deno.execPath(), ...taskArguments()],
-    ...memberFlags({
-      name: "solo",
-      clientPort,
-      peerPort,
-      dataDir: root,
-      initialCluster,
-      token: "t",
-      state: "new",
-    }),
-  ], TASK_ENV);
+  const { member, clientPort } = startWithSlow("fdatasync", root);
   try {
     await member.ready();
 
@@ -52,3 +37,42 @@ toolTest(["strace"], "the reply to a put waits for the WAL's sync", async () => 
     Deno.removeSync(root, { recursive: true });
   }
 });
+
+toolTest(
+  ["strace"],
+  "a new member that was removed writes its identity before it exits, as etcd does",
+  async () => {
+    const root = Deno.makeTempDirSync({ prefix: "flotilla-sync-" });
+    await using peer = Deno.serve(
+      { hostname: "127.0.0.1", port: 0, onListen: () => {} },
+      () => new Response(null, { status: 410 }),
+    );
+    const { member } = startWithSlow("fsync", root, [`peer=http://127.0.0.1:${peer.addr.port}`]);
+    try {
+      assert.match((await member.ended).output, /permanently removed/);
+
+      const [segment] = [...Deno.readDirSync(`${root}/member/wal`)].filter(({ name }) =>
+        name.endsWith(".wal")
+      );
+      assert(
+        segment && Deno.readFileSync(`${root}/member/wal/${segment.name}`).some(Boolean),
+        "the log is empty",
+      );
+    } finally {
+      await member.kill();
+      Deno.removeSync(root, { recursive: true });
+    }
+  },
+);
+
+function startWithSlow(call: string, dataDir: string, peers: readonly string[] = []) {
+  const [clientPort, peerPort] = freePorts(1)[0]!;
+  const initialCluster = [`slow=http://127.0.0.1:${peerPort}`, ...peers].join();
+  const member = new MemberProcess("strace", [
+    // With -D the member is the child process, and strace ends with it.
+    ...["-D", "-f", "--seccomp-bpf", "-y", "-e", `trace=${call}`],
+    ...["-e", `inject=${call}:delay_exit=${DELAY_MS * 1_000}`, Deno.execPath(), ...taskArguments()],
+    ...memberFlags({ name: "slow", clientPort, peerPort, dataDir, initialCluster, token: "t", state: "new" }),
+  ], TASK_ENV);
+  return { member, clientPort };
+}

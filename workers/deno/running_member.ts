@@ -97,6 +97,10 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
   readonly onEnded: (reason: StopReason | Refusal) => void;
 }): MemberDriver {
   const { id, clusterId } = options;
+  // etcd has its identity on disk before it hears of its removal, so a second start is refused too.
+  const firstWrite = Promise.withResolvers<void>();
+  let awaitsFirstWrite = outputs.some(({ kind }) => kind === "write");
+  if (!awaitsFirstWrite) firstWrite.resolve();
   network.start({ id, clusterId, peerUrls: config.advertisePeerUrls, versions: on.versions }, {
     onFrame: (frame) => driver.deliver(frame),
     onSnapshot: async (message) => {
@@ -109,7 +113,7 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
     listMembers: (onList) => listMembers(driver, onList),
     ask: (request, onAnswer) => void driver.request(request, onAnswer, { kind: "member" }),
     isRemoved: (id) => member.isRemoved(id),
-    onRemoved: () => on.onEnded({ kind: "removed" }),
+    onRemoved: () => void firstWrite.promise.then(() => on.onEnded({ kind: "removed" })),
     // The entries that a new cluster starts with have term 1.
     admitsEtcd: (version) =>
       (member.termAt(member.lastIndex) ?? 0) > 1 || !refusalOfNewerPeer(config, version),
@@ -124,6 +128,10 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
       id,
       handle(inputs) {
         const outputs = member.handle(withClock(inputs));
+        if (awaitsFirstWrite && inputs.some(({ kind }) => kind === "written")) {
+          awaitsFirstWrite = false;
+          firstWrite.resolve();
+        }
         steps.stepped(inputs.length);
         on.onStep(inputs, outputs);
         return outputs;
