@@ -222,7 +222,9 @@ claim(
 
     await run(`compaction --physical ${JSON.parse(await run("get x --keys-only -w json")).header.revision}`);
     await run("alarm disarm");
-    assert.match(await put(), /space exceeded/);
+    // The files differ in size. If only a follower's is too large, it raises the alarm after the put has succeeded.
+    await put();
+    assert(await waitFor(async () => /NOSPACE/.test(await run("alarm list"))));
     for (const member of cluster.members) await shell.run(etcdctl(member, "defrag"));
     assert.match(await put(), /space exceeded/);
     await run("alarm disarm");

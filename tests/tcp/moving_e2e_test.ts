@@ -58,6 +58,10 @@ releaseTests(
           stdin: "piped",
         });
         bench.keep({ kill: () => shell.kill("SIGTERM") });
+        // Each replacement has its own deadline. As typed, the six take about as long as one deadline.
+        for (let count = 1; count <= typed.length; count++) {
+          await shell.printed(new RegExp(`^(?:[^]*?removed from cluster){${count}}`));
+        }
         await shell.printed(/^moved$/m);
         await writers.stop();
 
