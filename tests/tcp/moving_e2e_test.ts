@@ -24,6 +24,8 @@ const FAST_SETTINGS = Deno.args.includes("--as-typed") ? [] : [
   "--strict-reconfig-check=false",
   "--snapshot-count=1000",
 ];
+/** With etcd's timers, one split vote can take four seconds, so the limit is the one that the page states. */
+const PAUSE_MS_MAX = Deno.args.includes("--as-typed") ? 8_000 : 3_000;
 const ROUND_COUNT = Deno.args.includes("--rounds") ? Number(Deno.args[Deno.args.indexOf("--rounds") + 1]) : 1;
 
 releaseTests(
@@ -74,7 +76,7 @@ releaseTests(
         ]);
         await assertNoWritesLost({ endpoints: last }, writers.acknowledged);
         assert(writers.acknowledged.size > 500, `only ${writers.acknowledged.size} writes`);
-        assert(writers.longestPauseMs < 3_000, `no write for ${writers.longestPauseMs} ms`);
+        assert(writers.longestPauseMs < PAUSE_MS_MAX, `no write for ${writers.longestPauseMs} ms`);
         console.log(
           `${writers.acknowledged.size} writes, none lost; longest pause ${
             writers.longestPauseMs.toFixed(0)
