@@ -160,10 +160,7 @@ Deno.test("a snapshot is sent on a connection of its own and its end is reported
   try {
     a.host.setPeers([b.address]);
     b.host.setPeers([a.address]);
-    // Flotilla's own format is sent only to peers whose stream identifies them as Flotilla.
-    await until(() => b.host.connectedCount === 1);
-    b.host.send(A, heartbeat(1));
-    await a.received(1);
+    // No stream has identified B yet. These bytes have no form in etcd's format, so A must wait for one.
     const data = new Uint8Array(5_000_000).fill(3);
     const confState = {
       voters: [A, B],
@@ -177,6 +174,7 @@ Deno.test("a snapshot is sent on a connection of its own and its end is reported
     a.host.sendSnapshot(message({ kind: "snapshot", from: A, to: B, term: 2, snapshot }));
     await until(() => a.snapshotsSent.length > 0);
 
+    assert.deepEqual(a.snapshotsSent, [true]);
     assert.deepEqual(b.snapshots, [message({ kind: "snapshot", from: A, to: B, term: 2, snapshot })]);
     b.host.close();
     a.host.sendSnapshot(message({ kind: "snapshot", from: A, to: B, term: 2, snapshot }));

@@ -129,6 +129,8 @@ export class PeerLink {
   #isEtcd = false;
   /** Whether the open stream comes from a Flotilla member. */
   #isOurs = false;
+  /** Called when the current or next dial is accepted, or has failed. */
+  readonly #onDialled: (() => void)[] = [];
   #version: string | null = null;
   #closed = false;
 
@@ -293,6 +295,7 @@ export class PeerLink {
     // etcd's streams begin without a content type.
     this.#isEtcd = !headers.has("content-type");
     this.#isOurs = !this.#isEtcd;
+    this.#dialled();
     if (this.#isEtcd && this.#context.events.admitsEtcd?.(this.#version ?? "") === false) {
       this.#context.events.onEtcdRefused?.(this.#version ?? "");
       return this.#hangUp(null);
@@ -305,6 +308,10 @@ export class PeerLink {
       this.#context.events.info(`peer ${id} became active`, { msg: "peer became active", "peer-id": id });
     }
     this.#lastError = "";
+  }
+
+  #dialled(): void {
+    for (const proceed of this.#onDialled.splice(0)) proceed();
   }
 
   #onStreamBytes(frames: Uint8Array[] | null): void {
@@ -333,6 +340,7 @@ export class PeerLink {
   #redialLater(why: string | null): void {
     this.#incoming = this.#heardAtMs = null;
     this.#isOurs = false;
+    this.#dialled();
     if (this.#closed) return;
     if (why !== null && why !== this.#lastError) {
       this.#lastError = why;
@@ -365,6 +373,9 @@ export class PeerLink {
 
   /** Reports the outcome by `onSnapshotSent`. */
   async sendSnapshot(message: Message & { readonly snapshot: Snapshot }): Promise<void> {
+    // A peer that has just started can need a snapshot before its stream has said what it runs. Converting a
+    // large state for etcd stalls this member, so find out first.
+    if (this.#heardAtMs === null) await new Promise<void>((resolve) => this.#onDialled.push(resolve));
     // Use etcd's format, which both can read, unless the peer is known to be Flotilla. Given our format, etcd
     // would store an empty database, prefer it to the next snapshot with that index, and exit.
     const body = this.#isOurs ? await bodyForFlotilla(message) : await bodyForEtcd(message);
