@@ -81,7 +81,7 @@ Deno.test("a restart that is reported before the first start still follows it", 
   tell(second, began(member, 500));
   tell(first, began(member, 0));
 
-  assert.deepEqual([100, 600].map((ms) => historian.momentAt(ms)?.members[0]!.viewAtMs), [0, 500]);
+  assert.deepEqual([100, 600].map((ms) => historian.momentAt(ms)?.members[0]?.viewAtMs), [0, 500]);
 });
 
 Deno.test("a truncated run limits how far back the history reaches, even if the run before it is complete", () => {
