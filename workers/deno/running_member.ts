@@ -97,7 +97,8 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
   readonly onEnded: (reason: StopReason | Refusal) => void;
 }): MemberDriver {
   const { id, clusterId } = options;
-  // etcd has its identity on disk before it hears of its removal, so a second start is refused too.
+  // etcd creates its WAL before it starts its transport (NewServer), so a removed member always leaves its
+  // ID on disk.
   const firstWrite = Promise.withResolvers<void>();
   let awaitsFirstWrite = outputs.some(({ kind }) => kind === "write");
   if (!awaitsFirstWrite) firstWrite.resolve();

@@ -192,7 +192,7 @@ export class ClusterInvariants implements SimObserver {
     const { member, state, refusal, damaged } = sim.member(id);
     const acknowledged = this.#acknowledgedBy(id);
     if (!member) {
-      // A new member that its peers did not admit has promised nothing.
+      // A new member that failed to join has no stored state to recover.
       if (state === "refused" && !damaged && !NEVER_RAN.includes(refusal!.kind)) {
         this.#fail("comesBack", id, VIOLATION_REASONS.cannotComeBack(id, refusal!));
       }

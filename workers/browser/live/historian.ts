@@ -31,7 +31,7 @@ const SEND_LAG_MS_MAX = 1_000;
 const FORK_BYTES_MAX = 150_000_000;
 /** How long to wait for a member that is busy or just stopping, in real milliseconds. */
 const ANSWER_MS_MAX = 5_000;
-/** A terminated worker cannot say that it has reported everything. This much silence says it instead. */
+/** A terminated worker sends no end marker, so its port counts as drained after this long without a message. */
 const SILENT_MS_MIN = 50;
 /** Requests that are not replayed as separate actions. */
 const NO_ACTIONS: ReadonlySet<ClientRequest["kind"]> = new Set(["campaign", "pinElection", "watch"] as const);
@@ -81,7 +81,7 @@ export interface ForkOptions {
     HostedMember,
     "id" | "state" | "why" | "disk" | "wiped" | "restartedEmpty"
   >[];
-  /** When each member that is starting was told to. */
+  /** The time of the start command, for each member that is still starting. */
   readonly startingSinceMs?: ReadonlyMap<MemberId, number>;
   readonly cuts: readonly LinkCut[];
   readonly troubles: readonly LinkFault[];
@@ -108,7 +108,7 @@ const UNSEEN = {
 
 export class Historian implements HistorianControl {
   readonly #sources = new Map<MemberId, MemberSource>();
-  /** The starts whose ports may still hold reports. */
+  /** Sources that may have unread messages on their ports. */
   readonly #undrained = new Set<MemberSource>();
   readonly #journal = new ClusterJournal();
   readonly #flights = new FlightLog();

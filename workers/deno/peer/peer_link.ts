@@ -373,8 +373,8 @@ export class PeerLink {
 
   /** Reports the outcome by `onSnapshotSent`. */
   async sendSnapshot(message: Message & { readonly snapshot: Snapshot }): Promise<void> {
-    // A peer that has just started can need a snapshot before its stream has said what it runs. Converting a
-    // large state for etcd stalls this member, so find out first.
+    // The stream's headers identify the peer as etcd or Flotilla. Wait for them, because converting a large
+    // state to etcd's format blocks the event loop.
     if (this.#heardAtMs === null) await new Promise<void>((resolve) => this.#onDialled.push(resolve));
     // Use etcd's format, which both can read, unless the peer is known to be Flotilla. Given our format, etcd
     // would store an empty database, prefer it to the next snapshot with that index, and exit.
