@@ -1,6 +1,7 @@
 // Summarizes a cluster's leader and quorum as data, which the language files turn into sentences.
 
 import type { Term } from "../base/ids.ts";
+import { verdictOf } from "./account/votes.ts";
 import type { ClusterFrame } from "./frame.ts";
 import { answersTo, failureMarginOf, isVoter, isWhole, quorumIn, type QuorumLoss } from "./quorum.ts";
 import {
@@ -98,27 +99,28 @@ export function situationOf(frame: ClusterFrame): Situation {
 
 /** Several candidates in the newest term, none of which can still get a quorum from the voters it reaches. */
 function splitVoteIn(frame: ClusterFrame, needed: number): Situation | null {
-  const voters = frame.members.filter((member) => isUp(member) && member.view!.role !== "learner");
-  const connected = voters.filter((member) => answersTo(frame, member).enough);
+  const voters = frame.members.filter((member) => isVoter(frame, member));
+  const connected = voters.filter((member) => isUp(member) && answersTo(frame, member).enough);
   const term = Math.max(...connected.map(({ view }) => view!.term));
   const candidates = connected.filter(({ view }) => view!.role === "candidate" && view!.term === term);
-  const canWin = candidates.some(({ id }) =>
-    voters.filter((voter) => linkState(frame.cuts, id, voter.id) === "open").filter(({ view }) =>
-      view!.term < term || (view!.votedFor ?? id) === id
-    ).length >= needed
+  const cast = new Map(
+    voters.flatMap(({ id, view }) => view?.term === term && view.votedFor ? [[id, view.votedFor]] : []),
   );
+  // A voter in a later term no longer shows its vote in this one.
+  const free = voters.filter(({ id }) => !cast.has(id));
+  const verdictWith = (some: typeof free, counting: typeof candidates) =>
+    verdictOf({ voters: idsOf(voters), needed, cast, free: idsOf(some), candidates: idsOf(counting) });
+  const isStuck = candidates.every((one) => {
+    const reached = free.filter((voter) => isUp(voter) && linkState(frame.cuts, one.id, voter.id) === "open");
+    return verdictWith(reached, [one]) === "split";
+  });
   const isWon = frame.members.some(({ view }) => view?.role === "leader" && view.term === term);
-  if (candidates.length < 2 || canWin || isWon) return null;
-  const all = frame.members.filter((member) => isVoter(frame, member));
-  const free = all.filter(({ view }) =>
-    !view || view.term < term || (view.term === term && view.votedFor === null)
-  );
-  const canBeWon = candidates.some(({ id }) =>
-    free.length + all.filter(({ view }) => view?.term === term && view.votedFor === id).length >= needed
-  );
-  const absent = canBeWon ? free.map(({ name }) => name) : [];
+  if (candidates.length < 2 || !isStuck || isWon) return null;
+  const absent = verdictWith(free, candidates) === "open" ? free.map(({ name }) => name) : [];
   return { kind: "splitVote", names: candidates.map(({ name }) => name), term, absent };
 }
+
+const idsOf = (members: ClusterFrame["members"]) => members.map(({ id }) => id);
 
 /** A leader with a quorum, and one of an older term that has not learned of it. */
 export interface TwoLeaders {

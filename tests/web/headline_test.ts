@@ -152,3 +152,20 @@ Deno.test("two candidates are a split vote only if neither can win", () => {
     "split, 0 could decide",
   ]);
 });
+
+Deno.test("a vote is not split when the deciding voter crashes with its reply on the way", () => {
+  using _globals = stubGlobals({ $state: PLAIN_STATE, requestAnimationFrame: () => 0 });
+  const { run, cluster, play } = watch({ size: 3, seed: 1, rules: "textbook" });
+  play(2_000);
+  const voter = run.sim.leader()!, term = run.sim.view(voter).term + 1;
+  for (const member of run.sim.ids) if (member !== voter) run.act({ kind: "elect", member });
+  const hasReplied = () =>
+    cluster.frame.flights.some(({ from, kind }) => from === voter && kind === "voteReply");
+  for (let ms = 0; ms < 100 && !hasReplied(); ms++) run.advanceTo(run.nowMs + 1), cluster.caughtUp();
+
+  run.act({ kind: "crash", member: voter });
+  const headlines = play(200).join("\n");
+
+  assert.match(headlines, RegExp(`is the leader in term ${term}`));
+  assert.doesNotMatch(headlines, /split vote/);
+});

@@ -6,6 +6,30 @@ import type { Parts, Tally } from "./lines.ts";
 
 const TERM_COUNT_MAX = 200;
 
+/** The votes of one term. */
+export interface Poll {
+  readonly voters: readonly MemberId[];
+  readonly needed: number;
+  readonly candidates: readonly MemberId[];
+  /** Each voter's choice. */
+  readonly cast: ReadonlyMap<MemberId, MemberId>;
+  /** The voters that may still vote, or campaign. */
+  readonly free: readonly MemberId[];
+}
+
+/**
+ * "open" while a member can still win the term, "split" once none can and none had a majority of the votes,
+ * and "decided" if one had, whether or not it learned of them.
+ */
+export type Verdict = "open" | "split" | "decided";
+
+export function verdictOf({ voters, needed, candidates, cast, free }: Poll): Verdict {
+  const hasMajority = (counts: (voter: MemberId) => boolean) => voters.filter(counts).length >= needed;
+  if (voters.some((one) => hasMajority((voter) => cast.get(voter) === one))) return "decided";
+  const canWin = (one: MemberId) => hasMajority((voter) => cast.get(voter) === one || free.includes(voter));
+  return [...candidates, ...free].some(canWin) ? "open" : "split";
+}
+
 export class Votes {
   /** For each term, each voter's choice. */
   readonly #cast = new Map<Term, Map<MemberId, MemberId>>();
@@ -20,23 +44,12 @@ export class Votes {
     this.#boundUntil.set(member, Math.max(term, this.#boundUntil.get(member) ?? 0));
   }
 
-  /**
-   * "open" while a member can still win the term, "split" once none can and none had a majority of the votes,
-   * and "decided" if one had, whether or not it learned of them.
-   * @param candidates the members that are still counting votes in this term.
-   */
-  verdict(
-    term: Term,
-    { parts, needed }: Tally,
-    candidates: readonly MemberId[],
-  ): "open" | "split" | "decided" {
+  /** @param candidates the members that are still counting votes in this term. */
+  verdict(term: Term, { parts, needed }: Tally, candidates: readonly MemberId[]): Verdict {
     const cast = this.#cast.get(term), voters = parts.map(({ member }) => member);
-    const isFree = (voter: MemberId) => (this.#boundUntil.get(voter) ?? 0) < term;
     if (cast === undefined || needed === null) return "decided";
-    const hasMajority = (counts: (voter: MemberId) => boolean) => voters.filter(counts).length >= needed;
-    if (voters.some((one) => hasMajority((voter) => cast.get(voter) === one))) return "decided";
-    const canWin = (one: MemberId) => hasMajority((voter) => cast.get(voter) === one || isFree(voter));
-    return [...candidates, ...voters.filter(isFree)].some(canWin) ? "open" : "split";
+    const free = voters.filter((voter) => (this.#boundUntil.get(voter) ?? 0) < term);
+    return verdictOf({ voters, needed, candidates, cast, free });
   }
 
   /** The known votes for a leader whose campaign has no facts. */
