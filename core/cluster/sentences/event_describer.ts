@@ -31,7 +31,6 @@ export class EventDescriber {
       const { verb, names } = event;
       const subject = memberByName(frame, names[0] ?? "")?.id;
       if (subject !== undefined && verb === "crash") this.#pasts.stopped(subject);
-      if (subject !== undefined && verb === "transfer") this.#pasts.handsOverTo(subject);
       // Requests without a row of their own are named as etcd names them.
       return () =>
         isActionVerb(verb)

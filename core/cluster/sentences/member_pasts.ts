@@ -19,24 +19,17 @@ export class MemberPasts {
   readonly #known = new Map<MemberId, { readonly role: Role | null; readonly term: Term }>();
   /** When an operator last asked a member to campaign. */
   readonly #campaignRequestedAtMs = new Map<MemberId, number>();
-  /** The member to which a leader was asked to transfer its leadership. */
-  #transferee: MemberId | null = null;
 
   /** Returns the past of the event's member, and records the event. */
   take(member: MemberId, atMs: number, event: TraceEvent): MemberPast {
     const { role, term } = this.#known.get(member) ?? { role: null, term: 0 };
-    const cause = this.#campaignRequestedAtMs.get(member) === atMs
-      ? "operator"
-      : this.#transferee === member
-      ? "transfer"
-      : "timer";
+    const recorded = event.kind === "role" ? event.facts?.cause.kind : undefined;
+    const isAsked = this.#campaignRequestedAtMs.get(member) === atMs;
+    const cause = recorded === "transfer" ? recorded : isAsked ? "operator" : "timer";
     if (event.kind === "requested" && event.what === "campaign") {
       this.#campaignRequestedAtMs.set(member, atMs);
     }
-    if (event.kind === "role") {
-      if (event.role === "leader") this.#transferee = null;
-      this.is(member, event.role, event.term);
-    }
+    if (event.kind === "role") this.is(member, event.role, event.term);
     if (event.kind === "stopped") this.stopped(member);
     return { roleBefore: role, termBefore: term, cause };
   }
@@ -47,9 +40,5 @@ export class MemberPasts {
 
   stopped(member: MemberId): void {
     this.#known.delete(member);
-  }
-
-  handsOverTo(member: MemberId): void {
-    this.#transferee = member;
   }
 }

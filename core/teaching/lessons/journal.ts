@@ -79,9 +79,8 @@ export class Journal implements SimObserver {
     this.report({ kind: "asked", operation: this.history.operation(requestId)! });
   }
 
-  /** Records an operator action, so that later events can be attributed to it. */
+  /** Reports an operator action. */
   acted(action: OperatorAction): void {
-    if (action.kind === "transfer") this.#pasts.handsOverTo(action.to);
     this.report({ kind: "act", action });
   }
 
@@ -106,6 +105,9 @@ export class Journal implements SimObserver {
     this.#events.push({ ...record, ...this.#pasts.take(member, atMs, event) });
     this.report({ kind: "trace", member, event });
   }
+
+  /** An observer with this hook gets the facts of events, such as the cause of a campaign. */
+  onReadConfirmed(): void {}
 
   onCrash(_sim: unknown, member: MemberId): void {
     this.#pasts.stopped(member);

@@ -9,6 +9,7 @@ import { sentenceOf } from "#core/cluster/sentences/sentences.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
 import { ACTION_ROWS, type ActionVerb } from "#core/cluster/action_rows.ts";
+import type { RoleCause } from "#core/member/facts/event_facts.ts";
 import { FaultyCluster } from "./faulty_cluster.ts";
 
 const cluster = new FaultyCluster({ size: 3, profile: "teaching", rules: "etcd", seed: 1 });
@@ -36,6 +37,19 @@ Deno.test("a leader that stopped by itself does not step down when it starts aga
 
   assert.equal(last!.key, "role.starts");
   assert.equal(isNotable(last!), false);
+});
+
+Deno.test("a campaign is put down to a transfer only if the leader's message caused it", () => {
+  const causeAfter = (cause: RoleCause) => {
+    const describer = new EventDescriber();
+    describer.note(makeEvent(1, { kind: "operator", verb: "transfer", names: ["infra1"] }, null), frame);
+    const facts = { cause, last: { index: 0, term: 0 }, config: frame.members[0]!.view!.config };
+    const asks = { kind: "role", role: "candidate", term: 3, leader: null, facts } as const;
+    return describer.describe(makeEvent(2, asks), frame).values.cause;
+  };
+
+  assert.equal(causeAfter({ kind: "transfer", from: member! }), "transfer");
+  assert.equal(causeAfter({ kind: "timer", waitedMs: 300 }), "timer");
 });
 
 Deno.test("every action has a sentence in both languages, without a missing value", () => {
