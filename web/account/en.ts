@@ -278,7 +278,7 @@ function holdUp(progress: Progress, n: Names): string {
   return byKind({
     noLeader: () => ": no leader known",
     forwarded: ({ leader, obstacle }) =>
-      obstacle === "cut" || obstacle === "down"
+      obstacle === "cut" || obstacle === "down" || obstacle === "starting"
         ? `: ${n.one(leader)} unreachable`
         : `: forwarded to ${n.one(leader)}`,
     unconfirmed: () => ": leader not confirmed",

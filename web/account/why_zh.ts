@@ -23,6 +23,7 @@ const UNKNOWN = "这个集群或这份记录没有给出原因。";
 const OLDER_COPIES = "旧任期的条目不能只数副本：日志末尾任期更高的成员仍可能当选，并把这些副本全部覆盖。";
 const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   down: "停止运行",
+  starting: "还没有启动完毕",
   paused: "被暂停",
   cut: "连接中断",
   lossy: "连接丢包",
@@ -217,6 +218,7 @@ export function part(part: Parts[number], outcome: Outcome, n: Names): string {
   const decider = deciderOf(outcome), it = decider ? `第 ${decider.index} 条` : "";
   return byKind<Part, [], string>({
     down: () => "已停止运行。",
+    starting: () => "还没有启动完毕。",
     paused: () => "被暂停了。",
     cut: () => outcome.kind === "election" ? "没有收到请求：连接已切断。" : "联系不上：连接已切断。",
     lossy: () => "没有响应；它的连接会丢包。",

@@ -84,7 +84,9 @@ export function refusalOf(error: string): typeof REFUSALS[number] | "other" {
 
 /** Whether any voter other than the candidate is known to have answered. */
 export function hasAnswers(parts: Parts): boolean {
-  return parts.some(({ kind }) => !/^(ownVote.*|down|paused|cut|lossy|unanswered|reply.*)$/.test(kind));
+  return parts.some(({ kind }) =>
+    !/^(ownVote.*|down|starting|paused|cut|lossy|unanswered|reply.*)$/.test(kind)
+  );
 }
 
 /** The member at which all these one-way links end, or begin. */

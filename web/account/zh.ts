@@ -259,7 +259,9 @@ function holdUp(progress: Progress, n: Names): string {
   return byKind({
     noLeader: () => "：找不到领导者",
     forwarded: ({ leader, obstacle }) =>
-      `：${obstacle === "cut" || obstacle === "down" ? "联系不上" : "已转发给"} ${n.one(leader)}`,
+      `：${obstacle === "cut" || obstacle === "down" || obstacle === "starting" ? "联系不上" : "已转发给"} ${
+        n.one(leader)
+      }`,
     unconfirmed: () => "：领导者身份未获确认",
     undecided: () => "",
     replicating: ({ tally }) => `：${disks(tally)}`,

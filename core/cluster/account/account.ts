@@ -87,6 +87,7 @@ export class AccountBuilder {
       ? action.member
       : null;
     if (started && refusal) this.#ledger.add({ kind: "notStarted", member: started, why: refusal });
+    else if (started) this.#cluster.expectStart(started);
     if (action) this.#requests.refresh();
   }
 

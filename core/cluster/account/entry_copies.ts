@@ -110,7 +110,7 @@ export class EntryCopies {
   #partOf(voter: MemberId, leader: MemberId): Part {
     const [copy, obstacle] = [this.#copies.get(voter), this.#cluster.obstacle(leader, voter)];
     if (copy === "disk") return { kind: "stored" };
-    const isWriting = copy !== undefined && obstacle !== "down" && obstacle !== "paused";
+    const isWriting = copy !== undefined && (obstacle === null || obstacle === "cut" || obstacle === "lossy");
     return { kind: isWriting ? "writing" : obstacle ?? "notReceived" };
   }
 

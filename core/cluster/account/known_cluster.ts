@@ -39,6 +39,8 @@ export class KnownCluster {
   isForced: boolean;
 
   readonly #wiped = new Set<MemberId>();
+  /** Told to start, and still reading their disks. */
+  readonly #starting = new Set<MemberId>();
 
   constructor(plan: ClusterPlan, origin: Origin | null) {
     this.plan = plan;
@@ -77,6 +79,10 @@ export class KnownCluster {
     if (this.isForced || action.kind === "wipe" || action.kind === "corruptDisk") this.isSafe = false;
   }
 
+  expectStart(id: MemberId): void {
+    this.#starting.add(id);
+  }
+
   take(id: MemberId, event: TraceEvent): void {
     if (event.kind === "stopped") this.#stop(id);
     if (event.kind === "recovered") this.#member(id).state = "running";
@@ -94,8 +100,9 @@ export class KnownCluster {
 
   /** What keeps a message from arriving; null if nothing is known to. */
   obstacle(from: MemberId, to: MemberId): Obstacle | null {
-    // A member that was added and never started has reported nothing.
-    const state = this.members.get(to)?.state ?? (this.isComplete ? "down" : "running");
+    // A member reports nothing until it has read its disk.
+    const state = this.members.get(to)?.state ?? (this.isComplete ? "starting" : "running");
+    if (state === "down" && this.#starting.has(to)) return "starting";
     if (state !== "running") return state;
     const loss = this.links.troubles.find((link) => link.from === from && link.to === to)?.lossPerMille ?? 0;
     return isCut(this.links.cuts, from, to) || loss >= 1000 ? "cut" : loss > 0 ? "lossy" : null;
@@ -131,6 +138,7 @@ export class KnownCluster {
   }
 
   #stop(id: MemberId): void {
+    this.#starting.delete(id);
     Object.assign(this.#member(id), { state: "down", role: "follower" });
   }
 

@@ -236,7 +236,7 @@ export interface Tally {
 export type Parts = readonly ({ readonly member: MemberId } & Part)[];
 
 /** Why messages between two members do not arrive. */
-export type Obstacle = "down" | "paused" | "cut" | "lossy";
+export type Obstacle = "down" | "starting" | "paused" | "cut" | "lossy";
 
 export type Part =
   | { readonly kind: Obstacle }

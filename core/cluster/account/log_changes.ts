@@ -39,7 +39,7 @@ export class LogChanges {
           const obstacle = this.#cluster.obstacle(member, peer);
           if (match >= event.index) this.#absences.delete(peer);
           else if (obstacle !== null && obstacle !== "lossy" && this.#cluster.members.has(peer)) {
-            this.#absences.set(peer, obstacle);
+            this.#absences.set(peer, obstacle === "starting" ? "down" : obstacle);
           }
         }
         return;

@@ -10,8 +10,9 @@ import type { ClientRequest } from "#core/member/io.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import { accountOf } from "#web/account/feed.ts";
 import { type Cluster, NotSent } from "#workers/browser/cluster.ts";
-import { type Deed, judge, type Visit } from "./oracle.ts";
+import { judge, type Visit } from "./oracle.ts";
 import { read, textOf } from "./reading.ts";
+import type { Deed } from "./scene.ts";
 
 export interface VisitOptions {
   readonly seed: number;

@@ -2,8 +2,11 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { Account } from "#core/cluster/account/account.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { situationOf } from "#core/cluster/situation.ts";
 import { accountEn } from "#web/account/en.ts";
 import { partsOf } from "#web/account/words.ts";
+import { en } from "#web/text/en.ts";
 import { plain } from "#web/text/rich.ts";
 
 export type ReadSection = ReturnType<typeof read>[number];
@@ -29,6 +32,8 @@ export function read({ sections }: Account, one: (id: MemberId) => string) {
     })),
   }));
 }
+
+export const headlineIn = (frame: ClusterFrame) => plain(en.situation(situationOf(frame)));
 
 export function textOf(sections: readonly ReadSection[]): string {
   return sections.flatMap(({ title, lines }) => [

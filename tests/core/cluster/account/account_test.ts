@@ -389,3 +389,12 @@ Deno.test("a pause that comes just after a member has stopped leaves it down", (
 
   says(/You crashed C\.\n {2}No member could reach a quorum.* B was down/);
 });
+
+Deno.test("a member that was added and has not started is not said to be down", () => {
+  const { a, ask, says } = settled();
+  ask(a, { kind: "memberAdd", peerUrls: [peerUrlOf(3)], isLearner: false, unixSeconds: 1 }, 300);
+
+  ask(a, put("1"));
+
+  says(/x=1 through A\.\n {2}Committed.* new had not started yet\./);
+});
