@@ -15,6 +15,8 @@ export class EntryCopies {
   readonly #entryId: string;
   readonly #cluster: KnownCluster;
   readonly #copies = new Map<MemberId, "memory" | "writing" | "disk">();
+  /** The members whose copies will outlast the snapshot that they are writing. */
+  readonly #afterSnapshot = new Set<MemberId>();
   #lastErased: Pick<Loss, "member" | "how"> | null = null;
   #overtaken: Pick<Loss, "leader" | "decider"> | null = null;
 
@@ -42,6 +44,7 @@ export class EntryCopies {
           this.#overtaken = null;
           this.#copies.clear();
         }
+        if (event.facts!.followsSnapshot) this.#afterSnapshot.add(member);
         return entry.term === this.appended!.entry.term && this.#set(member, "memory");
       }
       case "writeIssued":
@@ -51,8 +54,10 @@ export class EntryCopies {
       case "overwritten":
         return copy !== undefined && event.first <= own!.index && this.erase(member, "discarded");
       case "snapshot":
-        return event.what === "installed" && this.erase(member, "discarded");
+        return event.what === "installed" && !this.#afterSnapshot.delete(member) &&
+          this.erase(member, "discarded");
       case "recovered":
+        this.#afterSnapshot.delete(member);
         // A write that was in flight during the crash may or may not have reached the disk.
         if (own === undefined || event.snapshotIndex + event.entryCount >= own.index + ENTRY_COUNT_MAX) {
           return false;

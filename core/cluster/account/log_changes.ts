@@ -64,7 +64,9 @@ export class LogChanges {
 
   #append(member: MemberId, { first, last, facts }: Extract<TraceEvent, { kind: "appended" }>): void {
     const absence = this.#absences.get(member);
-    if (absence === undefined || facts?.leaderCommit == null) return this.stop(member);
+    if (absence === undefined || facts?.leaderCommit == null || facts.followsSnapshot) {
+      return this.stop(member);
+    }
     const open = this.#catchingUp.get(member) ?? { line: this.#ledger.newLine(), first };
     const { leader, leaderCommit } = facts;
     const range = { first: Math.min(first, open.first), last };

@@ -24,6 +24,8 @@ export interface EventFacts {
     readonly entries: readonly LoggedRequest[];
     readonly leader: MemberId;
     readonly leaderCommit: LogIndex | null;
+    /** The entries follow a snapshot that is still being written, and so is not installed yet. */
+    readonly followsSnapshot: boolean;
   };
   /** The two terms are those at the first overwritten index. */
   overwritten: {

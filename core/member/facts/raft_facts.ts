@@ -58,7 +58,8 @@ export class RaftFacts {
       case "appended": {
         const entries = this.#requests(event.first, event.last);
         const leaderCommit = message?.kind === "append" ? message.commit : null;
-        return { ...event, facts: { entries, leader: raft.leader!, leaderCommit } };
+        const followsSnapshot = raft.status().applied < raft.firstIndex - 1;
+        return { ...event, facts: { entries, leader: raft.leader!, leaderCommit, followsSnapshot } };
       }
       case "overwritten": {
         const gone = this.#tail.filter(({ index }) => index >= event.first);

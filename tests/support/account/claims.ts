@@ -292,8 +292,9 @@ const REASONS: readonly Claim[] = [
     /At index (\d+), (\w+) had an entry of term (\d+), and the leader, \w+, had one of term (\d+)/,
     (s, index, name, old, term) =>
       sees(s, name, (view) => holds(view, +index, +term)) &&
-      (!s.history.isSafe || s.history.log.get(+index)?.term !== +old ||
-        !/were not committed/.test(s.line.why)),
+      // A member that has kept the entry can still win an election, and commit it later.
+      (!s.history.isSafe || !/were not committed/.test(s.line.why) ||
+        !s.now.members.some(({ view }) => view && view.commit >= +index && holds(view, +index, +old))),
   ],
   [
     "sent entries",

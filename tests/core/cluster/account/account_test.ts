@@ -126,6 +126,27 @@ Deno.test("a member that is behind the leader's log catches up from a snapshot",
   );
 });
 
+Deno.test("entries that arrive while a snapshot is being written are kept, and not told before it", () => {
+  const limits = { snapshotCount: 5, catchUpEntries: 1 };
+  const { a, b, c, act, ask, says, run, builder, nameOf } = settled({ rules: "textbook", limits });
+  // Only over such links does a leader learn that its snapshot has arrived, and go on.
+  run.sim.network.setBase({ ...run.sim.network.base, bytesPerSecond: 1e9 });
+  act({ kind: "crash", member: b });
+  for (let value = 0; value < 12; value++) ask(a, put(`${value}`));
+  act({ kind: "crash", member: c });
+  ask(a, put("last"));
+  const { lastIndex } = run.sim.view(a);
+
+  act({ kind: "slowDisk", member: b, delayMs: 200 }, 0);
+  act({ kind: "restart", member: b }, 0);
+  for (let ms = 0; ms < 1_000 && run.sim.view(b).lastIndex < lastIndex; ms++) run.advanceTo(run.nowMs + 1);
+  assert(run.sim.view(b).applied < lastIndex - 1, "the snapshot is installed already");
+  act({ kind: "cut", from: b, to: a }, 3_000);
+
+  says(/B caught up from a snapshot/, /x=last: Timed out, with a copy on 2 of 3 disks/);
+  assert.doesNotMatch(textOf(builder.account, nameOf), /B caught up on[^]*B caught up from/);
+});
+
 Deno.test("a membership change shows both quorums, and a refused one changes nothing", () => {
   const { a, b, c, act, ask, says } = settled({ size: 4 });
 
