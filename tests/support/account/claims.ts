@@ -279,7 +279,9 @@ const REASONS: readonly Claim[] = [
     "recovered log",
     /up to entry (\d+), were on disk/,
     (s, last) =>
-      saw(s, subjectOf(s), ({ recovered }) => recovered.snapshotIndex + recovered.entryCount === +last),
+      saw(s, subjectOf(s), ({ recovered }) => recovered.snapshotIndex + recovered.entryCount === +last) ||
+      // A member that is removed while it starts has left no state.
+      s.history.frames.at(-1)!.former?.some(({ name }) => name === subjectOf(s)),
   ],
   [
     "reported",
