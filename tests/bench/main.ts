@@ -6,6 +6,7 @@ const { core, tcp, cold } = PACKAGED_SECTIONS;
 
 await runSections({
   core,
+  start: import.meta.resolve("./start_bench.ts"),
   page: import.meta.resolve("./page_bench.ts"),
   rooms: import.meta.resolve("./light_pages_bench.ts"),
   memory: import.meta.resolve("./memory_bench.ts"),

@@ -4,7 +4,6 @@
 
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
-import { servePage } from "#workers/tools/cli/page_server.ts";
 import { closeAll, visit } from "../support/browser.ts";
 import { frameTimes, quantile } from "./frame_times.ts";
 
@@ -13,7 +12,6 @@ declare const flotilla: FlotillaConsole;
 const ROUND_COUNT = 5;
 
 await medianOf("page, first visit to first leader, ms", () => firstLeaderMs());
-await firstVisitsOfPlay();
 await frames("frame, 5 members in teaching time, ms", 5, async () => {});
 await frames("frame, 9 members under Stress, ms", 9, async (page) => {
   await page.evaluate(() => {
@@ -30,14 +28,11 @@ await scrubbing();
 await measuringAll();
 await closeAll();
 
-/**
- * From opening the page until a leader is drawn. Target: 1,500 ms.
- * @param served default: the built site.
- */
-function firstLeaderMs(served?: string): Promise<number> {
+/** From opening the page until a leader is drawn. Target: 1,500 ms. */
+function firstLeaderMs(): Promise<number> {
   return visit("site", async (page, url) => {
     const startedMs = performance.now();
-    await page.goto(served ?? url);
+    await page.goto(url);
     // A locator would look only twice a second.
     await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
     return performance.now() - startedMs;
@@ -49,21 +44,6 @@ async function medianOf(what: string, measure: () => Promise<number>): Promise<v
   for (let round = 0; round < ROUND_COUNT; round++) times.push(await measure());
   times.sort((a, b) => a - b);
   report(what, quantile(times, 0.5), `${Math.round(times[0]!)} to ${Math.round(times.at(-1)!)}`);
-}
-
-/**
- * The README's first command, started anew for each visit. The page is opened as soon as its address is
- * printed.
- */
-async function firstVisitsOfPlay(): Promise<void> {
-  const startMs: number[] = [];
-  await medianOf("the same with deno task play, ms", async () => {
-    const startedMs = performance.now();
-    const served = await servePage("");
-    startMs.push(performance.now() - startedMs);
-    return await firstLeaderMs(served.url).finally(() => served.close());
-  });
-  await medianOf("… from that command to its address, ms", async () => startMs.pop()!);
 }
 
 /**

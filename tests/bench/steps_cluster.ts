@@ -2,7 +2,7 @@
 // transfer.
 
 import { utf8 } from "#core/base/bytes.ts";
-import { KV, Lease, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { Cluster, KV, Lease, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import {
   eventually,
@@ -11,7 +11,7 @@ import {
   type MemberSpec,
 } from "#workers/tools/local_members/member_process.ts";
 import { HeavyClient } from "./heavy_client.ts";
-import { type Start, type StepFigures } from "./steps_member.ts";
+import { type Start, startEtcd, type StepFigures } from "./steps_member.ts";
 
 /** More than a leader keeps for followers that are behind, so that the last member needs a snapshot. */
 const ENTRY_COUNT = 6_000;
@@ -65,6 +65,21 @@ export async function measureCluster(start: Start, figures: StepFigures, keyCoun
           (client) => client.call(Maintenance.method.moveLeader, { targetID: target }),
         );
       }
+    });
+    if (!Deno.args.includes("--with-etcd")) return;
+    await members[2]!.kill();
+    const sender = await leader(),
+      spec = { ...specs[2]!, dataDir: `${dataDir}/etcd`, state: "existing" } as const;
+    await withClient(endpoints[sender]!, async (client) => {
+      const { members } = await client.call(Cluster.method.memberList, {});
+      const { ID, peerURLs } = members.find(({ name }) => name === spec.name)!;
+      await eventually("the removal", () => client.call(Cluster.method.memberRemove, { ID }));
+      await eventually("the addition", () => client.call(Cluster.method.memberAdd, { peerURLs }));
+    });
+    const sending = { endpoint: endpoints[sender]!, members: [members[sender]!] };
+    await figures.measure("a new etcd member gets all keys and leases", sending, async () => {
+      members[2] = startEtcd(spec);
+      await caughtUp(endpoints[sender]!, endpoints[2]!);
     });
   } finally {
     await Promise.all(members.map((member) => member.kill()));

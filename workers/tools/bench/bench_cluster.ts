@@ -1,5 +1,6 @@
 // Runs a Flotilla or etcd cluster for a benchmark, and measures its CPU time, memory and failover time.
 
+import { pathToFileURL } from "node:url";
 import { utf8 } from "#core/base/bytes.ts";
 import { KV, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { GrpcClient } from "../local_members/grpc_client.ts";
@@ -31,6 +32,17 @@ export const ETCD: Product = {
   },
   start: (spec) => new MemberProcess(ETCD_PROGRAM, memberFlags(spec)),
 };
+
+/** The member of another clone, with that clone's V8 flags and environment. */
+export async function productOfClone({ name, root }: { name: string; root: string }): Promise<Product> {
+  const launcher: typeof import("../../command/deno_arguments.js") = await import(
+    pathToFileURL(`${root}/workers/command/deno_arguments.js`).href
+  );
+  const deno = Deno.execPath(), env = launcher.environmentOf("member");
+  const args = ["run", ...launcher.denoArguments("member", deno)];
+  return { name, start: (spec) => new MemberProcess(deno, [...args, ...memberFlags(spec)], env) };
+}
+
 export class BenchCluster {
   readonly product: Product;
   readonly specs: readonly MemberSpec[];

@@ -1,38 +1,34 @@
 // Benchmarks the first seconds of a new cluster, as a learner meets it: one client, and no warm-up for the JIT
 // compiler. Each round starts new members, sends puts to the leader, and then linearizable reads.
 //
-//   deno task bench cold [--seconds 2] [--members 3] [--clients 1] [--with-etcd [PATH]]
+//   deno task bench cold [--seconds 2] [--members 3] [--clients 1] [--with-etcd [PATH]] [--with-clone DIR]
 
 import { count } from "#core/cluster/sentences/sentences_en.ts";
 import { BenchCluster, type Product } from "./bench_cluster.ts";
-import { chooseClient, numbersAfter, print, PRODUCTS, type Row, startOnce } from "./comparison.ts";
+import { chooseClient, inTurns, numbersAfter, print, PRODUCTS, type Row, startOnce } from "./comparison.ts";
 
-const ROUND_COUNT = 9;
+const ROUND_COUNT = 7;
 const CALLS = ["put", "read"] as const;
 
 const seconds = numbersAfter("--seconds", [2])[0]!;
 
 async function measure(memberCount: number, clientCount: number): Promise<Row[]> {
-  const rounds: number[][][] = [];
-  for (let round = 0; round < ROUND_COUNT; round++) {
-    const figures: number[][] = [];
-    // Each product is first in every other round.
-    for (const at of PRODUCTS.map((_, i) => (i + round) % PRODUCTS.length)) {
-      figures[at] = await measureNewCluster(PRODUCTS[at]!, { memberCount, clientCount });
-    }
-    rounds.push(figures);
-  }
-  return CALLS.flatMap((call) => [
-    {
-      what: `${call}s/s in the first ${seconds} s, ${count(memberCount, "member")}, ${
-        count(clientCount, "client")
-      }`,
-      digits: 0,
-    },
-    { what: "  p50 ms", digits: 2 },
-    { what: "  p99 ms", digits: 2 },
-    { what: "  µs of server CPU time per request", digits: 0 },
-  ]).map((row, at) => ({ ...row, rounds: rounds.map((round) => round.map((figures) => figures[at]!)) }));
+  const rowsOf = await inTurns(
+    PRODUCTS,
+    ROUND_COUNT,
+    (one) => measureNewCluster(one, { memberCount, clientCount }),
+  );
+  const members = count(memberCount, "member"), clients = count(clientCount, "client");
+  return rowsOf([
+    { what: `ms from start to ready, ${members}` },
+    { what: "  MiB resident" },
+    ...CALLS.flatMap((call) => [
+      { what: `${call}s/s in the first ${seconds} s, ${members}, ${clients}` },
+      { what: "  p50 ms", digits: 2 },
+      { what: "  p99 ms", digits: 2 },
+      { what: "  µs of server CPU time per request" },
+    ]),
+  ]);
 }
 
 /** @returns one figure for each row. */
@@ -40,9 +36,10 @@ async function measureNewCluster(
   product: Product,
   { memberCount, clientCount }: { memberCount: number; clientCount: number },
 ): Promise<number[]> {
-  const cluster = new BenchCluster(product, memberCount), figures: number[] = [];
+  const startedMs = performance.now(), cluster = new BenchCluster(product, memberCount);
   try {
     await cluster.ready();
+    const figures = [performance.now() - startedMs, cluster.residentMiB()];
     const endpoint = await cluster.leaderEndpoint();
     for (const call of CALLS) {
       const beforeMs = cluster.processorMs();

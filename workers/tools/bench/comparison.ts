@@ -1,12 +1,21 @@
 // What the benchmarks that compare Flotilla with etcd share: the products, the client and the table of medians.
 
-import { BenchCluster, ETCD, FLOTILLA } from "./bench_cluster.ts";
+import { basename, resolve } from "node:path";
+import { BenchCluster, ETCD, FLOTILLA, productOfClone } from "./bench_cluster.ts";
 import { type LoadClient, startGoClient } from "./go_client.ts";
 import { load, PUTS, READS, SERIALIZABLE_READS } from "./load_client.ts";
 
-const withEtcd = Deno.args.includes("--with-etcd");
+const cloneAt = Deno.args.indexOf("--with-clone");
+const cloneRoot = cloneAt < 0 ? null : resolve(Deno.args[cloneAt + 1]!);
 
-export const PRODUCTS = withEtcd ? [FLOTILLA, ETCD] : [FLOTILLA];
+/** Another version of Flotilla, named after its folder. */
+export const CLONE = cloneRoot === null ? null : { name: basename(cloneRoot), root: cloneRoot };
+
+export const PRODUCTS = [
+  FLOTILLA,
+  ...CLONE ? [await productOfClone(CLONE)] : [],
+  ...Deno.args.includes("--with-etcd") ? [ETCD] : [],
+];
 
 const LIGHT_CALLS = { put: PUTS, read: READS, serializableRead: SERIALIZABLE_READS };
 const LIGHT_CLIENT: LoadClient = {
@@ -20,16 +29,37 @@ export type Rounds = number[][];
 
 export interface Row {
   readonly what: string;
-  readonly digits: number;
+  readonly digits?: number;
   readonly rounds: Rounds;
 }
 
-export function print(rows: readonly Row[]): void {
-  const names = PRODUCTS.map(({ name }) => name);
-  const cells = [["", ...names, ...(withEtcd ? ["ratio"] : [])]];
-  for (const { what, digits, rounds } of rows) {
-    const figures = names.map((_, at) => median(rounds.map((round) => round[at]!)).toFixed(digits));
-    const ratios = withEtcd ? [median(rounds.map(([ours, theirs]) => ours! / theirs!)).toFixed(2)] : [];
+/**
+ * Measures each product in each round, and a different one first.
+ * @returns a function that makes a row of each of `measure`'s figures.
+ */
+export async function inTurns<P>(
+  products: readonly P[],
+  roundCount: number,
+  measure: (product: P) => Promise<number[]>,
+): Promise<(rows: readonly Omit<Row, "rounds">[]) => Row[]> {
+  const rounds: number[][][] = [];
+  for (let round = 0; round < roundCount; round++) {
+    const figures: number[][] = rounds[round] = [];
+    for (const at of products.map((_, i) => (i + round) % products.length)) {
+      figures[at] = await measure(products[at]!);
+    }
+  }
+  return (rows) =>
+    rows.map((row, at) => ({ ...row, rounds: rounds.map((round) => round.map((figures) => figures[at]!)) }));
+}
+
+/** Prints the median and the range of each figure, and of the first product's ratio to each other one. */
+export function print(rows: readonly Row[], products: readonly { readonly name: string }[] = PRODUCTS): void {
+  const names = products.map(({ name }) => name), peers = names.slice(1);
+  const cells = [["", ...names, ...peers.map((name) => `ratio to ${name}`)]];
+  for (const { what, digits = 0, rounds } of rows) {
+    const figures = names.map((_, at) => summary(rounds.map((round) => round[at]!), digits));
+    const ratios = peers.map((_, at) => summary(rounds.map((round) => round[0]! / round[at + 1]!), 2));
     cells.push([what, ...figures, ...ratios]);
   }
   const widths = cells[0]!.map((_, column) => Math.max(...cells.map((row) => row[column]!.length)));
@@ -40,8 +70,9 @@ export function print(rows: readonly Row[]): void {
   }
 }
 
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
+function summary(values: readonly number[], digits: number): string {
+  const sorted = values.toSorted((a, b) => a - b).map((value) => value.toFixed(digits));
+  return sorted.length === 1 ? sorted[0]! : `${sorted[sorted.length >> 1]} (${sorted[0]}–${sorted.at(-1)})`;
 }
 
 /** The numbers of an option such as `--clients 1,128`. */
@@ -52,11 +83,9 @@ export function numbersAfter(option: string, otherwise: readonly number[]): read
 
 /** The first start after a source change builds the bundle, which would distort startup time and memory. */
 export async function startOnce(): Promise<void> {
-  const cluster = new BenchCluster(FLOTILLA, 1);
-  try {
-    await cluster.ready();
-  } finally {
-    await cluster.dispose();
+  for (const product of PRODUCTS) {
+    const cluster = new BenchCluster(product, 1);
+    await cluster.ready().finally(() => cluster.dispose());
   }
 }
 
