@@ -6,6 +6,7 @@ import "./workers/browser/polyfills.ts";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 import { lessons } from "./lessons/vite_plugin.ts";
+import { withCompileCache } from "./web/compile_cache.ts";
 import { extras } from "./web/extras_plugin.ts";
 import { serviceWorker } from "./web/offline/vite_plugin.ts";
 import { plainPages } from "./web/static_pages/vite_plugin.ts";
@@ -22,7 +23,7 @@ export default defineConfig({
   base: "./",
   // The plugins import the core only when they need it, so that `deno task play` starts sooner.
   plugins: [
-    svelte({ configFile: false }),
+    withCompileCache(svelte({ configFile: false })),
     lessons(),
     extras(),
     ruleCode(),
