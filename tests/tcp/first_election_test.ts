@@ -8,7 +8,7 @@ Deno.test("a member's first election timeout is shortened once its peers are con
   let tickCount = 0;
   const { promise, resolve } = Promise.withResolvers();
   hastenElection({
-    member: { leader: null },
+    member: { leader: null, term: 2, config: { voters: ["a", "b", "c"] }, id: "a" },
     driver: { tick: () => ++tickCount === 8 && resolve() },
     network: {
       get connectedCount() {
@@ -39,4 +39,26 @@ Deno.test("a member that has a leader waits for its whole election timeout", asy
   });
 
   await promise;
+});
+
+Deno.test("in a new cluster, only the lowest ID campaigns at once, when it reaches a quorum", async () => {
+  const firstStepOf = (id: string) =>
+    new Promise((resolve) => {
+      let checkCount = 0;
+      hastenElection({
+        member: { id, leader: null, term: 1, applied: 7, lastIndex: 7, config: { voters: [..."bacdefg"] } },
+        driver: {
+          tick: () => resolve(`tick with ${checkCount}`),
+          request: ({ kind }) => resolve(`${kind} with ${checkCount}`),
+        },
+        network: {
+          get connectedCount() {
+            return ++checkCount;
+          },
+        },
+        electionTicks: 10,
+      });
+    });
+
+  assert.deepEqual([await firstStepOf("a"), await firstStepOf("b")], ["campaign with 3", "tick with 2"]);
 });

@@ -211,6 +211,8 @@ export class PeerLink {
     this.#outgoing = socket;
     this.#unreachable = false;
     before?.destroy();
+    // A peer that has just started need not wait for this member's next attempt.
+    if (this.#incoming === null && this.#version === null) this.#dial();
     socket.on("close", () => {
       if (this.#outgoing !== socket) return;
       this.#outgoing = null;
@@ -270,6 +272,7 @@ export class PeerLink {
   // --- The peer's stream
 
   #dial(): void {
+    if (this.#redialTimer !== null) clearTimeout(this.#redialTimer);
     if (this.#closed) return;
     const { headers, localId, tls } = this.#context;
     const request = {
