@@ -72,6 +72,5 @@ function entryArguments(name, deno) {
     stdio: ["ignore", "pipe", "inherit"],
   }).trim();
   if (file === source) return ["--config", pathOf("deno.json"), pathOf(source)];
-  // A cache of compiled code would cost 2 MB of memory to save a few milliseconds.
-  return ["--no-config", "--no-code-cache", pathOf(file)];
+  return ["--no-config", pathOf(file)];
 }

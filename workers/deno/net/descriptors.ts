@@ -2,8 +2,9 @@
 // disk or its peers. Deno has no getrlimit, and shows /proc only to programs with every permission. So this
 // module finds out how many descriptors are left by opening some.
 
-import { closeSync, existsSync, openSync } from "node:fs";
 import type net from "node:net";
+import process from "node:process";
+import { exists } from "../files.ts";
 import { writeLine } from "../log.ts";
 
 /** As in etcd. Under a very low limit, the reserve is half of what there is. */
@@ -14,7 +15,7 @@ const SAFE_COUNT = 16;
 const PROBE_AGAIN_MS = 1_000;
 const WARN_AGAIN_MS = 60_000;
 const PROBED_FILE = "/dev/null";
-const CAN_PROBE = Deno.build.os !== "windows" && existsSync(PROBED_FILE);
+const CAN_PROBE = Deno.build.os !== "windows" && exists(PROBED_FILE);
 
 /** Each server's connection count, and whether it may use half of the reserve. */
 const servers = new Map<net.Server, { count: number; readonly isPrivileged: boolean }>();
@@ -95,6 +96,8 @@ export function descriptorUsage(): { readonly open: number | null; readonly max:
  * @returns fewer than `count` at the limit.
  */
 function lowestFree(count: number): number[] {
+  // An import would slow down every start.
+  const { closeSync, openSync } = process.getBuiltinModule("node:fs");
   const opened: number[] = [];
   try {
     while (opened.length < count) opened.push(openSync(PROBED_FILE, "r"));
