@@ -29,7 +29,7 @@ export interface HttpServerParts extends MonitoringParts {
 
 /** The parts that health and metrics need. */
 export interface MonitoringParts extends HealthSource {
-  readonly metricsText: () => Promise<string>;
+  readonly metricsPage: () => Promise<Uint8Array>;
   readonly member: HealthSource["member"] & Pick<Member, "view">;
 }
 
@@ -98,14 +98,19 @@ async function monitor(
 ): Promise<void> {
   request.resume();
   if (name === "metrics") {
-    return answer(response, 200, "text/plain; version=0.0.4; charset=utf-8", await parts.metricsText());
+    return answer(response, 200, "text/plain; version=0.0.4; charset=utf-8", await parts.metricsPage());
   }
   const page = await healthPage(path, query, parts);
   if (page === null) answer(response, 404, PLAIN_TEXT, "404 page not found\n");
   else answer(response, page.status, page.contentType, page.body);
 }
 
-function answer(response: http.ServerResponse, status: number, contentType: string, body: string): void {
+function answer(
+  response: http.ServerResponse,
+  status: number,
+  contentType: string,
+  body: string | Uint8Array,
+): void {
   if (response.headersSent || response.destroyed) return;
   response.writeHead(status, { "Content-Type": contentType }).end(body);
 }

@@ -23,7 +23,7 @@ import type { ClientPort } from "./client_port.ts";
 import { etcdGrpcMethods, etcdGrpcStreams, withCommonName } from "./grpc_methods.ts";
 import { createHttpServer, createMetricsServer, type MonitoringParts } from "./http_server.ts";
 import { JsonGateway } from "./json_gateway.ts";
-import { metricsText } from "./metrics_text.ts";
+import { metricsPage } from "./metrics_text.ts";
 import { TraceStream } from "./trace_stream.ts";
 
 /** Largest gRPC message, in addition to the largest request: etcd's grpcOverheadBytes. */
@@ -86,7 +86,7 @@ export class MemberServices {
     };
     this.#pages = {
       ...{ driver, member, versions: state.versions },
-      metricsText: () => metricsText(metrics),
+      metricsPage: metricsPage(metrics),
     };
   }
 

@@ -2,6 +2,7 @@
 // Additional ones begin with "flotilla_".
 
 import process from "node:process";
+import { utf8 } from "#core/base/bytes.ts";
 import { GRPC_CODE_NAME, type GrpcCode } from "#core/base/etcd_error.ts";
 import { shortId } from "#core/base/ids.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
@@ -30,14 +31,20 @@ export interface MetricsParts {
 
 type Row = readonly [name: string, kind: "gauge" | "counter" | "histogram", value: number];
 
-/** Reads the member's status. For a stopped member, the metrics that need no request are returned. */
-export function metricsText(parts: MetricsParts): Promise<string> {
-  return new Promise((resolve) => {
-    parts.api.driver.request({ kind: "status" }, (reply) => {
-      const status = reply.kind === "ok" && reply.result.kind === "status" ? statusRows(reply.result) : [];
-      resolve(formatRows([...ownRows(parts), ...status]));
+/**
+ * Returns a function that reads the member's status, and renders the page. Requests that wait at the same time
+ * share one page, which is newer than each of them.
+ */
+export function metricsPage(parts: MetricsParts): () => Promise<Uint8Array> {
+  let pending: Promise<Uint8Array> | null = null;
+  return () =>
+    pending ??= new Promise((resolve) => {
+      parts.api.driver.request({ kind: "status" }, (reply) => {
+        pending = null;
+        const status = reply.kind === "ok" && reply.result.kind === "status" ? statusRows(reply.result) : [];
+        resolve(utf8(formatRows([...ownRows(parts), ...status])));
+      });
     });
-  });
 }
 
 function ownRows({ api, member, network, disk, ...parts }: MetricsParts): Row[] {
