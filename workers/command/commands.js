@@ -35,8 +35,6 @@ const MEMBER = {
     "--min-semi-space-size=4",
     "--max-semi-space-size=4",
     "--no-parallel-scavenge",
-    // Hot code is optimized early, so that the compiler is done before it competes with a steady load.
-    "--invocation-count-for-turbofan=800",
     // These tasks block the event loop for up to 100 ms.
     "--no-incremental-marking-task",
     // Limits the heap's growth between full collections.
@@ -44,9 +42,8 @@ const MEMBER = {
     // Once some requests have waited for the disk, V8 would allocate all later ones in the old generation.
     "--no-allocation-site-pretenuring",
   ],
-  // Huge pages cut the time to read a log by a quarter. With one arena, memory freed by the compiler's
-  // threads is reused for data. Only glibc reads this variable.
-  env: { GLIBC_TUNABLES: "glibc.malloc.hugetlb=1:glibc.malloc.arena_max=1" },
+  // With one arena, memory freed by the compiler's threads is reused for data. Only glibc reads this variable.
+  env: { GLIBC_TUNABLES: "glibc.malloc.arena_max=1" },
   taskRunsInRoot: true,
 };
 
