@@ -1,6 +1,8 @@
 // Between the steps of long work, a member also reads what clients have sent.
 
 import assert from "node:assert/strict";
+import { Writable } from "node:stream";
+import { writeBody } from "#workers/deno/peer/snapshot_transfer.ts";
 import net from "node:net";
 import { afterIo, yieldIfBusy } from "#workers/deno/turns.ts";
 import { freePorts } from "#workers/tools/local_members/ports.ts";
@@ -64,4 +66,20 @@ Deno.test("a client that sends continuously does not starve another", async () =
   client.close();
   await new Promise((resolve) => server.close(resolve));
   assert(Math.max(...answeredAfter) <= 20, `${answeredAfter} reads of the other client`);
+});
+
+Deno.test("a snapshot for a fast peer lets the event loop turn", { sanitizeResources: false }, async () => {
+  const request = new Writable({
+    highWaterMark: 1,
+    write: (_chunk, _encoding, done) => queueMicrotask(done),
+  });
+  let hasTurned = false, chunkCount = 0;
+  setTimeout(() => hasTurned = true);
+  function* chunks() {
+    for (; !hasTurned && chunkCount < 100_000; chunkCount++) yield new Uint8Array(2);
+  }
+
+  await writeBody(request, { sizeBytes: 0, chunks });
+
+  assert(hasTurned && request.writableEnded, `${chunkCount} chunks in one turn`);
 });

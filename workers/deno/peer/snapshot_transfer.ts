@@ -84,15 +84,17 @@ export async function bodyForEtcd(message: Message): Promise<Body | InvalidFile>
 export async function writeBody(request: http.ClientRequest, { chunks }: Body): Promise<void> {
   for (const chunk of chunks()) {
     if (request.destroyed) return;
-    const isTaken = request.write(chunk);
-    await new Promise<void>((resolve) => {
-      if (isTaken) return afterIo(resolve);
-      const proceed = () => {
-        request.off("drain", proceed).off("close", proceed);
-        resolve();
-      };
-      request.on("drain", proceed).on("close", proceed);
-    });
+    if (!request.write(chunk)) {
+      await new Promise<void>((resolve) => {
+        const proceed = () => {
+          request.off("drain", proceed).off("close", proceed);
+          resolve();
+        };
+        request.on("drain", proceed).on("close", proceed);
+      });
+    }
+    // With a fast peer, "drain" comes within the same turn of the event loop.
+    await new Promise<void>(afterIo);
   }
   request.end();
 }
