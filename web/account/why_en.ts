@@ -23,7 +23,7 @@ const OLDER_COPIES =
   "Counting the copies of an older term’s entry is not enough: a member whose log ends in a later term could still be elected, and overwrite them all.";
 const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   down: "was down",
-  starting: "had not started yet",
+  starting: "had not finished starting",
   paused: "was paused",
   cut: "was behind a cut link",
   lossy: "was on a link that loses messages",
@@ -248,7 +248,7 @@ export function part(part: Parts[number], outcome: Outcome, n: Names): string {
   const decider = deciderOf(outcome), it = decider ? `entry ${decider.index}` : "it";
   return byKind<Part, [], string>({
     down: () => "was down.",
-    starting: () => "had not started yet.",
+    starting: () => "had not finished starting.",
     paused: () => "was paused.",
     cut: () =>
       outcome.kind === "election"

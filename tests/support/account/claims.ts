@@ -391,7 +391,7 @@ const PARTS: readonly Claim[] = [
   ],
   [
     "was starting",
-    /^(\w+) had not started/,
+    /^(\w+) had not finished starting/,
     (s, name) =>
       s.line.fromMs < s.history.startedMs ||
       s.faultsSince.some((frame) => member(frame, name)?.state === "starting" || !member(frame, name)?.view),

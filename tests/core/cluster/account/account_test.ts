@@ -417,5 +417,5 @@ Deno.test("a member that was added and has not started is not said to be down", 
 
   ask(a, put("1"));
 
-  says(/x=1 through A\.\n {2}Committed.* new had not started yet\./);
+  says(/x=1 through A\.\n {2}Committed.* new had not finished starting\./);
 });
