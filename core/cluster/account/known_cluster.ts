@@ -39,7 +39,7 @@ export class KnownCluster {
   isForced: boolean;
 
   readonly #wiped = new Set<MemberId>();
-  /** Told to start, and still reading their disks. */
+  /** Told to start. A start is finished once the member has reported it. */
   readonly #starting = new Set<MemberId>();
 
   constructor(plan: ClusterPlan, origin: Origin | null) {

@@ -116,7 +116,13 @@ async function historyOf(cluster: Cluster, frames: readonly ClusterFrame[]): Pro
       }
     }
   }
-  return { leaders, log, frames, startedMs: cluster.span!.startedMs, isSafe: !cluster.frame.hasLostDisk };
+  return {
+    leaders,
+    log,
+    frames,
+    startedMs: cluster.span!.startedMs ?? 0,
+    isSafe: !cluster.frame.hasLostDisk,
+  };
 }
 
 function omissions({ lines, told, history, frames, sinceMs }: {

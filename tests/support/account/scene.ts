@@ -40,7 +40,7 @@ export interface History {
   /** False if a member ran on a wiped disk, so that there can be two histories. */
   readonly isSafe: boolean;
   readonly frames: readonly ClusterFrame[];
-  /** When all of the first members had started. No earlier state is known. */
+  /** When the page knew that all of the first members had started. */
   readonly startedMs: number;
 }
 
