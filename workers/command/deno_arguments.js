@@ -72,5 +72,6 @@ function entryArguments(name, deno) {
     stdio: ["ignore", "pipe", "inherit"],
   }).trim();
   if (file === source) return ["--config", pathOf("deno.json"), pathOf(source)];
-  return ["--no-config", pathOf(file)];
+  // Deno's cache of compiled code saves little, and once it is large, members that start together wait for it.
+  return ["--no-config", "--no-code-cache", pathOf(file)];
 }
