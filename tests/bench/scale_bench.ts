@@ -1,7 +1,7 @@
 // Puts per second as one thing grows: keys, members, clients, the size of values, or watchers. With
 // `--with-etcd` the real etcd runs the same in turn. `--picture FILE` draws the figures as an SVG.
 //
-//   deno task bench scale --with-etcd --picture docs/pictures/scale.svg
+//   deno task bench scale --with-etcd --picture scale.svg
 
 import { create, toBinary } from "@bufbuild/protobuf";
 import { utf8 } from "#core/base/bytes.ts";
