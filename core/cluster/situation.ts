@@ -106,7 +106,7 @@ function splitVoteIn(frame: ClusterFrame, needed: number): Situation | null {
   const cast = new Map(
     voters.flatMap(({ id, view }) => view?.term === term && view.votedFor ? [[id, view.votedFor]] : []),
   );
-  // A voter in a later term no longer shows its vote in this one.
+  // A view has only the vote of its current term, so voters in later terms count as free.
   const free = voters.filter(({ id }) => !cast.has(id));
   const verdictWith = (some: typeof free, counting: typeof candidates) =>
     verdictOf({ voters: idsOf(voters), needed, cast, free: idsOf(some), candidates: idsOf(counting) });

@@ -15,7 +15,7 @@ export class EntryCopies {
   readonly #entryId: string;
   readonly #cluster: KnownCluster;
   readonly #copies = new Map<MemberId, "memory" | "writing" | "disk">();
-  /** The members whose copies will outlast the snapshot that they are writing. */
+  /** Members that appended the entry after a pending snapshot. Installing it keeps these copies. */
   readonly #afterSnapshot = new Set<MemberId>();
   #lastErased: Pick<Loss, "member" | "how"> | null = null;
   #overtaken: Pick<Loss, "leader" | "decider"> | null = null;

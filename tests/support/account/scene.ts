@@ -80,7 +80,7 @@ export function contacts({ line }: Scene, frame: ClusterFrame, name: string): [n
   ];
 }
 
-/** The entry whose copies the line's table counts. */
+/** The index and term of the entry in the line's table of copies. */
 export function countedEntry({ line, history }: Scene): [index: number, term: number | undefined] {
   const [, index, term] = /(?:had|committed) entry (\d+)(?:, from its own| once)/.exec(line.why) ??
     /appended it as entry (\d+), term (\d+)/.exec(line.why) ?? [];
@@ -94,6 +94,6 @@ export function isStopping({ history }: Scene, name: string): boolean {
   );
 }
 
-/** What it had in memory is no longer in its state. */
+/** The state of a stopped member has only what is on its disk. */
 export const isStopped = ({ now }: Scene, name: string) =>
   !["running", "paused"].includes(member(now, name)?.state ?? "");
