@@ -1,13 +1,18 @@
 /// <reference lib="dom" />
-// Branches of a live cluster: the simulator replaces the real workers, and everything that the members had
+// Branches and saved sessions of a live cluster: the simulator replaces the real workers, and everything that the members had
 // acknowledged still holds.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { SimRun } from "#core/cluster/timeline/run.ts";
+import { founders } from "#core/cluster/member_list.ts";
+import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import type { FlotillaConsole } from "#web/console_api.ts";
+import { additionTo } from "#workers/browser/leader_requests.ts";
 import { browserTest } from "../support/browser.ts";
 import type { Harness } from "../support/harness/main.ts";
+import { steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
 
+declare const flotilla: FlotillaConsole;
 declare const harness: Harness;
 
 browserTest(
@@ -39,35 +44,49 @@ browserTest(
   },
 );
 
-browserTest(
-  "the actions on a cluster can be replayed where a member was added, also after a reload",
-  "harness",
-  async ({ page }) => {
-    for (const adds of [true, false]) {
-      await open(page);
-      const { plan, actions, nowMs } = await page.evaluate(async (adds) => {
-        const cluster = harness.cluster!;
-        cluster.speed(1);
-        if (adds) await cluster.act({ kind: "add", learner: true });
-        await harness.actOn("crash", "infra4");
-        return { plan: cluster.frame.plan, actions: await cluster.actionsSince(0), nowMs: cluster.now() };
-      }, adds);
-      const run = new SimRun({ plan, actions });
-      run.advanceTo(Math.ceil(nowMs));
+browserTest("a saved session has an added member, also after a reload", "site", async ({ page }) => {
+  await page.getByRole("button", { name: "Skip the intro" }).click();
+  await turnOnAllControls(page);
+  await steadyLeader(page);
+  await waitForAllMembers(page);
+  await page.evaluate(() => flotilla.addMember(true));
+  await waitForAllMembers(page);
+  assert.deepEqual(await savedStates(page), ["running", "running", "running", "running"]);
 
-      assert.deepEqual(
-        run.sim.ids.map((id) => run.sim.member(id)).map(({ info, state }) => [info.name, state]).sort(),
-        [
-          ["infra1", "running"],
-          ["infra2", "running"],
-          ["infra3", "running"],
-          ["infra4", "stopped"],
-        ],
-      );
-      await page.reload();
-    }
-  },
-);
+  await page.reload();
+  await page.waitForFunction(() => flotilla.leader() !== null);
+  await steadyLeader(page);
+  await waitForAllMembers(page);
+  await page.evaluate(() => flotilla.crash("infra4"));
+  assert.deepEqual(await savedStates(page), ["running", "running", "running", "stopped"]);
+});
+
+browserTest("an added member is recorded as joining only when it is started", "harness", async ({ page }) => {
+  await open(page);
+  const { request } = additionTo(founders(3), { learner: true, unixSeconds: 1 });
+  const recorded = () =>
+    page.evaluate(async () => (await harness.cluster!.actionsSince(0)).map(({ action }) => action.kind));
+
+  await page.evaluate((request) => harness.cluster!.request(null, request), request);
+  await page.waitForFunction(() => harness.cluster!.frame.members.length === 4);
+  assert.deepEqual(await recorded(), ["request"]);
+
+  await page.evaluate(() => harness.actOn("restart", "infra4"));
+  assert.deepEqual(await recorded(), ["request", "join"]);
+});
+
+/** Saves the whole session. @returns the members' states at its end, by name. */
+async function savedStates(page: Page): Promise<string[]> {
+  await page.getByRole("button", { name: "Share this moment" }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Save the whole session" }).click(),
+  ]);
+  await page.getByText("The session is saved as a file.").waitFor();
+  const { sim } = openRun(readRunText(await Deno.readTextFile(await download.path())).file).run;
+  return sim.ids.map((id) => sim.member(id)).sort((a, b) => a.info.name.localeCompare(b.info.name))
+    .map(({ state }) => state);
+}
 
 async function open(page: Page): Promise<void> {
   await page.evaluate(() => harness.openCluster({ seed: 7 }));

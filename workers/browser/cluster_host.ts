@@ -13,10 +13,10 @@ import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { HEALTHY_LINKS } from "#core/cluster/link_changes.ts";
 import { operatorEvent, type Press } from "#core/cluster/operator_event.ts";
-import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
+import { nextMember } from "#core/cluster/member_list.ts";
 import { AutoSpeed } from "./live/auto_speed.ts";
 import { type Cluster, type FirstDisks, type HostingProblem, NotSent, type PastSpan } from "./cluster.ts";
-import { clientUrlsOf, MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { ClusterRegistry } from "./live/cluster_registry.ts";
 import { diskName, isPlan, livePlan, newCluster } from "./live/cluster_store.ts";
 import { MemberSet } from "./live/member_set.ts";
@@ -112,7 +112,6 @@ export class ClusterHost implements Cluster {
       record: (action) => this.#memory.noteAction(this.#clock.now(), action),
       report: (action, notes) =>
         this.#report({ ...operatorEvent(action, (id) => this.#nameOf(id)), ...notes }),
-      joined: (member) => this.#noteJoin(member),
       changed: () => this.#sendLinks(),
     });
     this.#autoSpeed = new AutoSpeed(home.cluster.plan.profile, 0);
@@ -282,10 +281,7 @@ export class ClusterHost implements Cluster {
     if (document.hidden) this.#clock.pause("hidden");
     this.#changed();
     this.#memberSet.setMembers(roster);
-    for (const handle of this.#memberSet.all) {
-      if (handle.member.bootstrap.kind === "join") this.#noteJoin(handle.member);
-      handle.expect();
-    }
+    for (const handle of this.#memberSet.all) handle.expect();
     void this.#startExpected();
   }
 
@@ -417,12 +413,6 @@ export class ClusterHost implements Cluster {
 
   #nameOf(id: MemberId): string {
     return this.#registry.cluster.roster.find(({ info }) => info.id === id)?.info.name ?? id;
-  }
-
-  /** A plan has only the initial members, so a replay needs an action for each member that joined later. */
-  #noteJoin({ info, place, bootstrap: { members } }: ListedMember): void {
-    const action = { kind: "join", info: { ...info, clientUrls: clientUrlsOf(place) }, members } as const;
-    this.#memory.noteAction(this.#clock.now(), action);
   }
 
   #changed(): void {

@@ -1,6 +1,7 @@
 // All modules that replayable runs need: the simulator, files, links. They are loaded together when the first
 // such run is.
 
+export { replayLive } from "#core/cluster/timeline/live_replay.ts";
 export { SimRun } from "#core/cluster/timeline/run.ts";
 export { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 export { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";

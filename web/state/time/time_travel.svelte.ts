@@ -250,17 +250,16 @@ export class TimeTravel {
   }
 
   /** Runs a live session again in the simulator, from its first leader on, with all actions. */
-  async #replayed(): Promise<RunFile> {
-    const { fileOf, SimRun } = await loadRunModules();
+  async #replayed(): Promise<RunFile | null> {
+    const { fileOf, replayLive } = await loadRunModules();
     const { archive, lane: { cluster: { span } } } = this.machine;
     const led = archive.find(({ event }) => event.kind === "role" && event.role === "leader");
     const { plan, from, eventsBefore, nowMs } = await this.machine.branchAt(
       Math.ceil(Math.max(span?.fromMs ?? 0, span?.startedMs ?? 0, led?.atMs ?? 0)),
     );
     const actions = await this.machine.actionsSince(nowMs);
-    const run = new SimRun({ plan, from, eventsBefore, actions });
-    run.advanceTo(this.machine.now());
-    return fileOf(run);
+    const run = replayLive({ plan, from, eventsBefore }, actions, this.machine.now());
+    return run && fileOf(run);
   }
 
   // --- Internals

@@ -7,6 +7,7 @@ import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterAction, ClusterCommand } from "#core/cluster/actions.ts";
 import { moveRefusal } from "#core/cluster/etcd_refusals.ts";
+import { clientUrlsOf } from "#core/cluster/identity.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "#core/cluster/link_changes.ts";
 import { type ListedMember, newcomers } from "#core/cluster/member_list.ts";
 import type { ActionNotes, Press } from "#core/cluster/operator_event.ts";
@@ -40,7 +41,6 @@ export interface LiveActionsHost {
   readonly record: (action: ClusterAction) => void;
   /** Reports an action as an event. */
   readonly report: (action: ClusterAction, notes?: ActionNotes) => void;
-  readonly joined: (member: ListedMember) => void;
   /** Called after a change to the members, their disks or their links. */
   readonly changed: () => void;
 }
@@ -129,7 +129,7 @@ export class LiveActions {
         return void this.#readStopped(handle);
       case "restart":
         if (!isDown) throw new Failure(TAB_REASONS.runsAlready(name));
-        this.#host.record(action);
+        this.#host.record(handle.why?.kind === "notStarted" ? joinOf(handle.member) : action);
         return await this.#start(handle, action, press);
       case "pause":
         if (state !== "running") throw new Failure(REASONS.isInState(name, state));
@@ -213,6 +213,8 @@ export class LiveActions {
     const { name, request } = additionTo(home.cluster.roster, { learner, unixSeconds });
     await this.#requestOrThrow(requireLeader(memberSet.leader), request);
     const handle = memberSet.named(name);
+    // Recorded before the cuts, which name the member.
+    if (handle.state === "stopped") this.#host.record(joinOf(handle.member));
     const members = memberSet.all.map(({ info: { id }, name }) => ({ id, name, state: "running" }));
     for (const b of cutOffFrom({ layout: home.layout, members, cuts: this.links.cuts }, name)) {
       await this.act({ kind: "cutBoth", a: handle.info.id, b });
@@ -267,10 +269,9 @@ export class LiveActions {
 
   /** Gives each added member a place. The member stays stopped until the user starts it. */
   #registerNewMembers(members: readonly MemberInfo[]): void {
-    const { home, memberSet, joined } = this.#host;
+    const { home, memberSet } = this.#host;
     for (const member of newcomers(members, home.cluster.roster)) {
       home.addMember(member);
-      joined(member);
       memberSet.join(member).halt("stopped", REASONS.notStarted());
     }
   }
@@ -285,6 +286,11 @@ export class LiveActions {
     memberSet.dropRemoved();
     changed();
   }
+}
+
+/** The first start of an added member, as the simulator needs it. */
+function joinOf({ info, place, bootstrap: { members } }: ListedMember): ClusterAction {
+  return { kind: "join", info: { ...info, clientUrls: clientUrlsOf(place) }, members };
 }
 
 /** @throws NotSent when this member cannot respond now. */
