@@ -7,6 +7,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { drawingOf } from "../support/page_parts.ts";
+import { steadyLeader, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -41,8 +42,10 @@ browserTest(
 browserTest("a disk that was wiped is empty wherever it is shown", "site", async ({ page }) => {
   const leader = await openPlayground(page);
   const name = ["infra1", "infra2", "infra3"].find((name) => name !== leader)!;
-  // The entries of the cluster's start are folded.
-  await page.evaluate(() => (flotilla.speed(1), flotilla.put("x", "1")));
+  // The entries of the cluster's start are folded. Any that follow the write could push it out of view.
+  await steadyLeader(page);
+  await waitForAllMembers(page);
+  await page.evaluate(() => flotilla.put("x", "1"));
   await page.locator(".matrix [data-safety=applied]", { hasText: "x=1" }).nth(2).waitFor();
   await page.evaluate((name) => flotilla.crash(name), name);
   await drawingOf(page).getByText(/entries on its disk/).waitFor();
