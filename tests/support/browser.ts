@@ -31,6 +31,8 @@ import { openContext, type PageChanges, SharedPages, STEP_MS_MAX } from "./share
 
 /** Longest time of a whole test. Calls of `evaluate` have no time limit of their own. */
 const TEST_MS_MAX = 240_000;
+/** Characters of the page's text that a failed test prints. */
+const SHOWN_LENGTH_MAX = 1_500;
 
 export type SiteName =
   /** The site itself, from `web/`. */
@@ -205,6 +207,8 @@ async function runInBrowser(opened: Opened, run: (test: BrowserTest) => Promise<
     isDone = true;
   } catch (error) {
     if (complaints.length > 0) console.error(`the page complained:\n${complaints.join("\n")}`);
+    const shown = await page.locator("body").innerText({ timeout: 2_000 }).catch(() => null);
+    if (shown) console.error(`the page showed: ${shown.replace(/\s+/g, " ").slice(0, SHOWN_LENGTH_MAX)}`);
     throw error;
   } finally {
     clearTimeout(timer);
