@@ -8,7 +8,7 @@
 //   "site" and open your own URL. In the playground, `openRun` (tests/web/drawer_steps.ts) opens a simulated
 //   cluster.
 // - Any member can win an election, including a restarted leader, and a vote can be split. At `speed(1)`, a busy
-//   machine also causes extra elections: use `steadyLeader` if the test needs a fixed leader.
+//   machine also causes extra elections: use `LIVE_SPEED`, or `steadyLeader` for a fixed leader.
 // - Look for a text about the cluster within one part of the page (page_parts.ts). Names match by substring and
 //   ignore case, so short ones need `exact`.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.

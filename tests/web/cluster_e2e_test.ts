@@ -92,7 +92,7 @@ browserTest(
       });
     });
     await page.reload();
-    await openFast(page);
+    await openFast(page, {}, 1);
     await waitForLeader(page);
 
     const missed = await page.evaluate(async () => {
@@ -339,7 +339,7 @@ browserTest(
   "a page that hangs or is hidden stops the clock, and the missed time is not made up",
   "harness",
   async ({ page }) => {
-    await openFast(page, { profile: "etcd" });
+    await openFast(page, { profile: "etcd" }, 1);
     const leader = await waitForLeader(page);
     const passedMs = await page.evaluate(async () => {
       const before = harness.cluster!.now();
@@ -377,7 +377,7 @@ browserTest(
 );
 
 browserTest("a browser that delivers messages late causes no election", "harness", async ({ page }) => {
-  await openFast(page);
+  await openFast(page, {}, 1);
   await waitForLeader(page);
   await page.evaluate(() => harness.put("k", "1"));
   await waitForAgreement(page, { members: 3, revision: 2 });

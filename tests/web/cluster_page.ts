@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { Harness } from "../support/harness/main.ts";
+import { LIVE_SPEED } from "./drawer_steps.ts";
 
 declare const harness: Harness;
 
@@ -12,10 +13,14 @@ export async function open(page: Page, plan: Partial<ClusterPlan>): Promise<void
   assert.equal(await page.evaluate((plan) => harness.openCluster(plan), { seed: 7, ...plan }), "open");
 }
 
-/** Opens the cluster with its clock at real time throughout. */
-export async function openFast(page: Page, plan: Partial<ClusterPlan> = {}): Promise<void> {
+/** Opens the cluster with its clock at this speed throughout. */
+export async function openFast(
+  page: Page,
+  plan: Partial<ClusterPlan> = {},
+  speed = LIVE_SPEED,
+): Promise<void> {
   await open(page, plan);
-  await page.evaluate(() => harness.cluster!.speed(1));
+  await page.evaluate((speed) => harness.cluster!.speed(speed), speed);
 }
 
 export function frameOf(page: Page): Promise<ClusterFrame> {

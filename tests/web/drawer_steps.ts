@@ -13,13 +13,19 @@ declare const axe: {
 };
 
 /**
+ * The clock's speed for live members. An election timeout then takes about a second. At full speed it takes
+ * 300 ms, and a busy machine can stall a worker for that long.
+ */
+export const LIVE_SPEED = 1 / 3;
+
+/**
  * Opens the page after the first visit, with a leader and every member's name in the log, at a speed at which
  * tests need not wait.
  */
 export async function openPlayground(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await turnOnAllControls(page);
-  await page.evaluate(() => flotilla.speed(1));
+  await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
   await waitForAllMembers(page);
 }
 

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
+import { LIVE_SPEED, steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
 import { headlineOf, inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -366,7 +366,7 @@ function leaderName(page: Page): Promise<string> {
 async function openPlayground(page: Page): Promise<void> {
   await waitForLeader(page);
   await page.getByRole("button", { name: "Skip the intro" }).click();
-  await page.evaluate(() => flotilla.speed(1));
+  await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
   await waitForAllMembers(page);
 }
 

@@ -54,6 +54,7 @@ browserTest(
     const prng = new Prng(11);
     const all: Heard[] = [];
     await openPlayground(page);
+    await page.evaluate(() => flotilla.speed(1));
     for (let round = 0; round < ROUNDS; round++) {
       await begin(page, round);
       for (let blow = 0; blow < 3; blow++) await injectFault(page, prng);
