@@ -200,6 +200,20 @@ Deno.test("a gRPC client stays connected while it answers pings, and no longer",
     assert.equal(pingCount, 2);
   }));
 
+toolTest([LINUX], "a metrics page counts every earlier put, also among many requests for it", async () => {
+  await using cluster = await startTemporaryCluster(placementOf([1], () => 0));
+  const { clientUrl } = cluster.member("infra1");
+  const putCount = async () =>
+    Number(/^etcd_mvcc_put_total (\d+)$/m.exec((await request(`${clientUrl}/metrics`)).content)?.[1]);
+
+  for (let count = 1; count <= 5; count++) {
+    const earlier = Promise.all(Array.from({ length: 20 }, putCount));
+    await askMember(clientUrl, "/v3/kv/put", { key: btoa("k") }, { timeoutMs: 30_000 });
+    assert.deepEqual(await Promise.all(Array.from({ length: 20 }, putCount)), Array(20).fill(count));
+    for (const seen of await earlier) assert.ok(seen === count - 1 || seen === count, `${seen} of ${count}`);
+  }
+});
+
 toolTest([LINUX], "the metrics of etcd's dashboard reflect the member's activity", async () => {
   await using cluster = await startTemporaryCluster(placementOf([2], () => 20), {
     flags: ["--metrics=extensive"],
