@@ -1,4 +1,4 @@
-// Repeats the actions of a live session in the simulator, where messages take other times than they did live.
+// Repeats the actions of a live session in the simulator, whose message delays differ from the live ones.
 
 import type { MemberId } from "../../base/ids.ts";
 import type { TimedAction } from "../actions.ts";
