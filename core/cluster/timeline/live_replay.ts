@@ -1,4 +1,4 @@
-// Repeats the actions of a live session in the simulator, whose message delays differ from the live ones.
+// Replays a live session's actions in the simulator. Simulated message delays differ from the live ones.
 
 import type { MemberId } from "../../base/ids.ts";
 import type { TimedAction } from "../actions.ts";

@@ -1,4 +1,4 @@
-// The actions of a live session are repeated in the simulator, whose commits can take longer.
+// Tests the replay of a live session, where a simulated commit can take longer than the live one.
 
 import assert from "node:assert/strict";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
