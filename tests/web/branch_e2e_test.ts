@@ -10,6 +10,7 @@ import type { FlotillaConsole } from "#web/console_api.ts";
 import { additionTo } from "#workers/browser/leader_requests.ts";
 import { browserTest } from "../support/browser.ts";
 import type { Harness } from "../support/harness/main.ts";
+import { accountOf } from "../support/page_parts.ts";
 import { steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -61,6 +62,24 @@ browserTest("a saved session has an added member, also after a reload", "site", 
   assert.deepEqual(await savedStates(page), ["running", "running", "running", "stopped"]);
 });
 
+browserTest("the account of a saved session explains its writes", "site", async ({ page }) => {
+  await page.getByRole("button", { name: "Skip the intro" }).click();
+  await turnOnAllControls(page);
+  await steadyLeader(page);
+  await waitForAllMembers(page);
+  await page.evaluate(() => flotilla.put("x", "1"));
+  // The simulated commit can take longer than the live one.
+  const untilMs = await page.evaluate(() => flotilla.run().nowMs) + 200;
+  await page.waitForFunction((untilMs) => flotilla.run().nowMs >= untilMs, untilMs);
+  const path = await saveSession(page);
+
+  await page.getByRole("button", { name: "Files", exact: true }).click();
+  await page.locator("input[type=file]").setInputFiles(path);
+
+  await accountOf(page).getByText("The recording starts here.").waitFor();
+  await accountOf(page).getByText(/once [23] of 3 disks had it/).first().waitFor();
+});
+
 browserTest("an added member is recorded as joining only when it is started", "harness", async ({ page }) => {
   await open(page);
   const { request } = additionTo(founders(3), { learner: true, unixSeconds: 1 });
@@ -75,15 +94,20 @@ browserTest("an added member is recorded as joining only when it is started", "h
   assert.deepEqual(await recorded(), ["request", "join"]);
 });
 
-/** Saves the whole session. @returns the members' states at its end, by name. */
-async function savedStates(page: Page): Promise<string[]> {
+/** @returns the path of the file. */
+async function saveSession(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Share this moment" }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Save the whole session" }).click(),
   ]);
   await page.getByText("The session is saved as a file.").waitFor();
-  const { sim } = openRun(readRunText(await Deno.readTextFile(await download.path())).file).run;
+  return await download.path();
+}
+
+/** The members' states at the end of the saved session, by name. */
+async function savedStates(page: Page): Promise<string[]> {
+  const { sim } = openRun(readRunText(await Deno.readTextFile(await saveSession(page))).file).run;
   return sim.ids.map((id) => sim.member(id)).sort((a, b) => a.info.name.localeCompare(b.info.name))
     .map(({ state }) => state);
 }

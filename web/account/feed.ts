@@ -6,7 +6,7 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 
 export interface RecordedRun {
-  readonly cluster: Pick<Cluster, "frame" | "archive" | "settledMs">;
+  readonly cluster: Pick<Cluster, "frame" | "archive" | "settledMs" | "origin">;
   readonly parent: RecordedRun | null;
 }
 
@@ -31,8 +31,9 @@ export function accountOf(run: RecordedRun): Account {
 function feedOf(run: RecordedRun): Feed {
   if (!feeds.has(run)) {
     const { frame, archive } = run.cluster;
-    // A link to a moment has a state, and no events that lead to it.
-    const origin = run.parent ? feedOf(run.parent).origin : frame.run && archive.length === 0 ? frame : null;
+    // A simulated run without events is still at its origin.
+    const own = run.cluster.origin ?? (frame.run && archive.length === 0 ? frame : null);
+    const origin = run.parent ? feedOf(run.parent).origin : own;
     feeds.set(run, { builder: new AccountBuilder(frame.plan, origin), origin, last: null });
   }
   return feeds.get(run)!;

@@ -92,6 +92,8 @@ export interface ClusterMemory {
   readonly archive: readonly ClusterEvent[];
   /** Up to this time, the archive is complete and has causes before their effects. Default: all of it. */
   readonly settledMs?: number;
+  /** For a run that was opened from a saved state: the cluster before the archive's first event. */
+  readonly origin?: ClusterFrame | null;
   /** The cluster at this moment. Rejects with a plain sentence when the moment cannot be rebuilt. */
   frameAt(ms: number): Promise<ClusterFrame>;
   /**

@@ -265,7 +265,7 @@ export class Elections {
       const tally = this.#cluster.repliesTo(member, { by: check.heard, config: facts.config });
       return { kind: "noQuorum", withinMs: check.withinMs, tally };
     }
-    return facts?.cause.kind === "message" && term > this.#cluster.members.get(member)!.term
+    return facts?.cause.kind === "message" && term > (this.#cluster.members.get(member)?.term ?? term)
       ? { kind: "higherTerm", term, from: facts.cause.from }
       : { kind: "unknown" };
   }

@@ -99,7 +99,8 @@ export class EntryCopies {
     { leader, entry, decider }: Pick<Loss, "leader" | "entry" | "decider">,
     { match, config }: EventFacts["committed"],
   ): void {
-    const { term } = this.#cluster.members.get(leader)!;
+    // A recording can begin after the leader's election.
+    const term = Math.max(this.#cluster.members.get(leader)?.term ?? 0, decider.term);
     // Only a Raft without the rule of the paper's §5.4.2 commits an older entry by its own copies.
     const isIndirect = entry.term < term && decider.term === term;
     const tally = tallyOf(config, (voter) => {

@@ -51,6 +51,7 @@ interface Watching {
 
 export class SimCluster implements Cluster {
   readonly kind = "run";
+  origin: ClusterFrame | null = null;
   #run: SimRun;
   #clock: LeadingClock;
   readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
@@ -117,6 +118,12 @@ export class SimCluster implements Cluster {
       (listener) => run.copy(listener),
       run.events.map((event) => eventOf(event, (id) => nameIn(run, id))),
     );
+    const { plan, from, events, eventNumber, eventsBefore } = run;
+    // A long run has dropped its first events.
+    if (from !== null && events.length === eventNumber - eventsBefore) {
+      const clock = cluster.#clock.record;
+      cluster.origin = new SimPicture().of(new SimRun({ plan, from }), { events: [], clock });
+    }
     const calls = earlierCalls(run);
     if (calls === null) return cluster;
     cluster.#clientCalls = [...calls];
@@ -339,6 +346,7 @@ export class SimCluster implements Cluster {
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
     if (disks !== undefined) throw new Failure(TAB_REASONS.restoreNeedsLive());
     this.#abortPending();
+    this.origin = null;
     this.#archive.length = 0;
     this.#events = [];
     this.#picture = new SimPicture();

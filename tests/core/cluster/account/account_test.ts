@@ -16,6 +16,8 @@ import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import { read, textOf as print } from "#tests/support/account/reading.ts";
 import { AccountedRun, get, put } from "./random_run.ts";
 import { accountOf } from "#web/account/feed.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 
 const textOf = (account: Account, one: (id: MemberId) => string) => print(read(account, one));
 
@@ -418,4 +420,40 @@ Deno.test("a member that was added and has not started is not said to be down", 
   ask(a, put("1"));
 
   says(/x=1 through A\.\n {2}Committed.* new had not finished starting\./);
+});
+
+Deno.test("a run that begins from a saved state knows the leader and the faults of that state", () => {
+  const { run, a, b, c, act, nameOf } = settled();
+  act({ kind: "crash", member: c });
+  const saved = new SimRun({ plan: run.plan, from: run.sim.capture() });
+  saved.act({ kind: "request", member: a, request: put("1") });
+  saved.advanceTo(saved.nowMs + 100);
+  saved.act({ kind: "crash", member: b });
+  saved.advanceTo(saved.nowMs + 1_500);
+  const before = Object.getOwnPropertyDescriptor(globalThis, "requestAnimationFrame");
+  Object.assign(globalThis, { requestAnimationFrame: () => 0 });
+  const cluster = SimCluster.of(saved);
+  cluster.close();
+  if (before) Object.defineProperty(globalThis, "requestAnimationFrame", before);
+  else Reflect.deleteProperty(globalThis, "requestAnimationFrame");
+
+  const text = textOf(accountOf({ cluster, parent: null }), nameOf);
+
+  assert.match(text, /Committed in \d+ ms, once 2 of 3 disks had it/);
+  assert.match(text, /No member could reach a quorum/);
+});
+
+Deno.test("a recording can begin at any event", () => {
+  const { run, a, b, c, act, ask } = settled();
+  ask(a, put("1"));
+  act({ kind: "transfer", to: b }, 200);
+  act({ kind: "partition", groups: [[b], [a, c]] }, 0);
+  ask(b, put("2"), 1_500);
+  act({ kind: "heal" }, 500);
+  const events = run.events.map((event) => eventOf(event, (id) => nameIn(run, id)));
+
+  for (let first = 0; first < events.length; first++) {
+    const builder = new AccountBuilder(run.plan);
+    assert.doesNotThrow(() => events.slice(first).forEach((event) => builder.take(event)), `from ${first}`);
+  }
 });
