@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { DiskImage } from "#core/base/disk.ts";
+import { freePorts } from "#workers/tools/local_members/ports.ts";
 import { toolTest } from "./programs.ts";
 
 /** A test that needs etcd and etcdctl. */
@@ -28,14 +29,6 @@ export async function output(command: string, ...args: readonly string[]): Promi
   return new TextDecoder().decode(stdout);
 }
 
-/** Two ports that were free just before. */
-function sparePorts(): [number, number] {
-  const listeners = [0, 1].map(() => Deno.listen({ hostname: "127.0.0.1", port: 0 }));
-  const ports = listeners.map((listener) => (listener.addr as Deno.NetAddr).port);
-  for (const listener of listeners) listener.close();
-  return ports as [number, number];
-}
-
 export class RealEtcd implements AsyncDisposable {
   readonly name: string;
   readonly dataDir: string;
@@ -49,7 +42,7 @@ export class RealEtcd implements AsyncDisposable {
   /** @param program another release's etcd. */
   constructor(name: string, dataDir: string, program = "etcd") {
     this.#program = program;
-    const [clientPort, peerPort] = sparePorts();
+    const [clientPort, peerPort] = freePorts(1)[0]!;
     this.name = name;
     this.dataDir = dataDir;
     this.peerUrl = `http://127.0.0.1:${peerPort}`;
@@ -92,7 +85,11 @@ export class RealEtcd implements AsyncDisposable {
     const child = this.#child;
     this.#child = null;
     if (child === null) return;
-    child.kill("SIGKILL");
+    try {
+      child.kill("SIGKILL");
+    } catch {
+      // It has already exited. An error here would hide the one from `start`.
+    }
     await Promise.all([child.status, this.#reading]);
   }
 
