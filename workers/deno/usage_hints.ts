@@ -1,8 +1,7 @@
 // Usage hints that are printed in the terminal once members are running.
 
-import { delimiter, join } from "node:path";
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { exists } from "./files.ts";
+import { shellWord } from "#core/base/shell_word.ts";
 
 /** For a standalone member. It has no permission to read PATH, so it shows both etcdctl and HTTP. */
 export function usageHints(clientUrls: readonly string[]): string {
@@ -15,16 +14,13 @@ export function usageHints(clientUrls: readonly string[]): string {
 }
 
 /** A put with etcdctl where it is installed, and otherwise with plain HTTP. */
-export function writeCommand(clientUrls: readonly string[]): string {
-  const program = Deno.build.os === "windows" ? "etcdctl.exe" : "etcdctl";
-  const isInstalled = (Deno.env.get("PATH") ?? "").split(delimiter).some((folder) =>
-    exists(join(folder, program))
-  );
-  return isInstalled ? etcdctlCommand(clientUrls) : httpCommand(clientUrls);
+export function writeCommand(clientUrls: readonly string[], hasEtcdctl: boolean): string {
+  return hasEtcdctl ? etcdctlCommand(clientUrls) : httpCommand(clientUrls);
 }
 
 function etcdctlCommand(clientUrls: readonly string[]): string {
-  return `etcdctl --endpoints=${clientUrls.map((url) => url.replace("http://", "")).join()} put hello world`;
+  const endpoints = clientUrls.map((url) => url.replace("http://", "")).join();
+  return `etcdctl --endpoints=${shellWord(endpoints)} put hello world`;
 }
 
 function httpCommand([clientUrl]: readonly string[]): string {
@@ -33,5 +29,5 @@ function httpCommand([clientUrl]: readonly string[]): string {
   // PowerShell passes no double quotes on to curl.exe.
   return Deno.build.os === "windows"
     ? `Invoke-RestMethod ${url} -Method Post -Body ${body}`
-    : `curl ${url} -d ${body}`;
+    : `curl --noproxy '*' ${shellWord(url)} -d ${body}`;
 }

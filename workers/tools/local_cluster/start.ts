@@ -5,6 +5,7 @@ import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { openBrowser } from "../../command/open_browser.js";
+import { findOnPath } from "../../command/find_deno.js";
 import { writeCommand } from "../../deno/usage_hints.ts";
 import { onSignal } from "../../deno/signals.ts";
 import { servePage } from "../cli/page_server.ts";
@@ -151,7 +152,7 @@ function summary(
     "",
     ...(status.hasRelays ? [`Flags:        ${flagsOf(cluster)}`] : []),
     ...(logs === null ? [] : [`Logs:         ${logs}    (--raw-logs prints them here)`]),
-    `Write to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl))}`,
+    `Write to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl), findOnPath("etcdctl") !== null)}`,
     `Break it:     ${runCommand} ${faults}`,
     `Watch it:     ${pageUrl}`,
     "              (or enter a member's URL on the web UI's Attach page)",
