@@ -13,7 +13,6 @@ import { IS_LONG_FORM } from "../support/long_form.ts";
 import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
 import { manualExamples } from "./manual_examples.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
-import { NPX_DENO } from "#workers/command/runtimes.js";
 
 let machine: UserMachine;
 let installing: Promise<unknown> | undefined;
@@ -116,7 +115,7 @@ for (const [at, { name, script, isLong }] of manualExamples().entries()) {
   if (isLong && !IS_LONG_FORM) continue;
   packageTest(`an example in the manual runs as printed: ${name}`, async () => {
     // The private network has no registry, so a clone's first command downloads its packages outside.
-    if (name.startsWith("npx")) await machine.run(`cd clone && ${NPX_DENO} task sizing`);
+    if (script.includes("./flotilla")) await machine.run("cd clone && ./flotilla sizing");
     Deno.writeTextFileSync(`${machine.root}/example-${at}.sh`, script);
 
     const isolated = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");

@@ -31,7 +31,8 @@ const KEPT_FLAGS =
 const HTTPS = "https://127.0.0.1:2379";
 
 const CONTEXTS: readonly Context[] = [
-  { has: "npm test", skip: "runs these tests; play_task_e2e_test.ts covers `task play`" },
+  { has: "npm start", skip: "play_task_e2e_test.ts runs it" },
+  { has: "npm test", skip: "runs these tests" },
   { has: "task test", skip: "runs these tests" },
   { has: "task bench", skip: "a benchmark" },
   { has: "GIT-URL", skip: "install_e2e_test.ts has installed the package with it" },
@@ -39,7 +40,8 @@ const CONTEXTS: readonly Context[] = [
   { has: "wrangler", skip: "needs an account" },
   { has: "kube-apiserver", skip: "needs the reader's Kubernetes; see the Kubernetes soak test" },
   { has: "--measure 100s", isLong: true },
-  { has: "npx -y deno", before: ["cd ../clone"] },
+  { has: "./flotilla cluster run", before: ["cd ../clone", `./${CLUSTER}`] },
+  { has: "./flotilla", before: ["cd ../clone"] },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
   {
@@ -145,7 +147,7 @@ export function manualExamples() {
   ];
   const blocks = pages.filter((page) => page.endsWith(".md")).sort().flatMap((page) =>
     [...Deno.readTextFileSync(pathOf(page)).matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block]) =>
-      block!.replaceAll("\\\n", "").replace(/(^| +)# .*/gm, "").trim().replace(/\n+/g, "\n")
+      block!.replaceAll("\\\n", "").trim().replace(/\n+/g, "\n")
     )
   );
   // Translations have the same commands.
