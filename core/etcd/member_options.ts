@@ -49,6 +49,7 @@ export function memberOptions(
     release: config.release,
     tokenTtlMs: 1000 * config.tokenTtlSeconds,
     ...SERVER_BEHAVIOUR,
+    publishesAfterEntry: true,
     trace: config.logLevel === "debug" || config.traceServed,
   };
 }

@@ -154,6 +154,11 @@ export interface MemberOptions {
    * runs replay unchanged.
    */
   readonly waitsForFirstLeader?: boolean;
+  /**
+   * Publishes the member only once it has applied an entry from a leader. Peers can then tell that a published
+   * member without such an entry has lost its data. Off by default, so that saved runs replay unchanged.
+   */
+  readonly publishesAfterEntry?: boolean;
   /** Limits the size of the `catchUpEntries` in memory. It needs `sendsPresentState`. Default: no limit. */
   readonly catchUpBytes?: number;
   /** Whether defragmentation replaces the log on disk by a snapshot. Left out, it only resets `dbSize`. */

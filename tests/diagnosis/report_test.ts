@@ -17,7 +17,7 @@ Deno.test("a missing, malformed or oversized report counts as none", () => {
   const faults = [
     ...[{ keyCount: -1 }, { lastIndex: 1.5 }, { applied: "1" }, { lastTerm: 2 ** 53 }, { id: 1 }],
     ...[{ hasLeader: "no" }, { committed: {} }, { lastWrite: 7 }, { later: "x".repeat(2_048) }],
-    ...[{ committed: { index: 1.5 } }, { lastWrite: undefined }],
+    ...[{ committed: { index: 1.5 } }, { lastWrite: undefined }, { loaded: null }, { loaded: { index: 3 } }],
   ];
   for (
     const text of [

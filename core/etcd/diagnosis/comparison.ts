@@ -45,6 +45,7 @@ export function compare(
 /** Hashing reads the whole store, so it is left out for a peer that gives no cause. */
 export function needsHashes(own: Compared, peer: Compared): boolean {
   return peer.clusterId !== own.clusterId || entryOf(own, peer) === undefined ||
+    mayBeRestoredAgain(own, peer) || mayBeRestoredAgain(peer, own) ||
     ["other", "doubtful"].includes(compare(own, peer, null).history);
 }
 
@@ -93,11 +94,25 @@ function hasApplied({ holdings: one }: Compared, { holdings: other }: Compared):
   return !!one?.details && !!other?.details && one.details.applied >= other.details.applied;
 }
 
-/** Whether the first was restored from a snapshot, while the second went on with the earlier history. */
-function isRestoredWithout(one: Compared, other: Compared): boolean {
-  const isRestored = !!one.holdings?.details && one.holdings.details.lastTerm <= 1 && !isEmpty(one.holdings);
+/** Whether the first was restored from a snapshot that the second one's history does not begin with. */
+function isRestoredWithout({ holdings: one }: Compared, { holdings: other }: Compared): boolean {
+  if (!isJustRestored(one) || !other?.details) return false;
+  const { hasFirstEntry, loaded } = other.details;
+  return hasFirstEntry || (loaded?.index === one!.details!.applied && loaded.revision !== one!.revision);
+}
+
+/**
+ * Whether the first was just restored, although the second knows it to have served. That proves nothing: release
+ * 0.4.0 publishes a member at its first heartbeat, which can arrive long before its first entry.
+ */
+function mayBeRestoredAgain(one: Compared, other: Compared): boolean {
   const entry = entryOf(one, other);
-  return isRestored && (other.holdings?.details?.hasFirstEntry || (entry !== undefined && hasServed(entry)));
+  return isJustRestored(one.holdings) && entry !== undefined && hasServed(entry);
+}
+
+/** It has keys, but has never had an entry from a leader. */
+function isJustRestored(holdings: Holdings | undefined): boolean {
+  return !!holdings?.details && holdings.details.lastTerm <= 1 && !isEmpty(holdings);
 }
 
 /** As after --force-new-cluster. */

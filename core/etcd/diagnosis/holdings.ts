@@ -29,6 +29,8 @@ interface Details {
   readonly hasLeader: boolean;
   /** The log still begins at index 1, which the log of a restored cluster never does. */
   readonly hasFirstEntry: boolean;
+  /** Of the snapshot that the member last loaded. Release 0.4.0 does not tell. */
+  readonly loaded?: { readonly index: LogIndex; readonly revision: Revision };
   /** Of the newest committed entry that has data. */
   readonly committed: Mark | null;
   /** Of the newest write, committed or not. */
@@ -63,7 +65,7 @@ const DECODED_BYTES_MAX = 4_096;
 const NOT_WRITES = ["publish", "clusterVersion", "alarm", "leaseCheckpoint", "downgradeInfo", "authenticate"];
 
 export function holdingsOf(member: HoldingMember): Holdings {
-  const { machine: { kv, auth, applied }, lastIndex } = member;
+  const { machine: { kv, auth, applied, loaded }, lastIndex } = member;
   const newest = entriesBefore(member, lastIndex);
   const lastWrite = newest.find(isWrite);
   const pending = newest.slice(0, Math.max(0, lastIndex - applied)).filter(isWrite);
@@ -79,7 +81,7 @@ export function holdingsOf(member: HoldingMember): Holdings {
       keyCount: kv.keyCount,
       pendingCount: pending.length + unscannedCount,
       authRevision: Math.max(0, auth.revision - 1),
-      ...{ applied, lastIndex },
+      ...{ applied, lastIndex, loaded },
       lastTerm: member.termAt(lastIndex) ?? 0,
       hasLeader: member.leader !== null,
       hasFirstEntry: member.firstIndex === 1 && lastIndex > 0,
@@ -141,6 +143,7 @@ export function readReport(json: string): Report | null {
     ...["keyCount", "pendingCount", "authRevision", "applied", "lastIndex", "lastTerm"].map((name) =>
       details[name]
     ),
+    ...(details.loaded === undefined ? [] : [details.loaded?.index, details.loaded?.revision]),
     ...[details.committed, details.lastWrite].flatMap((mark) =>
       mark === null ? [] : [mark?.index, mark?.term, mark?.crc]
     ),

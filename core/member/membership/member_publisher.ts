@@ -47,6 +47,8 @@ export class MemberPublisher {
     // The entry's encoding depends on the cluster version. Only release 3.4 knows the encoding before that is
     // set.
     if (release !== DEFAULT_RELEASE && machine.clusterVersion === null) return;
+    // No leader has term 1: each founding member writes those entries by itself.
+    if (this.#options.publishesAfterEntry && raft.termAt(machine.applied) === 1) return;
     const listed = machine.members.get(id);
     if (!listed) return;
     this.#state.published = listed.name === name && listed.clientUrls.join() === clientUrls.join();

@@ -70,6 +70,7 @@ export class StateMachine {
   downgrade: string | null;
   /** Index of the last entry applied. Invariant: grows by exactly one with each entry. */
   applied: LogIndex;
+  readonly #loaded: { readonly index: LogIndex; readonly revision: number };
   /** Caches the JSON of the members, alarms and versions, with the values that it was built from. */
   #lastCluster: {
     readonly members: readonly MemberInfo[];
@@ -87,6 +88,12 @@ export class StateMachine {
     this.clusterVersion = parts?.clusterVersion ?? null;
     this.downgrade = parts?.downgrade ?? null;
     this.applied = parts?.applied ?? 0;
+    this.#loaded = { index: this.applied, revision: this.kv.revision };
+  }
+
+  /** The index and revision of the snapshot that this state began with. */
+  get loaded(): { readonly index: LogIndex; readonly revision: number } {
+    return this.#loaded;
   }
 
   /** A new state that has these members, and the cluster version, without an entry for them. */
