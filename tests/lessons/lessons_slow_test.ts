@@ -4,6 +4,8 @@
 
 import assert from "node:assert/strict";
 import { ETCD_PRICES } from "#core/teaching/sizing/etcd_prices.ts";
+import { describeText } from "#core/teaching/sizing/model/description.ts";
+import { linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { readFileSync } from "node:fs";
 import {
   answerKeys,
@@ -225,11 +227,12 @@ Deno.test("the lesson about tolerance quotes the prices that were measured on et
 
     for (
       const figure of prices.flatMap((
-        { sentBytes, cpuUs, putsPerSecond },
-      ) => [sentBytes, cpuUs, putsPerSecond])
+        { sentBytes, putsPerSecond },
+      ) => [sentBytes, putsPerSecond])
     ) {
       assert.ok(text.includes(figure.toLocaleString("en")), `${language}: ${figure}`);
     }
+    assert.ok(text.includes(linkCeilingOf(describeText("5"))!.toLocaleString("en")), language);
   }
 });
 

@@ -29,7 +29,7 @@ export const sizesEn = {
     5: {
       when: "Five is worth it",
       why:
-        "if you cannot. It survives any two failures, for two more machines and twice the leader’s traffic. Kubernetes recommends five for production.",
+        "if you cannot. It survives losing any two members, for two more machines and twice the leader’s traffic. Kubernetes recommends five for production.",
       open: "Plan a cluster of five",
     },
   },

@@ -30,7 +30,7 @@ export const sizesZh: typeof sizesEn = {
     },
     5: {
       when: "如果不能接受这种停摆，就用五个。",
-      why: "它能容忍任意两个故障，代价是多两台机器，领导者的流量翻倍。Kubernetes 也建议生产环境用五个。",
+      why: "它能容忍任意两个成员故障，代价是多两台机器，领导者的流量翻倍。Kubernetes 也建议生产环境用五个。",
       open: "规划五成员集群",
     },
   },
