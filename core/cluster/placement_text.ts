@@ -34,9 +34,10 @@ const SITE = /^(?:([^\d=+,/; ][^=+,/;]*|\d+\p{L}[^=+,/; ]*)=)?(\d+)( ?l)?(?:,(\d
 const ROUND_TRIP = /^(?:([^=,; ]+)=)?(\d+(?:\.\d*)?|\.\d+)(?: ?(?:ms|毫秒|(s|秒)))?(?:[,; ]|$)/i;
 /** "3 nodes", "3个节点" */
 const MEMBERS_NOUN = /(?<=\d)[ -]?(?:(?:node|member|server|voter|master)s?|个?(?:节点|成员)|台)(?=$|[+,])/giu;
+const NUMBER_WORD = /^(one|two|three|four|five|six|seven|eight|nine|[一二两三四五六七八九][个台]?)$/i;
 /** "5 nodes in 3 zones", "5个节点3个机房" */
 const SPREAD =
-  /^([1-9]) ?(?:(?:node|member|server)s?|个?(?:节点|成员))[ ,]?(?:(?:in|across|over) )?([1-9]) ?(?:(?:zone|site|az)s?|个?(?:可用区|机房|站点))$/iu;
+  /^([1-9]) ?(?:(?:node|member|server)s?|个?(?:节点|成员))[ ,]?(?:(?:in|across|over) )?([1-9]) ?(?:(?:zone|site|az|region|rack|dc|data ?cent(?:re|er))s?|个?(?:可用区|机房|站点|地域|数据中心))$/iu;
 
 /**
  * Milliseconds by "0-1" for a pair of sites, "local" for the inside of every site, or "all" for other pairs.
@@ -57,6 +58,7 @@ export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
     MEMBERS_NOUN,
     "",
   );
+  rest = inUsualSpelling(rest);
   const [, left, right] = /^([1-9]) ?[x×*] ?([1-9])$/i.exec(rest) ?? [];
   if (left && right) {
     const repeated = (count: string, times: string) => new Array(+times).fill(count).join("+");
@@ -167,6 +169,28 @@ export function printRoundTrips(
 function normalized(text: string): string {
   return text.replace(/\p{Cf}/gu, "").normalize("NFKC").replace(/[\p{Pd}−]/gu, "-").replaceAll("、", ",")
     .replaceAll(":", "=").replace(/\s+/g, " ").replace(/ ?([-+,/;=]) ?/g, "$1").trim();
+}
+
+/** "2:2:1", "北京2 上海2", "fra 2, ams 2" and lists of sites. Any other normalized text is returned as it is. */
+function inUsualSpelling(text: string): string {
+  if (/^\d(=\d)+$/.test(text)) return text.replaceAll("=", "+");
+  const words = text.split(/[+,; ]/);
+  const stems = new Set(words.map((word) => word.replace(/\d$/, "")));
+  // In "dc1 dc2" the digits belong to the names. In "fra2 ams2" they may or may not, so that is refused.
+  const isNumbered = stems.size === 1 && words.every((word) => /\d$/.test(word));
+  const isCloudName = (word: string) => /^[a-z]+-[a-z]/i.test(word);
+  const isPlainList = /^[^\d+; ]+$/.test(text) && !words.some((word) => NUMBER_WORD.test(word));
+  if (
+    words.length > 1 && words.every(isSiteName) && (isNumbered || isPlainList || words.every(isCloudName))
+  ) {
+    return [...new Set(words)].map((name) => `${name}=${words.filter((word) => word === name).length}`)
+      .join();
+  }
+  const counted = text.replace(/(?<=\p{sc=Han}) ?(\d)个?(?=$|[+,; ])/gu, "=$1").replace(
+    /(?<=\p{L}) (?=\d(?:$|[+,; ]))/gu,
+    "=",
+  );
+  return !text.includes("=") && /^\p{L}[^=]*=[^=]*=/u.test(counted) ? counted : text;
 }
 
 /** As evenly as possible: "2+2+1". */

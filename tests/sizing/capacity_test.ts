@@ -1,6 +1,7 @@
 // The capacity model against runs of `sizing --measure` on etcd 3.4 and 3.5.
 
 import assert from "node:assert/strict";
+import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
@@ -89,7 +90,7 @@ Deno.test("the disk estimate is at least the peak of a defragmentation on etcd, 
 
 Deno.test("the advised flags make a workload fit, unless nothing can", () => {
   const verdicts = [0, 1, 300, 3_000, 30_000].map((writesPerSecond) => {
-    const advised = advisedWorkload({ ...presetWorkload(), writesPerSecond, retention: "none" });
+    const advised = advisedWorkload(describeText("3", { writes: `${writesPerSecond}`, retention: "none" }));
     return capacityOf(advised).verdict;
   });
 

@@ -38,7 +38,7 @@ Deno.test("the text states the round trips that it assumes, and the footnote on 
 });
 
 Deno.test("without a placement, it prints the table for 1 to 9 members", () => {
-  assert.match(printed(""), /\n5 +3 +2\n/);
+  assert.match(printed(""), /\n4 +3 +1 +2\+1\+1 +9.3 h +worse than three\n/);
   assert.deepEqual(JSON.parse(printed("--json")).sizes[3], { voters: 4, quorum: 3, tolerates: 1 });
 });
 
@@ -83,7 +83,7 @@ Deno.test("an ambiguous quantity names its flag, with an example", () => {
 Deno.test("unusual input gets a plausible answer, or a notice", () => {
   for (
     const [line, expected] of Object.entries({
-      "5 --rtt 200ms": /A write takes 201 ms.*--election-timeout=2000/,
+      "5 --rtt 200ms": /a write takes 201 ms.*--election-timeout=2000/,
       "5 nodes 3 zones --rtt zones": /^2\+2\+1 .*3 ms in A, 5 ms in B and 5 ms in C/,
       "3": /1\+1\+1 would survive.*zones of one region/,
       "us-east-1a=2,us-east-1b=2,us-east-1c=1": /set the round trips to “zones”/,

@@ -102,3 +102,26 @@ Deno.test("a stored placement is checked", () => {
     assert.ok(!isPlacement(value), JSON.stringify(value));
   }
 });
+
+Deno.test("ratios, lists of sites and counts after names are read, unless they are ambiguous", () => {
+  for (
+    const [text, expected] of Object.entries({
+      "2:2:1": "2+2+1",
+      "3：2": "3+2",
+      "5 nodes in 3 regions": "2+2+1",
+      "北京2 上海2 深圳1": "北京=2,上海=2,深圳=1",
+      "北京 2 台，上海 1 台": "北京=2,上海=1",
+      "fra 2, ams 2, lon 1": "fra=2,ams=2,lon=1",
+      "us-east-1a us-east-1b us-east-1a": "us-east-1a=2,us-east-1b=1",
+      "北京、上海、深圳": "北京=1,上海=1,深圳=1",
+      "机房1 机房2 机房3": "机房1=1,机房2=1,机房3=1",
+      "fra2 ams2 lon1": null,
+      "two, two, one": null,
+      "many nodes": null,
+      "zone 1, zone 2": null,
+    })
+  ) {
+    const parsed = parsePlacement(text);
+    assert.equal(parsed.ok ? printPlacement(parsed.placement) : null, expected, text);
+  }
+});

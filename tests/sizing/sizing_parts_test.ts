@@ -4,13 +4,25 @@ import assert from "node:assert/strict";
 import { type PlacedMember, type Placement, placementOf } from "#core/cluster/placement.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
-import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
+import { adviceFor, advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
+import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
+import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
+import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";
+import { footprintOf } from "#core/teaching/sizing/model/footprint.ts";
 import { describe, describeText, type Fields } from "#core/teaching/sizing/model/description.ts";
 import { spreadOver } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { formFromQuery, formToQuery as setupQueryOf, sitesOf, withTutorial } from "#web/pages/setup/form.ts";
 import { sizingQuery } from "#web/pages/setup/sizing_link.ts";
 import { withMemberIn } from "#web/pages/sizing/description/edit_sites.ts";
-import { fieldsIn, placementTextIn, queryOf, roundTripIn, roundTripsIn } from "#web/pages/sizing/link.ts";
+import {
+  fieldsIn,
+  ignoredIn,
+  placementTextIn,
+  queryOf,
+  roundTripIn,
+  roundTripsIn,
+} from "#web/pages/sizing/link.ts";
 import { setupHash } from "#web/pages/sizing/setup_link.ts";
 import { hashOf, parseHash } from "#web/router.ts";
 
@@ -36,6 +48,72 @@ Deno.test("released links show the round trips that they always have", () => {
       "size=5&rtt=soon": "local=0.5",
     })
   ) assert.equal(printRoundTrips(opened(link).placement, "all"), trips, link);
+});
+
+/** As 0.3.0 computed them, for etcd 3.5: latencies, the database and the memory in MiB, and the GiB to order. */
+const RELEASED_FIGURES = [
+  ["sites=3&keys=10k&value-bytes=50KiB&writes=20&retention=5m", [1.5], 1308, 14801, 32],
+  ["sites=2+2+1", [3, 5, 33], 727, 1494, 8],
+  ["sites=1+1+1&rtt=zones&keys=400k&value-bytes=4KiB&writes=200&retention=5m", [3, 5, 5], 2351, 6512, 16],
+  ["sites=3+2&fsync=4ms&keys=1000&value-bytes=2KiB&writes=120", [4.5, 6.5], 2048, 5700, 16],
+  ["sites=5&keys=1000&value-bytes=200KB&writes=1", [1.5], 1858, 52816, 128],
+] as const;
+
+Deno.test("released links keep their figures, and get less memory only with a flag that makes it enough on 3.5", () => {
+  const mib = (bytes: number) => Math.round(bytes / 2 ** 20);
+  for (const [link, latencies, databaseMib, memoryMib, machineGib] of RELEASED_FIGURES) {
+    const description = opened(link);
+
+    const { workload, needs } = adviceFor(description);
+
+    assert.deepEqual([healthyLatenciesMs(description), mib(capacityOf(description.workload).peakBytes)], [
+      latencies,
+      databaseMib,
+    ], link);
+    assert.equal(needs!.memoryBytes.max, footprintOf({ ...workload, release: "3.5" }).memoryBytes.max, link);
+    if (workload.snapshotCount === null) {
+      assert.deepEqual(
+        [mib(needs!.memoryBytes.max), needs!.machine.memoryGib],
+        [memoryMib, machineGib],
+        link,
+      );
+    }
+  }
+});
+
+Deno.test("a guess is named in the verdict, and is still a guess in a link that states it", () => {
+  for (
+    const [text, fields, opening] of [
+      ["5 nodes 3 zones", {}, "If the sites are 2 ms apart and an fsync takes 1 ms, a write takes 3 ms"],
+      ["5 nodes in 3 regions", { fsync: "2ms" }, "If the sites are 70 ms apart, a write takes 72 ms"],
+      [
+        "2+2+1",
+        { fsync: "2ms", rtt: "A-B=4" },
+        "If the round trips that you left out are 30 ms, a write takes 6 ms",
+      ],
+      ["2+2+1", { fsync: "2ms", rtt: "zones" }, "A write takes 4 ms"],
+    ] as const
+  ) {
+    const query = queryOf(describeText(text, fields).stated, null);
+
+    const reopened = opened(`${query}`);
+
+    assert.equal(speedAnswer(reopened, ANSWER_EN).title.split(" in A")[0], opening);
+    assert.deepEqual([query.get("release"), reopened.stated.fields.release], ["3.6", undefined]);
+    assert.deepEqual(ignoredIn(query, { sites: reopened.placement.sites, isTable: false }), []);
+  }
+  assert.equal(opened("sites=3&release=3.4&assumed=release").workload.release, "3.4");
+});
+
+Deno.test("the settings of a link that have no effect are listed", () => {
+  const ignored = (link: string, isTable: boolean) =>
+    ignoredIn(new URLSearchParams(link), { sites: placementOf([1, 1, 1]).sites, isTable }).join("&");
+
+  assert.equal(ignored("up=99&links=straggler&seed=7&shared=zone&groups=3", true), "links=straggler&seed=7");
+  assert.equal(
+    ignored("sites=1+1+1&keys=5&keys=6&rtt=soon&leader=D&write=9", false),
+    "keys=6&rtt=soon&leader=D&write=9",
+  );
 });
 
 Deno.test("a new link names each pair, and restores what was stated and what was assumed", () => {
@@ -143,7 +221,7 @@ Deno.test("the whole description returns from Set up, with the advice entered", 
 
     assert.deepEqual(
       after,
-      { ...before, stated: after.stated, workload: advisedWorkload(before.workload) },
+      { ...before, stated: after.stated, workload: advisedWorkload(before) },
       link,
     );
   }

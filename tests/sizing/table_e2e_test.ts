@@ -23,7 +23,7 @@ browserTest(
     await using context = await newVisitor({ javaScriptEnabled: false });
     const plain = await context.newPage();
 
-    assert.equal(rows[4], "5 3 2 20 min 4 copies survives a failure during maintenance");
+    assert.equal(rows[4], "5 3 2 2+2+1 20 min 4 copies survives a failure during maintenance");
     for (const path of STATIC_PAGES) {
       await plain.goto(url + path);
       assert.deepEqual(await rowsOf(plain), rows, path);
@@ -121,7 +121,7 @@ browserTest("the table's released addresses open it with their settings", "blank
     await page.goto(url + address);
 
     await page.getByText("70 ms between sites").waitFor();
-    assert.match((await rowsOf(page))[0]!, /^1 1 0 3[67] days/);
+    assert.match((await rowsOf(page))[0]!, /^1 1 0 1 3[67] days/);
   }
 });
 

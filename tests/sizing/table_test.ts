@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { sizeRows } from "#core/teaching/sizing/answers/size_rows.ts";
 import { costRows, downtimeText } from "#core/teaching/sizing/answers/speed.ts";
 import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
@@ -39,6 +40,18 @@ Deno.test("a cluster's own size keeps its placement, and the others share its si
   const placements = everySize(describeText("4+1")).map(({ placement }) => printPlacement(placement));
 
   assert.equal(placements.join(" "), "1 1+1 2+1 2+2 4+1 3+3 4+3 4+4 5+4");
+});
+
+Deno.test("a verdict follows the downtimes beside it", () => {
+  const verdicts = (text: string, up = "99") =>
+    sizeRows(describeText(text, { up }), ANSWER_EN).map(({ verdict }) => verdict);
+
+  assert.deepEqual(verdicts("2+2+1").slice(4, 6), [
+    "survives a failure during maintenance",
+    "worse than five",
+  ]);
+  assert.deepEqual(verdicts("3+1+1").slice(4, 6), ["better as 2+2+1", "same tolerance as five"]);
+  assert.equal(verdicts("3", "40")[2], "worse than one");
 });
 
 Deno.test("the CSV has the table's downtime, and simulated failures add up to the same", () => {

@@ -8,7 +8,7 @@ export function hydrateTable(target: HTMLElement): void {
   const app = target.dataset["app"]!;
   // Released links gave the guide's table settings. Only Sizing can show those.
   const query = new URLSearchParams(location.search);
-  if (location.hash === "#cost" && ["up", "links", "shared"].some((name) => query.has(name))) {
+  if (location.hash === "#cost" && ["up", "links", "shared", "seed"].some((name) => query.has(name))) {
     query.delete("sites");
     return location.replace(app + hashOf("lab", query, ["figures"]));
   }

@@ -82,7 +82,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
     promote: (count, names) => `把 ${names.join("、")} 的 ${count} 个 learner 提升为投票成员。`,
     change: ({ moved, added, removed, sources, targets, newSites }) => {
       const from = sources.join("、");
-      const to = [...targets, ...(newSites === 0 ? [] : [`${newSites} 个新站点`])].join("、");
+      const to = [targets.join("、"), newSites > 0 && `${newSites} 个新站点`].filter(Boolean).join(" 和 ");
       if (moved === 0) {
         return added > 0
           ? `增加 ${added} 个投票成员，放在 ${to}。`

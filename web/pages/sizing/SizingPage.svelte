@@ -9,6 +9,7 @@ const sizing = new Sizing();
 // Sizing: one description of a cluster beside three answers. The address holds the description.
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
 import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
+import type { Part } from "#core/teaching/sizing/answers/summary.ts";
 import { tick, untrack } from "svelte";
 import { MediaQuery } from "svelte/reactivity";
 import { ESSAY_PATH, plainPath, TABLE_PATH } from "../../addresses/plain.ts";
@@ -21,7 +22,6 @@ import HelpMeChoose from "./description/HelpMeChoose.svelte";
 import Dialog from "./Dialog.svelte";
 import { sizingEn } from "./en.ts";
 import FitSection from "./fit/FitSection.svelte";
-import { withTableSettings } from "./link.ts";
 import QuestionBar, { type Question, QUESTIONS } from "./QuestionBar.svelte";
 import SizingNav from "./SizingNav.svelte";
 import SpeedSection from "./speed/SpeedSection.svelte";
@@ -54,7 +54,8 @@ $effect.pre(() => {
   } = router.place;
   untrack(() => {
     const opened = query.has("sites") ? null : part;
-    if (query.size > 0) sizing.open(opened === "figures" ? withTableSettings(query) : query);
+    if (query.size > 0) sizing.open(query, opened === "figures");
+    else sizing.ignored = [];
     if (opened === "questions") location.replace(`${guide}#kubernetes`);
     if (opened === "figures") sizing.showsSizes = true;
     sizing.dialog = opened === "planner" ? "choose" : null;
@@ -87,6 +88,11 @@ async function reveal(part: string): Promise<void> {
   }
 }
 
+function edit(part: Part): void {
+  sizing.edited = part;
+  if (narrow.current) sizing.dialog = "description";
+}
+
 function followScroll(): void {
   const hasBegun = (question: Question) =>
     (sectionOf(question)?.getBoundingClientRect().top ?? 0) < innerHeight / 2;
@@ -117,13 +123,16 @@ async function toggleSizes(): Promise<void> {
     </div>
     <div class="answers">
       <QuestionBar {current} answers={{ fast: speed, fit }} {goTo} {toggleSizes} {text} />
+      {#if sizing.ignored.length > 0}
+        <p class="warn break-anywhere mt-12" role="status">{text.editor.ignoredInLink(sizing.ignored)}</p>
+      {/if}
       {#if sizing.showsSizes}<SizesSection
           onexample={() => narrow.current && goTo("survive")}
           {guide}
           {text} />{/if}
       <SurviveSection {text} />
-      <SpeedSection answer={speed} {guide} {text} />
-      <FitSection answer={fit} {guide} {text} />
+      <SpeedSection answer={speed} {edit} {guide} {text} />
+      <FitSection answer={fit} {edit} {guide} {text} />
       {#if narrow.current}<Actions isPinned {text} />{/if}
       <footer class="hstack wrap ruled">
         <a class="quiet-link" href={guide}>{text.footer.guide}</a>

@@ -12,7 +12,7 @@ const page = getPage();
 const sizing = getSizing();
 const cluster = $derived.by(() => {
   const { placement, workload } = sizing.description;
-  const { quotaBytes } = advisedWorkload(workload);
+  const { quotaBytes } = advisedWorkload(sizing.description);
   return {
     release: workload.release,
     hasLearners: placement.sites.some(({ learners }) => learners > 0),

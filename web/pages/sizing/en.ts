@@ -45,7 +45,14 @@ export const sizingEn = {
     addSite: "Add a site",
     full: "Nine members is the limit. Drag one here to give it a new site.",
     local: "Within a site",
-    distances: { zones: "Zones of one region", regions: "Separate regions" },
+    distances: { building: "One building", zones: "Zones", regions: "Regions" },
+    enter: {
+      roundTrips: "Enter round trips",
+      disk: "Enter your disk",
+      workload: "Enter your workload and release",
+    },
+    ignoredInLink: (settings: readonly string[]) =>
+      `Sizing cannot use this part of the link, so it is ignored: ${settings.join(", ")}`,
     pingHint: "Use the times that ping reports.",
     badRoundTrip: (max: number) => `Write 0 to ${max} ms, like 1.5 or 30 ms.`,
     leaderHint: "etcd has no leader priorities, so any election can move it.",

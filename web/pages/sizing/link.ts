@@ -22,15 +22,27 @@ import {
   statedValue,
 } from "#core/teaching/sizing/model/description.ts";
 import { parseMs, parsePercent } from "#core/teaching/sizing/model/quantities.ts";
-import { ALL_PAIRS, DISTANCES, placementWith } from "#core/teaching/sizing/model/round_trips.ts";
+import {
+  ALL_PAIRS,
+  ASSUMED,
+  DISTANCES,
+  isAssumed,
+  placementWith,
+} from "#core/teaching/sizing/model/round_trips.ts";
 import type { Requirements } from "#core/teaching/sizing/model/sizes_compared.ts";
+import { ASSUMED_RELEASE } from "#core/teaching/sizing/model/workload.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
 
 /** What a missing round trip means beside `links=own`. */
 const OWN_LINKS_ROUND_TRIP_MS = 1.5;
+const OTHER_PARAMETERS = ["sites", "vs", "assumed", "lang", "failures", "zone", "zones", "target", "within"];
+const IGNORED_MAX = { count: 8, length: 40 };
 const lettersOf = (pair: readonly number[]) => pair.map(siteLetter).join("-");
 
-/** Once any round trip is stated, the link names every pair, and `assumed` lists those that were not. */
+/**
+ * A link names the release and, once any round trip is stated, every pair, so that it keeps its meaning when a
+ * default changes. `assumed` lists those of its values that the visitor did not enter.
+ */
 export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSearchParams {
   // A space appears as "+" in the address.
   const spaced = (sites: readonly Site[]) => printPlacement({ sites }).replaceAll("+", " ");
@@ -38,6 +50,7 @@ export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSe
     sites: spaced(stated.sites),
     ...(compared && { vs: spaced(compared) }),
   });
+  const assumed = isAssumed(stated.roundTrips) ? ["rtt"] : [];
   const distance = DISTANCES.find((name) => stated.roundTrips.get("all") === DISTANCES_MS[name]);
   if (distance && stated.roundTrips.size === 1) query.set("rtt", distance);
   else if (stated.roundTrips.size > 0) {
@@ -49,16 +62,16 @@ export function queryOf(stated: Stated, compared: readonly Site[] | null): URLSe
     );
     const entries = pairs.map(([a, b]) => `${sites[a]!.name}-${sites[b]!.name}=${roundTripsMs[a]![b]}`);
     query.set("rtt", [...entries, ...(isStated([0, 0]) ? [`local=${roundTripsMs[0]![0]}`] : [])].join(","));
-    if (!pairs.every(isStated)) {
-      query.set(
-        "assumed",
-        pairs.filter((pair) => !isStated(pair)).map(lettersOf).join(" "),
-      );
-    }
+    assumed.push(...pairs.filter((pair) => !isStated(pair)).map(lettersOf));
   }
   for (const name of FIELD_NAMES) {
     if (statedValue(stated, name) !== null) query.set(name, stated.fields[name]!);
   }
+  if (!query.has("release")) {
+    query.set("release", ASSUMED_RELEASE);
+    assumed.push("release");
+  }
+  if (assumed.length > 0) query.set("assumed", assumed.join(" "));
   return query;
 }
 
@@ -71,8 +84,12 @@ export function placementTextIn(query: URLSearchParams): string | null {
 }
 
 export function fieldsIn(query: URLSearchParams): Fields {
+  const assumesRelease = query.get("release") === ASSUMED_RELEASE &&
+    query.get("assumed")?.includes("release");
   return Object.fromEntries(
-    FIELD_NAMES.filter((name) => query.get(name)).map((name) => [name, query.get(name)]),
+    FIELD_NAMES.filter((name) => query.get(name) && !(name === "release" && assumesRelease)).map((
+      name,
+    ) => [name, query.get(name)]),
   );
 }
 
@@ -82,6 +99,10 @@ export function roundTripsIn(
   sites: readonly Site[],
   comparedCount = 0,
 ): StatedRoundTrips {
+  const distance = DISTANCES.find((name) => name === query.get("rtt"));
+  if (distance && query.get("assumed")?.includes("rtt") && !query.has("local")) {
+    return ASSUMED[distance];
+  }
   const stated = new Map(listedRoundTrips(query.get("rtt") ?? "", sites));
   const localMs = roundTripIn(query.get("local") ?? "") ?? statedRoundTripMs(stated, [0, 0]);
   for (let site = 0; site < SITE_COUNT_MAX; site++) stated.delete(`${site}-${site}`);
@@ -124,6 +145,45 @@ export function withTableSettings(query: URLSearchParams): URLSearchParams {
     sites,
     zoneUp: isShared ? query.get("groupUp") ?? "99.9" : "100",
   });
+}
+
+/**
+ * The settings of a link that have no effect, as "name=value". The form reports unreadable fields itself.
+ * @param isTable the link is read by `withTableSettings`.
+ */
+export function ignoredIn(
+  query: URLSearchParams,
+  { sites, isTable }: { sites: readonly Site[]; isTable: boolean },
+): string[] {
+  const isShared = isTable && /^(rack|zone)$/.test(query.get("shared") ?? "");
+  const isUsed = (name: string, value: string): boolean => {
+    switch (name) {
+      case "rtt":
+        return isTable && query.get("links") !== "own" ? false : listedRoundTrips(value, sites).size > 0;
+      case "local":
+        return roundTripIn(value) !== null;
+      case "leader":
+        return statedValue({ sites, roundTrips: new Map(), fields: { leader: value } }, name) !== null;
+      case "size":
+        return !isTable && placementTextIn(query) === value;
+      case "links":
+        return value === "own" || (isTable && ["lan", ...DISTANCES].includes(value));
+      case "shared":
+        return isShared || (isTable && value === "none");
+      case "groups":
+        return isShared && +value === sites.length;
+      case "groupUp":
+        return isShared;
+      case "zoneUp":
+        return !isTable;
+      default:
+        return [...FIELD_NAMES, ...OTHER_PARAMETERS].includes(name);
+    }
+  };
+  return [...query].filter(([name, value]) =>
+    value !== "" && (value !== query.get(name) || !isUsed(name, value))
+  )
+    .slice(0, IGNORED_MAX.count).map((setting) => setting.join("=").slice(0, IGNORED_MAX.length));
 }
 
 /** The first answers of "Help me choose". */

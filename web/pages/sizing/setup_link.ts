@@ -10,12 +10,13 @@ import { tuningQuery } from "../../addresses/setup.ts";
 import { hashOf } from "../../router.ts";
 import { queryOf } from "./link.ts";
 
-export function setupHash({ placement, workload, stated }: Description): string {
+export function setupHash(description: Description): string {
+  const { placement, stated } = description;
   const { heartbeatMs, electionMs, areDefaults } = timeoutsOf(placement);
   const timeouts = areDefaults ? null : { heartbeatMs, electionMs };
   const query = new URLSearchParams([
     ["sites", printPlacement(placement).replaceAll("+", " ")],
-    ...tuningQuery({ ...tuningOf(advisedWorkload(workload)), timeouts }),
+    ...tuningQuery({ ...tuningOf(advisedWorkload(description)), timeouts }),
     ["sizing", `${queryOf(stated, null)}`],
   ]);
   return hashOf("setup", query);

@@ -3,10 +3,19 @@
 
 import { createContext } from "svelte";
 import { printPlacement, type StatedRoundTrips } from "#core/cluster/placement_text.ts";
+import type { Part } from "#core/teaching/sizing/answers/summary.ts";
 import { describe, type Fields, usualCluster, withSites } from "#core/teaching/sizing/model/description.ts";
-import { ASSUMED_ZONES, roundTripsMeant } from "#core/teaching/sizing/model/round_trips.ts";
+import { isAssumed, roundTripsMeant } from "#core/teaching/sizing/model/round_trips.ts";
 import { TypedSites } from "./description/typed_sites.svelte.ts";
-import { fieldsIn, placementTextIn, queryOf, requirementsIn, roundTripsIn } from "./link.ts";
+import {
+  fieldsIn,
+  ignoredIn,
+  placementTextIn,
+  queryOf,
+  requirementsIn,
+  roundTripsIn,
+  withTableSettings,
+} from "./link.ts";
 
 const FIRST = usualCluster();
 /** For a link that has fields, but no placement. */
@@ -23,6 +32,10 @@ export class Sizing {
   isComparing = $state(false);
   /** The key of the row that the visitor has selected. */
   selected: string | null = $state(null);
+  /** The part of the description whose editor is open. */
+  edited: Part | null = $state(null);
+  /** The settings of the opened link that have no effect. */
+  ignored: readonly string[] = $state.raw([]);
   dialog: "description" | "choose" | "verify" | null = $state(null);
 
   readonly description = $derived.by(() =>
@@ -42,7 +55,9 @@ export class Sizing {
     return this.showsSizes && `${query}` === `${queryOf(FIRST.stated, null)}` ? new URLSearchParams() : query;
   });
 
-  open(query: URLSearchParams): void {
+  /** @param isTable the link is a released one to the table, with settings of its own. */
+  open(link: URLSearchParams, isTable: boolean): void {
+    const query = isTable ? withTableSettings(link) : link;
     const placement = placementTextIn(query);
     this.sites.open(placement ?? UNSTATED_SITES);
     this.comparedSites.open(query.get("vs") ?? "");
@@ -54,6 +69,13 @@ export class Sizing {
     this.requirements = requirementsIn(query);
     this.showsSizes = placement === null;
     this.isComparing = this.comparedSites.text !== "";
+    this.ignored = ignoredIn(link, { sites: this.sites.sites!, isTable });
+  }
+
+  /** A typed placement replaces the table's three zones, so it means what it does in a link or a terminal. */
+  leaveTable(): void {
+    this.showsSizes = false;
+    if (isAssumed(this.roundTrips)) this.roundTrips = new Map();
   }
 
   /** Null makes a field assumed again. */
@@ -63,7 +85,7 @@ export class Sizing {
 
   setRoundTrip(key: string, ms: number | null): void {
     // The other pairs must not come to count as stated.
-    const stated = this.roundTrips === ASSUMED_ZONES ? [] : [...this.roundTrips];
+    const stated = isAssumed(this.roundTrips) ? [] : [...this.roundTrips];
     const others = stated.filter(([other]) => other !== key);
     this.roundTrips = new Map(ms === null ? others : [...others, [key, ms]]);
   }

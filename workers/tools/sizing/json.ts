@@ -6,7 +6,7 @@ import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { lossName, quorumOf } from "#core/teaching/sizing/losses.ts";
-import { adviceFor, peakRangeOf } from "#core/teaching/sizing/model/advice.ts";
+import { adviceFor, peakRangeOf, releasesCovered } from "#core/teaching/sizing/model/advice.ts";
 import { capacityOf } from "#core/teaching/sizing/model/capacity.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
@@ -80,7 +80,15 @@ export function descriptionJson(description: Description, text: AnswerStrings) {
 function adviceJson(description: Description) {
   const { workload, capacity: { peakBytes }, needs } = adviceFor(description);
   const { retention, quotaBytes } = workload;
-  return needs && { retention, quotaBytes, flags: storageFlags(workload), peakBytes, ...needs };
+  return needs &&
+    {
+      releases: releasesCovered(description),
+      retention,
+      quotaBytes,
+      flags: storageFlags(workload),
+      peakBytes,
+      ...needs,
+    };
 }
 
 export function bySiteName<T>({ placement }: Description, values: readonly T[]): Record<string, T> {

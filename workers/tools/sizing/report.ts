@@ -6,6 +6,7 @@ import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
+import { sizeRows, sizeRowsNote } from "#core/teaching/sizing/answers/size_rows.ts";
 import { costRows, speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
 import {
@@ -17,18 +18,24 @@ import {
 } from "#core/teaching/sizing/answers/survival.ts";
 import { quorumOf } from "#core/teaching/sizing/losses.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
-import type { Description } from "#core/teaching/sizing/model/description.ts";
+import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { isWorthShowing } from "#core/teaching/sizing/tolerance_table.ts";
 import { lossLabel, notesFor } from "#core/teaching/sizing/verdict.ts";
 import { type Paint, terminalWidth } from "../cli/paint.ts";
-import { sizesJson } from "./json.ts";
 
 const LINE_WIDTH = 100;
 
-export function sizesReport({ tolerance: text }: AnswerStrings, paint: Paint): string {
-  const rows = sizesJson().sizes.map((row) => Object.values(row).map(String));
-  const [head, ...body] = aligned([[text.members, text.quorum, text.tolerated], ...rows]);
-  return [paint.faint(head!), ...body, "", text.quorumNote].join("\n");
+export function sizesReport(text: AnswerStrings, paint: Paint): string {
+  const { tolerance: { members, quorum, tolerated, quorumNote }, sizes } = text;
+  const [head, ...body] = aligned([
+    [members, quorum, tolerated, sizes.placement, sizes.downtime, sizes.verdict],
+    ...sizeRows(usualCluster(), text).map((row) =>
+      [row.size, row.quorum, row.tolerates, row.placement, row.downtime, row.verdict].map(String)
+    ),
+  ]);
+  return [paint.faint(head!), ...body, "", quorumNote, wrapped(sizeRowsNote(usualCluster(), text))].join(
+    "\n",
+  );
 }
 
 export function descriptionReport(description: Description, text: AnswerStrings, paint: Paint): string {

@@ -15,6 +15,8 @@ const DISKS = { ssd: "Local SSD", cloud: "Cloud disk", hard: "Hard disk" };
 const SCALES = { kubernetes: "Kubernetes node", patroni: "Patroni cluster", discovery: "service instance" };
 const DISK_RULE = `etcd advises a p99 under ${FSYNC_P99_MS_MAX} ms`;
 const counted = (count: number, noun: string) => `${printCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+const continued = (sentence: string) => sentence[0]!.toLowerCase() + sentence.slice(1);
+export const COUNTS = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 function time(seconds: number, digits = 2): string {
   const [unit, length] = timeUnitOf(seconds);
@@ -68,7 +70,41 @@ export const ANSWER_EN = {
         : `${time(retention === "kubernetes" ? 300 : retention, 3)} of history`),
     ],
   },
+  guesses: {
+    provided: (conditions: readonly string[], sentence: string) =>
+      `If ${listed(conditions)}, ${continued(sentence)}`,
+    sites: (range: string) => `the sites are ${range} apart`,
+    members: (range: string) => `the members are ${range} apart`,
+    otherTrips: (range: string) => `the round trips that you left out are ${range}`,
+    fsync: (ms: number) => `an fsync takes ${ms} ms`,
+    short: (range: string) => `perhaps ${range}`,
+    latencies: (condition: string) => `The latencies below assume that ${condition}.`,
+    load: (sentence: string) => `With the assumed workload, ${continued(sentence)}`,
+  },
+  sizes: {
+    placement: "Per site",
+    downtime: "Downtime a year",
+    price: "Leader sends per write",
+    copies: (count: number) => (count === 0 ? "nothing" : `${count} ${count === 1 ? "copy" : "copies"}`),
+    verdict: "Verdict",
+    odd: [
+      "no fault tolerance",
+      "the usual choice",
+      "survives a failure during maintenance",
+      "the most etcd advises",
+      "rarely worth it",
+    ],
+    worse: (size: number) => `worse than ${COUNTS[size]}`,
+    noGain: (size: number) => `same tolerance as ${COUNTS[size]}`,
+    uneven: (placement: string) => `better as ${placement}`,
+    spread: (count: number) =>
+      count === 1 ? "All members share one site." : `The members are spread over ${COUNTS[count]} sites.`,
+  },
   notices: {
+    regionNames: (ms: number) =>
+      `These names look like separate regions, which are often ${ms} ms apart or more. Set the round trips to “regions”, or enter your own.`,
+    olderRelease: (release: string, memory: string) =>
+      `You gave no etcd release, so the advice covers ${release} too. Without the advised \`--snapshot-count\`, that release needs up to ${memory} of memory.`,
     implausible: ([a, b, via]: readonly string[]) =>
       `Check the round trips: ${a}–${b} takes much longer than the detour through ${via}.`,
     farThirdSite: (site: string, ms: number) =>
@@ -155,7 +191,10 @@ export const ANSWER_EN = {
     fixDiskFirst: "Fix the disk before you tune the timeouts.",
     lateHeartbeats:
       "Syncs this slow delay the leader’s heartbeats, and the flags below allow only for the network.",
-    longestTrip: (ms: number) => `The defaults allow round trips of up to 100 ms; your longest is ${ms} ms.`,
+    longestTrip: (ms: number, isAssumed: boolean) =>
+      `The defaults allow round trips of up to 100 ms; your longest is ${
+        isAssumed ? "assumed to be " : ""
+      }${ms} ms.`,
     pause: (range: string) => `With these flags, a failover pauses writes for ${range}.`,
     farApart: "Check that your platform supports this distance: k3s wants its servers in one location.",
     disk: {
@@ -260,14 +299,15 @@ export const ANSWER_EN = {
       `Even with a short history it exceeds ${quota}, so there is no estimate of memory, disk or hardware.`,
     overAdvised:
       "etcd accepts more than 8 GiB with a warning, but memory use and recovery time grow with the database.",
-    memory: (min: string, max: string) => `Expect ${min} to ${max} of memory per member.`,
-    memoryLimits: (release: string) =>
-      `That is for etcd ${release} with these flags, and without reads. Large reads can take many times more, so do not use it as a container limit.`,
+    memory: (min: string, max: string, releases: readonly string[]) =>
+      `Expect ${min} to ${max} of memory per member, on etcd ${listed(releases, "or")}.`,
+    memoryLimits:
+      "That is with these flags, and without reads. Large reads can take many times more, so do not use it as a container limit.",
     logGrows: (horizon: string, size: string) =>
       `It covers the first ${horizon}, in which the Raft log grows by ${size}. The log keeps growing after that.`,
     shortenLog: "Shorten the Raft log.",
     raftLog: (count: number) =>
-      `This release keeps the log in memory, values included, so \`--snapshot-count=${count}\` saves at least a third of the memory.`,
+      `Before 3.6, etcd keeps the log in memory, values included, so \`--snapshot-count=${count}\` saves at least a third of the memory.`,
     disk: (volume: string, peak: string) => ({
       title: `Order at least ${volume} of disk per member.`,
       text:

@@ -1,10 +1,11 @@
 // Builds the answer to "Will it fit?". The verdict is for the cluster as described. Memory, disk and hardware
 // are for the cluster with the advised flags.
 
-import { type Advice, adviceFor, type Needs, peakRangeOf } from "../model/advice.ts";
+import { type Advice, adviceFor, peakRangeOf, releasesCovered } from "../model/advice.ts";
 import { capacityOf, FOREVER_SECONDS, limitOf } from "../model/capacity.ts";
 import { type Description, statedValue } from "../model/description.ts";
 import { HORIZON_SECONDS, keepsLongLog, raftLogBytes, WATCHER_BYTES } from "../model/footprint.ts";
+import { assumesLoad } from "../model/guesses.ts";
 import { EXAMPLE_MEMORY_GIB_MAX, exampleBytesOf } from "../model/hardware.ts";
 import { printBytes, rounded } from "../model/quantities.ts";
 import { PAGE_BYTES } from "../model/revision_size.ts";
@@ -38,11 +39,14 @@ const MEASURED_MAX = {
 
 export function fitAnswer(description: Description, text: AnswerStrings): FitAnswer {
   const advice = adviceFor(description);
+  const verdict = verdictOf(description, text);
+  const isGuess = assumesLoad(description) && raisedRequestBytes(description.workload) === null;
   return {
-    ...verdictOf(description, text),
+    ...verdict,
+    title: isGuess ? text.guesses.load(verdict.title) : verdict.title,
     facts: {
       settings: settingsFact(description, advice, text),
-      ...(advice.needs && machineFacts(advice.workload, advice.needs, text)),
+      ...machineFacts(description, advice, text),
       ...(advice.workload.watchers > 0 && { watchers: watchersFact(advice.workload, text) }),
     },
     caveat: caveatOf(description.workload, advice, text),
@@ -123,16 +127,23 @@ function settingsFact(
   };
 }
 
-function machineFacts(workload: Workload, needs: Needs, { fit: words, time, sentences }: AnswerStrings) {
+function machineFacts(
+  description: Description,
+  { needs, ...advice }: Advice,
+  { fit: words, time, sentences }: AnswerStrings,
+) {
+  if (needs === null) return {};
+  const releases = releasesCovered(description);
+  const workload = { ...advice.workload, release: releases[0] };
   const { memoryBytes: { min, max }, machine } = needs;
   const logBytes = raftLogBytes(workload, HORIZON_SECONDS);
   const exampleBytes = exampleBytesOf(machine);
   const growsOn = raftLogBytes(workload, FOREVER_SECONDS) - logBytes > min / 2;
   return {
     memory: {
-      title: words.memory(printBytes(min), printBytes(max)),
+      title: words.memory(printBytes(min), printBytes(max), releases),
       text: sentences([
-        words.memoryLimits(workload.release),
+        words.memoryLimits,
         growsOn && words.logGrows(time(HORIZON_SECONDS), printBytes(logBytes - raftLogBytes(workload, 0))),
       ]),
     },

@@ -1,18 +1,23 @@
 // What the user should know about the description itself: input that has no effect, that looks like a
 // mistake, or that etcd would not accept.
 
-import { memberCountOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
+import { DISTANCES_MS, memberCountOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
+import { advisedWorkload } from "../model/advice.ts";
 import { neededBytesOf } from "../model/capacity.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
-import { plainText, rounded } from "../model/quantities.ts";
+import { footprintOf } from "../model/footprint.ts";
+import { assumedRoundTripsMs } from "../model/guesses.ts";
+import { plainText, printBytes, rounded } from "../model/quantities.ts";
 import { implausiblePair } from "../model/round_trips.ts";
-import { totalWritesPerSecond } from "../model/workload.ts";
+import { OLDER_RELEASE, totalWritesPerSecond } from "../model/workload.ts";
 import type { AnswerStrings } from "./en.ts";
 
 type Words = AnswerStrings["notices"];
 
 /** etcd's histogram is in seconds. Without a unit, a number below this was probably copied from it. */
 const PLAUSIBLE_FSYNC_MS_MIN = 0.3;
+/** "us-east-1" of AWS or "europe-west3" of Google Cloud, with or without a zone's letter behind it. */
+const CLOUD_REGION = /^[a-z]+-(?:north|south|east|west|central)+-?\d+/i;
 
 /** @param question only those that concern this answer. */
 export function noticesFor(
@@ -28,19 +33,24 @@ export function noticesFor(
   return (question ? notices[question] : Object.values(notices).flat()).filter((notice) => notice !== false);
 }
 
-function placementNotices({ placement, stated }: Description, words: Words) {
+function placementNotices(description: Description, words: Words) {
+  const { placement, stated } = description;
   const { sites } = placement, { roundTrips } = stated;
   const implausible = implausiblePair(placement)?.map((site) => sites[site]!.name);
   const isOnePerSite = memberCountOf(placement) === sites.length;
   const regions = new Set(sites.map(({ name }) => /^(.+\d)-?[a-z]$/i.exec(name)?.[1] ?? name));
   const looksLikeZones = sites.length > 2 && (regions.size === 1 || (isOnePerSite && sites.length === 3));
+  const looksLikeRegions =
+    new Set(sites.flatMap(({ name }) => CLOUD_REGION.exec(name.toLowerCase()) ?? [])).size > 1;
   const isAllOverridden = roundTrips.has("all") &&
     (sites.length === 1
       ? roundTrips.has("local") && roundTrips.get("all") !== placement.roundTripsMs[0]![0]
       : sitePairs(sites.length).every((pair) => roundTrips.has(pair.join("-"))));
   return [
     implausible !== undefined && words.implausible(implausible),
-    looksLikeZones && roundTrips.size === 0 &&
+    looksLikeRegions && assumedRoundTripsMs(description).length > 0 &&
+    words.regionNames(DISTANCES_MS.regions),
+    looksLikeZones && !looksLikeRegions && roundTrips.size === 0 &&
     words.farThirdSite(sites[2]!.name, placement.roundTripsMs[0]![2]!),
     sites.length === 1 && (roundTrips.has("0-1") || isAllOverridden) && words.noOtherSite,
     sites.length > 1 && isAllOverridden && words.everyPairNamed,
@@ -60,13 +70,18 @@ function speedNotices({ stated, disk, fsyncMs, uptime }: Description, words: Wor
   ];
 }
 
-function workloadNotices({ stated, workload }: Description, words: Words) {
+function workloadNotices(description: Description, words: Words) {
+  const { stated, workload } = description;
+  const advised = advisedWorkload(description);
+  const withLongLog = { ...advised, release: OLDER_RELEASE, snapshotCount: workload.snapshotCount };
   const has = (name: FieldName) => statedValue(stated, name) !== null;
   const todayBytes = statedValue(stated, "db-size");
   const support = words.support[workload.release];
   const usesToday = workload.preset === "kubernetes" && !has("keys");
   return [
     support !== undefined && support,
+    !has("release") && advised.snapshotCount !== workload.snapshotCount &&
+    words.olderRelease(OLDER_RELEASE, printBytes(footprintOf(withLongLog).memoryBytes.max)),
     has("scale") && workload.preset === "general" && words.scaleWithoutPreset,
     has("scale") && has("keys") && has("writes") && ["patroni", "discovery"].includes(workload.preset) &&
     words.scaleOverridden,

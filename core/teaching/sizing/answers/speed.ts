@@ -1,10 +1,11 @@
 // "How fast is it?" in words. It never promises a rate of writes, but rules one out where latency forbids it.
 
-import { placementOf, voterCountOf } from "#core/cluster/placement.ts";
+import { placementOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { failoverPauseMs, healthyLatenciesMs, worstLeaderSite } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";
 import { diskVerdict } from "../model/disk.ts";
+import { assumedRoundTripsMs } from "../model/guesses.ts";
 import { BENCHMARK_WRITES_PER_SECOND, perfLoadOf } from "../model/hardware.ts";
 import { printBytes, printMs, rounded } from "../model/quantities.ts";
 import {
@@ -34,26 +35,37 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
   const timeouts = timeoutsOf(placement);
   // The slowest syncs are assumed to take twice the typical time.
   const delaysHeartbeats = 2 * fsyncMs >= timeouts.heartbeatMs;
+  const takes = names.length === 1 || names.length > 3
+    ? words.takes(range)
+    : words.takesBySite(names.map((name, site) => [name, printMs(latencies[site]!)]));
+  const distance = distanceGuess(description, text);
+  const guesses = [distance, description.disk && text.guesses.fsync(fsyncMs)].filter((one) => one !== null);
   return {
-    title: names.length === 1 || names.length > 3
-      ? words.takes(range)
-      : words.takesBySite(names.map((name, site) => [name, printMs(latencies[site]!)])),
+    title: guesses.length > 0 ? text.guesses.provided(guesses, takes) : takes,
     text: text.sentences([
       words.idle(names.length > 1 ? names[leader]! : null),
       worst !== leader && words.mayMove(names[worst]!),
     ]),
-    short: disk === "slow" ? words.slowDisk : isRuledOut ? words.tooManyWrites : range,
+    short: disk === "slow"
+      ? words.slowDisk
+      : isRuledOut
+      ? words.tooManyWrites
+      : distance
+      ? text.guesses.short(range)
+      : range,
     isBad: disk === "slow" || isRuledOut,
     facts: {
       timeouts: {
         title: delaysHeartbeats
           ? words.fixDiskFirst
-          : timeouts.areDefaults
-          ? words.defaultTimeouts
-          : words.raiseTimeouts,
+          : !timeouts.areDefaults
+          ? words.raiseTimeouts
+          : distance
+          ? text.guesses.provided([distance], words.defaultTimeouts)
+          : words.defaultTimeouts,
         text: text.sentences([
           delaysHeartbeats && words.lateHeartbeats,
-          words.longestTrip(timeouts.longestRoundTripMs),
+          words.longestTrip(timeouts.longestRoundTripMs, distance !== null),
           !delaysHeartbeats && voterCountOf(placement) > 2 &&
           words.pause(secondsRange(failoverPauseMs(description))),
           !timeouts.areDefaults && words.farApart,
@@ -66,6 +78,15 @@ export function speedAnswer(description: Description, text: AnswerStrings): Spee
       members: membersFact(description, text),
     },
   };
+}
+
+/** "the sites are 2–30 ms apart"; null if every round trip was stated. */
+export function distanceGuess(description: Description, { guesses }: AnswerStrings): string | null {
+  const times = assumedRoundTripsMs(description), siteCount = description.placement.sites.length;
+  if (times.length === 0) return null;
+  const range = msRange({ min: Math.min(...times), max: Math.max(...times) });
+  if (siteCount === 1) return guesses.members(range);
+  return times.length < sitePairs(siteCount).length ? guesses.otherTrips(range) : guesses.sites(range);
 }
 
 function membersFact(description: Description, { speed: words, sentences }: AnswerStrings): Fact {

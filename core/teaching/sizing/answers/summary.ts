@@ -3,7 +3,7 @@
 import { sitePairs } from "#core/cluster/placement.ts";
 import { statedRoundTripMs } from "#core/cluster/placement_text.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
-import { ASSUMED_ZONES } from "../model/round_trips.ts";
+import { isAssumed } from "../model/round_trips.ts";
 import type { AnswerStrings } from "./en.ts";
 
 export type Part = "roundTrips" | "leader" | "disk" | "workload";
@@ -40,7 +40,7 @@ export function summaryOf(description: Description, { summary: text }: AnswerStr
       "roundTrips",
       [trips()],
       pairs.map((pair) =>
-        stated.roundTrips !== ASSUMED_ZONES && statedRoundTripMs(stated.roundTrips, pair) !== undefined
+        !isAssumed(stated.roundTrips) && statedRoundTripMs(stated.roundTrips, pair) !== undefined
       ),
     ),
     ...(sites.length > 1

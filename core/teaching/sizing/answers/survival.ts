@@ -13,7 +13,7 @@ import {
 } from "../model/client_view.ts";
 import { type Description, withSites } from "../model/description.ts";
 import { printMs, rounded } from "../model/quantities.ts";
-import { roundTripsAt } from "../model/round_trips.ts";
+import { ASSUMED } from "../model/round_trips.ts";
 import { nearestBetter } from "../nearest_better.ts";
 import { changeSentence, verdictOf } from "../verdict.ts";
 import { type Fact, msRange } from "./answer.ts";
@@ -72,7 +72,7 @@ export function suggestionFor(description: Description, text: AnswerStrings): Su
   // The usual way out of one site is to spread over the zones of its region.
   const assumesZones = placement.sites.length === 1 && found.placement.sites.length > 1 &&
     stated.roundTrips.size === 0;
-  const roundTrips = assumesZones ? roundTripsAt("zones") : stated.roundTrips;
+  const roundTrips = assumesZones ? ASSUMED.zones : stated.roundTrips;
   const better = withSites({ ...description, stated: { ...stated, roundTrips } }, found.placement.sites);
   const name = printPlacement(better.placement);
   const isEnough = found.survives === "site+member";

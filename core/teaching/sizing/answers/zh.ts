@@ -18,6 +18,8 @@ function time(seconds: number, digits = 2): string {
   return `${printCount(rounded(seconds / length, digits))} ${TIME_UNITS[unit]}`;
 }
 
+export const spelledCount = (count: number) => `${"零一两三四五六七八九"[count]}个`;
+
 export const ANSWER_ZH: AnswerStrings = {
   tolerance: TOLERANCE_ZH,
   time,
@@ -65,7 +67,33 @@ export const ANSWER_ZH: AnswerStrings = {
         : `保留 ${time(retention === "kubernetes" ? 300 : retention, 3)}历史`),
     ],
   },
+  guesses: {
+    provided: (conditions, sentence) => `假设${conditions.join("、")}，${sentence}`,
+    sites: (range) => `站点之间往返 ${range}`,
+    members: (range) => `成员之间往返 ${range}`,
+    otherTrips: (range) => `未填写的往返时延为 ${range}`,
+    fsync: (ms) => `每次 fsync ${ms} ms`,
+    short: (range) => `估计 ${range}`,
+    latencies: (condition) => `表中的延迟假设${condition}。`,
+    load: (sentence) => `按假设的负载，${sentence}`,
+  },
+  sizes: {
+    placement: "分布",
+    downtime: "每年停机",
+    price: "领导者每次要发",
+    copies: (count) => `${count} 份`,
+    verdict: "结论",
+    odd: ["不能容错", "最常用", "维护期间仍能容错", "etcd 建议的上限", "很少值得"],
+    worse: (size) => `不如${spelledCount(size)}`,
+    noGain: (size) => `容错数与${spelledCount(size)}相同`,
+    uneven: (placement) => `改成 ${placement} 更好`,
+    spread: (count) => (count === 1 ? "所有成员在同一个站点。" : `成员分布在${spelledCount(count)}站点。`),
+  },
   notices: {
+    regionNames: (ms) =>
+      `从名字看，这些站点在不同的地域，往返常常要 ${ms} ms 甚至更久。请把往返时延设为“跨地域”（regions），或填入实测值。`,
+    olderRelease: (release, memory) =>
+      `你没有指定 etcd 版本，所以建议也兼顾 ${release}。如果不按建议设置 \`--snapshot-count\`，该版本最多需要 ${memory} 内存。`,
     implausible: ([a, b, via]) => `请核对往返时延：${a}–${b} 直连比绕道 ${via} 还慢得多。`,
     farThirdSite: (site, ms) =>
       `这里假设站点 ${site} 远在 ${ms} ms 之外。如果各站点在同一地域，请把往返时延设为“同地域可用区”（zones）。`,
@@ -141,7 +169,8 @@ export const ANSWER_ZH: AnswerStrings = {
     raiseTimeouts: "请调大所有成员的超时。",
     fixDiskFirst: "先解决磁盘问题，再调整超时。",
     lateHeartbeats: "这么慢的 fsync 会推迟领导者的心跳，而下面的参数只考虑了网络。",
-    longestTrip: (ms) => `默认值允许 100 ms 以内的往返时延，你的集群最长是 ${ms} ms。`,
+    longestTrip: (ms, isAssumed) =>
+      `默认值适用于 100 ms 以内的往返时延，${isAssumed ? "这里假设" : "你的集群"}最长为 ${ms} ms。`,
     pause: (range) => `使用下面的参数时，故障转移会让写入停顿 ${range}。`,
     farApart: "请确认你的平台支持这样的距离：k3s 要求所有 server 位于同一地点。",
     disk: {
@@ -235,13 +264,14 @@ export const ANSWER_ZH: AnswerStrings = {
     noHeadroom: "留给突发写入的余地不多，而 etcd 不建议再调大配额。",
     neverFits: (quota) => `即使只保留很短的历史，也会超过 ${quota}，所以这里不估算内存、磁盘和硬件。`,
     overAdvised: "配额超过 8 GiB 时 etcd 只会警告，但数据库越大，内存占用越多，恢复也越慢。",
-    memory: (min, max) => `每个成员预计占用 ${min} 到 ${max} 内存。`,
-    memoryLimits: (release) =>
-      `这是 etcd ${release} 使用上述参数时的估算，不含读请求。大范围读取可能多用好几倍内存，所以不要把它当作容器的内存上限。`,
+    memory: (min, max, releases) =>
+      `在 etcd ${releases.join(" 或 ")} 上，每个成员预计占用 ${min} 到 ${max} 内存。`,
+    memoryLimits:
+      "这是使用上述参数时的估算，不含读请求。大范围读取可能多用好几倍内存，所以不要把它当作容器的内存上限。",
     logGrows: (horizon, size) => `估算只涵盖最初 ${horizon}，其间 Raft 日志增长 ${size}，之后还会继续增长。`,
     shortenLog: "缩短 Raft 日志。",
     raftLog: (count) =>
-      `这个版本把日志连同值一起留在内存里，设置 \`--snapshot-count=${count}\` 至少能省下三分之一的内存。`,
+      `3.6 之前的 etcd 把日志连同值一起留在内存里，设置 \`--snapshot-count=${count}\` 至少能省下三分之一的内存。`,
     disk: (volume, peak) => ({
       title: `每个成员至少准备 ${volume} 磁盘空间。`,
       text:

@@ -1,12 +1,13 @@
 // The cluster that Sizing advises: its settings, and the machines that it needs with them.
 
+import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Capacity, capacityOf, compactionCycle, HEADROOM, neededBytesOf } from "./capacity.ts";
 import { type Description, type FieldName, statedValue } from "./description.ts";
 import { type ByteRange, type Footprint, footprintOf, snapshotCountOf, walBytes } from "./footprint.ts";
 import { type Machine, machineFor } from "./hardware.ts";
 import { kubernetesExtremes } from "./kubernetes.ts";
 import { GIB } from "./quantities.ts";
-import { ADVISED_QUOTA_BYTES_MAX, type Retention, type Workload } from "./workload.ts";
+import { ADVISED_QUOTA_BYTES_MAX, OLDER_RELEASE, type Retention, type Workload } from "./workload.ts";
 
 export interface Advice {
   readonly workload: Workload;
@@ -37,15 +38,19 @@ const QUOTAS_PER_VOLUME = 3;
 const YEAR_SECONDS = 365 * 86_400;
 
 export function adviceFor(description: Description): Advice {
-  const workload = advisedWorkload(description.workload);
+  const workload = advisedWorkload(description);
   const capacity = capacityOf(workload);
   if (capacity.verdict === "full") return { workload, capacity, needs: null };
   const [light, heavy] = extremesOf({ ...description, workload });
-  const typical = footprintOf(workload);
-  const memoryBytes = { min: footprintOf(light).memoryBytes.min, max: footprintOf(heavy).memoryBytes.max };
+  const [release] = releasesCovered(description);
+  const typical = footprintOf({ ...workload, release });
+  const memoryBytes = {
+    min: footprintOf(light).memoryBytes.min,
+    max: footprintOf({ ...heavy, release }).memoryBytes.max,
+  };
   const volumeBytes = Math.max(
     typical.diskBytes,
-    QUOTAS_PER_VOLUME * workload.quotaBytes + walBytes(workload, YEAR_SECONDS),
+    QUOTAS_PER_VOLUME * workload.quotaBytes + walBytes({ ...workload, release }, YEAR_SECONDS),
   );
   return {
     workload,
@@ -59,15 +64,22 @@ export function adviceFor(description: Description): Advice {
   };
 }
 
+/** The releases that the advice holds on. The first needs the most memory and disk. */
+export function releasesCovered(
+  { stated, workload }: Description,
+): readonly [SetupRelease, ...SetupRelease[]] {
+  return statedValue(stated, "release") === null ? [OLDER_RELEASE, workload.release] : [workload.release];
+}
+
 /** The workload with the advised retention, quota and snapshot count. */
-export function advisedWorkload(stated: Workload): Workload {
-  const workload = withHeadroom(stated);
-  const shorter = {
-    ...workload,
-    snapshotCount: Math.min(snapshotCountOf(workload), SHORT_LOG.snapshotCount),
-  };
-  const [before, after] = [workload, shorter].map((one) => footprintOf(one).memoryBytes.max);
-  return before! > SHORT_LOG.memoryFactor * after! ? shorter : workload;
+export function advisedWorkload(description: Description): Workload {
+  const workload = withHeadroom(description.workload);
+  const oldest = { ...workload, release: releasesCovered(description)[0] };
+  const snapshotCount = Math.min(snapshotCountOf(oldest), SHORT_LOG.snapshotCount);
+  const [before, after] = [oldest, { ...oldest, snapshotCount }].map((one) =>
+    footprintOf(one).memoryBytes.max
+  );
+  return before! > SHORT_LOG.memoryFactor * after! ? { ...workload, snapshotCount } : workload;
 }
 
 /**

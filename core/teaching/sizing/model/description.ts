@@ -19,7 +19,7 @@ import {
   parseRate,
   plainText,
 } from "./quantities.ts";
-import { ASSUMED_ZONES, placementWith, roundTripsMeant } from "./round_trips.ts";
+import { ASSUMED, placementWith, roundTripsMeant } from "./round_trips.ts";
 import { PRESETS, presetWorkload, type Retention, type Workload } from "./workload.ts";
 
 /** The user's input, before defaults are applied. */
@@ -161,7 +161,7 @@ export function describeText(
 
 /** Three members in three zones. The lesson, the guide and Sizing all start from it, so their figures agree. */
 export function usualCluster(fields: Fields = {}): Description {
-  return describe({ sites: placementOf([1, 1, 1]).sites, roundTrips: ASSUMED_ZONES, fields });
+  return describe({ sites: placementOf([1, 1, 1]).sites, roundTrips: ASSUMED.zones, fields });
 }
 
 /** The same network, leader, disk and workload with other members. Sites correspond by position. */

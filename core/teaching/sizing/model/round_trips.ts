@@ -17,18 +17,21 @@ export const ALL_PAIRS = sitePairs(SITE_COUNT_MAX).toSorted((one, other) => one[
 export type Distance = keyof typeof DISTANCES_MS;
 export const DISTANCES = Object.keys(DISTANCES_MS) as readonly Distance[];
 
-/** All sites are this far apart. Of `stated`, only the round trip inside a site is kept. */
-export function roundTripsAt(distance: Distance, stated: StatedRoundTrips = new Map()): StatedRoundTrips {
-  return new Map([["all", DISTANCES_MS[distance]], ...[...stated].filter(([key]) => key === "local")]);
-}
+/** Distances that the user has implied, but not given. They are compared by identity, to mark them as assumed. */
+export const ASSUMED: Readonly<Record<Distance, StatedRoundTrips>> = {
+  zones: new Map([["all", DISTANCES_MS.zones]]),
+  regions: new Map([["all", DISTANCES_MS.regions]]),
+};
 
-/** Zones of one region, where no round trip was given. It is compared by identity, to mark it as assumed. */
-export const ASSUMED_ZONES = roundTripsAt("zones");
+export const isAssumed = (roundTrips: StatedRoundTrips): boolean =>
+  Object.values(ASSUMED).includes(roundTrips);
 
 /** "5 nodes 3 zones" also says how far apart the sites are, unless round trips are given. */
 export function roundTripsMeant(placementText: string, stated: StatedRoundTrips): StatedRoundTrips {
-  const namesZones = /[\s\d](?:zones?|azs?|个?可用区)\s*$/i.test(placementText.slice(-40).normalize("NFKC"));
-  return namesZones && stated.size === 0 ? ASSUMED_ZONES : stated;
+  if (stated.size > 0) return stated;
+  const ending = placementText.slice(-40).normalize("NFKC");
+  if (/\d\s*(?:zones?|azs?|个?可用区)\s*$/i.test(ending)) return ASSUMED.zones;
+  return /\d\s*(?:regions|个?地域)\s*$/i.test(ending) ? ASSUMED.regions : stated;
 }
 
 /** Each missing round trip gets the value nearest to its default that keeps the triangle inequality. */

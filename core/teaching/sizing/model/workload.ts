@@ -33,6 +33,10 @@ export interface Workload extends KeySet {
   readonly snapshotCount: number | null;
 }
 
+/** As on the setup page: the oldest release whose support has no end date. */
+export const ASSUMED_RELEASE: SetupRelease = "3.6";
+/** Released links without a release meant this one, which needs more memory. Their advice must hold on it too. */
+export const OLDER_RELEASE: SetupRelease = "3.5";
 export const DEFAULT_QUOTA_BYTES = 2 * GIB;
 /** etcd warns about a larger quota, but accepts it. */
 export const ADVISED_QUOTA_BYTES_MAX = 8 * GIB;
@@ -55,8 +59,7 @@ export function presetWorkload(preset: Preset = "general", scale: number = DEFAU
     scale,
     retention: 3_600,
     quotaBytes: DEFAULT_QUOTA_BYTES,
-    // As on the setup page: the oldest release whose support has no end date.
-    release: "3.6",
+    release: ASSUMED_RELEASE,
     clients: null,
     watchers: 0,
     snapshotCount: null,

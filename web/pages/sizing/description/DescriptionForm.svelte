@@ -26,10 +26,10 @@ const {
   disk,
   fsyncMs,
 } = $derived(sizing.description);
-let opened: Part | null = $state(null);
+const opened = $derived(sizing.edited);
 
 function toggle(part: Part): void {
-  opened = opened === part ? null : part;
+  sizing.edited = opened === part ? null : part;
   if (opened !== null) onedit?.(part);
 }
 </script>

@@ -44,7 +44,7 @@ function endDrag(): void {
 }
 </script>
 
-<div class="editor region gap-8 ruled" oninput={() => (sizing.showsSizes = false)}>
+<div class="editor region gap-8 ruled" oninput={() => sizing.leaveTable()}>
   <div class="hstack spread text-sm">
     <label class="muted" for={id}>{text.editor.members}</label>
     <button type="button" class="in-text touch-target" onclick={() => (sizing.dialog = "choose")}>

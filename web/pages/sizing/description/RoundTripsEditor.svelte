@@ -1,12 +1,12 @@
 <script lang="ts">
 // The round trip of each pair of sites, including those that only the compared placement has.
-import { DISTANCES_MS, ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/placement.ts";
-import { DISTANCES, placementWith, roundTripsAt } from "#core/teaching/sizing/model/round_trips.ts";
+import { ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/placement.ts";
+import { placementWith } from "#core/teaching/sizing/model/round_trips.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
-import Choice from "../Choice.svelte";
 import type { SizingStrings } from "../en.ts";
 import { roundTripIn } from "../link.ts";
 import { getSizing } from "../sizing.svelte.ts";
+import DistanceChoice from "./DistanceChoice.svelte";
 import QuantityInput from "./QuantityInput.svelte";
 
 let { text }: { text: SizingStrings } = $props();
@@ -18,12 +18,7 @@ const names = $derived(
 const { roundTripsMs } = $derived(
   placementWith(
     names.map(() => 1),
-    sizing.roundTrips,
-  ),
-);
-const distance = $derived(
-  DISTANCES.find((name) =>
-    sitePairs(names.length).every(([a, b]) => roundTripsMs[a]![b] === DISTANCES_MS[name]),
+    sizing.description.stated.roundTrips,
   ),
 );
 const typed: Record<string, string> = $state({});
@@ -35,14 +30,7 @@ function inputText(key: string): string {
 }
 </script>
 
-{#if names.length > 1}
-  <Choice
-    label={text.choose.apart}
-    words={DISTANCES}
-    names={text.editor.distances}
-    value={distance ?? null}
-    choose={(name) => (sizing.roundTrips = roundTripsAt(name, sizing.roundTrips))} />
-{/if}
+<DistanceChoice {text} />
 {#each [...sitePairs(names.length), [0, 0] as const] as [a, b] (`${a}-${b}`)}
   {@const key = a === b ? "local" : `${a}-${b}`}
   {@const value = inputText(key)}

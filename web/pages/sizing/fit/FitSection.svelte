@@ -9,13 +9,21 @@ import { getSizing } from "../sizing.svelte.ts";
 import SizingProcedure from "../SizingProcedure.svelte";
 import GrowthChart from "./GrowthChart.svelte";
 
-let { answer, guide, text }: { answer: FitAnswer; guide: string; text: SizingStrings } = $props();
+let {
+  answer,
+  edit,
+  guide,
+  text,
+}: { answer: FitAnswer; edit: (part: "workload") => void; guide: string; text: SizingStrings } = $props();
 const sizing = getSizing();
 const { lines, assumed } = $derived(summaryOf(sizing.description, text.answers).at(-1)!);
 const { settings, memory, disk, hardware, watchers } = $derived(answer.facts);
 </script>
 
 <AnswerSection question="fit" {answer} {text}>
+  <button type="button" class="btn mt-12" onclick={() => edit("workload")}>
+    {text.editor.enter.workload}
+  </button>
   <div class="pair">
     <figure>
       <GrowthChart workload={sizing.description.workload} label={answer.title} {text} />

@@ -4,13 +4,20 @@ import { costRows, type SpeedAnswer } from "#core/teaching/sizing/answers/speed.
 import { worstLeaderSite } from "#core/teaching/sizing/model/client_view.ts";
 import { rounded } from "#core/teaching/sizing/model/quantities.ts";
 import AnswerSection from "../AnswerSection.svelte";
+import DistanceChoice from "../description/DistanceChoice.svelte";
 import FieldInput from "../description/FieldInput.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";
 import LatencyBars from "./LatencyBars.svelte";
 
-let { answer, guide, text }: { answer: SpeedAnswer; guide: string; text: SizingStrings } = $props();
+let {
+  answer,
+  edit,
+  guide,
+  text,
+}: { answer: SpeedAnswer; edit: (part: "roundTrips" | "disk") => void; guide: string; text: SizingStrings } =
+  $props();
 const sizing = getSizing();
 const description = $derived(sizing.description);
 const leaders = $derived([...new Set([description.leader, worstLeaderSite(description)])]);
@@ -19,6 +26,12 @@ let showsUptimes = $state(false);
 </script>
 
 <AnswerSection question="fast" {answer} {link} {text}>
+  <div class="hstack wrap gap-8 mt-12">
+    <DistanceChoice {text} />
+    {#each ["roundTrips", "disk"] as const as part (part)}
+      <button type="button" class="btn" onclick={() => edit(part)}>{text.editor.enter[part]}</button>
+    {/each}
+  </div>
   <div class="pair">
     <div class="region gap-24">
       <LatencyBars {description} {leaders} {text} />

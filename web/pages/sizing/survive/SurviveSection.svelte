@@ -1,10 +1,12 @@
 <script lang="ts">
 // "What does it survive?": the table, the selected row at play or a second placement, and a suggestion.
 import { printPlacement } from "#core/cluster/placement_text.ts";
+import { distanceGuess } from "#core/teaching/sizing/answers/speed.ts";
 import { outageFact, suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { MediaQuery } from "svelte/reactivity";
 import AnswerSection from "../AnswerSection.svelte";
+import DistanceChoice from "../description/DistanceChoice.svelte";
 import PlacementInput from "../description/PlacementInput.svelte";
 import Dialog from "../Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
@@ -28,6 +30,7 @@ const isBeside = $derived(wide.current);
 const suggestion = $derived(suggestionFor(description, text.answers));
 const outage = $derived(outageFact(description, text.answers));
 const notes = $derived(text.answers.tolerance.notes);
+const guess = $derived(distanceGuess(description, text.answers));
 let showsAssumptions = $state(false);
 
 function select(key: string): void {
@@ -55,6 +58,12 @@ function use({ placement, stated }: Description): void {
 {/snippet}
 
 <AnswerSection question="survive" answer={survivalAnswer(description, text.answers)} {text}>
+  {#if sites.length > 1}
+    <div class="hstack wrap gap-8 mt-12 text-sm">
+      <DistanceChoice {text} />
+      {#if guess}<p class="sub">{text.answers.guesses.latencies(guess)}</p>{/if}
+    </div>
+  {/if}
   <div class="flex-column">
     {#if sizing.isComparing}
       <div class="vstack gap-24 mt-20">

@@ -2,13 +2,11 @@
 // The fault tolerance table: one description of a cluster, with each of 1 to 9 members. Sizing, the lesson and
 // the static pages all show this component, so it needs no context and also renders at build time.
 import type { Language } from "#core/base/language.ts";
-import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
-import { downtimeText } from "#core/teaching/sizing/answers/speed.ts";
+import { sizeRows, sizeRowsNote } from "#core/teaching/sizing/answers/size_rows.ts";
 import { workingSubsets } from "#core/teaching/sizing/formulas.ts";
-import { memberCountOf, type Site } from "#core/cluster/placement.ts";
+import type { Site } from "#core/cluster/placement.ts";
 import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
-import { rounded } from "#core/teaching/sizing/model/quantities.ts";
-import { availabilityOf, everySize } from "#core/teaching/sizing/model/sizes_compared.ts";
+import { everySize } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { download } from "#web/kit/download.ts";
 import { hasZones, inZones } from "../zone_words.ts";
 import { tableEn } from "./en.ts";
@@ -33,15 +31,7 @@ const isZoned = $derived(hasZones(description));
 const text = $derived(isZoned ? inZones(strings) : strings);
 const rows = $derived(everySize(description));
 const note = $derived(
-  text.answers.sentences([
-    text.legend,
-    text.spread(rows.at(-1)!.placement.sites.length),
-    text.answers.speed.uptimes(
-      rounded(100 * description.uptime.member, 10),
-      rounded(100 * description.uptime.site, 10),
-    ),
-    text.hint,
-  ]),
+  text.answers.sentences([text.legend, sizeRowsNote(description, text.answers), text.hint]),
 );
 let isSimulating = $state(false);
 
@@ -64,14 +54,14 @@ function select(size: number): void {
             {#each { length: 10 }, down}<text x={blockX(down)} y="14" font-size="14">{down}</text>{/each}
           </svg>
         </th>
-        <th scope="col" class="figure">{text.downtime}</th>
-        <th scope="col" class="figure">{text.price}</th>
-        <th scope="col" class="verdict">{text.verdict}</th>
+        <th scope="col" class="placement">{text.answers.sizes.placement}</th>
+        <th scope="col" class="figure">{text.answers.sizes.downtime}</th>
+        <th scope="col" class="figure">{text.answers.sizes.price}</th>
+        <th scope="col" class="verdict">{text.answers.sizes.verdict}</th>
       </tr>
     </thead>
     <tbody>
-      {#each rows as sized, at (at)}
-        {@const size = at + 1}
+      {#each sizeRows(description, text.answers) as { sized, size, ...row } (size)}
         {@const { works, stops } = triangleRow(size)}
         {@const survived = text.survived(
           workingSubsets(size).reduce((sum, count) => sum + count),
@@ -93,8 +83,8 @@ function select(size: number): void {
               {size}
             </button>
           </th>
-          <td class="count">{majorityOf(size)}</td>
-          <td class="count bold">{toleratedFailures(size)}</td>
+          <td class="count">{row.quorum}</td>
+          <td class="count bold">{row.tolerates}</td>
           <td class="picture">
             <svg viewBox="0 0 {TRIANGLE_WIDTH} {ROW_HEIGHT}" role="img" aria-label={survived}>
               <path class="works" d={works} /><path class="stops" d={stops} /><path
@@ -102,15 +92,16 @@ function select(size: number): void {
                 d={stairPath(size)} />
             </svg>
           </td>
+          <td class="placement text-sm">{row.placement}</td>
           <td class="figure nowrap" data-downtime>
-            {downtimeText(availabilityOf(sized).downMinutesPerYear, text.answers)}
+            {row.downtime}
           </td>
-          <td class="figure nowrap">{text.copies(memberCountOf(sized.placement) - 1)}</td>
-          <td class="verdict text-sm" class:bold={size === 3 || size === 5}>{text.verdicts[at]}</td>
+          <td class="figure nowrap">{row.copies}</td>
+          <td class="verdict text-sm" class:bold={row.isAdvised}>{row.verdict}</td>
         </tr>
         {#if size === opened}
           <tr class="chosen" data-details={size}>
-            <td colspan="7" class="details"><SizeDetails {sized} app={own ? null : app} {text} /></td>
+            <td colspan="8" class="details"><SizeDetails {sized} app={own ? null : app} {text} /></td>
           </tr>
         {/if}
       {/each}
@@ -234,8 +225,27 @@ summary {
   .count {
     grid-row: 1;
   }
+  .placement {
+    grid-area: 2 / 1;
+    padding: 0;
+    font-size: var(--t-xs);
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+    text-align: center;
+  }
   th.count[scope="row"] {
-    grid-row: 1 / 3;
+    grid-area: 1 / 1 / 3;
+  }
+  button {
+    padding-bottom: var(--s-20);
+  }
+  thead .picture {
+    padding-top: var(--s-4);
+    clip-path: none;
+    white-space: nowrap;
+  }
+  text {
+    font-size: var(--t-lead);
   }
   .figure {
     grid-area: 1 / 4 / 2 / 6;
@@ -257,7 +267,7 @@ summary {
     line-height: 1.15;
     text-align: right;
   }
-  thead :is(.picture, .verdict) {
+  thead .verdict {
     position: absolute;
     clip-path: inset(50%);
     width: 1px;

@@ -15,7 +15,7 @@ const EXAMPLES = ["3", "3+2", "2+2+1", "3+1L"];
 
 function show(example: string): void {
   sizing.sites.type(example);
-  sizing.showsSizes = false;
+  sizing.leaveTable();
   onexample();
 }
 </script>

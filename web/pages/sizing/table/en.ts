@@ -1,10 +1,9 @@
 // The fault tolerance table in English. zh.ts has the same shape.
 
 import { listed } from "#core/base/language.ts";
-import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { ANSWER_EN, COUNTS } from "#core/teaching/sizing/answers/en.ts";
 import { printCount } from "#core/teaching/sizing/model/quantities.ts";
 
-const COUNTS = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 const members = (count: number) => `${COUNTS[count]} member${count === 1 ? "" : "s"}`;
 
 export const tableEn = {
@@ -13,7 +12,7 @@ export const tableEn = {
   /** @param counts the members of each site, learners included. */
   placement: (counts: readonly number[]) => {
     const all = members(counts.reduce((sum, count) => sum + count)).replace(/^./, (one) => one.toUpperCase());
-    if (counts.length === 1) return `${all} in one site`;
+    if (counts.length === 1) return counts[0] === 1 ? all : `${all} in one site`;
     return new Set(counts).size === 1
       ? `${all}: ${COUNTS[counts[0]!]} in each of ${COUNTS[counts.length]} sites`
       : `${all}: ${listed(counts.map((count) => COUNTS[count]!))} per site`;
@@ -21,24 +20,7 @@ export const tableEn = {
   select: (size: number) => `${size} ${size === 1 ? "member" : "members"}`,
   combinations: "Combinations, by members down",
   survived: (works: number, all: number) => `Writes continue in ${works} of ${all} combinations of failures`,
-  downtime: "Downtime a year",
-  price: "Leader sends per write",
-  copies: (count: number) => (count === 0 ? "nothing" : `${count} ${count === 1 ? "copy" : "copies"}`),
-  verdict: "Verdict",
-  verdicts: [
-    "no fault tolerance",
-    "worse than one",
-    "the usual choice",
-    "worse than three",
-    "survives a failure during maintenance",
-    "worse than five",
-    "the most etcd advises",
-    "worse than seven",
-    "rarely worth it",
-  ],
   legend: "Each square is one combination of failed members, and is solid if writes continue.",
-  spread: (count: number) =>
-    count === 1 ? "All members share one site." : `The members are spread over ${COUNTS[count]} sites.`,
   hint: "Select a row for more.",
   details: {
     availability: "Time with a quorum",

@@ -1,17 +1,15 @@
 // 容错表的中文。结构与 en.ts 相同。
 
-import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
+import { ANSWER_ZH, spelledCount as counted } from "#core/teaching/sizing/answers/zh.ts";
 import { printCount } from "#core/teaching/sizing/model/quantities.ts";
 import type { TableStrings } from "./en.ts";
-
-const counted = (count: number) => `${"零一两三四五六七八九"[count]}个`;
 
 export const tableZh: TableStrings = {
   answers: ANSWER_ZH,
   title: "1 到 9 个成员的容错表",
   placement: (counts) => {
     const all = `${counted(counts.reduce((sum, count) => sum + count))}成员`;
-    if (counts.length === 1) return `${all}，在同一个站点`;
+    if (counts.length === 1) return counts[0] === 1 ? all : `${all}，都在同一个站点`;
     return new Set(counts).size === 1
       ? `${all}：${counted(counts.length)}站点各${counted(counts[0]!)}`
       : `${all}：各站点分别放${counts.map(counted).join("、")}`;
@@ -19,23 +17,7 @@ export const tableZh: TableStrings = {
   select: (size) => `${size} 个成员`,
   combinations: "故障组合，按停机成员数排列",
   survived: (works, all) => `${all} 种故障组合中，有 ${works} 种仍能写入`,
-  downtime: "每年停机",
-  price: "领导者每次要发",
-  copies: (count) => `${count} 份`,
-  verdict: "结论",
-  verdicts: [
-    "不能容错",
-    "不如一个",
-    "最常用",
-    "不如三个",
-    "维护期间仍能容错",
-    "不如五个",
-    "etcd 建议的上限",
-    "不如七个",
-    "很少值得",
-  ],
   legend: "每个方块是一种成员故障的组合，实心表示仍能写入。",
-  spread: (count) => (count === 1 ? "所有成员在同一个站点。" : `成员分布在${counted(count)}站点。`),
   hint: "选中一行，可以看到更多。",
   details: {
     availability: "够法定人数的时间",

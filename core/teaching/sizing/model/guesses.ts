@@ -1,0 +1,21 @@
+// The assumptions that an answer's figures rest on. Each answer names them in its verdict.
+
+import { memberCountOf, sitePairs } from "#core/cluster/placement.ts";
+import { statedRoundTripMs } from "#core/cluster/placement_text.ts";
+import { type Description, type FieldName, statedValue } from "./description.ts";
+import { isAssumed } from "./round_trips.ts";
+
+/** The round trips between sites that were not stated. With one site, it is that between its members. */
+export function assumedRoundTripsMs({ placement, stated: { roundTrips } }: Description): number[] {
+  if (memberCountOf(placement) === 1) return [];
+  const pairs = placement.sites.length === 1 ? [[0, 0] as const] : sitePairs(placement.sites.length);
+  return pairs.filter((pair) => isAssumed(roundTrips) || statedRoundTripMs(roundTrips, pair) === undefined)
+    .map(([a, b]) => placement.roundTripsMs[a]![b]!);
+}
+
+/** Whether the amount of data or the write rate is a default, or comes from a preset. */
+export function assumesLoad({ stated, workload }: Description): boolean {
+  const has = (name: FieldName) => statedValue(stated, name) !== null;
+  if (workload.preset === "kubernetes" && has("db-size") && !has("keys")) return false;
+  return !(has("keys") && has("value-bytes") && has("writes"));
+}
