@@ -6,14 +6,14 @@ import "./workers/browser/polyfills.ts";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 import { lessons } from "./lessons/vite_plugin.ts";
-import { withCompileCache } from "./web/compile_cache_plugin.ts";
-import { extras } from "./web/extras_plugin.ts";
-import { serviceWorker } from "./web/offline/vite_plugin.ts";
-import { plainPages } from "./web/static_pages/vite_plugin.ts";
-import { addressWhenBundled } from "./web/vite_plugin.ts";
+import { withCompileCache } from "./web/build/compile_cache_plugin.ts";
+import { extras } from "./web/build/extras_plugin.ts";
+import { serviceWorker } from "./web/build/service_worker_plugin.ts";
+import { plainPages } from "./web/build/static_pages_plugin.ts";
+import { addressWhenBundled } from "./web/build/address_plugin.ts";
 import { licenses } from "./workers/command/build/licenses.ts";
 import { NPX_DENO } from "./workers/command/runtimes.js";
-import { ruleCode } from "./web/account/rules/vite_plugin.ts";
+import { ruleCode } from "./web/build/rule_code_plugin.ts";
 
 /** Slow machines would trigger warnings about the time spent in plugins. */
 const checks = { pluginTimings: false };

@@ -33,7 +33,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
     "core/base core/member core/etcd core/cluster workers/routes workers/bundle/entry_url node: " +
     "@bufbuild/protobuf @peculiar/x509 reflect-metadata bcryptjs comlink jsonwebtoken ws yaml",
   "workers/tools": TOOLS,
-  "web/extras.ts": "core/base extras/*/extra.js",
+  "web/app/extras.ts": "core/base extras/*/extra.js",
   "web": `${PAGE} minisearch stemmer`,
   "extras/*/extra.js": "",
   "extras/*/core": `core extras/*/core ${WIRE} @gabrielbryk/jq-ts unbash`,
@@ -45,9 +45,6 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
 
 /** The extras that each extra builds on. Any of them may link to another's page. */
 const BUILDS_ON: Readonly<Record<string, string>> = { game: "write_raft", graders: "write_raft" };
-
-/** The layers inside `web`, lowest first. A layer imports none above it, not even lazily. */
-const WEB_LAYERS = ["text geometry addresses", "kit state", "view what_if puzzles", "pages pages.ts"];
 
 const extraOf = (path: string) => /^extras\/(\w+)/.exec(path)?.[1];
 const anyExtra = (path: string) => path.replace(/^extras\/\w+/, "extras/*");
@@ -84,12 +81,29 @@ Deno.test("an extra imports only the extra that it builds on", () => {
   assert.deepEqual(wrong, []);
 });
 
-Deno.test("text and geometry import no state, state and kit no view, and no shared layer imports a page", () => {
-  const layerOf = (path: string) =>
-    WEB_LAYERS.findIndex((names) => names.split(" ").includes(/^web\/([^/]+)/.exec(path)?.[1] ?? ""));
+Deno.test("Watch and the kit import no page", () => {
+  assert.deepEqual(
+    wrongImports(
+      SOURCES,
+      (path, target) =>
+        /^web\/(watch|kit|text|addresses|puzzles)\//.test(path) && /^web\/(pages\/|app\/pages)/.test(target),
+    ),
+    [],
+  );
+});
+
+Deno.test("the kit imports nothing of Watch", () => {
+  assert.deepEqual(
+    wrongImports(SOURCES, (path, target) => path.startsWith("web/kit/") && target.startsWith("web/watch/")),
+    [],
+  );
+});
+
+Deno.test("texts and geometry import neither state nor components", () => {
+  const isPure = /^web\/((text|addresses)\/|(watch|kit)\/(.*geometry\/|.*[/_](en|zh)\.ts$))/;
 
   assert.deepEqual(
-    wrongImports(SOURCES, (path, target) => layerOf(path) >= 0 && layerOf(target) > layerOf(path)),
+    wrongImports(SOURCES, (path, target) => isPure.test(path) && target.includes(".svelte")),
     [],
   );
 });
@@ -107,7 +121,7 @@ Deno.test("there are no import cycles", () => {
   const importsByFile = new Map(
     SOURCES.map((
       { path, imports, lazyImports },
-    ) => [path, path.startsWith("web/state/") ? [...imports, ...lazyImports] : imports]),
+    ) => [path, /^web\/watch\/(?!sites|story).*\.ts$/.test(path) ? [...imports, ...lazyImports] : imports]),
   );
   const cycles: string[] = [];
   const visited = new Set<string>();

@@ -2,9 +2,9 @@
 import "#workers/browser/polyfills.ts";
 import { keepTranslationsCurrent } from "./kit/translated_text.ts";
 import { keepImeKeys } from "./kit/typing.ts";
-import { start } from "./start.ts";
-import { isEmbedded } from "./state/embed.ts";
-import { openOwnCluster } from "./state/own_cluster.ts";
+import { start } from "./app/start.ts";
+import { isEmbedded } from "./app/embed.ts";
+import { openOwnCluster } from "./watch/own_cluster.ts";
 
 addEventListener("keydown", keepImeKeys, { capture: true });
 keepTranslationsCurrent();

@@ -18,7 +18,7 @@ import { parseMetrics } from "#web/pages/attach/member_figures.ts";
 import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/pages/attach/attached_nodes.ts";
 import { mergedRates, ratesOn } from "#web/pages/attach/link_rates.ts";
 import { boxesOf, placeRateLabels } from "#web/pages/attach/link_figures.ts";
-import { overlap, ringLayout } from "#web/geometry/ring_layout.ts";
+import { overlap, ringLayout } from "#web/kit/geometry/ring_layout.ts";
 import { EventObserver, type ObservedEvent } from "#web/pages/attach/observed_events.ts";
 import {
   decimalOf,
@@ -31,7 +31,7 @@ import {
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
 import { attachedFrame } from "#web/pages/attach/attached_frame.ts";
-import { columnHeads, withCommitted } from "#web/geometry/log_window.ts";
+import { columnHeads, withCommitted } from "#web/watch/log/log_window.ts";
 import { connectivity } from "#core/cluster/reading.ts";
 
 Deno.test("endpoints are client URLs, and nothing else is accepted as one", () => {

@@ -3,7 +3,7 @@
 // cluster runs, and how quickly a past moment is shown when the time bar is dragged.
 
 import type { Page } from "playwright-core";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { closeAll, visit } from "../support/browser.ts";
 import { frameTimes, quantile } from "./frame_times.ts";
 

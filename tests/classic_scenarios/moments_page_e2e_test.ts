@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { momentsEn } from "#web/pages/classic_scenarios/en.ts";
 import { momentsZh } from "#web/pages/classic_scenarios/zh.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { turnOnAllControls } from "../web/drawer_steps.ts";

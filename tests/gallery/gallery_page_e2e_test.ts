@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { BROKEN_RULES } from "#core/cluster/broken_rules.ts";
 import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { galleryEn } from "#web/pages/gallery/en.ts";
 import { galleryZh } from "#web/pages/gallery/zh.ts";
-import { runsEn } from "#web/text/runs_en.ts";
+import { runsEn } from "#web/watch/player/runs_en.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";

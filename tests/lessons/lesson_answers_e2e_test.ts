@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";

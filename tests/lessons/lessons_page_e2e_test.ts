@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash, lessonNamed } from "#web/addresses/lessons.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "../support/reload.ts";

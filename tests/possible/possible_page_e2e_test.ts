@@ -2,7 +2,7 @@
 // The page "Can this happen?": logs are written with keys, and the answer follows.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 

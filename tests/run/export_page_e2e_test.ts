@@ -1,7 +1,7 @@
 /// <reference lib="dom" />
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { has } from "../support/programs.ts";
 import { runTask } from "../support/task.ts";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { printProcedure } from "#core/etcd/procedures/procedures.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -2,7 +2,7 @@
 // One pass through the built site in a real browser.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 
 declare const flotilla: FlotillaConsole;

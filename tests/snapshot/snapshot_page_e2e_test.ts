@@ -8,7 +8,7 @@ import type { Page } from "playwright-core";
 import { utf8 } from "#core/base/bytes.ts";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { snapshotZh } from "#web/pages/snapshot/zh.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";

@@ -3,7 +3,7 @@
 // and a key does what its button does.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import compat from "@mdn/browser-compat-data" with { type: "json" };
 import type { Page } from "playwright-core";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../support/browser.ts";
 import { waitForAllMembers } from "./drawer_steps.ts";
 

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { founders } from "#core/cluster/member_list.ts";
 import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { additionTo } from "#workers/browser/leader_requests.ts";
 import { browserTest } from "../support/browser.ts";
 import type { Harness } from "../support/harness/main.ts";

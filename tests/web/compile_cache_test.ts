@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { withCompileCache } from "#web/compile_cache_plugin.ts";
+import { withCompileCache } from "#web/build/compile_cache_plugin.ts";
 
 Deno.test("Svelte's two compilers are cached in the development server only, by their input", async (test) => {
   for (const name of ["vite-plugin-svelte:compile", "vite-plugin-svelte:compile-module"]) {

@@ -8,13 +8,19 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { type KeyValue, putRequest, rangeRequest, type RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight, HostedMember } from "#core/cluster/frame.ts";
-import { historyPicture } from "#web/geometry/history_lanes.ts";
-import { keyLanes } from "#web/geometry/key_lanes.ts";
-import { latest, linePath, measure, scaleTop } from "#web/geometry/meters.ts";
-import { countHeartbeats, laneSegments, rayOf, rulerTicks, timeRuler } from "#web/geometry/space_time.ts";
-import type { ClientRequestRecord } from "#web/geometry/history_lanes.ts";
-import { Recorder } from "#web/state/recorder.ts";
-import { checkKey } from "#web/state/clients/linearizability.ts";
+import { historyPicture } from "#web/watch/drawers/history_lanes.ts";
+import { keyLanes } from "#web/watch/inspector/key_lanes.ts";
+import { latest, linePath, measure, scaleTop } from "#web/watch/drawers/meters.ts";
+import {
+  countHeartbeats,
+  laneSegments,
+  rayOf,
+  rulerTicks,
+  timeRuler,
+} from "#web/watch/drawers/space_time/space_time.ts";
+import type { ClientRequestRecord } from "#web/watch/drawers/history_lanes.ts";
+import { Recorder } from "#web/watch/drawers/recorder.ts";
+import { checkKey } from "#web/watch/clients/linearizability.ts";
 
 const A = "000000000000000a" as MemberId;
 const B = "000000000000000b" as MemberId;

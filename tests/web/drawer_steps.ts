@@ -2,7 +2,7 @@
 // The first steps of tests of drawers and panels, and their axe checks.
 
 import type { Page } from "playwright-core";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 
 declare const flotilla: FlotillaConsole;
 declare const axe: {

@@ -8,7 +8,7 @@ import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
 import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { runsEn } from "#web/text/runs_en.ts";
+import { runsEn } from "#web/watch/player/runs_en.ts";
 import { BROKEN_SEEDS, huntBroken } from "../simulator/broken_seeds.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";

@@ -1,7 +1,7 @@
 // The order in which the parts of the page receive a new frame, over a sequence of simulated screen frames.
 
 import assert from "node:assert/strict";
-import { FrameSchedule } from "#web/state/frame_schedule.ts";
+import { FrameSchedule } from "#web/watch/frame_schedule.ts";
 
 Deno.test("stage and logs are updated in turn, never in one screen frame, and both get the last update", () => {
   const waiting: FrameRequestCallback[] = [];

@@ -9,7 +9,7 @@ import { entryLabel } from "#core/cluster/reading.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { en } from "#web/text/en.ts";
-import { headlineOf } from "#web/text/headline.ts";
+import { headlineOf } from "#web/watch/headline/headline.ts";
 import { plain } from "#web/text/rich.ts";
 import { situationOf } from "#core/cluster/situation.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";

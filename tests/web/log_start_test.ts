@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import type { LogCell } from "#core/member/view/view.ts";
-import { lastBootstrapIndex } from "#web/geometry/log_window.ts";
-import { entryWords } from "#web/text/entry_words.ts";
+import { lastBootstrapIndex } from "#web/watch/log/log_window.ts";
+import { entryWords } from "#web/watch/log/entry_words.ts";
 
 function logOf(...labels: readonly string[]): readonly LogCell[] {
   return labels.map((label, at) => ({

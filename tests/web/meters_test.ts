@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
-import { measure, type Series } from "#web/geometry/meters.ts";
-import type { ClientRequestRecord } from "#web/geometry/history_lanes.ts";
-import { Recorder } from "#web/state/recorder.ts";
+import { measure, type Series } from "#web/watch/drawers/meters.ts";
+import type { ClientRequestRecord } from "#web/watch/drawers/history_lanes.ts";
+import { Recorder } from "#web/watch/drawers/recorder.ts";
 
 const NOW_MS = 60_000;
 const LEADERS = [{ atMs: 0, id: "a" }];

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { isAbortError } from "#web/abortable.ts";
-import { type AddressBar, type LoadedPage, Router, type Scope } from "#web/router.svelte.ts";
-import { hashOf, type Place } from "#web/router.ts";
-import { Stage } from "#web/state/stage.svelte.ts";
-import { type StageOwner, TimeMachine } from "#web/state/time/time_machine.svelte.ts";
+import { isAbortError } from "#web/kit/abortable.ts";
+import { type AddressBar, type LoadedPage, Router, type Scope } from "#web/app/router.svelte.ts";
+import { hashOf, type Place } from "#web/app/router.ts";
+import { Stage } from "#web/watch/stage/stage.svelte.ts";
+import { type StageOwner, TimeMachine } from "#web/watch/player/time_machine.svelte.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
-import "#web/state/time/run_modules.ts";
+import "#web/watch/player/run_modules.ts";
 import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 // These classes use `$state` only to notify components: they have no derived values and no effects.

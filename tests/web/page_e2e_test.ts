@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { LIVE_SPEED, steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { memberIdOf } from "#core/base/ids.ts";
 import type { LogCell, MemberView } from "#core/member/view/view.ts";
-import { pointAt } from "#web/geometry/angles.ts";
+import { pointAt } from "#web/kit/geometry/angles.ts";
 import {
   bundleFlights,
   crossing,
@@ -11,7 +11,7 @@ import {
   flightProgress,
   linkPath,
   stopShare,
-} from "#web/geometry/flight.ts";
+} from "#web/watch/stage/geometry/flight.ts";
 import {
   assignRingPositions,
   columnHeads,
@@ -22,8 +22,8 @@ import {
   progressPlaces,
   rowSlots,
   scrolledWindow,
-} from "#web/geometry/log_window.ts";
-import { markOf, shapePath } from "#web/geometry/marks.ts";
+} from "#web/watch/log/log_window.ts";
+import { markOf, shapePath } from "#web/kit/geometry/marks.ts";
 import {
   CARD_LEFT,
   cardWidth,
@@ -32,7 +32,7 @@ import {
   ringLayout,
   type StageForm,
   WATER_PAD,
-} from "#web/geometry/ring_layout.ts";
+} from "#web/kit/geometry/ring_layout.ts";
 import {
   contactFreshness,
   contactOpacity,
@@ -40,9 +40,9 @@ import {
   timerArc,
   timerDrawn,
   timerRemaining,
-} from "#web/geometry/rings.ts";
-import { nextSpeed, speedToTravel, thinTrack, travelToSpeed } from "#web/geometry/time_track.ts";
-import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "#web/geometry/wall.ts";
+} from "#web/watch/stage/geometry/rings.ts";
+import { nextSpeed, speedToTravel, thinTrack, travelToSpeed } from "#web/watch/player/time_track.ts";
+import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
 
 const BOXES: readonly { readonly width: number; readonly height: number; readonly form: StageForm }[] = [
   { width: 1119, height: 516, form: "desktop" },

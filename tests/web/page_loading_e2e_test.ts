@@ -2,8 +2,8 @@
 // The visitor's own cluster runs only where a page asks for it.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
-import { hashOf, PAGE_NAMES } from "#web/router.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
+import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { browserTest } from "../support/browser.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
 

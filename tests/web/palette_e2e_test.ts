@@ -3,7 +3,7 @@
 // keyboard alone.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun, violationsOf } from "./drawer_steps.ts";
 

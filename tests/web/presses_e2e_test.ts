@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { readCourse } from "#lessons/course.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { waitForPhase } from "../lessons/page_steps.ts";
 import { committed } from "./slow_pages.ts";

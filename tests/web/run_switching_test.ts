@@ -6,7 +6,7 @@ import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 Deno.test("seeking to an unavailable time leaves the view unchanged", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { TimeMachine } = await import("#web/state/time/time_machine.svelte.ts");
+  const { TimeMachine } = await import("#web/watch/player/time_machine.svelte.ts");
   let isRunning = true;
   const machine = new TimeMachine({
     kind: "live",
@@ -34,7 +34,7 @@ Deno.test("seeking to an unavailable time leaves the view unchanged", async () =
 
 Deno.test("six runs stay open, among them those in sight, however long the chain of branches is", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { TimeMachine } = await import("#web/state/time/time_machine.svelte.ts");
+  const { TimeMachine } = await import("#web/watch/player/time_machine.svelte.ts");
   const closed = new Set<Cluster>();
   const newCluster = () => {
     const cluster = {

@@ -6,7 +6,7 @@ Deno.test("the last chosen language wins, even if an earlier choice loads later"
     $state: PLAIN_STATE,
     document: { documentElement: { lang: "", dataset: {} } },
   });
-  const { Settings } = await import("#web/state/settings.svelte.ts");
+  const { Settings } = await import("#web/app/settings.svelte.ts");
   const settings = new Settings(new URL("https://flotilla.test/"), ["en"]);
   await settings.ready;
 

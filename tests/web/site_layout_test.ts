@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { overlap, reservedSides, type StageBox } from "#web/geometry/ring_layout.ts";
-import { siteLayout } from "#web/geometry/site_layout.ts";
+import { overlap, reservedSides, type StageBox } from "#web/kit/geometry/ring_layout.ts";
+import { siteLayout } from "#web/watch/sites/site_layout.ts";
 
 const MILESTONES: readonly StageBox[] = [
   { form: "desktop", width: 1440, height: 518, taken: reservedSides("desktop", 1440) },

@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import type { Flight } from "#core/cluster/frame.ts";
-import { rayOf, rulerTicks, timeRuler } from "#web/geometry/space_time.ts";
-import { type Diagram, type Label, placeLabels } from "#web/geometry/space_time_labels.ts";
+import { rayOf, rulerTicks, timeRuler } from "#web/watch/drawers/space_time/space_time.ts";
+import { type Diagram, type Label, placeLabels } from "#web/watch/drawers/space_time/space_time_labels.ts";
 
 const END_MS = 400;
 

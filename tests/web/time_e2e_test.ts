@@ -11,7 +11,7 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, openRun, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { packState } from "#core/cluster/timeline/saved_runs/state_text.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { zh } from "#web/text/zh.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";

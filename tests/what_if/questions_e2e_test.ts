@@ -2,7 +2,7 @@
 // Questions about the future, asked on the stage of the playground.
 
 import assert from "node:assert/strict";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A popover with the HTML snippets that embed the current moment in another page.
 import { untrack } from "svelte";
-import { getSession } from "../state/session.svelte.ts";
+import { getSession } from "../watch/session.svelte.ts";
 import { embedEn } from "./en.ts";
 import { embedZh } from "./zh.ts";
 import { panelStrings } from "../text/panels.ts";
@@ -11,7 +11,7 @@ import IconButton from "../kit/IconButton.svelte";
 import { stillOfFrame } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { embedLines } from "./addresses.ts";
 import { stillSvg } from "./still_svg.ts";
-import { getPage } from "../state/page.svelte.ts";
+import { getPage } from "../app/page.svelte.ts";
 
 let { onclose }: { readonly onclose: () => void } = $props();
 const page = getPage();

@@ -2,24 +2,24 @@
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
 import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
 import { situationOf } from "#core/cluster/situation.ts";
-import { isPaletteKey, pressKey } from "../state/actions/keyboard.ts";
-import { setPage } from "../state/page.svelte.ts";
-import { type Session, setSession } from "../state/session.svelte.ts";
+import { isPaletteKey, pressKey } from "../watch/actions/keyboard.ts";
+import { setPage } from "../app/page.svelte.ts";
+import { type Session, setSession } from "../watch/session.svelte.ts";
 import type { EmbedStrings } from "./en.ts";
-import EventTrack from "../view/time/EventTrack.svelte";
+import EventTrack from "../watch/player/EventTrack.svelte";
 import Icon from "../kit/Icon.svelte";
-import Narration from "../view/shell/Narration.svelte";
-import Notice from "../view/shell/Notice.svelte";
+import Narration from "../watch/headline/Narration.svelte";
+import Notice from "../app/shell/Notice.svelte";
 import RichText from "../kit/RichText.svelte";
 import IconButton from "../kit/IconButton.svelte";
-import Stage from "../view/stage/Stage.svelte";
-import Transport from "../view/time/Transport.svelte";
-import ActionMenu from "../view/stage/ActionMenu.svelte";
+import Stage from "../watch/stage/Stage.svelte";
+import Transport from "../watch/player/Transport.svelte";
+import ActionMenu from "../watch/actions/ActionMenu.svelte";
 import { postToParent, watchVisibility } from "./messages.ts";
 import { siteAddress } from "./addresses.ts";
 import type { Subject } from "./subject.ts";
-import Lazy from "../view/shell/Lazy.svelte";
-import WhatHappened from "../view/watch/WhatHappened.svelte";
+import Lazy from "../kit/Lazy.svelte";
+import WhatHappened from "../watch/account/WhatHappened.svelte";
 
 interface Props {
   readonly session: Session;
@@ -96,7 +96,9 @@ $effect(() => {
       <p class="warn" role="alert">{error}</p>
     {:else if session.questions.asked}
       <!-- An answer about the future takes the place of the words, so that the ring stays in sight. -->
-      <Lazy load={() => import("../what_if/AnswerCard.svelte")} onclose={() => session.questions.close()}>
+      <Lazy
+        load={() => import("../watch/what_if/AnswerCard.svelte")}
+        onclose={() => session.questions.close()}>
         {#snippet children(AnswerCard)}<AnswerCard plain />{/snippet}
       </Lazy>
     {:else if broken}

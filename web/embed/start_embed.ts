@@ -4,11 +4,11 @@
 import { mount } from "svelte";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
-import { installConsole } from "../console.ts";
-import { type LanguageCode, languageIn, parseHash } from "../router.ts";
-import { Page } from "../state/page.svelte.ts";
-import { Session } from "../state/session.svelte.ts";
-import { Settings } from "../state/settings.svelte.ts";
+import { installConsole } from "../watch/console/console.ts";
+import { type LanguageCode, languageIn, parseHash } from "../app/router.ts";
+import { Page } from "../app/page.svelte.ts";
+import { Session } from "../watch/session.svelte.ts";
+import { Settings } from "../app/settings.svelte.ts";
 import { embedEn } from "./en.ts";
 import { embedZh } from "./zh.ts";
 import EmbedPage from "./EmbedPage.svelte";

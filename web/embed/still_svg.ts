@@ -2,8 +2,8 @@
 // follows the host's colour scheme, unless its URL ends in `#light` or `#dark`.
 
 import { type Still, STILL_CELLS_MAX } from "#core/cluster/timeline/classic_scenarios/mod.ts";
-import { round } from "../geometry/angles.ts";
-import { ringLinks, ringPlace } from "../geometry/small_ring.ts";
+import { round } from "../kit/geometry/angles.ts";
+import { ringLinks, ringPlace } from "../kit/geometry/small_ring.ts";
 
 const [WIDTH, HEIGHT, CELL] = [304, 164, 9] as const;
 const RING = { x: 74, y: HEIGHT / 2, radius: 50 };

@@ -2,12 +2,12 @@
 // step. The page that owns it puts it on the stage, paused.
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
-import type { Place } from "../router.ts";
-import type { Session } from "../state/session.svelte.ts";
+import type { Place } from "../app/router.ts";
+import type { Session } from "../watch/session.svelte.ts";
 import type { EmbedStrings } from "./en.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
-import { loadRun } from "../state/time/open_run.ts";
+import { loadRun } from "../watch/player/open_run.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 
 export interface Subject {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Keeps an error in one panel from freezing the page. The panel shows a message and can be drawn again.
 import type { Snippet } from "svelte";
-import { getPage } from "../state/page.svelte.ts";
+import { getPage } from "../app/page.svelte.ts";
 
 let { children }: { readonly children: Snippet } = $props();
 const page = getPage();

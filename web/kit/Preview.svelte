@@ -1,6 +1,6 @@
 <script lang="ts">
 // A page's empty state: a few small illustrations with captions that preview what it offers.
-import type { SignMark } from "../geometry/signs.ts";
+import type { SignMark } from "./geometry/signs.ts";
 import Sign from "./Sign.svelte";
 
 let {

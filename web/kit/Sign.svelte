@@ -1,6 +1,6 @@
 <script lang="ts">
 // The small picture of a row in a list. It is decoration: the words beside it have the same content.
-import type { SignMark } from "../geometry/signs.ts";
+import type { SignMark } from "./geometry/signs.ts";
 
 interface Props {
   readonly marks: readonly SignMark[] | undefined;

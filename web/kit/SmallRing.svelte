@@ -3,9 +3,9 @@
 // One without is a dot, or a cross if it is down.
 import type { Snippet } from "svelte";
 import type { DrawnRole } from "#core/cluster/reading.ts";
-import { type Point, round } from "../geometry/angles.ts";
-import { type Ring, type RingCuts, ringLinks, ringPlace } from "../geometry/small_ring.ts";
-import { groupOutline } from "../geometry/wall.ts";
+import { type Point, round } from "./geometry/angles.ts";
+import { type Ring, type RingCuts, ringLinks, ringPlace } from "./geometry/small_ring.ts";
+import { groupOutline } from "./geometry/wall.ts";
 import SmallDisc from "./SmallDisc.svelte";
 
 interface Props extends Ring {

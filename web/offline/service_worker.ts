@@ -1,7 +1,7 @@
 // Keeps one complete version of the site in this browser, so that it opens without a network. A new version
 // is fetched beside the old one and waits until the visitor asks for it, so an open page never loses the
 // files it was built with. Plain pages, such as the guide, come from the network when there is one, so
-// corrections arrive at once. `vite_plugin.ts` builds this script separately and defines the two constants
+// corrections arrive at once. A plugin in `web/build` builds this script separately and defines the two constants
 // below.
 
 /** Every file of this version, relative to the site's folder. A page has the name of its folder. */

@@ -6,7 +6,7 @@ import { download } from "../kit/download.ts";
 import { closedByEscape, closedByPressOutside } from "../kit/escape.ts";
 import Icon from "../kit/Icon.svelte";
 import { takesFocus, typesIntoItsField } from "../kit/typing.ts";
-import type { LanguageCode } from "../router.ts";
+import type { LanguageCode } from "../app/router.ts";
 import { paletteEn } from "./en.ts";
 import type { Entry } from "./kinds.ts";
 import { resultsFor } from "./results.ts";

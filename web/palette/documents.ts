@@ -7,7 +7,7 @@ import { EXAM_HASH, EXAM_SLUG } from "../addresses/exam.ts";
 import { lessonHash, lessonNameOf } from "../addresses/lessons.ts";
 import { ESSAY_PATH, GLOSSARY_PATH, plainPath } from "../addresses/plain.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../addresses/revise.ts";
-import { hashOf, type LanguageCode } from "../router.ts";
+import { hashOf, type LanguageCode } from "../app/router.ts";
 import { learnEn } from "../pages/lessons/en.ts";
 import { reviseEn } from "../pages/lessons/revise/en.ts";
 import { reviseZh } from "../pages/lessons/revise/zh.ts";

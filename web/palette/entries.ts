@@ -1,12 +1,12 @@
 // Builds the command palette's entries: actions, views and settings. Each can be found by its name in
 // both languages.
 
-import { DRAWERS } from "../state/drawers.svelte.ts";
-import { siteViewFor } from "../view/site_view.svelte.ts";
-import type { Session } from "../state/session.svelte.ts";
-import { STOP_NAMES } from "../state/time/time_travel.svelte.ts";
-import { type ActionRow, clusterActions, linkActions } from "../state/actions/action_table.ts";
-import { memberActions } from "../state/actions/member_actions.ts";
+import { DRAWERS } from "../watch/drawers/drawers.svelte.ts";
+import { siteViewFor } from "../watch/sites/site_view.svelte.ts";
+import type { Session } from "../watch/session.svelte.ts";
+import { STOP_NAMES } from "../watch/player/time_travel.svelte.ts";
+import { type ActionRow, clusterActions, linkActions } from "../watch/actions/action_table.ts";
+import { memberActions } from "../watch/actions/member_actions.ts";
 import { en, type Strings } from "../text/en.ts";
 import type { PaletteStrings } from "./en.ts";
 import { zh } from "../text/zh.ts";

@@ -3,8 +3,8 @@
 // configuration and another under the new one.
 import { untrack } from "svelte";
 import { countOn, elects, type ListChange, membersIn, twoLeaders } from "#core/teaching/puzzles/lists.ts";
-import { CROWN } from "../geometry/marks.ts";
-import { getPage } from "../state/page.svelte.ts";
+import { CROWN } from "../kit/geometry/marks.ts";
+import { getPage } from "../app/page.svelte.ts";
 import { boardStrings } from "./board_words.ts";
 import Verdict from "../kit/Verdict.svelte";
 

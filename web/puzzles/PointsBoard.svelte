@@ -10,7 +10,7 @@ import {
   type Points,
   spanOf,
 } from "#core/teaching/puzzles/points.ts";
-import { getPage } from "../state/page.svelte.ts";
+import { getPage } from "../app/page.svelte.ts";
 import { boardStrings, conflictText, stateText } from "./board_words.ts";
 import Verdict from "../kit/Verdict.svelte";
 import PointsPicture from "./PointsPicture.svelte";

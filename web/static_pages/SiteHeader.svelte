@@ -10,9 +10,9 @@ import IconButton from "../kit/IconButton.svelte";
 import { isChord, shortcutKey } from "../kit/shortcuts.ts";
 import { remember, storedSetting } from "../kit/stored_settings.ts";
 import { applyTheme, nextTheme, THEME_ICONS, type ThemeName, themeNamed } from "../kit/theme.ts";
-import type { PageName } from "../router.ts";
+import type { PageName } from "../app/router.ts";
 import type { Strings } from "../text/en.ts";
-import SiteNav from "../view/shell/SiteNav.svelte";
+import SiteNav from "../app/shell/SiteNav.svelte";
 
 interface Props {
   readonly language: Language;

@@ -1,4 +1,4 @@
-// Renders the plain pages and their sitemap. `vite_plugin.ts` bundles this file and runs it while the site is
+// Renders the plain pages and their sitemap. A build plugin bundles this file and runs it while the site is
 // built.
 
 import { type Language, LANGUAGES } from "#core/base/language.ts";

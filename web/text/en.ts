@@ -1,22 +1,32 @@
 // The page's texts in English. Present tense; the member, then the cause, then the effect; at most 20 words;
 // digits for counts. `zh.ts` has the same shape, which the type checker enforces.
 
-import { extraLabels } from "../extras.ts";
+import { extraLabels } from "../app/extras.ts";
 import type { HostingProblem } from "#workers/browser/cluster.ts";
-import type { TrackMark } from "../geometry/time_track.ts";
+import type { TrackMark } from "../watch/player/time_track.ts";
 import { LABELS_EN } from "#core/cluster/sentences/actions_en.ts";
 import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
 import { eventText } from "./event_text.ts";
 import { offlineEn } from "../offline/en.ts";
-import { runsEn } from "./runs_en.ts";
+import { runsEn } from "../watch/player/runs_en.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { DrawnRole } from "#core/cluster/reading.ts";
 import { type Rich } from "./rich.ts";
-import { list, plural, quorum, quorumHolders, situation, term, wait, Word, word } from "./situation_en.ts";
+import {
+  list,
+  plural,
+  quorum,
+  quorumHolders,
+  situation,
+  term,
+  wait,
+  Word,
+  word,
+} from "../watch/headline/situation_en.ts";
 import type { Flight } from "#core/cluster/frame.ts";
-import { flightsEn, flightText } from "./flights_en.ts";
+import { flightsEn, flightText } from "../watch/stage/flights_en.ts";
 import type { Reason } from "#core/base/reason.ts";
-import { watchEn } from "./watch_en.ts";
+import { watchEn } from "../watch/actions/watch_en.ts";
 
 const roles: Record<DrawnRole, string> = {
   leader: "leader",

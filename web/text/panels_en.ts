@@ -2,12 +2,12 @@
 // the type checker enforces. Commands, flags and etcd's own messages are not translated: they are the same in
 // every language.
 
-import { entriesText, labelFrom } from "./flights_en.ts";
+import { entriesText, labelFrom } from "../watch/stage/flights_en.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
-import type { MessageShape } from "../geometry/marks.ts";
-import type { KeyVersion } from "../geometry/key_lanes.ts";
+import type { MessageShape } from "../kit/geometry/marks.ts";
+import type { KeyVersion } from "../watch/inspector/key_lanes.ts";
 
 export type SuggestionReason =
   | "whoLeads"

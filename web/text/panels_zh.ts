@@ -1,6 +1,6 @@
 // 抽屉与检查器各页的中文。结构与 panels_en.ts 相同，由类型检查。命令、参数和 etcd 自己的报错保持原文。
 
-import { entriesText, labelFrom } from "./flights_en.ts";
+import { entriesText, labelFrom } from "../watch/stage/flights_en.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 import type { PanelStrings } from "./panels_en.ts";

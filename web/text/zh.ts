@@ -2,21 +2,21 @@
 // 法定人数、成员、学习者、日志、日志条目、提交、退位、网络分区。英文词只在第一次出现时放在括号里。
 // tests/web/chinese_terms_test.ts 列出不再使用的词。
 
-import { extraLabels } from "../extras.ts";
+import { extraLabels } from "../app/extras.ts";
 import { LABELS_ZH } from "#core/cluster/sentences/actions_zh.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { eventText } from "./event_text.ts";
 import { offlineZh } from "../offline/zh.ts";
-import { runsZh } from "./runs_zh.ts";
+import { runsZh } from "../watch/player/runs_zh.ts";
 import type { DrawnRole } from "#core/cluster/reading.ts";
 import type { Strings } from "./en.ts";
 import { PHRASE_BREAK as B } from "./rich.ts";
-import { list, quorum, quorumHolders, situation, term, wait } from "./situation_zh.ts";
-import { flightText } from "./flights_en.ts";
-import { flightsZh } from "./flights_zh.ts";
+import { list, quorum, quorumHolders, situation, term, wait } from "../watch/headline/situation_zh.ts";
+import { flightText } from "../watch/stage/flights_en.ts";
+import { flightsZh } from "../watch/stage/flights_zh.ts";
 import { phrased } from "#core/base/reason.ts";
 import { REASONS_ZH } from "./reasons_zh.ts";
-import { watchZh } from "./watch_zh.ts";
+import { watchZh } from "../watch/actions/watch_zh.ts";
 
 const roles: Record<DrawnRole, string> = {
   leader: "领导者",

@@ -2,7 +2,7 @@
 // Draws a member as a circle of any size, in the stage's style.
 import type { SceneMember, Seat } from "../core/scene.ts";
 import Hatched from "#web/kit/Hatched.svelte";
-import RoleBadge from "#web/view/stage/RoleBadge.svelte";
+import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 import { seatPosition } from "./ring.ts";
 
 interface Props {

@@ -2,10 +2,10 @@
 // Draws the messages in flight, with the stage's symbols.
 import type { Flight } from "../core/scene.ts";
 import { DELAY_MS } from "../core/script.ts";
-import { markOf } from "#web/geometry/marks.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { markOf } from "#web/kit/geometry/marks.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { flightPoint } from "./ring.ts";
-import MessageMark from "#web/view/stage/MessageMark.svelte";
+import MessageMark from "#web/watch/stage/MessageMark.svelte";
 
 interface Props {
   readonly flights: readonly Flight[];

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Routes "Be a member" to the single-player game, the lesson plan or the classroom projector.
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { playEn } from "./en.ts";
 import { playZh } from "./zh.ts";
 import ClassroomPage from "./class/ClassroomPage.svelte";

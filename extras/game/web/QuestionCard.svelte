@@ -2,7 +2,7 @@
 // One question: what is asked, what the member knows, what it cannot know, and two answers that look alike.
 import { isChord, shortcutKey } from "#web/kit/shortcuts.ts";
 import type { AskedDecision, Question } from "../core/question.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
 import Icon from "#web/kit/Icon.svelte";
 import Kbd from "#web/kit/Kbd.svelte";

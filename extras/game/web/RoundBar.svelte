@@ -1,7 +1,7 @@
 <script lang="ts">
 // The game's footer: the rounds with their outcomes, Undo, and a button that copies the link.
 import { ROUND_NAMES, type RoundName } from "../core/rounds.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { MemberGame } from "./member_game.svelte.ts";

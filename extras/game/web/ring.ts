@@ -1,8 +1,8 @@
 // The geometry of a game's ring, around the origin: infra1 at the top, the others clockwise.
 
 import { type Flight, type Scene, type Seat, SEATS } from "../core/scene.ts";
-import type { Point } from "#web/geometry/angles.ts";
-import { ringPlace } from "#web/geometry/small_ring.ts";
+import type { Point } from "#web/kit/geometry/angles.ts";
+import { ringPlace } from "#web/kit/geometry/small_ring.ts";
 
 export const RING_RADIUS = 100;
 

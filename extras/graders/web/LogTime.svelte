@@ -2,11 +2,11 @@
 // Playback controls for a log: step, play at a chosen speed, or drag along the timeline.
 import { onDestroy } from "svelte";
 import type { PlayedLog } from "../core/logs/played_log.ts";
-import { getSession } from "#web/state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import type { LogsStrings } from "./en.ts";
 import IconButton from "#web/kit/IconButton.svelte";
-import EventTrack from "#web/view/time/EventTrack.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import EventTrack from "#web/watch/player/EventTrack.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { played, text }: { readonly played: PlayedLog; readonly text: LogsStrings } = $props();
 const page = getPage();

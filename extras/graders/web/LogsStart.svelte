@@ -4,7 +4,7 @@ import type { LogsStrings } from "./en.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
 import { GO_LINES, GUIDE_LINES } from "./snippets.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { text }: { readonly text: LogsStrings } = $props();
 const page = getPage();

@@ -9,7 +9,7 @@ import { playWay } from "./play_way.ts";
 import { buildReport, findDamage } from "../core/report/report.ts";
 import { reportFileText } from "../core/report/report_file.ts";
 import { readCases } from "../content/cases.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { isSshLogin } from "../core/command_kinds.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/web/drawer_steps.ts";

@@ -9,7 +9,7 @@ import type { IncidentsStrings } from "./en.ts";
 import { reportOfUsers } from "./case_text.ts";
 import DrillRing from "./DrillRing.svelte";
 import type { PageDrill } from "./page_drill.svelte.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly drill: PageDrill;

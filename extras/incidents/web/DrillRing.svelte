@@ -4,13 +4,13 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { DrawnRole } from "#core/cluster/reading.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
 import type { RingMember } from "../jobs/drill_protocol.ts";
-import { ringLayout } from "#web/geometry/ring_layout.ts";
-import type { RingReading } from "#web/geometry/rings.ts";
+import { ringLayout } from "#web/kit/geometry/ring_layout.ts";
+import type { RingReading } from "#web/watch/stage/geometry/rings.ts";
 import type { IncidentsStrings } from "./en.ts";
-import MemberDisc from "#web/view/stage/MemberDisc.svelte";
-import MemberLabel from "#web/view/stage/MemberLabel.svelte";
-import QuorumArea from "#web/view/stage/QuorumArea.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import MemberDisc from "#web/watch/stage/MemberDisc.svelte";
+import MemberLabel from "#web/watch/stage/MemberLabel.svelte";
+import QuorumArea from "#web/watch/stage/QuorumArea.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
 
 let { members, text }: { readonly members: readonly RingMember[]; readonly text: IncidentsStrings } =

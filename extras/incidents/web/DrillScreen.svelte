@@ -4,15 +4,15 @@
 import { untrack } from "svelte";
 import { timeOfDay } from "./drill_lanes.ts";
 import type { IncidentsStrings } from "./en.ts";
-import EndpointPicker from "#web/view/drawer/EndpointPicker.svelte";
-import TerminalScreen from "#web/view/drawer/TerminalScreen.svelte";
+import EndpointPicker from "#web/watch/drawers/EndpointPicker.svelte";
+import TerminalScreen from "#web/watch/drawers/terminal/TerminalScreen.svelte";
 import DrillAside from "./DrillAside.svelte";
 import type { ShownLine } from "./drill_terminal.svelte.ts";
 import DrillTraffic from "./DrillTraffic.svelte";
 import MachineFiles from "./MachineFiles.svelte";
 import MachineLog from "./MachineLog.svelte";
 import type { PageDrill } from "./page_drill.svelte.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let {
   drill,

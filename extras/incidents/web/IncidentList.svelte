@@ -1,13 +1,13 @@
 <script lang="ts">
 // All incidents in the order of their difficulty. What is solved has its time and its number of commands.
 import type { IncidentCase } from "../core/case.ts";
-import { hashOf } from "#web/router.ts";
+import { hashOf } from "#web/app/router.ts";
 import type { IncidentsStrings } from "./en.ts";
 import { records } from "./records.svelte.ts";
 import Sign from "#web/kit/Sign.svelte";
 import FilePicker from "#web/kit/FilePicker.svelte";
 import { INCIDENT_SIGNS } from "./signs.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly cases: readonly IncidentCase[];

@@ -4,10 +4,10 @@
 import { onDestroy, untrack } from "svelte";
 import type { DrillReport } from "../core/report/report.ts";
 import { Explain, setExplain } from "#web/kit/prose/explain.svelte.ts";
-import { hashOf } from "#web/router.ts";
+import { hashOf } from "#web/app/router.ts";
 import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
-import PageBar from "#web/view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { readReportFile } from "../core/report/report_file.ts";
 import { drillManager } from "./drill_manager.svelte.ts";
 import DrillScreen from "./DrillScreen.svelte";
@@ -16,7 +16,7 @@ import { records } from "./records.svelte.ts";
 import ReportPage from "./ReportPage.svelte";
 import { type OpenedReport, servedReport } from "./report_source.ts";
 import { cases } from "virtual:incidents";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { router } = page;

@@ -5,7 +5,7 @@ import { byKind } from "#core/base/by_kind.ts";
 import { alertOf, alertOutcome, type AlertSeries, outageAtMs, ruleText } from "../core/alerts.ts";
 import type { DrillReport } from "../core/report/report.ts";
 import { timeOfDay } from "./drill_lanes.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { IncidentsStrings } from "./en.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import CopyButton from "#web/kit/CopyButton.svelte";

@@ -10,13 +10,13 @@ import type { DrillReport } from "../core/report/report.ts";
 import { reportFileText } from "../core/report/report_file.ts";
 import Blocks from "#web/kit/prose/Blocks.svelte";
 import InlineText from "#web/kit/prose/InlineText.svelte";
-import { hashOf } from "#web/router.ts";
-import { saveFile } from "#web/state/save_file.ts";
+import { hashOf } from "#web/app/router.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import type { IncidentsStrings } from "./en.ts";
 import DrillTimeline from "./DrillTimeline.svelte";
 import ReportAlert from "./ReportAlert.svelte";
 import ReportCommands from "./ReportCommands.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly report: DrillReport;

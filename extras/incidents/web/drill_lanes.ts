@@ -2,7 +2,7 @@
 
 import { scaleLinear } from "d3";
 import type { ClusterHealth } from "../core/cluster_view.ts";
-import { round } from "#web/geometry/angles.ts";
+import { round } from "#web/kit/geometry/angles.ts";
 
 const SECOND_MS = 1_000;
 /** Between two labels of the axis. */

@@ -2,7 +2,7 @@
 
 import { SvelteMap } from "svelte/reactivity";
 import { isRecord, parsedJson } from "#core/base/json.ts";
-import { remember, storedSetting } from "#web/state/settings.svelte.ts";
+import { remember, storedSetting } from "#web/app/settings.svelte.ts";
 
 export interface SolvedRecord {
   readonly ms: number;

@@ -1,6 +1,6 @@
 // The icon of each incident. It illustrates the title and never gives away the cause.
 
-import { arrow, box, cells, mark, open, ring, type SignMark, stopped, up } from "#web/geometry/signs.ts";
+import { arrow, box, cells, mark, open, ring, type SignMark, stopped, up } from "#web/kit/geometry/signs.ts";
 
 const client = (x: number, y: number) => mark("line", box(x, y - 4, 8, 8));
 const three = [up(37, 6, 3), up(31, 23, 3), up(43, 23, 3)];

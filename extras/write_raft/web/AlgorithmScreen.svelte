@@ -16,7 +16,7 @@ import TaskHead from "./TaskHead.svelte";
 import type { ShownRun } from "./watched_run.svelte.ts";
 import Workbench from "./Workbench.svelte";
 import { OWN_CLUSTER, WHOLE, writeHash } from "./addresses.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly whole: WholeFiles;

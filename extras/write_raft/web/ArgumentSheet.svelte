@@ -5,7 +5,7 @@ import type { Exercise } from "../core/verdict.ts";
 import type { WriteStrings } from "./en.ts";
 import ArgumentTable from "./ArgumentTable.svelte";
 import SituationPicture from "./SituationPicture.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { valueText } from "./values.ts";
 import type { Language } from "#core/base/language.ts";
 

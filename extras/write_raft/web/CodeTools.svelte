@@ -1,11 +1,11 @@
 <script lang="ts">
 // Under the code: how to leave the editor by keyboard, and the code as a file or a link.
-import { hashOf, inLanguage } from "#web/router.ts";
-import { saveFile } from "#web/state/save_file.ts";
+import { hashOf, inLanguage } from "#web/app/router.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import type { WriteStrings } from "./en.ts";
 import { CODE_LINK_LENGTH_MAX, codeQuery } from "./code_link.ts";
 import type { Draft } from "./draft.svelte.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import FilePicker from "#web/kit/FilePicker.svelte";
 import { copyText } from "#web/kit/clipboard.ts";
 

@@ -12,7 +12,7 @@ import SituationPicture from "./SituationPicture.svelte";
 import TaskHead from "./TaskHead.svelte";
 import Workbench from "./Workbench.svelte";
 import { WHOLE, writeHash } from "./addresses.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly exercise: Exercise;

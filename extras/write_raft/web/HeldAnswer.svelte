@@ -2,7 +2,7 @@
 // Shows a passing verdict: how much was tested, which faults were injected, and that this is not a proof.
 import { isSolved, type PassVerdict } from "../core/verdict.ts";
 import type { WriteStrings } from "./en.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly answer: PassVerdict;

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The visitor's own algorithm runs a cluster: the playground with a column of things to try.
-import { getSession } from "#web/state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import type { WriteStrings } from "./en.ts";
-import Playground from "#web/view/shell/Playground.svelte";
+import Playground from "#web/watch/layout/Playground.svelte";
 import { WHOLE, writeHash } from "./addresses.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let {
   hasCode,

@@ -2,16 +2,16 @@
 // The failing run beside the correct one, with its time. Members can be clicked and time can be moved, as in
 // the playground. A narrow screen has room for the failing run alone.
 import type { WriteStrings } from "./en.ts";
-import LogMatrix from "#web/view/matrix/LogMatrix.svelte";
-import Notice from "#web/view/shell/Notice.svelte";
-import Stage from "#web/view/stage/Stage.svelte";
-import ComparedStages from "#web/view/stage/ComparedStages.svelte";
-import EventTrack from "#web/view/time/EventTrack.svelte";
-import SpeedControl from "#web/view/time/SpeedControl.svelte";
-import Transport from "#web/view/time/Transport.svelte";
+import LogMatrix from "#web/watch/log/LogMatrix.svelte";
+import Notice from "#web/app/shell/Notice.svelte";
+import Stage from "#web/watch/stage/Stage.svelte";
+import ComparedStages from "#web/watch/stage/ComparedStages.svelte";
+import EventTrack from "#web/watch/player/EventTrack.svelte";
+import SpeedControl from "#web/watch/player/SpeedControl.svelte";
+import Transport from "#web/watch/player/Transport.svelte";
 import type { WatchedRun } from "./watched_run.svelte.ts";
-import { getPage } from "#web/state/page.svelte.ts";
-import StageLayers from "#web/view/shell/StageLayers.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import StageLayers from "#web/watch/layout/StageLayers.svelte";
 
 let { run, text }: { readonly run: WatchedRun; readonly text: WriteStrings } = $props();
 const page = getPage();

@@ -2,11 +2,11 @@
 // Draws an exercise's call with the stage's symbols. What the function decides is dashed, in the accent
 // colour.
 import type { Exercise } from "../core/verdict.ts";
-import { flightPose } from "#web/geometry/flight.ts";
-import { CROWN } from "#web/geometry/marks.ts";
+import { flightPose } from "#web/watch/stage/geometry/flight.ts";
+import { CROWN } from "#web/kit/geometry/marks.ts";
 import type { WriteStrings } from "./en.ts";
 import { SITUATION, situationOf } from "./situations.ts";
-import MessageMark from "#web/view/stage/MessageMark.svelte";
+import MessageMark from "#web/watch/stage/MessageMark.svelte";
 
 let { exercise, text }: { readonly exercise: Exercise; readonly text: WriteStrings } = $props();
 

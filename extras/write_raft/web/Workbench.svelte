@@ -9,7 +9,7 @@ import {
   type SolutionVerdict,
   type ViolationVerdict,
 } from "../core/verdict.ts";
-import { getSession } from "#web/state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import type { WriteStrings } from "./en.ts";
 import BreaksAnswer from "./BreaksAnswer.svelte";
 import CodeEditor from "./CodeEditor.svelte";
@@ -25,8 +25,8 @@ import RunSide from "./RunSide.svelte";
 import SearchBar from "./SearchBar.svelte";
 import { type Searcher, Trial } from "./trial.svelte.ts";
 import { type ShownRun, WatchedRun } from "./watched_run.svelte.ts";
-import { getPage } from "#web/state/page.svelte.ts";
-import type { StageHandle } from "#web/state/stage.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 
 interface Props {
   readonly subject: Subject;

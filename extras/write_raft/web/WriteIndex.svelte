@@ -9,7 +9,7 @@ import { passedMilestoneTests } from "./whole_names.ts";
 import { WHOLE, writeHash } from "./addresses.ts";
 import Sign from "#web/kit/Sign.svelte";
 import { EXERCISE_SIGNS } from "./signs.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 
 interface Props {

@@ -1,8 +1,8 @@
 <script module lang="ts">
 import { OWN_CLUSTER, WHOLE } from "./addresses.ts";
-import type { LoadedPage } from "#web/router.svelte.ts";
-import type { Place } from "#web/router.ts";
-import type { Session } from "#web/state/session.svelte.ts";
+import type { LoadedPage } from "#web/app/router.svelte.ts";
+import type { Place } from "#web/app/router.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
 import { installCodeHost } from "../jobs/code_host.ts";
 import { OwnCluster } from "./own_cluster.ts";
 import { savedCodeOfVisitor } from "./saved_code.svelte.ts";
@@ -41,13 +41,13 @@ export async function load({ path }: Place, session: Session): Promise<Partial<L
 import { MILESTONES } from "../core/whole_algorithm/milestones/mod.ts";
 import { writeEn, type WriteStrings } from "./en.ts";
 import { writeZh } from "./zh.ts";
-import PageBar from "#web/view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import OwnClusterPage from "./OwnClusterPage.svelte";
 import ExerciseScreen from "./ExerciseScreen.svelte";
 import { exercises, mistakes, whole } from "virtual:write-raft";
 import AlgorithmScreen from "./AlgorithmScreen.svelte";
 import WriteIndex from "./WriteIndex.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { router } = page;

@@ -3,7 +3,7 @@
 import { askToKeep } from "#workers/browser/keep_storage.ts";
 import { asCodeRecord, CODE_RECORD_FORMAT, type CodeRecord, isNewerRecord } from "./code_record.ts";
 import { CODE } from "#workers/browser/record_store.ts";
-import { StoredRecords } from "#web/state/stored_records.svelte.ts";
+import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
 
 export class SavedCode extends StoredRecords<CodeRecord> {
   /** The browser has not agreed to keep what is stored. */

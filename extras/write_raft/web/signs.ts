@@ -1,7 +1,18 @@
 // The icon of each exercise, drawn with the stage's symbols.
 
 import type { DecisionKey } from "#core/cluster/student_code.ts";
-import { arrow, box, cells, crown, mark, open, ring, type SignMark, timer, up } from "#web/geometry/signs.ts";
+import {
+  arrow,
+  box,
+  cells,
+  crown,
+  mark,
+  open,
+  ring,
+  type SignMark,
+  timer,
+  up,
+} from "#web/kit/geometry/signs.ts";
 
 const vote = (x: number, y: number, ink: SignMark["ink"] = "solid") =>
   mark(ink, `M${x} ${y - 5}l5 5l-5 5l-5 -5Z`);

@@ -5,8 +5,8 @@
 import type { DecisionKey } from "#core/cluster/student_code.ts";
 import type { EntrySafety } from "#core/member/view/view.ts";
 import type { Exercise } from "../core/verdict.ts";
-import type { Point } from "#web/geometry/angles.ts";
-import type { MessageShape } from "#web/geometry/marks.ts";
+import type { Point } from "#web/kit/geometry/angles.ts";
+import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 
 export const SITUATION = { width: 360, height: 190 } as const;

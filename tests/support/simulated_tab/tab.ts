@@ -16,7 +16,7 @@ import { EventLoop, Realm } from "./event_loop.ts";
 import { TabStorage } from "./storage.ts";
 // The page loads these lazily, which would take real time.
 import "#workers/browser/live/stopped_disk.ts";
-import "#web/state/time/run_modules.ts";
+import "#web/watch/player/run_modules.ts";
 
 export class SimulatedTab {
   readonly loop: EventLoop;

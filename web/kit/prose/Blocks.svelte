@@ -5,7 +5,7 @@ import { panelStrings } from "../../text/panels.ts";
 import CommandText from "../CommandText.svelte";
 import CopyButton from "../CopyButton.svelte";
 import InlineText from "./InlineText.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { blocks }: { readonly blocks: readonly Block[] } = $props();
 const page = getPage();

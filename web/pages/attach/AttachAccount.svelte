@@ -1,8 +1,8 @@
 <script lang="ts">
 // What happened since the page attached.
-import AccountList from "../../account/AccountList.svelte";
-import { getPage } from "../../state/page.svelte.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import AccountList from "#web/watch/account/AccountList.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { getAttachment } from "./attachment.svelte.ts";
 import { observedAccount } from "./observed_account.ts";
 import { getWords } from "./words.svelte.ts";

@@ -4,7 +4,7 @@
 import { getAttachment } from "./attachment.svelte.ts";
 import { hostOf } from "./endpoints.ts";
 import { getWords } from "./words.svelte.ts";
-import BarQuorum from "../../view/shell/BarQuorum.svelte";
+import BarQuorum from "#web/watch/headline/BarQuorum.svelte";
 
 let { ondetach }: { ondetach: () => void } = $props();
 const attachment = getAttachment();

@@ -27,7 +27,7 @@ $effect.root(() => {
 // A live view of a cluster that runs elsewhere: the ring, the part of the log that the members report, the
 // keys, and the events since the page attached.
 import { untrack } from "svelte";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import AttachBar from "./AttachBar.svelte";
 import AttachStage from "./AttachStage.svelte";
 import ConnectForm from "./ConnectForm.svelte";
@@ -35,7 +35,7 @@ import { type Endpoint, hostOf } from "./endpoints.ts";
 import { LocalControl } from "./local_control.svelte.ts";
 import type { Login } from "./login.ts";
 import { setWords, Words } from "./words.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { router } = page;

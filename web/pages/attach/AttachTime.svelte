@@ -2,7 +2,7 @@
 // The time since the page attached: the leaders as a ribbon of terms, and the events, newest first.
 import { getAttachment } from "./attachment.svelte.ts";
 import { getWords } from "./words.svelte.ts";
-import EventTrack from "../../view/time/EventTrack.svelte";
+import EventTrack from "#web/watch/player/EventTrack.svelte";
 
 const attachment = getAttachment();
 const words = getWords();

@@ -3,9 +3,9 @@
 import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
 import { diagnoseMajority } from "#core/teaching/local_cluster/mod.ts";
-import { getPage } from "../../state/page.svelte.ts";
-import { arcPath } from "../../geometry/angles.ts";
-import { WORDS_LEFT, wordsWidth } from "../../geometry/ring_layout.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import { arcPath } from "#web/kit/geometry/angles.ts";
+import { WORDS_LEFT, wordsWidth } from "#web/kit/geometry/ring_layout.ts";
 import { stalledMembers } from "./advice/availability.ts";
 import { labelsOf } from "./advice/situation.ts";
 import { getAttachment } from "./attachment.svelte.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Shows the repair advice step by step. Each command has its own block, because it must finish before the
 // next one runs.
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import CopyBlock from "../../kit/CopyBlock.svelte";
 import Procedure from "../../kit/Procedure.svelte";

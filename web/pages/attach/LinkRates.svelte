@@ -1,8 +1,8 @@
 <script lang="ts">
 // At real speed messages are too fast to be drawn in flight: a link shows the rate of each kind.
-import { isHollow, markOf, shapePath } from "../../geometry/marks.ts";
-import type { RingLayout } from "../../geometry/ring_layout.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { isHollow, markOf, shapePath } from "#web/kit/geometry/marks.ts";
+import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { getAttachment } from "./attachment.svelte.ts";
 import { placeRateLabels, type RatedLink } from "./link_figures.ts";
 import { type Rate, ratesOn } from "./link_rates.ts";

@@ -2,7 +2,7 @@
 // Names the members whose disks are slower than etcd advises, by the same rule as Sizing.
 import { FSYNC_P99_MS_MAX, isSlowDisk } from "#core/teaching/sizing/model/disk.ts";
 import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { getAttachment } from "./attachment.svelte.ts";
 import { getWords } from "./words.svelte.ts";
 

@@ -28,4 +28,4 @@ export type Refused = { readonly kind: "refused"; readonly message: string; read
 
 export type RequestResult<T> = { readonly kind: "ok"; readonly value: T } | Refused | NoResponse;
 
-export type { Json } from "../../state/json_lines.ts";
+export type { Json } from "./json_lines.ts";

@@ -1,7 +1,7 @@
 // The states of an attached cluster that a lesson may wait for. Each is reported repeatedly while it holds,
 // because a step of the lesson may begin after the cluster has reached the state.
 
-import { reportPageAction } from "../../state/page_actions.ts";
+import { reportPageAction } from "#web/app/page_actions.ts";
 import type { AttachedNode } from "./attached_nodes.ts";
 
 /** The input, read a few times a second. */

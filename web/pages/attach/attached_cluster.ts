@@ -4,7 +4,7 @@ import { Failure } from "#core/base/reason.ts";
 import type { ClusterCommand } from "#core/cluster/actions.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
-import { ShownCluster } from "../../state/time/shown_cluster.ts";
+import { ShownCluster } from "#web/watch/player/shown_cluster.ts";
 import type { LocalControl } from "./local_control.svelte.ts";
 
 export class AttachedCluster extends ShownCluster {

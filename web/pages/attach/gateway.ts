@@ -1,7 +1,7 @@
 // A client for a member's JSON gateway, which returns failures as values. Browsers hide why a request failed,
 // so the client probes for the reason where it can.
 
-import { jsonOf } from "../../state/json_lines.ts";
+import { jsonOf } from "./json_lines.ts";
 import type { Json, NoResponse, Refused, RequestResult } from "./answer.ts";
 import { type Endpoint, isMixedContent } from "./endpoints.ts";
 import { type Login, needsLogin, TokenSource } from "./login.ts";

@@ -4,7 +4,7 @@
 
 import type { Gateway, Json, NoResponse, Refused, RequestResult } from "./gateway.ts";
 import { prefixEnd, prefixStart } from "./key_bytes.ts";
-import { readLines } from "../../state/json_lines.ts";
+import { readLines } from "./json_lines.ts";
 import { Backoff, pause } from "./pause.ts";
 import {
   type KeyPage,

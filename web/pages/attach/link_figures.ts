@@ -1,8 +1,8 @@
 // Lays out the message-rate labels on the links. Each takes free space near its link, or is omitted if there
 // is none.
 
-import { round } from "../../geometry/angles.ts";
-import { type Area, overlap, type Place, type RingLayout } from "../../geometry/ring_layout.ts";
+import { round } from "#web/kit/geometry/angles.ts";
+import { type Area, overlap, type Place, type RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { Rate } from "./link_rates.ts";
 
 type Anchor = "start" | "middle" | "end";

@@ -4,7 +4,7 @@
 import type { MessageCount, RareEvent, TraceLine, ViewSummary } from "#core/member/view/trace_line.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Rate } from "./link_rates.ts";
-import { readLines } from "../../state/json_lines.ts";
+import { readLines } from "./json_lines.ts";
 import type { HexId } from "./responses.ts";
 
 /** Message rates are averaged over this time: short enough to show changes, long enough to be steady. */

@@ -1,7 +1,7 @@
 // Provides the Attach page's strings and number formats in the visitor's language.
 
 import { createContext } from "svelte";
-import type { Settings } from "../../state/settings.svelte.ts";
+import type { Settings } from "#web/app/settings.svelte.ts";
 import { attachEn, type AttachStrings } from "./en.ts";
 import { attachZh } from "./zh.ts";
 

@@ -1,6 +1,6 @@
 <script module lang="ts">
-import type { LoadedPage } from "../../router.svelte.ts";
-import { hashOf, type Place } from "../../router.ts";
+import type { LoadedPage } from "#web/app/router.svelte.ts";
+import { hashOf, type Place } from "#web/app/router.ts";
 import { momentQuery } from "./open_moment.ts";
 
 export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>> {
@@ -17,11 +17,11 @@ export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>
 import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { momentsEn, type MomentsStrings } from "./en.ts";
 import { momentsZh } from "./zh.ts";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import MomentCard from "./MomentCard.svelte";
 import { MOMENT_GROUPS } from "./groups.ts";
 import { stillsSoFar } from "./stills.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { unknown, isOpening = false }: { readonly unknown?: string; readonly isOpening?: boolean } = $props();
 const page = getPage();

@@ -3,11 +3,11 @@
 // long as the run is open.
 import { momentsEn } from "./en.ts";
 import { momentsZh } from "./zh.ts";
-import { hashOf } from "../../router.ts";
+import { hashOf } from "#web/app/router.ts";
 import { examHash } from "../../addresses/exam.ts";
-import { getSession } from "../../state/session.svelte.ts";
-import { type Lane, rootOf } from "../../state/time/time_machine.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
+import { type Lane, rootOf } from "#web/watch/player/time_machine.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { lane, query }: { readonly lane: Lane; readonly query: URLSearchParams } = $props();
 const page = getPage();

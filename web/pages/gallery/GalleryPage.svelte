@@ -3,14 +3,14 @@
 // that one.
 import { BROKEN_RULES, type BrokenRuleGroup, brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
-import { hashOf, PAGE_NAMES } from "../../router.ts";
+import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { galleryEn, type GalleryStrings } from "./en.ts";
 import { galleryZh } from "./zh.ts";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleOpen from "./RuleOpen.svelte";
 import RuleRow from "./RuleRow.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { router } = page;

@@ -3,7 +3,7 @@
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleCode from "./RuleCode.svelte";
 import { GUESSES, RULE_FACTS } from "./rule_facts.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { galleryEn } from "./en.ts";
 import { galleryZh } from "./zh.ts";
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";

@@ -2,7 +2,7 @@
 // leaders.
 
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
-import { box, crown as fullCrown, mark, open, ring, type SignMark, up } from "../../geometry/signs.ts";
+import { box, crown as fullCrown, mark, open, ring, type SignMark, up } from "#web/kit/geometry/signs.ts";
 
 const line = (d: string): SignMark => mark("line", d);
 const member = (x: number, y: number, r = 4.5): SignMark => open(x, y, r);

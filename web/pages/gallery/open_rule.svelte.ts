@@ -3,9 +3,9 @@
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { galleryRecord, galleryRuns } from "#core/cluster/timeline/gallery/mod.ts";
-import type { Session } from "../../state/session.svelte.ts";
-import type { StageHandle } from "../../state/stage.svelte.ts";
-import { paused } from "../../state/time/open_run.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
+import { paused } from "#web/watch/player/open_run.ts";
 import RuleBand from "./RuleBand.svelte";
 import RuleOutcome from "./RuleOutcome.svelte";
 

@@ -2,8 +2,8 @@
 // The button for the step's next action. If finding that action is the exercise, a hint button comes first.
 import { pageToVisit } from "#core/teaching/lessons/mod.ts";
 import InlineText from "../../kit/prose/InlineText.svelte";
-import { hashOf } from "../../router.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { takesFocus } from "./takes_focus.ts";

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The course index: all lessons in order, the reader's progress, and links to related pages.
 import type { GlossaryTerm, Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf, MORE_GROUPS, MORE_PAGES } from "../../router.ts";
-import { saveFile } from "../../state/save_file.ts";
+import { hashOf, MORE_GROUPS, MORE_PAGES } from "#web/app/router.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { numberedOf } from "../../addresses/lessons.ts";
 import { EXAM_HASH, EXAM_SLUG } from "../../addresses/exam.ts";
 import LessonList from "./LessonList.svelte";
@@ -13,7 +13,7 @@ import type { CourseProgress } from "./progress.svelte.ts";
 import TopicMap from "./revise/TopicMap.svelte";
 import { metTerms } from "./word_map.ts";
 import WordMap from "./WordMap.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly course: { readonly glossary: readonly GlossaryTerm[]; readonly lessons: readonly Lesson[] };

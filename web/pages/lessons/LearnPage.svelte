@@ -5,18 +5,18 @@ export { load } from "./load.svelte.ts";
 <script lang="ts">
 // The `#/learn` page. It shows the course index, one lesson, or a subpage such as the exam.
 import { course } from "virtual:lessons";
-import { getSession } from "../../state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { learnEn, type LearnStrings } from "./en.ts";
 import { learnZh } from "./zh.ts";
-import Playground from "../../view/shell/Playground.svelte";
+import Playground from "#web/watch/layout/Playground.svelte";
 import { Explain, setExplain } from "../../kit/prose/explain.svelte.ts";
 import LearnIndex from "./LearnIndex.svelte";
 import { tableOf } from "./lesson_table.ts";
 import LessonPanel from "./LessonPanel.svelte";
 import SizingLessons from "./SizingLessons.svelte";
 import LessonScreen from "./LessonScreen.svelte";
-import { getPage } from "../../state/page.svelte.ts";
-import type { Part } from "../../router.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import type { Part } from "#web/app/router.svelte.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 

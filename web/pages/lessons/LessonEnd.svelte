@@ -3,7 +3,7 @@
 import { course } from "virtual:lessons";
 import { EXAM_HASH } from "../../addresses/exam.ts";
 import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addresses/lessons.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { nextPages } from "./next_pages.ts";

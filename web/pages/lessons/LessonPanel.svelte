@@ -3,11 +3,11 @@
 import { shortcutKey } from "../../kit/shortcuts.ts";
 import { course } from "virtual:lessons";
 import { lessonPosition } from "../../addresses/lessons.ts";
-import { hashOf } from "../../router.ts";
-import { isSingleKey } from "../../state/actions/keyboard.ts";
-import { getPage } from "../../state/page.svelte.ts";
-import { getSession } from "../../state/session.svelte.ts";
-import AllControls from "../../view/shell/AllControls.svelte";
+import { hashOf } from "#web/app/router.ts";
+import { isSingleKey } from "#web/watch/actions/keyboard.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
+import AllControls from "#web/watch/layout/AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
 import LessonEnd from "./LessonEnd.svelte";

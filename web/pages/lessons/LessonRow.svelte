@@ -2,7 +2,7 @@
 // A lesson in the list: its question, its topic, and how far the reader has come.
 import { type Lesson, savedStepIndex } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 

@@ -10,8 +10,8 @@ import { printPlacement } from "#core/cluster/placement_text.ts";
 import { quorumOf, votersLeft } from "#core/teaching/sizing/losses.ts";
 import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
 import SmallRing from "../../kit/SmallRing.svelte";
-import { hashOf } from "../../router.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 
 let { purpose, text }: { purpose: Purpose; text: LearnStrings } = $props();

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The lessons on sizing alone, as the third part of the Sizing pages.
 import { course } from "virtual:lessons";
-import { hashOf } from "../../router.ts";
-import { getPage } from "../../state/page.svelte.ts";
-import PageBar from "../../view/shell/PageBar.svelte";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import SizingNav from "../sizing/SizingNav.svelte";
 import type { LearnStrings } from "./en.ts";
 import LessonList from "./LessonList.svelte";

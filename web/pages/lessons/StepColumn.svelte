@@ -15,7 +15,7 @@ import {
 } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { getExplain } from "../../kit/prose/explain.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import ExplainedWord from "./ExplainedWord.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";

@@ -2,7 +2,7 @@
 // The reader's place in a lesson, with a link to each step.
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 
 let {

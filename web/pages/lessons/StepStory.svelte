@@ -7,8 +7,8 @@ import { etcdCommandOf, type LessonStep, pageToVisit } from "#core/teaching/less
 import { guideAddress } from "../../addresses/lessons.ts";
 import Blocks from "../../kit/prose/Blocks.svelte";
 import InlineText from "../../kit/prose/InlineText.svelte";
-import { getPage } from "../../state/page.svelte.ts";
-import Lazy from "../../view/shell/Lazy.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
 import type { LearnStrings } from "./en.ts";
 import Evidence from "./Evidence.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";

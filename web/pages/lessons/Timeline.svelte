@@ -2,7 +2,7 @@
 // The events that a step names, evenly spaced: those of its story, then the reader's actions with their
 // results.
 import type { LessonStep } from "#core/teaching/lessons/mod.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonView } from "./lesson_view.ts";
 import { outcomeWords } from "./picture/caption.ts";

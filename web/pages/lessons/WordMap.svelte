@@ -4,7 +4,7 @@
 import type { GlossaryTerm } from "#core/teaching/lessons/mod.ts";
 import type { LearnStrings } from "./en.ts";
 import { MAP_PLACES, placed } from "./word_map.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly glossary: readonly GlossaryTerm[];

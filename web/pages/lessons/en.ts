@@ -1,7 +1,7 @@
 // The texts around the lessons in English, loaded on demand. `zh.ts` has the same shape. The text of
 // each lesson is in the lesson's folder.
 
-import { extraLabels } from "../../extras.ts";
+import { extraLabels } from "#web/app/extras.ts";
 import { sizesEn } from "./sizes/en.ts";
 import { startEn } from "./start/en.ts";
 

@@ -14,9 +14,9 @@ import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { type RunListener, type RunOrigin, SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
-import type { Session } from "../../state/session.svelte.ts";
-import type { Lane, StageOwner } from "../../state/time/time_machine.svelte.ts";
-import type { StageHandle } from "../../state/stage.svelte.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+import type { Lane, StageOwner } from "#web/watch/player/time_machine.svelte.ts";
+import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 
 interface StageSettings {
   readonly session: Session;

@@ -6,9 +6,9 @@ import { EXAM_SLUG } from "../../addresses/exam.ts";
 import { lessonNamed, stepNamed } from "../../addresses/lessons.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../../addresses/revise.ts";
 import { download } from "../../kit/download.ts";
-import type { LoadedPage, Part, Scope } from "../../router.svelte.ts";
-import type { Place } from "../../router.ts";
-import type { Session } from "../../state/session.svelte.ts";
+import type { LoadedPage, Part, Scope } from "#web/app/router.svelte.ts";
+import type { Place } from "#web/app/router.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";
 import { CourseProgress } from "./progress.svelte.ts";
 

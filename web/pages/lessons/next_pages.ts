@@ -1,7 +1,7 @@
 // Suggests related challenges and pages at the end of a lesson.
 
 import { type Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf, PAGE_NAMES } from "../../router.ts";
+import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 
 const CHALLENGES = ["committed-gone", "longest-outage", "no-leader"] as const;

@@ -2,7 +2,7 @@
 
 import type { LessonProgress } from "#core/teaching/lessons/mod.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
-import { StoredRecords } from "../../state/stored_records.svelte.ts";
+import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
 import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The stored record of one lesson. */

@@ -16,11 +16,11 @@ import {
 } from "#core/teaching/possible/exam_files.ts";
 import { SHEET_EN } from "#core/teaching/possible/sentences_en.ts";
 import { SHEET_ZH } from "#core/teaching/possible/sentences_zh.ts";
-import { saveFile } from "../../state/save_file.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import type { PossibleStrings } from "./en.ts";
 import SmallPicture from "./SmallPicture.svelte";
 import { tick } from "svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { text }: { text: PossibleStrings } = $props();
 const COUNT = 10;

@@ -7,20 +7,20 @@ import { MEMBERS_MAX, type Picture, pictureText } from "#core/teaching/possible/
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
 import { EXAM_HASH } from "../../addresses/exam.ts";
-import { hashOf } from "../../router.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";
 import Icon from "../../kit/Icon.svelte";
 import IconButton from "../../kit/IconButton.svelte";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { Drawing, ROWS_MIN } from "./drawing.svelte.ts";
 import ExamPart from "./ExamPart.svelte";
 import { FIGURES } from "./figures.ts";
 import LogGrid from "./LogGrid.svelte";
 import PictureVerdict from "./PictureVerdict.svelte";
 import SmallPicture from "./SmallPicture.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
 
 const page = getPage();

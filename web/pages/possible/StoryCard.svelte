@@ -3,12 +3,12 @@
 import { type Picture, pictureText } from "#core/teaching/possible/picture.ts";
 import { POSSIBLE_EN } from "#core/teaching/possible/sentences_en.ts";
 import { POSSIBLE_ZH } from "#core/teaching/possible/sentences_zh.ts";
-import { hashOf } from "../../router.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";
 import IconButton from "../../kit/IconButton.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
 
 interface Props {

@@ -3,10 +3,10 @@
 import type { Picture } from "#core/teaching/possible/picture.ts";
 import { storyRun } from "#core/teaching/possible/story_run.ts";
 import type { Act } from "#core/teaching/possible/story.ts";
-import type { Scope } from "../../router.svelte.ts";
-import { hashOf } from "../../router.ts";
-import type { Session } from "../../state/session.svelte.ts";
-import { paused } from "../../state/time/open_run.ts";
+import type { Scope } from "#web/app/router.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+import { paused } from "#web/watch/player/open_run.ts";
 import StoryCard from "./StoryCard.svelte";
 
 /** Cluster seconds per real second: a step takes a few seconds to watch. */

@@ -1,9 +1,9 @@
 // The playground with a recorded run: `#/run?…` holds a run, and `#/run?g=…` names a rule of the gallery.
 
 import { download } from "../../kit/download.ts";
-import type { Scope } from "../../router.svelte.ts";
-import { hashOf } from "../../router.ts";
-import type { Session } from "../../state/session.svelte.ts";
+import type { Scope } from "#web/app/router.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
 
 export async function loadRunLink(query: URLSearchParams, session: Session): Promise<(scope: Scope) => void> {
   const name = query.get("g");
@@ -15,8 +15,8 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
     };
   }
   const [{ loadRun }, { readRunQuery }, words] = await Promise.all([
-    import("../../state/time/open_run.ts"),
-    import("../../state/time/run_modules.ts"),
+    import("#web/watch/player/open_run.ts"),
+    import("#web/watch/player/run_modules.ts"),
     query.has("m") || query.has("exam")
       ? download(() => import("../classic_scenarios/RunWords.svelte"))
       : null,

@@ -4,13 +4,13 @@
 import { utf8 } from "#core/base/bytes.ts";
 import { tar } from "#core/base/tar.ts";
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
-import { saveFile } from "../../state/save_file.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import type { SetupStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
 import ReviewFiles from "./ReviewFiles.svelte";
 import { savedText, splitAtMatches } from "./output.ts";
 import { getSetup } from "./setup.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
 
 let { text, onsaved }: { text: SetupStrings; onsaved: () => void } = $props();

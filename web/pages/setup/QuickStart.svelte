@@ -2,8 +2,8 @@
 // The first steps on the visitor's own machine. They are for a clone, which needs no installed command.
 import CodeText from "../../kit/CodeText.svelte";
 import CopyBlock from "../../kit/CopyBlock.svelte";
-import { hashOf } from "../../router.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "../../text/panels.ts";
 import type { SetupStrings } from "./en.ts";
 

@@ -11,13 +11,13 @@ import { tick, untrack } from "svelte";
 import { setupSentence } from "#core/etcd/setup/mod.ts";
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
-import { hashOf } from "../../router.ts";
-import { reportPageAction } from "../../state/page_actions.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { reportPageAction } from "#web/app/page_actions.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { setupEn, type SetupStrings } from "./en.ts";
 import { setupZh } from "./zh.ts";
-import PageBar from "../../view/shell/PageBar.svelte";
-import BarQuorum from "../../view/shell/BarQuorum.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
+import BarQuorum from "#web/watch/headline/BarQuorum.svelte";
 import FindMethod from "./FindMethod.svelte";
 import {
   FIELD_LENGTH_MAX,
@@ -34,7 +34,7 @@ import QuickStart from "./QuickStart.svelte";
 import SizePicker from "./SizePicker.svelte";
 import { describedSites, sizingQuery } from "./sizing_link.ts";
 import WarningBar from "./WarningBar.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();

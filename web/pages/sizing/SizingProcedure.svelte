@@ -3,7 +3,7 @@
 import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
 import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import Procedure from "#web/kit/Procedure.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import { getSizing } from "./sizing.svelte.ts";
 

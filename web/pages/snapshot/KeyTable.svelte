@@ -4,7 +4,7 @@ import type { ShownBytes } from "#workers/jobs/snapshot/snapshot_protocol.ts";
 import { bytesText } from "../../text/bytes.ts";
 import { type SnapshotStrings } from "./en.ts";
 import { KEYS_PER_PAGE, type SnapshotView } from "./snapshot.svelte.ts";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { view, text }: { readonly view: SnapshotView; readonly text: SnapshotStrings } = $props();
 const page = getPage();

@@ -7,19 +7,19 @@ const view = new SnapshotView();
 <script lang="ts">
 // An etcd snapshot, opened in the tab: its summary, its keys, and a cluster that starts from them.
 import { SNAPSHOT_BYTES_MAX } from "#workers/jobs/snapshot/open_snapshot.ts";
-import { getSession } from "../../state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import { bytesText } from "../../text/bytes.ts";
 import { snapshotEn, type SnapshotStrings } from "./en.ts";
 import { snapshotZh } from "./zh.ts";
 import CodeText from "../../kit/CodeText.svelte";
-import { cells, CLUSTER, KEYS } from "../../geometry/signs.ts";
+import { cells, CLUSTER, KEYS } from "#web/kit/geometry/signs.ts";
 import Preview from "../../kit/Preview.svelte";
 import FilePicker from "../../kit/FilePicker.svelte";
-import PageBar from "../../view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import KeyTable from "./KeyTable.svelte";
 import RestorePanel from "./RestorePanel.svelte";
 import SummaryPanel from "./SummaryPanel.svelte";
-import { getPage } from "../../state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import FileDrop from "../../kit/FileDrop.svelte";
 import { leaderOf } from "#core/cluster/reading.ts";
 

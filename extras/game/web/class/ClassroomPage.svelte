@@ -3,7 +3,7 @@
 // screen of 1080 lines.
 import { onDestroy } from "svelte";
 import type { ClassRound } from "../../core/class/classroom.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { classEn } from "./en.ts";
 import { classZh } from "./zh.ts";
 import type { PlayStrings } from "../en.ts";

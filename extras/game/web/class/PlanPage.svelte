@@ -1,10 +1,10 @@
 <script lang="ts">
 // The lesson plan for a teacher, to read or to print.
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { classEn } from "./en.ts";
 import { classZh } from "./zh.ts";
 import type { PlayStrings } from "../en.ts";
-import PageBar from "#web/view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { playHash } from "../addresses.ts";
 import { LESSON, LESSON_MINUTES, OPENING_MINUTES } from "./lesson_plan.ts";
 

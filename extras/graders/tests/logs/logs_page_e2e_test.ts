@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { readLog } from "../../core/logs/read_log.ts";
 import { browserTest } from "#tests/support/browser.ts";
-import type { FlotillaConsole } from "#web/console_api.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { openPlayground, violationsOf } from "#tests/web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -10,12 +10,12 @@ import { operatorEvent } from "#core/cluster/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import type { ClientRequest } from "#core/member/io.ts";
-import { foldRequests } from "#web/account/rows.ts";
+import { foldRequests } from "#web/watch/account/rows.ts";
 import { observedAccount } from "#web/pages/attach/observed_account.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import { read, textOf as print } from "#tests/support/account/reading.ts";
 import { AccountedRun, get, put } from "./random_run.ts";
-import { accountOf } from "#web/account/feed.ts";
+import { accountOf } from "#web/watch/account/feed.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 

@@ -4,7 +4,7 @@
 import { type ExamCase, repeatSteps } from "#core/teaching/lessons/exam/cases.ts";
 import PointsBoard from "#web/puzzles/PointsBoard.svelte";
 import PointsPicture from "#web/puzzles/PointsPicture.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { ExamStrings } from "./en.ts";
 import { caseWords } from "./case_words.ts";
 

@@ -5,7 +5,7 @@ import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import SmallPicture from "../../possible/SmallPicture.svelte";
 import type { ExamStrings } from "./en.ts";
 import { type LogsItem, memberName, questionText } from "./exam_words.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let {
   item,

@@ -10,14 +10,14 @@ import { untrack } from "svelte";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { examEn } from "./en.ts";
 import { examZh } from "./zh.ts";
-import PageBar from "#web/view/shell/PageBar.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
 import { EXAM_SLUG, examHash } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { optionsOf, sizingWords } from "./exam_words.ts";
 import ExamCaseView from "./ExamCaseView.svelte";
 import ExamItemView from "./ExamItemView.svelte";
 import ExamResult from "./ExamResult.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
   $props();

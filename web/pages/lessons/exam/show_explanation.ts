@@ -7,10 +7,10 @@ import { clusterOf } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { pictureText } from "#core/teaching/possible/picture.ts";
 import { runQuery } from "#workers/share/run_link.ts";
 import { playStory } from "../../possible/play_story.ts";
-import type { Scope } from "#web/router.svelte.ts";
-import type { Session } from "#web/state/session.svelte.ts";
-import { hashOf } from "#web/router.ts";
-import { paused } from "#web/state/time/open_run.ts";
+import type { Scope } from "#web/app/router.svelte.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { paused } from "#web/watch/player/open_run.ts";
 import type { LogsItem } from "./exam_words.ts";
 
 /** @param exam its address, for the way back. */

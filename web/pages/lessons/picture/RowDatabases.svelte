@@ -1,7 +1,7 @@
 <script lang="ts">
 // Each member's database file against its quota, under the member.
 import type { MemberId } from "#core/base/ids.ts";
-import { getSession } from "#web/state/session.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import type { RowLayout } from "./row_layout.ts";

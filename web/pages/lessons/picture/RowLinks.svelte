@@ -1,9 +1,9 @@
 <script lang="ts">
 // Draws the network in a lesson's picture: partitions, single cut links, and messages in flight.
 import type { MemberId } from "#core/base/ids.ts";
-import { bundleFlights, flightProgress } from "#web/geometry/flight.ts";
-import { isHollow, markOf, shapePath, signPath } from "#web/geometry/marks.ts";
-import { getSession } from "#web/state/session.svelte.ts";
+import { bundleFlights, flightProgress } from "#web/watch/stage/geometry/flight.ts";
+import { isHollow, markOf, shapePath, signPath } from "#web/kit/geometry/marks.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import { areApart, type MemberGroup } from "./groups.ts";
 import { arcBetween, type RowLayout } from "./row_layout.ts";

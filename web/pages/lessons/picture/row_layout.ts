@@ -1,7 +1,7 @@
 // A lesson draws its members in one row, so that logs, buttons and labels can stand right under them.
 // Boxes group the members by site, or by side of a partition. Messages travel on arcs above the row.
 
-import type { Point } from "#web/geometry/angles.ts";
+import type { Point } from "#web/kit/geometry/angles.ts";
 
 export interface Span {
   readonly left: number;

@@ -2,15 +2,15 @@
 // Free-text revision questions. The reader writes an answer, reveals the model answer, and ticks the points
 // that they covered. Nothing is graded automatically.
 import { type Topic, TOPICS } from "#core/teaching/lessons/exam/topics.ts";
-import { hashOf } from "#web/router.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { EXAM_HASH } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { EXPLAIN_SLUG, POINT_RUNS } from "#web/addresses/revise.ts";
 import { type Explanation, EXPLANATION_LENGTH_MAX, explanationOf, saveExplanation } from "./explanations.ts";
-import PageLayout from "#web/view/shell/PageLayout.svelte";
+import PageLayout from "#web/app/shell/PageLayout.svelte";
 
 let {
   name,

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Where etcd differs from the Raft paper: one sheet to read and to print.
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { SHEET_RUNS, type SheetRow } from "#web/addresses/revise.ts";
-import PageLayout from "#web/view/shell/PageLayout.svelte";
+import PageLayout from "#web/app/shell/PageLayout.svelte";
 
 const page = getPage();
 const text = $derived((page.language === "zh" ? reviseZh : reviseEn).sheet);

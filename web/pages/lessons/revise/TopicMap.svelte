@@ -2,8 +2,8 @@
 // Lists the exam topics, each with its lesson's status and the reader's self-assessed score.
 import { type Topic, TOPICS } from "#core/teaching/lessons/exam/topics.ts";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { hashOf } from "#web/router.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { lessonHash, lessonPosition } from "#web/addresses/lessons.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The end of "Three or five?": the recommendation, and a link that opens each choice in Sizing.
-import { hashOf } from "#web/router.ts";
+import { hashOf } from "#web/app/router.ts";
 import type { LearnStrings } from "../en.ts";
 import { takesFocus } from "../takes_focus.ts";
 

@@ -2,10 +2,10 @@
 // One of the clusters that stand side by side. Members 1 and 2 are on the left, so that a straight line can
 // cut them off. With zones, A is above B and C.
 import type { SizeState } from "#core/teaching/lessons/course/size_comparison.ts";
-import type { Point } from "#web/geometry/angles.ts";
-import { groupOutline } from "#web/geometry/wall.ts";
+import type { Point } from "#web/kit/geometry/angles.ts";
+import { groupOutline } from "#web/kit/geometry/wall.ts";
 import Hatched from "#web/kit/Hatched.svelte";
-import RoleBadge from "#web/view/stage/RoleBadge.svelte";
+import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 
 let {
   state,

@@ -2,7 +2,7 @@
 // Ends a bootstrap lesson with the commands that do the same with real members.
 import CodeText from "#web/kit/CodeText.svelte";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import type { StartStrings } from "./en.ts";
 import { realCommandsOf } from "./real_commands.ts";

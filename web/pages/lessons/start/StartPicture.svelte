@@ -1,7 +1,7 @@
 <script lang="ts">
 // The picture of a bootstrap step. From the top: where the member list comes from, the machines in their clusters,
 // their flags, the next action or the evidence, and their logs.
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import GoalButton from "../GoalButton.svelte";
 import type { LessonSession } from "../lesson_session.svelte.ts";

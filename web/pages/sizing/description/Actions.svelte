@@ -1,7 +1,7 @@
 <script lang="ts">
 // What a description can be used for: setting it up, verifying it and sharing it.
 import { copyText } from "#web/kit/clipboard.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";
 import { setupHash } from "../setup_link.ts";
 import { getSizing } from "../sizing.svelte.ts";

@@ -2,7 +2,7 @@
 // The description in a narrow window: a card, which opens the form.
 import { printPlacement } from "#core/cluster/placement_text.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";
 import { lettered } from "./edit_sites.ts";

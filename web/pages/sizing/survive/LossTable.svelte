@@ -5,7 +5,7 @@ import { secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import { serviceText } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import { type Snippet, untrack } from "svelte";
 import type { SizingStrings } from "../en.ts";
 import { type Line, linesOf } from "./lines.ts";

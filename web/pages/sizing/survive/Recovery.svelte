@@ -2,7 +2,7 @@
 // The ways to recover once writes have stopped, best first. Only a voter can be forced.
 import type { ForcedRestart } from "#core/teaching/sizing/tolerance_table.ts";
 import { ESSAY_PATH, plainPath } from "#web/addresses/plain.ts";
-import { getPage } from "#web/state/page.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import Dialog from "../Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
 import SizingProcedure from "../SizingProcedure.svelte";

@@ -3,7 +3,7 @@
 import type { Language } from "#core/base/language.ts";
 import { SIZING_CHINESE, SIZING_ENGLISH, sizingSentence } from "#core/teaching/sizing/mod.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
-import { saveFile } from "#web/state/save_file.ts";
+import { saveFile } from "#web/kit/save_file.ts";
 import { untrack } from "svelte";
 import type { TableStrings } from "./en.ts";
 import { type Outcome, SizingPool } from "./pool.ts";

@@ -9,7 +9,7 @@ import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { printBytes, printMs } from "#core/teaching/sizing/model/quantities.ts";
 import { availabilityOf, linkCeilingOf } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { percentText } from "#core/teaching/sizing/sentences.ts";
-import { hashOf } from "#web/router.ts";
+import { hashOf } from "#web/app/router.ts";
 import { queryOf } from "../link.ts";
 import type { TableStrings } from "./en.ts";
 

@@ -4,7 +4,7 @@
 
 import { binomial } from "#core/teaching/sizing/formulas.ts";
 import { toleratedFailures } from "#core/member/raft/quorum.ts";
-import { round } from "#web/geometry/angles.ts";
+import { round } from "#web/kit/geometry/angles.ts";
 
 export const ROW_HEIGHT = 48;
 const BLOCK_WIDTH = 32;

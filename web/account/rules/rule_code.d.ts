@@ -1,6 +1,0 @@
-// The module that `vite_plugin.ts` generates: the source of each function that `rules.ts` names.
-
-declare module "virtual:rule-code" {
-  const code: Readonly<Record<string, string>>;
-  export default code;
-}

@@ -1,0 +1,39 @@
+<script lang="ts">
+// The last error, as a sentence. It covers no control, and stays until the reader closes it or goes to
+// another page.
+import IconButton from "#web/kit/IconButton.svelte";
+import { getPage } from "../page.svelte.ts";
+
+/** `fixed` anchors the notice to the bottom of the window instead of its container. */
+let { fixed = false }: { readonly fixed?: boolean } = $props();
+const page = getPage();
+</script>
+
+{#if page.notice}
+  <div class="notice float hstack gap-8" class:fixed role="alert">
+    <span>{page.notice()}</span>
+    {#if page.notice.reloadLabel}
+      <button type="button" class="btn sm no-shrink" onclick={() => location.reload()}>
+        {page.notice.reloadLabel()}
+      </button>
+    {/if}
+    <IconButton icon="close" label={page.text.error.dismiss} size={14} onclick={() => (page.notice = null)} />
+  </div>
+{/if}
+
+<style>
+.notice {
+  position: absolute;
+  z-index: 3;
+  left: 50%;
+  bottom: 12px;
+  transform: translateX(-50%);
+  width: max-content;
+  max-width: min(520px, calc(100% - 24px));
+  padding: var(--s-4) var(--s-4) var(--s-4) var(--s-12);
+  border-left: 3px solid var(--ink);
+}
+.notice.fixed {
+  position: fixed;
+}
+</style>

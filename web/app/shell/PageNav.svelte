@@ -1,0 +1,14 @@
+<script lang="ts">
+// The site navigation, with the router's page as the current one.
+import { GLOSSARY_PATH, plainPath } from "#web/addresses/plain.ts";
+import { getPage } from "../page.svelte.ts";
+import SiteNav from "./SiteNav.svelte";
+
+const page = getPage();
+const { pageName } = $derived(page.router.place);
+</script>
+
+<SiteNav
+  text={page.text.nav}
+  current={pageName === "run" ? "playground" : pageName}
+  glossary={plainPath(GLOSSARY_PATH, page.language)} />

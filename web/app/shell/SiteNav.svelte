@@ -1,0 +1,157 @@
+<script lang="ts">
+// The site navigation: the main pages, and a menu of the others. They are links, so that they can be opened
+// in another tab.
+import { hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../router.ts";
+import Icon from "#web/kit/Icon.svelte";
+import type { Strings } from "#web/text/en.ts";
+
+interface Props {
+  readonly text: Strings["nav"];
+  readonly current: PageName;
+  /** The app's address, on a static page. */
+  readonly app?: string;
+  /** The glossary's address: it is a static page. */
+  readonly glossary: string;
+}
+let { text, current, app = "", glossary }: Props = $props();
+const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(current));
+let nav: HTMLElement;
+let more: HTMLElement;
+let isOpen = $state(false);
+
+function closeOutside({ target }: Event): void {
+  if (!nav.contains(target as Node)) isOpen = false;
+}
+
+function closeAtEscape(event: KeyboardEvent): void {
+  if (!isOpen || event.key !== "Escape") return;
+  event.stopPropagation();
+  isOpen = false;
+  more.focus();
+}
+</script>
+
+<svelte:window
+  onhashchange={() => (isOpen = false)}
+  onpointerdown={closeOutside}
+  onfocusin={closeOutside}
+  onkeydowncapture={closeAtEscape} />
+
+<nav class="pages hstack stretch gap-20 no-shrink relative" aria-label={text.label} bind:this={nav}>
+  {#each MAIN_PAGES as pageName (pageName)}
+    <a
+      class="entry hstack inline sub relative"
+      href={app + hashOf(pageName)}
+      aria-current={pageName === current ? "page" : undefined}>
+      {#if pageName === "setup"}<span class="long">{text.runReal}</span><span class="short">
+          {text.main.setup}
+        </span>{:else}{text.main[pageName]}{/if}
+    </a>
+  {/each}
+  <button
+    type="button"
+    class="entry hstack inline gap-2 sub relative"
+    aria-expanded={isOpen}
+    aria-current={isInMore || undefined}
+    bind:this={more}
+    onclick={() => (isOpen = !isOpen)}>
+    {text.more}<Icon name="down" size={12} />
+  </button>
+  {#if isOpen}
+    <div class="more float hstack wrap">
+      {#each ["watch", "course", "operators"] as const as group (group)}
+        <div class="vstack" role="group" aria-label={text.groups[group]}>
+          <span class="small-label" aria-hidden="true">{text.groups[group]}</span>
+          {#each MORE_PAGES[group] as pageName (pageName)}
+            <a
+              class="hstack sub relative"
+              href={app + hashOf(pageName)}
+              aria-current={pageName === current ? "page" : undefined}
+              onclick={() => (isOpen = false)}>
+              {text.pages[pageName]}
+            </a>
+          {/each}
+          {#if group === "course"}<a class="hstack sub" href={glossary}>{text.pages["glossary"]}</a>{/if}
+        </div>
+      {/each}
+    </div>
+  {/if}
+</nav>
+
+<style>
+.pages {
+  align-self: stretch;
+}
+a,
+.entry {
+  min-height: var(--hit);
+  font-size: var(--t-md);
+  text-decoration: none;
+}
+a:hover,
+.entry:hover {
+  color: var(--ink);
+}
+[aria-current] {
+  color: var(--ink);
+  font-weight: var(--w-bold);
+}
+.entry[aria-current]::after {
+  content: "";
+  position: absolute;
+  left: 0;
+  right: 0;
+  bottom: 0;
+  height: 2px;
+  background: var(--accent);
+}
+.more {
+  position: absolute;
+  z-index: 20;
+  top: 100%;
+  left: 0;
+  width: max-content;
+  align-items: start;
+  gap: var(--s-8) var(--s-40);
+  padding: var(--s-12) var(--s-20);
+}
+.short {
+  display: none;
+}
+@media (max-width: 1399.9px) {
+  .long {
+    display: none;
+  }
+  .short {
+    display: inline;
+  }
+  .pages {
+    gap: var(--s-12);
+  }
+}
+@media (max-width: 1099.9px) {
+  .entry {
+    font-size: var(--t-sm);
+  }
+}
+@media (max-width: 799.9px) {
+  .pages {
+    flex: 1 0 100%;
+    flex-wrap: wrap;
+    justify-content: space-between;
+    gap: 0 var(--s-4);
+    max-width: 100%;
+  }
+  a,
+  .entry {
+    min-height: 44px;
+    font-size: var(--t-md);
+  }
+  .more {
+    position: static;
+    flex-basis: 100%;
+    margin-bottom: var(--s-8);
+    box-shadow: none;
+  }
+}
+</style>

@@ -1,0 +1,35 @@
+// Starts the page. The real cluster and the scripted one for development both come through here.
+// The page, the members, the recorder and the offline copy start in turn: together they would delay the first
+// frames.
+
+import { mount } from "svelte";
+import App from "./App.svelte";
+import { installConsole } from "../watch/console/console.ts";
+import { Page } from "./page.svelte.ts";
+import { type OpenCluster, Session } from "../watch/session.svelte.ts";
+import { Settings, storedSetting } from "./settings.svelte.ts";
+import { inNextTask } from "../kit/next_task.ts";
+import "../kit/style/kit.css";
+import { loadPage } from "./pages.ts";
+
+/** After this, the page is drawn without its cluster, so that the other pages can be reached. */
+const SPLASH_MS_MAX = 2_000;
+
+/** @param open starts the visitor's own cluster; it is called when a page first asks for that. */
+export async function start(open: OpenCluster): Promise<void> {
+  const page = new Page(new Settings(new URL(location.href), navigator.languages));
+  const session = new Session(page, open, storedSetting("seen") === null);
+  // The playground shows the reason if its cluster does not start.
+  const own = page.router.place.pageName === "playground" ? session.own().catch(() => {}) : null;
+  const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
+  await Promise.all([Promise.race([own, patience]), page.settings.ready]);
+  void page.router.start((place) => loadPage(place, session));
+  // Scripts take the console's presence to mean that the cluster is there.
+  if (own === null) installConsole(session);
+  else void own.then(() => installConsole(session));
+  // Split into two tasks, so that a slow phone can handle touch input between them.
+  await new Promise<void>(inNextTask);
+  const target = document.getElementById("app")!;
+  target.replaceChildren();
+  mount(App, { target, props: { page, session } });
+}

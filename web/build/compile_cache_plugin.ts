@@ -1,0 +1,43 @@
+// Keeps Svelte's output on disk between starts of `deno task play`, which otherwise spends half of its time
+// compiling components that have not changed. Builds never use it.
+
+import { hash } from "node:crypto";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Plugin } from "vite";
+import { pathOf } from "../../workers/command/project.js";
+
+const COMPILERS = ["vite-plugin-svelte:compile", "vite-plugin-svelte:compile-module"];
+/** The compiler's version and its options. */
+const SETTINGS = ["deno.lock", "vite.config.ts"];
+
+export function withCompileCache(plugins: Plugin[]): Plugin[] {
+  let settings: string | undefined;
+  for (const { name, transform } of plugins) {
+    if (!COMPILERS.includes(name) || typeof transform !== "object") continue;
+    const compile = transform.handler;
+    transform.handler = async function (code, id, options) {
+      const { command, cacheDir, consumer, isProduction } = this.environment.config;
+      if (command !== "serve") return compile.call(this, code, id, options);
+      settings ??= hash("sha256", SETTINGS.map((path) => readFileSync(pathOf(path), "utf8")).join());
+      // One file for each module, so the cache does not grow with edits.
+      const folder = join(cacheDir, "svelte"), file = join(folder, `${hash("sha1", id)}.json`);
+      const key = hash("sha256", `${settings} ${consumer} ${isProduction} ${code}`);
+      try {
+        const cached = JSON.parse(readFileSync(file, "utf8"));
+        if (cached.key === key) return cached.result;
+      } catch {
+        // Missing, or written only in part.
+      }
+      const result = await compile.call(this, code, id, options);
+      try {
+        mkdirSync(folder, { recursive: true });
+        writeFileSync(file, JSON.stringify({ key, result }));
+      } catch {
+        // A read-only clone compiles at every start.
+      }
+      return result;
+    };
+  }
+  return plugins;
+}

@@ -1,0 +1,118 @@
+<script lang="ts">
+// The answer to "Why?": the reason, each voter's part, a replay, and the rule behind it. While it is open, the
+// stage highlights the members that decided and the entry in question.
+import { counts, type Line, type Part } from "#core/cluster/account/lines.ts";
+import { getSession } from "../session.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+import { replaySteps } from "./replay_steps.ts";
+import { type AccountWords, entryOf, type Names, partsOf } from "./words.ts";
+import { rulesOf } from "./rules/rules.ts";
+import { unbroken } from "#web/text/rich.ts";
+
+let { line, words, names }: { readonly line: Line; readonly words: AccountWords; readonly names: Names } =
+  $props();
+
+const REFUSALS: readonly Part["kind"][] = [
+  "rejected",
+  "rejectedEarlier",
+  "newerLog",
+  "newerTerm",
+  "votedFor",
+  "hasLeader",
+  "follows",
+];
+
+const session = getSession();
+const { machine } = session.time;
+const { outcome } = $derived(line);
+const subject = $derived("member" in outcome ? outcome.member : null);
+const rank = ({ member }: { member: typeof subject }) => (member === subject ? "" : names.one(member!));
+const parts = $derived(partsOf(outcome).toSorted((a, b) => rank(a).localeCompare(rank(b))));
+const steps = $derived(replaySteps(line, machine));
+const isReplaying = $derived(steps.includes(machine.lookingAtMs!));
+const nextMs = $derived(isReplaying ? steps.find((ms) => ms > machine.lookingAtMs!) : steps[0]);
+const rules = $derived(rulesOf(outcome));
+let showsRule = $state(false);
+
+$effect(() => {
+  const members = [...parts.filter(counts).map(({ member }) => member), subject ?? []].flat();
+  const highlighted = (session.highlighted = { names: members.map(names.one), entry: entryOf(outcome) });
+  return () => {
+    queueMicrotask(() => session.highlighted === highlighted && (session.highlighted = null));
+  };
+});
+</script>
+
+<div
+  class="reason text-sm mt-2 mb-6"
+  data-why
+  {@attach (node) => node.parentElement!.scrollIntoView({ block: "nearest" })}>
+  <p>{unbroken(words.why(outcome, names))}</p>
+  {#if parts.length > 0}
+    <table class="full-width mt-4">
+      <tbody>
+        {#each parts as part (part.member)}
+          <tr>
+            <td aria-hidden="true">{counts(part) ? "✓" : REFUSALS.includes(part.kind) ? "✕" : "–"}</td>
+            <th scope="row" class="nowrap bold" translate="no">{names.one(part.member)}</th>
+            <td class="full-width">{unbroken(words.part(part, outcome, names))}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  {/if}
+  <p class="links hstack wrap mt-4">
+    {#if steps.length > 0}
+      <button
+        type="button"
+        class="quiet-link accent-text"
+        onclick={() => (nextMs === undefined ? session.time.now() : session.time.seek(nextMs))}>
+        {!isReplaying
+          ? words.labels.replay
+          : nextMs === undefined
+            ? words.labels.backToNow
+            : words.labels.nextStep}
+        {#if isReplaying}({steps.indexOf(machine.lookingAtMs!) + 1}/{steps.length}){/if}
+      </button>
+    {/if}
+    {#if rules.length > 0}<button
+        type="button"
+        class="quiet-link accent-text"
+        aria-haspopup="dialog"
+        onclick={() => (showsRule = true)}>
+        {words.labels.rule}
+      </button>{/if}
+  </p>
+</div>
+{#if showsRule}
+  <Lazy load={() => import("./rules/RuleSheet.svelte")} onclose={() => (showsRule = false)}>
+    {#snippet children(RuleSheet)}<RuleSheet
+        {rules}
+        title={words.labels.rule}
+        onclose={() => (showsRule = false)} />{/snippet}
+  </Lazy>
+{/if}
+
+<style>
+.reason {
+  padding: var(--s-8) var(--s-12) var(--s-4);
+  border-radius: var(--r-md);
+  background: var(--accent-wash);
+}
+td,
+th {
+  padding: var(--s-2) var(--s-6) var(--s-2) 0;
+  border-top: 1px solid var(--water-line);
+  text-align: left;
+  color: inherit;
+  font-size: inherit;
+  vertical-align: baseline;
+}
+.links {
+  column-gap: var(--s-20);
+}
+button {
+  min-height: var(--hit);
+  font-weight: var(--w-bold);
+}
+</style>

@@ -1,0 +1,29 @@
+// Phrases an account in the page's language.
+
+import type { MemberId } from "#core/base/ids.ts";
+import type { Heading } from "#core/cluster/account/lines.ts";
+import { isActionVerb } from "#core/cluster/action_rows.ts";
+import type { Page } from "#web/app/page.svelte.ts";
+import { accountEn } from "./en.ts";
+import type { AccountWords, Names } from "./words.ts";
+import { accountZh } from "./zh.ts";
+
+export interface Phrasing {
+  readonly words: AccountWords;
+  readonly names: Names;
+  title(heading: Heading): string;
+}
+
+export function phrasing({ language, text }: Page, one: Names["one"]): Phrasing {
+  const words = language === "zh" ? accountZh : accountEn;
+  const names = {
+    one,
+    all: (members: readonly MemberId[]) => text.list(members.map(one).sort()),
+    reason: text.reason,
+  };
+  const asEvent = (heading: Heading) =>
+    heading.kind === "other" && isActionVerb(heading.verb)
+      ? text.sentence({ key: "action", values: { verb: heading.verb, names: heading.names } })
+      : "";
+  return { words, names, title: (heading) => words.heading(heading, names) ?? asEvent(heading) };
+}

@@ -1,0 +1,75 @@
+<script lang="ts">
+// The rules behind an outcome, each with its source in the literature and the code that the members run.
+import code from "virtual:rule-code";
+import IconButton from "#web/kit/IconButton.svelte";
+import { hashOf } from "#web/app/router.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
+import { rulesEn } from "./en.ts";
+import { type Rule, type RuleName, RULES } from "./rules.ts";
+import { rulesZh } from "./zh.ts";
+
+let { rules, title, onclose }: { rules: readonly RuleName[]; title: string; onclose: () => void } = $props();
+
+const page = getPage();
+const { plan, reported } = getSession().frame;
+const text = $derived(page.language === "zh" ? rulesZh : rulesEn);
+let dialog: HTMLDialogElement;
+</script>
+
+<!-- The stage's shortcuts must not act behind the dialog. -->
+<dialog
+  class="float"
+  aria-label={title}
+  bind:this={dialog}
+  {onclose}
+  onkeydown={(event) => event.stopPropagation()}
+  onclick={({ target }) => target === dialog && dialog.close()}
+  {@attach (node) => node.showModal()}>
+  <div class="content text-md">
+    <div class="hstack spread">
+      <h2 class="text-xl">{title}</h2>
+      <IconButton icon="close" label={page.text.inspector.close} onclick={() => dialog.close()} />
+    </div>
+    {#if reported || plan.broken || plan.learner}<p class="sub">{text.otherCode}</p>{/if}
+    {#each rules as name (name)}
+      {@const rule: Rule = RULES[name]}
+      <div class="section mt-12 hstack wrap baseline gap-8">
+        <h3 class="text-lg ink-text">{text.rules[name][0]}</h3>
+        <span class="small-label">{rule.source ? text[rule.source[0]](rule.source[1]) : text.etcd}</span>
+      </div>
+      <p>{text.rules[name][1]}</p>
+      {#each rule.code as place (place)}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <pre class="text-code scrolls-x mt-8" tabindex="0" translate="no"><span class="muted"
+            >// core/member/{place.split(" ")[0]}</span
+          >{"\n"}<code>{code[place]}</code></pre>
+      {/each}
+      {#if rule.without}<p class="mt-6">
+          <a href={hashOf("gallery", undefined, [rule.without])}>{text.without}</a>
+        </p>{/if}
+    {/each}
+  </div>
+</dialog>
+
+<style>
+dialog {
+  width: 880px;
+  max-width: calc(100vw - 16px);
+  margin: auto;
+  padding: 0;
+  color: var(--ink);
+}
+.content {
+  padding: var(--s-16) var(--s-20) var(--s-20);
+}
+pre {
+  padding: var(--s-8) var(--s-12);
+  border-radius: var(--r-md);
+  background: var(--sunken);
+}
+code {
+  padding: 0;
+  font: inherit;
+}
+</style>

@@ -1,0 +1,118 @@
+// What each language provides to phrase an account, and the parts of a line that need no language.
+
+import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
+import type { MemberId } from "#core/base/ids.ts";
+import type { Reason } from "#core/base/reason.ts";
+import type { Heading, Line, Outcome, Parts } from "#core/cluster/account/lines.ts";
+import type { LogPosition } from "#core/member/raft/log_position.ts";
+import type { Rich } from "#web/text/rich.ts";
+
+export interface Names {
+  one(member: MemberId): string;
+  /** As a list, in the order of the names. */
+  all(members: readonly MemberId[]): string;
+  reason(why: Reason): string;
+}
+
+export interface AccountWords {
+  /** Null for an action that is phrased like its event. */
+  heading(heading: Heading, names: Names): string | null;
+  line(line: Line, names: Names): Rich;
+  /** The paragraph under "Why?". */
+  why(outcome: Outcome, names: Names): string;
+  /** What follows a member's name in the table under it. */
+  part(part: Parts[number], outcome: Outcome, names: Names): string;
+  readonly labels: {
+    readonly why: string;
+    readonly hide: string;
+    readonly replay: string;
+    readonly nextStep: string;
+    readonly backToNow: string;
+    readonly rule: string;
+    readonly empty: string;
+    readonly noPast: string;
+    readonly newest: string;
+    dropped(count: number): string;
+    moreRequests(count: number): string;
+  };
+}
+
+export function partsOf(outcome: Outcome): Parts {
+  // Only a refusal for want of contacts is explained by them.
+  if (
+    outcome.kind === "refused" &&
+    !["unhealthy", "memberNotEnoughStarted", "noLeader"].includes(refusalOf(outcome.error))
+  ) return [];
+  const detail = detailOf(outcome);
+  return "tally" in detail ? detail.tally.parts : "parts" in detail ? detail.parts : [];
+}
+
+/** The entry that a line is about. */
+export function entryOf(outcome: Outcome): LogPosition | null {
+  if (outcome.kind === "discard") {
+    return outcome.conflict && { index: outcome.first, term: outcome.conflict.newTerm };
+  }
+  const detail = detailOf(outcome);
+  return "entry" in detail ? detail.entry : null;
+}
+
+/** The later entry whose copies a line counts, if it is about an older term's entry. */
+export function deciderOf(outcome: Outcome): LogPosition | null {
+  const detail = detailOf(outcome);
+  return "decider" in detail ? detail.decider : null;
+}
+
+function detailOf(outcome: Outcome) {
+  if (outcome.kind === "stepDown") return outcome.why;
+  if (outcome.kind === "committed") return outcome.commit ?? outcome;
+  if (outcome.kind === "read") return outcome.basis;
+  return "progress" in outcome ? outcome.progress : outcome;
+}
+
+const REFUSALS = [
+  "noSpace",
+  "unhealthy",
+  "memberNotEnoughStarted",
+  "noLeader",
+  "notLeader",
+  "learnerNotReady",
+] as const;
+
+export function refusalOf(error: string): typeof REFUSALS[number] | "other" {
+  return REFUSALS.find((kind) => ETCD_ERRORS[kind].message === error) ?? "other";
+}
+
+/** Whether any voter other than the candidate is known to have answered. */
+export function hasAnswers(parts: Parts): boolean {
+  return parts.some(({ kind }) =>
+    !/^(ownVote.*|down|starting|paused|cut|lossy|unanswered|reply.*)$/.test(kind)
+  );
+}
+
+/** The member at which all these one-way links end, or begin. */
+export function commonEnd(
+  { links }: Extract<Heading, { kind: "cut" | "mend" }>,
+  end: "from" | "to",
+): MemberId | null {
+  return links.every((link) => link.isOneWay && link[end] === links[0]![end]) ? links[0]![end] : null;
+}
+
+/** Null if there are too many to list. */
+export function linkNames(
+  { links }: Extract<Heading, { kind: "cut" | "mend" }>,
+  { one }: Names,
+): string[] | null {
+  return links.length > 4
+    ? null
+    : links.map(({ from, to, isOneWay }) => one(from) + (isOneWay ? "→" : "–") + one(to));
+}
+
+/** Whether a failed write is known to be in no log, and on its way to none. */
+export function isLost({ how, progress }: Extract<Outcome, { kind: "failed" }>): boolean {
+  return progress.kind === "discarded" || progress.kind === "unreceived" ||
+    (how === "timeout" && progress.kind === "noLeader");
+}
+
+export function durationMs({ fromMs, atMs }: Line): number {
+  return Math.max(1, Math.round(atMs - fromMs));
+}

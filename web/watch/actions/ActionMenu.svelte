@@ -1,0 +1,353 @@
+<script lang="ts">
+// The actions for a member or a link, each with the matching command for a real cluster. On a phone the same
+// list is a sheet at the bottom. A disabled action keeps its place, with its reason under it.
+import { tick } from "svelte";
+import { drawnRole, memberByName } from "#core/cluster/reading.ts";
+import { getSession } from "../session.svelte.ts";
+import { siteViewFor } from "../sites/site_view.svelte.ts";
+import { type ActionRow, actionRow, clusterActions, groupActions, linkActions } from "./action_table.ts";
+import { memberActions } from "./member_actions.ts";
+import BottomSheet from "#web/kit/BottomSheet.svelte";
+import Icon from "#web/kit/Icon.svelte";
+import Kbd from "#web/kit/Kbd.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+import type { HostedMember } from "#core/cluster/frame.ts";
+import { choiceRows, suitsStory } from "./watch_menus.ts";
+import { startPartitionStory } from "../story/start.ts";
+
+const page = getPage();
+const session = getSession();
+/** Wider where the entries name two members or a partition. */
+const width = $derived(["link", "cluster", "site"].includes(session.menu?.kind ?? "") ? 380 : 324);
+
+const content = $derived.by(() => {
+  const menu = session.menu;
+  if (menu === null || menu.kind === "placement") return null;
+  const sites = siteViewFor(session.frame);
+  if (menu.kind === "site") {
+    const found = sites?.siteMenu(session.frame, menu, page);
+    return found ? { title: found.title, rest: "", items: itemsOf(found.rows) } : null;
+  }
+  if (menu.kind === "member") {
+    const member = memberByName(session.frame, menu.name);
+    if (!member) return null;
+    return {
+      title: menu.name,
+      rest: page.text.pair(page.text.roles[drawnRole(member)], page.text.termWord(member.view?.term ?? 0)),
+      items: itemsOf(memberRows(member)),
+    };
+  }
+  if (menu.kind === "group") {
+    const members = session.members.filter(({ name }) => session.group.includes(name));
+    return {
+      title: page.text.list(session.group),
+      rest: "",
+      items: itemsOf(groupActions(session.frame, members, page.text)),
+    };
+  }
+  if (menu.kind === "cluster") {
+    return {
+      title: page.text.verbs.cluster,
+      rest: "",
+      items: clusterItems(),
+    };
+  }
+  if (menu.kind !== "link") {
+    return {
+      title: page.text.watch.choices[menu.kind],
+      rest: "",
+      items: [
+        ...itemsOf(choiceRows(menu.kind, session.frame, page.text)),
+        ...(menu.kind === "crash"
+          ? []
+          : [
+              item(actionRow("keys", page.text.watch.otherKey, "keys", { apart: true }), () =>
+                session.showKeys(),
+              ),
+            ]),
+      ],
+    };
+  }
+  const a = memberByName(session.frame, menu.a);
+  const b = memberByName(session.frame, menu.b);
+  if (!a || !b) return null;
+  return {
+    title: page.text.stage.linkLabel(a.name, b.name),
+    rest: "",
+    items: itemsOf(linkActions(session.frame, a, b, page.text)),
+  };
+});
+
+/** An item that changes the page instead of the cluster. */
+function item(row: ActionRow, run: () => void) {
+  return { ...row, run: () => (session.closeMenu(), run()) };
+}
+
+/** Partitions come first: the guided one, the presets, and the visitor's own line. */
+function clusterItems() {
+  const { frame, time } = session,
+    text = page.text.watch;
+  const rows = clusterActions(frame, page.text);
+  const additions = rows.filter(({ verb }) => verb.startsWith("add"));
+  const disabledReason = suitsStory(frame) && time.machine.stageOwner === null ? null : text.storyNeeds;
+  return [
+    ...(frame.reported
+      ? []
+      : [
+          item(actionRow("story", text.story, "play", { disabledReason }), () =>
+            page.act(startPartitionStory(session)),
+          ),
+        ]),
+    item(
+      actionRow("draw", text.draw, "knife", { key: frame.reported ? null : "P" }),
+      () => (session.tool = "knife"),
+    ),
+    ...itemsOf(
+      page.settings.allControls || frame.reported
+        ? [...rows.filter((row) => !additions.includes(row)), ...additions]
+        : rows
+            .filter((row) => !additions.includes(row) && row.verb !== "heal")
+            .map((row) => ({ ...row, equivalentCommand: "" })),
+    ),
+  ];
+}
+
+/** Ways to recover from a lost quorum follow the four frequent actions. Moves between sites come last. */
+function memberRows(member: HostedMember): readonly ActionRow[] {
+  const sited = siteViewFor(session.frame)?.moveActions(session.frame, member, page) ?? [];
+  const group = (isMove: boolean) =>
+    sited
+      .filter(({ verb }) => verb.startsWith("move ") === isMove)
+      .map((row, at): ActionRow => (at === 0 ? { ...row, apart: true } : row));
+  return [
+    ...memberActions(session.frame, member, page.text).toSpliced(4, 0, ...group(false)),
+    ...group(true),
+  ];
+}
+
+/** The submenu takes the place of the list, so that it works by touch too. It closes with its menu. */
+let isInSubmenu = $derived((void session.menu, false));
+const submenuAt = $derived(content?.items.findIndex(({ inSubmenu }) => inSubmenu) ?? -1);
+
+/** An attached cluster supports only some of the actions. */
+function itemsOf(rows: readonly ActionRow[]) {
+  const supported = session.frame.reported?.actions;
+  const isSupported = ({ commands }: ActionRow) =>
+    commands.length > 0 && commands.every(({ kind }) => supported!.includes(kind));
+  return (supported ? rows.filter(isSupported).map((row) => ({ ...row, key: null })) : rows).map((row) => ({
+    ...row,
+    run: () => page.act(session.operator.perform(row)),
+  }));
+}
+
+/** Questions about the member of the menu. */
+const questions = $derived.by(() => {
+  const member = session.menu?.kind === "member" ? memberByName(session.frame, session.menu.name) : undefined;
+  if (member === undefined || member.report || isInSubmenu) return [];
+  return OFFERED_QUESTIONS.map((kind) => ({
+    kind,
+    label: page.text.questions[kind],
+    member: member.id,
+  }));
+});
+function ask({ kind, member }: (typeof questions)[number]): void {
+  session.menu = null;
+  page.act(session.questions.ask({ kind, member }));
+}
+
+const INSPECTOR_WIDTH = 320;
+let height = $state(0);
+let opener: Element | null = null;
+/** Keeps the menu from covering the inspector. */
+const right = $derived(
+  session.menu && session.inspectorOpen && innerWidth >= 1200 ? innerWidth - INSPECTOR_WIDTH : innerWidth,
+);
+const left = $derived(Math.max(8, Math.min((session.menu?.x ?? 0) + 10, right - width - 8)));
+/** The height of the longest menu, a stopped member's. Reserving it puts Restart where Crash was. */
+const MEMBER_HEIGHT = 650;
+const room = $derived(session.menu?.kind === "member" ? Math.max(height, MEMBER_HEIGHT) : height);
+/** The menu of a button under the stage opens above it. */
+const rise = $derived(
+  ["write", "read", "crash", "cluster"].includes(session.menu?.kind ?? "") ? height + 6 : 30,
+);
+const top = $derived(Math.max(8, Math.min((session.menu?.y ?? 0) - rise, innerHeight - room - 8)));
+
+/** Focus moves into the menu and, when it closes, back to the element that opened it. */
+function holdFocus(node: HTMLElement): () => void {
+  opener = document.activeElement;
+  void tick().then(() => node.querySelector<HTMLElement>("[role=menuitem]")?.focus({ preventScroll: true }));
+  return () => {
+    if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus({ preventScroll: true });
+  };
+}
+
+function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+  const items = [...event.currentTarget.querySelectorAll<HTMLElement>("[role=menuitem]")];
+  const at = items.indexOf(document.activeElement as HTMLElement);
+  const to =
+    event.key === "ArrowDown"
+      ? at + 1
+      : event.key === "ArrowUp"
+        ? at - 1
+        : event.key === "Home"
+          ? 0
+          : event.key === "End"
+            ? items.length - 1
+            : null;
+  const toggle = items.find((item) => item.hasAttribute("aria-expanded"));
+  if (isInSubmenu && (event.key === "ArrowLeft" || event.key === "Escape")) {
+    toggle?.focus();
+    isInSubmenu = false;
+  } else if (event.key === "ArrowRight" && toggle === document.activeElement) isInSubmenu = true;
+  else if (event.key === "Escape" || event.key === "Tab") session.menu = null;
+  else if (to !== null) items[(to + items.length) % items.length]?.focus();
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+</script>
+
+{#snippet list()}
+  {#if content}
+    {#each content.items as item, at (item.slot ?? item.verb)}
+      {#if at === submenuAt}
+        <button
+          type="button"
+          role="menuitem"
+          class="item columns middle full-width"
+          aria-haspopup="menu"
+          aria-expanded={isInSubmenu}
+          onclick={() => (isInSubmenu = !isInSubmenu)}>
+          <Icon name={isInSubmenu ? "next" : "disk"} /><span>
+            {session.menu?.kind === "read" ? page.text.watch.serializable : page.text.verbs.faults}
+          </span><span></span>
+          {#if !isInSubmenu}<Icon name="next" />{/if}
+        </button>
+        {#if isInSubmenu}<hr />{/if}
+      {/if}
+      {#if (item.inSubmenu ?? false) === isInSubmenu}
+        {#if item.apart && at > 0}<hr />{/if}
+        <button
+          type="button"
+          role="menuitem"
+          class="item columns middle full-width"
+          aria-disabled={item.disabledReason !== null}
+          onclick={() => item.disabledReason === null && item.run()}>
+          <Icon name={item.icon} />
+          <span>{item.label}</span>
+          <span class="mono truncate muted">{item.equivalentCommand}</span>
+          {#if item.key}<Kbd key={item.key} />{:else}<span></span>{/if}
+          {#if item.disabledReason}<small class="text-xs sub">{item.disabledReason}</small>{/if}
+        </button>
+      {/if}
+    {/each}
+    {#if questions.length > 0}<hr />{/if}
+    {#each questions as question (question.kind)}
+      <button
+        type="button"
+        role="menuitem"
+        class="item columns middle full-width"
+        data-ask={question.kind}
+        onclick={() => ask(question)}>
+        <Icon name="help" /><span>{question.label}</span><span></span>{#if question.kind === "lead"}<Kbd
+            key="Q" />{:else}<span></span>{/if}
+      </button>
+    {/each}
+  {/if}
+{/snippet}
+
+{#if session.menu?.kind === "placement"}
+  {@const { x, y } = session.menu}
+  <Lazy load={() => import("../sites/PlacementMenu.svelte")} onclose={() => session.closeMenu()}>
+    {#snippet children(PlacementMenu)}<PlacementMenu {x} {y} />{/snippet}
+  </Lazy>
+{:else if content && page.phone}
+  <BottomSheet title={content.title} rest={content.rest} onclose={() => (session.menu = null)}>
+    <div role="menu" tabindex="-1" aria-label={content.title} onkeydown={move} {@attach holdFocus}>
+      {@render list()}
+    </div>
+  </BottomSheet>
+{:else if content}
+  <button
+    type="button"
+    class="veil"
+    aria-hidden="true"
+    tabindex="-1"
+    onclick={() => (session.menu = null)}
+    oncontextmenu={(event) => {
+      event.preventDefault();
+      session.menu = null;
+    }}></button>
+  <div
+    class="menu float"
+    role="menu"
+    tabindex="-1"
+    aria-label={content.title}
+    style:left="{left}px"
+    style:top="{top}px"
+    style:width="{width}px"
+    bind:clientHeight={height}
+    onkeydown={move}
+    {@attach holdFocus}>
+    <div class="head mb-4"><b>{content.title}</b> <span class="sub">{content.rest}</span></div>
+    {@render list()}
+  </div>
+{/if}
+
+<style>
+.menu {
+  position: fixed;
+  z-index: 5;
+  max-height: calc(100dvh - 16px);
+  overflow-y: auto;
+  padding: 5px;
+}
+.head {
+  padding: 5px 9px 7px;
+  border-bottom: 1px solid var(--line);
+}
+.item {
+  grid-template-columns: 24px auto minmax(0, 1fr) 22px;
+  column-gap: var(--s-4);
+  min-height: var(--hit);
+  padding: 0 9px;
+  border-radius: var(--r-sm);
+}
+.item:hover:not([aria-disabled="true"]),
+.item:focus-visible {
+  background: var(--accent-wash);
+}
+.item:focus-visible {
+  outline-offset: -2px;
+}
+.item > span:not(.mono) {
+  white-space: nowrap;
+}
+.item[aria-expanded="true"] :global(.icon) {
+  rotate: 180deg;
+}
+hr {
+  height: 1px;
+  margin: var(--s-4) 0;
+  border: 0;
+  background: var(--line);
+}
+.mono {
+  font-size: var(--t-mark);
+  padding: 0 var(--s-8);
+  text-align: right;
+}
+.item :global(.kbd) {
+  justify-self: end;
+}
+.item[aria-disabled="true"] {
+  color: var(--ink-3);
+  cursor: default;
+  padding-block: 5px;
+}
+small {
+  grid-column: 2 / 5;
+}
+</style>

@@ -1,0 +1,33 @@
+// The headline: the state of a cluster, which changes only when its situation does.
+
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { sidesOf, situationOf, twoLeadersOf } from "#core/cluster/situation.ts";
+import type { Strings } from "#web/text/en.ts";
+import { type Rich, splitAfterSentence } from "#web/text/rich.ts";
+
+/** @param hidesQuorum a lesson is asking which side has the quorum. */
+export function headlineOf(
+  frame: ClusterFrame,
+  { situation, watch }: Strings,
+  hidesQuorum = false,
+): { readonly lines: readonly Rich[]; readonly detail: Rich } {
+  const now = situationOf(frame);
+  const sides = hidesQuorum ? null : sidesOf(frame);
+  const leaders = hidesQuorum ? null : twoLeadersOf(frame);
+  if (leaders !== null) {
+    const { newer, older } = leaders;
+    return {
+      lines: [[watch.twoLeaders(older.name, newer.name)], [watch.onlyOne(newer.name)]],
+      detail: [watch.olderLeader(leaders)],
+    };
+  }
+  if (sides === null) {
+    const [first, detail] = splitAfterSentence(situation(now));
+    return { lines: [first], detail };
+  }
+  const { majority, others, hasLeader, needed, size } = sides;
+  return {
+    lines: [[(hasLeader ? watch.carriesOn : watch.canElect)(majority)], [watch.isStuck(others)]],
+    detail: now.kind === "splitVote" ? situation(now) : [watch.oneSide(needed, size)],
+  };
+}

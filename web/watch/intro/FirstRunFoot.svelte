@@ -1,0 +1,29 @@
+<script lang="ts">
+// The time bar of a first visit: only the events and the speed.
+import { timingOf } from "#core/cluster/reading.ts";
+import { getSession } from "../session.svelte.ts";
+import EventTrack from "../player/EventTrack.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+
+const page = getPage();
+const session = getSession();
+const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 7);
+const scale = $derived(session.frame.clock.scale);
+</script>
+
+<footer class="foot bottom-bar relative" aria-label={page.text.time.label}>
+  <EventTrack {spanMs} height={80} />
+  <p class="small-label">{page.text.firstRun.now(Math.max(1, Math.round(1 / scale)))}</p>
+</footer>
+
+<style>
+.foot {
+  height: 92px;
+  padding: 6px clamp(24px, 6vw, 88px);
+}
+p {
+  position: absolute;
+  right: clamp(24px, 6vw, 88px);
+  bottom: 14px;
+}
+</style>

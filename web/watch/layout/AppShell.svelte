@@ -1,0 +1,231 @@
+<script lang="ts">
+// The page from 800 px on: top bar, the account beside the stage and the logs, inspector, time bar. A first
+// visit shows the stage alone.
+import type { Snippet } from "svelte";
+import { areasOf, roomAtLeft, wordsWidth } from "#web/kit/geometry/ring_layout.ts";
+import { getSession } from "../session.svelte.ts";
+import Boundary from "#web/kit/Boundary.svelte";
+import Drawer from "../drawers/Drawer.svelte";
+import DrawerTabs from "../drawers/DrawerTabs.svelte";
+import FirstRun from "../intro/FirstRun.svelte";
+import FirstRunFoot from "../intro/FirstRunFoot.svelte";
+import Inspector from "../inspector/Inspector.svelte";
+import LogMatrix from "../log/LogMatrix.svelte";
+import Notice from "#web/app/shell/Notice.svelte";
+import Stage from "../stage/Stage.svelte";
+import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
+import ActionBar from "../actions/ActionBar.svelte";
+import Headline from "../headline/Headline.svelte";
+import WatchColumn from "./WatchColumn.svelte";
+import WhatHappened from "../account/WhatHappened.svelte";
+import TimeBar from "../player/TimeBar.svelte";
+import TopBar from "./TopBar.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import Banners from "./Banners.svelte";
+import Lazy from "#web/kit/Lazy.svelte";
+
+/** The column beside the stage, where a lesson is open. */
+let { lesson }: { readonly lesson?: Snippet } = $props();
+const page = getPage();
+const session = getSession();
+const first = $derived(session.firstRun.active && lesson === undefined);
+const drawer = $derived(!first && session.drawers.open.length > 0);
+const { allControls } = $derived(page.settings);
+/** A lesson takes the column, so the headline and the account move onto the stage. A drawer leaves no room for them. */
+const hasColumn = $derived(!first && !drawer && lesson === undefined);
+const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narrow ? "tablet" : "desktop");
+</script>
+
+<!-- Nine rows need more room than three. -->
+<div
+  class="app columns clips"
+  class:drawer
+  class:taught={lesson !== undefined}
+  style:--matrix-rows="{70 + session.members.length * 24}px">
+  <TopBar hasSwitch={lesson === undefined} />
+  <div class="under">
+    <Boundary><Banners /></Boundary>
+  </div>
+  {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
+  <main class="main relative on-panel" class:first class:inspected={!first && session.inspectorOpen}>
+    {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
+        {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
+      </Lazy>{:else}
+      {#if hasColumn}<Boundary><WatchColumn /></Boundary>{/if}
+      <div class="centre region" class:first>
+        <Boundary>
+          <Stage {form} reserve={form === "tablet" && !hasColumn ? 104 : 0}>
+            {#snippet children(layout, box)}
+              {#if first}
+                <FirstRun {layout} width={box.width} height={box.height} />
+              {:else if !drawer}
+                {#if !hasColumn}
+                  <div class="words flex-column gap-8" style:--words-width="{wordsWidth(box.width)}px">
+                    <Headline />
+                    {#if !session.stage.overlay.hidesQuorum}<WhatHappened isBrief={page.narrow} />{/if}
+                  </div>
+                {/if}
+                {#if allControls}<div class="key">
+                    <StageKey
+                      room={hasColumn ? roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT) : 0} />
+                  </div>{/if}
+              {/if}
+              <Notice />
+            {/snippet}
+          </Stage>
+        </Boundary>
+        {#if !first && !drawer && !session.story}<Boundary><ActionBar /></Boundary>{/if}
+        {#if !first}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
+      </div>
+    {/if}
+    {#if !first && session.inspectorOpen}<div class="dock region no-shrink">
+        <Boundary><Inspector /></Boundary>
+      </div>{/if}
+    <!-- A lesson that leaves out a rule explains what breaks. -->
+    {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
+        load={() => import("../player/ViolationFreeze.svelte")}>
+        {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
+      </Lazy>{/if}
+  </main>
+  {#if first}<FirstRunFoot />{:else}
+    <Boundary><TimeBar /></Boundary>
+    {#if drawer}<Drawer />{/if}
+    {#if allControls || drawer}<Boundary><DrawerTabs /></Boundary>{/if}
+  {/if}
+</div>
+
+<style>
+.app {
+  --log-height: max(clamp(150px, 24.2dvh, 260px), min(var(--matrix-rows), 37dvh));
+  grid-template: auto auto minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
+  height: 100dvh;
+}
+.app > :global(*) {
+  grid-column: 1 / -1;
+}
+.under {
+  grid-row: 2;
+}
+.main {
+  grid-row: 3;
+  display: flex;
+  min-height: 0;
+}
+.app > :global(footer) {
+  grid-row: 4;
+}
+.app > :global(.drawer) {
+  grid-row: 5;
+}
+.app > :global(.drawer-tabs) {
+  grid-row: 6;
+}
+.centre {
+  flex: 1;
+  grid-template: minmax(0, 1fr) auto var(--log-height) / minmax(0, 1fr);
+}
+.app:not(.drawer) .centre > :global(.matrix) {
+  grid-row: -2;
+}
+.centre.first {
+  grid-template-rows: minmax(0, 1fr);
+}
+/* An open drawer leaves little height: stage and matrix are side by side in it. */
+.drawer .centre {
+  grid-template: minmax(0, 1fr) / minmax(220px, 2fr) minmax(0, 3fr);
+}
+.drawer .centre :global(.matrix) {
+  border-top: 0;
+  border-left: 1px solid var(--line);
+}
+.dock {
+  container: dock / inline-size;
+  width: var(--w-inspector);
+}
+.taught {
+  grid-template-columns: clamp(320px, 32vw, 460px) minmax(0, 1fr);
+}
+.app > .lesson-column {
+  grid-area: 3 / 1;
+  border-right: 1px solid var(--line-strong);
+}
+.taught > .main {
+  grid-column: 2;
+}
+/* The lesson is read while a drawer is open: it keeps its height, and the drawer opens beside it. */
+.taught.drawer > .lesson-column {
+  grid-row: 3 / 6;
+}
+.taught.drawer > :global(footer),
+.taught.drawer > :global(.drawer) {
+  grid-column: 2;
+}
+.taught > :global(.drawer) {
+  height: clamp(200px, 40dvh, 400px);
+}
+.words {
+  position: absolute;
+  left: 28px;
+  top: 16px;
+  --headline-size: var(--t-lg);
+  bottom: 48px;
+  width: var(--words-width);
+}
+.centre:has(:global(.story)) :is(.words, .key) {
+  display: none;
+}
+/* Beside a lesson a selected member takes the log's place: the stage stays as it is. */
+@media (min-width: 800px) and (max-width: 1699.9px) {
+  .taught .dock {
+    position: absolute;
+    inset: auto 0 0;
+    width: auto;
+    height: var(--log-height);
+    border-top: 1px solid var(--line);
+  }
+  .taught.drawer .dock {
+    inset: 0 0 0 max(220px, 40%);
+    height: auto;
+    border-top: 0;
+  }
+  .taught .inspected :global(.matrix) {
+    visibility: hidden;
+  }
+  .taught .inspected :global(.story) {
+    visibility: visible;
+  }
+}
+@media (max-width: 1199.9px) {
+  .app:not(.taught) .dock {
+    position: absolute;
+    z-index: 2;
+    right: 0;
+    top: 0;
+    bottom: 0;
+    box-shadow: var(--shadow-2);
+  }
+}
+@media (max-width: 959.9px) {
+  .words {
+    top: auto;
+    bottom: 12px;
+    left: 16px;
+    right: 16px;
+    width: auto;
+  }
+  .key {
+    display: none;
+  }
+}
+/* In a short window, the stage and its buttons get the whole height. The logs and a drawer are below them. */
+@media (max-height: 619.9px) {
+  .app:not(.drawer) .centre:not(.first) {
+    grid-template-rows: calc(100% - 50px) auto max(180px, var(--matrix-rows));
+    overflow-y: auto;
+  }
+  .app.drawer {
+    grid-template-rows: auto auto minmax(170px, 1fr) repeat(3, max-content);
+    overflow-y: auto;
+  }
+}
+</style>

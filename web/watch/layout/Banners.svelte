@@ -1,0 +1,30 @@
+<script lang="ts">
+// The strips between the top bar and the stage.
+import { getSession } from "../session.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+import StartOverAsk from "../actions/StartOverAsk.svelte";
+import { loadSiteView, siteViewFailure } from "../sites/site_view.svelte.ts";
+import LoadFailure from "#web/kit/LoadFailure.svelte";
+import UnsavedRun from "../player/UnsavedRun.svelte";
+
+const session = getSession();
+const { banner } = $derived(session.stage.overlay);
+const failure = $derived(siteViewFailure(session.topology));
+</script>
+
+{#if failure}<div class="banner">
+    <LoadFailure error={failure} retry={loadSiteView} />
+  </div>{/if}
+{#if session.time.awaitsConsent}
+  <Lazy load={() => import("../player/RunWithCode.svelte")}>
+    {#snippet children(RunWithCode)}<RunWithCode />{/snippet}
+  </Lazy>
+{/if}
+{#if banner}<banner.component {...banner.props} />{/if}
+{#if session.frame.plan.literal}
+  <Lazy load={() => import("#web/puzzles/VoterLists.svelte")}>
+    {#snippet children(VoterLists)}<VoterLists />{/snippet}
+  </Lazy>
+{/if}
+<UnsavedRun />
+<StartOverAsk />

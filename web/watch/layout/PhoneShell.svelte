@@ -1,0 +1,387 @@
+<script lang="ts">
+// Below 800 px: the headline, the stage, its buttons and the account. A bar of tabs swaps the lower half.
+import { timingOf, workingLeader } from "#core/cluster/reading.ts";
+import { getSession } from "../session.svelte.ts";
+import { siteViewFor } from "../sites/site_view.svelte.ts";
+import type { Snippet } from "svelte";
+import Boundary from "#web/kit/Boundary.svelte";
+import BottomSheet from "#web/kit/BottomSheet.svelte";
+import BottomTabs from "./BottomTabs.svelte";
+import BrandMark from "#web/kit/BrandMark.svelte";
+import EventTrack from "../player/EventTrack.svelte";
+import FindButton from "#web/app/shell/FindButton.svelte";
+import FirstRunWords from "../intro/FirstRunWords.svelte";
+import Icon from "#web/kit/Icon.svelte";
+import IconButton from "#web/kit/IconButton.svelte";
+import Later from "#web/kit/Later.svelte";
+import LazyPanel from "../inspector/LazyPanel.svelte";
+import LanguageSwitch from "#web/app/shell/LanguageSwitch.svelte";
+import LogMatrix from "../log/LogMatrix.svelte";
+import MemberStepper from "../actions/MemberStepper.svelte";
+import Notice from "#web/app/shell/Notice.svelte";
+import PhoneTime from "../player/PhoneTime.svelte";
+import QuorumMeter from "../headline/QuorumMeter.svelte";
+import PageNav from "#web/app/shell/PageNav.svelte";
+import RulesPicker from "../actions/RulesPicker.svelte";
+import Stage from "../stage/Stage.svelte";
+import ActionBar from "../actions/ActionBar.svelte";
+import Headline from "../headline/Headline.svelte";
+import StoryStep from "../story/StoryStep.svelte";
+import WhatHappened from "../account/WhatHappened.svelte";
+import AllControls from "./AllControls.svelte";
+import RunSeed from "../player/RunSeed.svelte";
+import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
+import Transport from "../player/Transport.svelte";
+import ActionGrid from "../actions/ActionGrid.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import Banners from "./Banners.svelte";
+import Lazy from "#web/kit/Lazy.svelte";
+
+let { lesson }: { readonly lesson?: Snippet } = $props();
+const page = getPage();
+const session = getSession();
+const { router } = page;
+const text = $derived(page.text.phone);
+/** The lesson's tab is there only with a lesson. */
+const tab = $derived(session.phoneTab === "lesson" && lesson === undefined ? "stage" : session.phoneTab);
+const first = $derived(session.firstRun.active && lesson === undefined);
+const leader = $derived(workingLeader(session.frame));
+const stopped = $derived(session.members.find((member) => member.state === "stopped") ?? null);
+const member = $derived(session.inspected);
+const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 5);
+const { card } = $derived(session.stage.overlay);
+let menuOpen = $state(false);
+$effect(() => {
+  void [router.place, session.menu];
+  menuOpen = false;
+});
+let memberPanel: "raft" | "disk" | "flags" = $state("raft");
+
+const isWatching = $derived(tab === "stage" && !first);
+const hasTabs = $derived(tab !== "stage" || (page.settings.allControls && !first));
+
+/** The button of the intro. */
+const primary = $derived.by(() => {
+  if (stopped !== null && session.firstRun.phase !== "gone") {
+    return {
+      label: text.bringBack(stopped.name),
+      run: () => session.operator.actOn("restart", stopped.name),
+    };
+  }
+  if (leader !== null) {
+    return { label: page.text.firstRun.crash, run: () => session.operator.actOnLeader("crash") };
+  }
+  return null;
+});
+</script>
+
+<div
+  class="phone columns clips on-panel"
+  class:strip={tab !== "stage"}
+  class:lesson={tab === "lesson"}
+  class:first
+  class:watching={isWatching}
+  class:crowded={session.members.length > 3 || siteViewFor(session.topology) !== null}>
+  <header class="top-bar hstack gap-8">
+    <h1 class="brand"><BrandMark />Flotilla</h1>
+    <span class="grow"></span>
+    <QuorumMeter short />
+    <IconButton
+      icon="menu"
+      label={page.text.top.menu}
+      size={18}
+      aria-expanded={menuOpen}
+      onclick={() => (menuOpen = true)} />
+  </header>
+  <div class="under">
+    <Boundary><Banners /></Boundary>
+  </div>
+  {#if isWatching && !session.story && !session.reportOpen}<div class="state">
+      <Boundary><Headline /></Boundary>
+    </div>{/if}
+  <Later>
+    <Boundary>
+      <Stage form={tab === "stage" ? "phone" : "strip"}>
+        {#snippet children(_)}
+          <Notice />
+        {/snippet}
+      </Stage>
+    </Boundary>
+  </Later>
+  {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
+      load={() => import("../player/ViolationFreeze.svelte")}>
+      {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
+    </Lazy>{/if}
+  <main class="half scrolls ruled" class:say={tab === "stage"}>
+    {#if tab === "lesson"}
+      <Boundary>{@render lesson?.()}</Boundary>
+    {:else if isWatching}
+      {#if session.story}<StoryStep story={session.story} />
+      {:else if session.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
+          {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
+        </Lazy>
+      {:else}<Boundary><ActionBar /></Boundary>{/if}
+      {#if card}<div class="no-shrink mb-8"><card.component {...card.props} /></div>{/if}
+      <div class="views hstack gap-16 no-shrink">
+        <h2 class="size-md muted">{page.text.watch.account}</h2>
+        {#if !hasTabs}<button
+            type="button"
+            class="accent-text bold size-md"
+            onclick={() => (session.phoneTab = "log")}>
+            {page.text.watch.logs}
+          </button>{/if}
+        <AllControls />
+      </div>
+      {#if !session.stage.overlay.hidesQuorum}<WhatHappened />{/if}
+    {:else if tab === "stage"}
+      <div class="words"><FirstRunWords /></div>
+      {#if session.firstRun.phase !== "after"}
+        <div class="acts columns gap-8">
+          <button
+            type="button"
+            class="btn primary"
+            disabled={primary === null}
+            onclick={() => primary && page.act(primary.run())}>
+            {primary?.label ?? text.waiting}
+          </button>
+          <button type="button" class="btn" aria-label={page.text.time.step} onclick={() => session.step()}>
+            <Icon name="step" size={20} />
+          </button>
+        </div>
+      {/if}
+    {:else if tab === "log"}
+      <Boundary><LogMatrix compact /></Boundary>
+    {:else if tab === "member" && member}
+      <h2 class="title">{member.name}</h2>
+      <div class="verbs">
+        <ActionGrid {member} />
+        <button
+          type="button"
+          class="btn full-width mt-8"
+          data-tool="cluster"
+          aria-haspopup="menu"
+          onclick={() => session.openMenu({ kind: "cluster", x: 0, y: 0 })}>
+          <Icon name="wall" />{page.text.verbs.cluster}
+        </button>
+      </div>
+      <div class="seg panels" role="group" aria-label={page.text.inspector.label}>
+        {#each ["raft", "disk", "flags"] as const as name (name)}<button
+            type="button"
+            aria-pressed={memberPanel === name}
+            onclick={() => (memberPanel = name)}>
+            {page.text.inspector.tabs[name]}
+          </button>{/each}
+      </div>
+      <LazyPanel name={memberPanel} {member} />
+    {:else if tab === "time"}
+      <Boundary><PhoneTime /></Boundary>
+    {:else}
+      <LazyPanel name="keys" {member} />
+    {/if}
+  </main>
+  <footer class="columns middle bottom-bar" aria-label={page.text.time.label}>
+    <Transport large />
+    <Later>
+      <Boundary><EventTrack height={56} {spanMs} /></Boundary>
+    </Later>
+    {#if isWatching}<RunSeed isBrief />{/if}
+  </footer>
+  <Later>
+    {#if hasTabs}<BottomTabs lesson={lesson !== undefined} />{/if}
+  </Later>
+</div>
+
+{#if menuOpen}
+  <BottomSheet title={page.text.top.menu} onclose={() => (menuOpen = false)}>
+    <div class="menu hstack wrap">
+      <PageNav />
+      <MemberStepper />
+      <RulesPicker />
+      <LanguageSwitch />
+      <ThemeSwitch />
+      <FindButton />
+    </div>
+    <p class="sub touch">{text.touch}</p>
+  </BottomSheet>
+{/if}
+
+<style>
+.phone {
+  --stage-height: min(250px, 32dvh);
+  grid-template:
+    "bar" 52px "under" auto "state" auto "stage" var(--stage-height) "half" minmax(0, 1fr) "time"
+    auto "tabs" auto / minmax(0, 1fr);
+  height: 100dvh;
+}
+.crowded {
+  --stage-height: min(340px, 38dvh);
+}
+.first {
+  --stage-height: min(380px, 43dvh);
+}
+.strip {
+  --stage-height: min(204px, 25dvh);
+}
+.lesson {
+  --stage-height: min(190px, 24dvh);
+}
+.under {
+  grid-area: under;
+}
+.state {
+  --headline-size: var(--t-lead);
+  grid-area: state;
+  min-height: 58px;
+  padding: var(--s-8) var(--s-12) 0;
+}
+.state :global(.second) {
+  font-size: var(--t-sm);
+  line-height: 18px;
+}
+.phone > :global(.stage) {
+  grid-area: stage;
+}
+.lesson > footer {
+  display: none;
+}
+.lesson .half {
+  display: grid;
+  overflow: hidden;
+}
+.half {
+  grid-area: half;
+}
+.phone > footer {
+  grid-area: time;
+}
+.phone > :global(.tabs) {
+  grid-area: tabs;
+}
+header {
+  grid-area: bar;
+  padding: 0 var(--s-4) 0 var(--s-12);
+}
+header :global(.quorum) {
+  flex: none;
+  gap: var(--s-8);
+}
+/* Beside the pips of many members there is room for the mark alone: the name wraps to a second line, which is
+     hidden. */
+h1 {
+  flex-wrap: wrap;
+  min-width: 26px;
+  height: 24px;
+  overflow: hidden;
+}
+header :global(.ibtn) {
+  width: 44px;
+  height: 44px;
+}
+.say {
+  display: flex;
+  flex-direction: column;
+  padding: var(--s-12) var(--s-20) 0;
+}
+.words {
+  flex: 1 0 auto;
+}
+.watching .half {
+  padding: 0 var(--s-12);
+  border-top: 0;
+}
+.half :global(.actions) {
+  padding: var(--s-4) 0 0;
+}
+.half :global(.account) {
+  flex: 1 0 80px;
+}
+/* An open explanation needs more height than the list has, so the buttons scroll away. */
+.half :global(.account:has([data-why])) {
+  flex-basis: 100%;
+}
+.views :global(button) {
+  min-width: 44px;
+  min-height: 44px;
+}
+/* The buttons stay visible, however long the words above are. */
+.acts {
+  position: sticky;
+  bottom: 0;
+  grid-template-columns: 1fr 48px;
+  padding: var(--s-8) 0 var(--s-12);
+  background: var(--panel);
+}
+.acts .btn {
+  height: 48px;
+  border-radius: 10px;
+  padding: 0;
+  font-size: var(--t-lg);
+}
+.title {
+  padding: var(--s-12) var(--s-16) 0;
+  font-size: var(--t-lead);
+  line-height: 24px;
+}
+.verbs {
+  padding: var(--s-8) var(--s-16) var(--s-12);
+}
+.verbs :global(.btn) {
+  height: 44px;
+}
+footer {
+  grid-template-columns: 64px minmax(0, 1fr) auto;
+  padding-right: var(--s-8);
+}
+footer > :global(.transport) {
+  margin-left: var(--s-8);
+}
+.menu {
+  gap: var(--s-12) var(--s-16);
+  padding: var(--s-4) var(--s-8) var(--s-8);
+}
+.panels {
+  margin: var(--s-12) var(--s-16) 0;
+}
+.touch {
+  padding: 0 var(--s-8);
+}
+/* Too short for all parts: the page scrolls. */
+@media (max-height: 619.9px) and (max-width: 559.9px) {
+  .phone {
+    --stage-height: min(290px, 100dvh - 110px);
+    height: auto;
+    min-height: 100dvh;
+    overflow: visible;
+  }
+  .phone.strip {
+    --stage-height: 190px;
+  }
+  .phone .half {
+    min-height: 150px;
+    overflow: visible;
+  }
+  .half :global(.account) {
+    flex: none;
+    max-height: 70dvh;
+  }
+  .phone > :global(.tabs) {
+    position: sticky;
+    bottom: 0;
+    z-index: 2;
+  }
+  :global(body:has(.phone)) {
+    overflow: auto;
+  }
+}
+/* Short and wide, as a laptop at 200%: the stage has the whole height, beside the rest. */
+@media (max-height: 619.9px) and (min-width: 560px) {
+  .phone {
+    grid-template:
+      "bar bar" 44px "under under" auto "stage state" auto "stage half" minmax(0, 1fr)
+      "time half" auto "time tabs" auto / minmax(0, 1fr) 350px;
+  }
+  .phone .half {
+    overflow: auto;
+  }
+}
+</style>

@@ -1,0 +1,38 @@
+<script lang="ts">
+// The stage and its surroundings, wide or on a phone, with a lesson beside it where one is open.
+import { type Snippet, untrack } from "svelte";
+import { getSession } from "../session.svelte.ts";
+import AppShell from "./AppShell.svelte";
+import { releaseFocus } from "#web/kit/typing.ts";
+import PhoneShell from "./PhoneShell.svelte";
+import ErrorPage from "./ErrorPage.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+import PageBar from "#web/app/shell/PageBar.svelte";
+import StageLayers from "./StageLayers.svelte";
+
+let { lesson }: { readonly lesson?: Snippet } = $props();
+const page = getPage();
+const session = getSession();
+$effect(() => {
+  // `session.error` has the reason of a failure.
+  if (session.isVacant) untrack(() => session.own().catch(() => {}));
+});
+</script>
+
+<svelte:window onclick={releaseFocus} onchange={releaseFocus} />
+
+{#if session.isVacant}
+  <div class="page-layout">
+    <PageBar />
+    {#if session.error !== null}<ErrorPage error={session.error} />
+    {:else}<div class="opening-ring" aria-hidden="true"><i></i><i></i><i></i></div>{/if}
+  </div>
+{:else if page.phone}<PhoneShell {lesson} />
+{:else}<AppShell {lesson} />{/if}
+<StageLayers />
+{#if session.questions.asked && page.phone && !(lesson !== undefined && session.phoneTab === "lesson")}
+  <Lazy load={() => import("../what_if/AnswerSheet.svelte")} onclose={() => session.questions.close()}>
+    {#snippet children(AnswerSheet)}<AnswerSheet />{/snippet}
+  </Lazy>
+{/if}

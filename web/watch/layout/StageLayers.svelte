@@ -1,0 +1,37 @@
+<script lang="ts">
+// What every page with an interactive stage needs: its keys, menus, popovers and narration.
+import { onMount } from "svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "../session.svelte.ts";
+import Boundary from "#web/kit/Boundary.svelte";
+import ActionMenu from "../actions/ActionMenu.svelte";
+import Lazy from "#web/kit/Lazy.svelte";
+import Narration from "../headline/Narration.svelte";
+
+const page = getPage();
+const session = getSession();
+onMount(() => {
+  page.hasStage = true;
+  return () => {
+    page.hasStage = false;
+    session.closePopovers();
+  };
+});
+</script>
+
+<Boundary>
+  <ActionMenu />
+</Boundary>
+{#if session.drawers.message}
+  <Lazy load={() => import("../stage/MessagePopover.svelte")} onclose={() => session.closePopovers()}>
+    {#snippet children(MessagePopover)}<MessagePopover />{/snippet}
+  </Lazy>
+{/if}
+{#if session.helpOpen}
+  <Lazy load={() => import("../actions/HelpSheet.svelte")} onclose={() => session.closePopovers()}>
+    {#snippet children(HelpSheet)}<HelpSheet />{/snippet}
+  </Lazy>
+{/if}
+<Boundary>
+  <Narration />
+</Boundary>

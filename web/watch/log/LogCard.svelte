@@ -1,0 +1,57 @@
+<script lang="ts">
+// Shows at most one card over the logs: a question's answer, the page's overlay card, or an entry's history.
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "../session.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+
+let { compact }: { compact: boolean } = $props();
+
+const page = getPage();
+const session = getSession();
+const { card } = $derived(session.stage.overlay);
+</script>
+
+{#if session.questions.asked && !page.phone}
+  <Lazy load={() => import("../what_if/AnswerCard.svelte")} onclose={() => session.questions.close()}>
+    {#snippet children(AnswerCard)}
+      <div class="story" class:compact>
+        <AnswerCard />
+      </div>
+    {/snippet}
+  </Lazy>
+{:else if card}
+  <div class="story" class:compact>
+    <card.component {...card.props} />
+  </div>
+{:else if session.followed}
+  <Lazy load={() => import("./EntryHistory.svelte")} onclose={() => (session.followed = null)}>
+    {#snippet children(EntryHistory)}
+      <div class="story" class:compact>
+        <EntryHistory entry={session.followed!} />
+      </div>
+    {/snippet}
+  </Lazy>
+{/if}
+
+<style>
+/* The card is above the matrix, over the words of the stage, whose ring makes room for it (ring_layout.ts: cardWidth).
+   Where the two are side by side, it is over the matrix. */
+.story {
+  position: absolute;
+  z-index: 3;
+  left: 20px;
+  bottom: calc(100% + 12px);
+  width: clamp(320px, 37%, 420px);
+  max-width: calc(100% - 40px);
+}
+:global(.app.drawer) .story {
+  left: auto;
+  right: 8px;
+  bottom: 8px;
+}
+.story.compact {
+  position: static;
+  width: auto;
+  margin: var(--s-8) var(--s-20) 0;
+}
+</style>

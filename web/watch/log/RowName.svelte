@@ -1,0 +1,50 @@
+<script lang="ts">
+// The beginning of a member's row: its disc, name and role, so that the row can be read by itself.
+import type { Disc } from "#core/cluster/reading.ts";
+import { fitLabel } from "./log_window.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "../session.svelte.ts";
+import SmallDisc from "#web/kit/SmallDisc.svelte";
+
+interface Props {
+  name: string;
+  disc: Disc;
+  /** The role text of an attached member. Defaults to the disc's role. */
+  role: string | undefined;
+  y: number;
+  width: number;
+  height: number;
+  compact: boolean;
+}
+let { name, disc, role, y, width, height, compact }: Props = $props();
+
+const page = getPage();
+const session = getSession();
+const word = $derived(role ?? page.text.roles[disc.role]);
+</script>
+
+{#if session.selectedName === name}
+  <rect
+    class="wash-fill"
+    x={compact ? 6 : 14}
+    y={y - 3}
+    width={width - (compact ? 10 : 20)}
+    height={height + 6}
+    rx="5" />
+{/if}
+<SmallDisc {disc} x={compact ? 22 : 29} y={y + height / 2} radius={compact ? 10.5 : 8.5} />
+<text x={compact ? 36 : 45} y={y + height / 2 + 4.5}>
+  <tspan class="name extra-bold" font-size={compact ? 12 : 13}>{fitLabel(name, compact ? 7 : 11)}</tspan>
+  {#if !compact}<tspan class="role size-xs" class:long={word.length > 9} dx={word.length > 9 ? 4 : 6}>
+      {word}
+    </tspan>{/if}
+</text>
+
+<style>
+.role {
+  fill: var(--ink-3);
+}
+.role.long {
+  font-size: var(--t-mark);
+}
+</style>

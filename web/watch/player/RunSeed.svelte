@@ -1,0 +1,138 @@
+<script lang="ts">
+// The seed that identifies this run, and the ways to share it: a link to this moment, a file to save, and a
+// file to open.
+import { getSession } from "../session.svelte.ts";
+import { closedByEscape } from "#web/kit/escape.ts";
+import Icon from "#web/kit/Icon.svelte";
+import { takesFocus } from "#web/kit/typing.ts";
+import IconButton from "#web/kit/IconButton.svelte";
+import FilePicker from "#web/kit/FilePicker.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import Lazy from "#web/kit/Lazy.svelte";
+
+/** `isBrief`: one button, whose box has the other ways to share. */
+let { isBrief = false }: { readonly isBrief?: boolean } = $props();
+
+const page = getPage();
+const session = getSession();
+const text = $derived(page.text.runs);
+const shared = $derived(session.time.shared);
+let open = $state(false);
+/** Whether the embed code is shown. */
+let embedding = $state(false);
+let triesOnEtcd = $state(false);
+let picker: FilePicker | undefined = $state();
+
+// A new link or file takes the place of the scenario.
+$effect(() => {
+  if (shared !== null) triesOnEtcd = false;
+});
+
+function close(): void {
+  open = triesOnEtcd = false;
+  session.time.shared = null;
+}
+
+async function openFile(file: File): Promise<void> {
+  const { handle } = session.stage;
+  const [{ loadRun }, { readRunText }] = await Promise.all([
+    import("./open_run.ts"),
+    import("./run_modules.ts"),
+  ]);
+  const stageRun = await handle.wait(loadRun(readRunText(await file.text())));
+  stageRun(session, handle);
+  open = false;
+}
+</script>
+
+<div class="run hstack gap-8 nowrap relative" class:brief={isBrief}>
+  {#if isBrief}
+    <button type="button" class="btn touch-target" onclick={() => page.act(session.time.share())}>
+      {text.shareShort}
+    </button>
+  {:else}
+    <span class="small-label">{page.text.time.seed}</span>
+    <span class="mono" data-seed>{session.frame.plan.seed.toString(16).padStart(4, "0")}</span>
+    {#if session.time.hash}<span
+        class="mono small-label"
+        data-run-hash={session.time.hash}
+        title={session.time.hash}>
+        {session.time.hash.slice(0, 6)}
+      </span>{/if}
+    <button type="button" class="btn sm" onclick={() => page.act(session.time.share())}>
+      <Icon name="link" size={14} />{text.share}
+    </button>
+    <button type="button" class="btn sm" aria-expanded={embedding} onclick={() => (embedding = !embedding)}>
+      {text.embed}
+    </button>
+    <button type="button" class="btn sm" aria-expanded={open} onclick={() => (open = !open)}>
+      {text.shareMore}<Icon name="down" size={14} />
+    </button>
+  {/if}
+  {#if embedding}
+    <Lazy load={() => import("#web/embed/EmbedLines.svelte")} onclose={() => (embedding = false)}>
+      {#snippet children(EmbedLines)}<EmbedLines onclose={() => (embedding = false)} />{/snippet}
+    </Lazy>
+  {:else if open || shared}
+    <div class="float box popover columns gap-8" role="status" {@attach closedByEscape(close)}>
+      {#if triesOnEtcd}
+        <Lazy load={() => import("./TryOnEtcd.svelte")} onclose={close}>
+          {#snippet children(TryOnEtcd)}<TryOnEtcd />{/snippet}
+        </Lazy>
+      {:else if shared?.kind === "link"}
+        <p>{shared.copied ? text.copied : text.copyThis}</p>
+        <input
+          class="url mono field full-width"
+          readonly
+          value={shared.url}
+          aria-label={text.copyThis}
+          data-run-link
+          onfocus={(event) => event.currentTarget.select()}
+          {@attach shared.copied ? null : takesFocus} />
+        <p class="sub" data-link-holds={shared.holds}>{text.linkHolds[shared.holds]}</p>
+      {:else if shared?.kind === "file"}<p>{text.saved[shared.holds]}</p>{/if}
+      <p class="acts hstack wrap gap-8">
+        <button type="button" class="btn sm" onclick={() => page.act(session.time.download())}>
+          {shared?.kind === "link" && shared.holds === "moment" ? text.saveSession : text.download}
+        </button>
+        <button type="button" class="btn sm" onclick={() => picker?.open()}>{text.upload}</button>
+        {#if isBrief && !page.phone}<button type="button" class="btn sm" onclick={() => (embedding = true)}>
+            {text.embed}
+          </button>{/if}
+        <button
+          type="button"
+          class="btn sm"
+          aria-expanded={triesOnEtcd}
+          onclick={() => (triesOnEtcd = !triesOnEtcd)}>
+          {text.tryOnEtcd}
+        </button>
+        <IconButton icon="close" label={text.close} size={14} onclick={close} />
+      </p>
+      <FilePicker
+        accept=".json,application/json"
+        bind:this={picker}
+        onfile={(file) => page.act(openFile(file))} />
+    </div>
+  {/if}
+</div>
+
+<style>
+.box {
+  grid-template-columns: minmax(0, 1fr);
+  width: 380px;
+}
+/* On a phone there is no room above the row, and enough below it. */
+@media (max-width: 799.9px) {
+  .run {
+    flex-wrap: wrap;
+  }
+  .run:not(.brief) .box {
+    position: static;
+    flex: 1 1 100%;
+    width: auto;
+    min-width: 0;
+    max-width: 100%;
+    box-shadow: none;
+  }
+}
+</style>

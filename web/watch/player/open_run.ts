@@ -1,0 +1,72 @@
+// Opens a run from a link or a file in two steps: loading changes nothing, and staging is synchronous.
+
+import { verbatim } from "#core/base/reason.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import {
+  codeIn,
+  openRun,
+  type RunFile,
+  type RunReading,
+} from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import type { Session } from "../session.svelte.ts";
+import type { StageHandle } from "../stage/stage.svelte.ts";
+import type { Lane } from "./time_machine.svelte.ts";
+
+/** How far correct Raft is played beyond the last action of the run that it is compared with. */
+const BESIDE_BEYOND_MS = 10_000;
+
+/** Returns the run's lane, or null if a notice or a request for consent is shown instead. */
+export type StageRun = (session: Session, stage: StageHandle) => Lane | null;
+
+/** @param hasConsent the visitor has read the code in the run, and allows it to execute. */
+export async function loadRun(reading: RunReading, hasConsent = false): Promise<StageRun> {
+  if (reading.kind !== "run") return refuse(reading);
+  const { file } = reading;
+  if (codeIn(file) !== null && !hasConsent) {
+    return ({ time }) => {
+      time.awaitsConsent = file;
+      return null;
+    };
+  }
+  if (file.plan.learner !== undefined) {
+    const { installCodeHost } = await import("virtual:code-host");
+    await installCodeHost(codeIn(file) !== null);
+  }
+  const opening = openRun(file);
+  if (opening.kind === "broken") return refuse(opening);
+  const { run, agrees } = opening;
+  return ({ page, time }, stage) => {
+    const correct = file.plan.learner?.kind === "program" ? stage.open(paused(correctRun(file, run))) : null;
+    const lane = stage.open(paused(run));
+    time.compare(correct, true);
+    // A run that opens just before its violation stays paused.
+    if (correct !== null && run.nowMs === 0) time.machine.resumeClock();
+    page.notice = agrees ? null : () => page.text.runs.disagrees;
+    return lane;
+  };
+}
+
+/** A cluster that shows a run, with its clock paused. */
+export function paused(run: SimRun): SimCluster {
+  const cluster = SimCluster.of(run);
+  cluster.pauseClock();
+  return cluster;
+}
+
+function refuse(reading: Exclude<RunReading, { kind: "run" }>): StageRun {
+  const why = reading.kind === "broken" ? reading.why : verbatim("");
+  return ({ page }) => {
+    page.notice = () => page.text.runs.notOpened[reading.kind](page.text.reason(why));
+    return null;
+  };
+}
+
+/** Built-in Raft with the same seed and faults as a student's program. */
+function correctRun({ plan: { learner: _, ...plan }, actions, verdict }: RunFile, run: SimRun): SimRun {
+  // Its log begins empty, like the program's.
+  const correct = new SimRun({ plan: { ...plan, rules: "paper" }, actions });
+  // The run beside the stage has no clock of its own: it shows its past.
+  correct.advanceTo(Math.max(run.nowMs, actions.at(-1)?.atMs ?? 0, verdict?.atMs ?? 0) + BESIDE_BEYOND_MS);
+  return correct;
+}

@@ -1,0 +1,101 @@
+<script lang="ts">
+// Shows two runs with a common history side by side, and says where they diverge.
+import { getSession } from "../session.svelte.ts";
+import { eventName } from "../player/event_name.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { Lane } from "../player/time_machine.svelte.ts";
+import BesideStage from "./BesideStage.svelte";
+import LogMatrix from "../log/LogMatrix.svelte";
+import Notice from "#web/app/shell/Notice.svelte";
+import Stage from "./Stage.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+
+/** `names` labels the two runs. By default they are numbered. */
+let { names }: { readonly names?: readonly [string, string] } = $props();
+const page = getPage();
+const session = getSession();
+const text = $derived(page.text.runs);
+const machine = session.time.machine;
+const beside = $derived(machine.beside);
+const parting = $derived(session.time.parting);
+/** The gallery's two runs are named "with the rule" and "without the rule". */
+const called = (lane: Lane) =>
+  names
+    ? names[lane === beside ? 1 : 0]
+    : session.time.besideIsOther
+      ? lane === beside
+        ? text.correctRaft
+        : text.ownRaft
+      : (session.stage.overlay.laneName?.(lane) ?? text.lane(lane.id + 1));
+/** Labels beside the members need this width; in a narrower half they are below. */
+const FORM_WIDTH_MIN = 640;
+let width = $state(0);
+/** With more members, labels below the discs would overlap, so only the names are shown, beside the discs. */
+const BELOW_COUNT_MAX = 3;
+const form = $derived(
+  width >= FORM_WIDTH_MIN
+    ? "tablet"
+    : page.phone || session.members.length <= BELOW_COUNT_MAX
+      ? "phone"
+      : "embed",
+);
+const name = (event: ClusterEvent | null) =>
+  event === null ? text.nothing : eventName(event, session.frame, page.text);
+</script>
+
+{#if beside}
+  <div class="twin region relative clips" data-twin>
+    <p class="parting small-label text-center" data-parting>
+      {#if session.time.besideIsOther}&nbsp;{:else if parting}<button
+          type="button"
+          class="btn sm"
+          onclick={() => session.time.seek(parting.atMs)}>
+          {text.partedAt((parting.atMs / 1000).toFixed(3))}
+        </button>{:else}{text.notParted}{/if}
+    </p>
+    <section class="half region clips" aria-label={called(machine.lane)} bind:clientWidth={width}>
+      <header>
+        <h2>{called(machine.lane)}</h2>
+        <p class="sub">
+          {#if parting}{name(parting.mine)}{/if}
+        </p>
+      </header>
+      <Stage {form} run={called(machine.lane)} />
+      <LogMatrix run={called(machine.lane)} />
+    </section>
+    <section class="half region clips" aria-label={called(beside)}>
+      <header>
+        <h2>{called(beside)}</h2>
+        <p class="sub">
+          {#if parting}{name(parting.other)}{/if}
+        </p>
+      </header>
+      {#key beside}<BesideStage lane={beside} {form} run={called(beside)} />{/key}
+    </section>
+    <Notice />
+  </div>
+{/if}
+
+<style>
+.twin {
+  flex: 1;
+  grid-template: auto minmax(0, 1fr) / 1fr 1fr;
+}
+.half {
+  grid-template: auto minmax(0, 1fr) minmax(150px, 34%) / minmax(0, 1fr);
+}
+.half + .half {
+  border-left: 1px solid var(--line-strong);
+}
+header {
+  padding: var(--s-12) var(--s-20) 0;
+}
+header p {
+  min-height: 20px;
+}
+.parting {
+  grid-column: 1 / -1;
+  padding: var(--s-8);
+  border-bottom: 1px solid var(--line);
+}
+</style>

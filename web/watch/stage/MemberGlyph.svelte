@@ -1,0 +1,302 @@
+<script lang="ts">
+// A member. Outline and badge show the role, fill and number show the term, the ring shows the timer. The
+// glyph is a button; scripts, tests and assistive code read its data attributes.
+import { pointAt } from "#web/kit/geometry/angles.ts";
+import type { RingReading } from "./geometry/rings.ts";
+import type { RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
+import type { HostedMember } from "#core/cluster/frame.ts";
+import {
+  drawnRole,
+  isStale,
+  leaderProblem,
+  memberNameOf,
+  outsiders,
+  raftRole,
+  timingOf,
+  voteMarks,
+} from "#core/cluster/reading.ts";
+import { answersTo } from "#core/cluster/quorum.ts";
+import { getSession } from "../session.svelte.ts";
+import MemberDisc from "./MemberDisc.svelte";
+import MemberLabel from "./MemberLabel.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+import { siteOf } from "#core/cluster/sites.ts";
+import AppliedValue from "./AppliedValue.svelte";
+
+interface Props {
+  member: HostedMember;
+  index: number;
+  layout: RingLayout;
+  form: StageForm;
+}
+let { member, index, layout, form }: Props = $props();
+
+const LONG_PRESS_MS = 500;
+/** In a smaller ring of eight or nine, a note would run into the next member's name. */
+const NOTE_RING_RADIUS_MIN = 125;
+
+const page = getPage();
+const session = getSession();
+const text = $derived(page.text);
+// An animation frame between the removal of a member and the next drawing still asks for its place.
+const place = $derived(layout.places[index] ?? layout.places.at(-1)!);
+const r = $derived(layout.discRadius);
+const k = $derived(layout.scale);
+const view = $derived(member.view);
+const report = $derived(member.report);
+const role = $derived(drawnRole(member));
+/** A paused member keeps the outline of the role it had. */
+const outline = $derived(role === "paused" ? raftRole(member) : role);
+const stopped = $derived(role === "stopped");
+const unheard = $derived(view === null && !member.wiped);
+const stale = $derived(isStale(session.frame, member));
+const tickMs = $derived(timingOf(session.frame).tickMs);
+const selected = $derived(
+  session.group.length > 0 ? session.group.includes(member.name) : session.selectedName === member.name,
+);
+const campaigning = $derived(!stopped && (view?.role === "candidate" || view?.role === "preCandidate"));
+const votes = $derived.by(() => {
+  if (report === undefined) return campaigning ? voteMarks(session.frame, member, session.frame.flights) : [];
+  const marks = view?.votes.length ? voteMarks(session.frame, member, []) : [];
+  return marks.map((mark) => (mark === "yes" || mark === "no" ? mark : "none"));
+});
+/** Null while the member does not run. */
+const reading = $derived.by((): RingReading | null => {
+  if (stopped || view === null || view.timer.deadlineTicks === Infinity) return null;
+  const heard = new Map(view.progress.map(({ peer, heardTicksAgo }) => [peer, heardTicksAgo]));
+  return {
+    timer: view.timer,
+    heardTicksAgo: session.topology.members.map(({ id }) => heard.get(id) ?? null),
+    isFrozen: member.state === "paused",
+    ticksSince: report
+      ? null
+      : (nowMs) => (member.state === "running" ? Math.max(nowMs - member.viewAtMs, 0) / tickMs : 0),
+  };
+});
+/** Whether this member is involved in an invariant violation. */
+const violated = $derived(
+  !session.time.isPast && (session.time.proof.broken?.members.includes(member.id) ?? false),
+);
+/**
+ * The member has not started yet. It is not drawn as stopped, so that a first visit does not begin with
+ * failures.
+ */
+const starting = $derived(member.state === "starting");
+const problem = $derived(leaderProblem(session.frame, member));
+/** A forced restart has left it out of the new cluster. A leader among such members keeps its role. */
+const isOutside = $derived(role !== "leader" && outsiders(session.frame).some(({ id }) => id === member.id));
+const roleWord = $derived(
+  report?.role ??
+    (isOutside
+      ? text.stage.outside
+      : problem !== null
+        ? text.stage[problem]
+        : starting
+          ? text.stage.starting
+          : text.roles[role]),
+);
+
+const note = $derived.by((): string | null => {
+  if (report !== undefined) return report.notes[0] ?? null;
+  const notes = text.stage.notes;
+  switch (member.state) {
+    case "starting":
+      return notes.starting;
+    case "refused":
+      return notes.refused;
+    case "elsewhere":
+      return notes.elsewhere;
+    case "paused":
+      return null;
+    case "stopped":
+      return member.wiped
+        ? notes.wiped
+        : view === null
+          ? null
+          : notes.keeps(Math.max(view.durableIndex - view.snapshotIndex, 0));
+    case "running":
+      break;
+  }
+  if (view === null) return null;
+  if (view.role === "leader") {
+    const { count, peerCount, enough } = answersTo(session.frame, member);
+    return enough ? null : notes.answers(count, peerCount);
+  }
+  if (campaigning) {
+    const granted = view.votes.filter((vote) => vote.granted).length;
+    // A program's log may not show votes at all.
+    const isUnknown = view.votes.length === 0 && session.frame.plan.learner?.kind === "program";
+    return isUnknown ? null : notes.votes(granted, session.connectivity.needed);
+  }
+  const someoneLeads = view.leader !== null;
+  if (!someoneLeads && view.votedFor !== null && view.votedFor !== member.id) {
+    return notes.votedFor(memberNameOf(session.frame, view.votedFor));
+  }
+  const left = view.timer.deadlineTicks - view.timer.elapsedTicks;
+  return left / (2 * view.timer.electionTicks) < 0.09 ? notes.nearlyOut : null;
+});
+
+const label = $derived(
+  report
+    ? [member.name, report.role, ...report.notes].join(", ")
+    : text.stage.memberLabel({
+        name: member.name,
+        role: roleWord,
+        term: view?.term ?? 0,
+        commit: view?.commit ?? 0,
+        last: view?.lastIndex ?? 0,
+      }),
+);
+
+const site = $derived(place.inSite ? siteOf(session.topology.layout!, member.name) : null);
+
+let pressTimer: ReturnType<typeof setTimeout> | null = null;
+let pressedLong = false;
+
+function openMenu(x: number, y: number): void {
+  session.openMenu({ kind: "member", name: member.name, x, y });
+}
+
+function press(event: PointerEvent): void {
+  pressedLong = false;
+  if (event.pointerType === "mouse") return;
+  pressTimer = setTimeout(() => {
+    pressedLong = true;
+    openMenu(event.clientX, event.clientY);
+  }, LONG_PRESS_MS);
+}
+
+function release(): void {
+  if (pressTimer !== null) clearTimeout(pressTimer);
+  pressTimer = null;
+}
+
+function click(event: MouseEvent): void {
+  if (pressedLong) return;
+  if (event.shiftKey) return session.toggleInGroup(member.name);
+  // The first press selects the member. On the selected member, and where there is no inspector, a press
+  // opens the menu.
+  if (selected || page.phone || form === "embed" || report) openMenu(event.clientX, event.clientY);
+  else session.select(member.name);
+}
+
+function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
+  if (event.key === " " && event.shiftKey) {
+    session.toggleInGroup(member.name);
+  } else if (event.key === "Enter" && session.group.length > 1) {
+    const box = event.currentTarget.getBoundingClientRect();
+    session.openGroup(box.right, box.top + box.height / 2);
+  } else if (event.key === "Enter") {
+    const box = event.currentTarget.getBoundingClientRect();
+    openMenu(box.right, box.top + box.height / 2);
+  } else if (event.key === " ") {
+    session.select(member.name);
+  } else {
+    return;
+  }
+  event.preventDefault();
+  event.stopPropagation();
+}
+</script>
+
+<g
+  class="member t{(view?.term ?? 0) % 6} clickable"
+  {...session.isOnlyWatched
+    ? { role: "img" }
+    : { role: "button", tabindex: 0, "aria-pressed": selected, "aria-haspopup": "menu" }}
+  data-votes={report && votes.filter((vote) => vote === "yes").length}
+  class:outside={isOutside}
+  aria-label={site === null ? label : text.pair(label, text.stage.inSite(site))}
+  data-member={member.name}
+  data-role={role}
+  data-state={report?.state ?? member.state}
+  data-term={view?.term ?? 0}
+  data-commit={view?.commit ?? 0}
+  data-applied={view?.applied ?? 0}
+  data-hash={view?.kvHash ?? ""}
+  onclick={click}
+  onkeydown={keydown}
+  onpointerdown={press}
+  onpointerup={release}
+  onpointerleave={release}
+  onpointercancel={release}
+  oncontextmenu={(event) => {
+    event.preventDefault();
+    if (!pressedLong) openMenu(event.clientX, event.clientY);
+  }}>
+  <circle class="hit" cx={place.x} cy={place.y} r={Math.max(r + 14 * k, 22)} />
+  {#if selected || session.highlighted?.names.includes(member.name)}<circle
+      class="selected-halo"
+      cx={place.x}
+      cy={place.y}
+      r={r + (place.inSite ? 13.5 : 18) * k} />{/if}
+  {#if report && view && !reading}<circle
+      class="no-timer guide-line"
+      cx={place.x}
+      cy={place.y}
+      r={r + 9 * k} />{/if}
+  <MemberDisc
+    {place}
+    {layout}
+    term={unheard ? null : (view?.term ?? 0)}
+    {outline}
+    badge={starting || (report && unheard) ? null : role}
+    {reading}
+    {votes} />
+  {#if violated}
+    {@const sign = pointAt(place, r + 8 * k, -135)}
+    <circle class="violated" cx={place.x} cy={place.y} r={r + 12 * k} />
+    <circle class="violation-sign" cx={sign.x} cy={sign.y} r={10 * k} />
+    <text class="violation-bang" x={sign.x} y={sign.y + 5 * k} text-anchor="middle" font-size={13 * k}>
+      !
+    </text>
+  {/if}
+</g>
+{#if view?.shownValue != null && !stopped && form !== "strip"}
+  <AppliedValue
+    value={view.shownValue}
+    x={place.x}
+    y={place.y + r + (place.inSite ? 2 : 8 * k)}
+    isSmall={r < 26} />
+{/if}
+<!-- The label is outside the button: the button is the disc, so that both have the same centre. -->
+<MemberLabel
+  {place}
+  discRadius={r}
+  scale={k}
+  {form}
+  name={member.name}
+  role={roleWord}
+  note={layout.places.length > 7 && layout.ringRadius < NOTE_RING_RADIUS_MIN ? null : note}
+  secondNote={report?.notes[1]}
+  crowded={layout.places.length > 5 || (form === "phone" && layout.places[0]!.labelSide === "above")}
+  centreX={layout.centre.x} />
+
+<style>
+.no-timer {
+  stroke-dasharray: 0.1 4.1;
+  stroke-linecap: round;
+}
+.member {
+  outline: none;
+}
+.outside {
+  filter: grayscale(1);
+}
+.violated {
+  fill: none;
+  stroke: var(--violation);
+  stroke-width: 3;
+}
+.violation-sign {
+  fill: var(--violation);
+}
+.violation-bang {
+  fill: var(--panel);
+  font-weight: 700;
+}
+.member:focus-visible .hit {
+  stroke: var(--focus);
+  stroke-width: 2;
+}
+</style>

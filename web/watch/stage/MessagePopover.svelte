@@ -1,0 +1,133 @@
+<script lang="ts">
+// The content and state of a message. The popover stays after the message has landed.
+import { getSession } from "../session.svelte.ts";
+import { memberNameOf } from "#core/cluster/reading.ts";
+import type { FrameFate } from "#core/cluster/actions.ts";
+import { panelStrings } from "#web/text/panels.ts";
+import { closedByEscape } from "#web/kit/escape.ts";
+import IconButton from "#web/kit/IconButton.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
+
+const page = getPage();
+const session = getSession();
+const text = $derived(panelStrings(page.language).message);
+const WIDTH = 290;
+
+const asked = $derived(session.drawers.message);
+const flight = $derived.by(() => {
+  void session.frame;
+  return asked === null
+    ? null
+    : (session.drawers.recorder.flights.findLast(({ messageId }) => messageId === asked.messageId) ?? null);
+});
+const nowMs = $derived.by(() => {
+  void session.frame;
+  return session.now();
+});
+const flying = $derived(
+  flight !== null && !flight.dropped && (flight.held === true || nowMs < flight.deliverAtMs),
+);
+const live = $derived(session.time.machine.kind === "live");
+const FATES = $derived(
+  flight?.held
+    ? (["deliver", "duplicate", "drop"] as const)
+    : (["hold", "drop", "duplicate", "deliver"] as const),
+);
+
+function steer(what: FrameFate): void {
+  if (flight === null) return;
+  page.act(session.operator.steer(flight, what));
+  session.drawers.message = null;
+}
+const fate = $derived(
+  flight === null
+    ? ""
+    : flight.held
+      ? text.held
+      : flight.dropped
+        ? text.lost
+        : nowMs < flight.deliverAtMs
+          ? text.flying(Math.ceil(flight.deliverAtMs - nowMs))
+          : text.landed,
+);
+let height = $state(0);
+const left = $derived(Math.max(8, Math.min((asked?.x ?? 0) + 14, innerWidth - WIDTH - 8)));
+const top = $derived(Math.max(8, Math.min((asked?.y ?? 0) - 20, innerHeight - height - 8)));
+</script>
+
+{#if flight}
+  <div
+    class="message float"
+    role="dialog"
+    aria-label={text.label}
+    style:left="{left}px"
+    style:top="{top}px"
+    style:width="{WIDTH}px"
+    bind:clientHeight={height}
+    {@attach closedByEscape(() => void (session.drawers.message = null))}>
+    <div class="head spread align-top gap-8 mb-4">
+      <span>
+        <b>
+          {page.text.pair(
+            text.kinds[flight.kind],
+            `${memberNameOf(session.frame, flight.from)} → ${memberNameOf(session.frame, flight.to)}`,
+          )}
+        </b> <span class="sub">{fate}</span>
+      </span>
+      <IconButton
+        icon="close"
+        label={text.close}
+        size={14}
+        onclick={() => (session.drawers.message = null)} />
+    </div>
+    <dl class="dl">
+      <dt>{text.says}</dt>
+      <dd>{page.text.stage.summary(flight)}</dd>
+      <dt>{text.sent}</dt>
+      <dd>{(flight.sentAtMs / 1000).toFixed(3)} s</dd>
+      <dt>{flight.dropped ? text.wouldLand : text.lands}</dt>
+      <dd>{(flight.deliverAtMs / 1000).toFixed(3)} s</dd>
+      {#if flight.sizeBytes !== undefined}<dt>{text.size}</dt>
+        <dd>{text.bytes(flight.sizeBytes)}</dd>{/if}
+    </dl>
+    {#if flying}
+      <p class="fates touch-targets hstack wrap gap-6" role="group" aria-label={text.fate}>
+        {#each FATES as one (one)}<button
+            type="button"
+            class="btn sm"
+            data-fate={one}
+            onclick={() => steer(one)}>
+            {text.fates[one]}
+          </button>{/each}
+      </p>
+      {#if live}<p class="sub">{text.branches}</p>{/if}
+    {/if}
+  </div>
+{/if}
+
+<style>
+.message {
+  position: fixed;
+  z-index: 5;
+  padding: var(--s-8) var(--s-12) var(--s-12);
+}
+.head {
+  display: flex;
+}
+.head :global(.ibtn) {
+  margin: -4px -8px 0 0;
+}
+.fates {
+  margin: var(--s-8) 0 var(--s-4);
+}
+dd {
+  max-width: 190px;
+}
+@media (max-width: 799.9px) {
+  .head :global(.ibtn) {
+    min-width: 44px;
+    min-height: 44px;
+    margin: -8px -14px 0 0;
+  }
+}
+</style>

@@ -1,0 +1,175 @@
+// Decides whose runs are on the stage. A page acquires the stage and gets a handle, the only way to open a
+// run. When the page's scope ends, its runs and its overlay go, and the visitor's own run returns, paused.
+
+import type { Cluster } from "#workers/browser/cluster.ts";
+import { abortable } from "#web/kit/abortable.ts";
+import type { Part } from "#web/app/router.svelte.ts";
+import { type Lane, rootOf, type StageOwner, type TimeMachine } from "../player/time_machine.svelte.ts";
+
+/** What a page adds to the picture of its run. Use getters for values that change. */
+export interface Overlay {
+  /** Shown above the stage. */
+  readonly banner?: Part | null;
+  /** Shown over the logs. */
+  readonly card?: Part | null;
+  /** Explains how the run ended: by a violation, or else by reaching `endedMs`. */
+  readonly outcome?: (Part & { readonly name: string; readonly endedMs: number | null }) | null;
+  /** A question is open that the text about the quorum would give away. */
+  readonly hidesQuorum?: boolean;
+  /** The label of a run that is compared with another. */
+  laneName?(lane: Lane): string | undefined;
+}
+
+export class StageHandle {
+  overlay: Overlay = $state.raw({});
+  /** Aborted when this handle loses the stage. */
+  readonly signal: AbortSignal;
+  /** Gives the stage back before the scope ends. */
+  readonly release: () => void;
+  readonly owner: StageOwner | null;
+  readonly #machine: TimeMachine;
+
+  constructor(machine: TimeMachine, owner: StageOwner | null) {
+    const controller = new AbortController();
+    this.signal = machine.signal = controller.signal;
+    this.release = () => controller.abort();
+    this.owner = owner;
+    this.#machine = machine;
+  }
+
+  /**
+   * Puts a cluster on the stage.
+   * @throws an AbortError if the stage has been lost, and closes the cluster.
+   */
+  open(cluster: Cluster, owner = this.owner): Lane {
+    if (this.signal.aborted) cluster.close();
+    this.signal.throwIfAborted();
+    return this.#machine.host(cluster, owner);
+  }
+
+  /** Rejects with an AbortError if the stage has been lost by the time that `work` is done. */
+  wait<T>(work: Promise<T>): Promise<T> {
+    return abortable(work, this.signal);
+  }
+
+  /** Plays the run on the stage, and pauses it once when it reaches `endMs`. */
+  playUntil(endMs: number, onEnd?: () => void): void {
+    const machine = this.#machine;
+    const { lane } = machine;
+    const stop = machine.subscribe(() => {
+      if (!machine.isOnStage(lane) || machine.now() < endMs) return;
+      stop();
+      machine.pauseClock();
+      onEnd?.();
+    });
+    this.signal.addEventListener("abort", stop);
+    machine.resumeClock();
+  }
+}
+
+export class Stage {
+  /** The handle that has the stage. While no page has acquired it, this is the playground's. */
+  handle: StageHandle;
+  readonly #machine: TimeMachine;
+  readonly #onHandover: () => void;
+  /** Runs that were paused only because no page shows them. */
+  readonly #suspended = new WeakSet<Lane>();
+  #isAcquired = false;
+  /** The scope of the page that shows the stage. */
+  #scope: AbortSignal | null = null;
+  /** The owner of the parked runs, and the run to show when that owner returns. */
+  #parked: { readonly owner: StageOwner; readonly lane: Lane } | null = null;
+
+  /** @param onHandover called whenever another handle gets the stage. */
+  constructor(machine: TimeMachine, onHandover: () => void) {
+    this.#machine = machine;
+    this.#onHandover = onHandover;
+    machine.onRenew = (cluster) => this.adopt(cluster);
+    this.handle = $state.raw(new StageHandle(machine, null));
+  }
+
+  get overlay(): Overlay {
+    return this.handle.overlay;
+  }
+
+  /** Shows the visitor's own runs, and lets them play until `signal` is aborted. */
+  showOwn(signal: AbortSignal): void {
+    signal.throwIfAborted();
+    if (this.#isAcquired) this.handle.release();
+    this.#holdUntil(signal, () => this.rest());
+    this.wake();
+  }
+
+  /**
+   * Takes the stage until `signal` is aborted or another page acquires it.
+   * @param owner the runs of the most recent owner are parked instead of closed, and return with it.
+   */
+  acquire(signal: AbortSignal, owner: StageOwner | null = null): StageHandle {
+    signal.throwIfAborted();
+    if (owner === null || owner !== this.handle.owner) this.#handOver(owner);
+    this.#holdUntil(signal, this.handle.release);
+    return this.handle;
+  }
+
+  /** Pauses the run while no page shows it, so that it uses no CPU. */
+  rest(): void {
+    const { lane } = this.#machine;
+    if (lane.cluster.frame.clock.paused) return;
+    this.#suspended.add(lane);
+    lane.cluster.pauseClock();
+  }
+
+  /** Undoes `rest`. A clock that the visitor has paused stays paused. */
+  wake(): void {
+    const { lane } = this.#machine;
+    if (this.#suspended.delete(lane) && this.#machine.isOnStage(lane)) lane.cluster.resumeClock();
+  }
+
+  /**
+   * Installs the visitor's own cluster once it has started. It is paused if another run has the stage by
+   * then.
+   */
+  adopt(cluster: Cluster): void {
+    const lane = this.#machine.adopt(cluster);
+    if (lane !== this.#machine.lane) this.#suspended.add(lane);
+    else if (this.#scope?.aborted) this.rest();
+  }
+
+  #holdUntil(signal: AbortSignal, end: () => void): void {
+    this.#scope = signal;
+    signal.addEventListener("abort", () => this.#scope === signal && end());
+  }
+
+  #handOver(owner: StageOwner | null): void {
+    const machine = this.#machine;
+    if (this.#isAcquired) this.handle.release();
+    // Ends the playground's pending work, such as a branch that is being made.
+    this.handle.release();
+    this.rest();
+    const { lanes, lane: home } = machine;
+    this.handle = new StageHandle(machine, owner);
+    this.handle.signal.addEventListener("abort", () => this.#restoreOwnRun(lanes, home));
+    this.#isAcquired = true;
+    this.#onHandover();
+    if (this.#parked?.owner !== owner) return;
+    machine.unpark(this.#parked.lane);
+    this.#parked = null;
+    this.wake();
+  }
+
+  #restoreOwnRun(before: readonly Lane[], home: Lane): void {
+    const machine = this.#machine;
+    const { owner } = this.handle;
+    const { lane } = machine;
+    const opened = machine.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
+    this.rest();
+    this.handle = new StageHandle(machine, null);
+    this.#isAcquired = false;
+    if (opened.includes(lane)) machine.show(machine.lanes.includes(home) ? home : machine.lanes[0]!);
+    if (owner !== null && opened.length > 0) {
+      this.#parked = { owner, lane: opened.includes(lane) ? lane : opened.at(-1)! };
+      machine.park(opened);
+    } else for (const one of opened.toReversed()) machine.drop(one);
+    this.#onHandover();
+  }
+}

@@ -1,0 +1,24 @@
+// Downloads and starts the partition story.
+
+import { download } from "#web/kit/download.ts";
+import type { Session } from "../session.svelte.ts";
+
+export async function startPartitionStory(session: Session): Promise<void> {
+  const loading = download(() => import("./partition_story.svelte.ts"));
+  const { default: PartitionStory } = await session.page.router.scope.wait(loading);
+  // The story was offered for the moment on the stage, which may be in the past.
+  await session.time.machine.present();
+  session.story?.end();
+  // The intro leaves a member crashed.
+  const { members, cuts } = session.newest;
+  if (members.some(({ state }) => state === "stopped" || state === "paused")) {
+    await session.operator.bringAllBack();
+  }
+  if (cuts.length > 0) await session.operator.act({ kind: "heal" });
+  session.firstRun.leave();
+  session.reportOpen = session.inspectorOpen = false;
+  session.drawers.open = [];
+  session.phoneTab = "stage";
+  const story = session.story = new PartitionStory(session);
+  await story.start();
+}
