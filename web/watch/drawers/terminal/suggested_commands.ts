@@ -1,7 +1,7 @@
 // Commands that are worth running at the moment, each with its reason. The terminal's suggestions change with
 // the cluster.
 
-import type { SuggestionReason } from "#web/text/panels_en.ts";
+import type { SuggestionReason } from "../panels_en.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { connectivity, isUp, memberByName, workingLeader } from "#core/cluster/reading.ts";
 

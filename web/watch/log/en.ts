@@ -1,0 +1,36 @@
+// The texts of the logs in English.
+
+export const logEn = {
+  matrix: {
+    label: "Log matrix",
+    index: "index",
+    onDisk: "on disk",
+    legendTitle: "One member’s copy of an entry",
+    memory: "in memory only",
+    disk: "on its disk",
+    committed: "known committed",
+    applied: "applied",
+    match: "match",
+    next: (leader: string | null) => (leader === null ? "next" : `next (${leader}’s view)`),
+    snapshot: (index: number) => `≤ ${index}`,
+    start: "setup",
+    replaced: "Overwritten by another leader’s entry",
+    onItsWay: "in flight",
+    endsAt: (index: number) => `This member has nothing after entry ${index}`,
+    snapshotTitle: (index: number) => `Entries up to ${index} are not shown`,
+    fold: (last: number) => `Hide the ${last} entries that set up the cluster`,
+    unfold: (last: number) =>
+      `Show the ${last} entries that set up the cluster: members, addresses and version`,
+    foldShort: "Hide setup",
+    unfoldShort: "Show setup",
+    earlier: "Earlier",
+    newest: "Newest",
+    edges: "What the borders mean",
+    follow: (index: number) => `Follow entry ${index}`,
+    cellLabel: (c: { name: string; index: number; term: number; label: string; safety: string }) =>
+      `${c.name}, entry ${c.index}, term ${c.term}, ${c.label}, ${c.safety}`,
+    entryLine: (index: number, disks: number, size: number): string =>
+      `Entry ${index} is on ${disks} of ${size} disks.`,
+    entryWhy: { safe: "A quorum has stored it.", open: "It can still be lost." },
+  },
+};

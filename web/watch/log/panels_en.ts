@@ -1,0 +1,24 @@
+// The texts of an entry's history in English.
+
+import { plural } from "../headline/situation_en.ts";
+
+export const logPanelsEn = {
+  entry: {
+    title: (index: number) => `Entry ${index}`,
+    close: "Stop following it",
+    stations: { log: "in its log", disk: "on its disk", committed: "committed", applied: "applied" },
+    unit: "ms",
+    after: (ms: number) => (ms < 0.05 ? "0" : `+${ms.toFixed(1)}`),
+    another: "has another entry here",
+    before: "had it before this page opened",
+    missing: "does not have it",
+    held: (needed: number, ms: number, isCommitted: boolean) =>
+      `On ${plural(needed, "disk", "disks")} after ${ms.toFixed(1)} ms. ${
+        isCommitted ? "It is committed and cannot be lost." : "No leader has committed it yet."
+      }`,
+    open: (needed: number) =>
+      needed === 1
+        ? "It commits once 1 member has stored it."
+        : `It commits once ${needed} members have stored and acknowledged it.`,
+  },
+};

@@ -1,0 +1,21 @@
+// 日志条目历程的中文。
+
+import type { logPanelsEn } from "./panels_en.ts";
+
+export const logPanelsZh: typeof logPanelsEn = {
+  entry: {
+    title: (index) => `第 ${index} 条`,
+    close: "不再跟踪",
+    stations: { log: "写入日志", disk: "落盘", committed: "提交", applied: "应用" },
+    unit: "毫秒",
+    after: (ms) => (ms < 0.05 ? "0" : `+${ms.toFixed(1)}`),
+    another: "这里是另一条",
+    before: "页面打开之前就有了",
+    missing: "没有这一条",
+    held: (needed, ms, isCommitted) =>
+      `${ms.toFixed(1)} 毫秒后写入 ${needed} 块磁盘。${
+        isCommitted ? "领导者已提交：不会丢。" : "还没有领导者提交它。"
+      }`,
+    open: (needed) => `写入 ${needed} 块磁盘并报告领导者之后，它才提交。`,
+  },
+};
