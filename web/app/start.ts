@@ -20,7 +20,7 @@ export async function start(open: OpenCluster): Promise<void> {
   const page = new Page(new Settings(new URL(location.href), navigator.languages));
   const session = new Session(page, open, storedSetting("seen") === null);
   // The playground shows the reason if its cluster does not start.
-  const own = page.router.place.pageName === "playground" ? session.own().catch(() => {}) : null;
+  const own = page.router.place.pageName === "playground" ? session.startOwnCluster().catch(() => {}) : null;
   const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
   await Promise.all([Promise.race([own, patience]), page.settings.ready]);
   void page.router.start((place) => loadPage(place, session));

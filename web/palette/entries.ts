@@ -26,7 +26,7 @@ export function entriesOf(
 function verbs(session: Session): readonly Entry[] {
   const { frame, page: { text }, operator } = session;
   const foreign = text === zh ? en : zh;
-  const first = session.selected ?? session.leader;
+  const first = session.selection.member ?? session.leader;
   const entries = (name: string, own: readonly ActionRow[], foreign: readonly ActionRow[]) =>
     pairs(own, foreign).map(([row, same]): Entry => ({
       id: `${name} ${row.verb}`,
@@ -84,11 +84,11 @@ function views(session: Session, words: PaletteStrings, other: PaletteStrings): 
         text.about(text.inspector.label, text.inspector.tabs[panel]),
         foreign.inspector.tabs[panel],
         () => {
-          if (session.selected === null) {
-            session.select(session.leader?.name ?? session.members[0]?.name ?? null);
+          if (session.selection.member === null) {
+            session.panels.inspect(session.leader?.name ?? session.members[0]?.name ?? null);
           }
-          session.inspectorOpen = true;
-          session.panel = panel;
+          session.panels.inspectorOpen = true;
+          session.panels.inspectorTab = panel;
         },
       )
     ),
@@ -99,7 +99,7 @@ function views(session: Session, words: PaletteStrings, other: PaletteStrings): 
     view("align", words.align, other.align, () => page.act(operator.setTimers("align")), "A"),
     view("spread", words.spread, other.spread, () => page.act(operator.setTimers("spread")), "T"),
     view("back", words.bringBack, other.bringBack, () => page.act(operator.bringAllBack()), "B"),
-    view("help", text.top.help, foreign.top.help, () => void (session.helpOpen = true), "?"),
+    view("help", text.top.help, foreign.top.help, () => void (session.panels.helpOpen = true), "?"),
   ];
 }
 
@@ -116,14 +116,14 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
     ),
     ...Array.from({ length: 9 }, (_, place) => place + 1).filter((size) => size !== session.members.length)
       .map((size) =>
-        setting(`size ${size}`, words.size(size), other.size(size), () => session.ask({ size }))
+        setting(`size ${size}`, words.size(size), other.size(size), () => session.proposePlan({ size }))
       ),
     ...(["etcd", "textbook"] as const).filter((rules) => rules !== plan.rules).map((rules) =>
       setting(
         rules,
         text.about(text.top.rules, text.top.rulesNames[rules]),
         `${foreign.top.rules} ${foreign.top.rulesNames[rules]}`,
-        () => session.ask({ rules }),
+        () => session.proposePlan({ rules }),
       )
     ),
     ...(["teaching", "etcd"] as const).filter((profile) => profile !== plan.profile).map((profile) =>
@@ -131,7 +131,7 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
         `clock ${profile}`,
         text.top.clocks[profile],
         foreign.top.clocks[profile],
-        () => session.ask({ profile }),
+        () => session.proposePlan({ profile }),
       )
     ),
     ...STOP_NAMES.map((stop) =>

@@ -1,7 +1,6 @@
-// The stage and its cluster: the newest frame, the selection, the open panels, the speed of time. Actions on
-// the cluster are in `Operator`, the page's own requests in `KeyClient`, and the past in `TimeTravel`.
+// Connects the parts of Watch to the cluster on the stage, and hands them its frames.
 //
-// The stage begins vacant. A page acquires it (`Stage`), or asks for the visitor's own cluster with `own()`.
+// The stage begins vacant. A page acquires it (`Stage`), or calls `startOwnCluster`.
 
 import { createContext, untrack } from "svelte";
 import type { DiskImage } from "#core/base/disk.ts";
@@ -17,13 +16,12 @@ import { nextSpeed } from "./player/time_track.ts";
 import { AutoPace, calmScale } from "./player/auto_pace.ts";
 import { Drawers } from "./drawers/drawers.svelte.ts";
 import { FirstRun } from "./intro/first_run.svelte.ts";
-import type { FollowedEntry } from "./log/followed_entry.ts";
 import { NewestWrite } from "./stage/newest_write.svelte.ts";
 import type { ClientRequests } from "./clients/client_requests.svelte.ts";
 import { KeyClient } from "./clients/key_client.svelte.ts";
 import { Operator } from "./actions/operator.svelte.ts";
 import { Proxy } from "./clients/proxy.svelte.ts";
-import { type Connectivity, demandMember, leaderOf, memberByName, timingOf } from "#core/cluster/reading.ts";
+import { type Connectivity, demandMember, leaderOf, timingOf } from "#core/cluster/reading.ts";
 import { reportHostFailure, reportSimulated } from "./hosting_notices.ts";
 import type { OwnCluster } from "./own_cluster.ts";
 import type { Page } from "../app/page.svelte.ts";
@@ -37,28 +35,12 @@ import { FrameSchedule } from "./frame_schedule.ts";
 import { Stage } from "./stage/stage.svelte.ts";
 import type { Scope } from "../app/router.svelte.ts";
 import { hashOf } from "../app/router.ts";
-import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { Story } from "./story/story.ts";
-
-/** The target of the open menu, and the menu's place in CSS pixels of the window. */
-export type MenuTarget =
-  | { readonly kind: "member"; readonly name: string; readonly x: number; readonly y: number }
-  /** Several members: those of the session's group. */
-  | { readonly kind: "group"; readonly x: number; readonly y: number }
-  /** A site, or with `b` the link between two. */
-  | { readonly kind: "site"; readonly a: string; readonly b?: string; readonly x: number; readonly y: number }
-  /** The cluster as a whole, or the choice of its members and sites. */
-  | { readonly kind: "cluster"; readonly x: number; readonly y: number }
-  /** The choices behind the arrow of a button. */
-  | { readonly kind: "write" | "read" | "crash"; readonly x: number; readonly y: number }
-  | { readonly kind: "placement"; readonly x: number; readonly y: number }
-  | { readonly kind: "link"; readonly a: string; readonly b: string; readonly x: number; readonly y: number };
+import { Panels, setPanels } from "./panels.svelte.ts";
+import { Selection, setSelection } from "./selection.svelte.ts";
 
 /** Starts the visitor's own cluster. */
 export type OpenCluster = (onDisksDeleted: () => void) => Promise<OwnCluster>;
-
-export type PanelName = "raft" | "disk" | "keys" | "flags";
-export type PhoneTab = "lesson" | "stage" | "log" | "member" | "keys" | "time";
 
 /** Above this speed messages are too fast to follow, so links become thicker instead. */
 const FLIGHT_SCALE_MAX = 1 / 9;
@@ -86,6 +68,8 @@ export class Session {
   timeLine: TimeLine = $state.raw(new TimeLine());
   readonly time: TimeTravel;
   readonly stage: Stage;
+  readonly selection: Selection = new Selection(this);
+  readonly panels: Panels = new Panels(this);
   /** All actions on the cluster. */
   readonly operator: Operator;
   /** Puts and gets of this page for the run on the stage. Late responses from another run are not shown. */
@@ -102,33 +86,10 @@ export class Session {
 
   /** Why the visitor's own cluster does not start. */
   error: Error | null = $state.raw(null);
-  selectedName: string | null = $state(null);
-  /** Names of the members that the next action applies to; empty when it applies to one. */
-  group: readonly string[] = $state.raw([]);
-  /** The entry that is followed through the cluster. */
-  followed: FollowedEntry | null = $state.raw(null);
-  /** The members and the entry that an open explanation is about. */
-  highlighted: { readonly names: readonly string[]; readonly entry: LogPosition | null } | null = $state.raw(
-    null,
-  );
   story: Story | null = $state.raw(null);
-  /** The inspector is open on a wide screen. */
-  inspectorOpen = $state(false);
-  panel: PanelName = $state("raft");
-  /**
-   * Text typed since the form for keys was opened to write, until its field takes the focus. Null at other
-   * times.
-   */
-  earlyKey: string | null = $state(null);
-  phoneTab: PhoneTab = $state("stage");
-  menu: MenuTarget | null = $state.raw(null);
-  helpOpen = $state(false);
-  tool: "select" | "knife" = $state("select");
   /** The plan of a new cluster that waits for confirmation, because it replaces this one. */
-  asked: ClusterPlan | null = $state.raw(null);
+  proposedPlan: ClusterPlan | null = $state.raw(null);
   autoPace = $state(true);
-  /** Whether the stage shows the recovery report of a returning visitor. */
-  reportOpen = $state(false);
   /** The frame that components draw. It and everything derived from it change together, at each redraw. */
   frame: ClusterFrame;
   /** The frame that the log matrix draws: it catches up with `frame` ten times a second. */
@@ -152,7 +113,6 @@ export class Session {
   #isStepping = false;
   #requestCount = 0;
   #hasEntered = false;
-  #inspectedName = "";
   /** The lane that the run on the stage originally branched from. */
   #root: Lane;
 
@@ -165,21 +125,6 @@ export class Session {
   readonly members: readonly HostedMember[] = $derived.by(() => this.frame.members);
   readonly connectivity: Connectivity = $derived.by(() => this.topology.connectivity);
   readonly leader: HostedMember | null = $derived.by(() => leaderOf(this.frame));
-  readonly selected: HostedMember | null = $derived.by(() =>
-    this.selectedName === null ? null : memberByName(this.frame, this.selectedName) ?? null
-  );
-
-  /**
-   * The member that the inspector shows: the selected one, or else the leader. While there is no leader it
-   * keeps the previous one, so that its forms and buttons stay on the page during an election.
-   */
-  readonly inspected: HostedMember | null = $derived.by(() => {
-    const member = this.selected ?? this.leader ?? memberByName(this.frame, this.#inspectedName) ??
-      this.members[0];
-    this.#inspectedName = member?.name ?? "";
-    return member ?? null;
-  });
-
   /**
    * Messages are drawn at the middle of their link: the visitor prefers reduced motion, or the clock is
    * paused.
@@ -224,7 +169,7 @@ export class Session {
    * Asks for the visitor's own cluster, on the first lane. The first call starts it; if that fails, `error`
    * tells why.
    */
-  async own(): Promise<void> {
+  async startOwnCluster(): Promise<void> {
     if (this.#open !== null) await (this.#opening ??= this.#start(this.#open));
   }
 
@@ -232,9 +177,9 @@ export class Session {
    * For a page without a stage: lets the cluster run. One that starts only now gets some time to elect its
    * leader.
    */
-  async run(): Promise<void> {
+  async ensureRunning(): Promise<void> {
     if (!this.isVacant) return this.stage.wake();
-    await this.own();
+    await this.startOwnCluster();
     this.stage.wake();
     const { promise, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, FIRST_LEADER_MS_MAX);
@@ -267,57 +212,9 @@ export class Session {
     return this.#cluster.now();
   }
 
-  select(name: string | null): void {
-    this.touched();
-    this.group = [];
-    this.selectedName = name;
-    if (name !== null && !this.firstRun.active) this.inspectorOpen = true;
-  }
-
   /** Called at any input: from then on the page does not perform the first crash by itself. */
   touched(): void {
     this.firstRun.touched();
-  }
-
-  openMenu(target: MenuTarget): void {
-    this.touched();
-    if (target.kind === "member") this.selectedName = target.name;
-    this.menu = target;
-  }
-
-  /** Adds a member to the group that the next action applies to, or removes it. */
-  toggleInGroup(name: string): void {
-    this.touched();
-    const before = this.group.length === 0 && this.selectedName !== null ? [this.selectedName] : this.group;
-    const names = before.includes(name) ? before.filter((one) => one !== name) : [...before, name];
-    this.group = this.members.map((member) => member.name).filter((one) => names.includes(one));
-  }
-
-  /** Opens the menu of the group. A single member has a menu of its own. */
-  openGroup(x: number, y: number): void {
-    const [only, ...others] = this.group;
-    if (only === undefined) return;
-    if (others.length > 0) return this.openMenu({ kind: "group", x, y });
-    this.group = [];
-    this.openMenu({ kind: "member", name: only, x, y });
-  }
-
-  closeMenu(): void {
-    this.menu = null;
-  }
-
-  closePopovers(): void {
-    this.menu = null;
-    this.drawers.message = null;
-    this.helpOpen = false;
-  }
-
-  showKeys(): void {
-    this.firstRun.leave();
-    this.inspectorOpen = true;
-    this.panel = "keys";
-    this.phoneTab = "keys";
-    this.earlyKey = "";
   }
 
   // --- the cluster's clients, and its disks
@@ -371,7 +268,7 @@ export class Session {
   }
 
   /** Sends a request that the page needs for itself. It is not recorded in the clients' history. */
-  look(at: string | null, request: ClientRequest): Promise<ClientResponse> {
+  requestUnrecorded(at: string | null, request: ClientRequest): Promise<ClientResponse> {
     return this.#cluster.request(at, request, true);
   }
 
@@ -426,14 +323,14 @@ export class Session {
   }
 
   /** Proposes a new cluster with this change, for the visitor to confirm. Unconfirmed changes accumulate. */
-  ask(change: Partial<ClusterPlan>): void {
+  proposePlan(change: Partial<ClusterPlan>): void {
     this.touched();
     const { plan, members } = this.#newest;
     // Members may have been added since the cluster began.
     const own = members.length === plan.size ? plan : changedPlan(plan, { size: members.length });
-    const asked = changedPlan(this.asked ?? own, change);
+    const asked = changedPlan(this.proposedPlan ?? own, change);
     const isOther = asked.size !== own.size || asked.rules !== own.rules || asked.profile !== own.profile;
-    this.asked = isOther ? asked : null;
+    this.proposedPlan = isOther ? asked : null;
   }
 
   /** Navigates to the playground and replaces the visitor's cluster with a new one of this size. */
@@ -441,16 +338,16 @@ export class Session {
     scope.go(hashOf("playground"), (arrived) => {
       this.firstRun.leave();
       const startOver = () => this.operator.startOver(changedPlan(this.#newest.plan, { size }), disks);
-      this.page.act(arrived.wait(this.own()).then(startOver));
+      this.page.act(arrived.wait(this.startOwnCluster()).then(startOver));
     });
   }
 
   /** Replaces the page's own cluster by another. The old meters are kept for comparison. */
-  async anew(begin: () => Promise<void>): Promise<void> {
+  async replaceCluster(begin: () => Promise<void>): Promise<void> {
     const { handle } = this.stage;
-    await handle.wait(this.own());
+    await handle.wait(this.startOwnCluster());
     const last = { size: this.#newest.members.length, meters: this.drawers.measure(this.now()) };
-    this.asked = null;
+    this.proposedPlan = null;
     await handle.wait(begin());
     this.drawers.reset(last, this.#cluster.frame.members.length);
   }
@@ -461,9 +358,9 @@ export class Session {
    */
   entered(lane: Lane): void {
     this.#hasEntered = true;
-    this.asked = null;
-    this.menu = null;
-    this.reportOpen = false;
+    this.proposedPlan = null;
+    this.panels.menu = null;
+    this.panels.reportOpen = false;
     this.drawers.message = null;
     this.client = this.#newClient();
     this.#isStepping = false;
@@ -474,9 +371,7 @@ export class Session {
     if (root === this.#root) return;
     if (root.id !== 0) this.firstRun.leave();
     this.#root = root;
-    this.selectedName = null;
-    this.group = [];
-    this.followed = null;
+    this.selection.clear();
     this.proxy.reset();
     this.firstViews = new Map();
     this.time.compare(null);
@@ -486,14 +381,14 @@ export class Session {
 
   /** A page does not inherit the tools and panels of the one that had the stage before. */
   #resetTools(): void {
-    this.closePopovers();
+    this.panels.closePopovers();
     this.questions.close();
     this.time.compare(null);
     this.time.stopAt = "never";
     this.time.awaitsConsent = null;
-    this.tool = "select";
+    this.panels.tool = "select";
     this.paceAtLeast(0);
-    this.inspectorOpen = false;
+    this.panels.inspectorOpen = false;
   }
 
   async #start(open: OpenCluster): Promise<void> {
@@ -509,7 +404,7 @@ export class Session {
     const wasVacant = this.isVacant;
     this.stage.adopt(opened.cluster);
     if (!wasVacant) return;
-    this.reportOpen = hasReturned;
+    this.panels.reportOpen = hasReturned;
     this.#handleFrame(this.#cluster.frame);
   }
 
@@ -541,7 +436,7 @@ export class Session {
 
   /** Whether a chart or a countdown may be on the page. Messages and timers move without new frames. */
   get #showsPassingTime(): boolean {
-    return this.drawers.open.length > 0 || this.phoneTab === "time" || !this.autoPace;
+    return this.drawers.open.length > 0 || this.panels.phoneTab === "time" || !this.autoPace;
   }
 
   #updateStage(): void {
@@ -575,7 +470,7 @@ export class Session {
     this.firstRun.take(frame);
     this.drawers.handleFrame(this.time.lane, frame);
     const notable = this.time.handleFrame(frame);
-    if (notable.some(({ key }) => key === "action")) this.reportOpen = false;
+    if (notable.some(({ key }) => key === "action")) this.panels.reportOpen = false;
     if (this.#isStepping && notable.length > 0) {
       this.#isStepping = false;
       this.#cluster.pauseClock();
@@ -607,4 +502,12 @@ function isTooFast({ clock }: Pick<ClusterFrame, "clock">): boolean {
   return clock.scale > FLIGHT_SCALE_MAX && !clock.paused;
 }
 
-export const [getSession, setSession] = createContext<Session>();
+const [getSession, setSessionContext] = createContext<Session>();
+export { getSession };
+
+/** Provides the session and its parts to the components below. */
+export function setSession(session: Session): Session {
+  setSelection(session.selection);
+  setPanels(session.panels);
+  return setSessionContext(session);
+}

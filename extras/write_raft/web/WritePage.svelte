@@ -20,7 +20,7 @@ export async function load({ path }: Place, session: Session): Promise<Partial<L
   return {
     enter({ signal }) {
       error = null;
-      if (session.page.phone) session.phoneTab = "lesson";
+      if (session.page.phone) session.panels.phoneTab = "lesson";
       try {
         new OwnCluster(session.stage.acquire(signal), {
           kind: "whole",

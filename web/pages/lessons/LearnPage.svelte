@@ -6,6 +6,7 @@ export { load } from "./load.svelte.ts";
 // The `#/learn` page. It shows the course index, one lesson, or a subpage such as the exam.
 import { course } from "virtual:lessons";
 import { getSession } from "#web/watch/session.svelte.ts";
+import { getPanels } from "#web/watch/panels.svelte.ts";
 import { learnEn, type LearnStrings } from "./en.ts";
 import { learnZh } from "./zh.ts";
 import Playground from "#web/watch/layout/Playground.svelte";
@@ -29,6 +30,7 @@ interface Props {
 let { progress, opened, Subpage }: Props = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const { router } = page;
 const text: LearnStrings = $derived(page.language === "zh" ? learnZh : learnEn);
 const explain = setExplain(new Explain(course.glossary, () => page.language));
@@ -44,7 +46,7 @@ $effect(() => {
 
 // A key or a menu has opened a panel that only the playground has.
 $effect(() => {
-  if (opened && (session.drawers.open.length > 0 || session.earlyKey !== null || session.tool === "knife")) {
+  if (opened && (session.drawers.open.length > 0 || panels.earlyKey !== null || panels.tool === "knife")) {
     page.settings.allControls = true;
   }
 });

@@ -94,7 +94,7 @@ export class LessonStage {
     if (this.#cluster === null) return;
     this.#cluster.caughtUp();
     if (this.lanes.some(({ cluster }) => cluster === this.#cluster)) return;
-    this.#settings.session.inspectorOpen = false;
+    this.#settings.session.panels.inspectorOpen = false;
     this.#handle!.open(this.#cluster);
   }
 

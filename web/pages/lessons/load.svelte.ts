@@ -53,5 +53,5 @@ function open(lesson: Lesson, session: Session, { place: { path }, signal }: Sco
     if (step === null || step === current.view.step?.id) current.show();
     else current.goTo(lesson.steps.findIndex(({ id }) => id === step));
   }
-  if (session.page.phone) session.phoneTab = "lesson";
+  if (session.page.phone) session.panels.phoneTab = "lesson";
 }

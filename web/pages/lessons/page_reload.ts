@@ -12,7 +12,7 @@ export async function watchForReturn(
   onReturn: (returned: ClusterFrame["returned"]) => void,
 ): Promise<void> {
   const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  await session.own();
+  await session.startOwnCluster();
   if (visit?.type !== "reload" || signal.aborted) return;
   const { returned } = session.time.machine.lanes[0]!.cluster.frame;
   if (returned !== null) onReturn(returned);
@@ -21,7 +21,7 @@ export async function watchForReturn(
 /** Reloads the page as soon as the visitor's own cluster has something on its disks to come back from. */
 export async function reloadPage(session: Session): Promise<void> {
   const { handle } = session.stage;
-  await handle.wait(session.own());
+  await handle.wait(session.startOwnCluster());
   const { cluster } = session.time.machine.lanes[0]!;
   const isEmpty = () =>
     cluster.kind === "live" &&

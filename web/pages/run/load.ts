@@ -23,10 +23,10 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
   ]);
   const stageRun = await loadRun(await readRunQuery(query));
   return ({ signal }) => {
-    const { inspectorOpen } = session;
+    const { inspectorOpen } = session.panels;
     const stage = session.stage.acquire(signal);
     // This is still the playground, so its inspector stays open.
-    session.inspectorOpen = inspectorOpen;
+    session.panels.inspectorOpen = inspectorOpen;
     const lane = stageRun(session, stage);
     session.touched();
     if (lane === null) return session.stage.wake();

@@ -34,7 +34,7 @@ let over = $state(false);
 async function readOwn(): Promise<void> {
   const { scope } = page.router;
   session.stage.showOwn(scope.signal);
-  await scope.wait(session.run());
+  await scope.wait(session.ensureRunning());
   const { name } = await session.operator.resolve((frame) => leaderOf(frame) ?? frame.members[0]!);
   const bytes = await scope.wait(session.snapshotFile(name));
   session.stage.rest();

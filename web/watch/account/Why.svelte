@@ -3,6 +3,7 @@
 // stage highlights the members that decided and the entry in question.
 import { counts, type Line, type Part } from "#core/cluster/account/lines.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import { replaySteps } from "./replay_steps.ts";
 import { type AccountWords, entryOf, type Names, partsOf } from "./words.ts";
@@ -23,6 +24,7 @@ const REFUSALS: readonly Part["kind"][] = [
 ];
 
 const session = getSession();
+const selection = getSelection();
 const { machine } = session.time;
 const { outcome } = $derived(line);
 const subject = $derived("member" in outcome ? outcome.member : null);
@@ -36,9 +38,9 @@ let showsRule = $state(false);
 
 $effect(() => {
   const members = [...parts.filter(counts).map(({ member }) => member), subject ?? []].flat();
-  const highlighted = (session.highlighted = { names: members.map(names.one), entry: entryOf(outcome) });
+  const highlighted = (selection.highlighted = { names: members.map(names.one), entry: entryOf(outcome) });
   return () => {
-    queueMicrotask(() => session.highlighted === highlighted && (session.highlighted = null));
+    queueMicrotask(() => selection.highlighted === highlighted && (selection.highlighted = null));
   };
 });
 </script>

@@ -5,9 +5,11 @@ import { SHOWN_KEY } from "#core/member/view/view.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const { operator } = session;
 const text = $derived(page.text.watch);
 /** A real cluster has no undo, and takes writes from its side pane. */
@@ -34,7 +36,7 @@ function open(
   { currentTarget }: { currentTarget: Element },
 ): void {
   const { left, top } = currentTarget.parentElement!.getBoundingClientRect();
-  session.openMenu({ kind, x: left - 10, y: top });
+  panels.openMenu({ kind, x: left - 10, y: top });
 }
 
 function crashOrRecover(): void {

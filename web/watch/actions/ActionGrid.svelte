@@ -2,6 +2,7 @@
 // The actions for the selected member as buttons. A disabled button shows its reason below.
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import { memberActions } from "./member_actions.ts";
 import Icon from "#web/kit/Icon.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
@@ -18,6 +19,7 @@ let { member, short = false }: Props = $props();
 const FREQUENT = /^(crash|restart|pause|resume|isolate|rejoin|write|read)$/;
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const rows = $derived(
   memberActions(session.frame, member, page.text).filter(({ verb, inSubmenu }) =>
     short ? FREQUENT.test(verb) : !inSubmenu,
@@ -28,7 +30,7 @@ const off = $derived(rows.find((row) => row.disabledReason !== null));
 
 function openMenu({ currentTarget }: { currentTarget: Element }): void {
   const { x, y } = currentTarget.getBoundingClientRect();
-  session.openMenu({ kind: "member", name: member.name, x, y });
+  panels.openMenu({ kind: "member", name: member.name, x, y });
 }
 </script>
 

@@ -4,6 +4,8 @@
 import { tick } from "svelte";
 import { drawnRole, memberByName } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import { type ActionRow, actionRow, clusterActions, groupActions, linkActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
@@ -19,11 +21,13 @@ import { startPartitionStory } from "../story/start.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 /** Wider where the entries name two members or a partition. */
-const width = $derived(["link", "cluster", "site"].includes(session.menu?.kind ?? "") ? 380 : 324);
+const width = $derived(["link", "cluster", "site"].includes(panels.menu?.kind ?? "") ? 380 : 324);
 
 const content = $derived.by(() => {
-  const menu = session.menu;
+  const menu = panels.menu;
   if (menu === null || menu.kind === "placement") return null;
   const sites = siteViewFor(session.frame);
   if (menu.kind === "site") {
@@ -40,9 +44,9 @@ const content = $derived.by(() => {
     };
   }
   if (menu.kind === "group") {
-    const members = session.members.filter(({ name }) => session.group.includes(name));
+    const members = session.members.filter(({ name }) => selection.group.includes(name));
     return {
-      title: page.text.list(session.group),
+      title: page.text.list(selection.group),
       rest: "",
       items: itemsOf(groupActions(session.frame, members, page.text)),
     };
@@ -64,7 +68,7 @@ const content = $derived.by(() => {
           ? []
           : [
               item(actionRow("keys", page.text.watch.otherKey, "keys", { apart: true }), () =>
-                session.showKeys(),
+                panels.showKeys(),
               ),
             ]),
       ],
@@ -82,7 +86,7 @@ const content = $derived.by(() => {
 
 /** An item that changes the page instead of the cluster. */
 function item(row: ActionRow, run: () => void) {
-  return { ...row, run: () => (session.closeMenu(), run()) };
+  return { ...row, run: () => (panels.closeMenu(), run()) };
 }
 
 /** Partitions come first: the guided one, the presets, and the visitor's own line. */
@@ -102,7 +106,7 @@ function clusterItems() {
         ]),
     item(
       actionRow("draw", text.draw, "knife", { key: frame.reported ? null : "P" }),
-      () => (session.tool = "knife"),
+      () => (panels.tool = "knife"),
     ),
     ...itemsOf(
       page.settings.allControls || frame.reported
@@ -128,7 +132,7 @@ function memberRows(member: HostedMember): readonly ActionRow[] {
 }
 
 /** The submenu takes the place of the list, so that it works by touch too. It closes with its menu. */
-let isInSubmenu = $derived((void session.menu, false));
+let isInSubmenu = $derived((void panels.menu, false));
 const submenuAt = $derived(content?.items.findIndex(({ inSubmenu }) => inSubmenu) ?? -1);
 
 /** An attached cluster supports only some of the actions. */
@@ -144,7 +148,7 @@ function itemsOf(rows: readonly ActionRow[]) {
 
 /** Questions about the member of the menu. */
 const questions = $derived.by(() => {
-  const member = session.menu?.kind === "member" ? memberByName(session.frame, session.menu.name) : undefined;
+  const member = panels.menu?.kind === "member" ? memberByName(session.frame, panels.menu.name) : undefined;
   if (member === undefined || member.report || isInSubmenu) return [];
   return OFFERED_QUESTIONS.map((kind) => ({
     kind,
@@ -153,7 +157,7 @@ const questions = $derived.by(() => {
   }));
 });
 function ask({ kind, member }: (typeof questions)[number]): void {
-  session.menu = null;
+  panels.menu = null;
   page.act(session.questions.ask({ kind, member }));
 }
 
@@ -162,17 +166,17 @@ let height = $state(0);
 let opener: Element | null = null;
 /** Keeps the menu from covering the inspector. */
 const right = $derived(
-  session.menu && session.inspectorOpen && innerWidth >= 1200 ? innerWidth - INSPECTOR_WIDTH : innerWidth,
+  panels.menu && panels.inspectorOpen && innerWidth >= 1200 ? innerWidth - INSPECTOR_WIDTH : innerWidth,
 );
-const left = $derived(Math.max(8, Math.min((session.menu?.x ?? 0) + 10, right - width - 8)));
+const left = $derived(Math.max(8, Math.min((panels.menu?.x ?? 0) + 10, right - width - 8)));
 /** The height of the longest menu, a stopped member's. Reserving it puts Restart where Crash was. */
 const MEMBER_HEIGHT = 650;
-const room = $derived(session.menu?.kind === "member" ? Math.max(height, MEMBER_HEIGHT) : height);
+const room = $derived(panels.menu?.kind === "member" ? Math.max(height, MEMBER_HEIGHT) : height);
 /** The menu of a button under the stage opens above it. */
 const rise = $derived(
-  ["write", "read", "crash", "cluster"].includes(session.menu?.kind ?? "") ? height + 6 : 30,
+  ["write", "read", "crash", "cluster"].includes(panels.menu?.kind ?? "") ? height + 6 : 30,
 );
-const top = $derived(Math.max(8, Math.min((session.menu?.y ?? 0) - rise, innerHeight - room - 8)));
+const top = $derived(Math.max(8, Math.min((panels.menu?.y ?? 0) - rise, innerHeight - room - 8)));
 
 /** Focus moves into the menu and, when it closes, back to the element that opened it. */
 function holdFocus(node: HTMLElement): () => void {
@@ -201,7 +205,7 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     toggle?.focus();
     isInSubmenu = false;
   } else if (event.key === "ArrowRight" && toggle === document.activeElement) isInSubmenu = true;
-  else if (event.key === "Escape" || event.key === "Tab") session.menu = null;
+  else if (event.key === "Escape" || event.key === "Tab") panels.menu = null;
   else if (to !== null) items[(to + items.length) % items.length]?.focus();
   else return;
   event.preventDefault();
@@ -221,7 +225,7 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
           aria-expanded={isInSubmenu}
           onclick={() => (isInSubmenu = !isInSubmenu)}>
           <Icon name={isInSubmenu ? "next" : "disk"} /><span>
-            {session.menu?.kind === "read" ? page.text.watch.serializable : page.text.verbs.faults}
+            {panels.menu?.kind === "read" ? page.text.watch.serializable : page.text.verbs.faults}
           </span><span></span>
           {#if !isInSubmenu}<Icon name="next" />{/if}
         </button>
@@ -258,13 +262,13 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
   {/if}
 {/snippet}
 
-{#if session.menu?.kind === "placement"}
-  {@const { x, y } = session.menu}
-  <Lazy load={() => import("../sites/PlacementMenu.svelte")} onclose={() => session.closeMenu()}>
+{#if panels.menu?.kind === "placement"}
+  {@const { x, y } = panels.menu}
+  <Lazy load={() => import("../sites/PlacementMenu.svelte")} onclose={() => panels.closeMenu()}>
     {#snippet children(PlacementMenu)}<PlacementMenu {x} {y} />{/snippet}
   </Lazy>
 {:else if content && page.phone}
-  <BottomSheet title={content.title} rest={content.rest} onclose={() => (session.menu = null)}>
+  <BottomSheet title={content.title} rest={content.rest} onclose={() => (panels.menu = null)}>
     <div role="menu" tabindex="-1" aria-label={content.title} onkeydown={move} {@attach holdFocus}>
       {@render list()}
     </div>
@@ -275,10 +279,10 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     class="veil"
     aria-hidden="true"
     tabindex="-1"
-    onclick={() => (session.menu = null)}
+    onclick={() => (panels.menu = null)}
     oncontextmenu={(event) => {
       event.preventDefault();
-      session.menu = null;
+      panels.menu = null;
     }}></button>
   <div
     class="menu float"

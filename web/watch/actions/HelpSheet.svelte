@@ -1,6 +1,7 @@
 <script lang="ts">
 // Every key and what it does, and the switch that turns single letters off (WCAG 2.1.4).
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import { helpEn } from "./help_en.ts";
 import { helpZh } from "./help_zh.ts";
 import { closedByEscape, closedByPressOutside } from "#web/kit/escape.ts";
@@ -8,6 +9,7 @@ import Kbd from "#web/kit/Kbd.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 
 const session = getSession();
+const panels = getPanels();
 const { settings } = session.page;
 const text = $derived(settings.language === "zh" ? helpZh : helpEn);
 </script>
@@ -15,8 +17,8 @@ const text = $derived(settings.language === "zh" ? helpZh : helpEn);
 <section
   class="help float overflows"
   aria-label={text.title}
-  {@attach closedByPressOutside("[aria-expanded]", () => void (session.helpOpen = false))}
-  {@attach closedByEscape(() => void (session.helpOpen = false))}>
+  {@attach closedByPressOutside("[aria-expanded]", () => void (panels.helpOpen = false))}
+  {@attach closedByEscape(() => void (panels.helpOpen = false))}>
   <div class="head hstack gap-12">
     <h2 class="grow">{text.title}</h2>
     <label class="hstack gap-6">
@@ -25,7 +27,7 @@ const text = $derived(settings.language === "zh" ? helpZh : helpEn);
         checked={settings.singleKeys}
         onchange={(event) => settings.useSingleKeys(event.currentTarget.checked)} />{text.single}
     </label>
-    <IconButton icon="close" label={text.close} onclick={() => (session.helpOpen = false)} />
+    <IconButton icon="close" label={text.close} onclick={() => (panels.helpOpen = false)} />
   </div>
   {#if !settings.singleKeys}<p class="sub text-xs">{text.singleWhy}</p>{/if}
   <div class="groups" class:off={!settings.singleKeys}>

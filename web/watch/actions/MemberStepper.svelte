@@ -4,12 +4,14 @@
 // control.
 import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
-const size = $derived(session.asked?.size ?? session.members.length);
+const panels = getPanels();
+const size = $derived(session.proposedPlan?.size ?? session.members.length);
 const text = $derived(page.text.top);
 /** "2+2+1", with "L" behind the learners; null for one site. */
 const placement = $derived.by(() => {
@@ -18,13 +20,13 @@ const placement = $derived.by(() => {
     const learners = session.frame.forced ? 0 : members.length - voters;
     return [members.length - learners || "", learners ? `${learners}L` : ""].filter(Boolean).join(",");
   });
-  return sites.length > 1 && session.asked === null ? sites.join("+") : null;
+  return sites.length > 1 && session.proposedPlan === null ? sites.join("+") : null;
 });
 
 function open({ currentTarget }: { currentTarget: Element }): void {
   const { left, bottom } = currentTarget.getBoundingClientRect();
-  session.asked = null;
-  session.openMenu({ kind: "placement", x: left - 28, y: bottom + 6 });
+  session.proposedPlan = null;
+  panels.openMenu({ kind: "placement", x: left - 28, y: bottom + 6 });
 }
 </script>
 
@@ -34,7 +36,7 @@ function open({ currentTarget }: { currentTarget: Element }): void {
       class="centered sub"
       aria-label={text.fewer}
       disabled={size <= 1}
-      onclick={() => session.ask({ size: size - 1 })}>
+      onclick={() => session.proposePlan({ size: size - 1 })}>
       <Icon name="minus" />
     </button>{/if}
   <button
@@ -55,7 +57,7 @@ function open({ currentTarget }: { currentTarget: Element }): void {
       class="centered sub"
       aria-label={text.more}
       disabled={size >= 9}
-      onclick={() => session.ask({ size: size + 1 })}>
+      onclick={() => session.proposePlan({ size: size + 1 })}>
       <Icon name="plus" />
     </button>{/if}
 </span>

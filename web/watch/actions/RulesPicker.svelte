@@ -8,7 +8,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.top);
-const plan = $derived(session.asked ?? session.frame.plan);
+const plan = $derived(session.proposedPlan ?? session.frame.plan);
 // The paper's rules are listed only for a run that already uses them.
 const RULES = $derived<readonly RulesName[]>(
   plan.rules === "paper" ? ["paper", "etcd", "textbook"] : ["etcd", "textbook"],
@@ -21,7 +21,7 @@ const named = (rules: RulesName, profile: ProfileName) =>
 
 function choose(event: Event & { currentTarget: HTMLSelectElement }): void {
   const [rules, profile] = event.currentTarget.value.split(" ") as [RulesName, ProfileName];
-  session.ask({ rules, profile });
+  session.proposePlan({ rules, profile });
 }
 </script>
 

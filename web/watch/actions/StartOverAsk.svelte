@@ -9,7 +9,7 @@ const page = getPage();
 const session = getSession();
 const text = $derived(page.text.top);
 const question = $derived.by(() => {
-  const plan = session.asked;
+  const plan = session.proposedPlan;
   if (plan === null) return "";
   const { profile } = session.frame.plan;
   const isKept = session.time.machine.stageOwner !== null;
@@ -24,18 +24,18 @@ const question = $derived.by(() => {
 });
 </script>
 
-{#if session.asked}
-  {@const plan = session.asked}
+{#if session.proposedPlan}
+  {@const plan = session.proposedPlan}
   <div
     class="hstack wrap gap-8 banner pack-end"
     role="alertdialog"
     aria-label={question}
-    {@attach closedByEscape(() => void (session.asked = null))}>
+    {@attach closedByEscape(() => void (session.proposedPlan = null))}>
     <span>{question}</span>
     <button type="button" class="btn primary" onclick={() => page.act(session.operator.replace(plan))}>
       {text.startOver}
     </button>
-    <button type="button" class="btn" onclick={() => (session.asked = null)}>{text.keep}</button>
+    <button type="button" class="btn" onclick={() => (session.proposedPlan = null)}>{text.keep}</button>
   </div>
 {/if}
 

@@ -34,7 +34,7 @@ export function pressKey(event: KeyboardEvent, session: Session): boolean {
   if (event.key === "Escape") return close(session) || pressTimeKey(event, session) || deselect(session);
   if (key.length === 1 && !session.page.settings.singleKeys) return false;
   // The keys are meant for the form, even while it is still loading.
-  if (session.menu?.kind === "placement") return false;
+  if (session.panels.menu?.kind === "placement") return false;
   if (pressTimeKey(event, session)) return true;
   // With Shift, a digit key produces another character, and which one depends on the keyboard layout.
   const digit = /^(?:Digit|Numpad)([1-9])$/.exec(event.code)?.[1];
@@ -78,18 +78,18 @@ const KEY_HANDLERS: Readonly<Record<string, KeyHandler>> = {
   i: pressRow("I"),
   e: pressRow("E"),
   d: pressRow("D"),
-  "-": (session) => (session.selected === null ? false : pressRow("-")(session)),
+  "-": (session) => (session.selection.member === null ? false : pressRow("-")(session)),
   "+": pressClusterRow("+"),
   h: pressClusterRow("H"),
-  c: (session) => (session.selected === null ? writeAnywhere(session) : pressRow("C")(session)),
+  c: (session) => (session.selection.member === null ? writeAnywhere(session) : pressRow("C")(session)),
   g: (session) =>
-    session.selected === null ? session.page.act(session.client.readAgain()) : pressRow("G")(session),
+    session.selection.member === null ? session.page.act(session.client.readAgain()) : pressRow("G")(session),
   r: (session) => session.page.act(session.operator.actOnLeader("reboot")),
   a: (session) => session.page.act(session.operator.setTimers("align")),
   t: (session) => session.page.act(session.operator.setTimers("spread")),
   b: (session) => session.page.act(session.operator.bringAllBack()),
   u: (session) => session.page.act(session.operator.undo()),
-  p: (session) => void (session.tool = session.tool === "knife" ? "select" : "knife"),
+  p: (session) => void (session.panels.tool = session.panels.tool === "knife" ? "select" : "knife"),
   q: askNext,
   s: drawer("spacetime"),
   v: drawer("history"),
@@ -100,14 +100,14 @@ const KEY_HANDLERS: Readonly<Record<string, KeyHandler>> = {
   "[": (session) => session.speedStep(-1),
   "]": (session) => session.speedStep(1),
   "0": (session) => session.enableAutoPace(),
-  "?": (session) => void (session.helpOpen = !session.helpOpen),
+  "?": (session) => void (session.panels.helpOpen = !session.panels.helpOpen),
 };
 
 function choose(session: Session, place: number, addsToGroup: boolean): boolean {
   const member = session.members[place];
   if (member === undefined) return false;
-  if (addsToGroup) session.toggleInGroup(member.name);
-  else session.select(member.name);
+  if (addsToGroup) session.selection.toggleInGroup(member.name);
+  else session.panels.inspect(member.name);
   return true;
 }
 
@@ -117,7 +117,7 @@ function choose(session: Session, place: number, addsToGroup: boolean): boolean 
  */
 function pressRow(key: string): (session: Session) => void | false {
   return (session) => {
-    const { group, selectedName, page } = session;
+    const { selection: { group, name: selectedName }, page } = session;
     return performRow(session, (frame) => {
       const members = frame.members.filter(({ name }) => group.includes(name));
       const member = memberByName(frame, selectedName ?? "") ?? leaderOf(frame);
@@ -131,7 +131,7 @@ function pressRow(key: string): (session: Session) => void | false {
 
 /** Asks about the entry that is followed, or else about the selected member. */
 function askNext(session: Session): void | false {
-  const { followed, selected, questions } = session;
+  const { selection: { followed, member: selected }, questions } = session;
   if (followed !== null) {
     return session.page.act(questions.ask({ kind: "lost", index: followed.index, term: followed.term }));
   }
@@ -175,32 +175,33 @@ function crash(session: Session): void | false {
  * it.
  */
 function openMenu(session: Session, event: KeyboardEvent): void | false {
-  const name = session.group[0] ?? session.selectedName;
+  const name = session.selection.group[0] ?? session.selection.name;
   if (event.target !== document.body || name === null) return false;
   const box = document.querySelector(`[data-member="${name}"]`)?.getBoundingClientRect();
   if (box === undefined) return false;
   const [x, y] = [box.right, box.top + box.height / 2];
-  if (session.group.length > 0) session.openGroup(x, y);
-  else session.openMenu({ kind: "member", name, x, y });
+  if (session.selection.group.length > 0) session.panels.openGroup(x, y);
+  else session.panels.openMenu({ kind: "member", name, x, y });
 }
 
 /** Closes whatever was opened last. */
 function close(session: Session): boolean {
-  if (session.menu !== null) session.menu = null;
+  if (session.panels.menu !== null) session.panels.menu = null;
   else if (session.questions.asked !== null) session.questions.close();
   else if (session.drawers.message !== null) session.drawers.message = null;
-  else if (session.helpOpen) session.helpOpen = false;
-  else if (session.asked !== null) session.asked = null;
-  else if (session.tool === "knife") session.tool = "select";
-  else if (session.followed !== null) session.followed = null;
+  else if (session.panels.helpOpen) session.panels.helpOpen = false;
+  else if (session.proposedPlan !== null) session.proposedPlan = null;
+  else if (session.panels.tool === "knife") session.panels.tool = "select";
+  else if (session.selection.followed !== null) session.selection.followed = null;
   else return false;
   return true;
 }
 
 function deselect(session: Session): boolean {
-  const isChosen = session.group.length > 0 || session.selectedName !== null || session.inspectorOpen;
-  session.group = [];
-  session.selectedName = null;
-  session.inspectorOpen = false;
+  const isChosen = session.selection.group.length > 0 || session.selection.name !== null ||
+    session.panels.inspectorOpen;
+  session.selection.group = [];
+  session.selection.name = null;
+  session.panels.inspectorOpen = false;
   return isChosen;
 }

@@ -21,12 +21,12 @@ export interface OperatorSession {
   readonly newest: ClusterFrame;
   readonly client: KeyClient;
   touched(): void;
-  closeMenu(): void;
+  readonly panels: { closeMenu(): void };
   /**
    * Called when another cluster is about to take the stage. `begin` puts it there; nothing recorded so far
    * applies to it.
    */
-  anew(begin: () => Promise<void>): Promise<void>;
+  replaceCluster(begin: () => Promise<void>): Promise<void>;
 }
 
 /**
@@ -150,7 +150,7 @@ export class Operator {
 
   /** Carries out a row of a menu, a key or the palette. */
   async perform({ commands, writesThrough, readsThrough, shownKeyRead }: ActionRow): Promise<void> {
-    this.#session.closeMenu();
+    this.#session.panels.closeMenu();
     if (writesThrough !== undefined) return await this.#session.client.writeNext(writesThrough);
     if (shownKeyRead) return await this.#session.client.readShown(readsThrough, shownKeyRead);
     if (readsThrough !== undefined) return await this.#session.client.readAgain(readsThrough);
@@ -206,11 +206,12 @@ export class Operator {
    * @param disks initial contents of the new members' disks, from a restored snapshot. Left out: empty disks.
    */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    const started = this.#session.anew(() => this.#try(() => this.#cluster.startOver(plan, disks))).then(
-      () => {
-        if (this.#cluster.canTakeBack) this.#pushUndo("startOver", 0);
-      },
-    );
+    const started = this.#session.replaceCluster(() => this.#try(() => this.#cluster.startOver(plan, disks)))
+      .then(
+        () => {
+          if (this.#cluster.canTakeBack) this.#pushUndo("startOver", 0);
+        },
+      );
     this.#undoing = started.catch(() => {});
     await started;
   }
@@ -240,7 +241,7 @@ export class Operator {
     const last = this.undoable.at(-1);
     if (last === undefined) return;
     if (last.kind === "startOver") {
-      return await this.#session.anew(() => this.#try(() => this.#cluster.takeBack()));
+      return await this.#session.replaceCluster(() => this.#try(() => this.#cluster.takeBack()));
     }
     await this.#try(async () => {
       await abortable(this.#cluster.lookAt(last.atMs - UNDO_BEFORE_MS), this.#cluster.signal);

@@ -70,7 +70,7 @@ type Actions = Omit<
 /** On a page without a stage, an action first starts or resumes the visitor's cluster. */
 function withCluster(session: Session, actions: Actions): Actions {
   const guarded = Object.entries(actions).map(([name, action]) => [name, async (...values: unknown[]) => {
-    if (session.isVacant || !session.page.hasStage) await session.run();
+    if (session.isVacant || !session.page.hasStage) await session.ensureRunning();
     return await (action as (...values: unknown[]) => unknown)(...values);
   }]);
   return Object.fromEntries(guarded) as Actions;

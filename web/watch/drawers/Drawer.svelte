@@ -3,6 +3,8 @@
 import type { Component } from "svelte";
 import type { DrawerName } from "./drawers.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import EarlyText from "#web/kit/EarlyText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -10,6 +12,8 @@ import Lazy from "#web/kit/Lazy.svelte";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 const open = $derived(session.drawers.open);
 /** Text that was typed before the terminal had loaded. */
 let typed = $state("");
@@ -22,7 +26,7 @@ const LOAD: Readonly<Record<Exclude<DrawerName, "terminal">, () => Promise<{ def
 
 /** Closes the drawer that was opened last. A selection on the stage is closed first. */
 function close(name: DrawerName): void | false {
-  if (session.tool === "knife" || session.followed !== null || session.time.isPast) return false;
+  if (panels.tool === "knife" || selection.followed !== null || session.time.isPast) return false;
   session.drawers.toggle(name);
 }
 </script>

@@ -5,6 +5,7 @@ import type { DiskImage } from "#core/base/disk.ts";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { fieldsOf, hexRows, newestRecord, pictureOf, type RecordCell } from "./disk_picture.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import FieldTable from "./FieldTable.svelte";
 import FileStrip from "./FileStrip.svelte";
@@ -16,6 +17,7 @@ import { type Reason, reasonOf } from "#core/base/reason.ts";
 let { member }: { member: HostedMember } = $props();
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const all = $derived(panelStrings(page.language));
 const text = $derived(all.disk);
 
@@ -35,7 +37,7 @@ const stamp = $derived(
 );
 
 $effect(() => {
-  void session.followed;
+  void selection.followed;
   selectedKey = null;
 });
 $effect(() => {
@@ -64,7 +66,7 @@ const picture = $derived(image === null ? null : pictureOf(image, member.view?.m
 const selected = $derived.by((): RecordCell | null => {
   if (picture === null) return null;
   const records = picture.segments.flatMap((one) => one.records);
-  const followed = session.followed;
+  const followed = selection.followed;
   return (
     records.find(({ key }) => key === selectedKey) ??
     records.findLast(

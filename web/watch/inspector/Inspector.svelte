@@ -1,16 +1,20 @@
 <script lang="ts">
 // The panel with the selected member's details. It is docked beside the stage so that both are visible.
 import { discOf, drawnRole, leaderProblem } from "#core/cluster/reading.ts";
-import { getSession, type PanelName } from "../session.svelte.ts";
+import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import LazyPanel from "./LazyPanel.svelte";
 import SmallDisc from "#web/kit/SmallDisc.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import ActionGrid from "../actions/ActionGrid.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { getPanels, type PanelName } from "../panels.svelte.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 const TABS: readonly PanelName[] = ["raft", "disk", "keys", "flags"];
 /** At this width the actions move beside the member's state. At this height they all fit below it. */
 const [WIDE, HIGH] = [600, 700];
@@ -19,21 +23,21 @@ let height = $state(0);
 /** A lesson always gets the full list of actions, because its hints can name any of them. */
 const isShort = $derived(width < WIDE && height < HIGH && session.time.machine.stageOwner === null);
 const text = $derived(page.text.inspector);
-const member = $derived(session.inspected);
+const member = $derived(selection.inspected);
 const problem = $derived(member && leaderProblem(session.frame, member));
 const role = $derived(
   member === null ? "" : problem === null ? page.text.roles[drawnRole(member)] : page.text.stage[problem],
 );
 
 function close(): void {
-  session.inspectorOpen = false;
-  session.selectedName = null;
+  panels.inspectorOpen = false;
+  selection.name = null;
 }
 
 /** Escape closes a selection on the stage first. */
 function closeLast(): void | false {
-  if (session.tool === "knife" || session.followed !== null || session.time.isPast) return false;
-  session.group = [];
+  if (panels.tool === "knife" || selection.followed !== null || session.time.isPast) return false;
+  selection.group = [];
   close();
 }
 
@@ -42,8 +46,8 @@ function move(event: KeyboardEvent): void {
   const by = event.key === "ArrowRight" ? 1 : event.key === "ArrowLeft" ? -1 : 0;
   if (by === 0) return;
   event.preventDefault();
-  const next = TABS[(TABS.indexOf(session.panel) + by + TABS.length) % TABS.length]!;
-  session.panel = next;
+  const next = TABS[(TABS.indexOf(panels.inspectorTab) + by + TABS.length) % TABS.length]!;
+  panels.inspectorTab = next;
   document.getElementById(`tab-${next}`)?.focus();
 }
 </script>
@@ -71,10 +75,10 @@ function move(event: KeyboardEvent): void {
         type="button"
         role="tab"
         id="tab-{name}"
-        aria-selected={session.panel === name}
+        aria-selected={panels.inspectorTab === name}
         aria-controls="tab-panel"
-        tabindex={session.panel === name ? 0 : -1}
-        onclick={() => (session.panel = name)}
+        tabindex={panels.inspectorTab === name ? 0 : -1}
+        onclick={() => (panels.inspectorTab = name)}
         onkeydown={move}>
         {text.tabs[name]}
       </button>
@@ -83,12 +87,12 @@ function move(event: KeyboardEvent): void {
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
     class="body overflows"
-    class:flows={session.panel === "raft"}
+    class:flows={panels.inspectorTab === "raft"}
     role="tabpanel"
     id="tab-panel"
-    aria-labelledby="tab-{session.panel}"
+    aria-labelledby="tab-{panels.inspectorTab}"
     tabindex="0">
-    <LazyPanel name={session.panel} {member} />
+    <LazyPanel name={panels.inspectorTab} {member} />
   </div>
   {#if member}<div class="verbs panel-section"><ActionGrid {member} short={isShort} /></div>{/if}
 </aside>

@@ -4,6 +4,7 @@ import { byKind } from "#core/base/by_kind.ts";
 import { PROXY } from "../clients/proxy.svelte.ts";
 import { isUp } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import { bytesOfKeyText } from "#core/base/printed_key.ts";
 import Field from "#web/kit/Field.svelte";
 import { typesIntoItsField } from "#web/kit/typing.ts";
@@ -11,6 +12,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const text = $derived(page.text.keys);
 let key = $state("x");
 let value = $state("1");
@@ -38,11 +40,11 @@ const hashes = $derived(new Set(session.members.filter(isUp).map((member) => mem
 const through = $derived(at === "" ? undefined : at);
 
 function takeFocus(field: HTMLInputElement): void {
-  if (session.earlyKey === null) return;
+  if (panels.earlyKey === null) return;
   field.focus();
-  if (session.earlyKey === "") field.select();
-  else key = session.earlyKey;
-  session.earlyKey = null;
+  if (panels.earlyKey === "") field.select();
+  else key = panels.earlyKey;
+  panels.earlyKey = null;
 }
 
 function ask(run: () => Promise<unknown>): void {

@@ -74,11 +74,11 @@ const terms = $derived.by(() => {
 });
 
 async function readLeases(at: string): Promise<void> {
-  const list = await session.look(at, { kind: "leaseLeases" });
+  const list = await session.requestUnrecorded(at, { kind: "leaseLeases" });
   if (isEtcdError(list) || list.result.kind !== "leaseLeases") return;
   const read = await Promise.all(
     list.result.ids.slice(0, 6).map(async (id) => {
-      const answer = await session.look(at, { kind: "leaseTimeToLive", id, keys: true });
+      const answer = await session.requestUnrecorded(at, { kind: "leaseTimeToLive", id, keys: true });
       if (isEtcdError(answer) || answer.result.kind !== "leaseTimeToLive" || answer.result.ttl < 0) return [];
       const { ttl, grantedTtl, keys } = answer.result;
       return [{ id, left: ttl, granted: grantedTtl, keys: keys.map(keyText) }];

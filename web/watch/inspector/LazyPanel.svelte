@@ -4,8 +4,8 @@ import type { Component } from "svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import EarlyText from "#web/kit/EarlyText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getSession, type PanelName } from "../session.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
+import { getPanels, type PanelName } from "../panels.svelte.ts";
 
 interface Props {
   name: PanelName;
@@ -14,7 +14,7 @@ interface Props {
 }
 let { name, member }: Props = $props();
 const page = getPage();
-const session = getSession();
+const panels = getPanels();
 const LOAD: Readonly<Record<PanelName, () => Promise<{ default: Component<{ member: HostedMember }> }>>> = {
   raft: () => import("./RaftPanel.svelte"),
   disk: () => import("./DiskPanel.svelte"),
@@ -28,8 +28,8 @@ const LOAD: Readonly<Record<PanelName, () => Promise<{ default: Component<{ memb
     <Lazy load={LOAD[name]}>
       {#snippet pending()}
         <p class="small-label wait">{page.text.drawers.loading}</p>
-        {#if name === "keys" && session.earlyKey !== null}
-          <EarlyText label={page.text.inspector.tabs.keys} bind:text={session.earlyKey} />
+        {#if name === "keys" && panels.earlyKey !== null}
+          <EarlyText label={page.text.inspector.tabs.keys} bind:text={panels.earlyKey} />
         {/if}
       {/snippet}
       {#snippet children(Panel)}<Panel {member} />{/snippet}

@@ -3,12 +3,14 @@
 import { hashOf } from "#web/app/router.ts";
 import { changedPlan } from "#core/cluster/plan.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { startPartitionStory } from "../story/start.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const text = $derived(page.text.firstRun.next);
 
 function grow(): void {
@@ -38,7 +40,7 @@ function grow(): void {
     </button>
   </li>
   <li>
-    <button type="button" class="row" onclick={() => session.showKeys()}>
+    <button type="button" class="row" onclick={() => panels.showKeys()}>
       <span><b>{text.write[0]}</b><small>{text.write[1]}</small></span><Icon name="next" />
     </button>
   </li>

@@ -2,11 +2,13 @@
 // A return visit starts with this report: what every member read from its own disk.
 import { memberNameOf } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const text = $derived(page.text.returned);
 const returned = $derived(session.frame.returned);
 const members = $derived(session.members);
@@ -60,7 +62,7 @@ const rows = $derived(
       </table>
     {/if}
     <div class="acts hstack wrap gap-8 mt-12">
-      <button type="button" class="btn primary" onclick={() => (session.reportOpen = false)}>
+      <button type="button" class="btn primary" onclick={() => (panels.reportOpen = false)}>
         {text.go}
       </button>
       <button type="button" class="btn ghost" onclick={startOver} onblur={() => (sure = false)}>

@@ -9,20 +9,22 @@ import { tick } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { remember } from "#web/app/settings.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 
 const page = getPage();
 const { settings } = page;
 const session = getSession();
+const panels = getPanels();
 
 function toggle(): void {
   wasPressed = true;
   void tick().then(() => (wasPressed = false));
   settings.allControls = !settings.allControls;
   remember("allControls", settings.allControls ? "on" : "off");
-  session.phoneTab = "lesson";
+  panels.phoneTab = "lesson";
   session.drawers.open = [];
-  session.earlyKey = null;
-  session.tool = "select";
+  panels.earlyKey = null;
+  panels.tool = "select";
 }
 
 function keepFocus(button: HTMLElement): void {

@@ -4,6 +4,7 @@
 import type { Snippet } from "svelte";
 import { areasOf, roomAtLeft, wordsWidth } from "#web/kit/geometry/ring_layout.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import Boundary from "#web/kit/Boundary.svelte";
 import Drawer from "../drawers/Drawer.svelte";
 import DrawerTabs from "../drawers/DrawerTabs.svelte";
@@ -28,6 +29,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const first = $derived(session.firstRun.active && lesson === undefined);
 const drawer = $derived(!first && session.drawers.open.length > 0);
 const { allControls } = $derived(page.settings);
@@ -47,7 +49,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
     <Boundary><Banners /></Boundary>
   </div>
   {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
-  <main class="main relative on-panel" class:first class:inspected={!first && session.inspectorOpen}>
+  <main class="main relative on-panel" class:first class:inspected={!first && panels.inspectorOpen}>
     {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
         {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
       </Lazy>{:else}
@@ -78,7 +80,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
         {#if !first}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
       </div>
     {/if}
-    {#if !first && session.inspectorOpen}<div class="dock region no-shrink">
+    {#if !first && panels.inspectorOpen}<div class="dock region no-shrink">
         <Boundary><Inspector /></Boundary>
       </div>{/if}
     <!-- A lesson that leaves out a rule explains what breaks. -->

@@ -1,18 +1,20 @@
 <script lang="ts">
 // The tab bar at the bottom of the phone layout.
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { lesson = false }: { readonly lesson?: boolean } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const TABS = $derived(
   lesson
     ? (["lesson", "stage", "log", "member", "time"] as const)
     : (["stage", "log", "member", "keys", "time"] as const),
 );
-const current = $derived(session.phoneTab === "lesson" && !lesson ? "stage" : session.phoneTab);
+const current = $derived(panels.phoneTab === "lesson" && !lesson ? "stage" : panels.phoneTab);
 </script>
 
 <nav class="tabs bottom-bar columns">
@@ -23,7 +25,7 @@ const current = $derived(session.phoneTab === "lesson" && !lesson ? "stage" : se
       aria-current={current === name ? "page" : undefined}
       onclick={() => {
         session.touched();
-        session.phoneTab = name;
+        panels.phoneTab = name;
       }}>
       <span class="dot centered"><Icon name={name === "time" ? "timer" : name} size={20} /></span>{page.text
         .phone.tabs[name]}

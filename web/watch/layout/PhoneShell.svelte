@@ -2,6 +2,8 @@
 // Below 800 px: the headline, the stage, its buttons and the account. A bar of tabs swaps the lower half.
 import { timingOf, workingLeader } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import type { Snippet } from "svelte";
 import Boundary from "#web/kit/Boundary.svelte";
@@ -40,19 +42,21 @@ import Lazy from "#web/kit/Lazy.svelte";
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 const { router } = page;
 const text = $derived(page.text.phone);
 /** The lesson's tab is there only with a lesson. */
-const tab = $derived(session.phoneTab === "lesson" && lesson === undefined ? "stage" : session.phoneTab);
+const tab = $derived(panels.phoneTab === "lesson" && lesson === undefined ? "stage" : panels.phoneTab);
 const first = $derived(session.firstRun.active && lesson === undefined);
 const leader = $derived(workingLeader(session.frame));
 const stopped = $derived(session.members.find((member) => member.state === "stopped") ?? null);
-const member = $derived(session.inspected);
+const member = $derived(selection.inspected);
 const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 5);
 const { card } = $derived(session.stage.overlay);
 let menuOpen = $state(false);
 $effect(() => {
-  void [router.place, session.menu];
+  void [router.place, panels.menu];
   menuOpen = false;
 });
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
@@ -96,7 +100,7 @@ const primary = $derived.by(() => {
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
-  {#if isWatching && !session.story && !session.reportOpen}<div class="state">
+  {#if isWatching && !session.story && !panels.reportOpen}<div class="state">
       <Boundary><Headline /></Boundary>
     </div>{/if}
   <Later>
@@ -117,7 +121,7 @@ const primary = $derived.by(() => {
       <Boundary>{@render lesson?.()}</Boundary>
     {:else if isWatching}
       {#if session.story}<StoryStep story={session.story} />
-      {:else if session.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
+      {:else if panels.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
           {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
         </Lazy>
       {:else}<Boundary><ActionBar /></Boundary>{/if}
@@ -127,7 +131,7 @@ const primary = $derived.by(() => {
         {#if !hasTabs}<button
             type="button"
             class="accent-text bold size-md"
-            onclick={() => (session.phoneTab = "log")}>
+            onclick={() => (panels.phoneTab = "log")}>
             {page.text.watch.logs}
           </button>{/if}
         <AllControls />
@@ -160,7 +164,7 @@ const primary = $derived.by(() => {
           class="btn full-width mt-8"
           data-tool="cluster"
           aria-haspopup="menu"
-          onclick={() => session.openMenu({ kind: "cluster", x: 0, y: 0 })}>
+          onclick={() => panels.openMenu({ kind: "cluster", x: 0, y: 0 })}>
           <Icon name="wall" />{page.text.verbs.cluster}
         </button>
       </div>

@@ -2,6 +2,7 @@
 // The stage and its surroundings, wide or on a phone, with a lesson beside it where one is open.
 import { type Snippet, untrack } from "svelte";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import AppShell from "./AppShell.svelte";
 import { releaseFocus } from "#web/kit/typing.ts";
 import PhoneShell from "./PhoneShell.svelte";
@@ -14,9 +15,10 @@ import StageLayers from "./StageLayers.svelte";
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 $effect(() => {
   // `session.error` has the reason of a failure.
-  if (session.isVacant) untrack(() => session.own().catch(() => {}));
+  if (session.isVacant) untrack(() => session.startOwnCluster().catch(() => {}));
 });
 </script>
 
@@ -31,7 +33,7 @@ $effect(() => {
 {:else if page.phone}<PhoneShell {lesson} />
 {:else}<AppShell {lesson} />{/if}
 <StageLayers />
-{#if session.questions.asked && page.phone && !(lesson !== undefined && session.phoneTab === "lesson")}
+{#if session.questions.asked && page.phone && !(lesson !== undefined && panels.phoneTab === "lesson")}
   <Lazy load={() => import("../what_if/AnswerSheet.svelte")} onclose={() => session.questions.close()}>
     {#snippet children(AnswerSheet)}<AnswerSheet />{/snippet}
   </Lazy>

@@ -3,6 +3,7 @@
 import { onMount } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import Boundary from "#web/kit/Boundary.svelte";
 import ActionMenu from "../actions/ActionMenu.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
@@ -10,11 +11,12 @@ import Narration from "../headline/Narration.svelte";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 onMount(() => {
   page.hasStage = true;
   return () => {
     page.hasStage = false;
-    session.closePopovers();
+    panels.closePopovers();
   };
 });
 </script>
@@ -23,12 +25,12 @@ onMount(() => {
   <ActionMenu />
 </Boundary>
 {#if session.drawers.message}
-  <Lazy load={() => import("../stage/MessagePopover.svelte")} onclose={() => session.closePopovers()}>
+  <Lazy load={() => import("../stage/MessagePopover.svelte")} onclose={() => panels.closePopovers()}>
     {#snippet children(MessagePopover)}<MessagePopover />{/snippet}
   </Lazy>
 {/if}
-{#if session.helpOpen}
-  <Lazy load={() => import("../actions/HelpSheet.svelte")} onclose={() => session.closePopovers()}>
+{#if panels.helpOpen}
+  <Lazy load={() => import("../actions/HelpSheet.svelte")} onclose={() => panels.closePopovers()}>
     {#snippet children(HelpSheet)}<HelpSheet />{/snippet}
   </Lazy>
 {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The playground's top bar: navigation, quorum status, cluster options and settings.
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import BrandMark from "#web/kit/BrandMark.svelte";
 import FindButton from "#web/app/shell/FindButton.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
@@ -17,6 +18,7 @@ let { hasSwitch }: { readonly hasSwitch: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 </script>
 
 <header class="top top-bar hstack gap-16">
@@ -37,8 +39,8 @@ const session = getSession();
     <IconButton
       icon="help"
       label={page.text.top.help}
-      aria-expanded={session.helpOpen}
-      onclick={() => (session.helpOpen = !session.helpOpen)} />
+      aria-expanded={panels.helpOpen}
+      onclick={() => (panels.helpOpen = !panels.helpOpen)} />
   </span>
 </header>
 

@@ -2,6 +2,7 @@
 // The column beside the stage: the state of the cluster, and what happened.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import LogCard from "../log/LogCard.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
 import Headline from "../headline/Headline.svelte";
@@ -10,12 +11,13 @@ import WhatHappened from "../account/WhatHappened.svelte";
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 </script>
 
 <div class="words flex-column no-shrink scrolls">
   <div class="state no-shrink" class:tall={session.time.isPast}>
     {#if session.story}<StoryStep story={session.story} />
-    {:else if session.reportOpen}
+    {:else if panels.reportOpen}
       <Lazy load={() => import("../intro/ReplayReport.svelte")}>
         {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
       </Lazy>

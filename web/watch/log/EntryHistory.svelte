@@ -4,6 +4,7 @@
 import { type FollowedEntry, journeysOf, type Station, STATIONS } from "./followed_entry.ts";
 import { isVoter } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import EntryLines from "./EntryLines.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
@@ -14,6 +15,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 let { entry }: { entry: FollowedEntry } = $props();
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const text = $derived(panelStrings(page.language).entry);
 
 const journeys = $derived.by(() => {
@@ -62,7 +64,7 @@ const summary = $derived.by(() => {
       {text.title(entry.index)} <span class="mono ellipsis">{entry.label}</span>
       <TermChip term={entry.term} text={page.text.termWord(entry.term)} />
     </h2>
-    <IconButton icon="close" label={text.close} size={14} onclick={() => (session.followed = null)} />
+    <IconButton icon="close" label={text.close} size={14} onclick={() => (selection.followed = null)} />
   </div>
   <EntryLines
     {rows}

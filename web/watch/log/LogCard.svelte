@@ -2,12 +2,14 @@
 // Shows at most one card over the logs: a question's answer, the page's overlay card, or an entry's history.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 
 let { compact }: { compact: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const { card } = $derived(session.stage.overlay);
 </script>
 
@@ -23,11 +25,11 @@ const { card } = $derived(session.stage.overlay);
   <div class="story" class:compact>
     <card.component {...card.props} />
   </div>
-{:else if session.followed}
-  <Lazy load={() => import("./EntryHistory.svelte")} onclose={() => (session.followed = null)}>
+{:else if selection.followed}
+  <Lazy load={() => import("./EntryHistory.svelte")} onclose={() => (selection.followed = null)}>
     {#snippet children(EntryHistory)}
       <div class="story" class:compact>
-        <EntryHistory entry={session.followed!} />
+        <EntryHistory entry={selection.followed!} />
       </div>
     {/snippet}
   </Lazy>

@@ -18,6 +18,7 @@ import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { LogCell as LogCellView } from "#core/member/view/view.ts";
 import { discOf, entryLabel, isUp, isVoter, leaderOf, splitLeaders } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import { writesIn } from "../stage/write_progress.ts";
 import { entryWords } from "./entry_words.ts";
@@ -46,6 +47,7 @@ const FADING_MAX = 3;
 
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const text = $derived(page.text.matrix);
 const sites = $derived(siteViewFor(session.topology));
 const words = (entry: string) => entryWords(entryLabel(session.topology, entry), page.language);
@@ -87,7 +89,9 @@ const startIndex = $derived(
     ...views.map((view) => (view === null ? 0 : Math.min(lastBootstrapIndex(view.log), view.commit))),
   ),
 );
-const folded = $derived(startIndex > 0 && (foldChosen ?? (session.followed?.index ?? Infinity) > startIndex));
+const folded = $derived(
+  startIndex > 0 && (foldChosen ?? (selection.followed?.index ?? Infinity) > startIndex),
+);
 const oldestIndex = $derived(
   folded
     ? startIndex + 1
@@ -252,8 +256,8 @@ function scrollByColumns(columns: number): void {
 
 function follow(index: number, cell: LogCellView | undefined): void {
   session.touched();
-  const isSame = session.followed?.index === index && session.followed.term === cell?.term;
-  session.followed =
+  const isSame = selection.followed?.index === index && selection.followed.term === cell?.term;
+  selection.followed =
     cell === undefined || isSame ? null : { index, term: cell.term, label: words(cell.label).long };
 }
 
@@ -381,7 +385,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 x={(head.index - origin) * cellWidth}
                 y={top}
                 width={cellWidth}
-                followed={session.followed?.index === head.index}
+                followed={selection.followed?.index === head.index}
                 label={text.follow(head.index)}
                 onfollow={isReported ? undefined : () => followColumn(head.index)} />
             {/each}

@@ -4,6 +4,7 @@ import type { LogCell as LogCellView } from "#core/member/view/view.ts";
 import { axisWordWidth, type Slot } from "./log_window.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import type { entryWords } from "./entry_words.ts";
 import LogCell from "./LogCell.svelte";
 
@@ -27,6 +28,7 @@ let { slot, words, onfollow }: Props = $props();
 
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const text = $derived(page.text.matrix);
 const { name, index, x, y, width, height } = $derived(slot);
 /** The entry that could be lost, according to the open answer. */
@@ -47,7 +49,7 @@ const threatened = $derived.by(() => {
     {width}
     {height}
     title={text.cellLabel({ name, index, term: cell.term, label: labels.long, safety: text[cell.safety] })}
-    followed={[session.followed, session.highlighted?.entry].some(
+    followed={[selection.followed, selection.highlighted?.entry].some(
       (one) => one?.index === index && one.term === cell.term,
     )}
     threatened={threatened?.index === index && threatened.term === cell.term}

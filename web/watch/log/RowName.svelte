@@ -3,7 +3,7 @@
 import type { Disc } from "#core/cluster/reading.ts";
 import { fitLabel } from "./log_window.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import SmallDisc from "#web/kit/SmallDisc.svelte";
 
 interface Props {
@@ -19,11 +19,11 @@ interface Props {
 let { name, disc, role, y, width, height, compact }: Props = $props();
 
 const page = getPage();
-const session = getSession();
+const selection = getSelection();
 const word = $derived(role ?? page.text.roles[disc.role]);
 </script>
 
-{#if session.selectedName === name}
+{#if selection.name === name}
   <rect
     class="wash-fill"
     x={compact ? 6 : 14}

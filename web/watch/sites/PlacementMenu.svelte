@@ -10,6 +10,7 @@ import { closedByEscape } from "#web/kit/escape.ts";
 import Field from "#web/kit/Field.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import { placementNow, riskOf, siteText } from "./site_facts.ts";
 
@@ -19,6 +20,7 @@ const PRESETS = ["3", "5", "1+1+1", "2+2", "3+2", "2+2+1", "3+1L"];
 const WIDTH = 360;
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const text = $derived(siteText(page.language));
 const present = placementNow(session.frame);
 const tripsOf = (placement: typeof present) => printRoundTrips(placement, "all").replace(/,?local=.*/, "");
@@ -37,7 +39,7 @@ const needsNew = $derived(
   !isSame || typedTrips === null || (parsed.ok && profileFor(parsed.placement, profile) !== profile),
 );
 
-const close = () => session.closeMenu();
+const close = () => panels.closeMenu();
 
 function submit(event: SubmitEvent): void {
   event.preventDefault();

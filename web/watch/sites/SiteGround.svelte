@@ -10,6 +10,7 @@ import { middleOf, type SiteBox, type SitedLayout } from "./site_layout.ts";
 import { isSingleKey } from "../actions/keyboard.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import { siteMenu, type SiteTarget } from "./site_actions.ts";
 import { siteFacts, siteText } from "./site_facts.ts";
 import { untrack } from "svelte";
@@ -17,6 +18,7 @@ import { untrack } from "svelte";
 let { layout }: { layout: SitedLayout } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const text = $derived(siteText(page.language));
 const facts = $derived.by(withStableIdentity(() => siteFacts(session.frame)));
 const isFlat = $derived(layout.headHeight < 30);
@@ -104,7 +106,7 @@ function opens(target: SiteTarget) {
   const open = (event: Event, x: number, y: number) => {
     event.preventDefault();
     event.stopPropagation();
-    session.openMenu({ kind: "site", ...target, x, y });
+    panels.openMenu({ kind: "site", ...target, x, y });
   };
   const press = (event: MouseEvent) => open(event, event.clientX, event.clientY);
   const onkeydown = (event: KeyboardEvent & { currentTarget: Element }) => {

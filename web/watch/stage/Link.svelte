@@ -6,6 +6,7 @@ import { round } from "#web/kit/geometry/angles.ts";
 import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { LinkQuality, LinkState } from "#core/cluster/links.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
@@ -28,6 +29,7 @@ let { link, active, layout }: Props = $props();
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 const { a, b, from, to, state, quality, dead } = $derived(link);
 const path = $derived(linkPath(from, to, layout));
 const middle = $derived({ x: round((from.x + to.x) / 2), y: round((from.y + to.y) / 2) });
@@ -46,7 +48,7 @@ const openAngle = $derived(state === "cutOut" ? angle + 180 : angle);
 
 function open(event: MouseEvent): void {
   event.preventDefault();
-  session.openMenu({ kind: "link", a, b, x: event.clientX, y: event.clientY });
+  panels.openMenu({ kind: "link", a, b, x: event.clientX, y: event.clientY });
 }
 </script>
 

@@ -17,6 +17,8 @@ import {
 } from "#core/cluster/reading.ts";
 import { answersTo } from "#core/cluster/quorum.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import MemberDisc from "./MemberDisc.svelte";
 import MemberLabel from "./MemberLabel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -37,6 +39,8 @@ const NOTE_RING_RADIUS_MIN = 125;
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 const text = $derived(page.text);
 // An animation frame between the removal of a member and the next drawing still asks for its place.
 const place = $derived(layout.places[index] ?? layout.places.at(-1)!);
@@ -52,7 +56,7 @@ const unheard = $derived(view === null && !member.wiped);
 const stale = $derived(isStale(session.frame, member));
 const tickMs = $derived(timingOf(session.frame).tickMs);
 const selected = $derived(
-  session.group.length > 0 ? session.group.includes(member.name) : session.selectedName === member.name,
+  selection.group.length > 0 ? selection.group.includes(member.name) : selection.name === member.name,
 );
 const campaigning = $derived(!stopped && (view?.role === "candidate" || view?.role === "preCandidate"));
 const votes = $derived.by(() => {
@@ -154,7 +158,7 @@ let pressTimer: ReturnType<typeof setTimeout> | null = null;
 let pressedLong = false;
 
 function openMenu(x: number, y: number): void {
-  session.openMenu({ kind: "member", name: member.name, x, y });
+  panels.openMenu({ kind: "member", name: member.name, x, y });
 }
 
 function press(event: PointerEvent): void {
@@ -173,24 +177,24 @@ function release(): void {
 
 function click(event: MouseEvent): void {
   if (pressedLong) return;
-  if (event.shiftKey) return session.toggleInGroup(member.name);
+  if (event.shiftKey) return selection.toggleInGroup(member.name);
   // The first press selects the member. On the selected member, and where there is no inspector, a press
   // opens the menu.
   if (selected || page.phone || form === "embed" || report) openMenu(event.clientX, event.clientY);
-  else session.select(member.name);
+  else panels.inspect(member.name);
 }
 
 function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
   if (event.key === " " && event.shiftKey) {
-    session.toggleInGroup(member.name);
-  } else if (event.key === "Enter" && session.group.length > 1) {
+    selection.toggleInGroup(member.name);
+  } else if (event.key === "Enter" && selection.group.length > 1) {
     const box = event.currentTarget.getBoundingClientRect();
-    session.openGroup(box.right, box.top + box.height / 2);
+    panels.openGroup(box.right, box.top + box.height / 2);
   } else if (event.key === "Enter") {
     const box = event.currentTarget.getBoundingClientRect();
     openMenu(box.right, box.top + box.height / 2);
   } else if (event.key === " ") {
-    session.select(member.name);
+    panels.inspect(member.name);
   } else {
     return;
   }
@@ -225,7 +229,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
     if (!pressedLong) openMenu(event.clientX, event.clientY);
   }}>
   <circle class="hit" cx={place.x} cy={place.y} r={Math.max(r + 14 * k, 22)} />
-  {#if selected || session.highlighted?.names.includes(member.name)}<circle
+  {#if selected || selection.highlighted?.names.includes(member.name)}<circle
       class="selected-halo"
       cx={place.x}
       cy={place.y}

@@ -10,6 +10,7 @@ import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { carries } from "../log/followed_entry.ts";
 import { writesIn } from "./write_progress.ts";
 import { getSession } from "../session.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { updateAttribute } from "./ticker.ts";
 import EntryChip from "./EntryChip.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -33,12 +34,13 @@ const { flight, count, from, to, stopAt } = $derived(bundle);
 const TAIL = 26;
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const mark = $derived(markOf(flight.kind));
 const angle = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
 const solid = $derived(!mark.reply && !isHollow(mark.shape));
 
 /** The message carries the entry that the reader follows. */
-const followed = $derived(session.followed !== null && carries(flight, session.followed));
+const followed = $derived(selection.followed !== null && carries(flight, selection.followed));
 /** The newest write in it, and whether there are more. A follower forwards a write before it has a term. */
 const carried = $derived.by(
   withStableIdentity(() => {

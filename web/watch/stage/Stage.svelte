@@ -18,6 +18,8 @@ import { faultBetween } from "#core/cluster/reading.ts";
 import { linkState } from "#core/cluster/links.ts";
 import { inNextTask } from "#web/kit/next_task.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../sites/site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites.ts";
 import ClientBox from "./ClientBox.svelte";
@@ -49,6 +51,8 @@ const NEW_MARKS_PER_FRAME = 4;
 
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 let width = $state(0);
 let height = $state(0);
 
@@ -56,7 +60,7 @@ const wideForm = $derived(form === "desktop" || form === "tablet");
 const { members, cuts, troubles } = $derived(session.topology);
 const outside = $derived(members.flatMap(({ isVoter }, index) => (isVoter ? [] : [index])));
 const hasCard = $derived(
-  run === undefined && (session.questions.asked ?? session.stage.overlay.card ?? session.followed) != null,
+  run === undefined && (session.questions.asked ?? session.stage.overlay.card ?? selection.followed) != null,
 );
 const box = $derived.by(() => {
   const [wide, high] = [Math.max(width, 200), Math.max(height - reserve, 150)];
@@ -205,7 +209,7 @@ $effect(() => {
 <section
   class="stage can-shrink relative clips on-panel"
   class:reported={session.isOnlyWatched}
-  class:knife={session.tool === "knife"}
+  class:knife={panels.tool === "knife"}
   aria-label={run === undefined ? page.text.stage.label : page.text.about(page.text.stage.label, run)}
   bind:clientWidth={width}
   bind:clientHeight={height}>
@@ -271,7 +275,7 @@ $effect(() => {
       {#if svg && form !== "hero"}<StageStroke {layout} {sited} {svg} />{/if}
     {/if}
   </svg>
-  {#if session.tool === "knife"}<KnifeHint />{/if}
+  {#if panels.tool === "knife"}<KnifeHint />{/if}
   <!-- These layouts have no account that counts the disks. -->
   {#if session.write.shown && (form === "strip" || form === "embed")}<div class="gauge">
       <DiskGauge write={session.write.shown} small />

@@ -15,12 +15,16 @@ import type { ClusterCommand } from "#core/cluster/actions.ts";
 import { linkState } from "#core/cluster/links.ts";
 import { memberByName } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
+import { getPanels } from "../panels.svelte.ts";
+import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { layout, sited, svg }: { layout: RingLayout; sited: SitedLayout | null; svg: SVGSVGElement } = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 const sites = $derived(siteViewFor(session.topology));
 let stroke: readonly Point[] = $state.raw([]);
 /** The member that is being pulled. */
@@ -46,7 +50,7 @@ function pointOf(event: PointerEvent): Point {
 
 function down(event: PointerEvent): void {
   if (event.button !== 0 || !event.isPrimary) return;
-  const isKnife = session.tool === "knife";
+  const isKnife = panels.tool === "knife";
   // In an embed, touch scrolls the host page. With sites, touch users have "Move to" in the member's menu.
   if (!isKnife && (isEmbedded || sited !== null) && event.pointerType === "touch") return;
   const member = event.target instanceof Element ? event.target.closest<SVGElement>("[data-member]") : null;
@@ -65,13 +69,13 @@ function move(event: PointerEvent): void {
   }
   if (pulled !== null) return void (stroke = [start, point]);
   stroke = extendStroke(stroke, point);
-  if (session.tool === "select") surround();
+  if (panels.tool === "select") surround();
 }
 
 /** Marks the members inside the lasso while it is drawn. */
 function surround(): void {
   const names = placesInside(layout.places, stroke).map((place) => session.members[place]!.name);
-  if (names.join() !== session.group.join()) session.group = names;
+  if (names.join() !== selection.group.join()) selection.group = names;
 }
 
 function up({ altKey }: PointerEvent): void {
@@ -80,12 +84,12 @@ function up({ altKey }: PointerEvent): void {
   const [member, isParted] = [pulled, isOut];
   end();
   if (isClick) return;
-  if (sites && sited && (member !== null || session.tool === "knife")) {
+  if (sites && sited && (member !== null || panels.tool === "knife")) {
     const commands =
       member === null
         ? sites.knifeCommands(session.frame, sited, drawn)
         : sites.dropCommands(session.frame, sited, { name: member, at: drawn[1] ?? drawn[0]! });
-    session.tool = "select";
+    panels.tool = "select";
     return page.act(session.operator.act(...commands));
   }
   if (member !== null) {
@@ -96,8 +100,8 @@ function up({ altKey }: PointerEvent): void {
     }
     return;
   }
-  if (session.tool === "knife") cut(drawn, altKey);
-  else if (session.group.length > 0) openBeside(placesInside(layout.places, drawn));
+  if (panels.tool === "knife") cut(drawn, altKey);
+  else if (selection.group.length > 0) openBeside(placesInside(layout.places, drawn));
 }
 
 /** The menu opens to the right of the members it belongs to, so that it does not cover them. */
@@ -105,7 +109,7 @@ function openBeside(inside: readonly number[]): void {
   const places = inside.map((index) => layout.places[index]!);
   const box = svg.getBoundingClientRect();
   const right = Math.max(...places.map(({ x }) => x)) + layout.discRadius + 18;
-  session.openGroup(box.left + right, box.top + Math.min(...places.map(({ y }) => y)));
+  panels.openGroup(box.left + right, box.top + Math.min(...places.map(({ y }) => y)));
 }
 
 function end(): void {
@@ -125,7 +129,7 @@ function cut(drawn: readonly Point[], oneWay: boolean): void {
     .filter(({ from, to }) => linkState(frame.cuts, from.id, to.id) !== "cut")
     .map(({ from, to }) => cutOf(from.id, to.id, oneWay));
   page.act(session.operator.act(...cuts));
-  session.tool = "select";
+  panels.tool = "select";
 }
 
 $effect(() => {
@@ -154,9 +158,7 @@ $effect(() => {
       {page.text.verbs.isolate}
     </text>{/if}
 {:else if stroke.length > 1}
-  <path
-    class={session.tool === "knife" ? "blade" : "lasso"}
-    d={strokePath(stroke, session.tool !== "knife")} />
+  <path class={panels.tool === "knife" ? "blade" : "lasso"} d={strokePath(stroke, panels.tool !== "knife")} />
 {/if}
 
 <style>

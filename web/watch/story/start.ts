@@ -16,9 +16,9 @@ export async function startPartitionStory(session: Session): Promise<void> {
   }
   if (cuts.length > 0) await session.operator.act({ kind: "heal" });
   session.firstRun.leave();
-  session.reportOpen = session.inspectorOpen = false;
+  session.panels.reportOpen = session.panels.inspectorOpen = false;
   session.drawers.open = [];
-  session.phoneTab = "stage";
+  session.panels.phoneTab = "stage";
   const story = session.story = new PartitionStory(session);
   await story.start();
 }

@@ -8,6 +8,7 @@ import { MediaQuery } from "svelte/reactivity";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
+import { getPanels } from "#web/watch/panels.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import GoalButton from "../GoalButton.svelte";
 import type { LessonSession } from "../lesson_session.svelte.ts";
@@ -31,6 +32,7 @@ interface Props {
 let { lessonSession, step, text }: Props = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
 
 const WIDE_WIDTH_MIN = 520;
 /** A compact box that is narrower has room for the site's name only. */
@@ -111,7 +113,7 @@ function noteOn({ site, state }: MemberGroup): string {
 
 function openSiteMenu(site: string, button: HTMLElement): void {
   const { left, bottom } = button.getBoundingClientRect();
-  session.openMenu({ kind: "site", a: site, x: left, y: bottom });
+  panels.openMenu({ kind: "site", a: site, x: left, y: bottom });
 }
 </script>
 

@@ -7,6 +7,8 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { timerArc, timerRemaining } from "#web/watch/stage/geometry/rings.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
+import { getPanels } from "#web/watch/panels.svelte.ts";
+import { getSelection } from "#web/watch/selection.svelte.ts";
 import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 import type { LearnStrings } from "../en.ts";
 import type { RowLayout } from "./row_layout.ts";
@@ -24,6 +26,8 @@ interface Props {
 let { member, site, x, vote, layout, text }: Props = $props();
 const page = getPage();
 const session = getSession();
+const panels = getPanels();
+const selection = getSelection();
 /** A narrower slot has no room for the reason of a refusal. */
 const REASON_WIDTH_MIN = 138;
 
@@ -72,7 +76,7 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
   event.preventDefault();
   event.stopPropagation();
   const { right, top } = event.currentTarget.getBoundingClientRect();
-  session.openMenu({ kind: "member", name, x: right, y: top });
+  panels.openMenu({ kind: "member", name, x: right, y: top });
 }
 </script>
 
@@ -92,7 +96,7 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
     onclick={openMenu}
     oncontextmenu={openMenu}
     onkeydown={openMenu}>
-    <circle class={session.selectedName === name ? "selected-halo" : "hit"} r={Math.max(radius * 1.35, 22)} />
+    <circle class={selection.name === name ? "selected-halo" : "hit"} r={Math.max(radius * 1.35, 22)} />
     {#if view && !isStopped && outline !== "leader" && outline !== "learner"}
       <circle class="timer-track" r={ring} stroke-width={radius / 9} />
       <path

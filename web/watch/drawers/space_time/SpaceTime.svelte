@@ -15,6 +15,7 @@ import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import { carries } from "#web/watch/log/followed_entry.ts";
 import { drawnRole, timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
+import { getSelection } from "#web/watch/selection.svelte.ts";
 import { untrack } from "svelte";
 import { abbreviate } from "#core/base/abbreviate.ts";
 import { panelStrings } from "#web/text/panels.ts";
@@ -31,6 +32,7 @@ interface Props {
 let { onsave, endMs }: Props = $props();
 const page = getPage();
 const session = getSession();
+const selection = getSelection();
 const text = $derived(panelStrings(page.language).spaceTime);
 const recorder = $derived(session.drawers.recorder);
 
@@ -145,7 +147,7 @@ function point(event: MouseEvent & { currentTarget: SVGRectElement }): void {
 /** Only messages that match the search, or carry the followed entry, are drawn at full strength. */
 function isDim(ray: RayPicture): boolean {
   if (shape !== "all" && ray.shape !== shape) return true;
-  return session.followed !== null && !carries(ray.flight, session.followed);
+  return selection.followed !== null && !carries(ray.flight, selection.followed);
 }
 
 /** The messages and events in sight, as a log with vector clocks. */
