@@ -68,6 +68,14 @@ const OWN_COMMANDS = {
     about: "run one etcd-compatible server, configured with etcd's flags",
     section: "operate",
   },
+  ctl: {
+    about: "read and write keys and manage members, with etcdctl's commands",
+    section: "operate",
+    entry: "workers/tools/ctl/main.ts",
+    // The user names the endpoints, certificates and snapshot files.
+    permissions: [READ, WRITE, "--allow-net"],
+    readsEnv: ["ETCDCTL_*"],
+  },
   "grpc-proxy": {
     ...MEMBER,
     about: "run a gRPC proxy that coalesces watches and lease keep-alives",

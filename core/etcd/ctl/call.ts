@@ -4,7 +4,7 @@
 import { isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult } from "../../member/io.ts";
-import { uint64ToId } from "../../member/wire/integers.ts";
+import { saturate, uint64ToId } from "../../member/wire/integers.ts";
 import { type MemberAnswer, type ResultOf, resultOf } from "../answers.ts";
 import type { FlagSpec } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
@@ -41,7 +41,7 @@ export function isSet({ flags }: Pick<CtlCall, "flags">, flag: string): boolean 
 
 /** The value of an int flag; 0 when it was not given. */
 export function intFlag({ flags }: Pick<CtlCall, "flags">, flag: string): number {
-  return Number(flags.get(flag) ?? 0);
+  return saturate(BigInt(flags.get(flag) ?? 0));
 }
 
 /**
@@ -55,7 +55,7 @@ export function* sendRequest<Kind extends ClientResult["kind"]>(
   wrap: (message: string) => CtlFailure = (message) => new CtlFailure(message, EXIT.error),
 ): CtlRun<{ readonly answer: MemberAnswer; readonly result: ResultOf<Kind> }> {
   for (const endpoint of call.endpoints) {
-    const answer = yield* requestFrom(endpoint, request);
+    const answer = yield* requestFrom(endpoint, request, call.endpoints);
     if (answer.kind === "unreachable") continue;
     if (isEtcdError(answer.response)) throw wrap(answer.response.message);
     return { answer: answer.response, result: resultOf(answer.response, kind) };

@@ -1,4 +1,4 @@
-// The commands of this etcdctl, and the names of those that only the real one has.
+// The commands of this etcdctl.
 
 import { bool, type CtlCommand, text, time } from "./call.ts";
 import { CLUSTER_COMMANDS } from "./cluster_commands.ts";
@@ -9,6 +9,7 @@ import { LEASE_COMMANDS } from "./lease_commands.ts";
 import { SNAPSHOT_COMMANDS } from "./snapshot_commands.ts";
 import { print } from "./step.ts";
 import { TXN_COMMAND } from "./txn_command.ts";
+import { UNSUPPORTED_COMMANDS } from "./unsupported.ts";
 import { WATCH_COMMAND } from "./watch_command.ts";
 
 /** The output of `etcdctl version`: the release that has these commands. */
@@ -41,29 +42,20 @@ export const COMMANDS: readonly CtlCommand[] = [
   ...SNAPSHOT_COMMANDS,
 ].sort((a, b) => ORDER.indexOf(a.path[0]!) - ORDER.indexOf(b.path[0]!));
 
-/** Commands of the real etcdctl that need files, users, or their own process. */
-export const UNSUPPORTED_COMMANDS: readonly string[] = [
-  "make-mirror",
-  "migrate",
-  "lock",
-  "elect",
-  "auth",
-  "user",
-  "role",
-  "check",
-];
-
-/** Flags of every command. Those for TLS and connections are accepted without effect. */
+/** Flags of every command. In a page, those for TLS and connections have no effect. */
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
-  text("endpoints", "127.0.0.1:2379", "client URLs of the members to use"),
+  { ...text("endpoints", "127.0.0.1:2379", "client URLs of the members to use"), kind: "list" },
   { ...text("write-out", "simple", "fields, json, simple or table"), short: "w" },
   bool("hex", "print bytes as hex"),
   time("command-timeout", "5s", "how long to wait for an answer"),
-  time("dial-timeout", "2s", "how long to wait for a connection"),
-  time("keepalive-time", "2s", "how often a connection is looked after"),
-  time("keepalive-timeout", "6s", "when a connection is given up"),
-  bool("debug", "log what the client does"),
-  bool("insecure-transport", "speak without TLS"),
+  time("dial-timeout", "2s", "how long a login may take, if longer than --command-timeout"),
+  time("keepalive-time", "2s", "accepted, without effect"),
+  time("keepalive-timeout", "6s", "accepted, without effect"),
+  bool("debug", "accepted, without effect"),
+  {
+    ...bool("insecure-transport", "no TLS, unless an endpoint or a certificate asks for it"),
+    shownDefault: "[=true]",
+  },
   bool("insecure-skip-tls-verify", "trust any certificate"),
   text("cacert", "", "certificates to trust"),
   text("cert", "", "this client's certificate"),

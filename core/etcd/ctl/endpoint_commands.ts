@@ -1,5 +1,6 @@
 // endpoint status, health and hashkv, which send a request to each member separately.
 
+import { ETCD_ERRORS } from "../../base/etcd_error.ts";
 import { shortId } from "../../base/ids.ts";
 import { utf8 } from "../../base/bytes.ts";
 import { rangeRequest } from "../../member/kv/requests.ts";
@@ -50,7 +51,10 @@ export const ENDPOINT_COMMANDS: readonly CtlCommand[] = [
       for (const endpoint of yield* endpointsOf(call)) {
         // Alarms do not count: for etcdctl 3.4 a member with a full database is healthy.
         const reply = yield* askEndpoint(endpoint, rangeRequest({ key: utf8("health") }));
-        const error = "error" in reply ? reply.error : "";
+        // Permissions are checked after the quorum has answered.
+        const error = "error" in reply && reply.error !== ETCD_ERRORS.permissionDenied.message
+          ? reply.error
+          : "";
         const isHealthy = error === "";
         const took = duration(reply.tookMs);
         texts.push({

@@ -1,7 +1,8 @@
 // Parses flags between the arguments of a command, like Go's pflag: "--name value", "--name=value", "-w
 // table", "-wtable". A "--" ends them.
 
-export type FlagKind = "bool" | "string" | "int" | "duration";
+/** A list is separated by commas, and grows if its flag is repeated. */
+export type FlagKind = "bool" | "string" | "list" | "int" | "duration";
 
 export interface FlagSpec {
   readonly name: string;
@@ -56,6 +57,7 @@ export function parseFlags(words: readonly string[], specs: readonly FlagSpec[])
       const shown = spec.short === undefined ? `--${spec.name}` : `-${spec.short}, --${spec.name}`;
       return { why: `invalid argument "${value}" for "${shown}" flag: ${error}` };
     }
+    if (spec.kind === "list" && flags.has(spec.name)) value = `${flags.get(spec.name)},${value}`;
     flags.set(spec.name, spec.kind === "bool" ? String(/^(1|t|true)$/i.test(value)) : value);
   }
   return { flags, rest };
@@ -87,6 +89,7 @@ function valueError(spec: FlagSpec, value: string): string | null {
     case "duration":
       return durationError(value);
     case "string":
+    case "list":
       return null;
   }
 }

@@ -1,7 +1,7 @@
 // Go's text formats, as far as etcdctl's output needs them: quoted strings, durations, sizes, JSON, integers.
 
 import { base64Encode } from "@bufbuild/protobuf/wire";
-import { fromUtf8 } from "../../base/bytes.ts";
+import { bytesOfWord, wordOfBytes } from "./words.ts";
 
 /** A quoted string with Go's escapes. (fmt %q) */
 export function quoted(text: string): string {
@@ -12,8 +12,9 @@ export function quoted(text: string): string {
     else if (character === "\n") out += "\\n";
     else if (character === "\t") out += "\\t";
     else if (character === "\r") out += "\\r";
-    else if (code < 0x20 || code === 0x7f) out += `\\x${code.toString(16).padStart(2, "0")}`;
-    else out += character;
+    else if (code < 0x20 || code === 0x7f || /\p{Cs}/u.test(character)) {
+      out += hexEscaped(bytesOfWord(character));
+    } else out += character;
   }
   return `${out}"`;
 }
@@ -56,9 +57,9 @@ export function hexEscaped(bytes: Uint8Array): string {
   return [...bytes].map((byte) => `\\x${byte.toString(16).padStart(2, "0")}`).join("");
 }
 
-/** Bytes as they appear in a terminal. */
+/** Bytes as a word to print. */
 export function shownBytes(bytes: Uint8Array, hex: boolean): string {
-  return hex ? hexEscaped(bytes) : fromUtf8(bytes);
+  return hex ? hexEscaped(bytes) : wordOfBytes(bytes);
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   type SortOrder,
   type SortTarget,
 } from "../../member/kv/requests.ts";
-import { int64ToId } from "../../member/wire/integers.ts";
+import { int64ToId, saturate } from "../../member/wire/integers.ts";
 import { headerOf, type MemberAnswer } from "../answers.ts";
 import {
   badArgs,
@@ -72,7 +72,11 @@ export const KV_COMMANDS: readonly CtlCommand[] = [
     usage: "[options] <key> <value>",
     flags: PUT_FLAGS,
     *run(call) {
-      const { answer, result } = yield* sendRequest(call, parsePut(call), "put");
+      const { answer, result } = yield* sendRequest(
+        call,
+        parsePut(call, call.world.process?.readInput),
+        "put",
+      );
       yield* printKv(call, answer, result);
     },
   },
@@ -112,7 +116,7 @@ export const KV_COMMANDS: readonly CtlCommand[] = [
       if (typeof revision === "string") throw new CtlFailure(revision, EXIT.error);
       const request = {
         kind: "compact",
-        revision: saturated(revision),
+        revision: saturate(revision),
         physical: isSet(call, "physical"),
       } as const;
       yield* sendRequest(call, request, "compact");
@@ -122,22 +126,22 @@ export const KV_COMMANDS: readonly CtlCommand[] = [
 ];
 
 /** @throws CtlFailure with etcdctl's text. */
-export function parsePut(call: ParsedOp): PutRequest {
+export function parsePut(call: ParsedOp, readInput: () => Uint8Array = () => EMPTY_BYTES): PutRequest {
   const [key, value] = call.args;
   const ignoreValue = isSet(call, "ignore-value");
   if (key === undefined) throw badArgs("put command needs 1 argument and input from stdin or 2 arguments");
   if (ignoreValue && value !== undefined) {
     throw badArgs("put command needs only 1 argument when 'ignore-value' is set");
   }
-  // Here a value cannot be read from standard input.
-  if (!ignoreValue && value === undefined) {
+  const bytes = value !== undefined ? bytesOfWord(value) : ignoreValue ? EMPTY_BYTES : readInput();
+  if (!ignoreValue && value === undefined && bytes.length === 0) {
     throw badArgs("put command needs 1 argument and input from stdin or 2 arguments");
   }
   const lease = parseInteger(call.flags.get("lease") ?? "0", { base: 16, signed: true });
   if (typeof lease === "string") throw badArgs(`bad lease ID (${lease}), expecting ID in Hex`);
   return putRequest({
     key: bytesOfWord(key),
-    value: value === undefined ? EMPTY_BYTES : bytesOfWord(value),
+    value: bytes,
     lease: lease === 0n ? "" : int64ToId(lease),
     prevKv: isSet(call, "prev-kv"),
     ignoreValue,
@@ -230,8 +234,4 @@ export function printKv(
     json: () => goJson({ header: headerJson(header), ...kvResponseJson(result) }),
     fields: () => [...headerLines(header), ...kvResponseLines(result)],
   });
-}
-
-function saturated(value: bigint): number {
-  return Number(value > BigInt(Number.MAX_SAFE_INTEGER) ? BigInt(Number.MAX_SAFE_INTEGER) : value);
 }

@@ -2,7 +2,7 @@
 
 import { fromUtf8 } from "../../base/bytes.ts";
 import type { LeaseId } from "../../member/kv/requests.ts";
-import { int64ToId } from "../../member/wire/integers.ts";
+import { int64ToId, saturate } from "../../member/wire/integers.ts";
 import { headerOf, type MemberAnswer } from "../answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, isSet, printAs, sendRequest } from "./call.ts";
 import { type GoJson, goJson, parseInteger } from "./go_text.ts";
@@ -25,7 +25,7 @@ export const LEASE_COMMANDS: readonly CtlCommand[] = [
       }
       const ttl = parseInteger(ttlText, { base: 10, signed: true });
       if (typeof ttl === "string") throw badArgs(`bad TTL (${ttl})`);
-      const request = { kind: "leaseGrant", id: "", ttl: Number(ttl) } as const;
+      const request = { kind: "leaseGrant", id: "", ttl: saturate(ttl) } as const;
       const { answer, result } = yield* sendRequest(call, request, "leaseGrant", failing("grant"));
       yield* printLease(call, answer, {
         plain: [`lease ${result.id} granted with TTL(${result.ttl}s)`],

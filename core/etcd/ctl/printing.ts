@@ -5,8 +5,8 @@ import type { KeyValue, LeaseId, ResponseOp, TxnResponse } from "../../member/kv
 import type { MemberInfo } from "../../member/io.ts";
 import type { WireHeader } from "../../member/wire/kv_messages.ts";
 import { idToInt64, idToUint64 } from "../../member/wire/integers.ts";
-import { fromUtf8 } from "../../base/bytes.ts";
 import { type GoJson, quoted, shownBytes, unlessEmpty } from "./go_text.ts";
+import { wordOfBytes } from "./words.ts";
 
 export interface PrintOptions {
   readonly hex: boolean;
@@ -99,11 +99,11 @@ export function headerLines(header: WireHeader): string[] {
 
 export function kvLines(prefix: "" | "Prev", kv: KeyValue): string[] {
   return [
-    field(`${prefix}Key`, fromUtf8(kv.key)),
+    field(`${prefix}Key`, wordOfBytes(kv.key)),
     field(`${prefix}CreateRevision`, kv.createRevision),
     field(`${prefix}ModRevision`, kv.modRevision),
     field(`${prefix}Version`, kv.version),
-    field(`${prefix}Value`, fromUtf8(kv.value)),
+    field(`${prefix}Value`, wordOfBytes(kv.value)),
     field(`${prefix}Lease`, leaseNumber(kv.lease)),
   ];
 }

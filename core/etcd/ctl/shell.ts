@@ -2,11 +2,12 @@
 // commands.
 
 import { editDistance } from "../../base/nearest_word.ts";
-import { FORMATS } from "./call.ts";
-import { findCommand, GLOBAL_FLAGS, topWords, UNSUPPORTED_COMMANDS, withFullNames } from "./commands.ts";
+import { type CtlCall, type CtlCommand, FORMATS } from "./call.ts";
+import { findCommand, GLOBAL_FLAGS, topWords, withFullNames } from "./commands.ts";
 import { parseFlags } from "./flag_words.ts";
 import { runGoreman } from "./procfile.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, EXIT, print, printError } from "./step.ts";
+import { refuseUnsupported, unsupported } from "./unsupported.ts";
 import { commandUsage, groupUsage, rootUsage } from "./usage.ts";
 import { splitWords } from "./words.ts";
 
@@ -37,7 +38,7 @@ export function* runWords(words: readonly string[], world: CtlWorld): CtlRun {
   try {
     if (program === "etcdctl") return yield* runEtcdctl(rest, world);
     if (program === "goreman") return yield* runGoreman(rest, world);
-    if (program === "help") return yield* runHelp(rest);
+    if (program === "help") return yield* runHelp(rest, world);
     if (topWords().includes(first) || first.startsWith("-")) return yield* runEtcdctl(words, world);
     yield* printError(`${first}: command not found`);
     return NOT_FOUND;
@@ -60,45 +61,73 @@ export function pastedLines(text: string): readonly string[] {
 }
 
 function* runEtcdctl(words: readonly string[], world: CtlWorld): CtlRun {
+  const parsed = yield* parseEtcdctl(words, world);
+  return typeof parsed === "number" ? parsed : (yield* parsed.command.run(parsed.call)) ?? EXIT.success;
+}
+
+/**
+ * @returns the command to run, or the exit code after printing help or an error.
+ * @throws CtlFailure
+ */
+export function* parseEtcdctl(
+  words: readonly string[],
+  world: CtlWorld,
+): CtlRun<number | { readonly command: CtlCommand; readonly call: CtlCall }> {
   const commandWords = withFullNames(plainWords(words));
   const [first = ""] = commandWords;
   if (first === "" || first === "help") {
     return words.includes("help") || words.length === 0 || words.includes("-h") || words.includes("--help")
-      ? yield* runHelp(commandWords.slice(1))
-      : yield* flagsAlone(words);
+      ? yield* runHelp(commandWords.slice(1), world)
+      : yield* flagsAlone(words, world);
   }
+  refuseUnsupported(first, words, world);
   const command = findCommand(commandWords);
-  if (command === null) return yield* unknownCommand(commandWords);
+  if (command === null) return yield* unknownCommand(commandWords, world);
 
   const parsed = parseFlags(words, [...command.flags, ...GLOBAL_FLAGS]);
   if ("why" in parsed) {
     yield* printError(`Error: ${parsed.why}`);
-    yield* printError(commandUsage(command));
+    yield* printError(commandUsage(command, world));
     return EXIT.error;
   }
-  const { flags, rest } = parsed;
-  if (flags.get("help") === "true") return yield* printed(commandUsage(command));
+  const flags = new Map([...flagsOfVariables(world), ...parsed.flags]);
+  if (flags.get("help") === "true") return yield* printed(commandUsage(command, world));
+  if (flags.get("write-out") === "protobuf") throw unsupported("--write-out=protobuf", world);
   const format = FORMATS.find((name) => name === (flags.get("write-out") ?? "simple"));
   if (format === undefined) throw new CtlFailure("unsupported output format", EXIT.badFeature);
-  const endpoints = flags.get("endpoints");
-  const exitCode = yield* command.run({
+  const endpoints = flags.get("endpoints")?.split(",").map((one) => one.trim()).filter((one) => one !== "");
+  if (endpoints?.length === 0) throw new CtlFailure("etcdclient: no available endpoints", EXIT.badConnection);
+  const call = {
     world,
-    endpoints: endpoints === undefined ? world.endpoints : endpoints.split(",").filter((one) => one !== ""),
+    endpoints: endpoints ?? world.endpoints,
     format,
     hex: flags.get("hex") === "true",
     // Flags may stand between the command's words, too.
-    args: rest.slice(command.path.length),
+    args: parsed.rest.slice(command.path.length),
     flags,
-  });
-  return exitCode ?? EXIT.success;
+  };
+  return { command, call };
 }
 
-function* runHelp(typed: readonly string[]): CtlRun {
+/** ETCDCTL_DIAL_TIMEOUT stands for --dial-timeout. A flag overrides its variable, where etcdctl refuses both. */
+function flagsOfVariables(world: CtlWorld): (readonly [string, string])[] {
+  if (world.process?.variable("ETCDCTL_API") === "2") throw unsupported("ETCDCTL_API=2", world);
+  if (world.process?.variable("ETCDCTL_DISCOVERY_SRV")) throw unsupported("ETCDCTL_DISCOVERY_SRV", world);
+  return GLOBAL_FLAGS.flatMap((spec) => {
+    const name = `ETCDCTL_${spec.name.toUpperCase().replaceAll("-", "_")}`,
+      value = world.process?.variable(name);
+    const parsed = parseFlags(value ? [`--${spec.name}=${value}`] : [], [spec]);
+    if ("why" in parsed) throw new CtlFailure(`${name}: ${parsed.why}`, EXIT.error);
+    return [...parsed.flags];
+  });
+}
+
+function* runHelp(typed: readonly string[], world: CtlWorld): CtlRun {
   const words = withFullNames(typed);
   const command = findCommand(words);
-  if (command !== null) return yield* printed(commandUsage(command));
+  if (command !== null) return yield* printed(commandUsage(command, world));
   const [group = ""] = words;
-  return yield* printed(topWords().includes(group) ? groupUsage(group) : rootUsage());
+  return yield* printed(topWords().includes(group) ? groupUsage(group, world) : rootUsage(world));
 }
 
 function* printed(text: string): CtlRun {
@@ -107,22 +136,16 @@ function* printed(text: string): CtlRun {
 }
 
 /** Flags without a command: an error in them, or the help text. */
-function* flagsAlone(words: readonly string[]): CtlRun {
+function* flagsAlone(words: readonly string[], world: CtlWorld): CtlRun {
   const parsed = parseFlags(words, GLOBAL_FLAGS);
   if ("why" in parsed) throw new CtlFailure(parsed.why, EXIT.error);
-  return yield* printed(rootUsage());
+  return yield* printed(rootUsage(world));
 }
 
-function* unknownCommand(words: readonly string[]): CtlRun {
+function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
   const [first = ""] = words;
-  if (UNSUPPORTED_COMMANDS.includes(first)) {
-    throw new CtlFailure(
-      `"${first}" needs the real etcdctl; start the members over TCP and paste it there`,
-      EXIT.badFeature,
-    );
-  }
   // A word that only groups commands prints the list of them.
-  if (topWords().includes(first)) return yield* printed(groupUsage(first));
+  if (topWords().includes(first)) return yield* printed(groupUsage(first, world));
   const near = [...topWords(), "auth"].filter((known) =>
     editDistance(first.toLowerCase(), known) <= 2 || known.startsWith(first.toLowerCase())
   );
@@ -130,7 +153,9 @@ function* unknownCommand(words: readonly string[]): CtlRun {
     ? ""
     : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}`;
   throw new CtlFailure(
-    `unknown command "${first}" for "etcdctl"${hint}\nRun 'etcdctl --help' for usage.`,
+    `unknown command "${first}" for "etcdctl"${hint}\nRun '${
+      world.process?.name ?? "etcdctl"
+    } --help' for usage.`,
     EXIT.error,
   );
 }

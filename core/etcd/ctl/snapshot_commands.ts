@@ -1,7 +1,8 @@
 // snapshot save and status. Files are kept by the command line's host. Restoring a file needs data
-// directories, which only the real etcdctl has.
+// directories, and is a subcommand of its own.
 
-import { badArgs, type CtlCommand, printAs } from "./call.ts";
+import { FLOTILLA } from "../../base/command_name.ts";
+import { badArgs, bool, type CtlCommand, printAs, text } from "./call.ts";
 import { goJson, humanBytes } from "./go_text.ts";
 import { field } from "./printing.ts";
 import { CtlFailure, EXIT, type KeptSnapshot, print, type SnapshotFigures } from "./step.ts";
@@ -58,10 +59,23 @@ export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
     path: ["snapshot", "restore"],
     about: "Makes a data directory from a saved file",
     usage: "<filename> [options]",
-    flags: [],
-    run(): never {
+    flags: [
+      ...[
+        "data-dir",
+        "wal-dir",
+        "name",
+        "initial-cluster",
+        "initial-cluster-token",
+        "initial-advertise-peer-urls",
+      ]
+        .map((name) => text(name, "", "as for a member")),
+      bool("skip-hash-check", "accept a file without a valid hash"),
+    ],
+    run({ world }): never {
       throw new CtlFailure(
-        "a data directory is for real members: run this on a real machine, or open the file here under Open a snapshot",
+        world.process
+          ? `"snapshot restore" is a subcommand of its own, with the same flags: ${FLOTILLA} restore`
+          : "a data directory is for real members: run this on a real machine, or open the file here under Open a snapshot",
         EXIT.badFeature,
       );
     },

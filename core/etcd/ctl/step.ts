@@ -4,13 +4,26 @@
 // tested without either.
 
 import type { ClientRequest, ClientResponse, WatchCreate } from "../../member/io.ts";
+import { withoutRawBytes } from "./words.ts";
 
 /** One action of a command. The generator is resumed with the type in brackets. */
 export type CtlStep =
   /** Prints lines; `text` has no newline at its end. [nothing] */
-  | { readonly kind: "print"; readonly stream: "out" | "error"; readonly text: string }
+  | {
+    readonly kind: "print";
+    readonly stream: "out" | "error";
+    readonly text: string;
+    /** For `bytesOfWord`, if some of the bytes are not UTF-8. */
+    readonly exact?: string;
+  }
   /** Sends a request to the member at an endpoint, which is written as the user gave it. [CtlAnswer] */
-  | { readonly kind: "request"; readonly endpoint: string; readonly request: ClientRequest }
+  | {
+    readonly kind: "request";
+    readonly endpoint: string;
+    readonly request: ClientRequest;
+    /** A host that can wait for several endpoints at once may use any of these instead. */
+    readonly anyOf?: readonly string[];
+  }
   /** Opens a watch. [its first WatchUpdate] */
   | { readonly kind: "watch"; readonly endpoint: string; readonly create: WatchCreate }
   /** Waits for the next update of the open watch. [WatchUpdate] */
@@ -75,6 +88,14 @@ export interface CtlWorld {
   readonly processes: readonly { readonly name: string; readonly isRunning: boolean }[];
   /** Becomes part of an added member's id. Whole seconds since 1970. */
   readonly unixSeconds: number;
+  /** Only where the command is a process of its own. */
+  readonly process?: {
+    /** What the user types for "etcdctl". */
+    readonly name: string;
+    variable(name: string): string | undefined;
+    /** All of the standard input. */
+    readInput(): Uint8Array;
+  };
 }
 
 /** Ends a command with a message and an exit code. The host catches it. */
@@ -89,8 +110,9 @@ export class CtlFailure extends Error {
   }
 }
 
-export function* print(text: string): CtlRun<void> {
-  yield { kind: "print", stream: "out", text };
+export function* print(exact: string): CtlRun<void> {
+  const text = withoutRawBytes(exact);
+  yield { kind: "print", stream: "out", text, ...(text !== exact && { exact }) };
 }
 
 export function* printError(text: string): CtlRun<void> {
@@ -103,6 +125,10 @@ export function* readLine(prompt: string): CtlRun<string | null> {
 }
 
 /** Sends a request to one endpoint. */
-export function* requestFrom(endpoint: string, request: ClientRequest): CtlRun<CtlAnswer> {
-  return (yield { kind: "request", endpoint, request }) as CtlAnswer;
+export function* requestFrom(
+  endpoint: string,
+  request: ClientRequest,
+  anyOf?: readonly string[],
+): CtlRun<CtlAnswer> {
+  return (yield { kind: "request", endpoint, request, anyOf }) as CtlAnswer;
 }

@@ -8,7 +8,7 @@ import {
   type RequestOp,
   txnRequest,
 } from "../../member/kv/requests.ts";
-import { int64ToId } from "../../member/wire/integers.ts";
+import { int64ToId, saturate } from "../../member/wire/integers.ts";
 import { badArgs, bool, type CtlCommand, sendRequest } from "./call.ts";
 import { type FlagSpec, parseFlags } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
@@ -86,7 +86,7 @@ export function parseCompare(line: string): Compare {
     return compare({ ...on, target: { kind: "lease", value: number === 0n ? "" : int64ToId(number) } });
   }
   const kind = target.startsWith("v") ? "version" : target.startsWith("c") ? "create" : "mod";
-  return compare({ ...on, target: { kind, value: Number(number) } });
+  return compare({ ...on, target: { kind, value: saturate(number) } });
 }
 
 /**

@@ -3,14 +3,16 @@
 import type { CtlCommand } from "./call.ts";
 import { COMMANDS, CTL_API_VERSION, CTL_VERSION, GLOBAL_FLAGS } from "./commands.ts";
 import type { FlagSpec } from "./flag_words.ts";
+import type { CtlWorld } from "./step.ts";
+import { UNSUPPORTED_COMMANDS } from "./unsupported.ts";
 
-export function rootUsage(): string {
+export function rootUsage({ process }: CtlWorld): string {
   return [
     "NAME:",
     "\tetcdctl - A simple command line client for etcd3.",
     "",
     "USAGE:",
-    "\tetcdctl [flags]",
+    ...process ? examplesOf(process.name) : ["\tetcdctl [flags]"],
     "",
     "VERSION:",
     `\t${CTL_VERSION}`,
@@ -26,29 +28,42 @@ export function rootUsage(): string {
   ].join("\n");
 }
 
+function examplesOf(program: string): string[] {
+  return [
+    ...["put hello world", "get hello", "endpoint status --cluster -w table"].map((words) =>
+      `\t${program} ${words}`
+    ),
+    "",
+    "\tThis is Flotilla's own etcdctl. Each option is also a variable, such as ETCDCTL_ENDPOINTS.",
+    `\tOnly the real one has ${UNSUPPORTED_COMMANDS.join(", ")}.`,
+  ];
+}
+
 /** For a word that only groups commands: "member", "lease", "endpoint", "alarm". */
-export function groupUsage(group: string): string {
+export function groupUsage(group: string, { process }: CtlWorld): string {
   const commands = COMMANDS.filter(({ path }) => path[0] === group && path.length > 1);
   return [
     "NAME:",
     `\t${group}`,
     "",
     "USAGE:",
-    `\tetcdctl ${group} <subcommand> [flags]`,
+    `\t${process?.name ?? "etcdctl"} ${group} <subcommand> [flags]`,
     "",
     "COMMANDS:",
     ...commandLines(commands.map((command) => ({ ...command, path: command.path.slice(1) }))),
   ].join("\n");
 }
 
-export function commandUsage(command: CtlCommand): string {
+export function commandUsage(command: CtlCommand, { process }: CtlWorld): string {
   const name = command.path.join(" ");
   return [
     "NAME:",
     `\t${name} - ${command.about}`,
     "",
     "USAGE:",
-    `\tetcdctl ${[name, command.usage, "[flags]"].filter((part) => part !== "").join(" ")}`,
+    `\t${
+      [process?.name ?? "etcdctl", name, command.usage, "[flags]"].filter((part) => part !== "").join(" ")
+    }`,
     ...(command.flags.length === 0 ? [] : ["", "OPTIONS:", ...flagLines(command.flags)]),
   ].join("\n");
 }

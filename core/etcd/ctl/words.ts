@@ -20,6 +20,25 @@ export function bytesOfWord(word: string): Uint8Array {
   );
 }
 
+/** The inverse of `bytesOfWord`. */
+export function wordOfBytes(bytes: Uint8Array): string {
+  const text = fromUtf8(bytes);
+  if (!text.includes("\ufffd")) return text;
+  let word = "";
+  for (let at = 0; at < bytes.length;) {
+    // The leading ones of a character's first byte count its bytes.
+    const part = bytes.subarray(at, at + Math.max(1, Math.clz32(~(bytes[at]! << 24))));
+    const character = fromUtf8(part), isValid = equalBytes(utf8(character), part);
+    word += isValid ? character : String.fromCharCode(RAW_BYTE_FROM + bytes[at]!);
+    at += isValid ? part.length : 1;
+  }
+  return word;
+}
+
+export function withoutRawBytes(word: string): string {
+  return word.replace(new RegExp(RAW_BYTE, "gu"), "\ufffd");
+}
+
 export type SplitLine =
   | { readonly kind: "words"; readonly words: readonly string[] }
   /** An opened quote is not closed. */

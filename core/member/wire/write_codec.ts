@@ -78,6 +78,14 @@ export function encodeWrite(id: string, request: Write, auth: AuthInfo = NO_USER
   return writer.finish(ENTRIES);
 }
 
+/** The message that a client sends. */
+export function encodeRequest(request: RequestOp): Uint8Array {
+  writer.begin();
+  if (request.kind === "txn") runToEnd(writeTxnFields(writer, request, AT_ONCE));
+  else writeOpFields(writer, request);
+  return writer.finish();
+}
+
 /** The same bytes as for a small one, in a buffer that is allocated once, and with one copy of the value. */
 function encodeLargePut(id: string, put: PutRequest, auth: AuthInfo): Uint8Array {
   writer.begin();
@@ -118,13 +126,17 @@ export function* writeLongTxn(request: TxnRequest): Steps<void> {
   writtenTxns.set(request, ownWriter.finish());
 }
 
-function* writeTxn(
+function* writeTxn(writer: ProtoWriter, field: number, request: TxnRequest, pace: Pace): Steps<void> {
+  const start = writer.open(field);
+  yield* writeTxnFields(writer, request, pace);
+  writer.close(start);
+}
+
+function* writeTxnFields(
   writer: ProtoWriter,
-  field: number,
   { compare, success, failure }: TxnRequest,
   pace: Pace,
 ): Steps<void> {
-  const start = writer.open(field);
   for (const one of compare) {
     const compareStart = writer.open(1);
     writeCompare(writer, one);
@@ -140,15 +152,18 @@ function* writeTxn(
       if (pace.spend(1)) yield* pace.rest();
     }
   }
-  writer.close(start);
 }
 
 function writeOp(writer: ProtoWriter, field: number, op: Exclude<RequestOp, TxnRequest>): void {
   const start = writer.open(field);
+  writeOpFields(writer, op);
+  writer.close(start);
+}
+
+function writeOpFields(writer: ProtoWriter, op: Exclude<RequestOp, TxnRequest>): void {
   if (op.kind === "put") writePut(writer, op);
   else if (op.kind === "deleteRange") writeDeleteRange(writer, op);
   else writeRange(writer, op);
-  writer.close(start);
 }
 
 /**

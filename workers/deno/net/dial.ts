@@ -10,6 +10,7 @@ export interface DialOptions {
    * Certificate and trusted authorities for an https:// endpoint; null to forward bytes that are TLS already.
    */
   readonly tls: tls.ConnectionOptions | null;
+  readonly onError?: (error: Error) => void;
 }
 
 /** A connection for HTTP/2, with TLS if the URL requires it. Null when it fails or takes too long. */
@@ -26,7 +27,7 @@ export function dial(url: string, options: DialOptions): Promise<net.Socket | nu
       ? tls.connect({ ...options.tls, ...to, ...named, ALPNProtocols: ["h2"] })
       : net.connect(to);
     const timer = setTimeout(() => socket.destroy(new Error("dial timed out")), options.timeoutMs);
-    socket.on("error", () => {});
+    socket.on("error", (error) => options.onError?.(error));
     socket.once(isSecure ? "secureConnect" : "connect", () => {
       clearTimeout(timer);
       resolve(socket);

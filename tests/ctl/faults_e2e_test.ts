@@ -1,0 +1,68 @@
+// `ctl` while members fail, and with what it lacks. These tests need no etcdctl.
+
+import assert from "node:assert/strict";
+import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
+import { runTask } from "../support/task.ts";
+import { singleMemberFlags, withBench } from "../support/tools.ts";
+import { CTL, run } from "./programs.ts";
+
+Deno.test("a write passes over endpoints that are closed or frozen, and a watch resumes after a crash", () =>
+  withBench(async (bench) => {
+    const [ports, [closed, frozen]] = freePorts(2) as [[number, number], [number, number]];
+    using _silent = Deno.listen({ hostname: "127.0.0.1", port: frozen });
+    const endpoints = [closed, frozen, ports[0]].map((port) => `--endpoints=127.0.0.1:${port}`);
+    const put = (value: string) => run(CTL, [...endpoints, "--command-timeout=60s", "put", "k", value]);
+    const flags = singleMemberFlags(bench, "solo", ports), member = bench.member(flags);
+    assert.deepEqual(await put("one"), { code: 0, out: "OK\n", error: "" });
+    const watch = bench.run(CTL[0], [
+      ...CTL.slice(1),
+      ...endpoints,
+      "--command-timeout=60s",
+      "watch",
+      "k",
+      "--rev=1",
+    ]);
+    await watch.printed(/one/);
+
+    await member.kill();
+    bench.member(flags);
+    await put("two");
+    await watch.printed(/two\n/);
+
+    assert.equal(watch.output, "PUT\nk\none\nPUT\nk\ntwo\n");
+  }));
+
+Deno.test("a timeout says whether nothing listens or the quorum is lost", () =>
+  withBench(async (bench) => {
+    const [ports, [unused]] = freePorts(2) as [[number, number], [number, number]];
+    const ctl = (...words: string[]) => runTask(["ctl", `--endpoints=127.0.0.1:${ports[0]}`, ...words]);
+    const get = () => ctl("--command-timeout=1s", "get", "k");
+
+    const absent = await get();
+    await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+    await ctl("--command-timeout=60s", "member", "add", "second", `--peer-urls=http://127.0.0.1:${unused}`);
+
+    assert.match(absent.stderr, /^Nothing listens at .* member\nError: context deadline exceeded\n$/);
+    assert.equal(absent.code, 1);
+    await eventually("the hint", async () => /has no leader: a majority/.exec((await get()).stderr));
+  }));
+
+Deno.test("what only the real etcdctl has is refused by name", async () => {
+  for (
+    const [line, name] of [
+      ["user add root", "user"],
+      ["watch k -- echo", "watch -- COMMAND"],
+      ["--discovery-srv example.invalid get k", "--discovery-srv"],
+      ["get k -w protobuf", "--write-out=protobuf"],
+      ["snapshot restore backup.db --name n1", "snapshot restore"],
+    ]
+  ) {
+    const { code, error } = await run(CTL, [
+      `--endpoints=127.0.0.1:${freePorts(1)[0]![0]}`,
+      ...line!.split(" "),
+    ]);
+
+    assert(error.startsWith(`Error: "${name}" `), error);
+    assert.equal(code, 4);
+  }
+});

@@ -1,0 +1,149 @@
+// Sends the requests of `ctl` as etcd's client does: it waits for any endpoint to answer, logs in, and repeats
+// only what is safe to repeat. (clientv3: retry.go)
+
+import { setTimeout as sleep } from "node:timers/promises";
+import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME } from "#core/base/etcd_error.ts";
+import { resultOf } from "#core/etcd/answers.ts";
+import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
+import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.ts";
+import type { ClientRequest } from "#core/member/io.ts";
+import { GrpcChannel } from "../../deno/grpc/grpc_channel.ts";
+import type { Header } from "../../deno/http2/hpack.ts";
+import { EndpointPool } from "../../deno/proxy/endpoint_pool.ts";
+import { readEndpoints } from "../../deno/subcommand.ts";
+import { explainSilence, noQuorumHint } from "./hints.ts";
+import { Responses, TIMED_OUT } from "./responses.ts";
+import type { Settings } from "./settings.ts";
+
+export const RETRY_MS = 200;
+/** A learner, or a member without a leader, is used only if no other answers within this time. */
+const SECOND_CHOICE_MS = 500;
+const REPEATABLE: readonly ClientRequest["kind"][] = [
+  ...["range", "status", "hashKv", "memberList"] as const,
+  ...["leaseKeepAlive", "leaseTimeToLive", "leaseLeases"] as const,
+];
+
+/** An endpoint that has just answered. */
+interface Connection {
+  readonly endpoint: string;
+  open<Answer>(call: WireCall<Answer>): Responses<Answer>;
+}
+
+export class CtlClient {
+  readonly settings: Settings;
+  readonly #onHint: (hint: string) => void;
+  readonly #channels = new Map<string, GrpcChannel>();
+  readonly #hints = new Set<string>();
+  /** A renewal is worth trying for as long as its lease lives. */
+  #leaseMs = 0;
+
+  constructor(settings: Settings, onHint: (hint: string) => void) {
+    this.settings = settings;
+    this.#onHint = onHint;
+  }
+
+  async request(endpoints: readonly string[], request: ClientRequest): Promise<CtlAnswer> {
+    const startMs = performance.now(), call = callOf(request);
+    const deadlineMs = startMs + Math.max(this.settings.timeoutMs, this.#leaseMs);
+    const answered = (response: Extract<CtlAnswer, { kind: "answered" }>["response"]) =>
+      ({ kind: "answered", response, tookMs: performance.now() - startMs }) as const;
+    for (;; await sleep(RETRY_MS)) {
+      const connection = await this.connect(endpoints, deadlineMs);
+      if (connection === null) return answered(TIMED_OUT);
+      const received = await connection.open(call).only(deadlineMs);
+      if (received.kind === "answer") {
+        const { result } = received.answer;
+        if (result.kind === "leaseKeepAlive") this.#leaseMs = 1000 * result.ttl;
+        return answered({ kind: "ok", ...received.answer });
+      }
+      const isRepeated = received.code === "unavailable" && REPEATABLE.includes(request.kind) &&
+        !/for learner/.test(received.message) && performance.now() + 2 * RETRY_MS < deadlineMs;
+      if (isRepeated) continue;
+      if (received === TIMED_OUT || received.code === "unavailable") await this.#checkLeader(connection);
+      return answered(asClientError(received));
+    }
+  }
+
+  /**
+   * Null if no endpoint answers in time.
+   * @throws CtlFailure if an endpoint is invalid, or the login fails.
+   */
+  async connect(endpoints: readonly string[], deadlineMs: number): Promise<Connection | null> {
+    const endpoint = await this.#firstToAnswer(endpoints, deadlineMs);
+    if (endpoint === null) {
+      const urls = endpoints.map((one) => this.#urlOf(one));
+      for (const hint of await Promise.all(urls.map((url) => explainSilence(url, this.settings.tls)))) {
+        this.#hint(hint);
+      }
+      return null;
+    }
+    const channel = this.#channelOf(endpoint), metadata = await this.#logIn(channel);
+    return { endpoint, open: (call) => new Responses(channel, call, metadata) };
+  }
+
+  /** A frozen member still accepts connections, so a write goes only to one that has answered a call. */
+  async #firstToAnswer(endpoints: readonly string[], deadlineMs: number): Promise<string | null> {
+    const channels = endpoints.map((endpoint) => this.#channelOf(endpoint));
+    let isDecided = false;
+    const first = await Promise.any(channels.map(async (channel, at) => {
+      for (; !isDecided && performance.now() < deadlineMs; await sleep(RETRY_MS)) {
+        const received = await new Responses(channel, callOf({ kind: "status" })).only(deadlineMs);
+        if (received === TIMED_OUT || (received.kind === "error" && received.code === "unavailable")) {
+          continue;
+        }
+        const status = received.kind === "answer" ? resultOf(received.answer, "status") : null;
+        if (channels.length > 1 && (status?.isLearner || status?.leader === null)) {
+          await sleep(SECOND_CHOICE_MS);
+        }
+        return endpoints[at]!;
+      }
+      throw new Error(DEADLINE);
+    })).catch(() => null);
+    isDecided = true;
+    return first;
+  }
+
+  /** A token does not outlive its member, so each connection gets a new one. */
+  async #logIn(channel: GrpcChannel): Promise<readonly Header[]> {
+    const { login, loginTimeoutMs } = this.settings;
+    if (login === null) return [];
+    const received = await new Responses(channel, loginCall(login)).only(performance.now() + loginTimeoutMs);
+    if (received.kind === "answer") return [["token", received.answer]];
+    if (received.message === ETCD_ERRORS.authNotEnabled.message) return [];
+    throw new CtlFailure(asClientError(received).message, EXIT.badConnection);
+  }
+
+  async #checkLeader({ endpoint, open }: Connection): Promise<void> {
+    const received = await open(callOf({ kind: "status" })).only(performance.now() + SECOND_CHOICE_MS);
+    if (received.kind === "answer" && resultOf(received.answer, "status").leader === null) {
+      this.#hint(noQuorumHint(endpoint));
+    }
+  }
+
+  #hint(hint: string): void {
+    if (!this.#hints.has(hint)) this.#onHint(hint);
+    this.#hints.add(hint);
+  }
+
+  #channelOf(endpoint: string): GrpcChannel {
+    const channel = this.#channels.get(endpoint) ??
+      new GrpcChannel(new EndpointPool(0, [this.#urlOf(endpoint)]), this.settings.tls);
+    this.#channels.set(endpoint, channel);
+    return channel;
+  }
+
+  #urlOf(endpoint: string): string {
+    const urls = readEndpoints(endpoint.replace(/^:/, "localhost:").replace(/\/$/, ""), this.settings.scheme);
+    if ("why" in urls) throw new CtlFailure(urls.why, EXIT.badConnection);
+    return urls[0]!;
+  }
+}
+
+/** etcd's client prints the errors that it knows without gRPC's prefix. (rpctypes.Error) */
+export function asClientError(error: EtcdError): EtcdError {
+  const isKnown = error.message === DEADLINE ||
+    Object.values(ETCD_ERRORS).some(({ message }) => message === error.message);
+  return isKnown
+    ? error
+    : { ...error, message: `rpc error: code = ${GRPC_CODE_NAME[error.code]} desc = ${error.message}` };
+}

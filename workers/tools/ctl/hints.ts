@@ -1,0 +1,38 @@
+// Says why an endpoint did not answer. etcdctl's own error, "context deadline exceeded", follows these lines.
+
+import type tls from "node:tls";
+import { FLOTILLA } from "#core/base/command_name.ts";
+import { dial } from "../../deno/net/dial.ts";
+
+const DIAL_MS_MAX = 1_000;
+
+export function noQuorumHint(endpoint: string): string {
+  return `${endpoint} has no leader: a majority of the members must be up. get --consistency=s reads its own copy.`;
+}
+
+export async function explainSilence(url: string, options: tls.ConnectionOptions): Promise<string> {
+  const unreachable = await dialError(url, null);
+  if (unreachable?.code === "ECONNREFUSED") {
+    return `Nothing listens at ${url}. Name a running member with --endpoints, or start one: ${FLOTILLA} member`;
+  }
+  if (unreachable !== null) return `Cannot connect to ${url}: ${unreachable.message}.`;
+  const isSecure = url.startsWith("https:");
+  const refused = isSecure ? await dialError(url, options) : null;
+  if (refused !== null) {
+    return `TLS failed at ${url}: ${refused.message}. Check --cacert, or use http:// if the member has no TLS.`;
+  }
+  const needs = isSecure
+    ? `a client certificate${options.cert ? " from its own CA" : ""} (--cert, --key)`
+    : "https://";
+  return `${url} accepts connections, but does not answer. It may be waiting for a majority, be paused, be a peer port, or need ${needs}.`;
+}
+
+async function dialError(
+  url: string,
+  tls: tls.ConnectionOptions | null,
+): Promise<NodeJS.ErrnoException | null> {
+  let failure = new Error("the connection was closed");
+  const socket = await dial(url, { timeoutMs: DIAL_MS_MAX, tls, onError: (error) => failure = error });
+  socket?.destroy();
+  return socket === null ? failure : null;
+}

@@ -1,0 +1,65 @@
+// The responses of one gRPC call, for a caller that awaits them one by one.
+
+import { type EtcdError, otherError } from "#core/base/etcd_error.ts";
+import { errorText } from "#core/base/refusal.ts";
+import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
+import { DEADLINE } from "#core/etcd/ctl/step.ts";
+import type { GrpcCall, GrpcChannel } from "../../deno/grpc/grpc_channel.ts";
+import type { Header } from "../../deno/http2/hpack.ts";
+
+/** The end of a call is an error, whose code may be "ok". */
+export type Received<Answer> = { readonly kind: "answer"; readonly answer: Answer } | EtcdError;
+
+export const TIMED_OUT = otherError(DEADLINE, "deadlineExceeded");
+/** The longest delay that a timer takes. */
+export const WAIT_MS_MAX = 2 ** 31 - 1;
+
+export class Responses<Answer> {
+  readonly #call: GrpcCall;
+  /** Callers handle a response synchronously, so this holds no more than one read from the socket. */
+  readonly #queue: Received<Answer>[] = [];
+  #wake = () => {};
+
+  constructor(
+    channel: GrpcChannel,
+    { path, message, read, isStream }: WireCall<Answer>,
+    metadata: readonly Header[] = [],
+  ) {
+    this.#call = channel.open(path, {
+      onMessage: (bytes) => {
+        try {
+          this.#push({ kind: "answer", answer: read(bytes) });
+        } catch (error) {
+          this.#push(otherError(`grpc: cannot read the response: ${errorText(error)}`, "internal"));
+        }
+      },
+      onStatus: (code, why) => this.#push(otherError(why, code)),
+    }, metadata);
+    this.#call.send(message);
+    if (!isStream) this.#call.end();
+  }
+
+  /** @param deadlineMs on the clock of `performance.now()`. */
+  async next(deadlineMs: number): Promise<Received<Answer>> {
+    while (this.#queue.length === 0 && performance.now() < deadlineMs) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const timer = setTimeout(resolve, Math.min(deadlineMs - performance.now(), WAIT_MS_MAX));
+      this.#wake = resolve;
+      await promise;
+      clearTimeout(timer);
+    }
+    return this.#queue.shift() ?? TIMED_OUT;
+  }
+
+  /** The first response, after which the call ends. */
+  async only(deadlineMs: number): Promise<Received<Answer>> {
+    const received = await this.next(deadlineMs);
+    this.#call.cancel();
+    return received;
+  }
+
+  #push(received: Received<Answer>): void {
+    this.#queue.push(received);
+    this.#wake();
+  }
+}

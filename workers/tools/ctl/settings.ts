@@ -1,0 +1,48 @@
+// Reads etcdctl's flags for TLS, passwords and timeouts. (etcdctl/ctlv3/command/global.go)
+
+import type tls from "node:tls";
+import { badArgs, type CtlCall } from "#core/etcd/ctl/call.ts";
+import { durationMs } from "#core/etcd/duration.ts";
+import type { Login } from "../../deno/admin/api_client.ts";
+import { CLIENT_TLS_FLAGS, readClientTls } from "../../deno/admin/client_tls.ts";
+import { readPassword } from "./standard_streams.ts";
+
+export interface Settings {
+  /** Of endpoints that name none. */
+  readonly scheme: "http" | "https";
+  readonly tls: tls.ConnectionOptions;
+  readonly login: Login | null;
+  readonly timeoutMs: number;
+  readonly loginTimeoutMs: number;
+}
+
+/** @throws CtlFailure */
+export function readSettings({ flags }: Pick<CtlCall, "flags">): Settings {
+  const given = Object.fromEntries(CLIENT_TLS_FLAGS.map(({ name }) => [name, flags.get(name) ?? ""]));
+  const files = ["cert", "key", "cacert"].filter((name) => flags.has(name));
+  const empty = files.find((name) => given[name] === "");
+  if (empty !== undefined) throw badArgs(`empty string is passed to --${empty} option`);
+  if (flags.has("cert") !== flags.has("key")) {
+    throw badArgs(`KeyFile and CertFile must both be present[key: ${given.key}, cert: ${given.cert}]`);
+  }
+  const read = readClientTls(given);
+  if (read.kind === "refused") throw badArgs(`${read.message}; ${read.remedy}`);
+  const timeoutMs = durationMs(flags.get("command-timeout") ?? "5s") ?? 0;
+  return {
+    scheme: files.length > 0 || flags.get("insecure-transport") === "false" ? "https" : "http",
+    tls: read.options,
+    login: loginOf(flags),
+    timeoutMs,
+    loginTimeoutMs: Math.max(timeoutMs, durationMs(flags.get("dial-timeout") ?? "2s") ?? 0),
+  };
+}
+
+function loginOf(flags: CtlCall["flags"]): Login | null {
+  const user = flags.get("user"), password = flags.get("password");
+  if (!user) return null;
+  if (password) return { name: user, password };
+  const colon = user.indexOf(":");
+  return colon < 0
+    ? { name: user, password: readPassword() }
+    : { name: user.slice(0, colon), password: user.slice(colon + 1) };
+}
