@@ -10,3 +10,7 @@ Deno.test("following the advice keeps every write", async () => {
 Deno.test("starts and restarts in any order are neither stopped nor accused", async () => {
   assert.deepEqual(await search("restarts", { first: 5, count: 195 }), []);
 });
+
+Deno.test("members that were restored again and again with one token do not mix their histories", async () => {
+  assert.deepEqual(await search("mishaps", { count: 40, mishaps: ["restoreSome"] }), []);
+});

@@ -6,7 +6,7 @@ import type { Prng } from "#core/base/prng.ts";
 import { type InitialCluster, readInitialCluster } from "#core/etcd/initial_cluster.ts";
 import { restoredDisk } from "#core/etcd/snapshot/mod.ts";
 import { Operator } from "./operator.ts";
-import { configOf, listOf, type Machine, readDisk, type Site, urlOf } from "./site.ts";
+import { configOf, listOf, type Machine, readDisk, RESTORED_TOKEN, type Site, urlOf } from "./site.ts";
 
 type Mishap = (operator: Operator, victims: Machine[]) => Promise<void> | void;
 
@@ -98,6 +98,7 @@ export function playMishaps(
 /** Starts and stops members in any order, and fails if one of them is stopped or accused. */
 export function playRestarts(site: Site, prng: Prng, stepCount: number): Promise<Operator> {
   return withStory(site, prng, async (operator) => {
+    if (prng.chance(400)) await restoreAll(operator);
     const { machines } = operator, wanted = new Set(machines.filter((one) => site.runs(one)));
     const extra = { name: "next", flags: site.newAddress("next") } as Machine;
     if (prng.chance(200)) {
@@ -129,6 +130,20 @@ export function playRestarts(site: Site, prng: Prng, stepCount: number): Promise
     await site.settle();
     await operator.assertWhole();
   });
+}
+
+/** As the manual says: one snapshot for all members, and a new token. */
+async function restoreAll(operator: Operator): Promise<void> {
+  const { machines } = operator;
+  if (!await operator.write(machines[0]!)) return;
+  await operator.stop(...machines);
+  operator.story.push("restore all");
+  for (const { flags } of machines) flags["initial-cluster-token"] = RESTORED_TOKEN;
+  restore(operator, machines, ({ flags }) => flags);
+  for (const one of operator.shuffled(machines)) {
+    await operator.site.settle(operator.prng.chance(300));
+    await operator.start(one);
+  }
 }
 
 async function withStory(

@@ -1,21 +1,18 @@
-// Machines in one process. Members, their disks, the checks of a start and the diagnosis are the product's; ports,
-// probes and time are modelled.
+// Machines in one process. Members, their disks, the checks of a start, the history gate and the diagnosis are the
+// product's; ports, probes and time are modelled. A member's link may be slow at first: heartbeats then overtake
+// entries, and the cluster moves on between the steps of a probe.
 
-import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import { utf8 } from "#core/base/bytes.ts";
 import { type DiskImage, filesOf, withOps } from "#core/base/disk.ts";
+import type { MemberId } from "#core/base/ids.ts";
+import { runToEnd } from "#core/base/steps.ts";
 import type { Prng } from "#core/base/prng.ts";
-import { admits, compare, needsHashes } from "#core/etcd/diagnosis/comparison.ts";
+import { compare, needsHashes } from "#core/etcd/diagnosis/comparison.ts";
 import { diagnose, urlsToProbe } from "#core/etcd/diagnosis/diagnose.ts";
-import {
-  type Evidence,
-  type Finding,
-  hasServed,
-  type PeerAnswer,
-  urlsOf,
-} from "#core/etcd/diagnosis/evidence.ts";
+import { type Evidence, type Finding, type PeerAnswer, urlsOf } from "#core/etcd/diagnosis/evidence.ts";
 import { formerMembers } from "#core/etcd/diagnosis/fork.ts";
-import { holdingsOf, isEmpty, matchesIn } from "#core/etcd/diagnosis/holdings.ts";
+import { holdingsOf, matchesIn } from "#core/etcd/diagnosis/holdings.ts";
 import { lostLog, removal } from "#core/etcd/diagnosis/last_words.ts";
 import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import {
@@ -33,8 +30,11 @@ import type { ClientRequest, ClientResponse, Input, Output } from "#core/member/
 import { putRequest } from "#core/member/kv/requests.ts";
 import { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
+import type { Message } from "#core/member/raft/message.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
-import { type Advice, type Change, configOf, type Machine, type Site, urlOf } from "./site.ts";
+import type { Network } from "#core/member/ports.ts";
+import { HistoryGate } from "#workers/deno/diagnosis/history_gate.ts";
+import { type Advice, type Change, configOf, isRestored, type Machine, type Site, urlOf } from "./site.ts";
 
 interface Process {
   readonly machine: Machine;
@@ -43,16 +43,21 @@ interface Process {
   readonly options: MemberOptions;
   readonly member: Member;
   readonly isRestart: boolean;
-  readonly admitted: Set<Process>;
-  /** For a few ticks. */
-  readonly refused: Set<Process>;
+  /** Stands for its connections, which end with it. */
+  readonly serial: number;
+  readonly slowUntilTick: number;
+  gate: HistoryGate;
+  /** Behind the gate. Its frames are inputs. */
+  network: Network;
 }
 
 /** What a member does with its evidence. Tests replace parts of it, to see that the search notices. */
-export const PRODUCT = { diagnose, removal, admits, refusesSecondForce: true };
+export const PRODUCT = { diagnose, removal, compare, hasGate: true, refusesSecondForce: true };
 
 const ELECTION_TICKS = 5;
-const INPUT_COUNT_MAX = 10_000;
+const TICK_MS = 100;
+/** Then time passes: a member that has lost entries rejects one append after another, until a heartbeat stops it. */
+const INPUT_COUNT_MAX = 2_000;
 
 export class ModelSite implements Site {
   readonly #prng: Prng;
@@ -66,12 +71,19 @@ export class ModelSite implements Site {
   readonly #responses = new Map<number, ClientResponse>();
   /** Some sites keep so few entries that members cannot compare their logs. */
   readonly #keepsLittle: boolean;
+  readonly #hasSlowLinks: boolean;
+  #delayed: { readonly untilTick: number; readonly run: () => void }[] = [];
+  /** A gate may have promises to continue. */
+  #hasWokenGate = false;
+  #tickCount = 0;
+  #startCount = 0;
   #count = 0;
 
   constructor(prng: Prng, product = PRODUCT) {
     this.#prng = prng;
     this.#product = product;
     this.#keepsLittle = prng.chance(300);
+    this.#hasSlowLinks = prng.chance(500);
   }
 
   newAddress(name: string) {
@@ -91,7 +103,7 @@ export class ModelSite implements Site {
       const text = `${refused.message}; ${refused.remedy}`;
       this.#lastWords.set(machine, { kind: "refused", isMistake: true, text, ways: refused.ways ?? [] });
     }
-    return Promise.resolve();
+    return this.#drain();
   }
 
   #start(machine: Machine): StartRefusal | undefined {
@@ -113,10 +125,12 @@ export class ModelSite implements Site {
         startId: this.#prng.nextUint32(),
       }),
       ...(this.#keepsLittle && { snapshotCount: 8, catchUpEntries: 1 }),
+      // Release 0.4.0 published a restored member at its first heartbeat.
+      ...(isRestored(machine) && { publishesAfterEntry: this.#prng.chance(500) }),
     };
     const recovery = Member.recover(options, image);
     if (recovery.kind === "refused") return recovery;
-    const process: Process = {
+    const process = {
       ...{
         machine,
         url: urlOf(machine),
@@ -125,11 +139,12 @@ export class ModelSite implements Site {
         member: recovery.member,
         isRestart: identity !== null,
       },
-      ...{ admitted: new Set(), refused: new Set() },
-    };
+      serial: ++this.#startCount,
+      slowUntilTick: this.#tickCount + (this.#hasSlowLinks ? this.#prng.below(6 * ELECTION_TICKS) : 0),
+    } as Process;
+    this.#addGate(process);
     this.#processes.set(machine, process);
     this.#handle(process, recovery.outputs);
-    this.#drain();
   }
 
   #identify(config: MemberConfig) {
@@ -153,20 +168,27 @@ export class ModelSite implements Site {
     return this.#processes.has(machine);
   }
 
-  settle(isBrief = false): Promise<void> {
-    const tickCount = isBrief ? this.#prng.below(2 * ELECTION_TICKS) : 8 * ELECTION_TICKS;
+  async settle(isBrief = false): Promise<void> {
+    const isSlow = () => [...this.#processes.values()].some((one) => this.#isSlow(one));
+    while (!isBrief && isSlow()) await this.#tick();
+    const tickCount = isBrief ? this.#prng.below(2 * ELECTION_TICKS) : 12 * ELECTION_TICKS;
     for (let tick = 0, calmCount = 0; tick < tickCount && calmCount < 2 * ELECTION_TICKS + 2; tick++) {
-      this.#tick();
+      await this.#tick();
       calmCount = [...this.#processes.values()].some((one) => this.#awaitsLeader(one)) ? 0 : calmCount + 1;
     }
-    for (const process of [...this.#processes.values()]) {
-      for (const peer of this.#peersOf(process)) {
-        if (peer.member.isRemoved(process.member.id)) this.#onRemoved(process);
-      }
-      const [first] = this.runs(process.machine) ? this.#diagnose(process, !isBrief) : [];
-      if (first?.stops) this.#end(process, first);
+    for (const process of [...this.#processes.values()]) this.#check(process, !isBrief);
+  }
+
+  #check(process: Process, hasWaited: boolean): void {
+    for (const peer of this.#peersOf(process)) {
+      if (peer.member.isRemoved(process.member.id)) this.#onRemoved(process);
     }
-    return Promise.resolve();
+    const [first] = this.runs(process.machine) ? this.#diagnose(process, hasWaited) : [];
+    if (first?.stops) this.#end(process, first);
+  }
+
+  #isSlow({ slowUntilTick }: Process): boolean {
+    return this.#tickCount < slowUntilTick;
   }
 
   #awaitsLeader(process: Process): boolean {
@@ -214,27 +236,37 @@ export class ModelSite implements Site {
     else this.#disks.set(machine, image);
   }
 
-  #ask(machine: Machine, request: ClientRequest): Promise<boolean> {
+  async #ask(machine: Machine, request: ClientRequest): Promise<boolean> {
     const process = this.#processes.get(machine), requestId = 1_000 + this.#responses.size;
-    if (!process?.member.leader) return Promise.resolve(false);
+    if (!process?.member.leader) return false;
     this.#responses.set(requestId, { kind: "error" } as ClientResponse);
     this.#queue.push([process, { kind: "request", requestId, request }]);
-    this.#drain();
+    await this.#drain();
     this.#queue.push([process, { kind: "cancel", requestId }]);
-    return Promise.resolve(this.#responses.get(requestId)!.kind === "ok");
+    return this.#responses.get(requestId)!.kind === "ok";
   }
 
-  #tick(): void {
-    for (const process of this.#processes.values()) {
-      if (this.#prng.chance(300)) process.refused.clear();
-      this.#queue.push([process, { kind: "tick" }]);
+  async #tick(): Promise<void> {
+    const now = ++this.#tickCount, due = this.#delayed.filter(({ untilTick }) => untilTick <= now);
+    this.#delayed = this.#delayed.filter(({ untilTick }) => untilTick > now);
+    for (const { run } of due) run();
+    for (const process of this.#processes.values()) this.#queue.push([process, { kind: "tick" }]);
+    await this.#drain();
+    for (const process of [...this.#processes.values()]) {
+      if (this.#isSlow(process) && this.#prng.chance(200)) this.#check(process, false);
     }
-    this.#drain();
   }
 
-  #drain(): void {
-    for (const [process, input] of this.#queue) {
-      assert(this.#queue.length < INPUT_COUNT_MAX, "the members exchange messages without end");
+  async #drain(): Promise<void> {
+    for (this.#deliver(); this.#hasWokenGate; this.#deliver()) {
+      this.#hasWokenGate = false;
+      await setImmediate();
+    }
+  }
+
+  #deliver(): void {
+    for (let left = INPUT_COUNT_MAX; left > 0 && this.#queue.length > 0; left--) {
+      const [process, input] = this.#queue.shift()!;
       if (this.#processes.get(process.machine) !== process) continue;
       try {
         this.#handle(process, process.member.handle([input]));
@@ -243,7 +275,6 @@ export class ModelSite implements Site {
         this.#end(process, lostLog(this.#evidenceOf(process)));
       }
     }
-    this.#queue.length = 0;
   }
 
   #handle(process: Process, outputs: readonly Output[]): void {
@@ -252,44 +283,77 @@ export class ModelSite implements Site {
         this.#disks.set(process.machine, withOps(this.#disks.get(process.machine)!, output.write.ops));
         this.#queue.push([process, { kind: "written", writeId: output.write.writeId }]);
       } else if (output.kind === "send") {
-        const { message } = output, ok = this.#send(process, message.to, { kind: "receive", message });
-        if (message.kind === "snapshot") {
-          this.#queue.push([process, { kind: "snapshotSent", peer: message.to, ok }]);
-        }
+        const { message } = output;
+        if (message.kind === "snapshot") process.network.sendSnapshot!(message);
+        else process.network.send(message.to, { kind: "receive", message } as never);
       } else if (output.kind === "peerRequest" || output.kind === "peerResponse") {
-        this.#send(process, output.to, output);
+        process.network.send(output.to, output as never);
       } else if (output.kind === "respond") this.#responses.set(output.requestId, output.response);
       else if (output.kind === "continue") this.#queue.push([process, output]);
       else if (output.kind === "removed") this.#onRemoved(process);
     }
   }
 
-  /** One of the two has to know the other's address. */
-  #send(from: Process, id: string, input: Input): boolean {
-    const dials = (one: Process, other: Process) => this.#peersOf(one).includes(other);
-    const to = [...this.#processes.values()].find((one) =>
-      one.member.id === id && (dials(from, one) || dials(one, from))
-    );
-    if (to === undefined || to.member.isRemoved(from.member.id)) return false;
-    if (!this.#admits(from, to) || !this.#admits(to, from)) return false;
-    this.#queue.push([to, input]);
-    return true;
+  #addGate(process: Process): void {
+    const onSnapshotSent = (peer: MemberId, ok: boolean) =>
+      this.#queue.push([process, { kind: "snapshotSent", peer, ok }]);
+    const network = {
+      send: (to: MemberId, input: Input) => this.#send(process, to, input),
+      sendSnapshot: (message: Message) =>
+        this.#send(process, message.to, { kind: "receive", message }, (ok) => onSnapshotSent(message.to, ok)),
+      connectionOf: (id: MemberId) => this.#product.hasGate ? this.#linked(process, id)?.serial ?? 0 : null,
+      stateOf: (id: MemberId) => this.#linked(process, id) ? "up" : "down",
+    };
+    const probeAll = async (urls: readonly string[]) =>
+      new Map(
+        await Promise.all(urls.map(async (url) => [url, await this.#probeSlowly(process, url)] as const)),
+      );
+    const onCheck = () => void (this.#hasWokenGate = true);
+    process.gate = new HistoryGate({
+      ...{ member: process.member, options: process.options, network: network as never, peers: { probeAll } },
+      nowMs: () => this.#tickCount * TICK_MS,
+      // Each check begins by awaiting this.
+      get replayed() {
+        return Promise.resolve(onCheck());
+      },
+    });
+    process.network = process.gate.guard((peer) => onSnapshotSent(peer, false));
   }
 
-  #admits(process: Process, peer: Process): boolean {
-    const { member, admitted, refused } = process;
-    if (admitted.has(peer) || refused.has(peer)) return admitted.has(peer);
-    const own = member.machine.members.get(member.id);
-    const evidence = (own && hasServed(own)) || !isEmpty(holdingsOf(member))
-      ? this.#evidenceOf(process)
-      : null;
-    for (const other of [peer, ...admitted]) {
-      const entry = member.machine.members.get(other.member.id);
-      const isAdmitted = !evidence || !entry || this.#product.admits(evidence, entry);
-      admitted[isAdmitted ? "add" : "delete"](other);
-      if (!isAdmitted) refused.add(other);
+  /** One of the two has to know the other's address. */
+  #linked(from: Process, id: MemberId): Process | undefined {
+    const dials = (one: Process, other: Process) => this.#peersOf(one).includes(other);
+    return [...this.#processes.values()].find((one) =>
+      one.member.id === id && (dials(from, one) || dials(one, from))
+    );
+  }
+
+  #send(from: Process, id: MemberId, input: Input, onSent = (_ok: boolean) => {}): void {
+    const to = this.#linked(from, id);
+    if (to === undefined || to.member.isRemoved(from.member.id)) return onSent(false);
+    const run = () => {
+      if (![from, to].every((one) => this.#processes.get(one.machine) === one)) return onSent(false);
+      to.gate.receive(from.member.id, (isAdmitted) => {
+        if (isAdmitted) this.#queue.push([to, input]);
+        onSent(true);
+      });
+    };
+    const isLarge = input.kind === "receive" && ["append", "snapshot"].includes(input.message.kind);
+    if (isLarge && this.#isSlow(to)) this.#delayed.push({ untilTick: to.slowUntilTick, run });
+    else run();
+  }
+
+  async #probeSlowly(process: Process, url: string): Promise<PeerAnswer> {
+    for (const steps = this.#probe(process, url);;) {
+      const { done, value } = steps.next();
+      if (done) return value;
+      if (!this.#isSlow(process) && !this.#isSlow(this.#at(url) ?? process)) continue;
+      const { promise, resolve } = Promise.withResolvers<boolean>();
+      const untilTick = this.#tickCount + this.#prng.below(3);
+      if (untilTick === this.#tickCount) continue;
+      this.#delayed.push({ untilTick, run: () => resolve(this.#hasWokenGate = true) });
+      await promise;
     }
-    return admitted.has(peer);
   }
 
   #at(url: string): Process | undefined {
@@ -336,11 +400,14 @@ export class ModelSite implements Site {
     } as const;
     const isDialled = others.some((one) => this.#peersOf(one).includes(process));
     const urls = [...urlsToProbe(known, isDialled), ...urlsOf(formerMembers(known))];
-    const answers = new Map(urls.map((url) => [url, this.#probe(process, url)]));
+    const answers = new Map(urls.map((url) => [url, runToEnd(this.#probe(process, url))]));
     return { ...known, holdings: holdingsOf(member), isStalled: false, answers };
   }
 
-  #probe(process: Process, url: string): PeerAnswer {
+  /** Reads in the order of `PeerData`. Time may pass at each `yield`. */
+  *#probe(process: Process, url: string): Generator<void, PeerAnswer> {
+    const asker = { ...clusterOf(process), holdings: holdingsOf(process.member) };
+    yield;
     const other = this.#at(url);
     if (other === undefined) {
       return {
@@ -349,19 +416,15 @@ export class ModelSite implements Site {
           : "unreachable",
       };
     }
-    const [own, peer] = [[process, other], [other, process]].map(([one, opposite]) => ({
-      ...{ ...clusterOf(one!), holdings: holdingsOf(one!.member) },
-      matches: matchesIn(one!.member, holdingsOf(opposite!.member)),
-    }));
-    const revision = Math.min(own!.holdings.revision, peer!.holdings.revision);
-    const [ours, theirs] = [process, other].map(({ member }) =>
-      member.machine.kv.hashKv(revision) as { hash: number }
-    );
-    const hasSameKeys = needsHashes(own!, peer!) ? ours!.hash === theirs!.hash : null;
-    return {
-      ...{ kind: "member", ...clusterOf(other), holdings: peer!.holdings },
-      comparison: compare(own!, peer!, hasSameKeys),
-    } as PeerAnswer;
+    const holdings = holdingsOf(other.member), matches = matchesIn(other.member, asker.holdings);
+    yield;
+    const peer = { ...clusterOf(other), holdings, matches };
+    yield;
+    const own = { ...asker, matches: matchesIn(process.member, holdings) };
+    const revision = Math.min(own.holdings.revision, holdings.revision);
+    const hashOf = ({ member }: Process) => (member.machine.kv.hashKv(revision) as { hash: number }).hash;
+    const hasSameKeys = needsHashes(own, peer) ? hashOf(process) === hashOf(other) : null;
+    return { kind: "member", ...peer, comparison: this.#product.compare(own, peer, hasSameKeys) };
   }
 }
 

@@ -59,6 +59,10 @@ export const urlOf = ({ flags }: Machine) => flags["initial-advertise-peer-urls"
 export const listOf = (machines: readonly Machine[]) =>
   machines.map((one) => `${one.name}=${urlOf(one)}`).join();
 
+/** As the manual's restore of all members gives it. */
+export const RESTORED_TOKEN = "restored";
+export const isRestored = ({ flags }: Machine) => flags["initial-cluster-token"] === RESTORED_TOKEN;
+
 const configs = new Map<string, MemberConfig>();
 
 export function configOf(flags: Machine["flags"]): MemberConfig {

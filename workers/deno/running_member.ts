@@ -63,7 +63,7 @@ export function runMember(parts: MemberParts): RunningMember {
     },
   });
   const replay = watchReplay(parts);
-  const gate = new HistoryGate({ ...parts, peers, replayed: replay.done });
+  const gate = new HistoryGate({ ...parts, peers, replayed: replay.done, nowMs: () => performance.now() });
   const driver: MemberDriver = connect(parts, {
     ...{ versions, peers, gate },
     onStep: (inputs, outputs) => {

@@ -31,6 +31,8 @@ interface Details {
   readonly hasFirstEntry: boolean;
   /** Of the snapshot that the member last loaded. Release 0.4.0 does not tell. */
   readonly loaded?: { readonly index: LogIndex; readonly revision: Revision };
+  /** Of the newest committed entry, which may be a leader's empty one. Release 0.4.0 does not tell. */
+  readonly commit?: Omit<Mark, "crc">;
   /** Of the newest committed entry that has data. */
   readonly committed: Mark | null;
   /** Of the newest write, committed or not. */
@@ -85,6 +87,7 @@ export function holdingsOf(member: HoldingMember): Holdings {
       lastTerm: member.termAt(lastIndex) ?? 0,
       hasLeader: member.leader !== null,
       hasFirstEntry: member.firstIndex === 1 && lastIndex > 0,
+      commit: { index: member.commit, term: member.termAt(member.commit) ?? 0 },
       committed: committed ? markOf(committed) : null,
       lastWrite: lastWrite ? markOf(lastWrite) : null,
     },
@@ -105,8 +108,10 @@ export function matchesIn(member: HoldingMember, { details }: Holdings): Matches
   };
   const hasCommitted = has(details?.committed);
   const conflicts = hasCommitted === false && details!.committed!.index <= member.commit;
+  const { index = 0, term = 0 } = details?.commit ?? {};
+  const hasOtherTerm = term > 0 && index <= member.commit && (member.termAt(index) ?? term) !== term;
   return {
-    committed: hasCommitted ? "same" : conflicts ? "conflict" : "unknown",
+    committed: conflicts || hasOtherTerm ? "conflict" : hasCommitted ? "same" : "unknown",
     hasLastWrite: has(details?.lastWrite) === true,
   };
 }
@@ -144,6 +149,7 @@ export function readReport(json: string): Report | null {
       details[name]
     ),
     ...(details.loaded === undefined ? [] : [details.loaded?.index, details.loaded?.revision]),
+    ...(details.commit === undefined ? [] : [details.commit?.index, details.commit?.term]),
     ...[details.committed, details.lastWrite].flatMap((mark) =>
       mark === null ? [] : [mark?.index, mark?.term, mark?.crc]
     ),

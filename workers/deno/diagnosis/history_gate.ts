@@ -25,7 +25,8 @@ interface Check {
 }
 
 type Parts = Pick<ServedMember, "member" | "network" | "options"> & {
-  readonly peers: PeerData;
+  readonly peers: Pick<PeerData, "probeAll">;
+  readonly nowMs: () => number;
   /** Until then, the member knows neither its peers nor its history. */
   readonly replayed: Promise<void>;
 };
@@ -73,7 +74,7 @@ export class HistoryGate {
       check = { connection, verdict: "pending", recheckAtMs: Infinity, held: check?.held.splice(0) ?? [] };
       this.#checks.set(peer, check);
       void this.#check(peer, check, isIncoming);
-    } else if (check.verdict === "refused" && performance.now() > check.recheckAtMs) {
+    } else if (check.verdict === "refused" && this.#parts.nowMs() > check.recheckAtMs) {
       void this.#check(peer, check, isIncoming);
     }
     if (check.verdict === "pending" && check.held.length < HELD_COUNT_MAX) {
@@ -113,17 +114,17 @@ export class HistoryGate {
     // One more doubtful peer can make a majority with those that were admitted before.
     for (const other of others.filter((one) => !admits(evidence, one))) {
       const earlier = this.#checks.get(other.id);
-      if (earlier?.verdict === "admitted") decide(earlier, "refused");
+      if (earlier?.verdict === "admitted") this.#decide(earlier, "refused");
     }
-    if (answer) decide(check, admits(evidence, peer) ? "admitted" : "refused");
-    else if (check.verdict === "refused") decide(check, "refused");
-    else decide(check, hasSent || !isChecked ? "admitted" : "absent");
+    if (answer) this.#decide(check, admits(evidence, peer) ? "admitted" : "refused");
+    else if (check.verdict === "refused") this.#decide(check, "refused");
+    else this.#decide(check, hasSent || !isChecked ? "admitted" : "absent");
     // These go through the gate again, because the connection may have changed meanwhile.
     for (const { onVerdict, isIncoming } of check.held.splice(0)) this.#pass(id, isIncoming, onVerdict);
   }
-}
 
-function decide(check: Check, verdict: Check["verdict"]): void {
-  check.verdict = verdict;
-  check.recheckAtMs = performance.now() + RECHECK_MS;
+  #decide(check: Check, verdict: Check["verdict"]): void {
+    check.verdict = verdict;
+    check.recheckAtMs = this.#parts.nowMs() + RECHECK_MS;
+  }
 }
