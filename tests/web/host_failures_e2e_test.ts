@@ -102,6 +102,22 @@ browserTest(
   },
 );
 
+browserTest(
+  "in a second tab, a broken link's error comes before the notice about the first",
+  "site",
+  async ({ page, context, url }) => {
+    await untilLed(page);
+    const second = await context.newPage();
+
+    await second.goto(`${url}#/run?s=zz&n=3`);
+    await second.waitForFunction(() => flotilla.members().length > 0);
+
+    await alertWith(second, "cannot be opened").getByRole("button").click();
+    await alertWith(second, "another tab").getByRole("button").click();
+    await second.getByRole("alert").waitFor({ state: "detached" });
+  },
+);
+
 browserTest("a panel that fails to draw says so, and the rest of the page goes on", "blank", async (test) => {
   const { page, url, complaints } = test;
   await page.route(/EventList.*\.js/, (route) =>

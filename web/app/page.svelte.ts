@@ -34,6 +34,9 @@ export class Page {
    */
   hasStage = $state(false);
 
+  /** The latest notice that is not an error, and the error that it waits behind. */
+  #news: { readonly notice: Notice; readonly behind: Notice | null } | null = null;
+
   readonly #phone = new MediaQuery("max-width: 799.9px");
   readonly #narrow = new MediaQuery("max-width: 959.9px");
   readonly #wide = new MediaQuery("min-width: 1200px");
@@ -68,10 +71,25 @@ export class Page {
     else this.notice = sentence;
   }
 
-  /** Shows a notice with a button that reloads the page. */
-  offerReload(sentence: () => string, reloadLabel = () => this.text.nav.reload): Notice {
-    return this.notice = Object.assign(() => sentence(), { reloadLabel });
+  /** Shows a notice that is not an error. If an error is shown, the notice waits until that is dismissed. */
+  inform(notice: Notice): void {
+    const behind = this.notice === this.#news?.notice ? null : this.notice;
+    this.#news = { notice, behind };
+    this.notice = behind ?? notice;
   }
+
+  dismissNotice(): void {
+    this.notice = this.notice === this.#news?.behind ? this.#news.notice : null;
+  }
+
+  /** Shows an error with a button that reloads the page. */
+  offerReload(sentence: () => string): void {
+    this.notice = withReload(sentence, () => this.text.nav.reload);
+  }
+}
+
+export function withReload(sentence: () => string, reloadLabel: () => string): Notice {
+  return Object.assign(() => sentence(), { reloadLabel });
 }
 
 export const [getPage, setPage] = createContext<Page>();

@@ -4,19 +4,18 @@ import type { ClusterFrame } from "#core/cluster/frame.ts";
 import type { HostingProblem } from "#workers/browser/cluster.ts";
 import { watchHost } from "#workers/browser/live/locks.ts";
 import { reloadMayHelp } from "#workers/browser/reasons.ts";
-import type { Notice, Page } from "../app/page.svelte.ts";
+import { type Page, withReload } from "../app/page.svelte.ts";
 
 /** Says why the cluster is simulated. When the tab that runs the saved one closes, it offers to take over. */
 export function reportSimulated(page: Page, problem: HostingProblem): void {
   const simulated = () => page.text.simulated(problem);
-  if (problem === "storageSilent") page.offerReload(simulated);
-  else page.notice = simulated;
+  page.inform(problem === "storageSilent" ? withReload(simulated, () => page.text.nav.reload) : simulated);
   if (problem !== "otherTab") return;
-  let offer: Notice | undefined;
+  const offer = withReload(() => page.text.hosting.otherTabClosed, () => page.text.hosting.takeOver);
   watchHost((hasHost) => {
-    if (hasHost && page.notice === offer) page.notice = simulated;
-    if (hasHost || page.router.place.pageName !== "playground") return;
-    offer = page.offerReload(() => page.text.hosting.otherTabClosed, () => page.text.hosting.takeOver);
+    // The offer may be shown, or waiting behind an error.
+    if (hasHost && page.notice !== null) page.inform(simulated);
+    if (!hasHost && page.router.place.pageName === "playground") page.inform(offer);
   });
 }
 

@@ -17,7 +17,7 @@ const page = getPage();
         {page.notice.reloadLabel()}
       </button>
     {/if}
-    <IconButton icon="close" label={page.text.error.dismiss} size={14} onclick={() => (page.notice = null)} />
+    <IconButton icon="close" label={page.text.error.dismiss} size={14} onclick={() => page.dismissNotice()} />
   </div>
 {/if}
 
