@@ -46,6 +46,7 @@ const ENGLISH = {
   badRunField: (name: string) => `its field "${name}" is missing or invalid`,
   badPlan: () => "its plan is invalid",
   badSettings: () => "its size, timing, rules or seed are invalid",
+  tooManyActions: (max: number) => `it has more than ${max} actions`,
   badActions: () => "its list of actions is invalid",
   badAction: (number: number) => `its action ${number} is invalid`,
   badEvent: () => "the event to open is invalid",

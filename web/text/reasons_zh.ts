@@ -92,6 +92,7 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
   badRunField: (name) => `字段“${name}”缺失或无效`,
   badPlan: () => "集群的设置无效",
   badSettings: () => "大小、时钟、规则或种子无效",
+  tooManyActions: (max) => `其中的操作超过了 ${max} 个`,
   badActions: () => "操作列表无效",
   badAction: (number) => `第 ${number} 个操作无效`,
   badEvent: () => "要打开的事件无效",

@@ -130,6 +130,8 @@ function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: stri
         `${at}: the port is taken`,
         "stop the process that uses it, or choose another port",
       );
+    case "EINVAL":
+      return refusal(`${at}: the socket's path is too long`, "choose one of at most 100 bytes");
     case "EACCES":
       return refusal(
         `${at}: this user may not listen on that port`,

@@ -169,8 +169,9 @@ export function readRunText(text: string): RunReading {
   if (!isClusterPlan(plan)) {
     return { kind: "broken", why: REASONS.badRunField(plan ? `plan.${invalidPlanField(plan)}` : "plan") };
   }
-  if (!Array.isArray(actions) || actions.length > RUN_ACTIONS_MAX) {
-    return { kind: "broken", why: REASONS.badActions() };
+  if (!Array.isArray(actions)) return { kind: "broken", why: REASONS.badActions() };
+  if (actions.length > RUN_ACTIONS_MAX) {
+    return { kind: "broken", why: REASONS.tooManyActions(RUN_ACTIONS_MAX) };
   }
   const timed: TimedAction[] = [];
   for (const entry of actions as readonly unknown[]) {
