@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 
-/** Below the system's ephemeral port range. */
-const FIRST_PORT = 23_000;
+/** Above the proxies' default port, 23790. The pool ends below infra3's 32379 and the ephemeral ports. */
+const FIRST_PORT = 24_000;
 const BLOCK_SIZE = 50;
 const BLOCK_COUNT = 160;
 
