@@ -16,8 +16,9 @@ function siteTest(name: string, body: (url: string) => Promise<void>) {
     ) {
       Deno.writeTextFileSync(`${top}/${file}`, file);
     }
-    Deno.symlinkSync(`${top}/a.txt`, `${top}/site/link.txt`);
-    Deno.symlinkSync(top, `${top}/site/up`);
+    // Windows lets any user create a junction, but not a link to a file.
+    if (Deno.build.os !== "windows") Deno.symlinkSync(`${top}/a.txt`, `${top}/site/link.txt`);
+    Deno.symlinkSync(top, `${top}/site/up`, { type: "junction" });
     const server = siteServer(`${top}/site`, {
       routes: routes([["extra", "/extra", "POST", "own", "cors"]]),
       handle: (name, _, response) => response.end(name),

@@ -122,7 +122,15 @@ class WorkerProcess {
   }
 
   #spawn() {
-    const args = ["run", "-A", "--no-check", "--no-lock", `--v8-flags=--max-old-space-size=${MEMORY_MB_MAX}`];
+    // The sandbox shares the clone's node_modules, so Deno must install nothing there.
+    const args = [
+      "run",
+      "-A",
+      "--no-check",
+      "--no-lock",
+      "--node-modules-dir=manual",
+      `--v8-flags=--max-old-space-size=${MEMORY_MB_MAX}`,
+    ];
     const process = new Deno.Command(Deno.execPath(), {
       args: [...args, "tests/mutation/worker.ts", ...this.#testFiles],
       cwd: this.#sandbox.root,

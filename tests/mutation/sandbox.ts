@@ -73,9 +73,12 @@ export async function makeSandbox(
   for (const folder of ["core", "workers", "web", "tests"]) {
     await copyModules(`${ROOT}${folder}`, `${root}/${folder}`);
   }
-  for (const file of ["package.json", "deno.json"]) await Deno.copyFile(`${ROOT}${file}`, `${root}/${file}`);
-  for (const name of ["node_modules", "extras", "lessons", "docs", "README.md", "README.zh.md"]) {
-    await Deno.symlink(`${ROOT}${name}`, `${root}/${name}`);
+  for (const file of ["package.json", "deno.json", "README.md", "README.zh.md"]) {
+    await Deno.copyFile(`${ROOT}${file}`, `${root}/${file}`);
+  }
+  for (const name of ["node_modules", "extras", "lessons", "docs"]) {
+    // Windows lets any user create a junction, but not a symbolic link.
+    await Deno.symlink(`${ROOT}${name}`, `${root}/${name}`, { type: "junction" });
   }
 
   const texts = new Map(
@@ -88,7 +91,7 @@ export async function makeSandbox(
   const candidates = mutants.filter(({ status }) => status !== "Ignored");
   const chosen = choose(candidates.map(({ id }) => Number(id)), sample);
   for (const { name, content } of files) {
-    await Deno.writeTextFile(`${root}/${name}`, withSwitches(content, { root, chosen }));
+    await Deno.writeTextFile(`${root}/${name}`, withSwitches(content, chosen));
   }
   const seen = new Map<string, number>();
   return {
@@ -128,13 +131,13 @@ function short(code: string): string {
  * Replaces Stryker's functions: a number is faster than a string, and each call also counts as reaching the
  * mutant.
  */
-function withSwitches(code: string, { root, chosen }: { root: string; chosen: ReadonlySet<number> }): string {
+function withSwitches(code: string, chosen: ReadonlySet<number>): string {
   const calls = code.replace(
     /stryMutAct_9fa48\("(\d+)"\)/g,
     (_, id) => chosen.has(Number(id)) ? `isActive_9fa48(${id})` : "false",
   )
     .replace(/stryCov_9fa48\([^)]*\)/g, "0");
-  return `import { isActive as isActive_9fa48 } from "${root}/tests/mutation/switches.ts";\n${calls}`;
+  return `import { isActive as isActive_9fa48 } from "#tests/mutation/switches.ts";\n${calls}`;
 }
 
 async function copyModules(source: string, target: string): Promise<void> {
