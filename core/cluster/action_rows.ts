@@ -251,3 +251,8 @@ export function isActionVerb(verb: string): verb is ActionVerb {
 export function equivalentCommand(verb: string, names: readonly string[]): string {
   return isActionVerb(verb) ? ACTION_ROWS[verb].command?.(...names) ?? "" : "";
 }
+
+/** Drops a row's remark from its command, because an interactive zsh would pass it on as arguments. */
+export function withoutRemark(command: string): string {
+  return command.replace(/(^| {3})# [^'"]*$/, "");
+}

@@ -5,12 +5,16 @@ import type { PanelStrings } from "../text/panels_en.ts";
 import CommandText from "./CommandText.svelte";
 import CopyButton from "./CopyButton.svelte";
 
-let { command, text, children }: { command: string; text: PanelStrings["copy"]; children?: Snippet } =
-  $props();
+let {
+  command,
+  copied = command,
+  text,
+  children,
+}: { command: string; copied?: string; text: PanelStrings["copy"]; children?: Snippet } = $props();
 </script>
 
 <pre class="mono code-block"><CommandText text={command} /></pre>
 <div class="act hstack wrap gap-8 mt-8">
-  <CopyButton copied={command} {text} />
+  {#if copied !== ""}<CopyButton {copied} {text} />{/if}
   {@render children?.()}
 </div>

@@ -8,7 +8,7 @@ import { saveFile } from "#web/kit/save_file.ts";
 import type { SetupStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
 import ReviewFiles from "./ReviewFiles.svelte";
-import { savedText, splitAtMatches } from "./output.ts";
+import { copiedText, savedText, splitAtMatches } from "./output.ts";
 import { getSetup } from "./setup.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
@@ -21,12 +21,7 @@ const review = $derived(setup.kind === "review" ? reviewOf(setup.form, page.lang
 const folder = $derived(review?.kind === "files" ? review.files : []);
 let openPath = $state("");
 const open = $derived(folder.find(({ path }) => path === openPath) ?? folder[0]);
-const whole = $derived(
-  open?.text ??
-    setup.shown
-      .map((file) => (file.host === "" ? file.text : `${text.on(file.host)}\n${file.text}`))
-      .join("\n"),
-);
+const whole = $derived(open?.text ?? setup.shown.map((file) => copiedText(file, text.on)).join("\n"));
 const underlines = $derived(review === null && setup.suspects.some((suspect) => whole.includes(suspect)));
 /** What the last button did, in the page's language whenever it is shown. */
 let statusMessage = $state.raw<() => string>(() => "");

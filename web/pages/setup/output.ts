@@ -55,6 +55,16 @@ export function filesOf(plan: SetupPlan, kind: OutputKind): readonly OutputFile[
   }[kind]();
 }
 
+/**
+ * A copied script is pasted into a terminal. There, zsh would run a comment, and `set -e` would outlast the
+ * script.
+ */
+export function copiedText({ name, host, text }: OutputFile, onHost: (host: string) => string): string {
+  if (!name.endsWith(".sh")) return host === "" ? text : `${onHost(host)}\n${text}`;
+  const commands = text.replace(/^# .*\n/, "");
+  return commands.startsWith("set -e") ? `(\n${commands.trimEnd()}\n)\n` : commands;
+}
+
 /** A saved shell script needs a first line that names its shell; on the page it does not. */
 export function savedText({ name, text }: OutputFile): string {
   return name.endsWith(".sh") ? `#!/bin/sh\n${text}` : text;

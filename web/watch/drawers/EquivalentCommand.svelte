@@ -2,7 +2,7 @@
 // The last action as the command for a real cluster, and a suggestion for the next one.
 import { getSession } from "../session.svelte.ts";
 import { clientAddressOf, type Terminal } from "./terminal/terminal.svelte.ts";
-import { equivalentCommand } from "#core/cluster/action_rows.ts";
+import { equivalentCommand, withoutRemark } from "#core/cluster/action_rows.ts";
 import { suggestedCommands } from "./terminal/suggested_commands.ts";
 import type { PanelStrings } from "#web/text/panels_en.ts";
 import CommandText from "#web/kit/CommandText.svelte";
@@ -42,7 +42,7 @@ const suggestions = $derived(suggestedCommands(session.frame, terminal.endpoint)
 <aside class="twin can-shrink overflows ruled-left" aria-label={text.twin}>
   <h2 class="text-md">{text.twin}</h2>
   <p class="sub mb-8">{text.twinWhy}</p>
-  <CopyBlock {command} text={strings.copy} />
+  <CopyBlock {command} copied={withoutRemark(command)} text={strings.copy} />
   <h2 class="next text-md mt-20">{text.worth}</h2>
   <ul class="plain-list mt-4">
     {#each suggestions as one (one.command)}

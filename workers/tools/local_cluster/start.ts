@@ -126,9 +126,13 @@ function summary(
   const voters = members.filter(({ isLearner }) => !isLearner);
   const width = Math.max(...members.map(({ name }) => name.length));
   const victim = hasSites ? members[0]!.site : members[0]!.name;
-  const faults = status.hasRelays
-    ? `isolate ${victim}    (also: fail, pause, recover, cut, delay, heal, add, remove)`
-    : `fail ${victim}    (also: pause, recover)`;
+  const [fault, ...otherFaults] = [
+    ...(status.hasRelays ? ["isolate"] : []),
+    "fail",
+    ...(Deno.build.os === "windows" ? [] : ["pause"]),
+    "recover",
+    ...(status.hasRelays ? ["cut", "delay", "heal", "add", "remove"] : []),
+  ];
   const notes = [
     ...alarms.map((alarm) =>
       `The ${alarm} alarm is active: puts fail until you fix its cause and run etcdctl alarm disarm.`
@@ -153,7 +157,8 @@ function summary(
     ...(status.hasRelays ? [`Flags:        ${flagsOf(cluster)}`] : []),
     ...(logs === null ? [] : [`Logs:         ${logs}    (--raw-logs prints them here)`]),
     `Write to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl), findOnPath("etcdctl") !== null)}`,
-    `Break it:     ${runCommand} ${faults}`,
+    `Break it:     ${runCommand} ${fault} ${victim}`,
+    `              (also: ${otherFaults.join(", ")})`,
     `Watch it:     ${pageUrl}`,
     "              (or enter a member's URL on the web UI's Attach page)",
   ].join("\n");
