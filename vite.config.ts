@@ -10,35 +10,29 @@ import { withCompileCache } from "./web/build/compile_cache_plugin.ts";
 import { extras } from "./web/build/extras_plugin.ts";
 import { serviceWorker } from "./web/build/service_worker_plugin.ts";
 import { plainPages } from "./web/build/static_pages_plugin.ts";
-import { addressWhenBundled } from "./web/build/address_plugin.ts";
+import { devServer } from "./web/build/dev_server_plugin.ts";
 import { licenses } from "./workers/command/build/licenses.ts";
-import { NPX_DENO } from "./workers/command/runtimes.js";
 import { ruleCode } from "./web/build/rule_code_plugin.ts";
 
 /** Slow machines would trigger warnings about the time spent in plugins. */
 const checks = { pluginTimings: false };
 
-export default defineConfig({
+export default defineConfig(({ command }) => ({
   root: "web",
   base: "./",
-  // The plugins import the core only when they need it, so that `deno task play` starts sooner.
+  // The plugins import the core only when they need it, so that `npm start` starts sooner.
   plugins: [
-    withCompileCache(svelte({ configFile: false })),
+    // The bundling development server never reloads emitted CSS, so there each component injects its own.
+    withCompileCache(svelte({ configFile: false, emitCss: command === "build" })),
     lessons(),
     extras(),
     ruleCode(),
     plainPages(),
     licenses(),
     serviceWorker(),
-    addressWhenBundled(),
-    // Only a clone runs the development server, so its page prints the commands for a clone.
-    {
-      name: "clone-commands",
-      apply: "serve",
-      config: () => ({ define: { FLOTILLA_COMMAND: `"${NPX_DENO} task"` } }),
-    },
+    devServer(),
   ],
-  // `deno task play` serves a bundle, with lazily built pages and hot reloading, because a thousand separate
+  // `npm start` serves a bundle, with lazily built pages and hot reloading, because a thousand separate
   // modules would take seconds per visit. The task disables V8's optimizing compiler, which costs more CPU
   // than it saves in such a short run.
   experimental: { bundledDev: true },
@@ -69,4 +63,4 @@ export default defineConfig({
       },
     },
   },
-});
+}));

@@ -55,9 +55,9 @@ Deno.test("every link, file and task that the documentation names exists", async
         missing.push(`${path}: ${url.pathname}`);
       }
     }
-    for (const [, task] of text.matchAll(/deno task ([a-z-]+)/g)) {
+    for (const [, task] of text.matchAll(/(?:deno task|\.\/flotilla) ([a-z][a-z-]*)/g)) {
       count += 1;
-      if (!(task! in tasks)) missing.push(`${path}: deno task ${task}`);
+      if (!(task! in tasks)) missing.push(`${path}: ./flotilla ${task}`);
     }
   }
 
@@ -90,5 +90,5 @@ Deno.test("every command and dependency names the version of Deno that runtimes.
   );
 
   assert.deepEqual(named.filter(({ version }) => version !== DENO_VERSION), []);
-  assert.ok(named.length > 10);
+  assert.ok(named.length >= 6);
 });

@@ -3,7 +3,7 @@
 import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
 import { recordDurations } from "./runner/durations.ts";
 import { jobsOf } from "./runner/jobs.ts";
-import { runAll } from "./runner/pool.ts";
+import { runAll, watchTests } from "./runner/pool.ts";
 import { missingPrerequisites } from "./runner/prerequisites.ts";
 import { Report } from "./runner/report.ts";
 import { featureNames, GROUP_NAMES, opensPages, select } from "./runner/selection.ts";
@@ -12,17 +12,19 @@ import { INSTALL_COMMAND } from "./support/skipped.ts";
 import { taskArguments } from "#workers/tools/local_members/member_command.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task test",
-  usage: ["[all | soak] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
+  name: "./flotilla test",
+  usage: ["[all | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
   about:
     `Without arguments: format, lint, types, the in-process tests and two smoke tests. This needs only Node.
   all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
+  TIER     one part of all: quick, slow, e2e
   soak     the long runs; with a feature, only its long runs
   FEATURE  ${featureNames().join(", ")}
   GROUP    ${GROUP_NAMES.join(", ")}`,
   operandsMax: Infinity,
   flags: {
     filter: { value: "TEXT", help: "only tests with this text in their names" },
+    watch: { help: "run the named tests again whenever a file that they import changes" },
     record: { help: "run each file alone, and save its duration for the scheduler" },
   },
 });
@@ -30,7 +32,7 @@ const COMMAND = defineCommand({
 Deno.exit(await main());
 
 async function main(): Promise<number> {
-  const { flags: { filter, record }, operands } = readArguments(COMMAND);
+  const { flags: { filter, record, watch }, operands } = readArguments(COMMAND);
   const words = operands.length === 0 && filter !== null ? ["all"] : operands;
   const selection = select(words);
   // A misspelt name must not count as tested.
@@ -38,7 +40,9 @@ async function main(): Promise<number> {
     exitWithUsage(COMMAND, `no such feature, group, file or folder: ${selection.unknown.join(", ")}`);
   }
 
-  const missing = operands.includes("all") || operands.includes("soak") ? missingPrerequisites() : [];
+  const missing = operands.some((word) => ["all", "e2e", "soak"].includes(word))
+    ? missingPrerequisites()
+    : [];
   if (missing.length > 0) {
     console.log(`missing: ${missing.join(", ")}\nOn Debian, this installs them all: ${INSTALL_COMMAND}`);
     console.log("\n0 passed, 1 failed");
@@ -47,6 +51,12 @@ async function main(): Promise<number> {
 
   // Tools started by tests would mistake this for the user's working directory.
   Deno.env.delete("INIT_CWD");
+  if (watch) {
+    if (operands.length === 0 || selection.runs.length === 0) {
+      exitWithUsage(COMMAND, "--watch needs a test file, a folder or a feature");
+    }
+    return await watchTests(selection.runs.map(({ file }) => file), filter);
+  }
   const jobs = jobsOf(selection, { filter, isolated: record });
   // Bundles the member now, so that the first test to start one does not wait for it.
   if (jobs.some(({ waits }) => waits)) taskArguments();

@@ -27,7 +27,7 @@ interface Report {
 }
 
 readArguments({
-  name: "deno task lighthouse",
+  name: "./flotilla lighthouse",
   usage: [""],
   about: "Runs Lighthouse on the built site.",
   flags: {},

@@ -37,27 +37,21 @@ async function flotilla(
 Deno.test("a mistake is answered with one line and an exit code", async () => {
   const empty = await Deno.makeTempDir();
   const old = 'data:text/javascript,Object.defineProperty(process,"versions",{value:{node:"20.18.3"}})';
-  const node = new TextDecoder().decode(
-    (await new Deno.Command("node", { args: ["-p", "process.execPath"] }).output()).stdout,
-  ).trim();
-  await Deno.symlink(node, `${empty}/node`);
   Deno.writeTextFileSync(`${empty}/old-deno`, "#!/bin/sh\necho deno 2.8.3", { mode: 0o755 });
 
   const answers = await Promise.all([
     flotilla(["membr"]),
     flotilla(["xyz"]),
     flotilla(["play", "--prot", "1"]),
-    flotilla(["member"], { env: { PATH: empty, DENO: "" } }),
     flotilla([], { nodeFlags: ["--import", old] }),
-    flotilla(["member"], { env: { DENO: `${empty}/old-deno` } }),
+    flotilla(["sizing"], { env: { DENO: `${empty}/old-deno` } }),
   ]);
   await Deno.remove(empty, { recursive: true });
 
   const wanted: readonly (readonly [number, RegExp])[] = [
     [2, /^flotilla: there is no subcommand "membr"; did you mean "member"\?\n$/],
-    [2, /^flotilla: there is no subcommand "xyz"; flotilla --help lists them\n$/],
+    [2, /^flotilla: there is no subcommand "xyz"; \.\/flotilla --help lists them\n$/],
     [2, /^flotilla: unknown flag --prot; did you mean --port\?\n$/],
-    [1, /^flotilla: Deno was not found; install it from \S+\n$/],
     [1, /^flotilla: Node 20\.18\.3 is too old; install Node 20\.19 or newer .*\n$/],
     [1, /^flotilla: Deno 2\.9 or newer is needed, but \S+ is 2\.8\.3; install 2\.9\.6 .*\n$/],
   ];
@@ -180,7 +174,7 @@ Deno.test("the project's own scripts print their usage when asked, and do nothin
       .output();
 
     assert.equal(code, 0, name);
-    assert.match(new TextDecoder().decode(stdout), new RegExp(`^usage: deno task ${name}`));
+    assert.match(new TextDecoder().decode(stdout), new RegExp(`^usage: ./flotilla ${name}`));
   }
 });
 

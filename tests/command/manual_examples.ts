@@ -33,8 +33,8 @@ const HTTPS = "https://127.0.0.1:2379";
 const CONTEXTS: readonly Context[] = [
   { has: "npm start", skip: "play_task_e2e_test.ts runs it" },
   { has: "npm test", skip: "runs these tests" },
-  { has: "task test", skip: "runs these tests" },
-  { has: "task bench", skip: "a benchmark" },
+  { has: "./flotilla test", skip: "runs these tests" },
+  { has: "./flotilla bench", skip: "a benchmark" },
   { has: "GIT-URL", skip: "install_e2e_test.ts has installed the package with it" },
   { has: "replace", skip: "tests/tcp/moving_e2e_test.ts runs it" },
   { has: "wrangler", skip: "needs an account" },

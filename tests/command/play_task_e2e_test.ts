@@ -25,6 +25,12 @@ browserTest("the task that serves the sources bundles them", "harness", async ({
     // usual one.
     assert.equal((await page.request.get(`${served.url}favicon.ico`)).status(), 200);
     assert.match(await (await fetch(`${served.url}zh/sizing`)).text(), /<h2 id="split-brain"/);
+    // Without a file, Vite's own route would answer 500.
+    for (const path of ["__open-in-editor", "__OPEN-in-editor/"]) {
+      assert.equal((await page.request.get(served.url + path)).status(), 404);
+    }
+    const foreign = await page.request.get(served.url, { headers: { origin: "http://localhost:8080" } });
+    assert.equal(foreign.headers()["access-control-allow-origin"], undefined);
   } finally {
     // The page would complain about its missing server.
     await page.goto("about:blank");

@@ -54,7 +54,7 @@ ${words.join("\n")}
 async function helpText(name: string): Promise<string> {
   // In a clone, the task `play` is the development server.
   const help = name !== "play" ? (await runTask([name, "--help"], { cwd: pathOf("") })).stdout : helpOf(PLAY);
-  return help.replace(/(npx -y )?deno(@\S+)? task/g, "flotilla");
+  return help.replace(/deno task|\.[\\/]flotilla/g, "flotilla");
 }
 
 function fenced(text: string): string {

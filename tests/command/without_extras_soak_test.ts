@@ -3,7 +3,6 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { NPX_DENO } from "#workers/command/runtimes.js";
 import { siteServer } from "#workers/command/site_server.js";
 import { browserTest } from "../support/browser.ts";
 import { UserMachine } from "./user_machine.ts";
@@ -18,7 +17,7 @@ Deno.test("without extras/, the type checks pass and the site builds", async () 
     sed -i -E '/^import .*extra\\.js/d; s/(const EXTRAS.*= )\\[.*\\];/\\1[];/' web/app/extras.ts workers/command/extras.js`));
 
   assert.match(await machine.run(inClone("npm test -- types")), /^2 passed, 0 failed/m);
-  await machine.run(inClone(`${NPX_DENO} task build`));
+  await machine.run(inClone("./flotilla build"));
 });
 
 browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async ({ page }) => {

@@ -42,7 +42,7 @@ for (const target of TARGETS) {
     assert.equal(
       tally.findings.length,
       0,
-      `deno task fuzz --seed ${seed} --target ${target.name}\n${message}`,
+      `./flotilla fuzz --seed ${seed} --target ${target.name}\n${message}`,
     );
     assert.equal(tally.inputCount, FRESH_COUNT);
   });

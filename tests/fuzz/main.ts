@@ -11,7 +11,7 @@ import { fuzzWithWatchdog } from "./watch.ts";
 
 const all = await allTargets();
 const { flags } = readArguments(defineCommand({
-  name: "deno task fuzz",
+  name: "./flotilla fuzz",
   usage: ["[FLAGS]"],
   about: "Fuzzes the project's own parsers and decoders.",
   flags: {

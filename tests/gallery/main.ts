@@ -17,7 +17,7 @@ const BEFORE_MS = 400;
 
 const rules = BROKEN_RULES.map(({ key }) => key).join(", ");
 readArguments({
-  name: "deno task gallery",
+  name: "./flotilla gallery",
   usage: ["[RULE…]"],
   about: `Finds the gallery's runs again. Rules: ${rules}`,
   operandsMax: Infinity,

@@ -12,7 +12,7 @@ import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/
 import { differenceText } from "../scenarios/expectations.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task lessons",
+  name: "./flotilla lessons",
   usage: ["[--rewrite] [NAME…]", "--play [FLAGS] [NAME…]"],
   about: "Checks the lessons' files and plays their scenarios.",
   operandsMax: Infinity,

@@ -116,7 +116,7 @@ for (const lesson of course.lessons) {
       assert.deepEqual(step.unmet, [], `${step.id}: not made true by the solution`);
       assert.deepEqual(step.impossibleMet, [], `${step.id}: came true although nothing should make it`);
       const difference = differenceText([...step.setUp, ...step.solution], `${lesson.slug} ${step.id}`);
-      assert(difference === "", `\n${difference}\n\nread the difference; then: deno task lessons --rewrite`);
+      assert(difference === "", `\n${difference}\n\nread the difference; then: ./flotilla lessons --rewrite`);
     }
   });
 

@@ -50,9 +50,9 @@ for (const { slug } of lessons) {
             .replace(/(?<=127\.0\.0\.1:)\d+/g, (port) => `${portOf(port)}`)
             .split(" ").map((word) => word.replace("--data-dir=", `$&${bench.root}/`));
           const expected = new RegExp(RegExp.escape(prints));
-          if (program === "deno") {
-            const task = new MemberProcess(Deno.execPath(), words);
-            // The task passes this signal on to the member.
+          if (program === "./flotilla") {
+            const task = new MemberProcess(program, words);
+            // The launcher passes this signal on to the member.
             bench.keep({ kill: () => task.kill("SIGTERM") });
             await task.printed(expected);
           } else {

@@ -16,7 +16,7 @@ const PERCENT_MIN = 85;
 const SAMPLE_TEST_MS_MAX = 2_000;
 const PROGRESS_EVERY = 50;
 const COMMAND = defineCommand({
-  name: "deno task mutation",
+  name: "./flotilla mutation",
   usage: [`[${PACKAGES.join("|")}|FILE …] [FLAGS]`],
   about: "Mutation testing of the core.",
   operandsMax: Infinity,

@@ -21,7 +21,7 @@ import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/
 import { playDirectory } from "./play.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task raft-testdata",
+  name: "./flotilla raft-testdata",
   usage: ["DIR"],
   about: "Plays the scenario files of etcd-io/raft.",
   operandsMax: 1,

@@ -1,6 +1,7 @@
 // `deno task coverage`: the core's line coverage. It fails below the threshold in deno.json.
 
 import { rmSync } from "node:fs";
+import { readArguments } from "#workers/tools/cli/tool.ts";
 import { jobsOf } from "./jobs.ts";
 import { runAll } from "./pool.ts";
 import { Report } from "./report.ts";
@@ -22,6 +23,13 @@ const REPETITIVE = [
 ];
 /** Instrumented tests may take this many times as long. */
 const SLOWDOWN_MAX = 4;
+
+readArguments({
+  name: "./flotilla coverage",
+  usage: [""],
+  about: "Measures the core's line coverage.",
+  flags: {},
+});
 
 const files = select(["all"]).runs.map(({ file }) => file)
   .filter((file) => !startsPrograms(file) && !REPETITIVE.includes(file));

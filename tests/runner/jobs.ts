@@ -49,7 +49,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
     // The harness implements the page's interfaces, and only long browser tests run it.
     check(
       "types of the server and the tools",
-      `check -q core workers/deno workers/tools workers/bundle workers/command/task.js workers/command/member_script.js workers/command/preload.js tests/support/harness/main.ts ${
+      `check -q core workers/deno workers/tools workers/bundle workers/command/task.js workers/command/member_script.js workers/command/preload.js workers/command/build/vite_task.ts tests/support/harness/main.ts ${
         EXTRAS_SOURCES.join(" ")
       }`.trim(),
     ),

@@ -2,6 +2,7 @@
 
 import { getPriority, setPriority } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
+import { runDeno } from "#workers/command/launch.js";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
 import { nextJob, slotCount } from "./next_job.ts";
@@ -13,6 +14,14 @@ const CORES = navigator.hardwareConcurrency;
 const FILLER_NICENESS = 5;
 /** Poll the load average, because it can fall and free up slots without any job finishing. */
 const LOAD_CHECK_MS = 3_000;
+
+const DIRECT_HOSTS = [
+  Deno.env.get("no_proxy") ?? Deno.env.get("NO_PROXY"),
+  "localhost,127.0.0.1,127.0.0.0/8,::1",
+]
+  .filter(Boolean).join();
+/** The user's proxy cannot reach the tests' servers. Tests of the installation still need it for the registry. */
+const WITHOUT_PROXY = { no_proxy: DIRECT_HOSTS, NO_PROXY: DIRECT_HOSTS };
 
 /** A job's output, and whether it succeeded. */
 export interface Outcome {
@@ -53,6 +62,19 @@ export async function runAll(jobs: readonly Job[], report: Report): Promise<void
   await builds.remove();
 }
 
+/** Hands the files to Deno's own watcher, until Ctrl-C. */
+export async function watchTests(files: readonly string[], filter: string | null): Promise<number> {
+  const args = [
+    "test",
+    "-A",
+    "--no-check",
+    "--watch",
+    ...(filter === null ? [] : ["--filter", filter]),
+    ...files,
+  ];
+  return await runDeno(Deno.execPath(), args, { cwd: Deno.cwd(), env: WITHOUT_PROXY });
+}
+
 async function runJob(
   job: Job,
   options: {
@@ -68,6 +90,7 @@ async function runJob(
     stdout: "piped",
     stderr: "piped",
     env: {
+      ...WITHOUT_PROXY,
       NO_COLOR: "1",
       FLOTILLA_TEST_FILES: job.files.join(" "),
       ...options.variables,

@@ -10,7 +10,7 @@ import { CPP_JSON_HEADER, DEBIAN_CRATES, has } from "../support/programs.ts";
 const PROGRAMS = [
   "c++", "cargo", "curl", "discovery.etcd.io", "dnsmasq", "etcd", "etcdctl", "firefox-esr", "git", "go", "javac",
   "ip", "openssl", "promtool", "python3", "shellcheck", "strace",
-  "systemd-analyze", "WebKitWebDriver", "Xvfb",
+  "systemd-analyze", "WebKitWebDriver", "Xvfb", "zsh",
 ];
 
 export function missingPrerequisites(): readonly string[] {

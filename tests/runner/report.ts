@@ -74,7 +74,7 @@ export class Report {
     for (const job of this.#failed) {
       const files = failedFiles(job, this.#ended.get(job)!);
       console.log(
-        `failed: ${job.name}${files.length > 0 ? `; again: deno task test ${files.join(" ")}` : ""}`,
+        `failed: ${job.name}${files.length > 0 ? `; again: ./flotilla test ${files.join(" ")}` : ""}`,
       );
       for (const error of errorsIn(this.#ended.get(job)!.output)) console.log(error);
     }

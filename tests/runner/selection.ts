@@ -62,7 +62,7 @@ const GROUPS: Readonly<Record<string, (file: string) => boolean>> = {
 
 export const GROUP_NAMES: readonly string[] = [...CHECK_GROUPS, ...Object.keys(GROUPS)];
 
-/** @param words a tier (`quick`, `all`, `soak`), groups, features, files and folders; none: `quick`. */
+/** @param words tiers, `all`, groups, features, files and folders; none: `quick`. */
 export function select(words: readonly string[]): Selection {
   const files = testFiles();
   const isSoak = words.includes("soak");
@@ -109,7 +109,7 @@ const FEATURE_ALIASES = new Map([
 
 function filesOf(word: string, files: readonly string[]): readonly string[] {
   if (word === "all") return files;
-  if (word === "quick") return files.filter((file) => tierOf(file) === "quick");
+  if (["quick", "slow", "e2e"].includes(word)) return files.filter((file) => tierOf(file) === word);
   if (Object.hasOwn(GROUPS, word)) {
     return files.filter((file) => Object.keys(GROUPS).find((group) => GROUPS[group]!(file)) === word);
   }

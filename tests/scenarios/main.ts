@@ -9,7 +9,7 @@ import { scenarioFiles } from "./scenario_files.ts";
 import { differenceText, replayedText } from "./expectations.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task scenarios",
+  name: "./flotilla scenarios",
   usage: ["[--rewrite] [FILE…]"],
   about: "Plays scenario files, and compares their output with the recorded one.",
   operandsMax: Infinity,

@@ -14,7 +14,7 @@ for (const file of scenarioFiles((folder) => readdirSync(folder))) {
     const steps = playScenario(text, file);
 
     const difference = differenceText(steps, file);
-    assert(difference === "", `\n${difference}\n\nplay it: deno task scenarios ${file}`);
+    assert(difference === "", `\n${difference}\n\nplay it: ./flotilla scenarios ${file}`);
     assert(steps.length > 0 && text.startsWith("#"), "a scenario opens with its story and has steps");
   });
 }

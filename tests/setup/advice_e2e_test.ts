@@ -4,7 +4,6 @@
 import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import type { Page } from "playwright-core";
-import { NPX_DENO } from "#workers/command/runtimes.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { programOf } from "../support/etcd_releases.ts";
@@ -126,11 +125,11 @@ browserTest("the built site opens Real cluster with commands for a clone", "blan
   await page.goto(`${url}#/setup`);
   const start = page.locator("[data-quick-start]");
 
-  await start.getByText(NPX_DENO).waitFor();
+  await start.getByText("They need only Node").waitFor();
 
   assert.deepEqual(await start.locator("pre").allInnerTexts(), [
-    "deno task member",
-    "deno task cluster start",
-    "deno task cluster run isolate infra1",
+    "./flotilla member",
+    "./flotilla cluster start",
+    "./flotilla cluster run isolate infra1",
   ]);
 });

@@ -9,7 +9,7 @@ import { drawFaults, FAULT_KINDS, type FaultKind } from "./fault_plan.ts";
 import { runStorm, type StormReport } from "./storm.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task storm",
+  name: "./flotilla storm",
   usage: ["[FLAGS]"],
   about:
     "Injects random faults into a cluster of real processes, and checks that its history is linearizable.",

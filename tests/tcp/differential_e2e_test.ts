@@ -11,6 +11,7 @@ import assert from "node:assert/strict";
 import { isDeepStrictEqual as isEqual } from "node:util";
 import { Prng } from "#core/base/prng.ts";
 import { KV, Lease, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { defineCommand, readArguments } from "#workers/tools/cli/tool.ts";
 import { etcdTest, RealEtcd } from "../support/real_etcd.ts";
 import { ScriptWriter } from "./differential/script.ts";
 import { type Answer, type Call, Side } from "./differential/sides.ts";
@@ -85,12 +86,22 @@ const DIFFERENCES_OF_35: readonly Difference[] = [
   ...DIFFERENCES,
 ];
 
+const { flags: FLAGS } = readArguments(defineCommand({
+  name: "./flotilla differential",
+  usage: ["[FLAGS]"],
+  about: "Sends random calls to etcd and to Flotilla, and compares the responses.",
+  flags: {
+    calls: { value: "N", range: [1, 10_000_000], default: 700, help: "length of the script" },
+    seed: { value: "N", range: [0, Number.MAX_SAFE_INTEGER], help: "repeat this script" },
+    fresh: { help: "draw a new seed" },
+  },
+}));
 /** Each run generates different calls, so repeated runs cover more cases. */
-const CALL_COUNT = Number(argument("--calls") ?? 700);
+const CALL_COUNT = FLAGS.calls;
 const WATCH_COUNT = 100;
 const FIXED_SEED = 20_260_704;
 const FRESH_SEED = crypto.getRandomValues(new Uint32Array(1))[0]!;
-const SEED = Number(argument("--seed") ?? (Deno.args.includes("--fresh") ? FRESH_SEED : FIXED_SEED));
+const SEED = FLAGS.seed ?? (FLAGS.fresh ? FRESH_SEED : FIXED_SEED);
 
 for (const [what, play] of [["a random script", playKeys], ["a script of users", playUsers]] as const) {
   etcdTest(`a member answers ${what} as a real etcd does`, async (directory) => {
@@ -246,9 +257,4 @@ const LEASE_READS: ReadonlySet<Call["method"]> = new Set([
 function withSorted(list: string, { code, body }: Answer): Answer {
   const { [list]: listed = [], ...rest } = body as Readonly<Record<string, readonly unknown[]>>;
   return { code, body: { ...rest, [list]: listed.map((one) => JSON.stringify(one)).sort() } };
-}
-
-function argument(name: string): string | null {
-  const at = Deno.args.indexOf(name);
-  return at < 0 ? null : Deno.args[at + 1]!;
 }

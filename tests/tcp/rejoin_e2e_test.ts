@@ -6,6 +6,7 @@
 import assert from "node:assert/strict";
 import { Cluster } from "#core/member/wire/gen/rpc_pb.ts";
 import type { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
+import { defineCommand, readArguments } from "#workers/tools/cli/tool.ts";
 import { eventually, freePorts, withClient } from "#workers/tools/local_members/member_process.ts";
 import { assertEqualHashes, assertNoWritesLost, WRITERS, Writers } from "./write_load.ts";
 import { type TestCluster, withCluster } from "../support/test_cluster.ts";
@@ -97,6 +98,10 @@ function askOther<T>(
 }
 
 function roundsWanted(): number | null {
-  const at = Deno.args.indexOf("--rounds");
-  return at < 0 ? null : Number(Deno.args[at + 1]);
+  return readArguments(defineCommand({
+    name: "./flotilla rejoin",
+    usage: ["[FLAGS]"],
+    about: "Removes a member and adds it again, under load.",
+    flags: { rounds: { value: "N", range: [1, 100_000], help: "how many times" } },
+  })).flags.rounds;
 }

@@ -8,7 +8,7 @@ import { closeAll, visit } from "../support/browser.ts";
 import { runMonkey } from "./monkey/monkey.ts";
 
 const COMMAND = defineCommand({
-  name: "deno task wander",
+  name: "./flotilla wander",
   usage: ["[FLAGS]"],
   about: "Random visitors click through the page. Any error in its console is reported.",
   flags: {

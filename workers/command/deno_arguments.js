@@ -3,6 +3,7 @@
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
+import { hasPackages } from "./packages.js";
 import { isCheckout, pathOf } from "./project.js";
 
 /** Bundles the member in a clone, and prints what to run. Paths are relative to the clone. */
@@ -22,6 +23,17 @@ export const BUNDLE_MEMBER = [
 export function denoArguments(name, deno) {
   const { args = [] } = commandNamed(name);
   return [...denoFlags(name), ...entryArguments(name, deno), ...args];
+}
+
+/**
+ * The arguments of `deno` for a task of Vite, which runs in the root of a clone.
+ *
+ * @param {"play" | "build" | "preview"} task
+ */
+export function viteArguments(task) {
+  // V8's optimizing compiler costs more CPU than it saves while the development server starts.
+  const v8Flags = task === "play" ? ["--v8-flags=--no-turbofan,--min-semi-space-size=64"] : [];
+  return ["run", "-A", ...v8Flags, ...sourceArguments("workers/command/build/vite_task.ts"), task];
 }
 
 /**
@@ -71,7 +83,14 @@ function entryArguments(name, deno) {
     encoding: "utf8",
     stdio: ["ignore", "pipe", "inherit"],
   }).trim();
-  if (file === source) return ["--config", pathOf("deno.json"), pathOf(source)];
+  if (file === source) return sourceArguments(source);
   // Deno's cache of compiled code saves little, and once it is large, members that start together wait for it.
   return ["--no-config", "--no-code-cache", pathOf(file)];
+}
+
+/** @param {string} source */
+function sourceArguments(source) {
+  // Deno would otherwise download the test tools.
+  const packages = hasPackages() ? ["--node-modules-dir=manual"] : [];
+  return ["--config", pathOf("deno.json"), ...packages, pathOf(source)];
 }

@@ -7,7 +7,7 @@ const SIGNALS = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
 const PARENT_CHECK_MS = 500;
 
 /**
- * Calls `end` with each signal that asks this process to end. npx does not forward signals, and
+ * Calls `end` with each signal that asks this process to end. npm's shell does not forward signals, and
  * `deno task` cannot forward SIGKILL, so under them the end of the parent process counts as SIGTERM.
  *
  * @param {(signal: NodeJS.Signals) => void} end
@@ -15,8 +15,9 @@ const PARENT_CHECK_MS = 500;
  */
 export function onEndSignal(end) {
   for (const signal of SIGNALS) process.on(signal, end);
+  const isUnderNpm = ["exec", "start"].includes(process.env.npm_command ?? "");
   const parent = process.ppid;
-  const timer = process.env.npm_command !== "exec" && !isTask ? undefined : setInterval(() => {
+  const timer = !isUnderNpm && !isTask ? undefined : setInterval(() => {
     if (process.ppid === parent) return;
     clearInterval(timer);
     end("SIGTERM");

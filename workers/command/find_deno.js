@@ -6,13 +6,13 @@ import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import process from "node:process";
+import { DENO_PACKAGE, downloadDeno, DOWNLOADED_DENO, EXECUTABLE } from "./download_deno.js";
 import { isCheckout, isTask } from "./project.js";
-import { denoVersionProblem, NPX_DENO } from "./runtimes.js";
-
-const EXECUTABLE = process.platform === "win32" ? "deno.exe" : "deno";
+import { DENO_VERSION, denoVersionProblem } from "./runtimes.js";
 
 /**
- * Tries, in order: the Deno of the running task, $DENO, the package's own, the PATH, and in a clone npx.
+ * Tries, in order: the Deno of the running task, $DENO, the package's own or the clone's, and the PATH. A clone
+ * downloads the pinned version if it can, because another one may format or check the sources differently.
  *
  * @returns {string} its path
  * @throws {Error} with what to install
@@ -20,9 +20,19 @@ const EXECUTABLE = process.platform === "win32" ? "deno.exe" : "deno";
 export function findDeno() {
   if (isTask) return process.execPath;
   if (process.env.DENO) return checkVersion(process.env.DENO);
+  if (isCheckout && isExecutable(DOWNLOADED_DENO)) return DOWNLOADED_DENO;
   const packaged = packagedDeno();
   if (packaged !== null) return packaged;
-  const found = findOnPath("deno") ?? denoFromNpx();
+  const found = findOnPath("deno");
+  if (found !== null && versionOf(found) === DENO_VERSION) return found;
+  if (isCheckout && hasGlibc() && findOnPath("npm") !== null) {
+    try {
+      downloadDeno();
+      return DOWNLOADED_DENO;
+    } catch (error) {
+      if (found === null) throw error;
+    }
+  }
   if (found !== null) return checkVersion(found);
   throw new Error(
     hasGlibc()
@@ -41,7 +51,7 @@ export function findOnPath(name) {
 
 /** @param {string} deno */
 function checkVersion(deno) {
-  const version = /^deno (\S+)/.exec(spawnSync(deno, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[1];
+  const version = versionOf(deno);
   if (version === undefined) {
     throw new Error(`${deno} is not Deno; set DENO to the path of Deno's executable`);
   }
@@ -50,11 +60,9 @@ function checkVersion(deno) {
   return deno;
 }
 
-function denoFromNpx() {
-  if (!isCheckout || !hasGlibc()) return null;
-  const command = `${NPX_DENO} eval --no-config "console.log(Deno.execPath())"`;
-  const { status, stdout } = spawnSync(command, { shell: true, encoding: "utf8" });
-  return status === 0 ? stdout.trim() : null;
+/** @param {string} deno */
+function versionOf(deno) {
+  return /^deno (\S+)/.exec(spawnSync(deno, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[1];
 }
 
 /** False on musl systems such as Alpine Linux. */
@@ -67,9 +75,8 @@ function hasGlibc() {
 /** The executable in the package's optional dependency for this platform; null where it was left out. */
 function packagedDeno() {
   if (!hasGlibc()) return null;
-  const platform = `${process.platform}-${process.arch}${process.platform === "linux" ? "-glibc" : ""}`;
   try {
-    const description = createRequire(import.meta.url).resolve(`@deno/${platform}/package.json`);
+    const description = createRequire(import.meta.url).resolve(`${DENO_PACKAGE}/package.json`);
     const path = join(description, "..", EXECUTABLE);
     return isExecutable(path) ? path : null;
   } catch {

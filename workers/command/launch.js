@@ -7,6 +7,7 @@ import { commandNamed } from "./commands.js";
 import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { onEndSignal } from "./end_signals.js";
 import { findDeno } from "./find_deno.js";
+import { requirePackages } from "./packages.js";
 import { isCheckout, isTask, pathOf } from "./project.js";
 import { typedCommand } from "./typed_command.js";
 
@@ -17,23 +18,33 @@ const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%
  * @param {readonly string[]} args
  * @returns {Promise<number>} the exit code
  */
-export function launch(name, args) {
+export async function launch(name, args) {
   const { taskRunsInRoot } = commandNamed(name);
   const deno = findDeno();
-  const cwd = isTask && taskRunsInRoot ? pathOf("") : process.cwd();
-  const child = spawn(deno, ["run", `--preload=${PRELOAD}`, ...denoArguments(name, deno), ...args], {
-    stdio: "inherit",
-    cwd,
+  await requirePackages(deno);
+  return await runDeno(deno, ["run", `--preload=${PRELOAD}`, ...denoArguments(name, deno), ...args], {
+    cwd: isTask && taskRunsInRoot ? pathOf("") : process.cwd(),
     env: {
-      ...process.env,
       ...environmentOf(name),
-      // `deno task` keeps an inherited value, which would mislead a task that the subcommand starts.
-      INIT_CWD: undefined,
       FLOTILLA_COMMAND: encodeURIComponent(typedCommand()),
-      DENO_NO_UPDATE_CHECK: "1",
       // The package's bundles import nothing, so a package.json around the user's folder is irrelevant.
       ...(isCheckout ? {} : { DENO_NO_PACKAGE_JSON: "1" }),
     },
+  });
+}
+
+/**
+ * @param {string} deno
+ * @param {readonly string[]} args
+ * @param {{ cwd: string, env: Record<string, string | undefined> }} options
+ * @returns {Promise<number>} the exit code
+ */
+export function runDeno(deno, args, { cwd, env }) {
+  const child = spawn(deno, args, {
+    stdio: "inherit",
+    cwd,
+    // `deno task` keeps an inherited INIT_CWD, which would mislead a task that the subcommand starts.
+    env: { ...process.env, ...env, INIT_CWD: undefined, DENO_NO_UPDATE_CHECK: "1" },
   });
   const stopForwarding = onEndSignal((signal) => {
     // A terminal sends Ctrl-C to both processes.

@@ -2,6 +2,7 @@
 // The command `flotilla`: the page and all tools of a user under one name. Exit codes: 0 done, 1 failed, 2
 // not understood.
 
+import { cloneTasks, runTask } from "./clone_tasks.js";
 import { completionScript, SHELLS } from "./completion.js";
 import { PLAY, play } from "./play.js";
 import { version } from "./project.js";
@@ -11,6 +12,7 @@ import { closest } from "../tools/cli/suggest.js";
 import { COMMANDS } from "./commands.js";
 import { EXTRAS } from "./extras.js";
 import { launch } from "./launch.js";
+import { typedCommand } from "./typed_command.js";
 import { fileErrorSentence } from "../tools/cli/file_error.js";
 
 /** The sections of --help. */
@@ -57,6 +59,8 @@ SUBCOMMANDS.completion = {
   run: complete,
 };
 
+const TASKS = Object.keys(cloneTasks()).filter((name) => !Object.hasOwn(SUBCOMMANDS, name));
+
 /**
  * @param {readonly string[]} args
  * @returns {Promise<number>} the exit code
@@ -71,14 +75,32 @@ export async function run(args) {
   try {
     if (isPlay) return await withHelp(PLAY, play)(args);
     if (subcommand !== undefined) return await subcommand.run(rest);
-    const near = closest(word, Object.keys(SUBCOMMANDS));
-    const hint = near === null ? "flotilla --help lists them" : `did you mean "${near}"?`;
+    if (TASKS.includes(word)) return await runTask(word, rest);
+    const near = closest(word, [...Object.keys(SUBCOMMANDS), ...TASKS]);
+    const hint = near === null ? `${typedCommand()} --help lists them` : `did you mean "${near}"?`;
     throw new UsageError(`there is no subcommand "${word}"; ${hint}`);
   } catch (error) {
-    const fileError = fileErrorSentence(error);
-    console.error(`flotilla: ${fileError ?? (error instanceof Error ? error.message : error)}`);
-    return error instanceof UsageError || fileError !== null ? 2 : 1;
+    return report(error);
   }
+}
+
+/**
+ * `npm start`
+ *
+ * @param {readonly string[]} args
+ */
+export function start(args) {
+  return runTask("play", args).catch(report);
+}
+
+/**
+ * @param {unknown} error
+ * @returns {number} the exit code
+ */
+function report(error) {
+  const fileError = fileErrorSentence(error);
+  console.error(`flotilla: ${fileError ?? (error instanceof Error ? error.message : error)}`);
+  return error instanceof UsageError || fileError !== null ? 2 : 1;
 }
 
 /**
@@ -110,17 +132,20 @@ function say(text) {
 }
 
 function usage() {
+  const command = typedCommand();
+  const tasks = `To work on Flotilla (see CONTRIBUTING.md): ${TASKS.join(", ")}.`;
   const width = Math.max(...Object.keys(SUBCOMMANDS).map((name) => name.length));
   return [
     "Flotilla: a playground for Raft and etcd clusters.",
     "",
-    "usage: flotilla [SUBCOMMAND] [FLAGS]",
+    `usage: ${command} [SUBCOMMAND] [FLAGS]`,
     "",
     ...Object.entries(SECTIONS).flatMap(([key, heading]) => {
       const lines = Object.entries(SUBCOMMANDS).filter(([, { section }]) => section === key)
         .map(([name, { about }]) => `  ${name.padEnd(width)}  ${about}`);
       return lines.length === 0 ? [] : [`${heading}:`, ...lines, ""];
     }),
-    "Run flotilla SUBCOMMAND --help for its flags, or flotilla --version for the version.",
+    ...(TASKS.length === 0 ? [] : [tasks.replace(/(.{1,100})( |$)/g, "$1\n")]),
+    `Run ${command} SUBCOMMAND --help for its flags, or ${command} --version for the version.`,
   ].join("\n");
 }

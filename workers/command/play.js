@@ -33,7 +33,7 @@ export const PLAY = defineCommand({
  */
 export async function play(args) {
   const { flags } = parseCommand(PLAY, args);
-  requireSite();
+  await requireSite();
   const server = siteServer(SITE, { host: flags.host, offlineCopy: true });
   const url = await listen(server, flags.port, flags.host);
   console.log(`Flotilla: ${url}`);

@@ -2,15 +2,19 @@
 
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import { viteArguments } from "./deno_arguments.js";
 import { findDeno } from "./find_deno.js";
+import { requirePackages } from "./packages.js";
 import { isCheckout, pathOf, SITE } from "./project.js";
 
 /** The package contains the built site. A clone builds it, so that it matches the sources. */
-export function requireSite() {
+export async function requireSite() {
   if (isCheckout) {
+    const deno = findDeno();
+    await requirePackages(deno);
     console.error("Building the site…");
-    const args = ["task", "--quiet", "build", "--logLevel", "error"];
-    const { status } = spawnSync(findDeno(), args, {
+    const args = [...viteArguments("build"), "--logLevel", "error"];
+    const { status } = spawnSync(deno, args, {
       cwd: pathOf(""),
       stdio: ["ignore", "ignore", "inherit"],
     });

@@ -2,9 +2,8 @@
 // The versions of Deno that Flotilla runs on. bin/flotilla.cjs checks Node, in syntax that any Node can
 // parse.
 
-/** Printed commands pin this version: a bare `npx deno` prefers any installed Deno, however old. */
+/** The version that the package depends on, and that a clone downloads. */
 export const DENO_VERSION = "2.9.6";
-export const NPX_DENO = `npx -y deno@${DENO_VERSION}`;
 const MAJOR_MIN = 2;
 const MINOR_MIN = 9;
 
@@ -17,5 +16,5 @@ export function denoVersionProblem(version, program) {
   const [major = 0, minor = 0] = version.split(".").map(Number);
   if (major > MAJOR_MIN || (major === MAJOR_MIN && minor >= MINOR_MIN)) return null;
   return `Deno ${MAJOR_MIN}.${MINOR_MIN} or newer is needed, but ${program} is ${version}; ` +
-    `install ${DENO_VERSION} from https://deno.com, or use ${NPX_DENO}`;
+    `install ${DENO_VERSION} from https://deno.com`;
 }

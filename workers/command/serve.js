@@ -16,7 +16,7 @@ export function listen(server, port, host) {
   return new Promise((resolve, reject) => {
     server.once(
       "error",
-      (/** @type {NodeJS.ErrnoException} */ error) => reject(new Error(reasonOf(error, port, host))),
+      (/** @type {NodeJS.ErrnoException} */ error) => reject(new Error(listenProblem(error, port, host))),
     );
     server.listen(port, host, () => {
       const address = /** @type {import("node:net").AddressInfo} */ (server.address());
@@ -33,13 +33,14 @@ export function listen(server, port, host) {
  * @param {number} port
  * @param {string} host
  */
-function reasonOf({ code, message }, port, host) {
+export function listenProblem({ code, message }, port, host) {
   switch (code) {
     case "EADDRINUSE":
       return `port ${port} is taken; choose another one with --port, or --port 0 for any free one`;
     case "EACCES":
       return `port ${port} needs privileges; choose one above 1023 with --port`;
     case "EADDRNOTAVAIL":
+    case "EAI_AGAIN":
     case "ENOTFOUND":
       return `${host} is not an address of this machine; omit --host, or use 0.0.0.0 for all interfaces`;
     default:

@@ -2,21 +2,23 @@
 // Works out what the user typed before the subcommand, so that the commands we print can be pasted.
 
 import { existsSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import process from "node:process";
 import { findOnPath } from "./find_deno.js";
 import { isCheckout, isTask, pathOf } from "./project.js";
-import { NPX_DENO } from "./runtimes.js";
+
+const IS_WINDOWS = process.platform === "win32";
+/** The command in the root of a clone. */
+export const IN_CLONE = IS_WINDOWS ? ".\\flotilla" : "./flotilla";
 
 export function typedCommand() {
-  if (isTask) {
-    // npx puts its Deno on the PATH only while the command runs.
-    const isInstalled = !process.execPath.includes(`${sep}_npx${sep}`) && findOnPath("deno") !== null;
-    return commandIn(process.cwd(), `${isInstalled ? "deno" : NPX_DENO} task`);
-  }
-  if (!isCheckout && process.env.npm_command === "exec") return "npx flotilla";
-  if (!isCheckout && findOnPath("flotilla") !== null) return "flotilla";
-  return `node ${quote(pathOf("bin/flotilla.cjs"))}`;
+  // A Deno from npx or from the clone's launcher is on the PATH only while the command runs.
+  const hasDeno = isTask && !/[\\/](_npx|\.runtime)[\\/]/.test(process.execPath) &&
+    findOnPath("deno") !== null;
+  if (isCheckout) return commandIn(process.cwd(), hasDeno ? "deno task" : IN_CLONE);
+  if (process.env.npm_command === "exec") return "npx flotilla";
+  if (findOnPath("flotilla") !== null) return "flotilla";
+  return byNode();
 }
 
 /**
@@ -26,6 +28,10 @@ export function typedCommand() {
  * @param {string} command
  */
 export function commandIn(folder, command) {
+  if (command === IN_CLONE && resolve(folder) !== resolve(pathOf(""))) {
+    // PowerShell does not run a quoted path.
+    return IS_WINDOWS ? byNode() : quote(pathOf("flotilla"));
+  }
   if (!command.endsWith(" task") || nearestProject(resolve(folder)) === resolve(pathOf(""))) return command;
   return `${command} --config ${quote(pathOf("deno.json"))}`;
 }
@@ -37,7 +43,11 @@ export function commandIn(folder, command) {
  */
 export function quote(word) {
   if (/^[\w@%+=:,./-]+$/.test(word)) return word;
-  return process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+  return IS_WINDOWS ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+}
+
+function byNode() {
+  return `node ${quote(pathOf("bin/flotilla.cjs"))}`;
 }
 
 /**

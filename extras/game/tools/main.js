@@ -36,7 +36,7 @@ The projector's page is only ever served to this computer.`,
  */
 export async function main(args) {
   const { host, port, opens } = settingsOf(args);
-  requireSite();
+  await requireSite();
   const { relay, projectorUrl, close } = await openClass({ site: SITE, host, port });
   console.log(`Projector: ${projectorUrl}`);
   console.log(`Phones:    ${relay.address}  code ${relay.code}`);

@@ -7,7 +7,6 @@ import { ALERTS_EN } from "../core/report/alerts_en.ts";
 import { REMARKS_EN } from "../core/report/remarks_en.ts";
 import type { StandIn } from "./stand_ins.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { NPX_DENO } from "#workers/command/runtimes.js";
 
 const count = (number: number, one: string, many = `${one}s`) =>
   `${number.toLocaleString("en")} ${number === 1 ? one : many}`;
@@ -58,7 +57,7 @@ export const WORDS_EN = {
   command: (line: string) => `“${line}”`,
   worse: (line: string) => `Known to make it worse: ${line}`,
   page: (url: string) => `The report, until you type exit: ${url}`,
-  noPage: `To see the report, build the page once with: ${NPX_DENO} task build`,
+  noPage: `To see the report, build the page once with: ${FLOTILLA} build`,
   file: (file: string) => `The report is in ${file}. To see it again: ${FLOTILLA} incident --report ${file}`,
   noFile: "The report was not saved, because runs/ is not writable.",
   duration: (minutes: number, seconds: number) => `${minutes === 0 ? "" : `${minutes} min `}${seconds} s`,

@@ -4,7 +4,6 @@ import { ALERTS_ZH } from "../core/report/alerts_zh.ts";
 import { REMARKS_ZH } from "../core/report/remarks_zh.ts";
 import type { Words } from "./words_en.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { NPX_DENO } from "#workers/command/runtimes.js";
 
 const count = (number: number) => number.toLocaleString("en");
 
@@ -50,7 +49,7 @@ export const WORDS_ZH: Words = {
   command: (line) => `“${line}”`,
   worse: (line) => `已知会加重故障：${line}`,
   page: (url) => `演练报告（输入 exit 之前可以打开）：${url}`,
-  noPage: `要查看报告，请先构建一次页面：${NPX_DENO} task build`,
+  noPage: `要查看报告，请先构建一次页面：${FLOTILLA} build`,
   file: (file) => `报告已存为 ${file}。再次查看：${FLOTILLA} incident --report ${file}`,
   noFile: "这里无法写入 runs/ 文件夹，报告没有保存。",
   duration: (minutes, seconds) => `${minutes === 0 ? "" : `${minutes} 分 `}${seconds} 秒`,

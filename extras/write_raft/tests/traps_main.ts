@@ -5,6 +5,7 @@ import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import { runHunt } from "#core/cluster/verification/hunt.ts";
 import { DECISION_INVARIANTS } from "#core/cluster/verification/broken_rule_invariants.ts";
 import type { InvariantName } from "#core/cluster/violation.ts";
+import { readArguments } from "#workers/tools/cli/tool.ts";
 import { tryTraps } from "../core/check_rule.ts";
 import type { DecisionKey, RuleCode } from "#core/cluster/student_code.ts";
 import { studentRules } from "../core/host/student_rules.ts";
@@ -22,6 +23,13 @@ const SEEDS_MAX = 3_000;
 const EVENTS_MAX = 20_000;
 /** Failing runs from which the shortest is kept. */
 const CHOICE = 3;
+
+readArguments({
+  name: "./flotilla write-raft-traps",
+  usage: [""],
+  about: "Stores a failing run for each wrong answer that lacks one.",
+  flags: {},
+});
 
 installHost(await openSandbox());
 const traps: Record<string, TrapRecord[]> = JSON.parse(await Deno.readTextFile(FILE));

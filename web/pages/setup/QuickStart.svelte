@@ -8,9 +8,9 @@ import { panelStrings } from "../../text/panels.ts";
 import type { SetupStrings } from "./en.ts";
 
 const STEPS = [
-  ["one", "deno task member"],
-  ["three", "deno task cluster start"],
-  ["view", "deno task cluster run isolate infra1"],
+  ["one", "./flotilla member"],
+  ["three", "./flotilla cluster start"],
+  ["view", "./flotilla cluster run isolate infra1"],
 ] as const;
 
 let { text }: { text: SetupStrings["quick"] } = $props();

@@ -14,8 +14,7 @@ const count = (number: number) => COUNTS[number] ?? String(number);
 export const setupEn = {
   title: "Run a real cluster",
   quick: {
-    get:
-      "Run these in a clone of Flotilla’s repository, with Deno 2.9 or newer. If you have only Node, type `npx -y deno@2.9.6` in place of `deno`.",
+    get: "Run these in a clone of Flotilla’s repository. They need only Node 20.19, 22.12 or newer.",
     one: {
       title: "Start one member",
       text:
@@ -32,7 +31,7 @@ export const setupEn = {
         "Open the live view at the address that step 2 printed. Cut off a member there, or from the second terminal.",
     },
     otherwise:
-      "If you have installed Flotilla, type `flotilla` in place of `deno task`. Already running etcd?",
+      "If you have installed Flotilla, type `flotilla` in place of `./flotilla`. Already running etcd?",
     attach: "Attach to a running cluster",
   },
   deploy: "On your own machines",

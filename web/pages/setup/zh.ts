@@ -7,8 +7,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 export const setupZh: SetupStrings = {
   title: "运行真实集群",
   quick: {
-    get:
-      "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，需要 Deno 2.9 或更高版本。如果只装了 Node，把 `deno` 换成 `npx -y deno@2.9.6`。",
+    get: "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node 20.19、22.12 或更新版本。",
     one: {
       title: "启动一个成员",
       text:
@@ -22,7 +21,7 @@ export const setupZh: SetupStrings = {
       title: "在实时视图里观察",
       text: "打开第 2 步输出的实时视图地址。可以在页面上隔离一个成员，也可以在另一个终端里操作。",
     },
-    otherwise: "如果已经安装了 Flotilla，把 `deno task` 换成 `flotilla` 即可。已经有 etcd 了？",
+    otherwise: "如果已经安装了 Flotilla，把 `./flotilla` 换成 `flotilla` 即可。已经有 etcd 了？",
     attach: "连接已在运行的集群",
   },
   deploy: "部署到自己的机器上",

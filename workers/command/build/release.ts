@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { tar, type TarFile } from "#core/base/tar.ts";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-const USAGE = "usage: deno task release [VERSION]";
+const USAGE = "usage: ./flotilla release [VERSION]";
 const CHANGES = `${ROOT}CHANGELOG.md`;
 const OUT = `${ROOT}release`;
 

@@ -1,6 +1,7 @@
-// Serves the page for a command that shows something on it: the built site of the package, or `deno task
-// play` in a checkout.
+// Serves the page for a command that shows something on it: the built site of the package, or the
+// development server in a checkout.
 
+import { viteArguments } from "../../command/deno_arguments.js";
 import { isCheckout, pathOf, SITE } from "../../command/project.js";
 import { HOST, listen } from "../../command/serve.js";
 import { siteServer } from "../../command/site_server.js";
@@ -23,7 +24,7 @@ export async function servePage(served: string): Promise<ServedPage> {
 
 async function serveSources(): Promise<ServedPage> {
   const child = new Deno.Command(Deno.execPath(), {
-    args: ["task", "--quiet", "play"],
+    args: viteArguments("play"),
     cwd: pathOf(""),
     env: { NO_COLOR: "1" },
     stdin: "null",
@@ -43,7 +44,7 @@ async function serveSources(): Promise<ServedPage> {
       // Show the server's stderr only if it failed to start. Its warnings are of no use to users.
       if (url === undefined) console.error((await stderr).trimEnd());
       void drain(reader);
-      return { url: url ?? "(deno task play)", close: () => end(child) };
+      return { url: url ?? "(npm start)", close: () => end(child) };
     }
   }
 }

@@ -52,7 +52,16 @@ export function shellCommandOf(line: string, shell = "sh"): readonly string[] {
   // bin/etcd is a script for sh.
   const member = [Deno.execPath(), ...taskArguments()].map(shellWord).join(" ");
   const script = line.replace(/^((?:\w+=\S*\s+)*)etcd(?=\s|$)/, (_, variables) => variables + member);
-  return [Deno.execPath(), "task", "--quiet", "--cwd", Deno.cwd(), "--eval", script];
+  return [
+    Deno.execPath(),
+    "task",
+    "--quiet",
+    "--node-modules-dir=manual",
+    "--cwd",
+    Deno.cwd(),
+    "--eval",
+    script,
+  ];
 }
 
 /** Null when the syntax of every command is valid, or when there is no sh to check it. */

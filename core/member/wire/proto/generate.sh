@@ -2,6 +2,7 @@
 # Writes core/member/wire/gen from the .proto files beside this script. Needs protoc and npm; run it after changing a schema
 # and commit what it wrote.
 set -eu
+if [ $# -gt 0 ]; then echo "./flotilla proto takes no arguments" >&2; exit 2; fi
 cd "$(dirname "$0")"
 plugin=$(mktemp -d)
 trap 'rm -rf "$plugin"' EXIT

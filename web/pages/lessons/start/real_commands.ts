@@ -84,7 +84,7 @@ function member(
   ].join(" ");
   model.start(flags.split(" "));
   const prints = inEnglish(model.view().machines.at(-1)!.log[0]!.sentences);
-  return { kind: "member", name, command: `deno task member ${flags}`, prints };
+  return { kind: "member", name, command: `./flotilla member ${flags}`, prints };
 }
 
 function etcdctl(name: string, request: string) {

@@ -1,0 +1,156 @@
+// The tasks `play`, `build` and `preview`. They take Vite's usual flags. Vite's own command line would answer
+// a mistake with a stack trace, and take a stray word for the folder to serve.
+
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { build, createServer, type InlineConfig, type LogLevel, type Plugin, preview } from "vite";
+import {
+  type ArgumentsOf,
+  defineCommand,
+  expect,
+  parseCommand,
+  runWithOwnParser,
+} from "../../tools/cli/tool.ts";
+import { onEndSignal } from "../end_signals.js";
+import { pathOf } from "../project.js";
+import { listenProblem, PORTS } from "../serve.js";
+
+const SHARED = {
+  base: { value: "PATH", help: "the site's path on its host" },
+  mode: { value: "MODE", help: "Vite's mode, such as development" },
+  logLevel: {
+    value: "LEVEL",
+    choices: ["info", "warn", "error", "silent"],
+    default: "info",
+    help: "what to print",
+  },
+} as const;
+const OUT_DIR = {
+  outDir: { value: "DIR", default: "../dist", help: "the build's folder, relative to web/" },
+};
+
+function serverFlags(port: number) {
+  return {
+    port: { value: "PORT", range: PORTS, default: port, help: "the first port to try" },
+    strictPort: { help: "exit if that port is taken" },
+    host: { value: "HOST", default: "localhost", help: "address to serve on; without HOST, all addresses" },
+    open: { value: "PATH", help: "open a browser; PATH is optional" },
+    "no-open": { help: "only print the address (the default)" },
+    cors: { help: "let pages of any origin read the responses" },
+    ...SHARED,
+  } as const;
+}
+
+const PLAY = defineCommand({
+  name: "npm start --",
+  usage: ["[FLAGS]"],
+  about: "Serves the web UI from the sources, and applies edits as you save them, until Ctrl-C.",
+  flags: { ...serverFlags(5173), force: { help: "ignore Vite's cache of dependencies" } },
+});
+
+const PREVIEW = defineCommand({
+  name: "./flotilla preview",
+  usage: ["[FLAGS]"],
+  about: "Serves the build in dist/, until Ctrl-C.",
+  flags: { ...serverFlags(4173), ...OUT_DIR },
+});
+
+const BUILD = defineCommand({
+  name: "./flotilla build",
+  usage: ["[FLAGS]"],
+  about: "Builds the web UI into dist/.",
+  flags: {
+    ...OUT_DIR,
+    emptyOutDir: { help: "empty that folder first (the default)" },
+    sourcemap: {
+      choices: ["true", "false", "inline", "hidden"],
+      default: "false",
+      help: "write source maps",
+    },
+    minify: { choices: ["true", "false"], default: "true", help: "minify the scripts" },
+    watch: { help: "build again after each edit" },
+    ...SHARED,
+  },
+});
+
+/** Without a value, these flags mean "true". */
+const OPTIONAL_VALUES = ["--host", "--open", "--sourcemap", "--minify"];
+const BUNDLE_CHECK_MS = 20;
+
+const [task, ...typed] = Deno.args;
+const args = typed.map((word, at) =>
+  OPTIONAL_VALUES.includes(word) && (typed[at + 1] ?? "-").startsWith("-") ? `${word}=true` : word
+);
+onEndSignal(() => Deno.exit(task === "build" ? 1 : 0));
+if (task === "play") await runWithOwnParser(PLAY, () => serveSources(parseCommand(PLAY, args)));
+else if (task === "preview") await runWithOwnParser(PREVIEW, () => serveBuild(parseCommand(PREVIEW, args)));
+else await runWithOwnParser(BUILD, () => buildSite(parseCommand(BUILD, args)));
+
+type ServerFlags = Omit<ArgumentsOf<typeof PLAY>["flags"], "force">;
+
+async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<number> {
+  let hasFailed = false;
+  const failures: Plugin = {
+    name: "note-failures",
+    buildEnd: (error) => void (hasFailed = error !== undefined),
+    renderError: () => void (hasFailed = true),
+  };
+  const server = await createServer({
+    ...configOf(flags),
+    server: serverOptions(flags),
+    forceOptimizeDeps: flags.force,
+    plugins: [failures],
+  });
+  await server.listen().catch((error) => cannotListen(error, flags));
+  server.config.logger.info("Bundling the page…");
+  // An earlier visitor would get Vite's waiting page, whose animation takes CPU from the bundler. After a
+  // failure, the page shows the error.
+  const bundle = server.environments.client.bundledDev;
+  while (bundle?.hasBuildOutput === false && !hasFailed) await setTimeout(BUNDLE_CHECK_MS);
+  server.printUrls();
+  server.bindCLIShortcuts({ print: true });
+  return new Promise(() => {});
+}
+
+async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<number> {
+  const outDir = resolve(pathOf("web"), flags.outDir);
+  expect(existsSync(outDir), `there is no build in ${outDir}; run ./flotilla build first`);
+  const server = await preview({ ...configOf(flags), preview: serverOptions(flags), build: { outDir } })
+    .catch((error) => cannotListen(error, flags));
+  server.printUrls();
+  return new Promise(() => {});
+}
+
+async function buildSite({ flags }: ArgumentsOf<typeof BUILD>): Promise<number> {
+  const { outDir, sourcemap, minify, watch } = flags;
+  await build({
+    ...configOf(flags),
+    build: { outDir, sourcemap: orBoolean(sourcemap), minify: minify === "true", watch: watch ? {} : null },
+  });
+  return watch ? new Promise(() => {}) : 0;
+}
+
+function configOf(flags: { base: string | null; mode: string | null; logLevel: LogLevel }): InlineConfig {
+  expect(flags.mode !== "local", 'Vite reserves the mode "local"');
+  return {
+    configLoader: "native",
+    clearScreen: false,
+    logLevel: flags.logLevel,
+    base: flags.base ?? undefined,
+    mode: flags.mode ?? undefined,
+  };
+}
+
+function serverOptions({ port, strictPort, host, open, cors, "no-open": noOpen }: ServerFlags) {
+  return { port, strictPort, cors, host: orBoolean(host), open: !noOpen && orBoolean(open ?? "false") };
+}
+
+function orBoolean<Word extends string>(word: Word) {
+  return word === "true" || (word !== "false" && word as Exclude<Word, "true" | "false">);
+}
+
+function cannotListen(error: Error, { port, host }: ServerFlags): never {
+  console.error(`flotilla: ${listenProblem(error, port, host)}`);
+  Deno.exit(1);
+}
