@@ -17,11 +17,25 @@ permissions:
 concurrency: pages
 
 jobs:
+  # Until Pages is enabled, there is nowhere to publish, and that is no failure.
+  settings:
+    runs-on: ubuntu-latest
+    outputs:
+      has_pages: ${{ steps.read.outputs.has_pages }}
+    steps:
+      - id: read
+        run: |
+          has_pages=$(gh api "repos/$GITHUB_REPOSITORY" --jq .has_pages)
+          echo "has_pages=$has_pages" >> "$GITHUB_OUTPUT"
+        env:
+          GH_TOKEN: ${{ github.token }}
   publish:
+    needs: settings
     # A pull request from a fork's main must not be published.
     if: >-
       github.event_name == 'workflow_dispatch' ||
-      (github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
+      (needs.settings.outputs.has_pages == 'true' &&
+      github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push')
     runs-on: ubuntu-latest
     environment:
       name: github-pages
@@ -35,7 +49,7 @@ jobs:
           node-version: 22
       - id: pages
         uses: actions/configure-pages@v6
-      - run: npx -y deno@2.9.6 task site _site --base "${{ steps.pages.outputs.base_url }}/"
+      - run: ./flotilla site _site --base "${{ steps.pages.outputs.base_url }}/"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: _site

@@ -55,4 +55,4 @@ jobs:
         run: |
           micromamba create -y -p /opt/kubernetes -c conda-forge kubernetes-server=1.34
           echo /opt/kubernetes/bin >> "$GITHUB_PATH"
-      - run: npx -y deno@2.9.6 task ${{ matrix.task }}
+      - run: ./flotilla ${{ matrix.task }}

@@ -21,4 +21,4 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: npx -y deno@2.9.6 task test
+      - run: npm test

@@ -28,3 +28,8 @@ jobs:
       # Git and Firefox refuse folders that belong to another user.
       - run: chown -R root . "$HOME"
       - run: .ci/run
+      - if: failure()
+        uses: actions/upload-artifact@v5
+        with:
+          name: traces-and-pictures
+          path: tests/out
