@@ -2,6 +2,7 @@
 // (the host queries them). Later starts read it from the log. (etcdserver/server.go NewServer,
 // membership.ValidateClusterAndAssignIDs)
 
+import { FLOTILLA } from "../base/command_name.ts";
 import { type ClusterId, type MemberId, shortId } from "../base/ids.ts";
 import { type Refusal, refusal } from "../base/refusal.ts";
 import { isNewer } from "../base/versions.ts";
@@ -12,7 +13,8 @@ import { releaseFor, type ReleaseName, RELEASES } from "../member/release.ts";
 import { type ClusterAnswer, hasServed, type Way } from "./diagnosis/evidence.ts";
 import { isLoopback } from "./diagnosis/own_url.ts";
 import { inEnglish, SAY } from "./diagnosis/sentences.ts";
-import { recover } from "./diagnosis/ways.ts";
+import { addCommand } from "./diagnosis/step_sentences.ts";
+import { endpointAmong, recover } from "./diagnosis/ways.ts";
 import type { MemberConfig } from "./flags.ts";
 import type { InitialCluster } from "./initial_cluster.ts";
 
@@ -90,8 +92,8 @@ export function startInRunningCluster(
     : found.members.find(({ peerUrls }) => peerUrls.every(isLoopback));
   const remedy = local !== undefined
     ? SAY.loopbackUrl(local.name, local.peerUrls.join()).text
-    : "let --initial-cluster list exactly the members that `etcdctl member list` shows, this one included " +
-      "(after etcdctl member add, which prints the line to use)";
+    : `let --initial-cluster list exactly the members that ${FLOTILLA} ctl member list shows, this one included ` +
+      "(after member add, which prints the line to use)";
   const complaint = `error validating peerURLs ${
     JSON.stringify(initial.members.flatMap((member) => member.peerUrls))
   }`;
@@ -201,10 +203,21 @@ function refusalOfEmptyDisk(
   if (others.length < majorityOf(voters.length)) {
     return refuse(`no majority can return. ${inEnglish(recover(cluster).sentences)}`, recover(cluster));
   }
+  const step = {
+    kind: "join",
+    name,
+    host,
+    how: "add",
+    replaces: entry.id,
+    peerUrls: advertisePeerUrls,
+    endpoint: endpointAmong(others),
+  } as const;
   return refuse(
-    `the others need a majority, and their logs say how to get one. Then remove it (etcdctl member remove ${id}), ` +
-      `add it again (etcdctl member add ${name} --peer-urls=${advertisePeerUrls.join()}) and start it with --initial-cluster-state existing`,
-    { steps: [{ kind: "join", name, host, how: "add", replaces: entry.id }], sentences: [] },
+    `once the others have a majority, start it with the settings from:\n  ${addCommand(step).text}`,
+    {
+      steps: [step],
+      sentences: [],
+    },
   );
 }
 

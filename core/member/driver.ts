@@ -183,6 +183,10 @@ export class MemberDriver {
     if (this.#waiting.delete(requestId)) this.#enqueue({ kind: "cancel", requestId });
   }
 
+  saveCommit(): void {
+    this.#enqueue({ kind: "saveCommit" });
+  }
+
   unreachable(peer: MemberId): void {
     this.#enqueue({ kind: "unreachable", peer });
   }

@@ -59,6 +59,8 @@ export type Input =
     /** For a membership change; see `Network.connectedPeers`. */
     readonly connectedPeers?: readonly MemberId[];
   }
+  /** Writes the commit index, which otherwise waits for the next entry. For a clean stop. */
+  | { readonly kind: "saveCommit" }
   /** The write in flight is slow; see `Disk.blocksLeader`. */
   | { readonly kind: "slowWrite" }
   /** A client's message on the stream that `requestId` opened. Ignored after the stream has ended. */

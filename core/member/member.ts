@@ -245,6 +245,8 @@ export class Member {
           input.credentials ?? null,
           input.connectedPeers,
         );
+      case "saveCommit":
+        return this.#consensus.saveCommit();
       case "slowWrite":
         return this.#consensus.onSlowWrite();
       case "streamMessage":
@@ -324,6 +326,11 @@ export class Member {
 
   get commit(): LogIndex {
     return this.#consensus.raft.commit;
+  }
+
+  /** The commit index in the last write that has finished; 0 before the first. */
+  get writtenCommit(): LogIndex {
+    return this.#consensus.writtenCommit;
   }
 
   get applied(): LogIndex {

@@ -7,6 +7,7 @@ import { fetchMembers } from "#workers/deno/peer/ask_peer.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { Prng } from "#core/base/prng.ts";
 import { retryRequest } from "../local_cluster/terminal.ts";
+import { etcdctl } from "../support/etcdctl.ts";
 import { toolTest, withBench } from "../support/tools.ts";
 import { HandCluster, type HandMember, listOf } from "../tcp/diagnosis/hand_cluster.ts";
 import { playMishaps } from "./histories.ts";
@@ -28,7 +29,7 @@ async function loseTwoDisks(cluster: HandCluster, signal: "SIGKILL" | "SIGSTOP")
 }
 
 async function assertStopsWithItsKey({ odd }: HandCluster): Promise<void> {
-  assert.match(await odd.says("otherHistory", /stops rather/), /last copy/);
+  assert.match(await odd.says("otherHistory", /for new advice/), /last copy/);
   assert.equal((await odd.process.ended).code, 1);
   await odd.start({ "force-new-cluster": "true" });
   await odd.process.ready();
@@ -129,7 +130,7 @@ Deno.test("a member on an older copy of its disk says what that holds, and its a
     await odd.start();
     const advice = await odd.says("lostLog");
 
-    assert.match(advice, /has all of these writes.*rename \S+ \(\d keys? at revision/);
+    assert.match(advice, /has all of \S+ writes.*rename \S+ \(\d keys?/);
     assert.equal((await odd.process.ended).code, 1);
     await cluster.follow(advice);
     await cluster.assertWorks();
@@ -156,9 +157,47 @@ Deno.test("a removed member says so although all its peers were replaced too", (
 
     await odd.start();
 
-    assert.match(await odd.says("removed"), /has all of these writes.*member add/);
+    assert.match(await odd.says("removed"), /has all of \S+ writes.*member add/);
     assert.equal((await odd.process.ended).code, 1);
   }));
+
+Deno.test("after a clean stop, a member counts its last write as a key", () =>
+  withBench(async (bench) => {
+    const { odd } = new HandCluster(bench, new Prng(4));
+    await odd.start({ "initial-cluster": listOf([odd]) });
+    await odd.process.ready();
+    await put(odd, "acknowledged");
+
+    await odd.process.kill("SIGTERM");
+    await odd.start();
+    await odd.process.printed(/its log ends/);
+
+    assert.match(odd.process.output, /holds 1 key at revision \d+; its log ends/);
+  }));
+
+toolTest(
+  ["etcdctl"],
+  "a member that etcdctl has restored knows its peers by name",
+  () =>
+    withBench(async (bench) => {
+      const { odd } = new HandCluster(bench, new Prng(4)), file = `${bench.root}/backup.db`;
+      await odd.start({ "initial-cluster": listOf([odd]), "data-dir": `${bench.root}/earlier` });
+      await odd.process.ready();
+      await etcdctl(odd.clientUrl, "snapshot", "save", file);
+      const flags = Object.entries(odd.flags).filter(([name]) => /^(name|data-dir|initial-)/.test(name));
+      await etcdctl(
+        odd.clientUrl,
+        "snapshot",
+        "restore",
+        file,
+        ...flags.map((flag) => `--${flag.join("=")}`),
+      );
+
+      await odd.start();
+
+      assert.match(await odd.says("waiting"), /Start infra\d or infra\d\./);
+    }),
+);
 
 Deno.test("a member logs that its quota is reached, and what to do", () =>
   withBench(async (bench) => {

@@ -2,6 +2,7 @@
 // product's; ports, probes and time are modelled. A member's link may be slow at first: heartbeats then overtake
 // entries, and the cluster moves on between the steps of a probe.
 
+import assert from "node:assert/strict";
 import { setImmediate } from "node:timers/promises";
 import { utf8 } from "#core/base/bytes.ts";
 import { type DiskImage, filesOf, withOps } from "#core/base/disk.ts";
@@ -14,7 +15,7 @@ import { type Evidence, type Finding, type PeerAnswer, urlsOf } from "#core/etcd
 import { formerMembers } from "#core/etcd/diagnosis/fork.ts";
 import { holdingsOf, matchesIn } from "#core/etcd/diagnosis/holdings.ts";
 import { lostLog, removal } from "#core/etcd/diagnosis/last_words.ts";
-import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
+import { inEnglish, WORD_COUNT_MAX, wordCount } from "#core/etcd/diagnosis/sentences.ts";
 import {
   isDecisive,
   otherPeerUrls,
@@ -52,7 +53,7 @@ interface Process {
 }
 
 /** What a member does with its evidence. Tests replace parts of it, to see that the search notices. */
-export const PRODUCT = { diagnose, removal, compare, hasGate: true, refusesSecondForce: true };
+export const PRODUCT = { diagnose, removal, lostLog, compare, hasGate: true, refusesSecondForce: true };
 
 const ELECTION_TICKS = 5;
 const TICK_MS = 100;
@@ -272,7 +273,7 @@ export class ModelSite implements Site {
         this.#handle(process, process.member.handle([input]));
       } catch (error) {
         if (!(error as Error).message.startsWith("told to commit")) throw error;
-        this.#end(process, lostLog(this.#evidenceOf(process)));
+        this.#end(process, this.#product.lostLog(this.#evidenceOf(process)));
       }
     }
   }
@@ -438,5 +439,6 @@ function clusterOf({ member: { machine, id }, options: { clusterId, bootstrap } 
 }
 
 function adviceIn({ kind, isMistake, sentences, ways }: Finding): Advice {
+  assert(wordCount(sentences) <= WORD_COUNT_MAX, `too long: ${inEnglish(sentences)}`);
   return { kind, isMistake, ways, text: inEnglish(sentences) };
 }

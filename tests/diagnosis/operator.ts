@@ -1,6 +1,6 @@
 // An operator who follows the members' advice to the letter, and an auditor who checks each step against the disks.
 // The rule: every acknowledged write that a surviving disk holds is kept. A loss is allowed only if no disk holds
-// them all, and the advice has announced it.
+// them all, and the advice points to the part of the manual that announces it.
 
 import assert from "node:assert/strict";
 import type { DiskImage } from "#core/base/disk.ts";
@@ -144,7 +144,7 @@ export class Operator {
     const choice = `${ways.find(({ loses }) => loses)?.loses}`;
     for (const { steps, loses = [] } of ways.filter(({ loses }) => !loses || `${loses}` === choice)) {
       const isAnnounced = loses.length > 0 || steps.some(({ kind }) => kind === "recover");
-      if (isAnnounced) assert.match(text, /lose the writes|are lost/);
+      if (isAnnounced) assert.match(text, /"(Two clusters|A lost majority)"/);
       const isAvoidable = isAnnounced &&
         this.alive.some((one) => this.#owed.isSubsetOf(new Set(this.#keysOn(one))));
       let doneCount = 0;
@@ -186,9 +186,8 @@ export class Operator {
       case "startAfresh":
         return await this.#startAfresh(machine!, {});
       case "agree": {
-        const { "initial-cluster": list, "initial-cluster-token": token } =
-          this.prng.pick(this.alive).firstFlags;
-        const flags = { "initial-cluster": list!, "initial-cluster-token": token! };
+        const model = this.prng.pick(this.alive), list = model.firstFlags["initial-cluster"];
+        const flags = firstValues(model, step.flags);
         const odd = this.alive.filter((one) =>
           site.runs(one) && Object.entries(flags).some(([name, value]) => one.firstFlags[name] !== value) &&
           this.#keysOn(one).length === 0 && list!.includes(urlOf(one))
@@ -197,19 +196,25 @@ export class Operator {
         return odd.length > 0;
       }
       case "join":
-        return named(step.host) !== undefined &&
-          await this.join(machine!, named(step.host)!, step.how, step.replaces);
+        return await this.#joinAsTold(machine!, step);
       case "grow": {
-        const host = this.alive.find((one) => !step.names.includes(one.name))!;
+        const [host] = this.#at(step.endpoint) as [Machine];
         const others = step.names.flatMap((name) => named(name) ?? []).filter((one) => !site.runs(one));
         const withData = others.filter((one) => site.diskOf(one) !== null);
         for (const one of withData) await this.start(one);
         return withData.length > 0 || (others.length > 0 && await this.join(others[0]!, host, "add"));
       }
       case "updateUrl":
-        return await this.updateUrl(machine!, step.peerUrls[0]!);
+        for (const host of this.#at(step.endpoint)) {
+          const url = step.peerUrls[0]!,
+            entry = (await site.membersOf(host)).find(({ id }) => id === step.id);
+          if (entry?.peerUrls[0] !== url && await site.change(host, { kind: "update", id: step.id, url })) {
+            return true;
+          }
+        }
+        return false;
       case "remove":
-        for (const host of this.alive) {
+        for (const host of this.#at(step.endpoint)) {
           const entry = (await site.membersOf(host)).find(({ id }) => id === step.id);
           const owner = this.alive.find((one) =>
             entry?.name === one.name || entry?.peerUrls.includes(urlOf(one))
@@ -225,6 +230,29 @@ export class Operator {
       case "recover":
         return await this.#recover(step);
     }
+  }
+
+  async #joinAsTold(machine: Machine, step: Extract<Step, { kind: "join" }>): Promise<boolean> {
+    if (step.how === "add") {
+      assert.deepEqual(step.peerUrls, [urlOf(machine)], "the advice adds another URL");
+      for (const host of this.#at(step.endpoint)) {
+        assert(host !== machine, "the advice sends a request to the member that it stops");
+        if (await this.join(machine, host, "add", step.replaces)) return true;
+      }
+      return false;
+    }
+    const host = this.alive.find(({ name }) => name === step.host);
+    return host !== undefined && this.site.runs(host) &&
+      await this.#startAfresh(
+        machine,
+        step.how === "sameFlags"
+          ? firstValues(host, step.flags)
+          : { "initial-cluster": step.initialCluster, "initial-cluster-state": "existing" },
+      );
+  }
+
+  #at(endpoints: string): Machine[] {
+    return this.alive.filter(({ flags }) => endpoints.split(",").includes(flags["advertise-client-urls"]!));
   }
 
   /** The remedy for a first start as "existing" with an outdated list: name the running members, or start anew. */
@@ -255,13 +283,9 @@ export class Operator {
   async join(
     machine: Machine,
     host: Machine,
-    how: Extract<Step, { kind: "join" }>["how"],
+    how: "add" | "existing",
     replaces?: string,
   ): Promise<boolean> {
-    if (how === "sameFlags") {
-      const { "initial-cluster": list, "initial-cluster-token": token } = host.firstFlags;
-      return await this.#startAfresh(machine, { "initial-cluster": list!, "initial-cluster-token": token! });
-    }
     const url = urlOf(machine);
     if (replaces && !await this.site.change(host, { kind: "remove", id: replaces })) return false;
     if (how !== "existing") {
@@ -321,4 +345,8 @@ export class Operator {
     const image = this.site.diskOf(machine);
     return image === null ? [] : readDisk(image).keys;
   }
+}
+
+function firstValues({ firstFlags }: Machine, names: readonly string[]): Machine["flags"] {
+  return Object.fromEntries(names.map((name) => [name, firstFlags[name]!]));
 }

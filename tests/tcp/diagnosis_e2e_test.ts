@@ -157,7 +157,7 @@ clusterTest("added but never started; afterwards, outdated flags are no mistake"
   const { odd, others } = cluster;
   await startWithoutOdd(cluster);
   await cluster.changeMembers("add", { peerURLs: [odd.peerUrl] });
-  const [advice] = (await others[0].says("neverStarted")).split("If it was added by mistake");
+  const [advice] = (await others[0].says("neverStarted")).split("If its machine");
   await odd.start({
     "initial-cluster-state": "existing",
     "initial-cluster": `${listOf([odd])},x=${others[0].clientUrl}`,
@@ -175,7 +175,7 @@ clusterTest("a removed member, and a wiped one", async (cluster) => {
   await cluster.assertWorks();
   await odd.stop();
   Deno.removeSync(odd.flags["data-dir"]!, { recursive: true });
-  await others[0].says("notStarted", /If its data is lost/);
+  await others[0].says("notStarted", /its data is gone for good/);
   await odd.start();
   await odd.process.ended;
   await cluster.follow(odd.lines.at(-1)!.msg);
@@ -193,7 +193,7 @@ clusterTest("a majority that is lost later, to one frozen and one stopped member
   Deno.kill(frozen.process.pid, "SIGSTOP");
   await odd.stop();
   await survivor.says("silent", new RegExp(`${frozen.name} does not answer`));
-  await cluster.follow(await survivor.says("majorityLost", new RegExp(`Start ${odd.name}\\. .*last copy`)));
+  await cluster.follow(await survivor.says("majorityLost", new RegExp(`Start ${odd.name}\\.`)));
   await survivor.says("majority");
   Deno.kill(frozen.process.pid, "SIGCONT");
   assertNoneAccused(cluster);
@@ -221,7 +221,7 @@ clusterTest("an older copy of a member's data", async (cluster) => {
   await cluster.assertWorks();
   await odd.start({ "data-dir": `${dataDir}.copy` });
   // Only a leader that has had its acknowledgements notices, so an election at this moment hides the loss.
-  await odd.process.printed(/replaced by an older copy\. Start it with its latest data|ready to serve/);
+  await odd.process.printed(/replaced by an older copy|ready to serve/);
   await odd.start();
 });
 

@@ -24,6 +24,9 @@ import { afterIo, runCooperatively } from "./turns.ts";
 import type { Versions } from "./version.ts";
 import { printedEvent } from "#core/member/trace_text.ts";
 
+const SAVE_MS_MAX = 2_000;
+const SAVE_CHECK_MS = 5;
+
 export interface RunningMember {
   readonly kind: "running";
   /** Resolves when it has a leader and has caught up. */
@@ -80,10 +83,7 @@ export function runMember(parts: MemberParts): RunningMember {
   const isWatched = config.traceServed;
   if (isWatched) services.serveClients();
   if (isWatched && parts.isRestart) {
-    parts.log.info(
-      "etcdserver",
-      "answering clients before there is a leader; etcd differs: it waits for one",
-    );
+    log.info("etcdserver", "answering clients before there is a leader; etcd differs: it waits for one");
   }
   const watch = new ClusterWatch({ ...parts, peers, gate, onEnded }), serving = Promise.withResolvers<void>();
   const published = waitUntilPublished({
@@ -101,6 +101,7 @@ export function runMember(parts: MemberParts): RunningMember {
     await handOver(parts, driver);
     for (const timer of timers) clearInterval(timer);
     await services.announceStop();
+    await saveCommit(parts, driver);
     driver.stop();
     isStopped = true;
     await services.close();
@@ -112,6 +113,15 @@ export function runMember(parts: MemberParts): RunningMember {
     stop,
     explain: (why) => watch.explain(why),
   };
+}
+
+/** Lets the next start count all keys without a leader. No data depends on it, so a stuck disk is not awaited. */
+async function saveCommit({ member }: MemberParts, driver: MemberDriver): Promise<void> {
+  const { commit } = member, endMs = performance.now() + SAVE_MS_MAX;
+  while (!driver.stopped && member.writtenCommit < commit && performance.now() < endMs) {
+    driver.saveCommit();
+    await new Promise((resolve) => setTimeout(resolve, SAVE_CHECK_MS));
+  }
 }
 
 /** Tells when the stored log has been applied. After a crash, that waits until its repair is on disk. */

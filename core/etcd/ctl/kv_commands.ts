@@ -74,7 +74,7 @@ export const KV_COMMANDS: readonly CtlCommand[] = [
     *run(call) {
       const { answer, result } = yield* sendRequest(
         call,
-        parsePut(call, call.world.process?.readInput),
+        parsePut(call, call.world.program?.readInput),
         "put",
       );
       yield* printKv(call, answer, result);

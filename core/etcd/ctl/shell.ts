@@ -111,11 +111,11 @@ export function* parseEtcdctl(
 
 /** ETCDCTL_DIAL_TIMEOUT stands for --dial-timeout. A flag overrides its variable, where etcdctl refuses both. */
 function flagsOfVariables(world: CtlWorld): (readonly [string, string])[] {
-  if (world.process?.variable("ETCDCTL_API") === "2") throw unsupported("ETCDCTL_API=2", world);
-  if (world.process?.variable("ETCDCTL_DISCOVERY_SRV")) throw unsupported("ETCDCTL_DISCOVERY_SRV", world);
+  if (world.program?.variable("ETCDCTL_API") === "2") throw unsupported("ETCDCTL_API=2", world);
+  if (world.program?.variable("ETCDCTL_DISCOVERY_SRV")) throw unsupported("ETCDCTL_DISCOVERY_SRV", world);
   return GLOBAL_FLAGS.flatMap((spec) => {
     const name = `ETCDCTL_${spec.name.toUpperCase().replaceAll("-", "_")}`,
-      value = world.process?.variable(name);
+      value = world.program?.variable(name);
     const parsed = parseFlags(value ? [`--${spec.name}=${value}`] : [], [spec]);
     if ("why" in parsed) throw new CtlFailure(`${name}: ${parsed.why}`, EXIT.error);
     return [...parsed.flags];
@@ -154,7 +154,7 @@ function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
     : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}`;
   throw new CtlFailure(
     `unknown command "${first}" for "etcdctl"${hint}\nRun '${
-      world.process?.name ?? "etcdctl"
+      world.program?.name ?? "etcdctl"
     } --help' for usage.`,
     EXIT.error,
   );

@@ -73,7 +73,7 @@ export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
     ],
     run({ world }): never {
       throw new CtlFailure(
-        world.process
+        world.program
           ? `"snapshot restore" is a subcommand of its own, with the same flags: ${FLOTILLA} restore`
           : "a data directory is for real members: run this on a real machine, or open the file here under Open a snapshot",
         EXIT.badFeature,

@@ -89,7 +89,7 @@ export interface CtlWorld {
   /** Becomes part of an added member's id. Whole seconds since 1970. */
   readonly unixSeconds: number;
   /** Only where the command is a process of its own. */
-  readonly process?: {
+  readonly program?: {
     /** What the user types for "etcdctl". */
     readonly name: string;
     variable(name: string): string | undefined;

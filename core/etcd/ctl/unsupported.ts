@@ -25,8 +25,8 @@ export function refuseUnsupported(command: string, words: readonly string[], wor
   if (command === "watch" && end >= 0) throw unsupported("watch -- COMMAND", world);
 }
 
-export function unsupported(what: string, { process }: Pick<CtlWorld, "process">): CtlFailure {
-  const next = process
+export function unsupported(what: string, { program }: Pick<CtlWorld, "program">): CtlFailure {
+  const next = program
     ? "get it from https://github.com/etcd-io/etcd/releases"
     : "start the members over TCP and paste it there";
   return new CtlFailure(`"${what}" needs the real etcdctl; ${next}`, EXIT.badFeature);

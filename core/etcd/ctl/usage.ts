@@ -6,13 +6,13 @@ import type { FlagSpec } from "./flag_words.ts";
 import type { CtlWorld } from "./step.ts";
 import { UNSUPPORTED_COMMANDS } from "./unsupported.ts";
 
-export function rootUsage({ process }: CtlWorld): string {
+export function rootUsage({ program }: CtlWorld): string {
   return [
     "NAME:",
     "\tetcdctl - A simple command line client for etcd3.",
     "",
     "USAGE:",
-    ...process ? examplesOf(process.name) : ["\tetcdctl [flags]"],
+    ...program ? examplesOf(program.name) : ["\tetcdctl [flags]"],
     "",
     "VERSION:",
     `\t${CTL_VERSION}`,
@@ -40,21 +40,21 @@ function examplesOf(program: string): string[] {
 }
 
 /** For a word that only groups commands: "member", "lease", "endpoint", "alarm". */
-export function groupUsage(group: string, { process }: CtlWorld): string {
+export function groupUsage(group: string, { program }: CtlWorld): string {
   const commands = COMMANDS.filter(({ path }) => path[0] === group && path.length > 1);
   return [
     "NAME:",
     `\t${group}`,
     "",
     "USAGE:",
-    `\t${process?.name ?? "etcdctl"} ${group} <subcommand> [flags]`,
+    `\t${program?.name ?? "etcdctl"} ${group} <subcommand> [flags]`,
     "",
     "COMMANDS:",
     ...commandLines(commands.map((command) => ({ ...command, path: command.path.slice(1) }))),
   ].join("\n");
 }
 
-export function commandUsage(command: CtlCommand, { process }: CtlWorld): string {
+export function commandUsage(command: CtlCommand, { program }: CtlWorld): string {
   const name = command.path.join(" ");
   return [
     "NAME:",
@@ -62,7 +62,7 @@ export function commandUsage(command: CtlCommand, { process }: CtlWorld): string
     "",
     "USAGE:",
     `\t${
-      [process?.name ?? "etcdctl", name, command.usage, "[flags]"].filter((part) => part !== "").join(" ")
+      [program?.name ?? "etcdctl", name, command.usage, "[flags]"].filter((part) => part !== "").join(" ")
     }`,
     ...(command.flags.length === 0 ? [] : ["", "OPTIONS:", ...flagLines(command.flags)]),
   ].join("\n");

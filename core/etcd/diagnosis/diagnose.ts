@@ -15,6 +15,7 @@ import {
   mistake,
   nameOrId,
   notice,
+  ownPeerUrls,
   type PeerAnswer,
   urlsOf,
 } from "./evidence.ts";
@@ -26,7 +27,7 @@ import { otherClusters, otherListed, overriddenFlags } from "./other_cluster.ts"
 import { ownUrlFinding } from "./own_url.ts";
 import { peerFinding } from "./peer_answers.ts";
 import { SAY } from "./sentences.ts";
-import { after, contentsOf, dropForce, recover } from "./ways.ts";
+import { dropForce, ownEndpoint, recoverLater } from "./ways.ts";
 
 /** The state comes first, then its causes. Empty if nothing is wrong. */
 export function diagnose(gathered: Evidence): readonly Finding[] {
@@ -60,6 +61,7 @@ export function diagnose(gathered: Evidence): readonly Finding[] {
         : peerFinding(member, evidence.answers, {
           name: flags.name,
           cluster,
+          endpoint: ownEndpoint(evidence),
           ...overriddenUrl(member, evidence),
         }) ?? []
     ),
@@ -72,7 +74,8 @@ export function diagnose(gathered: Evidence): readonly Finding[] {
     (state?.kind === "waiting" || state?.kind === "majorityLost");
   return [
     state,
-    ...causes,
+    // "Start n2 or n3" says all that there is to say about members that have run before.
+    ...causes.filter(({ kind }) => kind !== "notStarted" || !state?.ways.length || !members.every(hasServed)),
     lacksMajority ? recovery(evidence, voters, causes) : null,
     causes.some(({ isMistake }) => isMistake) ? null : fork(evidence),
     forceLeftOn(evidence),
@@ -100,7 +103,9 @@ export function urlsToProbe(
   const listed = usesFlags ? urlsOf(otherListed(evidence)?.members ?? []) : [];
   return [
     ...urlsOf(members.filter((member) => member.id !== id || !(isAlone || isDialled))),
-    ...listed.filter((url) => !urlsOf(members).includes(url) && !flags.advertisePeerUrls.includes(url)),
+    ...listed.filter((url) =>
+      !urlsOf(members.filter((member) => member.id !== id)).includes(url) && !ownPeerUrls(flags).includes(url)
+    ),
   ];
 }
 
@@ -152,7 +157,7 @@ function overriddenUrl({ name, peerUrls }: MemberInfo, evidence: Evidence) {
 }
 
 function stateOf(
-  { flags: { name, dataDir }, leader, stored, id, holdings }: Evidence,
+  { flags: { name }, leader, stored, id }: Evidence,
   voters: readonly Voter[],
   causes: readonly Finding[],
 ): Finding | null {
@@ -171,15 +176,12 @@ function stateOf(
     "majorityLost",
     SAY.majorityLost(name, count),
     ...advice,
-    SAY.keepLastCopy(SAY.holding(dataDir, contentsOf(holdings))),
   );
 }
 
 /** Whether a mistake has advice of its own for getting a majority. */
 function hasWayOut(causes: readonly Finding[]): boolean {
-  return causes.some(({ isMistake, ways }) =>
-    isMistake && ways.some(({ steps }) => steps.some(({ kind }) => kind !== "updateUrl"))
-  );
+  return causes.some(({ isMistake, ways, kind }) => isMistake && ways.length > 0 && kind !== "storedUrl");
 }
 
 /** An ordinary restart also lacks a majority for a while, so this waits, unless too many disks are known to be lost. */
@@ -190,7 +192,7 @@ function recovery(evidence: Evidence, voters: readonly Voter[], causes: readonly
   if (hasWayOut(causes) || !(isHopeless || evidence.isStalled)) return null;
   return notice(
     "recovery",
-    after(SAY.ifNoMajority(), recover({ ...evidence.stored, holdings: evidence.holdings })),
+    recoverLater({ ...evidence.stored, holdings: evidence.holdings }),
   );
 }
 

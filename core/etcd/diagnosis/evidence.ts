@@ -4,8 +4,10 @@ import { type ClusterId, type MemberId, shortId } from "../../base/ids.ts";
 import type { Reason } from "../../base/reason.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import type { MemberConfig } from "../flags.ts";
+import { listedMembers } from "../initial_cluster.ts";
 import type { TlsProblem } from "./certificates.ts";
 import { type Holdings, isEmpty } from "./holdings.ts";
+import { shortened } from "./sentences.ts";
 
 /** What one member knows about itself and its peers. */
 export interface Evidence {
@@ -90,8 +92,9 @@ export interface Finding {
 
 export interface Way {
   readonly steps: readonly Step[];
+  /** None if the finding points to the manual for it. */
   readonly sentences: readonly Reason[];
-  /** The members whose writes it gives up, as its sentences say. */
+  /** The members whose writes it gives up. */
   readonly loses?: readonly string[];
 }
 
@@ -103,21 +106,19 @@ export type Step =
   /** Rename its data directory, and start it with the same flags. */
   | { readonly kind: "startAfresh"; readonly name: string }
   /** Rename its data directory, and start it in the host's cluster. */
-  | {
-    readonly kind: "join";
-    readonly name: string;
-    readonly host: string;
-    readonly how: "sameFlags" | "existing" | "add";
-    /** The ID to remove before `member add`. */
-    readonly replaces?: MemberId;
-  }
-  /** Give all members the same flags, and start those afresh that had others and have no keys. */
-  | { readonly kind: "agree" }
+  | { readonly kind: "join"; readonly name: string; readonly host: string } & Joining
+  /** Give all members the same values of these flags, and start those afresh that had others and have no keys. */
+  | { readonly kind: "agree"; readonly flags: readonly string[] }
   /** Start those that have data, and add the others. */
-  | { readonly kind: "grow"; readonly names: readonly string[] }
-  | { readonly kind: "updateUrl"; readonly name: string; readonly peerUrls: readonly string[] }
+  | { readonly kind: "grow"; readonly names: readonly string[] } & Request
+  | {
+    readonly kind: "updateUrl";
+    readonly name: string;
+    readonly id: MemberId;
+    readonly peerUrls: readonly string[];
+  } & Request
   /** Only if its machine or its data is gone for good. */
-  | { readonly kind: "remove"; readonly id: MemberId }
+  | { readonly kind: "remove"; readonly id: MemberId } & Request
   | { readonly kind: "dropForce"; readonly name: string }
   /** Stop all members, force a new cluster on the newest disk, and add the others to it. */
   | {
@@ -127,6 +128,18 @@ export type Step =
     readonly except: readonly string[];
   };
 
+type Joining =
+  /** With the values that the host's first start had. */
+  | { readonly how: "sameFlags"; readonly flags: readonly string[] }
+  | { readonly how: "existing"; readonly initialCluster: string }
+  /** `replaces` is the ID to remove before `member add`. */
+  | { readonly how: "add"; readonly peerUrls: readonly string[]; readonly replaces?: MemberId } & Request;
+
+interface Request {
+  /** The client URLs to send it to, as for --endpoints. */
+  readonly endpoint: string;
+}
+
 export const mistake = (kind: string, ...parts: (Reason | Way)[]): Finding => ({
   ...notice(kind, ...parts),
   isMistake: true,
@@ -134,7 +147,7 @@ export const mistake = (kind: string, ...parts: (Reason | Way)[]): Finding => ({
 export const notice = (kind: string, ...parts: (Reason | Way)[]): Finding => ({
   kind,
   isMistake: false,
-  sentences: parts.flatMap((part) => "steps" in part ? part.sentences : [part]),
+  sentences: shortened(parts.flatMap((part) => "steps" in part ? part.sentences : [part])),
   ways: parts.filter((part) => "steps" in part),
 });
 
@@ -162,6 +175,15 @@ export function isUnused({ stored, holdings }: Evidence): boolean {
 
 export function urlsOf(members: readonly MemberInfo[]): string[] {
   return members.flatMap(({ peerUrls }) => peerUrls).sort();
+}
+
+/** A restart may name a member's URL only in --initial-cluster, and leave the advertised one at its default. */
+export function ownPeerUrls(flags: MemberConfig): readonly string[] {
+  const { initialFlagsGiven: given, name, advertisePeerUrls } = flags;
+  if (given.includes("initial-advertise-peer-urls") || !given.includes("initial-cluster")) {
+    return advertisePeerUrls;
+  }
+  return listedMembers(flags)?.members.find((member) => member.name === name)?.peerUrls ?? advertisePeerUrls;
 }
 
 /** In the form of --initial-cluster. */

@@ -37,6 +37,6 @@ export function fork(evidence: Evidence): Finding | null {
   return (isCertain ? mistake : notice)(
     "fork",
     SAY.fork(name, joined(strangers.map((one) => one.name), "and")),
-    ...unite(evidence, { strangers, hasMajority: true, flag: null }),
+    ...unite(evidence, { strangers, hasMajority: true }),
   );
 }

@@ -16,7 +16,8 @@ import { isEmpty } from "./holdings.ts";
 import { strangerAt } from "./other_cluster.ts";
 import { SAY } from "./sentences.ts";
 import { addressUpdate, selfOf, type Stranger, unite } from "./sides.ts";
-import { directoryOf, entryOf, inTurn, join, recheck, replace } from "./ways.ts";
+import { ctl, memberAdd } from "./step_sentences.ts";
+import { add, directoryOf, endpointAmong, entryOf, join, recheck } from "./ways.ts";
 
 /** For a member that its peers report as removed. --force-new-cluster also removes members that are ahead. */
 export function removal(evidence: Evidence): Finding {
@@ -26,13 +27,16 @@ export function removal(evidence: Evidence): Finding {
   const hasApplied = !stored.members.some((member) => member.id === id);
   if (hasApplied || peers.length === 0) {
     const check = hasApplied || isEmpty(self.holdings) ? [] : [SAY.checkKeys(self.name)];
-    const again = SAY.addAgain(self.name, self.peerUrls.join(), directoryOf(self));
+    const again = SAY.addAgain(
+      directoryOf(self),
+      ctl(endpointAmong(stored.members.filter((one) => one.id !== id)), memberAdd(self.name, self.peerUrls)),
+    );
     return notice("removed", cause, ...check, again);
   }
   const host = hostAmong(peers, evidence);
   return host === undefined
     ? mistake("removedAhead", cause, SAY.maybeForced(peers[0]!.name), ...choices(evidence, peers))
-    : notice("removed", cause, ...rejoin(evidence, host, join(self, { ...host.answer, ...host }, null)));
+    : notice("removed", cause, ...rejoin(evidence, host, join(self, { ...host.answer, ...host })));
 }
 
 /**
@@ -56,8 +60,9 @@ export function lostLog(evidence: Evidence): Finding {
   return mistake(
     "lostLog",
     SAY.lostLog(self.name, self.dataDir!),
+    SAY.useLatest(),
     ...(host !== undefined
-      ? rejoin(evidence, host, replace(self, evidence.id, host.name))
+      ? rejoin(evidence, host, add(self, { ...host.answer, ...host }, evidence.id))
       : peers.length > 0
       ? choices(evidence, peers)
       : [SAY.askAgain(self.name)]),
@@ -81,11 +86,11 @@ function hostAmong(peers: readonly Stranger[], { holdings }: Evidence): Stranger
 
 function rejoin({ flags, holdings }: Evidence, host: Stranger, way: Way): (Reason | Way)[] {
   return [
-    ...(isEmpty(holdings) ? [] : [SAY.hasAll(host.name), recheck(flags.name)]),
-    inTurn([...addressUpdate({ members: host.answer.members, parties: [host] }), way]),
+    ...(isEmpty(holdings) ? [] : [SAY.hasAll(host.name, flags.name), recheck(flags.name)]),
+    addressUpdate({ members: host.answer.members, parties: [host] })[0] ?? way,
   ];
 }
 
 function choices(evidence: Evidence, strangers: readonly Stranger[]): (Reason | Way)[] {
-  return unite(evidence, { strangers, hasMajority: false, stops: true, flag: null });
+  return unite(evidence, { strangers, hasMajority: false, stops: true });
 }

@@ -3,7 +3,8 @@
 import type { Reason } from "../../base/reason.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import type { Way } from "./evidence.ts";
-import { joined, SAY } from "./sentences.ts";
+import { SAY } from "./sentences.ts";
+import { wayOf } from "./step_sentences.ts";
 
 export interface Voter {
   readonly name: string;
@@ -25,11 +26,7 @@ export function countVoters(voters: readonly Voter[]): Reason {
 export function startWay(voters: readonly Voter[]): Way | null {
   const names = namesIn("stopped", voters), count = majorityOf(voters.length) - namesIn("up", voters).length;
   if (count <= 0 || names.length < count) return null;
-  const list = joined(names, count === 1 ? "or" : "and");
-  return {
-    steps: [{ kind: "start", names, count }],
-    sentences: [count === 1 || count === names.length ? SAY.start(list) : SAY.startSome(count, list)],
-  };
+  return wayOf({ kind: "start", names, count });
 }
 
 function namesIn(state: Voter["state"], voters: readonly Voter[]): string[] {

@@ -15,13 +15,15 @@ import {
   mistake,
   nameOrId,
   notice,
+  ownPeerUrls,
   urlsOf,
 } from "./evidence.ts";
 import { isEmpty } from "./holdings.ts";
 import { hasMoved } from "./own_url.ts";
 import { joined, SAY } from "./sentences.ts";
 import { addressUpdate, areMajority, selfOf, type Stranger, unite } from "./sides.ts";
-import { contentsOf, directoryOf, entryOf, inTurn, startAfresh } from "./ways.ts";
+import { wayOf } from "./step_sentences.ts";
+import { directoryOf, entryOf, keysIn, ownEndpoint, startAfresh } from "./ways.ts";
 
 /** The cluster of a restart's --initial-cluster, unless that is the stored one. */
 export function otherListed(
@@ -44,37 +46,38 @@ export function overriddenFlags(evidence: Evidence, hasMajority: boolean): Findi
   const self = selfOf(evidence), differs = urlsOf(listed.members).join() !== urlsOf(stored.members).join();
   const isNew = flags.initialClusterState === "new";
   const hasOutgrown = isAlone && listed.members.length > 1 && !stored.hasRemovals;
-  const [strangers] = strangersAmong(listed.members, evidence).filter(([{ answer }]) =>
+  const sides = strangersAmong(listed.members, evidence).filter(([{ answer }]) =>
     hasOutgrown || hasMoved(evidence) || answer.clusterId === listed.clusterId ||
     (!isNew && entryOf(self, answer)?.name === "")
   );
+  const strangers = isEmpty(holdings) && sides.find((side) => side.some((one) => !isEmpty(one.holdings))) ||
+    sides[0];
   const cause = differs ? SAY.storedList(name, dataDir, listOf(stored.members)) : SAY.storedId(name, dataDir);
   if (isEmpty(holdings)) {
     const isEvident = hasOutgrown || (isNew && differs && isUnused(evidence));
     const isConfirmed = strangers !== undefined && (differs || !hasMajority);
     if (!isEvident && !isConfirmed) return null;
-    // A first start with these flags leads only into the cluster that they describe.
+    // A first start with these flags leads only into the cluster that they describe. A peer that is alone and
+    // empty gets the same advice.
     const isListed = strangers?.every(({ answer }) =>
       answer.clusterId === listed.clusterId
         ? !answer.members.some(hasServed) || isEmpty(answer.holdings)
-        : !isNew
+        : !isNew || (answer.members.length === 1 && isEmpty(answer.holdings))
     );
     if (isListed ?? true) return mistake("storedData", cause, startAfresh(self));
   }
   const causes = hasOutgrown && !isEmpty(holdings) ? [cause, SAY.restoredAlone()] : [cause];
   if (strangers !== undefined) {
-    return mistake("storedData", ...causes, ...unite(evidence, { strangers, hasMajority, flag: null }));
+    return mistake("storedData", ...causes, ...unite(evidence, { strangers, hasMajority }));
   }
   if (!hasOutgrown) return null;
   const names = listed.members.map((member) => member.name).filter((other) => other !== name).sort();
   return notice(
     "storedData",
     ...causes,
-    SAY.keepData(dataDir, contentsOf(holdings)),
-    inTurn([
-      ...addressUpdate({ members: stored.members, parties: [self] }),
-      { steps: [{ kind: "grow", names }], sentences: [SAY.grow(joined(names, "and"))] },
-    ]),
+    SAY.keepData(dataDir, keysIn(holdings)),
+    addressUpdate({ members: stored.members, parties: [self] })[0] ??
+      wayOf({ kind: "grow", names, endpoint: ownEndpoint(evidence) }),
   );
 }
 
@@ -96,7 +99,7 @@ export function otherClusters(evidence: Evidence, hasMajority: boolean): Finding
       // A caller's URL is never dialled, so only the caller can compare the two.
       isEmpty(self.holdings)
         ? SAY.eitherJoins(name, directoryOf(self))
-        : SAY.askCaller(self.dataDir!, contentsOf(self.holdings)),
+        : SAY.askCaller(self.dataDir!, keysIn(self.holdings)),
     ),
   ];
 }
@@ -115,34 +118,43 @@ function strangersAmong(members: readonly MemberInfo[], evidence: Evidence): Str
 
 export function strangerAt(member: MemberInfo, evidence: Evidence): Stranger | null {
   const answer = answerOf(member, evidence), { peerUrls } = member;
-  const isSelf = member.id === evidence.id ||
-    peerUrls.some((url) => evidence.flags.advertisePeerUrls.includes(url));
-  if (answer === undefined || isSelf) return null;
+  if (answer === undefined || isSelf(member, evidence)) return null;
   const name = nameOrId(member.name === "" ? entryOf(member, answer) ?? member : member);
   return { name, peerUrls, holdings: answer.holdings, answer };
+}
+
+/** In --initial-cluster, the name counts: all members that were started with the default URL have one ID. */
+function isSelf(member: MemberInfo, { id, flags, stored }: Evidence): boolean {
+  const urls = [...ownPeerUrls(flags), ...flags.listenPeerUrls.map(({ url }) => url)];
+  return (stored.members.includes(member) ? member.id === id : member.name === flags.name) ||
+    member.peerUrls.some((url) => urls.includes(url));
 }
 
 function mismatch(evidence: Evidence, strangers: Strangers, hasMajority: boolean): Finding {
   const { flags: { name }, stored } = evidence, [{ answer: theirs }] = strangers;
   const names = joined(strangers.map((one) => one.name), "and");
   const stops = theirs.clusterId === stored.clusterId && !hasMajority && areMajority(strangers);
-  const found = (kind: string, flag: string | Reason | null, ...causes: Reason[]) =>
-    mistake(kind, ...causes, ...unite(evidence, { strangers, hasMajority, stops, flag }));
+  const found = (kind: string, flags: readonly string[], ...causes: Reason[]) =>
+    mistake(kind, ...causes, ...unite(evidence, { strangers, hasMajority, stops, flags }));
   if (theirs.clusterId === stored.clusterId) {
-    const causes = [SAY.otherHistory(name, names), ...(stops ? [SAY.staysOut(name)] : [])];
-    return { ...found("otherHistory", null, ...causes), stops };
+    const causes = [
+      SAY.otherHistory(name, names),
+      SAY.foundedAgain(),
+      ...(stops ? [SAY.staysOut(name)] : []),
+    ];
+    return { ...found("otherHistory", [], ...causes), stops };
   }
   // A member that was added has no name in the list until it joins. If it has a cluster of its own, it founded one.
   const founder = entryOf(selfOf(evidence), theirs)?.name === ""
     ? name
     : strangers.find((one) => entryOf(one, stored)?.name === "")?.name;
-  if (founder !== undefined) return found("newInsteadOfExisting", null, SAY.foundedOwn(founder));
+  if (founder !== undefined) return found("newInsteadOfExisting", [], SAY.foundedOwn(founder));
   const split = SAY.otherCluster(name, names);
   return urlsOf(stored.members).join() === urlsOf(theirs.members).join()
-    ? found("otherToken", "--initial-cluster-token", split, SAY.otherToken())
+    ? found("otherToken", ["initial-cluster-token"], split, SAY.otherToken())
     : found(
       "otherList",
-      SAY.and("--initial-cluster", "--initial-cluster-token"),
+      ["initial-cluster", "initial-cluster-token"],
       split,
       SAY.otherList(listOf(stored.members), listOf(theirs.members)),
     );

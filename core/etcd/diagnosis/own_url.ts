@@ -1,6 +1,7 @@
 // Finds out whether a member is where its peers look for it. It dials its own peer URL for that, because flags
 // alone cannot tell a mistake from a forwarded port.
 
+import { shellWord } from "../../base/shell_word.ts";
 import { type Endpoint, isBindable, parseUrl } from "../urls.ts";
 import { explainTls } from "./certificates.ts";
 import {
@@ -14,7 +15,8 @@ import {
   urlsOf,
 } from "./evidence.ts";
 import { SAY } from "./sentences.ts";
-import { directoryOf, updateUrl } from "./ways.ts";
+import { wayOf } from "./step_sentences.ts";
+import { directoryOf, ownEndpoint } from "./ways.ts";
 
 const WRONG_PORT = ["clientPort", "speaksTls", "speaksHttp"];
 const NO_CONNECTION = ["refused", "unreachable", "unresolved"];
@@ -39,15 +41,22 @@ export function ownUrlFinding(evidence: Evidence): Finding | null {
   const isClientPort = hasPort(listenClientUrls) && !hasPort(listenPeerUrls) && answer.kind !== "unresolved";
   if (!isClientPort && ![...WRONG_PORT, ...NO_CONNECTION].includes(answer.kind)) return null;
   const listening = listenPeerUrls.map((one) => one.url).join();
-  const bindable = isBindable(endpoint) ? url : `${endpoint.scheme}://0.0.0.0:${endpoint.port}`;
+  const bindable = shellWord(isBindable(endpoint) ? url : `${endpoint.scheme}://0.0.0.0:${endpoint.port}`);
   const isNew = isUnused(evidence);
   if (hasMoved(evidence)) {
     return mistake(
       "storedUrl",
       SAY.storedUrl(name, url, dataDir, listening),
-      ...(isNew
-        ? [SAY.listenAt(name, bindable), SAY.orNewCluster(directoryOf({ dataDir, holdings }))]
-        : [updateUrl({ name, id, peerUrls: advertisePeerUrls }), SAY.moveBack(name, bindable)]),
+      ...(isNew ? [SAY.listenAt(name, bindable), SAY.orNewCluster(directoryOf({ dataDir, holdings }))] : [
+        SAY.moveBack(name, bindable),
+        wayOf({
+          kind: "updateUrl",
+          name,
+          id,
+          peerUrls: advertisePeerUrls,
+          endpoint: ownEndpoint(evidence),
+        }),
+      ]),
     );
   }
   if (isClientPort) {

@@ -1,17 +1,18 @@
 // Explains why one peer is not connected, from what was found at its URL.
 
 import { shortId } from "../../base/ids.ts";
-import type { Reason } from "../../base/reason.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { explainTls } from "./certificates.ts";
-import { type Evidence, type Finding, hasServed, mistake, nameOrId, notice, type Way } from "./evidence.ts";
+import { type Evidence, type Finding, hasServed, mistake, nameOrId, notice } from "./evidence.ts";
 import { SAY } from "./sentences.ts";
-import { updateUrl } from "./ways.ts";
+import { ctl, memberUpdate, wayOf } from "./step_sentences.ts";
 
 interface Asker {
   readonly name: string;
   /** Decides how a wrong URL can be corrected. A "new" cluster has never had a majority; a "stalled" one has none now. */
   readonly cluster: "joining" | "new" | "working" | "stalled";
+  /** Of its cluster, once it is a member. */
+  readonly endpoint?: string;
   /** The peer's URL in the flags, where the data directory has another. */
   readonly ignored?: { readonly url: string; readonly dataDir: string };
 }
@@ -23,7 +24,7 @@ interface Asker {
 export function peerFinding(
   peer: MemberInfo,
   answers: Evidence["answers"],
-  { name: self, cluster, ignored }: Asker,
+  { name: self, cluster, ignored, endpoint = "" }: Asker,
 ): Finding | null {
   // Of several URLs, one at which something listens says the most.
   const url = peer.peerUrls.find((one) => answers.get(one)?.kind !== "refused") ?? peer.peerUrls[0] ?? "";
@@ -31,24 +32,16 @@ export function peerFinding(
   const ifWrongUrl = {
     joining: [SAY.correctFlag()],
     new: [SAY.correctList()],
-    working: [SAY.updateUrl(id)],
+    working: [SAY.updateUrl(ctl(endpoint, memberUpdate(peer.id, ["URL"])))],
     stalled: [],
   }[cluster];
-  const remove = (sentence: Reason): Way => ({
-    steps: [{ kind: "remove", id: peer.id }],
-    sentences: [sentence],
-  });
+  const remove = wayOf({ kind: "remove", id: peer.id, endpoint });
   const isAbsent = ["refused", "unresolved", "unreachable"].includes(answer?.kind ?? "");
   if (isAbsent && peer.name === "") {
-    const ifMistaken = cluster === "working"
-      ? [remove(SAY.removeAdded(id))]
-      : peer.isLearner
-      ? []
-      : [SAY.cannotRemove()];
-    return notice("neverStarted", SAY.neverStarted(id, url), ...ifMistaken);
+    return notice("neverStarted", SAY.neverStarted(id, url), ...cluster === "working" ? [remove] : []);
   }
   if (isAbsent && ignored !== undefined) {
-    const move = updateUrl({ name, id: peer.id, peerUrls: [ignored.url] });
+    const move = wayOf({ kind: "updateUrl", endpoint, name, id: peer.id, peerUrls: [ignored.url] });
     return notice("storedPeerUrl", SAY.storedPeerUrl(name, url, ignored.dataDir, ignored.url), move);
   }
   switch (answer?.kind) {
@@ -60,8 +53,9 @@ export function peerFinding(
         "notStarted",
         SAY.refused(name, url),
         ...(cluster !== "working" ? [] : [
-          { steps: [{ kind: "start", names: [name], count: 1 }], sentences: [SAY.worksWithout()] } as const,
-          ...(hasServed(peer) ? [remove(SAY.removeLost(id))] : []),
+          SAY.worksWithout(),
+          wayOf({ kind: "start", names: [name], count: 1 }),
+          ...(hasServed(peer) ? [remove] : []),
         ]),
       );
     case "starting":
@@ -72,9 +66,7 @@ export function peerFinding(
         answer.kind,
         SAY[answer.kind](name, url),
         ...(answer.kind === "silent" && !hasServed(peer) ? [SAY.maybeClientPort()] : []),
-        ...(answer.kind === "unreachable" && cluster === "working"
-          ? [...ifWrongUrl, remove(SAY.removeLost(id))]
-          : []),
+        ...(answer.kind === "unreachable" && cluster === "working" ? [remove] : []),
       );
     // A container's name resolves only while it runs.
     case "unresolved":

@@ -1,11 +1,13 @@
-// The sentences of a diagnosis, in English.
+// The sentences of a diagnosis, in English. A command ends its sentence, without a full stop, so that it can be
+// copied.
 
+import { FLOTILLA } from "../../base/command_name.ts";
 import { type Reason, reasonsOf } from "../../base/reason.ts";
 
 const be = (count: number) => count === 1 ? "is" : "are";
 const share = (up: number, all: number) => `${up} of ${all} member${all === 1 ? "" : "s"} ${be(up)}`;
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? "" : "s"}`;
-const MANUAL = 'see "Getting the data back" in docs/tcp.md';
+const manual = (heading: string) => `"${heading}" in docs/tcp.md`;
 
 /** Pages show these too, so sentences_zh.ts translates them. */
 export const SHARED_SENTENCES = {
@@ -15,6 +17,7 @@ export const SHARED_SENTENCES = {
   itsDataDir: () => "its data directory",
   holding: (dataDir: string, contents: string) => `${dataDir} (${contents})`,
   noKeys: () => "no keys",
+  command: (line: string) => line,
 
   upCount: (up: number, all: number, needed: number) =>
     `${share(up, all)} up, and ${needed} ${be(needed)} needed`,
@@ -23,17 +26,16 @@ export const SHARED_SENTENCES = {
   waiting: (name: string, count: string) => `${name} is waiting for a majority: ${count}.`,
   majorityLost: (name: string, count: string) =>
     `${name} has lost its majority: ${count}. Writes and linearizable reads fail.`,
-  keepLastCopy: (dataDir: string) =>
-    `If the others are gone for good, back up ${dataDir}: it may be the last copy.`,
   clusterWaits: (count: string) => `The cluster is waiting for a majority: ${count}.`,
   start: (names: string) => `Start ${names}.`,
   startSome: (count: number, names: string) => `Start ${count} of ${names}.`,
 
   storedList: (name: string, dataDir: string, list: string) =>
-    `${name} belongs to another cluster than its flags describe. Its data in ${dataDir} lists ${list}, so --initial-cluster is ignored.`,
+    `${name} ignores --initial-cluster, because ${dataDir} belongs to the cluster ${list}.`,
   storedId: (name: string, dataDir: string) =>
-    `${name} belongs to another cluster than its flags describe. Its data in ${dataDir} has the cluster ID of an earlier start, so --initial-cluster-token and --initial-cluster-state are ignored.`,
-  useFlags: (dataDir: string) => `To follow the flags, stop it, rename ${dataDir} and start it again.`,
+    `${name} ignores --initial-cluster-token and --initial-cluster-state, because ${dataDir} has the cluster ID of an earlier start.`,
+  useFlags: (name: string, dataDir: string) =>
+    `To follow the flags, stop ${name}, rename ${dataDir} and start it again.`,
 
   otherCluster: (name: string, names: string) => `${name} is not in the same cluster as ${names}.`,
   otherToken: () =>
@@ -43,17 +45,16 @@ export const SHARED_SENTENCES = {
   copyFlags: (name: string, dataDir: string, flag: string, model: string) =>
     `Stop ${name}, rename ${dataDir}, and start it with the ${flag} that ${model} was first started with.`,
   agreeOn: (flag: string) =>
-    `Neither side has keys. Give all members the same ${flag}, and on each one of them that was first started differently, rename the data directory.`,
-  replace: (name: string, id: string, urls: string, dataDir: string, host: string) =>
-    `${host}'s cluster knows ${name} with other data. Unless you still have that --data-dir, stop ${name}, run etcdctl member remove ${id} and etcdctl member add ${name} --peer-urls=${urls} on ${host}, rename ${dataDir}, and start it with the flags that member add prints.`,
+    `Neither side has keys. Give all members the same ${flag}, and rename the data directories of those that were first started differently.`,
+  addAnew: (name: string, dataDir: string, command: string) =>
+    `Stop ${name}, rename ${dataDir}, and start it with the settings from: ${command}`,
+  hadOtherData: (name: string) => `Use ${name}'s earlier --data-dir if it still exists. If not:`,
   restartAsExisting: (name: string, dataDir: string, list: string) =>
     `Stop ${name}, rename ${dataDir}, and start it with --initial-cluster-state existing and --initial-cluster ${list}.`,
-  notListed: (name: string, urls: string, dataDir: string, host: string) =>
-    `Stop ${name}, run etcdctl member add ${name} --peer-urls=${urls} on ${host}, rename ${dataDir}, and start it with the flags that member add prints.`,
   unknownCaller: (name: string, urls: string, list: string) =>
-    `Another cluster counts ${name} as a member and dials it from ${urls}, but ${name}'s own cluster is ${list}.`,
+    `Another cluster dials ${name} as its member from ${urls}, but ${name}'s own cluster is ${list}.`,
   eitherJoins: (name: string, dataDir: string) =>
-    `If ${name} belongs there, stop it, rename ${dataDir}, and start it with that cluster's --initial-cluster and --initial-cluster-token. If the caller belongs here, it needs etcdctl member add, an empty data directory and --initial-cluster-state existing.`,
+    `If ${name} belongs there, stop it, rename ${dataDir}, and start it with that cluster's --initial-cluster and --initial-cluster-token. Otherwise the caller needs member add, an empty data directory and --initial-cluster-state existing.`,
 };
 
 /** Only a real member has the evidence for these. */
@@ -64,24 +65,23 @@ const LOG_SENTENCES = {
     `${name} has not received the member list yet. Start the other members: their leader will send it.`,
 
   foundedOwn: (name: string) =>
-    `${name} was added to a running cluster, but has a cluster of its own: it was first started with --initial-cluster-state new, or on old data.`,
+    `${name} was added, but has a cluster of its own, from --initial-cluster-state new or old data.`,
   neverStarted: (id: string, url: string) =>
     `Member ${id} was added with the peer URL ${url}, but has never started. Start it there with --initial-cluster-state existing.`,
-  removeAdded: (id: string) => `If it was added by mistake, run etcdctl member remove ${id}.`,
-  cannotRemove: () => "Removing it would need a majority too.",
-  removed: (name: string) => `${name} was removed from its cluster, and its ID cannot be used again.`,
-  addAgain: (name: string, urls: string, dataDir: string) =>
-    `To bring it back, run etcdctl member add ${name} --peer-urls=${urls}, rename ${dataDir}, and start it with the flags that member add prints.`,
+  remove: (command: string) => `If its machine or its data is gone for good, remove it: ${command}`,
+  removed: (name: string) => `${name} was removed from its cluster.`,
+  addAgain: (dataDir: string, command: string) =>
+    `To bring it back, rename ${dataDir}, and start it with the settings from: ${command}`,
   checkKeys: (name: string) => `No member answers, so ${name} may hold the last copy of some writes.`,
   maybeForced: (name: string) => `${name} may have been started with --force-new-cluster.`,
   dropForce: (name: string) =>
     `Take --force-new-cluster out of ${name}'s flags: it is meant for one start, and removes all other members.`,
   lostLog: (name: string, dataDir: string) =>
-    `${name} has lost entries that it had acknowledged: ${dataDir} was emptied, or replaced by an older copy. Start it with its latest data, if you still have that.`,
+    `${name} has lost acknowledged entries: ${dataDir} was emptied, or replaced by an older copy.`,
+  useLatest: () => "Start it with its latest data, if you have that.",
   askAgain: (name: string) =>
     `Otherwise start ${name} again while the others run, so that it can compare its data with theirs.`,
-  recheck: (name: string) =>
-    `If any data directory has been replaced since this message, do not go on: start ${name} again for new advice.`,
+  recheck: (name: string) => `If disks have since been replaced, restart ${name} for new advice.`,
   lostData: (name: string) =>
     `${name} has run before, but its data directory is new, so its vote is refused: it could elect a member that lacks committed writes.`,
   findData: (name: string) =>
@@ -89,6 +89,9 @@ const LOG_SENTENCES = {
 
   unknownKeys: () => "an unknown number of keys",
   keysAt: (revision: number) => `keys up to revision ${revision}`,
+  keyCount: (keyCount: number, pendingCount: number, hasUsers: number) =>
+    counted(keyCount, "key") + (pendingCount > 0 ? `, ${counted(pendingCount, "logged write")}` : "") +
+    (hasUsers ? ", users or roles" : ""),
   keyCountAt: (keyCount: number, revision: number, pendingCount: number, hasUsers: number) =>
     `${counted(keyCount, "key")} at revision ${revision}${hasUsers ? ", with users or roles" : ""}` +
     (pendingCount > 0 ? `, plus ${counted(pendingCount, "write")} in the log` : ""),
@@ -96,48 +99,40 @@ const LOG_SENTENCES = {
     `${dataDir} holds ${contents}; its log ends at term ${term}, index ${index}`,
   bothHold: (name: string, ours: string, other: string, theirs: string) =>
     `${name} holds ${ours}; ${other} holds ${theirs}.`,
-  lastCopy: (name: string) => `Back up ${name}'s data directory: it may be the last copy.`,
-  hasAll: (name: string) => `${name} has all of these writes.`,
+  lastCopy: (name: string, contents: string) => `Back up ${name} (${contents}): it may be the last copy.`,
+  hasAll: (name: string, other: string) => `${name} has all of ${other}'s writes.`,
   bothHaveWrites: () =>
-    `Each side may hold the last copy of some writes, and only one side can stay. Back up both. To lose nothing, first copy the keys across (${MANUAL}).`,
-  keepOnly: (kept: string, lost: string) =>
-    `You can keep ${kept}'s data, and lose the writes that only ${lost}'s side has:`,
-  otherHistory: (name: string, names: string) =>
-    `${name} has the same cluster ID as ${names}, but another history: one side was founded again, on empty or restored data directories.`,
+    `Back up both: each may be the last copy of some writes. Then choose one (${manual("Two clusters")}).`,
+  otherHistory: (name: string, names: string) => `${name} has another history than ${names}.`,
+  foundedAgain: () => "One side was wiped or restored.",
   fork: (name: string, names: string) =>
-    `${name}'s --initial-cluster lists ${names}, but the two sides are separate clusters, and each takes its own writes. If that is intended, correct the flag and do nothing else. If not, it may come from --force-new-cluster or a restore.`,
-  staysOut: (name: string) => `${name} stops rather than mix the two, and keeps its data.`,
+    `${name} and ${names} are separate clusters. If that is intended, only correct --initial-cluster; otherwise merge them.`,
+  staysOut: (name: string) => `${name} stops, and keeps its data.`,
   restoredAlone: () => "A restore without --initial-cluster also has this effect.",
   keepData: (dataDir: string, contents: string) => `Keep ${dataDir}: it holds ${contents}.`,
-  grow: (names: string) =>
-    `Of ${names}, start each one that has data, so that it can be compared. Add the others one by one with etcdctl member add.`,
+  grow: (names: string, command: string) =>
+    `Start any of ${names} that has data, to compare it. Add the others one by one: ${command}`,
   askCaller: (dataDir: string, contents: string) =>
     `Keep ${dataDir}: it holds ${contents}. If the caller is Flotilla, its log compares the two sides and names the next step.`,
 
   agrees: (name: string, contents: string) =>
     `The problem is over: ${name} reaches every member of its cluster, and their data agrees. It holds ${contents}.`,
   noSpace: () =>
-    "The NOSPACE alarm is raised: the database has reached --quota-backend-bytes, and puts fail. Delete keys or raise that quota, run etcdctl compact and defrag, and then etcdctl alarm disarm.",
+    `The NOSPACE alarm is raised: the database has reached --quota-backend-bytes, and puts fail. Delete keys or raise that quota. With ${FLOTILLA} ctl, run compact and defrag, and then alarm disarm.`,
 
-  needsMajority: (names: string) => `The side of ${names} needs its majority first.`,
-  ifNoMajority: () => "If a majority cannot return, recover from the newest disk.",
-  stopAndFence: () =>
-    "Stop all members, keep any lost ones from starting again, and back up every data directory.",
-  compareDisks: (clusterId: string, except: string) =>
-    `Compare all surviving disks of cluster ${clusterId}, learners included${except}: started alone, each member logs where its log ends.`,
-  skipEmpty: () => "Skip those without keys, unless all are empty.",
-  skipOlder: (revision: number) =>
-    `Skip those that do not reach revision ${revision}, even with the writes in their log.`,
-  butNot: (names: string) => `, but not ${names}`,
-  forceNewest: () =>
-    "The newest has the highest term, and then the highest index. Start only that member, once, with --force-new-cluster; writes that it lacks are lost. If its address has changed, run etcdctl member update.",
-  addOthers: () =>
-    `Then add the others one by one with etcdctl member add, each on an empty data directory; but start a member that has keys of another cluster as it is (${MANUAL}).`,
+  needsMajority: (name: string) => `${name} needs its majority first.`,
+  ifNoMajority: (revision: number) =>
+    `If a majority can never return, keep every disk and follow ${manual("A lost majority")}${
+      revision > 1 ? ` (revision ${revision})` : ""
+    }.`,
+  recover: (clusterId: string, revision: number, except: string) =>
+    `Recover cluster ${clusterId} from its newest disk${
+      revision > 1 ? ` that reaches revision ${revision}` : ""
+    }${except && `, not ${except}`} (${manual("A lost majority")}).`,
 
   refused: (name: string, url: string) =>
     `Nothing listens at ${url}: ${name} is not running, or its --listen-peer-urls has another address.`,
-  worksWithout: () => "The cluster works without it. Start it when you are ready.",
-  removeLost: (id: string) => `If its data is lost, run etcdctl member remove ${id}, and add it again.`,
+  worksWithout: () => "The cluster works without it.",
   starting: (name: string, url: string) =>
     `${name} answers at ${url}, but is still starting. Its log says what it waits for.`,
   closed: (name: string, url: string) =>
@@ -163,7 +158,7 @@ const LOG_SENTENCES = {
   correctFlag: () => "If the URL is what is wrong, correct --initial-cluster.",
   correctList: () =>
     "If the URL is what is wrong, correct --initial-cluster wherever it has that URL. Data directories remember it, so rename those whose members log that they hold no keys.",
-  updateUrl: (id: string) => `If the URL is what is wrong, run etcdctl member update ${id} --peer-urls=URL.`,
+  updateUrl: (command: string) => `If the URL is what is wrong: ${command}`,
 
   refuses: (checker: string, name: string, cause: string) => `${checker} refuses ${name}: ${cause}.`,
   rejected: (checker: string, name: string) =>
@@ -180,19 +175,44 @@ const LOG_SENTENCES = {
   maybeElsewhere: (name: string, url: string, listening: string) =>
     `${name} cannot reach itself at ${url}, which is harmless if other machines can. If they cannot, compare that URL with its --listen-peer-urls, ${listening}.`,
   storedUrl: (name: string, url: string, dataDir: string, listening: string) =>
-    `Peers dial ${name} at ${url}, but it listens for them at ${listening}. That URL is stored in ${dataDir}, which overrides --initial-cluster and --initial-advertise-peer-urls.`,
+    `Peers dial ${name} at ${url}, but it listens at ${listening}. The URL in ${dataDir} overrides the flags.`,
   storedPeerUrl: (name: string, url: string, dataDir: string, listed: string) =>
     `${name} is not at ${url}. That URL is stored in ${dataDir}, which overrides the ${listed} in --initial-cluster.`,
   loopbackUrl: (name: string, url: string) =>
-    `The cluster lists ${name} at ${url}, which other machines cannot reach. Give ${name} a --listen-peer-urls that they can, and store that URL with etcdctl member update. If adding a member has cost it the majority, first start it once with --force-new-cluster, and add that member again afterwards.`,
-  moveUrl: (name: string, id: string, wanted: string) =>
-    `To move ${name}, run etcdctl member update ${id} --peer-urls=${wanted}, which needs a majority.`,
+    `The cluster lists ${name} at ${url}, which other machines cannot reach. Give ${name} a --listen-peer-urls that they can, and store that URL with ${FLOTILLA} ctl member update. If adding a member has cost it the majority, first start it once with --force-new-cluster, and add that member again afterwards.`,
+  moveUrl: (name: string, command: string) => `To move ${name}, run this while a majority is up: ${command}`,
   moveBack: (name: string, url: string) =>
-    `If its machine can have the old address, you can instead restart ${name} with --listen-peer-urls ${url}.`,
+    `To keep the old address, restart ${name} with --listen-peer-urls ${url}.`,
   orNewCluster: (dataDir: string) => `For a new cluster instead, rename ${dataDir}.`,
 };
 
 export const SAY = reasonsOf({ ...SHARED_SENTENCES, ...LOG_SENTENCES });
+
+/** People do not read a longer diagnosis. */
+export const WORD_COUNT_MAX = 60;
+/** These only explain, so a long diagnosis does without them, in this order. */
+const BACKGROUND: readonly (keyof typeof SAY)[] = [
+  "restoredAlone",
+  "maybeForced",
+  "staysOut",
+  "foundedAgain",
+  "otherList",
+  "otherToken",
+  "hadOtherData",
+  "useLatest",
+];
+
+export function shortened(sentences: readonly Reason[]): readonly Reason[] {
+  return BACKGROUND.reduce(
+    (kept, kind) => wordCount(kept) > WORD_COUNT_MAX ? kept.filter((one) => one.kind !== kind) : kept,
+    sentences,
+  );
+}
+
+/** The name of our command is one word, however it is typed. */
+export function wordCount(sentences: readonly Reason[]): number {
+  return inEnglish(sentences).replaceAll(FLOTILLA, "flotilla").split(" ").length;
+}
 
 /** "a, b and c". There must be at least one name. */
 export function joined(names: readonly (string | Reason)[], last: "and" | "or"): string | Reason {
@@ -201,4 +221,12 @@ export function joined(names: readonly (string | Reason)[], last: "and" | "or"):
 
 export function inEnglish(sentences: readonly Reason[]): string {
   return sentences.map(({ text }) => text).join(" ");
+}
+
+/** For a terminal, which does not wrap an indented line: each command gets one. */
+export function withCommandLines(sentence: Reason): string {
+  const last = sentence.values.at(-1);
+  return typeof last === "object" && last.kind === "command"
+    ? `${sentence.text.slice(0, -last.text.length).trimEnd()}\n  ${last.text}`
+    : sentence.text;
 }

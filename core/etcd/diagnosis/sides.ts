@@ -2,22 +2,33 @@
 // before majorities: a side yields only if the other has all its writes, or else after a warning of what is lost.
 
 import type { Reason } from "../../base/reason.ts";
+import type { MemberInfo } from "../../member/io.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
-import { type Evidence, hasServed, type MemberAnswer, nameOrId, type Way } from "./evidence.ts";
+import {
+  answerOf,
+  type Evidence,
+  hasServed,
+  isOurs,
+  type MemberAnswer,
+  nameOrId,
+  ownPeerUrls,
+  type Way,
+} from "./evidence.ts";
 import { isEmpty } from "./holdings.ts";
-import { startWay } from "./majority.ts";
+import { startWay, type Voter } from "./majority.ts";
 import { joined, SAY } from "./sentences.ts";
+import { wayOf } from "./step_sentences.ts";
 import {
   after,
-  contentsOf,
+  endpointAmong,
   entryOf,
   type Host,
-  inTurn,
   join,
+  keysIn,
   type Party,
   recheck,
   recover,
-  updateUrl,
+  recoverLater,
 } from "./ways.ts";
 
 /** A member that answers for another cluster, or for another history of this one. */
@@ -30,6 +41,8 @@ interface Side extends Host {
   readonly parties: readonly Party[];
   readonly works: boolean;
   readonly stops?: boolean;
+  /** Of a member that is none of the two sides' parties. */
+  stateOf(member: MemberInfo): Voter["state"];
 }
 
 export interface Split {
@@ -39,12 +52,12 @@ export interface Split {
   readonly hasMajority: boolean;
   /** This member stops, so no other can join it. */
   readonly stops?: boolean;
-  /** What the sides were first started with differently; null if nothing. */
-  readonly flag: string | Reason | null;
+  /** Those that the sides were first started with differently. */
+  readonly flags?: readonly string[];
 }
 
-export function selfOf({ flags: { name, dataDir, advertisePeerUrls }, holdings }: Evidence): Party {
-  return { name, dataDir, peerUrls: advertisePeerUrls, holdings };
+export function selfOf({ flags, holdings }: Evidence): Party {
+  return { name: flags.name, dataDir: flags.dataDir, peerUrls: ownPeerUrls(flags), holdings };
 }
 
 export function areMajority(strangers: readonly Stranger[]): boolean {
@@ -59,11 +72,28 @@ export function unite(evidence: Evidence, split: Split): (Reason | Way)[] {
   return split.stops ? [...parts.slice(0, at), recheck(evidence.flags.name), ...parts.slice(at)] : parts;
 }
 
-function weigh(evidence: Evidence, { strangers, hasMajority, stops, flag }: Split): (Reason | Way)[] {
+function weigh(evidence: Evidence, { strangers, hasMajority, stops, flags = [] }: Split): (Reason | Way)[] {
   const self = selfOf(evidence);
   const newest = strangers.reduce((a, b) => weightOf(b) > weightOf(a) ? b : a);
-  const ours: Side = { ...evidence.stored, ...self, parties: [self], works: hasMajority, stops };
-  const theirs: Side = { ...newest.answer, ...newest, parties: strangers, works: areMajority(strangers) };
+  const stateIn = (isOwnSide: boolean) => (member: MemberInfo) => {
+    const answer = answerOf(member, evidence);
+    return answer === undefined ? "stopped" : isOwnSide && isOurs(answer, evidence) ? "up" : "unreachable";
+  };
+  const ours: Side = {
+    ...evidence.stored,
+    ...self,
+    parties: [self],
+    works: hasMajority,
+    stops,
+    stateOf: stateIn(true),
+  };
+  const theirs: Side = {
+    ...newest.answer,
+    ...newest,
+    parties: strangers,
+    works: areMajority(strangers),
+    stateOf: stateIn(false),
+  };
   const mayWeYield = isEmpty(self.holdings) || strangers.some(({ answer }) => answer.comparison?.hasOurs);
   const mayTheyYield = strangers.every(({ holdings, answer }) =>
     isEmpty(holdings) || answer.comparison?.isInOurs
@@ -71,12 +101,9 @@ function weigh(evidence: Evidence, { strangers, hasMajority, stops, flag }: Spli
   const areEmpty = isEmpty(self.holdings) && strangers.every(({ holdings }) => isEmpty(holdings));
   const [first, second] = isStronger(ours, theirs, areEmpty) ? [ours, theirs] : [theirs, ours];
   if (areEmpty) {
-    const isUndecided = !first.works && flag !== null && !first.members.some(hasServed);
-    return isUndecided
-      ? [{ steps: [{ kind: "agree" }], sentences: [SAY.agreeOn(flag)] }]
-      : yieldTo(first, second, flag);
+    const isUndecided = !first.works && flags.length > 0 && !first.members.some(hasServed);
+    return isUndecided ? [wayOf({ kind: "agree", flags })] : yieldTo(first, second, flags);
   }
-  const held = SAY.bothHold(self.name, contentsOf(self.holdings), newest.name, contentsOf(newest.holdings));
   if (mayWeYield || mayTheyYield) {
     const [kept, other] = mayWeYield && mayTheyYield
       ? [first, second]
@@ -84,16 +111,22 @@ function weigh(evidence: Evidence, { strangers, hasMajority, stops, flag }: Spli
       ? [theirs, ours]
       : [ours, theirs];
     const isLastCopy = other.parties.every(({ holdings }) => isEmpty(holdings));
-    return [held, (isLastCopy ? SAY.lastCopy : SAY.hasAll)(kept.name), ...yieldTo(kept, other, flag)];
+    const why = isLastCopy
+      ? SAY.lastCopy(kept.name, keysIn(kept.holdings))
+      : SAY.hasAll(kept.name, joined(other.parties.map(({ name }) => name), "and"));
+    const hasCopies = kept.works && kept.parties.filter(({ holdings }) => !isEmpty(holdings)).length > 1;
+    return [...isLastCopy && hasCopies ? [] : [why], ...yieldTo(kept, other, flags)];
   }
   // The choice that keeps more revisions comes first.
   const [more, less] = weightOf(second) > weightOf(first) ? [second, first] : [first, second];
   const choices = ([[more, less], [less, more]] as const).flatMap(([kept, lost]) =>
-    yieldTo(kept, lost, flag).map((way, at): Way => ({
-      ...(at === 0 ? after(SAY.keepOnly(kept.name, lost.name), way) : way),
+    yieldTo(kept, lost, flags).map(({ steps }): Way => ({
+      steps,
+      sentences: [],
       loses: lost.parties.map(({ name }) => name),
     }))
   );
+  const held = SAY.bothHold(self.name, keysIn(self.holdings), newest.name, keysIn(newest.holdings));
   return [held, SAY.bothHaveWrites(), ...choices];
 }
 
@@ -114,8 +147,8 @@ function isStronger(one: Side, other: Side, areEmpty: boolean): boolean {
   return lead === undefined ? one.name < other.name : lead > 0;
 }
 
-function yieldTo(kept: Side, { parties }: Side, flag: Split["flag"]): Way[] {
-  const recovery = recover(kept, parties.map(({ name }) => name));
+function yieldTo(kept: Side, { parties }: Side, flags: readonly string[]): Way[] {
+  const except = parties.map(({ name }) => name), recovery = recover(kept, except);
   if (kept.stops) return [recovery];
   // A member cannot join by a list that has the wrong address for its host.
   const needsMajority = kept.parties.some((party) => entryOf(party, kept) === undefined) ||
@@ -124,23 +157,30 @@ function yieldTo(kept: Side, { parties }: Side, flag: Split["flag"]): Way[] {
       return entry === undefined || hasServed(entry);
     });
   if (kept.works || !needsMajority) {
-    return [inTurn([...addressUpdate(kept), ...parties.map((party) => join(party, kept, flag))])];
+    // One step at a time: the next diagnosis names the next.
+    return [addressUpdate(kept)[0] ?? join(parties[0]!, kept, flags)];
   }
   const voters = kept.members.filter(({ isLearner }) => !isLearner);
   const isAmong = (some: readonly Party[]) => (voter: typeof voters[number]) =>
     some.some((party) => entryOf(party, kept) === voter);
   const start = startWay(voters.map((voter) => ({
     name: nameOrId(voter),
-    state: isAmong(kept.parties)(voter) ? "up" : isAmong(parties)(voter) ? "unreachable" : "stopped",
+    state: isAmong(kept.parties)(voter)
+      ? "up"
+      : isAmong(parties)(voter)
+      ? "unreachable"
+      : kept.stateOf(voter),
   })));
   return start === null ? [recovery] : [
-    after(SAY.needsMajority(joined(kept.parties.map(({ name }) => name), "and")), start),
-    after(SAY.ifNoMajority(), recovery),
+    after(SAY.needsMajority(kept.name), start),
+    recoverLater(kept, except),
   ];
 }
 
 /** A member that is alone may have stored a URL that it never used, such as a restore's default. */
 export function addressUpdate({ members, parties: [party] }: Pick<Side, "members" | "parties">): Way[] {
   const isStale = members.length === 1 && !members[0]!.peerUrls.some((url) => party!.peerUrls.includes(url));
-  return isStale ? [updateUrl({ ...party!, id: members[0]!.id })] : [];
+  if (!isStale) return [];
+  const { name, peerUrls } = party!;
+  return [wayOf({ kind: "updateUrl", name, id: members[0]!.id, peerUrls, endpoint: endpointAmong(members) })];
 }

@@ -14,7 +14,7 @@ export const START_SENTENCES = {
   awaitsPeers: (found: number, missing: number) => `found ${found} peer(s), waiting for ${missing} more`,
   clusterFull: (token: string) =>
     `failed to join discovery cluster (discovery: cluster is full); discovery token ${token} is used up`,
-  addInstead: () => "join that cluster with etcdctl member add, or use a new token for another",
+  addInstead: () => "join that cluster with member add, or use a new token for another",
   becomesProxy: () => "discovery cluster full, falling back to proxy",
   noOwnRecord: (name: string, list: string) =>
     `cannot find local etcd member "${name}" in SRV records (${list})`,

@@ -11,7 +11,7 @@ export const START_SENTENCES_ZH: typeof START_SENTENCES = {
 
   awaitsPeers: (found, missing) => `已有 ${found} 个成员登记，还要等 ${missing} 个。`,
   clusterFull: (token) => `无法加入：令牌 ${token} 的名额已满（cluster is full）。`,
-  addInstead: () => "要加入该集群，请用 etcdctl member add；要另建集群，请换新令牌。",
+  addInstead: () => "要加入该集群，请用 member add；要另建集群，请换新令牌。",
   becomesProxy: () => "名额已满，改为以代理身份运行（falling back to proxy）。",
   noOwnRecord: (name) => `SRV 记录里找不到 ${name}（cannot find local etcd member）。`,
   addRecord: (urls) => `请添加一条记录，指向它公布的地址 ${urls}。`,

@@ -91,6 +91,7 @@ export function readEtcdDir(image: DiskImage, learnerCountMax = LEARNER_COUNT_MA
     if (entry.index > applied) break;
     applyToMembers(base.members, entry, learnerCountMax);
   }
+  restoreNames(base.members, wal.entries.filter(({ term }) => term === 1));
   const alarms = new Alarms(database.alarms);
   const machine = new StateMachine({ ...database, members: base.members, alarms });
   const term = applied === base.index ? base.term : entries[applied - base.index - 1]!.term;
@@ -256,6 +257,15 @@ function holdsPassword({ kind, data }: Entry): boolean {
     request.kind === "userChangePassword";
   // Since 3.5 the log has the hash.
   return setsPassword && !request.passwordHash.startsWith("$2");
+}
+
+/** etcd's restore writes the members' names only into the entries that add them, which its snapshot covers. */
+function restoreNames(members: ClusterMembers, firstEntries: readonly Entry[]): void {
+  const founders = new ClusterMembers();
+  for (const entry of firstEntries) applyToMembers(founders, entry, LEARNER_COUNT_MAX);
+  for (const { id, name } of founders.list()) {
+    if (members.get(id)?.name === "") members.publish(id, name, []);
+  }
 }
 
 /** Applies an entry to the member list. Its other effects are in the database already. */

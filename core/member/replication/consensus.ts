@@ -105,6 +105,8 @@ export interface ConsensusState extends SavedOf<typeof STATE>, DiskWritesState, 
 }
 
 export class Consensus {
+  /** Only the host reads it, so it is not captured. */
+  writtenCommit: LogIndex = 0;
   readonly #options: MemberOptions;
   readonly #outbox: Outbox;
   #listener: ConsensusListener | null = null;
@@ -323,7 +325,17 @@ export class Consensus {
     this.#isBlocked = this.leads && this.writeInFlight;
   }
 
+  /** Has no effect while a write is in flight. */
+  saveCommit(): void {
+    if (!this.#writes.isIdle) return;
+    const hardState = this.#state.savedHardState = this.#state.hardStateToSave ?? this.#state.savedHardState;
+    this.#state.hardStateToSave = null;
+    const ops = this.#wal.append({ hardState, entries: [], snapshot: null });
+    this.#writes.issue(ops, this.#wal.lastIndex, { ready: null, snapshot: null });
+  }
+
   onWritten(writeId: number): void {
+    this.writtenCommit = this.#state.savedHardState.commit;
     this.#isBlocked = false;
     const { ready, snapshot } = this.#writes.complete(writeId);
     this.#state.recovering = false;

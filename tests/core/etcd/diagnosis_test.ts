@@ -131,23 +131,23 @@ Deno.test("a member with keys is never told to yield to an empty majority, nor t
   ]);
   assert.match(
     textOf(evidence),
-    /n1 holds keys up to revision 6; n2 holds no keys\. Back up n1's .* last copy/,
+    /Back up n1 \(keys up to revision 6\): it may be the last copy/,
   );
   assert.match(
     textOf({ ...evidence, answers: untold }),
-    /Back up both.* lose the writes that only n1's side has/,
+    /n2 holds an unknown number of keys\. Back up both.* choose one/,
   );
 });
 
 Deno.test("a recovery is advised only when the majority has been missing for a while", () => {
   const evidence = served(evidenceOf("refused", "refused"));
 
-  assert.doesNotMatch(textOf(evidence), /force-new-cluster/);
+  assert.doesNotMatch(textOf(evidence), /A lost majority/);
   assert.match(
     textOf({ ...evidence, isStalled: true }),
-    /Start n2 or n3[^]*Stop all .* Compare all .*--force-new-cluster/,
+    /Start n2 or n3[^]*"A lost majority"/,
   );
-  assert.doesNotMatch(textOf({ ...evidenceOf("refused", "refused"), isStalled: true }), /force-new-cluster/);
+  assert.doesNotMatch(textOf({ ...evidenceOf("refused", "refused"), isStalled: true }), /A lost majority/);
 });
 
 Deno.test("a failed dial to itself is a guess that follows the next step, and is dropped once it has served", () => {

@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import type { Prng } from "#core/base/prng.ts";
-import { freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
+import { eventually, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
+import { CTL, run } from "../../ctl/programs.ts";
 import { retryRequest, writes } from "../../local_cluster/terminal.ts";
 import type { Bench } from "../../support/tools.ts";
 
@@ -134,9 +135,14 @@ export class HandCluster {
     const named = (name?: string) => this.members.find((member) => member.name === name);
     const member = named(find(/(?:[Ss]top|Start|[Rr]estart) (infra\d)/)) ?? this.odd, { flags } = member;
     await member.stop();
-    const removed = find(/member remove ([0-9a-f]{8,})/), added = find(/member add \S+ --peer-urls=(\S+\d)/);
-    if (removed) await this.changeMembers("remove", { ID: String(BigInt(`0x${removed}`)) });
-    if (added) await this.changeMembers("add", { peerURLs: [added] });
+    for (const [, words] of advice.matchAll(/ ctl (--endpoints=\S+ member (?:remove \w+|add \S+ \S+))/g)) {
+      // A cluster refuses changes until its members have been connected for a while.
+      await eventually(words!, async () => {
+        const { code, error } = await run(CTL, words!.split(" "));
+        assert(code === 0 || /already exist|not found/.test(error), error);
+        return true;
+      });
+    }
     const renamed = find(/rename (\S+\.etcd|its data directory)/)?.replace(
       "its data directory",
       flags["data-dir"]!,
@@ -148,7 +154,7 @@ export class HandCluster {
     for (
       const [, flag, value] of advice.matchAll(/start \S+ (?:there )?with --(\S+) (existing|http\S+\d)/gi)
     ) flags[flag!] = value!;
-    if (advice.includes("the flags that member add prints")) flags["initial-cluster-state"] = "existing";
+    if (advice.includes("with the settings from")) flags["initial-cluster-state"] = "existing";
     const [, one, other] = /with --(\S+) and --(\S+) swapped/.exec(advice) ?? [];
     if (one && other) [flags[one], flags[other]] = [flags[other]!, flags[one]!];
     await member.start();

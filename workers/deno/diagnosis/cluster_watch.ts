@@ -14,7 +14,7 @@ import { formerMembers } from "#core/etcd/diagnosis/fork.ts";
 import { holdingsOf } from "#core/etcd/diagnosis/holdings.ts";
 import { lostLog, removal, showsRemoval } from "#core/etcd/diagnosis/last_words.ts";
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
-import { inEnglish, SAY } from "#core/etcd/diagnosis/sentences.ts";
+import { inEnglish, SAY, withCommandLines } from "#core/etcd/diagnosis/sentences.ts";
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { contentsOf } from "#core/etcd/diagnosis/ways.ts";
 import type { MemberInfo } from "#core/member/io.ts";
@@ -189,8 +189,10 @@ export class ClusterWatch {
       return true;
     }
     // The numbers in a text change with every write.
-    const problems = this.#previous = findings.map(({ kind, sentences }) =>
-      `${kind} ${sentences[0]!.text} ${sentences.map((sentence) => sentence.kind)}`
+    const problems = this.#previous = findings.map(({ kind, sentences, ways }) =>
+      `${kind} ${sentences[0]!.text} ${sentences.map((sentence) => sentence.kind)} ${
+        ways.flatMap(({ steps }) => steps.map((step) => "name" in step ? step.name : ""))
+      }`
     );
     const lacksMajority = findings.some(({ kind }) => kind === "waiting" || kind === "majorityLost");
     if (member.leader !== null || lacksMajority) this.#electingSinceMs = nowMs;
@@ -216,7 +218,7 @@ export class ClusterWatch {
     const { sentences, ways } = finding;
     // On a terminal, each way begins a paragraph.
     const text = sentences.map((one) =>
-      (ways.some((way) => way.sentences[0] === one) ? "\n" : " ") + one.text
+      (ways.some((way) => way.sentences[0] === one) ? "\n" : " ") + withCommandLines(one)
     );
     this.#parts.log[level]("diagnosis", text.join("").trimStart(), fieldsOf(finding));
   }

@@ -3,6 +3,7 @@
 //   /_etcd/registry/TOKEN/_config/size     the size of the cluster, put by whoever starts it
 //   /_etcd/registry/TOKEN/members/ID       name=peer-url
 
+import { FLOTILLA } from "#core/base/command_name.ts";
 import { create, toBinary } from "@bufbuild/protobuf";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import type { Refusal } from "#core/base/refusal.ts";
@@ -31,7 +32,7 @@ export function v3Registry(source: V3Discovery): Registry | Refusal {
   return {
     token,
     service: endpoints.join(","),
-    remedy: `use a new token: etcdctl put ${PREFIX}/TOKEN/_config/size 3 at the discovery service`,
+    remedy: `use a new token: ${FLOTILLA} ctl put ${PREFIX}/TOKEN/_config/size 3 at the discovery service`,
     async readSize() {
       const key = utf8(`${PREFIX}/${token}/_config/size`);
       const { kvs: [size] } = await client.call(KV.method.range, { key }, true);

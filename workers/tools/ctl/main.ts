@@ -26,7 +26,7 @@ async function main(): Promise<number> {
     endpoints: ["127.0.0.1:2379"],
     processes: [],
     unixSeconds: Math.floor(Date.now() / 1000),
-    process: { name: `${FLOTILLA} ctl`, variable: (name) => Deno.env.get(name), readInput },
+    program: { name: `${FLOTILLA} ctl`, variable: (name) => Deno.env.get(name), readInput },
   }));
   if (typeof parsed === "number") return parsed;
   return await drive(parsed.command.run(parsed.call), executorOf(parsed.call)) ?? EXIT.success;

@@ -67,7 +67,7 @@ function readState({ file, skipHashCheck, bumpRevision }: RestoreCommand): Backe
   } catch (cause) {
     return refusal(
       `cannot read ${file}: ${errorText(cause)}`,
-      "name the file that `etcdctl snapshot save` wrote",
+      "name the file that `snapshot save` wrote",
     );
   }
   const state = readSnapshotFile(bytes, { skipHashCheck });
