@@ -7,6 +7,9 @@ export class InvariantViolation extends Error {
   override name = "InvariantViolation";
 }
 
+/** The one violation that an operator can cause: the disk lacks entries that this member has acknowledged. */
+export class LostLog extends InvariantViolation {}
+
 /**
  * Checks an invariant. Put the relevant numbers into the message.
  * @throws InvariantViolation when `fact` is false.

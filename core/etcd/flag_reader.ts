@@ -27,7 +27,11 @@ export interface GivenFlags {
   asked: { readonly kind: "help"; readonly text: string } | { readonly kind: "version" } | null;
 }
 
-export function readArguments(argv: readonly string[]): GivenFlags {
+/** @param more flags to accept besides etcd's. */
+export function readArguments(
+  argv: readonly string[],
+  more: ReadonlyMap<string, Flag> = new Map(),
+): GivenFlags {
   const given: GivenFlags = { values: new Map(), errors: [], warnings: [], asked: null };
   for (let at = 0; at < argv.length; at++) {
     const argument = argv[at]!;
@@ -47,7 +51,7 @@ export function readArguments(argv: readonly string[]): GivenFlags {
     } else if (name === "version" && text !== "false") {
       given.asked ??= { kind: "version" };
     } else {
-      const flag = FLAGS_BY_NAME.get(name);
+      const flag = FLAGS_BY_NAME.get(name) ?? more.get(name);
       const next = argv[at + 1];
       if (text === undefined && flag !== undefined && isBoolean(flag)) text = "true";
       // For an unknown flag, a missing value would only be a second error about the same mistake.
@@ -56,7 +60,7 @@ export function readArguments(argv: readonly string[]): GivenFlags {
         at += 1;
       }
       if (flag === undefined) {
-        const meant = nearestFlag(name);
+        const meant = nearestFlag(name, more.keys());
         const advice = meant === null ? "--help lists the flags" : `did you mean --${meant}?`;
         given.errors.push(
           `flag provided but not defined: -${visible(name)}; ${strayCharacterAdvice(name) ?? advice}`,

@@ -1,15 +1,17 @@
 // Every flag of etcd, with its support in Flotilla. Parsing, defaults, environment variables and --help all
 // use this table. Where a release renamed a flag, both names work.
 
+import { FLOTILLA } from "../base/command_name.ts";
 import { nearestWord } from "../base/nearest_word.ts";
 
 /** The supported flags, in the format of --help. `FLAGS` parses their names and defaults from this text. */
 const SUPPORTED_HELP = `
-Member:
   --name 'default'
     Human-readable name for this member; unique in the cluster.
   --data-dir ''
     Directory of this member's data. Empty: \${name}.etcd in the current directory.
+
+Member:
   --etcd-release '3.4'
     The etcd release to emulate: 3.4, 3.5, 3.6 or 3.7. The data directory remembers it, and a joining member adopts its cluster's. Not an etcd flag.
   --wal-dir ''
@@ -216,6 +218,7 @@ Proxy:
 Experimental:
   --experimental-flotilla-trace 'false'
     Serve a live trace of votes, messages, timers and log at GET /flotilla/trace on the client port. Not an etcd flag.
+    Without this flag, a member that starts alone or with --join or --host serves it while authentication is off.
   --experimental-flotilla-release '3.4'
     Older name of --etcd-release.
   --experimental-enable-lease-checkpoint 'false'
@@ -331,11 +334,19 @@ export const FLAGS: readonly Flag[] = [
 
 export const FLAGS_BY_NAME: ReadonlyMap<string, Flag> = new Map(FLAGS.map((flag) => [flag.name, flag]));
 
+/** Flotilla's own flags, which join/shorthand.ts replaces with etcd's. */
+export const SHORTHAND_FLAGS: ReadonlyMap<string, Flag> = new Map(
+  ["join", "host"].map((name) => [name, { name, default: "", support: { kind: "served" } }]),
+);
+
+/** Without any of these, a new member starts a cluster of its own. */
+export const MEMBER_LIST_FLAGS = ["initial-cluster", "discovery", "discovery-srv", "discovery-token"];
+
 /** The flag that a misspelt name probably means; null when none is close. */
-export function nearestFlag(name: string): string | null {
+export function nearestFlag(name: string, more: Iterable<string> = []): string | null {
   // A name this long is not a typo, and its edit distance would be slow to compute.
   if (name.length > 100) return null;
-  return nearestWord(name.toLowerCase().replaceAll("_", "-"), [...FLAGS_BY_NAME.keys()]);
+  return nearestWord(name.toLowerCase().replaceAll("_", "-"), [...FLAGS_BY_NAME.keys(), ...more]);
 }
 
 /** Whether a flag needs no value. */
@@ -353,13 +364,30 @@ export function helpText(): string {
   const ignored = FLAGS.map(({ name, support }) =>
     support.kind === "ignored" ? `  --${name}: ${support.why}\n` : ""
   );
-  return `Usage:
-  member [flags]     Start a member. Flags are etcd's: --flag value, --flag=value or -flag.
-  member --version   Print the version.
-  member --help      Print this text.
+  return `Usage: ${FLOTILLA} member [FLAGS]
 
-Each flag can also be set by an environment variable: ETCD_DATA_DIR for --data-dir. The command line takes precedence.
-${SUPPORTED_HELP}
+Runs one etcd-compatible server. For a cluster of three, run each line in a terminal of its own:
+  ${FLOTILLA} member
+  ${FLOTILLA} member --join localhost:2379
+  ${FLOTILLA} member --join localhost:2379
+  ${FLOTILLA} ctl put hello world
+
+Across machines, start the first with its own address, and join it from the others:
+  ${FLOTILLA} member --host 192.168.1.5
+  ${FLOTILLA} member --join 192.168.1.5
+
+Or run three members in one terminal:
+  ${FLOTILLA} cluster start
+
+Main flags:
+  --join ADDRESS
+    Join the cluster of the member at this client address, or resume after a stop. Picks a name, ports and a directory.
+  --host ADDRESS[:PORT]
+    Serve clients at this address of this machine, on port 2379 or PORT, and peers on the next port.${SUPPORTED_HELP}
 Accepted, without effect:
-${ignored.join("")}`;
+${ignored.join("")}
+Write --flag value, --flag=value or -flag. --version prints the version.
+Except for --join and --host, each flag can also be set by an environment variable: ETCD_DATA_DIR for --data-dir.
+The command line takes precedence. Examples are at the top of this text.
+`;
 }

@@ -3,7 +3,15 @@
 
 import { readAuthToken } from "./auth_token_flag.ts";
 import { checkSupport, FlagReader, type GivenFlags, readArguments, readEnvironment } from "./flag_reader.ts";
-import { envNameOf, type Flag, FLAGS, FLAGS_BY_NAME, isBoolean, nearestFlag } from "./flag_table.ts";
+import {
+  envNameOf,
+  type Flag,
+  FLAGS,
+  FLAGS_BY_NAME,
+  isBoolean,
+  MEMBER_LIST_FLAGS,
+  nearestFlag,
+} from "./flag_table.ts";
 import { mayBeProxy, readStartFlags } from "./start_flags.ts";
 import { integerOf, integerOfYaml } from "./integer.ts";
 import { readRecentConfig, type RecentConfig } from "./recent_config.ts";
@@ -182,6 +190,9 @@ function buildConfig(reader: FlagReader, release: ReleaseName, warnings: readonl
     recent,
     /** Whether the member serves its live trace at /flotilla/trace. */
     traceServed: reader.boolean("experimental-flotilla-trace"),
+    isTraceGiven: reader.isGiven("experimental-flotilla-trace"),
+    /** Whether the flags say who the other members are, or how to find them. */
+    namesMembers: MEMBER_LIST_FLAGS.some((flag) => reader.isGiven(flag)),
     /** The member answers like this etcd release. */
     release,
     isReleaseGiven: givenRelease(reader) !== null,

@@ -94,6 +94,19 @@ export function listedMembers(config: MemberConfig): InitialCluster | null {
   return initial.kind === "errors" ? null : initial;
 }
 
+/** The value of --initial-cluster for a member that has been added to these. The list may not have it yet. */
+export function initialClusterWith(
+  members: readonly MemberInfo[],
+  added: Pick<MemberInfo, "name" | "peerUrls">,
+): string {
+  const others = members.filter(({ peerUrls }) => !peerUrls.some((url) => added.peerUrls.includes(url)));
+  // The list groups URLs by name, but a cluster's names may be empty or equal.
+  const isUnique = (name: string) =>
+    name !== "" && [...others, added].filter((one) => one.name === name).length === 1;
+  return [...others.map((one) => isUnique(one.name) ? one : { ...one, name: one.id }), added]
+    .flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join();
+}
+
 function localMemberErrors(
   config: MemberConfig,
   urlsByName: ReadonlyMap<string, readonly string[]>,

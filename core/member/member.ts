@@ -290,6 +290,11 @@ export class Member {
     return this.#service.activity;
   }
 
+  /** Emits trace events while it is watched, even without the option `trace`. */
+  setWatched(isWatched: boolean): void {
+    this.#outbox.traces = isWatched || this.#options.trace;
+  }
+
   get leads(): boolean {
     return this.#consensus.leads;
   }

@@ -7,7 +7,7 @@ import type { RaftFacts } from "./facts/raft_facts.ts";
 
 export class Outbox {
   /** Check this before doing work for a trace event: when it is false, `trace` drops the event. */
-  readonly traces: boolean;
+  traces: boolean;
   /** Adds facts to each event; null if they are not wanted. */
   facts: RaftFacts | null = null;
   readonly #outputs = new Batch<Output>();

@@ -30,6 +30,7 @@ const CHECK_GROUPS = ["style", "types"];
 const LONG_FORMS: readonly TestRun[] = [
   { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
   { file: "tests/command/install_e2e_test.ts", args: ["--all"] },
+  { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/live_lessons_e2e_test.ts", args: ["--all"] },
   { file: "tests/setup/life_e2e_test.ts", args: ["--all"] },
   { file: "tests/setup/procedures/procedures_e2e_test.ts", args: ["--all"] },

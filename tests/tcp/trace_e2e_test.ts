@@ -41,8 +41,8 @@ function read(stream: TraceStream, response = new StubResponse()): StubResponse 
 
 Deno.test("a stalled reader misses trace lines, is told how many, and is eventually disconnected", async () => {
   let viewCount = 0;
-  const member = { view: () => (viewCount += 1, WATCHED_VIEW), machine: new StateMachine() };
-  const stream = new TraceStream(member, SELF, 2);
+  const member = { view: () => (viewCount += 1, WATCHED_VIEW), machine: new StateMachine(), setWatched() {} };
+  const stream = new TraceStream(member, SELF, { beatMs: 2 });
   try {
     const stuck = read(stream);
     stuck.writableLength = 1 << 20;
@@ -78,7 +78,7 @@ Deno.test("a stalled reader misses trace lines, is told how many, and is eventua
   }
 });
 
-Deno.test("without its flag there is no trace, and no mention of it", async () => {
+Deno.test("a member of a static cluster serves no trace without the flag, and mentions none", async () => {
   await withBench(async (bench) => {
     const [ports] = freePorts(1);
     await bench.member(singleMemberFlags(bench, "alone", ports!)).ready();

@@ -20,7 +20,8 @@ const SERVER = [
   "--allow-net",
   // systemd is notified over a Unix datagram socket.
   "--unstable-net",
-  "--allow-sys=hostname",
+  // The error for a wrong --host lists this machine's addresses.
+  "--allow-sys=hostname,networkInterfaces",
   // Libraries read these debug switches when they load. They see them as unset.
   "--ignore-env=LOG_STREAM,LOG_TOKENS,NODE_DEBUG,WS_NO_BUFFER_UTIL,WS_NO_UTF_8_VALIDATE",
 ];

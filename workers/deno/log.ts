@@ -133,18 +133,36 @@ export function writeLine(line: string): void {
   else consoleLog.write("warn", "etcdmain", line);
 }
 
-/** Prints why the process is about to exit. */
-export function writeFatal(line: string, fields: object = {}): void {
+/**
+ * Prints why the process is about to exit.
+ * @param cause is never wrapped: it may be one of etcd's sentences, for which scripts wait even on a terminal.
+ */
+export function writeFatal(cause: string, remedy = "", fields: object = {}): void {
+  const line = remedy === "" ? cause : `${cause}; ${remedy}`;
   if (consoleLog !== null) consoleLog.write("fatal", "etcdmain", line, { msg: line, ...fields });
-  else if (Deno.stderr.isTerminal()) writeBlock(Deno.stderr, "error:", line);
-  else writeTo(Deno.stderr, `error: ${line}`);
+  else if (!Deno.stderr.isTerminal()) writeTo(Deno.stderr, `error: ${line}`);
+  else writeBlock(Deno.stderr, `error: ${cause}${remedy && ";"}`, remedy);
 }
 
-/** For a terminal: indented, broken between words, and with an empty line around each paragraph. */
+/** Prints lines for a person at the terminal, set apart from etcd's log. Indented lines hold commands. */
+export function writeStory(...lines: readonly string[]): void {
+  if (lines.length === 0) return;
+  writeTo(Deno.stdout, "");
+  for (const line of lines) {
+    if (isCommand(line)) writeTo(Deno.stdout, `  ${line}`);
+    else writeTo(Deno.stdout, `==> ${line}`, !Deno.noColor);
+  }
+}
+
+function isCommand(line: string): boolean {
+  return line.startsWith("  ");
+}
+
+/** For a terminal: indented, with an empty line around each paragraph. A command stays on one row, for pasting. */
 function writeBlock(output: LogOutput, heading: string, text: string): void {
   const paragraphs = text.split("\n").flatMap((
     one,
-  ) => [...terminalRows(one, 2).map((row) => `  ${row}`), ""]);
+  ) => [...(isCommand(one) ? [one] : terminalRows(one, 2)).map((row) => `  ${row}`), ""]);
   for (const row of ["", heading, ...paragraphs]) writeTo(output, row);
 }
 
@@ -162,8 +180,9 @@ function columnCount(): number {
   }
 }
 
-function writeTo(output: LogOutput, line: string): void {
-  const bytes = Buffer.from(terminalText(line.replaceAll(/[\r\n]+/g, " ")) + "\n");
+function writeTo(output: LogOutput, line: string, isBold = false): void {
+  const text = terminalText(line.replaceAll(/[\r\n]+/g, " "));
+  const bytes = Buffer.from(isBold ? `\x1b[1m${text}\x1b[0m\n` : `${text}\n`);
   try {
     for (let at = 0; at < bytes.length;) at += output.writeSync(bytes.subarray(at));
   } catch {

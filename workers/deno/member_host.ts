@@ -42,6 +42,8 @@ export interface SpecialSettings {
   readonly raft?: MemberOptions["raft"];
   /** How long the leader may batch entries for this member, which must be a learner. */
   readonly entriesEveryMs?: number;
+  /** Serves the live trace unless a flag decides. */
+  readonly tracesByDefault?: boolean;
   /** Reads the flags again, with the defaults of a release that the data directory or the cluster implies. */
   readonly configFor?: (release: ReleaseName) => MemberConfig;
 }
@@ -217,6 +219,7 @@ async function runStored(
   const isRestart = identity !== null, namesUsers = clientTls?.namesUsers ?? false;
   return runMember({
     ...{ config, log, network, peerTls, namesUsers, tokens, disk, options, isRestart },
+    tracesByDefault: special.tracesByDefault ?? false,
     ...ports,
     ...recovery,
   });
@@ -318,6 +321,7 @@ async function startAsProxy(
   await notifySystemd(log);
   return {
     kind: "running",
+    config,
     serving: Promise.resolve(),
     ended: new Promise(() => {}),
     stop: () => proxy.stop(),

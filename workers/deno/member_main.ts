@@ -8,14 +8,19 @@ import {
   parseCommandLine,
   parseConfigValues,
 } from "#core/etcd/flags.ts";
+import { LostLog } from "#core/base/assert.ts";
+import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
+import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { NEXT_STEP } from "./diagnosis/cluster_watch.ts";
-import { isConsoleJson, type Log, openLog, writeFatal } from "./log.ts";
+import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./log.ts";
 import { startMember } from "./member_host.ts";
-import type { Refusal } from "#core/base/refusal.ts";
-import { usageHints } from "./usage_hints.ts";
+import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { narrate, type Tell } from "./narration.ts";
+import type { ListenRefusal } from "./net/listen.ts";
+import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
 
@@ -25,7 +30,14 @@ const EXIT_FAILED = 1;
 async function main(): Promise<number> {
   const subcommand = SUBCOMMANDS[Deno.args[0] ?? ""];
   if (subcommand !== undefined) return await subcommand(Deno.args.slice(1));
-  const parse = await readCommandLine(), command = parse();
+  // Deno lists only the variables that the member may read.
+  const env = new Map(Object.entries(Deno.env.toObject())), shorthand = readShorthand(Deno.args, env);
+  if (shorthand?.kind === "refused") {
+    writeFatal(shorthand.message, shorthand.remedy);
+    return EXIT_BAD_FLAGS;
+  }
+  // --join has not chosen its URLs yet, but the other flags are checked before it changes anything.
+  const parse = await parserFor(env), command = parse(shorthand ? hostArguments(shorthand) : Deno.args);
   switch (command.kind) {
     case "help":
       console.log(command.text.trimEnd());
@@ -44,13 +56,51 @@ async function main(): Promise<number> {
   const { log } = opened;
   // Before the start, because a misspelt variable may be the reason why it fails.
   for (const line of command.warnings) log.warn("etcdmain", line);
-  // A release changes only defaults, so the flags stay valid.
-  const started = await startMember(command, log, { configFor: (release) => parse(release) as MemberConfig });
+  return await run({ parse, shorthand, log, isStatic: command.namesMembers && shorthand === null });
+}
+
+type Parse = (args: readonly string[], release?: ReleaseName) => CommandLine;
+
+async function run({ parse, shorthand, log, isStatic }: {
+  readonly parse: Parse;
+  readonly shorthand: Shorthand | null;
+  readonly log: Log;
+  /** The user has listed the members, as for etcd. */
+  readonly isStatic: boolean;
+}): Promise<number> {
+  const isTerminal = Deno.stdout.isTerminal() && !isConsoleJson();
+  const tell: Tell = isTerminal
+    ? writeStory
+    : (...lines) => lines.forEach((line) => log.info("flotilla", line));
+  const configOf = (args: readonly string[]) => {
+    const command = parse(args);
+    return command.kind === "errors" ? refusal(command.errors.join("; "), "") : command as MemberConfig;
+  };
+  const start = async (args: readonly string[]) => {
+    const config = configOf(args);
+    if (config.kind === "refused") return config;
+    // A release changes only defaults, so the flags stay valid.
+    const configFor = (release: ReleaseName) => parse(args, release) as MemberConfig;
+    const started = await startMember(config, log, { configFor, tracesByDefault: !isStatic });
+    return started.kind === "running" || isStatic || shorthand?.join.length
+      ? started
+      : withHints(started, config);
+  };
+  // Ctrl-C ends any other start at once, but a join must be undone.
+  const interruption = new AbortController(), { signal } = interruption;
+  const interrupted = shorthand?.join.length ? waitForSignal(log).finally(() => interruption.abort()) : null;
+  const started = shorthand === null
+    ? await start(Deno.args)
+    : await (await import("./join/start.ts")).startByShorthand(
+      { shorthand, parse: configOf, tell, signal },
+      start,
+    );
+  if (started === null) return 0;
   if (started.kind === "refused") return refuse(started);
-  if (Deno.stdout.isTerminal() && !isConsoleJson()) {
-    void started.serving.then(() => console.log(usageHints(command.advertiseClientUrls)));
-  }
-  const reason = await Promise.race([started.ended, waitForSignal(log)]);
+  const ending = Promise.race([started.ended, interrupted ?? waitForSignal(log)]);
+  if (shorthand !== null) tell(reachOf(started.config));
+  if (isTerminal || shorthand !== null) void welcome(started, tell, ending);
+  const reason = await ending;
   await started.stop();
   if (reason === "signal") return 0;
   if (isLostLog(reason)) await started.explain?.("lostLog");
@@ -59,8 +109,25 @@ async function main(): Promise<number> {
   return code;
 }
 
+async function welcome(
+  { serving, local, config }: RunningMember,
+  tell: Tell,
+  ending: Promise<unknown>,
+): Promise<void> {
+  await serving;
+  if (local !== undefined) void ending.then(narrate(local, tell));
+  tell(...usageHints(config, local?.member.machine.members.list() ?? []));
+}
+
+function withHints(refused: ListenRefusal, config: MemberConfig): Refusal {
+  if (refused.takenPortFlag !== "listen-peer-urls" && refused.takenPortFlag !== "listen-client-urls") {
+    return refused;
+  }
+  return { ...refused, remedy: `${refused.remedy}.\n${takenPortHints(config, refused.takenPortFlag)}` };
+}
+
 function isLostLog(reason: StopReason | Refusal): boolean {
-  return reason.kind === "violation" && reason.error.message.startsWith("told to commit");
+  return reason.kind === "violation" && reason.error instanceof LostLog;
 }
 
 /** @returns the exit code. */
@@ -95,14 +162,14 @@ const SUBCOMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<
   "grpc-proxy": async (args) => (await import("./grpc_proxy/command.ts")).runGrpcProxy(args),
 };
 
-async function readCommandLine(): Promise<(release?: ReleaseName) => CommandLine> {
-  // Deno lists only the variables that the member may read.
-  const env = new Map(Object.entries(Deno.env.toObject()));
+async function parserFor(env: ReadonlyMap<string, string>): Promise<Parse> {
   const path = configFileOf(Deno.args, env);
-  if (path === "") return (release) => parseCommandLine(Deno.args, env, release);
+  if (path === "") return (args, release) => parseCommandLine(args, env, release);
   const { readConfigFile } = await import("./start/config_file.ts");
   const file = readConfigFile(path);
-  if (file.kind === "values") return (release) => parseConfigValues(path, file.values, file.remarks, release);
+  if (file.kind === "values") {
+    return (_, release) => parseConfigValues(path, file.values, file.remarks, release);
+  }
   return () => ({ kind: "errors", errors: [`${file.message}; ${file.remedy}`] });
 }
 
@@ -114,9 +181,7 @@ function describeWriteFailure(error: string): string {
 }
 
 function refuse({ message, remedy, ways }: StartRefusal): number {
-  writeFatal(remedy === "" ? message : `${message}; ${remedy}`, {
-    ways: ways?.map(({ steps }) => ({ steps })),
-  });
+  writeFatal(message, remedy, { ways: ways?.map(({ steps }) => ({ steps })) });
   return EXIT_FAILED;
 }
 

@@ -2,7 +2,8 @@
 // stops.
 
 import { MemberDriver, type StopReason } from "#core/member/driver.ts";
-import type { Input, MemberInfo, Output } from "#core/member/io.ts";
+import type { MemberId } from "#core/base/ids.ts";
+import type { ClientRequest, ClientResponse, Input, MemberInfo, Output } from "#core/member/io.ts";
 import { RELEASES } from "#core/member/release.ts";
 import { readSnapshot } from "#core/member/replication/state_snapshot.ts";
 import { MemberServices, type ServedMember } from "./client/member_services.ts";
@@ -29,6 +30,9 @@ const SAVE_CHECK_MS = 5;
 
 export interface RunningMember {
   readonly kind: "running";
+  readonly config: ServedMember["config"];
+  /** A proxy has none. */
+  readonly local?: LocalMember;
   /** Resolves when it has a leader and has caught up. */
   readonly serving: Promise<void>;
   /** Resolves when the member stops by itself. */
@@ -37,6 +41,13 @@ export interface RunningMember {
   stop(): Promise<void>;
   /** Logs what the member holds, and how it can return. Call it after `stop`. */
   explain?(why: "removed" | "lostLog"): Promise<void>;
+}
+
+/** Access to a member from within its process. */
+export interface LocalMember {
+  readonly member: ServedMember["member"];
+  readonly reaches: (peer: MemberId) => boolean;
+  readonly request: (request: ClientRequest) => Promise<ClientResponse>;
 }
 
 export interface MemberParts extends ServedMember {
@@ -106,12 +117,15 @@ export function runMember(parts: MemberParts): RunningMember {
     isStopped = true;
     await services.close();
   };
+  const local = localMember(parts, driver), explain = watch.explain.bind(watch);
+  return { kind: "running", config, local, serving: serving.promise, ended, stop, explain };
+}
+
+function localMember({ member, network }: MemberParts, driver: MemberDriver): LocalMember {
   return {
-    kind: "running",
-    serving: serving.promise,
-    ended,
-    stop,
-    explain: (why) => watch.explain(why),
+    member,
+    reaches: (peer) => network.stateOf(peer) === "up",
+    request: (request) => new Promise((resolve) => driver.request(request, resolve, { kind: "member" })),
   };
 }
 

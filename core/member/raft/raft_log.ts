@@ -13,7 +13,7 @@
 // It is etcd's raftLog and unstable in one: entries stay in memory until compaction, so no read waits for a
 // disk.
 
-import { violated } from "../../base/assert.ts";
+import { LostLog, violated } from "../../base/assert.ts";
 import type { LogIndex, Term } from "../../base/ids.ts";
 import type { LogPosition } from "./log_position.ts";
 import type { Entry, Snapshot } from "./types.ts";
@@ -186,7 +186,7 @@ export class RaftLog {
   commitTo(index: LogIndex): boolean {
     if (index <= this.#commit) return false;
     if (index > this.lastIndex) {
-      violated(
+      throw new LostLog(
         `told to commit ${index}, but the log ends at ${this.lastIndex}: entries once acknowledged are lost`,
       );
     }

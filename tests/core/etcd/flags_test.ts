@@ -68,6 +68,8 @@ Deno.test("without flags a member has etcd's defaults", () => {
       corruptionChecks: { atStart: false, intervalMs: 0 },
     },
     traceServed: false,
+    isTraceGiven: false,
+    namesMembers: false,
     v2: { isServed: true, refusingPhase: null },
     release: "3.4",
     learnerCountMax: 1,

@@ -32,6 +32,7 @@ import AttachBar from "./AttachBar.svelte";
 import AttachStage from "./AttachStage.svelte";
 import ConnectForm from "./ConnectForm.svelte";
 import { type Endpoint, hostOf } from "./endpoints.ts";
+import { endpointsToView, isLocalCommand } from "./local_command.ts";
 import { LocalControl } from "./local_control.svelte.ts";
 import type { Login } from "./login.ts";
 import { setWords, Words } from "./words.svelte.ts";
@@ -49,6 +50,13 @@ $effect(() => {
   void untrack(() => control && attachment.connectLocal(control))?.then((answers) => {
     if (!answers) page.notice = () => text.runnerGone;
   });
+});
+
+// So does the address that `cluster view` prints.
+$effect(() => {
+  const url = router.place.query.get("view");
+  if (!isLocalCommand(url)) return;
+  void endpointsToView(url).then((endpoints) => endpoints && attachment.connect(endpoints));
 });
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {

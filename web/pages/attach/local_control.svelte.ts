@@ -13,8 +13,8 @@ import {
   PROCESS_ACTIONS,
   RELAY_ACTIONS,
 } from "#core/cluster/local_status.ts";
-import { isLoopback } from "./endpoints.ts";
 import { type InjectedFault, injectedFaults } from "./injected_faults.ts";
+import { isLocalCommand } from "./local_command.ts";
 import type { Login } from "./login.ts";
 import { pause } from "./pause.ts";
 
@@ -36,13 +36,8 @@ export class LocalControl {
   readonly #url: string;
   #askedCount = 0;
 
-  /**
-   * Null unless both this page and the address are on this machine: a link must not make the page call other
-   * hosts.
-   */
   static at(url: string | null): LocalControl | null {
-    const isLocal = url !== null && /^http:\/\/127\.0\.0\.1:\d{1,5}\/[0-9a-f]{32}$/.test(url);
-    return isLocal && isLoopback(location.hostname) ? new LocalControl(url) : null;
+    return isLocalCommand(url) ? new LocalControl(url) : null;
   }
 
   private constructor(url: string) {

@@ -10,6 +10,7 @@ import {
   type MessageShape,
   toBinary,
 } from "@bufbuild/protobuf";
+import type { EtcdError } from "#core/base/etcd_error.ts";
 import { Auth } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
 import { GrpcChannel } from "../grpc/grpc_channel.ts";
@@ -29,6 +30,10 @@ export interface Login {
 
 /** A call that the cluster refused, or that no member answered. The message is etcd's. */
 export class ClusterError extends Error {}
+
+export function isClusterError(error: unknown, ...kinds: readonly EtcdError[]): boolean {
+  return error instanceof ClusterError && kinds.some(({ message }) => message === error.message);
+}
 
 export class ApiClient {
   readonly channel: GrpcChannel;

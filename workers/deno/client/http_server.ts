@@ -19,7 +19,7 @@ export interface HttpServerParts extends MonitoringParts {
   readonly gateway: JsonGateway;
   /** Null where the v2 API is not served. */
   readonly v2: V2Api | null;
-  /** Null without --experimental-flotilla-trace. */
+  /** Null where no trace is served. */
   readonly trace: TraceStream | null;
   /** --cors: the origins that may use the API from a web page; "*" for all. */
   readonly origins: readonly string[];
@@ -46,7 +46,7 @@ export function createHttpServer(parts: HttpServerParts): http.Server {
     if (name === "v2" && v2 !== null) return void v2.answer(exchange);
     request.resume();
     if (name === "preflight") return void response.writeHead(200).end();
-    if (name === "trace" && trace !== null) return trace.answer(response);
+    if (name === "trace" && trace?.isServed) return trace.answer(response);
     if (name === "vars") {
       return answer(response, 200, "application/json; charset=utf-8", debugVars(parts.member));
     }
@@ -55,7 +55,7 @@ export function createHttpServer(parts: HttpServerParts): http.Server {
       response,
       200,
       "application/json",
-      versionJson(parts.versions(), trace === null ? undefined : TRACE_PATH),
+      versionJson(parts.versions(), trace?.isServed ? TRACE_PATH : undefined),
     );
   }, {
     policy: () => policy,

@@ -46,6 +46,8 @@ export interface ServedMember extends ClientPorts {
   readonly disk: FileDisk;
   readonly options: MemberOptions;
   readonly member: Member;
+  /** Serves the live trace unless a flag decides. */
+  readonly tracesByDefault: boolean;
 }
 
 export class MemberServices {
@@ -78,7 +80,11 @@ export class MemberServices {
       streamCountMax: config.maxConcurrentStreams,
       bodyBytesMax: 2 * (maxRequestBytes + GRPC_OVERHEAD_BYTES),
     });
-    this.#trace = config.traceServed ? new TraceStream(member, options.id) : null;
+    // Without the gateway, a web page cannot read the keys, so it must not see them in the trace.
+    const isByDefault = parts.tracesByDefault && !config.isTraceGiven && config.jsonGateway;
+    this.#trace = config.traceServed || isByDefault
+      ? new TraceStream(member, options.id, { isByDefault })
+      : null;
     const metrics = {
       ...{ api: this.#api, member, network, disk: parts.disk, ...state },
       quotaBytes: options.quotaBackendBytes,

@@ -1,6 +1,8 @@
 // GET /flotilla/trace: a live trace of this member. It sends ten lines of JSON a second until the reader
-// disconnects. It is served only with --experimental-flotilla-trace, because it shows keys and values of the
-// newest entries to every client, like the API itself, and each line needs a view of the member.
+// disconnects. It costs nothing without a reader.
+//
+// Readers do not log in. With --experimental-flotilla-trace and authentication, they get labels without keys
+// and values. Without the flag, they get nothing while authentication is on.
 //
 // A slow reader gets fewer lines, with the number of missed ones. Nothing is stored for it. A reader that
 // receives nothing for a while is disconnected.
@@ -20,7 +22,7 @@ const WAITING_BYTES_MAX = 256 * 1024;
 /** Missed lines in a row after which a reader is disconnected: half a minute. */
 const MISSED_BEATS_MAX = 300;
 
-type TracedMember = Pick<Member, "view" | "machine">;
+type TracedMember = Pick<Member, "view" | "machine" | "setWatched">;
 
 interface Reader {
   readonly response: http.ServerResponse;
@@ -34,11 +36,17 @@ export class TraceStream {
   #timer: ReturnType<typeof setInterval> | null = null;
 
   readonly #beatMs: number;
+  readonly #isByDefault: boolean;
 
-  constructor(member: TracedMember, self: MemberId, beatMs = BEAT_MS) {
+  constructor(member: TracedMember, self: MemberId, { beatMs = BEAT_MS, isByDefault = false } = {}) {
+    this.#isByDefault = isByDefault;
     this.#member = member;
     this.#beatMs = beatMs;
     this.#collector = new TraceCollector(self);
+  }
+
+  get isServed(): boolean {
+    return !this.#isByDefault || !this.#member.machine.auth.enabled;
   }
 
   get readerCount(): number {
@@ -58,6 +66,7 @@ export class TraceStream {
     }
     const reader: Reader = { response, missed: 0 };
     this.#readers.add(reader);
+    this.#member.setWatched(true);
     this.#timer ??= setInterval(() => this.#beat(), this.#beatMs);
     response.on("close", () => this.#drop(reader));
     response.writeHead(200, { "Content-Type": "application/x-ndjson", "Cache-Control": "no-store" });
@@ -77,13 +86,17 @@ export class TraceStream {
     if (this.#readers.size > 0 || this.#timer === null) return;
     clearInterval(this.#timer);
     this.#timer = null;
+    this.#member.setWatched(false);
     this.#collector.clear();
   }
 
   #beat(): void {
+    if (!this.isServed) return this.close();
     // Without the hash of the keys, which would walk over all of them.
     const view = this.#member.view({ hashed: false });
-    const log = this.#member.machine.auth.enabled ? view.log.map(withoutData) : view.log;
+    // An entry that is not applied yet may follow one that turns authentication on.
+    const shownIndex = this.#member.machine.auth.enabled ? 0 : this.#isByDefault ? view.applied : Infinity;
+    const log = view.log.map((cell) => cell.index > shownIndex ? withoutData(cell) : cell);
     const beat = JSON.stringify(this.#collector.takeLine({ ...view, log }));
     for (const reader of this.#readers) {
       const { response } = reader;
@@ -98,7 +111,7 @@ export class TraceStream {
   }
 }
 
-/** Readers do not log in, so with authentication on, a label keeps neither key nor value. */
+/** The label keeps neither key nor value. */
 function withoutData(cell: LogCell): LogCell {
   if (cell.kind !== "normal") return cell;
   if (cell.label.startsWith("del ")) return { ...cell, label: "del" };

@@ -11,6 +11,11 @@ export interface ListenAddress {
   readonly flag: string;
 }
 
+export interface ListenRefusal extends Refusal {
+  /** Set if another process has the port of this flag. */
+  readonly takenPortFlag?: string;
+}
+
 /** Connections that may wait to be accepted, as in node:net. */
 const BACKLOG_COUNT = 511;
 const WAKE_MS = 1_000;
@@ -121,15 +126,15 @@ function refusalOfOverlap({ endpoint, flag }: ListenAddress): Refusal | null {
   );
 }
 
-function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: string }): Refusal {
+function explain({ endpoint, flag }: ListenAddress, error: Error & { code?: string }): ListenRefusal {
   const at = `cannot listen on ${endpoint.url} (--${flag})`;
   // Deno reports EADDRNOTAVAIL as EINVAL.
   switch (error.code === "EINVAL" && endpoint.scheme !== "unix" ? "EADDRNOTAVAIL" : error.code) {
     case "EADDRINUSE":
-      return refusalOfOverlap({ endpoint, flag }) ?? refusal(
-        `${at}: the port is taken`,
-        "stop the process that uses it, or choose another port",
-      );
+      return refusalOfOverlap({ endpoint, flag }) ?? {
+        ...refusal(`${at}: the port is taken`, "stop the process that uses it, or choose another port"),
+        takenPortFlag: flag,
+      };
     case "EINVAL":
       return refusal(`${at}: the socket's path is too long`, "choose one of at most 100 bytes");
     case "EACCES":

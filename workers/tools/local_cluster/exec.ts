@@ -10,7 +10,7 @@ import { ClusterOperator } from "./cluster_operator.ts";
 import { HOST } from "./members.ts";
 import { END_SIGNALS, flagsOf } from "./start.ts";
 import { startTemporaryCluster, type TemporaryOptions } from "./temporary_cluster.ts";
-import { withNotices } from "../cli/notices.ts";
+import { withNotices } from "../../deno/notices.ts";
 
 /** As in a shell. */
 const EXIT_CANNOT_RUN = 126;

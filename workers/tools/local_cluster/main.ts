@@ -17,6 +17,7 @@ import { processNamesIn, procfileCluster, procfileOf } from "./procfile_cluster.
 import { loadRoster } from "./roster_file.ts";
 import { runCluster } from "./start.ts";
 import { dataLocation, quorumNote } from "./startup.ts";
+import { viewCluster } from "./view.ts";
 
 const CLUSTER = defineCommand({
   name: `${FLOTILLA} cluster`,
@@ -24,6 +25,7 @@ const CLUSTER = defineCommand({
     "start [--members N | --sites PLACEMENT] [FLAGS] [PROCESS…] [-- ETCD_FLAG…]",
     "exec [--members N | --sites PLACEMENT] [FLAGS] [-- ETCD_FLAG…] -- COMMAND…",
     "run COMMAND…",
+    "view [ADDRESS,…]",
     "check",
   ],
   about:
@@ -32,6 +34,8 @@ Procfile in this folder, where etcd and bin/etcd stand for Flotilla's member. ch
 
 exec runs COMMAND against a temporary cluster on free ports, and returns its exit code. COMMAND finds the members
 in $ETCDCTL_ENDPOINTS, and can use run.
+
+view opens the live view of members that you started yourself, by default the one at localhost:2379.
 
 run controls the cluster from another terminal. A and B are sites, members, or the word leader:
   fail A, recover A      kill its processes, or start them again
@@ -58,6 +62,7 @@ run controls the cluster from another terminal. A and B are sites, members, or t
       help: "use three ports per member from here on, instead of the tutorials' ports",
     },
     open: { help: "open the cluster's page in the browser" },
+    "no-open": { help: "view: print the address, and do not open a browser" },
     "raw-logs": {
       help: "start: print the members' logs on a terminal too, instead of one line for each event",
     },
@@ -102,6 +107,8 @@ async function main({ flags, operands, program }: ArgumentsOf<typeof CLUSTER>): 
         expect(rest.length === 0 && end + 1 < passed.length, "exec needs a command after --");
         return await exec(flags, passed.slice(0, Math.max(0, end)), passed.slice(end + 1));
       }
+      case "view":
+        return await viewCluster(rest, !flags["no-open"]);
       case "run":
         return await run(flags, port, rest);
       default:

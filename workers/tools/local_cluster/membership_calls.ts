@@ -1,6 +1,7 @@
 // etcd's member add, remove and promote. With --strict-reconfig-check, etcd refuses changes until its members
 // have been connected for five seconds, so refusals that may pass are retried.
 
+import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { askMember } from "./gateway.ts";
@@ -48,10 +49,7 @@ export async function addToMembership(
     const behind = peers.find((_, index) => !isDone(lists[index] ?? list));
     return behind === undefined ? null : `${behind.name} is behind`;
   }, { timeoutMs: CHANGE_TIMEOUT_MS, ...options });
-  const peers = list.flatMap(({ id, name, peerUrls }) =>
-    peerUrls.map((url) => `${url === member.peerUrl ? member.name : name || id}=${url}`)
-  );
-  return [`--initial-cluster=${peers.join()}`];
+  return [`--initial-cluster=${initialClusterWith(list, { name: member.name, peerUrls: [member.peerUrl] })}`];
 }
 
 export async function removeOrPromote(

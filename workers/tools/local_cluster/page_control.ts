@@ -1,4 +1,5 @@
-// Serves the URL that `cluster start` prints. It redirects to the live view and executes that view's
+// Serves the URL that `cluster start` or `cluster view` prints.
+// It redirects to the live view and executes that view's
 // commands.
 // Any web page can send requests to loopback or use DNS rebinding. A request must therefore have this
 // server's Host, the token from the printed URL and, except for the initial redirect, the live view's Origin.
@@ -14,10 +15,15 @@ import { ROUTES } from "../../routes/routes.js";
 
 const BODY_BYTES_MAX = 16_384;
 
+/** A cluster that this process runs, or only the client URLs of one that runs elsewhere. */
+type Shown = Pick<ClusterOperator, "status" | "act"> | {
+  readonly status: { readonly endpoints: readonly string[] };
+};
+
 export class PageControl {
   /** Includes the token. */
   readonly url: string;
-  readonly #cluster: Pick<ClusterOperator, "status" | "act">;
+  readonly #cluster: Shown;
   readonly #servePage: () => Promise<ServedPage>;
   readonly #token = crypto.randomUUID().replaceAll("-", "");
   readonly #abort = new AbortController();
@@ -26,7 +32,7 @@ export class PageControl {
   #origin: string | null = null;
 
   /** @param servePage is called at the first visit: in a checkout, it bundles the page. */
-  constructor(cluster: Pick<ClusterOperator, "status" | "act">, servePage: () => Promise<ServedPage>) {
+  constructor(cluster: Shown, servePage: () => Promise<ServedPage>) {
     this.#cluster = cluster;
     this.#servePage = servePage;
     const options = { hostname: HOST, port: 0, signal: this.#abort.signal, onListen: () => {} };
@@ -64,12 +70,15 @@ export class PageControl {
       return new Response("The page could not be served; the terminal says why.", { status: 500 });
     }
     this.#origin = new URL(url).origin;
-    const location = `${url}#/attach?${new URLSearchParams({ control: this.url })}`;
+    const location = `${url}#/attach?${new URLSearchParams({
+      ["act" in this.#cluster ? "control" : "view"]: this.url,
+    })}`;
     return new Response(null, { status: 303, headers: { location, "referrer-policy": "no-referrer" } });
   }
 
   /** @throws ClusterError */
   async #act(request: Request): Promise<void> {
+    if (!("act" in this.#cluster)) throw new ClusterError("cluster view does not control the members");
     const length = Number(request.headers.get("content-length") ?? Infinity);
     const body: unknown = length <= BODY_BYTES_MAX ? await request.json().catch(() => null) : null;
     const { members, unmanaged } = this.#cluster.status;
@@ -79,7 +88,7 @@ export class PageControl {
 }
 
 function refused(): Response {
-  return new Response("Open the address that cluster start printed.", { status: 403 });
+  return new Response("Open the address that the command printed.", { status: 403 });
 }
 
 function isSame(given: string, secret: string): boolean {

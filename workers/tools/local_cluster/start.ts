@@ -5,8 +5,7 @@ import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { openBrowser } from "../../command/open_browser.js";
-import { findOnPath } from "../../command/find_deno.js";
-import { writeCommand } from "../../deno/usage_hints.ts";
+import { ctlCommand } from "#core/etcd/usage_hints.ts";
 import { onSignal } from "../../deno/signals.ts";
 import { servePage } from "../cli/page_server.ts";
 import { serveControl } from "./cluster_control.ts";
@@ -18,7 +17,7 @@ import { PageControl } from "./page_control.ts";
 import { alarmsOf } from "./probes.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
 import { unmanagedLines } from "./status_text.ts";
-import { withNotices } from "../cli/notices.ts";
+import { withNotices } from "../../deno/notices.ts";
 
 export const END_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
 
@@ -135,7 +134,7 @@ function summary(
   ];
   const notes = [
     ...alarms.map((alarm) =>
-      `The ${alarm} alarm is active: puts fail until you fix its cause and run etcdctl alarm disarm.`
+      `The ${alarm} alarm is active: puts fail until you fix its cause and run ${FLOTILLA} ctl alarm disarm.`
     ),
     ...status.wiped.map((name) =>
       `${name} has lost its data and stays down. Replace it: ${runCommand} remove ${name}, then add.`
@@ -156,7 +155,7 @@ function summary(
     "",
     ...(status.hasRelays ? [`Flags:        ${flagsOf(cluster)}`] : []),
     ...(logs === null ? [] : [`Logs:         ${logs}    (--raw-logs prints them here)`]),
-    `Write to it:  ${writeCommand(voters.map(({ clientUrl }) => clientUrl), findOnPath("etcdctl") !== null)}`,
+    `Write to it:  ${ctlCommand(voters.map(({ clientUrl }) => clientUrl))} put hello world`,
     `Break it:     ${runCommand} ${fault} ${victim}`,
     `              (also: ${otherFaults.join(", ")})`,
     `Watch it:     ${pageUrl}`,

@@ -2,11 +2,12 @@
 
 import type tls from "node:tls";
 import { parseCommandLine } from "#core/etcd/flags.ts";
+import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
 import { parseUrl } from "#core/etcd/urls.ts";
 import type { Member } from "#core/member/wire/gen/rpc_pb.ts";
 import { releaseFor, type ReleaseName } from "#core/member/release.ts";
 import { ApiClient, ClusterError } from "../../deno/admin/api_client.ts";
-import { ClusterAdmin, printedId } from "./cluster_admin.ts";
+import { ClusterAdmin, infoOf, printedId } from "../../deno/admin/cluster_admin.ts";
 import { Log } from "../../deno/log.ts";
 import { startMember } from "../../deno/member_host.ts";
 import type { RunningMember } from "../../deno/running_member.ts";
@@ -14,7 +15,7 @@ import { waitForSignal } from "../../deno/signals.ts";
 import type { SubcommandFlags } from "../../deno/subcommand.ts";
 import { peerTlsArguments } from "./flags.ts";
 import { type FormerObserver, ObserverFolder } from "./observer_folder.ts";
-import { withNotices } from "../cli/notices.ts";
+import { withNotices } from "../../deno/notices.ts";
 import { servePage } from "../cli/page_server.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 
@@ -23,8 +24,6 @@ const NAME = "observer";
 const ENTRIES_EVERY_MS = 100;
 const REMOVE_TRY_COUNT = 5;
 const REMOVE_WAIT_MS = 1_000;
-const HEALTHY_TRY_COUNT = 16;
-const HEALTHY_WAIT_MS = 500;
 
 interface Cluster {
   readonly endpoints: readonly string[];
@@ -89,7 +88,7 @@ async function run({ flags, folder, admin, others, release, leftover }: {
   folder.begin(leftover);
   let own: Member;
   try {
-    own = await admin.waitFor("the cluster to add the learner", addWhenHealthy(admin, leftover.peerUrl));
+    own = await admin.waitFor("the cluster to add the learner", admin.addLearner(leftover.peerUrl));
   } catch (error) {
     // Without an answer the learner may have been added; the next start looks for it.
     if (!isUncertain(error)) folder.remove();
@@ -129,14 +128,13 @@ async function start({ flags, folder, others, release, log }: {
   readonly log: Log;
 }): Promise<RunningMember | string> {
   const peerUrl = flags["listen-peer-url"]!, clientUrl = flags["listen-client-url"]!;
-  const peers = others.flatMap(({ ID, peerURLs }) => peerURLs.map((url) => `${printedId(ID)}=${url}`));
   const command = parseCommandLine([
     ...["--name", NAME, "--data-dir", folder.dataDir],
     ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
     ...["--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl],
     ...[
       "--initial-cluster",
-      [...peers, `${NAME}=${peerUrl}`].join(","),
+      initialClusterWith(others.map(infoOf), { name: NAME, peerUrls: [peerUrl] }),
       "--initial-cluster-state",
       "existing",
     ],
@@ -154,22 +152,6 @@ async function start({ flags, folder, others, release, log }: {
   if (command.kind !== "config") return command.kind === "errors" ? command.errors.join("; ") : command.kind;
   const started = await startMember(command, log, { entriesEveryMs: ENTRIES_EVERY_MS });
   return started.kind === "refused" ? `${started.message}; ${started.remedy}` : started;
-}
-
-/**
- * Retries two transient errors. etcd rejects a new member until all others have been connected for five
- * seconds. It also responds "member not found" if the ID, derived from the URL and the time in seconds, is
- * that of a removed learner.
- */
-async function addWhenHealthy(admin: ClusterAdmin, peerUrl: string): Promise<Member> {
-  for (let i = 1;; i++) {
-    try {
-      return await admin.addLearner(peerUrl);
-    } catch (error) {
-      if (i === HEALTHY_TRY_COUNT || !/unhealthy cluster|member not found/.test(String(error))) throw error;
-    }
-    await new Promise<void>((resolve) => setTimeout(resolve, HEALTHY_WAIT_MS));
-  }
 }
 
 /** Removes the learner, then what it has stored. False when the cluster does not answer. */

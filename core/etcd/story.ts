@@ -1,0 +1,83 @@
+// Tells a person at a member's terminal, in names, how the leader, the members and the quorum have changed.
+
+import { type MemberId, shortId } from "../base/ids.ts";
+import type { MemberInfo } from "../member/io.ts";
+import { majorityOf } from "../member/raft/quorum.ts";
+
+/** The cluster as one member sees it. */
+export interface ClusterState {
+  readonly self: MemberId;
+  readonly leader: MemberId | null;
+  readonly term: number;
+  readonly members: readonly MemberInfo[];
+  readonly unreachable: readonly MemberId[];
+}
+
+/** @param before null for the first lines after a start. */
+export function storyLines(before: ClusterState | null, now: ClusterState): string[] {
+  const voters = votersIn(now);
+  const opening = voters.length === 1
+    ? `${namesOf(voters)} is the only voter in its cluster.`
+    : `The voters are ${namesOf(voters)}. ${quorumOf(now)}`;
+  const lines = before === null ? [opening] : memberLines(before, now);
+  if (before?.leader === now.leader) return lines;
+  const leader = now.members.find(({ id }) => id === now.leader);
+  if (now.leader === null) return [...lines, "This member has no leader. Writes wait until one is elected."];
+  const name = leader === undefined ? shortId(now.leader) : nameOf(leader);
+  return [
+    ...lines,
+    `${name}${now.leader === now.self ? " (this member)" : ""} is the leader in term ${now.term}.`,
+  ];
+}
+
+function memberLines(before: ClusterState, now: ClusterState): string[] {
+  const ofLearners: string[] = [], ofVoters: string[] = [];
+  const tell = (member: MemberInfo, what: string) =>
+    (member.isLearner ? ofLearners : ofVoters).push(`${nameOf(member)} ${what}.`);
+  for (const member of before.members) {
+    if (!now.members.some(({ id }) => id === member.id)) tell(member, "was removed");
+  }
+  for (const member of now.members) {
+    const earlier = before.members.find(({ id }) => id === member.id),
+      isDown = now.unreachable.includes(member.id);
+    if (member.name === "") {
+      if (earlier === undefined) {
+        tell(member, member.isLearner ? "was added as a learner" : "was added, but has not started");
+      }
+    } else if (!earlier?.name || earlier.isLearner !== member.isLearner) {
+      tell(member, member.isLearner ? "is a learner: it copies the log, but has no vote" : "joined");
+    } else if (isDown !== before.unreachable.includes(member.id)) {
+      tell(member, isDown ? "is unreachable" : "is back");
+    }
+  }
+  return ofVoters.length === 0 ? ofLearners : [...ofLearners, [...ofVoters, quorumOf(now)].join(" ")];
+}
+
+function quorumOf(state: ClusterState): string {
+  const voters = votersIn(state), needed = majorityOf(voters.length);
+  const upCount = voters.filter(({ id, name }) => name !== "" && !state.unreachable.includes(id)).length;
+  const quorum = `Quorum is ${needed} of ${voters.length}`, spare = upCount - needed;
+  if (spare < 0) return `${quorum}, but this member counts only ${upCount}.`;
+  if (upCount < voters.length) return `${quorum} and ${upCount} are up, so ${spare || "no"} more may fail.`;
+  const tolerated = spare === 0 ? "no member" : spare === 1 ? "one member" : `${spare} members`;
+  const remark = voters.length === 2
+    ? ". Add a third"
+    : voters.length % 2 === 0
+    ? `, the same as with ${voters.length - 1}`
+    : "";
+  return `${quorum}, so ${tolerated} may fail${remark}.`;
+}
+
+function votersIn({ members }: ClusterState): MemberInfo[] {
+  return members.filter(({ isLearner }) => !isLearner);
+}
+
+/** A member has no name until it has started. */
+export function nameOf({ name, id }: MemberInfo): string {
+  return name || `Member ${shortId(id)}`;
+}
+
+export function namesOf(members: readonly MemberInfo[]): string {
+  const names = members.map(nameOf).sort();
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+}

@@ -1,0 +1,75 @@
+// The commands that a member offers to a person at its terminal.
+
+import { FLOTILLA } from "../base/command_name.ts";
+import { shellWord } from "../base/shell_word.ts";
+import type { MemberInfo } from "../member/io.ts";
+import type { MemberConfig } from "./flags.ts";
+import { addressOf, CLIENT_PORT, shareUrl, urlOf } from "./join/shorthand.ts";
+import { isLoopback, isWildcardHost } from "./setup/hosts.ts";
+
+/** The commands name every voter, so that they still work when one is down. */
+export function usageHints(config: MemberConfig, members: readonly MemberInfo[]): string[] {
+  const [own = ""] = config.advertiseClientUrls;
+  const voters = voterUrls(members);
+  const urls = voters.length > 0 ? voters : [own];
+  const isPlain = members.length > 0 &&
+    [own, ...config.advertisePeerUrls].every((url) => url.startsWith("http:"));
+  return [
+    `The member serves clients at ${config.advertiseClientUrls.join(", ")}. Ctrl-C stops it.`,
+    "In another terminal:",
+    ...(isPlain ? [`  Add a member:  ${joinCommand(urls.includes(own) ? own : urls[0]!)}`] : []),
+    `  Write a key:   ${ctlCommand(urls)} put hello world`,
+    `  Read it:       ${ctlCommand(urls)} get hello`,
+    ...(isPlain ? [`  Watch it:      ${FLOTILLA} cluster view ${addressList(urls)}`] : []),
+    ...(isPlain && members.length === 1
+      ? [`Or stop it, and run three members in one terminal:  ${FLOTILLA} cluster start`]
+      : []),
+  ];
+}
+
+export function readHint(reachable: readonly MemberInfo[]): string[] {
+  const urls = voterUrls(reachable);
+  return urls.length === 0 ? [] : [`  Try a read:    ${ctlCommand(urls)} get hello`];
+}
+
+function voterUrls(members: readonly MemberInfo[]): string[] {
+  return members.flatMap(({ isLearner, clientUrls }) => isLearner ? [] : clientUrls.slice(0, 1)).sort();
+}
+
+/** For a member that would have started a cluster of its own, on ports that are taken. */
+export function takenPortHints(
+  config: MemberConfig,
+  flag: "listen-peer-urls" | "listen-client-urls",
+): string {
+  // With only its client URLs changed, this member collides with one that has the defaults.
+  const hasDefaultPeerPort = flag === "listen-peer-urls" &&
+    config.listenPeerUrls[0]?.port === CLIENT_PORT + 1;
+  const own = config.advertiseClientUrls[0]!.replace(
+    /\d+$/,
+    (port) => hasDefaultPeerPort ? `${CLIENT_PORT}` : port,
+  );
+  return `If a member runs there, add a second one to its cluster:\n  ${joinCommand(own)}\n` +
+    `Or stop it, and run three members in one terminal:\n  ${FLOTILLA} cluster start`;
+}
+
+/** Who can use a member that has no TLS. */
+export function reachOf({ listenClientUrls, listenPeerUrls }: MemberConfig): string {
+  const open = [...listenClientUrls, ...listenPeerUrls].filter(({ host }) => !isLoopback(host));
+  if (open.length === 0) return "Only this machine can reach this member.";
+  const where = open.some(({ host }) => isWildcardHost(host)) ? "any address of this machine" : open[0]!.host;
+  const ports = [...new Set(open.map(({ port }) => port))].join(" or ");
+  return `Anyone who can reach ${where} on port ${ports} can read and change every key. Use a network that you trust.`;
+}
+
+export function ctlCommand(clientUrls: readonly string[]): string {
+  const isDefault = clientUrls.length === 1 && shareUrl(clientUrls, [urlOf("localhost", CLIENT_PORT)]);
+  return `${FLOTILLA} ctl${isDefault ? "" : ` --endpoints=${addressList(clientUrls)}`}`;
+}
+
+export function joinCommand(clientUrl: string): string {
+  return `${FLOTILLA} member --join ${addressList([clientUrl])}`;
+}
+
+function addressList(urls: readonly string[]): string {
+  return shellWord(urls.map(addressOf).join());
+}

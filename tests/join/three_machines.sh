@@ -1,0 +1,57 @@
+# Three machines on one switch, as network namespaces. The arguments are the command `flotilla`.
+set -eu
+export PATH=$PATH:/usr/sbin
+flotilla=("$@")
+trap '[ $? = 0 ] || tail -n 40 */*.log' EXIT
+
+await() {
+  until grep -qs "$2" "$1"; do
+    [ $SECONDS -lt 150 ] || { echo "$1 lacks: $2"; exit 1; }
+    sleep 0.05
+  done
+}
+on() { (cd "m$1" && exec nsenter --net="/proc/$(cat pid)/ns/net" "${flotilla[@]}" "${@:2}"); }
+start() {
+  rm -f "m$1/member.log"
+  (cd "m$1" && exec nsenter --net="/proc/$(cat pid)/ns/net" "${flotilla[@]}" member "${@:2}" >member.log 2>&1) &
+  members[$1]=$!
+}
+stop() { kill "${members[$1]}"; wait "${members[$1]}"; }
+
+ip link add switch type bridge
+ip link set switch up
+for n in 1 2 3; do
+  mkdir m$n
+  unshare --net sh -c 'echo $$; exec sleep infinity' >m$n/pid &
+  await m$n/pid .
+  ip link add v$n type veth peer name eth0 netns "$(cat m$n/pid)"
+  ip link set v$n master switch up
+  nsenter --net="/proc/$(cat m$n/pid)/ns/net" sh -c "ip address add 10.9.0.$n/24 dev eth0; ip link set eth0 up; ip link set lo up"
+done
+
+# The first member has run without --host, as after a first try.
+start 1
+await m1/member.log "ready to serve"
+on 1 ctl put hello world
+on 2 member --join 10.9.0.1 || true
+on 1 member --host 10.9.0.2 || true
+stop 1
+
+start 1 --host 10.9.0.1
+await m1/member.log "Watch it"
+start 2 --join 10.9.0.1
+start 3 --join 10.9.0.1
+await m2/member.log "Watch it"
+await m3/member.log "Watch it"
+await m1/member.log "Quorum is 2 of 3"
+grep -h Anyone m?/member.log
+on 1 ctl member list
+
+# The third machine gets another address.
+stop 3
+nsenter --net="/proc/$(cat m3/pid)/ns/net" sh -c "ip address flush eth0; ip address add 10.9.0.4/24 dev eth0"
+on 3 member --join 10.9.0.1 || true
+start 3 --join 10.9.0.1 --host 10.9.0.4
+await m3/member.log "has moved"
+stop 1
+echo "without the first: $(on 3 ctl --command-timeout=30s get hello --print-value-only)"

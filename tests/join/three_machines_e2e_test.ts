@@ -1,0 +1,37 @@
+// `--host` and `--join` across machines, each a network namespace with etcd's default ports.
+
+import assert from "node:assert/strict";
+import { pathOf } from "#workers/command/project.js";
+import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
+import { LINUX, toolTest, withBench } from "../support/tools.ts";
+
+toolTest(
+  [LINUX, "ip", "nsenter"],
+  "three machines form a cluster, and each joiner finds its own address",
+  () =>
+    withBench(async (bench) => {
+      const flotilla = [Deno.execPath(), "run", "--no-config", "-A", pathOf("workers/command/task.js")];
+      const script = ["bash", pathOf("tests/join/three_machines.sh"), ...flotilla];
+
+      const { code, output } = await bench.run("env", [
+        "-u",
+        "INIT_CWD",
+        "-C",
+        bench.root,
+        ...IN_PRIVATE_NETWORK,
+        ...script,
+      ])
+        .ended;
+
+      assert.equal(code, 0, output);
+      assert.match(output, /nothing listens there; .* member --host 10\.9\.0\.1\n/);
+      assert.match(output, /10\.9\.0\.2 is not an address of this machine; use --host 10\.9\.0\.1\n/);
+      for (const host of ["10.9.0.1", "10.9.0.2", "10.9.0.3"]) {
+        assert(output.includes(`Anyone who can reach ${host} on port 2379 or 2380`), output);
+        assert(output.includes(`, http://${host}:2380, http://${host}:2379, false`), output);
+      }
+      assert.deepEqual(output.match(/(?<=started, )\w+/g)!.sort(), ["default", "infra2", "infra3"]);
+      assert.match(output, /no longer has infra\d's address, 10\.9\.0\.3; use --host 10\.9\.0\.4\n/);
+      assert.match(output, /without the first: world/);
+    }),
+);

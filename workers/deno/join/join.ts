@@ -1,0 +1,36 @@
+// What the steps of --join share. README.md in this folder explains their order.
+
+import type { Refusal } from "#core/base/refusal.ts";
+import type { MemberConfig } from "#core/etcd/flags.ts";
+import { expanded, type Shorthand } from "#core/etcd/join/shorthand.ts";
+import type { Tell } from "../narration.ts";
+import type { JoinedDir, JoinRecord } from "./joined_dir.ts";
+
+export interface Join {
+  readonly shorthand: Shorthand;
+  readonly parse: (args: readonly string[]) => MemberConfig | Refusal;
+  readonly tell: Tell;
+  /** Ctrl-C, or the end of the member. */
+  readonly signal: AbortSignal;
+}
+
+/** A member that its cluster lists, with its locked directory. */
+export interface Joiner {
+  readonly kind: "joiner";
+  readonly dir: JoinedDir;
+  readonly record: JoinRecord & { readonly added: NonNullable<JoinRecord["added"]> };
+  /** This process added it. */
+  readonly isNew: boolean;
+}
+
+/** The flags with which etcd would start this member. */
+export function etcdArguments(
+  shorthand: Shorthand,
+  { dir, record: { name, urls, added } }: Joiner,
+): string[] {
+  return [
+    ...expanded(shorthand, { name, "data-dir": dir.path, ...urls }),
+    `--initial-cluster=${added.initialCluster}`,
+    "--initial-cluster-state=existing",
+  ];
+}

@@ -1,0 +1,146 @@
+// Finds a stopped member that an earlier --join left in this folder.
+
+import { type MemberId, shortId } from "#core/base/ids.ts";
+import { type Refusal, refusal } from "#core/base/refusal.ts";
+import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
+import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
+import {
+  hostIn,
+  pinsMember,
+  portIn,
+  shareUrl,
+  type Shorthand,
+  URL_FLAGS,
+  urlFlagsFor,
+} from "#core/etcd/join/shorthand.ts";
+import type { MemberInfo } from "#core/member/io.ts";
+import { ApiClient } from "../admin/api_client.ts";
+import { ClusterAdmin, printedId } from "../admin/cluster_admin.ts";
+import { askPeer } from "../peer/ask_peer.ts";
+import type { Join, Joiner } from "./join.ts";
+import { JoinedDir, type JoinRecord } from "./joined_dir.ts";
+import { refusalOfHost } from "./own_address.ts";
+
+/** A member that waits for a quorum does not answer, and may be waiting for this one. */
+const ANSWER_MS_MAX = 2_000;
+const GONE = 410;
+
+/** Null if a new member must be added. */
+export async function resume(join: Join): Promise<Joiner | Refusal | null> {
+  const { shorthand } = join, dataDir = shorthand.given.get("data-dir");
+  const admin = new ClusterAdmin(new ApiClient(shorthand.join, { timeoutMs: ANSWER_MS_MAX }));
+  try {
+    for (const dir of dataDir ? [new JoinedDir(dataDir)] : JoinedDir.inCurrentFolder()) {
+      // Locking another member's directory, even briefly, would hide it from its own command.
+      const found = dir.read();
+      if (found === null) continue;
+      if ("kind" in found) return found;
+      if (!(dataDir || await isMeant(found, shorthand, admin)) || !dir.lock()) continue;
+      const record = dir.read();
+      if (record !== null && !("kind" in record)) {
+        const resumed = await resumeFrom(dir, { record, members: await currentMembers(admin), admin }, join);
+        if (resumed !== null) return resumed;
+      }
+      dir.unlock();
+    }
+    return null;
+  } finally {
+    admin.close();
+  }
+}
+
+async function isMeant(record: JoinRecord, shorthand: Shorthand, admin: ClusterAdmin): Promise<boolean> {
+  if (!(pinsMember(shorthand) ? fitsFlags(record, shorthand) : !record.isPinned)) return false;
+  return shareUrl(record.cluster, shorthand.join) ||
+    (await admin.list().catch(() => [])).some(({ id }) => id === record.added?.id);
+}
+
+/** Null unless a quorum confirms the list. */
+async function currentMembers(admin: ClusterAdmin): Promise<readonly MemberInfo[] | null> {
+  try {
+    return await admin.hasQuorum() ? await admin.list() : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Another name or port asks for another member. Another address alone means that this machine has moved. */
+function fitsFlags({ name, urls }: JoinRecord, { given, host }: Shorthand): boolean {
+  if (given.has("name")) return given.get("name") === name;
+  return URL_FLAGS.every((flag) => (given.get(flag) ?? urls[flag]) === urls[flag]) &&
+    (!host?.port || host.port === portIn(urls["advertise-client-urls"]));
+}
+
+/** The stored URLs, as far as the flags do not change them. */
+function urlsFor({ name, urls }: JoinRecord, { host, given }: Shorthand): JoinRecord["urls"] | Refusal {
+  const [peerUrl = ""] = urls["initial-advertise-peer-urls"].split(",");
+  if (host?.port) return urlFlagsFor({ host: host.host, port: host.port }, given);
+  if (host !== null || URL_FLAGS.some((flag) => given.has(flag))) {
+    const ports = { port: portIn(urls["advertise-client-urls"]), peerPort: portIn(peerUrl) };
+    return urlFlagsFor({ host: host?.host ?? hostIn(peerUrl), ...ports }, given);
+  }
+  const moved = refusalOfHost(hostIn(peerUrl));
+  return moved
+    ? refusal(`this machine no longer has ${name}'s address, ${hostIn(peerUrl)}`, moved.remedy)
+    : urls;
+}
+
+async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
+  readonly record: JoinRecord;
+  readonly members: readonly MemberInfo[] | null;
+  readonly admin: ClusterAdmin;
+}, { shorthand, tell }: Join): Promise<Joiner | Refusal | null> {
+  const { name } = record, peerUrls = record.urls["initial-advertise-peer-urls"].split(",");
+  // The cluster may have added the learner after the last run was killed.
+  const own = members?.find((one) =>
+    record.added
+      ? one.id === record.added.id
+      : one.isLearner && one.name === "" && shareUrl(one.peerUrls, peerUrls)
+  );
+  const added = own
+    ? { id: own.id, initialCluster: initialClusterWith(members!, { name, peerUrls: own.peerUrls }) }
+    : record.added;
+  if (added === null || (own === undefined && members !== null && !dir.hasMember)) {
+    dir.release();
+    return null;
+  }
+  if (members !== null && own === undefined) {
+    if (!await wasRemoved(added.id, members, admin)) {
+      return CANNOT_JOIN.otherCluster(shorthand.join[0]!, dir.path);
+    }
+    tell(
+      `${name} was removed from the cluster, so it joins anew. Its old data is in ${dir.setAside(added.id)}.`,
+    );
+    return null;
+  }
+  const urls = urlsFor(record, shorthand);
+  if ("kind" in urls) return urls;
+  const known = members?.flatMap(({ clientUrls }) => clientUrls) ?? [];
+  const cluster = [...new Set([...record.cluster, ...(own ? shorthand.join : []), ...known])];
+  const updated = { ...record, urls, cluster, added };
+  if (JSON.stringify(updated) !== JSON.stringify(record)) dir.write(updated);
+  tell(`Resuming ${name} from ${dir.path}.`);
+  return { kind: "joiner", dir, record: updated, isNew: false };
+}
+
+/**
+ * Every bare member founds a cluster with the same ID, so a list without this member proves nothing. A cluster that
+ * has removed it says so when it asks for its stream. (rafthttp: streamHandler)
+ */
+async function wasRemoved(
+  id: MemberId,
+  members: readonly MemberInfo[],
+  admin: ClusterAdmin,
+): Promise<boolean> {
+  const headers = { "X-Etcd-Cluster-ID": printedId((await admin.status()).header!.clusterId) };
+  const question = {
+    path: `/raft/stream/message/${shortId(id)}`,
+    tls: null,
+    headers,
+    msMax: ANSWER_MS_MAX,
+  };
+  const answers = await Promise.all(
+    members.flatMap(({ peerUrls }) => peerUrls).map((url) => askPeer(url, question)),
+  );
+  return answers.some((answer) => answer.kind === "response" && answer.status === GONE);
+}

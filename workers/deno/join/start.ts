@@ -1,0 +1,96 @@
+// Starts a member with --join or --host, and prints the etcd commands that they stand for.
+
+import { shortId } from "#core/base/ids.ts";
+import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
+import { shellWord } from "#core/base/shell_word.ts";
+import { addressOf, hostArguments } from "#core/etcd/join/shorthand.ts";
+import { ClusterError } from "../admin/api_client.ts";
+import type { RunningMember } from "../running_member.ts";
+import { addLearner } from "./add_learner.ts";
+import { etcdArguments, type Join, type Joiner } from "./join.ts";
+import { announceAddress, refusalOfHost } from "./own_address.ts";
+import { promote, withdraw } from "./promotion.ts";
+import { resume } from "./resume.ts";
+import { refusalOfCall } from "./survey.ts";
+
+type Start = (args: readonly string[]) => Promise<RunningMember | Refusal>;
+
+/** @returns a member that is `serving` once it is a voter; null after an early Ctrl-C. */
+export async function startByShorthand(join: Join, start: Start): Promise<RunningMember | Refusal | null> {
+  const { shorthand, tell } = join;
+  const badHost = shorthand.host && refusalOfHost(shorthand.host.host);
+  if (badHost) return badHost;
+  const started =
+    await (shorthand.join.length > 0 ? startJoining(join, start) : start(hostArguments(shorthand)));
+  if (started?.kind !== "running") return started;
+  if (shorthand.join.length === 0) {
+    tell("With etcd, you would run:", ...etcdCommand(hostArguments(shorthand)));
+  }
+  const { local, config } = started;
+  if (shorthand.host === null || local === undefined) return started;
+  return { ...started, serving: started.serving.then(() => announceAddress(local, config, tell)) };
+}
+
+async function startJoining(join: Join, start: Start): Promise<RunningMember | Refusal | null> {
+  const joiner = await findOrAdd(join);
+  if (joiner?.kind !== "joiner") return joiner;
+  const { shorthand, tell } = join, { dir, record: { name, urls, added: { id } } } = joiner;
+  const args = etcdArguments(shorthand, joiner);
+  if (joiner.isNew) {
+    const etcdctl = `  etcdctl --endpoints=${shellWord(shorthand.join.map(addressOf).join())} member`;
+    tell(
+      `${name} joins as a learner, catches up, and then becomes a voter. With etcd, you would run:`,
+      `${etcdctl} add ${shellWord(name)} --learner --peer-urls=${
+        shellWord(urls["initial-advertise-peer-urls"])
+      }`,
+      ...etcdCommand(args),
+      `${etcdctl} promote ${shortId(id)}`,
+    );
+  }
+  const end = async (isLearner: boolean, stop = async () => {}) => {
+    const outcome = isLearner ? await withdraw(joiner) : "kept";
+    await stop();
+    if (outcome === "kept") return tell(`To start ${name} again, run the same command in this folder.`);
+    dir.discard();
+    tell(`The join is cancelled, and the learner ${name} is removed.`);
+  };
+  const started = await start(args);
+  if (started.kind === "refused") {
+    if (joiner.isNew) await end(true);
+    return started;
+  }
+  const stopping = new AbortController(), signal = AbortSignal.any([join.signal, stopping.signal]);
+  const promotion = promote(joiner, started, { ...join, signal });
+  return {
+    ...started,
+    serving: new Promise((resolve) => void promotion.then(() => signal.aborted || resolve())),
+    async stop() {
+      stopping.abort();
+      await promotion;
+      const { member } = started.local!;
+      const isSettled = member.isRemoved(id) || member.machine.members.get(id)?.isLearner === false;
+      await end(!isSettled, started.stop);
+    },
+  };
+}
+
+async function findOrAdd(join: Join): Promise<Joiner | Refusal | null> {
+  try {
+    return await resume(join) ?? await addLearner(join);
+  } catch (error) {
+    if (error instanceof ClusterError) return refusalOfCall(join.shorthand.join[0]!, error);
+    if (!(error instanceof Error && "code" in error)) throw error;
+    return refusal(
+      `cannot use the data directory: ${errorText(error)}`,
+      "name a writable one with --data-dir",
+    );
+  }
+}
+
+/** Two flags to a line. */
+function etcdCommand(args: readonly string[]): string[] {
+  const rows = [...Map.groupBy(args.map(shellWord), (_, at) => at >> 1).values()];
+  return rows.map((row, at) =>
+    `  ${at === 0 ? "etcd" : "    "} ${row.join(" ")}${at < rows.length - 1 ? " \\" : ""}`
+  );
+}

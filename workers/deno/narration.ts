@@ -1,0 +1,39 @@
+// Follows a running member, and prints its story (core/etcd/story.ts).
+
+import type { MemberId } from "#core/base/ids.ts";
+import { type ClusterState, storyLines } from "#core/etcd/story.ts";
+import { readHint } from "#core/etcd/usage_hints.ts";
+import type { LocalMember } from "./running_member.ts";
+
+export type Tell = (...lines: string[]) => void;
+
+const CHECK_MS = 100;
+/** A link that is just being opened or replaced does not count as a failure. */
+const UNREACHABLE_CHECKS = 7;
+
+/**
+ * Call this once the member serves clients, so that its replayed log is not told as news.
+ * @returns a function that ends the story.
+ */
+export function narrate({ member, reaches }: LocalMember, tell: Tell): () => void {
+  let before: ClusterState | null = null, missedChecks = new Map<MemberId, number>();
+  const check = () => {
+    const { id: self, leader, term, machine } = member, members = machine.members.list();
+    const missing = members.filter(({ id, name }) => id !== self && name !== "" && !reaches(id));
+    missedChecks = new Map(missing.map(({ id }) => [id, (missedChecks.get(id) ?? 0) + 1]));
+    const unreachable = [...missedChecks].filter(([, count]) => count >= UNREACHABLE_CHECKS).map(([id]) =>
+      id
+    );
+    // What the cluster tolerates is not known while a link is in doubt.
+    if (unreachable.length < missing.length && before?.members !== members) return;
+    const now = { self, leader, term, members, unreachable };
+    // An earlier hint may name only the member that is now down.
+    const hasLostOne = before !== null && unreachable.length > before.unreachable.length;
+    const hints = hasLostOne ? readHint(members.filter(({ id }) => !unreachable.includes(id))) : [];
+    tell(...storyLines(before, now), ...hints);
+    before = now;
+  };
+  check();
+  const timer = setInterval(check, CHECK_MS);
+  return () => clearInterval(timer);
+}

@@ -1,0 +1,24 @@
+// `cluster view`: serves the live view of members that run in other terminals, or on other machines.
+
+import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
+import { readClientUrls } from "#core/etcd/join/shorthand.ts";
+import { openBrowser } from "../../command/open_browser.js";
+import { onSignal } from "../../deno/signals.ts";
+import { servePage } from "../cli/page_server.ts";
+import { UsageError } from "../cli/tool.ts";
+import { PageControl } from "./page_control.ts";
+import { END_SIGNALS } from "./start.ts";
+
+/** @returns the exit code, after Ctrl-C. */
+export async function viewCluster(addresses: readonly string[], opensPage: boolean): Promise<number> {
+  const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
+  if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
+  const served = await servePage("");
+  const page = new PageControl({ status: { endpoints } }, () => Promise.resolve(served));
+  console.log(`Live view: ${page.url}\nCtrl-C closes it. The members keep running.`);
+  if (opensPage) openBrowser(page.url);
+  await new Promise((resolve) => onSignal(END_SIGNALS, resolve));
+  await page.close();
+  served.close();
+  return 0;
+}
