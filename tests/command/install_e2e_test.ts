@@ -6,6 +6,7 @@ import { COMMAND_NAMES } from "#workers/command/commands.js";
 import { pathOf } from "#workers/command/project.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
+import { TEST_BROWSER } from "../support/chromium.ts";
 import { singleMemberFlags } from "../support/tools.ts";
 import { UserMachine } from "./user_machine.ts";
 import { shellWord } from "#core/base/shell_word.ts";
@@ -111,6 +112,22 @@ packageTest("the installed page server hands out nothing but the site", async ()
   await play.kill("SIGTERM");
 });
 
+const ISOLATED = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
+
+for (const [folder, flotilla] of [["clone", "./flotilla"], ["newcomer", "flotilla"]]) {
+  packageTest(`printed commands lead from \`${flotilla} member\` to a cluster that survives`, async () => {
+    const newcomer = [
+      ...["env", `CHROMIUM=${TEST_BROWSER}`, Deno.execPath(), "run", "-A", "--node-modules-dir=manual"],
+      ...["--config", pathOf("deno.json"), pathOf("tests/join/printed_commands.ts"), `${flotilla} member`],
+    ];
+
+    // The private network has no registry, so a clone's first command downloads its packages outside.
+    await machine.run(`mkdir -p ${folder} && cd ${folder} && ${flotilla} member --version
+      timeout -s KILL 600 ${ISOLATED} ${newcomer.map(shellWord).join(" ")}
+      rm -r default.etcd *.joined.etcd`);
+  });
+}
+
 for (const [at, { name, script, isLong }] of manualExamples().entries()) {
   if (isLong && !IS_LONG_FORM) continue;
   packageTest(`an example in the manual runs as printed: ${name}`, async () => {
@@ -118,9 +135,8 @@ for (const [at, { name, script, isLong }] of manualExamples().entries()) {
     if (script.includes("./flotilla")) await machine.run("cd clone && ./flotilla sizing");
     Deno.writeTextFileSync(`${machine.root}/example-${at}.sh`, script);
 
-    const isolated = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
     await machine.run(
-      `mkdir example-${at}; cd $_; npm_config_offline=true timeout -s KILL 900 ${isolated} bash -e ../example-${at}.sh`,
+      `mkdir example-${at}; cd $_; npm_config_offline=true timeout -s KILL 900 ${ISOLATED} bash -e ../example-${at}.sh`,
     );
   });
 }

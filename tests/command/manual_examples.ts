@@ -41,8 +41,10 @@ const CONTEXTS: readonly Context[] = [
   { has: "kube-apiserver", skip: "needs the reader's Kubernetes; see the Kubernetes soak test" },
   { has: "--measure 100s", isLong: true },
   { has: "./flotilla cluster run", before: ["cd ../clone", `./${CLUSTER}`] },
+  { has: "./flotilla member", before: ["cd ../clone"], after: "rm -r default.etcd *.joined.etcd" },
   { has: "./flotilla", before: ["cd ../clone"] },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
+  { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
   {
     has: "cluster exec",
@@ -131,6 +133,9 @@ const CONTEXTS: readonly Context[] = [
 /** Commands that run until Ctrl-C, with what they print once they are ready. */
 const SERVERS: readonly (readonly [command: RegExp, ready: string | null])[] = [
   [/cluster start/, "is ready"],
+  [/flotilla member$/, "published"],
+  [/member --(join|host)/, "Watch it"],
+  [/cluster view/, "Live view"],
   [/observe .*--yes/, "Ctrl-C removes"],
   [/flotilla member (--auto-tls|--name kept)/, "published"],
   [/flotilla member --name/, "starting member 8211f1d0f64f3269"],

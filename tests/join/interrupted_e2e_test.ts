@@ -34,7 +34,12 @@ for (const [seed, [name, signal, folder, stride]] of CASES.entries()) {
   Deno.test({ name, sanitizeOps: false, sanitizeResources: false }, async () => {
     const prng = new Prng(seed + 1), found: string[] = [];
     for (let step = 1; found.at(-1) !== "finished"; step += IS_LONG_FORM ? 1 : stride) {
-      const interruption = { step, delayMs: prng.below(2) * prng.below(IS_LONG_FORM ? 30 : 4), signal, folder };
+      const interruption = {
+        step,
+        delayMs: prng.below(2) * prng.below(IS_LONG_FORM ? 30 : 4),
+        signal,
+        folder,
+      };
       await withBench(async (bench) => void found.push(await interruptJoin(new Laptop(bench), interruption)))
         .catch((cause) => Promise.reject(new Error(JSON.stringify(interruption), { cause })));
     }

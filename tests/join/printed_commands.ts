@@ -50,10 +50,8 @@ try {
   page.setDefaultTimeout(60_000);
   await shown(view, "Live view:");
   await page.goto(await eventually("the browser", async () => await Deno.readTextFile(opened) || null));
-  for (const name of ["default", "infra2", "infra3"]) {
-    await page.getByLabel(new RegExp(`^${name}, entry \\d+, term \\d+, hello=`)).waitFor();
-  }
-  //SHOT
+  await page.locator(".matrix [data-safety=applied]", { hasText: "hello=" }).nth(2).waitFor();
+  await page.locator("[data-member]:has(.rings)").nth(2).waitFor();
 
   const names = ["default", "infra2", "infra3"];
   const leaderAt = names.indexOf([...members[0]!.output.matchAll(/==> (\w+).* is the leader/g)].at(-1)![1]!);
@@ -63,7 +61,7 @@ try {
   await witness.printed(/is unreachable\. Quorum is 2 of 3 and 2 are up, so no more may fail/);
   await witness.printed(new RegExp(`^[^]{${seenLength},}==> .* is the leader`));
   await assertReads(await shown(witness, "Try a read:"));
-  await page.getByText(/votes for/).first().waitFor({ state: "attached" });
+  await page.getByRole("log").getByText(/votes for/).first().waitFor();
 
   for (const screen of [view, ...survivors]) await signal(screen, "SIGINT");
   const restarted = commands.map(terminal);

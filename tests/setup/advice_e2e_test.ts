@@ -129,7 +129,8 @@ browserTest("the built site opens Real cluster with commands for a clone", "blan
 
   assert.deepEqual(await start.locator("pre").allInnerTexts(), [
     "./flotilla member",
-    "./flotilla cluster start",
-    "./flotilla cluster run isolate infra1",
+    "./flotilla member --join localhost:2379",
+    "./flotilla ctl put hello world",
+    "./flotilla cluster view",
   ]);
 });

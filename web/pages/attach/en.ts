@@ -49,7 +49,8 @@ export const attachEn = {
     "Addresses that your browser can reach. A page served over HTTPS can use plain HTTP only with localhost.",
     "A load balancer works too: one address for all members. The page then shows one member at a time.",
   ],
-  traceNeed: "Flotilla members started with this flag also report votes, messages, timers and their log:",
+  traceNeed:
+    "Flotilla members also report votes, messages, timers and their log. With a static member list or authentication, they need this flag:",
 
   errors: {
     none: () => "Enter the client URL of at least one member.",

@@ -9,8 +9,9 @@ import type { SetupStrings } from "./en.ts";
 
 const STEPS = [
   ["one", "./flotilla member"],
-  ["three", "./flotilla cluster start"],
-  ["view", "./flotilla cluster run isolate infra1"],
+  ["three", "./flotilla member --join localhost:2379"],
+  ["write", "./flotilla ctl put hello world"],
+  ["view", "./flotilla cluster view"],
 ] as const;
 
 let { text }: { text: SetupStrings["quick"] } = $props();
@@ -35,7 +36,7 @@ const page = getPage();
 
 <style>
 ol {
-  grid-template-columns: repeat(auto-fit, minmax(min(280px, 100%), 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(min(max(400px, 40%), 100%), 1fr));
   gap: var(--s-20) var(--s-40);
 }
 </style>

@@ -17,21 +17,22 @@ export const setupEn = {
     get: "Run these in a clone of Flotilla’s repository. They need only Node 20.19, 22.12 or newer.",
     one: {
       title: "Start one member",
-      text:
-        "It serves etcd’s API on port 2379. If you have etcdctl, try `etcdctl put hello world` in a second terminal.",
+      text: "It serves etcd’s API on port 2379, and prints the commands to try next.",
     },
     three: {
-      title: "Start three",
-      text:
-        "Stop that member with Ctrl+C. This starts a new cluster of three processes, which elect a leader.",
+      title: "Add two more",
+      text: "Run this in two more terminals. Each new member copies the log, and then gets a vote.",
+    },
+    write: {
+      title: "Write a key",
+      text: "Use a fourth terminal. `ctl` takes etcdctl’s commands, so `get hello` reads the key back.",
     },
     view: {
       title: "Watch them in the live view",
-      text:
-        "Open the live view at the address that step 2 printed. Cut off a member there, or from the second terminal.",
+      text: "Then stop the leader with Ctrl+C, and see the others elect a new one.",
     },
     otherwise:
-      "If you have installed Flotilla, type `flotilla` in place of `./flotilla`. Already running etcd?",
+      "To try partitions, run `./flotilla cluster start` instead. If you have installed Flotilla, type `flotilla` in place of `./flotilla`. Already running etcd?",
     attach: "Attach to a running cluster",
   },
   deploy: "On your own machines",

@@ -10,18 +10,22 @@ export const setupZh: SetupStrings = {
     get: "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node 20.19、22.12 或更新版本。",
     one: {
       title: "启动一个成员",
-      text:
-        "它在 2379 端口提供 etcd 的 API。如果装有 etcdctl，可以另开一个终端试试 `etcdctl put hello world`。",
+      text: "它在 2379 端口提供 etcd 的 API，并给出接下来可以尝试的命令。",
     },
     three: {
-      title: "启动三个成员",
-      text: "先按 Ctrl+C 停掉刚才的成员。这条命令会用三个进程组成新集群，并选出领导者。",
+      title: "再加入两个成员",
+      text: "另开两个终端，各运行一次。新成员先复制日志，再获得投票权。",
+    },
+    write: {
+      title: "写入一个键",
+      text: "在第四个终端里运行。`ctl` 的命令与 etcdctl 相同，用 `get hello` 可以读回这个键。",
     },
     view: {
       title: "在实时视图里观察",
-      text: "打开第 2 步输出的实时视图地址。可以在页面上隔离一个成员，也可以在另一个终端里操作。",
+      text: "然后按 Ctrl+C 停掉领导者，看其他成员选出新的领导者。",
     },
-    otherwise: "如果已经安装了 Flotilla，把 `./flotilla` 换成 `flotilla` 即可。已经有 etcd 了？",
+    otherwise:
+      "想试验网络分区，请改用 `./flotilla cluster start`。如果已经安装了 Flotilla，把 `./flotilla` 换成 `flotilla` 即可。已经有 etcd 了？",
     attach: "连接已在运行的集群",
   },
   deploy: "部署到自己的机器上",

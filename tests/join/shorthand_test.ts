@@ -1,0 +1,95 @@
+import assert from "node:assert/strict";
+import { Prng } from "#core/base/prng.ts";
+import { parseCommandLine } from "#core/etcd/flags.ts";
+import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
+import { hostArguments, readClientUrls, readShorthand } from "#core/etcd/join/shorthand.ts";
+import { parseUrl } from "#core/etcd/urls.ts";
+import { reachOf } from "#core/etcd/usage_hints.ts";
+import { parseRecord } from "#workers/deno/join/joined_dir.ts";
+
+function configOf(line: string, env = new Map<string, string>()) {
+  const shorthand = readShorthand(line.split(" "), env);
+  assert(shorthand?.kind === "shorthand");
+  const config = parseCommandLine(hostArguments(shorthand), env);
+  assert(config.kind === "config", JSON.stringify(config));
+  assert.equal(readInitialCluster(config).kind, "initialCluster");
+  return config;
+}
+
+Deno.test("an address may be written in any usual way", () => {
+  for (
+    const text of ["localhost", "2379", ":2379", " HTTP://LocalHost:2379/", "localhost：２３７９", "0.0.0.0"]
+  ) {
+    assert.deepEqual(readClientUrls(text), ["http://localhost:2379"], text);
+  }
+  assert.deepEqual(readClientUrls("fd00::1, [::1]:7，10。0。0。1"), [
+    "http://[fd00::1]:2379",
+    "http://[::1]:7",
+    "http://10.0.0.1:2379",
+  ]);
+  for (const text of ["", "a:0", "a:65536", "a/v3", "root:pw@a", "unix://a", "--name", "a,".repeat(17)]) {
+    assert.equal(readClientUrls(text), null, text);
+  }
+});
+
+Deno.test("random text is refused, or gives URLs that etcd's flags accept", () => {
+  const prng = new Prng(1), parts = [..."::[]/,.a7-%$ \n\0：中", "http://", "2379", "::1", "localhost"];
+  const urls = Array.from({ length: 5_000 }).flatMap(() =>
+    readClientUrls(Array.from({ length: prng.below(7) }, () => parts[prng.below(parts.length)]).join("")) ??
+      []
+  );
+
+  assert(urls.length > 200);
+  for (const url of urls) {
+    assert(!("why" in parseUrl(url)), url);
+    assert.deepEqual(readClientUrls(url), [url]);
+  }
+});
+
+Deno.test("--host stands for the four URL flags, unless a flag or a variable gives one", () => {
+  const urls = (line: string, env?: Map<string, string>) => {
+    const { listenClientUrls, advertiseClientUrls, listenPeerUrls, advertisePeerUrls } = configOf(line, env);
+    const [client, peer] = [listenClientUrls, listenPeerUrls].map((list) => list.map(({ url }) => url));
+    return [client, advertiseClientUrls, peer, advertisePeerUrls].join(" ").replaceAll("http://", "");
+  };
+
+  assert.equal(
+    urls("--host 10.0.0.1"),
+    "10.0.0.1:2379,localhost:2379 10.0.0.1:2379 10.0.0.1:2380 10.0.0.1:2380",
+  );
+  assert.equal(urls("-host=a.local:70 --name a"), "0.0.0.0:70 a.local:70 0.0.0.0:71 a.local:71");
+  assert.equal(
+    urls("--host ::1", new Map([["ETCD_LISTEN_PEER_URLS", "http://[::]:9"]])),
+    "[::1]:2379 [::1]:2379 [::]:9 [::1]:9",
+  );
+  assert.match(reachOf(configOf("--host a.local")), /^Anyone who can reach any address of this machine/);
+  assert.match(reachOf(configOf("--host localhost")), /^Only this machine/);
+});
+
+Deno.test("neither flag is read from the environment, or from another flag's value", () => {
+  assert.equal(readShorthand([], new Map([["ETCD_HOST", "10.0.0.1"], ["ETCD_JOIN", "a"]])), null);
+  assert.equal(readShorthand(["--name", "--join"], new Map()), null);
+});
+
+Deno.test("a mistake beside either flag is named", () => {
+  const error = (line: string, env = new Map()) => Object(readShorthand(line.split(" "), env)).message;
+
+  assert.match(error("--joinn a"), /did you mean --join/);
+  assert.match(error("--join"), /needs an argument/);
+  assert.match(error("--join --name b"), /invalid value "--name" for --join/);
+  assert.match(error("--host a --config-file b"), /cannot be combined with --config-file/);
+  assert.match(error("--join a", new Map([["ETCD_INITIAL_CLUSTER", "b"]])), /with ETCD_INITIAL_CLUSTER/);
+});
+
+Deno.test("format 1 of join.json opens whole, and a damaged or newer one does not open", () => {
+  const json = Deno.readTextFileSync(new URL("format_1.json", import.meta.url));
+  const { format, ...record } = JSON.parse(json);
+
+  assert.deepEqual(parseRecord(json), record);
+  for (const field of ["format", "name", "urls", "cluster", "added"]) {
+    for (const value of [2, undefined, [7], {}, { id: "../..", initialCluster: "" }]) {
+      assert.equal(parseRecord(JSON.stringify({ format, ...record, [field]: value })), null, field);
+    }
+  }
+  for (let end = 0; end < json.trimEnd().length; end++) assert.equal(parseRecord(json.slice(0, end)), null);
+});
