@@ -11,7 +11,7 @@ const APPEND_BYTES_MAX = 1024 * 1024;
 const INFLIGHT_MESSAGES_MAX = 512;
 
 export function raftOptionsOf(
-  { id, timing, rules, raft, trace, toleratesSlowLinks }: MemberOptions,
+  { id, timing, rules, raft, toleratesSlowLinks }: MemberOptions,
   prng: Prng,
   onEvent: (event: RaftEvent) => void,
 ): RaftOptions {
@@ -32,7 +32,7 @@ export function raftOptionsOf(
     stepDownOnRemoval: false,
     repeatsProbesEmpty: toleratesSlowLinks,
     prng,
-    onEvent: trace ? onEvent : () => {},
+    onEvent,
     ...raft,
   };
 }
