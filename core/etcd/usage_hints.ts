@@ -22,7 +22,7 @@ export function usageHints(config: MemberConfig, members: readonly MemberInfo[])
     `  Read it:       ${ctlCommand(urls)} get hello`,
     ...(isPlain ? [`  Watch it:      ${FLOTILLA} cluster view ${addressList(urls)}`] : []),
     ...(isPlain && members.length === 1
-      ? [`Or stop it, and run three members in one terminal:  ${FLOTILLA} cluster start`]
+      ? [`Or stop it, and run a new cluster of three in one terminal:  ${FLOTILLA} cluster start`]
       : []),
   ];
 }
@@ -49,7 +49,7 @@ export function takenPortHints(
     (port) => hasDefaultPeerPort ? `${CLIENT_PORT}` : port,
   );
   return `If a member runs there, add a second one to its cluster:\n  ${joinCommand(own)}\n` +
-    `Or stop it, and run three members in one terminal:\n  ${FLOTILLA} cluster start`;
+    `Or stop it, and run a new cluster of three in one terminal:\n  ${FLOTILLA} cluster start`;
 }
 
 /** Who can use a member that has no TLS. */

@@ -72,6 +72,16 @@ const commandsOf = (at: Situation, findings = NO_FINDINGS) =>
 const removed = (at: Situation, findings: Findings) =>
   commandsOf(at, findings).flatMap((command) => /member remove (\w+)/.exec(command)?.[1] ?? []).join("");
 
+Deno.test("the commands for a cluster of Flotilla members need neither etcd nor etcdctl", () => {
+  const programs = (...versions: (string | null)[]) => {
+    const at = situation("aau", { reading: (place) => ({ release: { flotilla: versions[place]! } }) });
+    return [...new Set(commandsOf(at).map((command) => /^[a-z ]+/.exec(command)![0].trim()))].sort();
+  };
+
+  assert.deepEqual(programs("0.4.0", "0.4.0"), ["flotilla ctl", "flotilla member"]);
+  assert.deepEqual(programs("0.4.0", null), ["etcd", "etcdctl"]);
+});
+
 Deno.test("a member may be stopped while the others keep a quorum", () => {
   assert.partialDeepStrictEqual(stop("aaa"), { kind: "yes", left: 2, needed: 2, leads: true, behind: null });
   assert.deepEqual(stop("aas"), { kind: "no", left: 1, needed: 2, apart: [] });

@@ -77,6 +77,7 @@ Deno.test("a mistake beside either flag is named", () => {
   assert.match(error("--joinn a"), /did you mean --join/);
   assert.match(error("--join"), /needs an argument/);
   assert.match(error("--join --name b"), /invalid value "--name" for --join/);
+  assert.match(error("--join a --force-new-cluster"), /must not pick/);
   assert.match(error("--host a --config-file b"), /cannot be combined with --config-file/);
   assert.match(error("--join a", new Map([["ETCD_INITIAL_CLUSTER", "b"]])), /with ETCD_INITIAL_CLUSTER/);
 });

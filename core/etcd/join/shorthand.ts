@@ -2,7 +2,7 @@
 // ETCD_HOST means other things in many environments.
 
 import { type Refusal, refusal } from "../../base/refusal.ts";
-import { readArguments, readEnvironment } from "../flag_reader.ts";
+import { FlagReader, readArguments, readEnvironment } from "../flag_reader.ts";
 import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flag_table.ts";
 import { isAddress, isLoopback, isWildcardHost } from "../setup/hosts.ts";
 import { visible } from "../stray_characters.ts";
@@ -70,6 +70,13 @@ export function readShorthand(
     return refusal(
       `--${join.length > 0 ? "join" : "host"} cannot be combined with ${values.get(conflict)!.source}`,
       "drop one of the two; docs/tcp.md shows how to start a member with etcd's flags alone",
+    );
+  }
+  const isForced = new FlagReader(flags).boolean("force-new-cluster");
+  if (join.length > 0 && isForced && !values.has("name") && !values.has("data-dir")) {
+    return refusal(
+      "--force-new-cluster keeps only one member's data, which --join must not pick",
+      "choose it with --name",
     );
   }
   return {

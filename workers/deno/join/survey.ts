@@ -88,7 +88,7 @@ export async function survey(admin: ClusterAdmin, url: string): Promise<Survey |
   const far = voters.flatMap(({ peerUrls }) => peerUrls).filter((one) => !isLoopback(hostIn(one)));
   const routes = (await Promise.all(far.map(routeTo))).filter((route) => route !== null);
   const remote = routes.find((route) => route.isRemote);
-  const ownHost = (remote ?? routes[0])?.ownHost ?? "localhost";
+  const ownHost = (remote ?? routes[0])?.ownHost ?? (local ? hostIn(local.peerUrls[0]!) : "localhost");
   return { kind: "survey", members: await admin.list(), ownHost, isRemote: remote !== undefined };
 }
 

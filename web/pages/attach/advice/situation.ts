@@ -10,6 +10,7 @@ export interface Reading extends EndpointReading {
   readonly figures: MemberMetrics | null;
   /** Different members have answered at this address in turn: it is a load balancer. */
   readonly isBalanced: boolean;
+  readonly release?: { readonly flotilla: string | null } | null;
 }
 
 export interface KnownMember extends ListedMember {
@@ -35,6 +36,8 @@ export interface Situation {
   readonly absent: readonly KnownMember[];
   readonly quorum: number;
   readonly alarms: ReadonlySet<AlarmName>;
+  /** Every member that has told its version is Flotilla, so etcd and etcdctl may not be installed. */
+  readonly isFlotilla: boolean;
   /** The user that the page has logged in as. */
   readonly user: string | null;
   /** Addresses at which another cluster answers. */
@@ -63,7 +66,9 @@ export function situationOf({ listed, readings, foreign, user }: {
   const working = voters.filter(isAnswering).filter(({ status }) =>
     leader !== null && status.leader === leader
   );
+  const releases = readings.flatMap(({ release }) => release ?? []);
   return {
+    isFlotilla: releases.length > 0 && releases.every(({ flotilla }) => flotilla !== null),
     ...{ members, leader, working, user, foreign },
     absent: voters.filter(({ id }) => !working.some((one) => one.id === id)),
     quorum: majorityOf(voters.length),

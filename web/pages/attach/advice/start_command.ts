@@ -1,6 +1,7 @@
 // Builds the command that starts a newly added member. etcd knows only its peer URLs, so its name and client
 // URL are modelled on the other members'.
 
+import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import type { ListedMember } from "../responses.ts";
 import type { KnownMember, Situation } from "./situation.ts";
@@ -48,7 +49,8 @@ export function startCommand(
       ? {}
       : { "quota-backend-bytes": `${quotaBytes}` }),
   };
-  return ["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${shellWord(value)}`)].join(
+  const server = situation.isFlotilla ? `${FLOTILLA} member` : "etcd";
+  return [server, ...Object.entries(flags).map(([flag, value]) => `--${flag}=${shellWord(value)}`)].join(
     " \\\n  ",
   );
 }

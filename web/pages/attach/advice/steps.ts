@@ -1,6 +1,7 @@
 // Defines the kinds of advice and their steps, and builds etcdctl commands. Every command passes --endpoints,
 // because the default, 127.0.0.1:2379, may be another cluster.
 
+import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { type AnsweringMember, labelsOf, type Situation } from "./situation.ts";
@@ -52,8 +53,9 @@ export function etcdctl(
 }
 
 /** @param endpoints must be safe in a shell, like `words`. */
-export function etcdctlAt({ user }: Situation, endpoints: string, words: string): string {
-  return `etcdctl --endpoints=${endpoints}${user === null ? "" : ` --user=${shellWord(user)}`} ${words}`;
+export function etcdctlAt({ user, isFlotilla }: Situation, endpoints: string, words: string): string {
+  const client = isFlotilla ? `${FLOTILLA} ctl` : "etcdctl";
+  return `${client} --endpoints=${endpoints}${user === null ? "" : ` --user=${shellWord(user)}`} ${words}`;
 }
 
 /** The command must be sent to the leader. */
