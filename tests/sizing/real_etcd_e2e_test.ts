@@ -3,6 +3,8 @@
 
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
+import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
+import { cheapestDesign, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";
 import { lossName } from "#core/teaching/sizing/losses.ts";
 import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
@@ -42,6 +44,29 @@ for (const placement of IS_LONG ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
           `${"ABC"[site]}: ${typeof row.clients[site] === "string" ? "Error" : "OK"}`
         );
         assert.deepEqual(output.match(/^[ABC]: \w+/gm), expected, output);
+      },
+    );
+  }
+}
+
+/** Each cheapest design survives its failure, and with one member fewer, the failure that is played stops it. */
+const BRIEFS = IS_LONG ? [FIXED_BRIEFS[0]!, ...[2, 4, 6, 12].map(drawBrief)] : [];
+for (const [at, brief] of BRIEFS.entries()) {
+  const cheapest = cheapestDesign(brief)!;
+  const site = cheapest.findLastIndex((count, site) => count > 0 && site !== brief.latency?.home);
+  for (const design of [cheapest, cheapest.with(site, cheapest[site]! - 1)]) {
+    toolTest(
+      ["sh", "etcd", "etcdctl"],
+      `brief ${at + 1} has the same verdict on etcd for ${design.join("+")}`,
+      async () => {
+        const judgement = judge(brief, design);
+        assert.ok(judgement.kind === "stops" || judgement.kind === "cheapest");
+        const commands = realCommands(judgement.description, rowOf(judgement.description, judgement.trial));
+
+        const output = await pasted(commands.row.replace(" -- ", " --etcd etcd -- "));
+
+        const expected = commands.sites.map(() => judgement.kind === "stops" ? "Error" : "OK");
+        assert.deepEqual(output.match(/(?<=^[A-D]: )\w+/gm), expected, output);
       },
     );
   }

@@ -47,10 +47,7 @@ export function realCommands(
     "site" in loss && site === loss.site ? siteName(site) : name
   );
   const { areDefaults, longestRoundTripMs } = timeoutsOf(placement);
-  const trips = printRoundTrips(placement, "changed") === ""
-    ? ""
-    : ` --rtt ${shellWord(printRoundTrips(placement, "all"))}`;
-  const cluster = shellWord(printPlacement(placement)) + trips;
+  const cluster = placementWords(placement);
   const etcdctl = areDefaults ? "etcdctl" : "etcdctl --command-timeout 20s";
   // A write is lost if its member has not heard of the new leader yet.
   const settle = `sleep ${Math.ceil((longestRoundTripMs + 1) / 1e3)}`;
@@ -74,4 +71,16 @@ export function realCommands(
     sites: asked.map(({ site }) => site),
     verify: `${FLOTILLA} sizing ${cluster}${leader === 0 ? "" : ` --leader ${siteName(leader)}`} --verify`,
   };
+}
+
+/** Starts this placement on the user's machine, with its round trips emulated. */
+export function startCommand(placement: Placement): string {
+  return `${FLOTILLA} cluster start --open --sites ${placementWords(placement)}`;
+}
+
+function placementWords(placement: Placement): string {
+  const trips = printRoundTrips(placement, "changed") === ""
+    ? ""
+    : ` --rtt ${shellWord(printRoundTrips(placement, "all"))}`;
+  return shellWord(printPlacement(placement)) + trips;
 }
