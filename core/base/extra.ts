@@ -35,8 +35,6 @@ export interface ExtraPage {
 export interface PageLabels {
   /** In the menu. */
   readonly title: string;
-  /** Beside the title, in the list of lessons. */
-  readonly note: string;
   /** In the search. */
   readonly result: string;
   /** At the end of a lesson that suggests the page. */

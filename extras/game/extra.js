@@ -8,13 +8,11 @@ export default {
     menu: { group: "watch", index: 2 },
     en: {
       title: "Be a member",
-      note: "answer messages as a Raft member would",
       result: "Be a member: a game for one, or for a class with phones",
       invitation: "Be a member: decide each vote and commit yourself",
     },
     zh: {
       title: "当一回成员",
-      note: "替一个成员做决定",
       result: "当一回成员：一个人玩，或全班用手机一起玩",
       invitation: "当一回成员：每次投票和提交都由你决定",
     },

@@ -17,12 +17,10 @@ export default {
     menu: { group: "course", index: 1 },
     en: {
       title: "Log analysis",
-      note: "replay the debug output of your own Raft",
       result: "Log analysis: see your program's log as a cluster",
     },
     zh: {
       title: "日志分析",
-      note: "回放你自己的 Raft 的调试输出",
       result: "日志分析：把程序的日志看作集群",
     },
   },

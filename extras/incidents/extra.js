@@ -8,13 +8,11 @@ export default {
     menu: { group: "operators", index: 0 },
     en: {
       title: "Incidents",
-      note: "repair a broken cluster with etcdctl",
       result: "Incidents: quota full, lost majority, other outages",
       invitation: "Incidents: repair a broken cluster with etcdctl",
     },
     zh: {
       title: "故障演练",
-      note: "用 etcdctl 修复出故障的集群",
       result: "故障演练：配额写满、失去多数成员等故障",
       invitation: "故障演练：集群坏了，你有 etcdctl",
     },

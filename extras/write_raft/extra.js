@@ -8,13 +8,11 @@ export default {
     menu: { group: "course", index: 0 },
     en: {
       title: "Write Raft",
-      note: "implement one rule at a time, tested in the page",
       result: "Write Raft yourself",
       invitation: "Write Raft: implement its rules yourself",
     },
     zh: {
       title: "自己写 Raft",
-      note: "逐条实现规则，在页面里测试",
       result: "自己写 Raft",
       invitation: "自己写 Raft 的规则",
     },

@@ -45,7 +45,7 @@ Deno.test("released lesson numbers still open the same lessons", () => {
     "13-proxy",
     "14-leases",
   ]);
-  assert.equal(lessonPosition(lessons, lessonCalled("4")), 6);
+  assert.equal(lessonPosition(lessons, lessonCalled("4")), 5);
 });
 
 Deno.test("every lesson has follow-up links, and every part ends with a challenge or an exercise", () => {
@@ -55,8 +55,8 @@ Deno.test("every lesson has follow-up links, and every part ends with a challeng
     for (const name of after(lesson)) assert.ok(learnEn.ways[name] && learnZh.ways[name], name);
   }
   const numbered = lessons.filter(({ number }) => number !== null);
-  for (const [at, lesson] of numbered.entries()) {
-    if (numbered[at + 1]?.part === lesson.part) continue;
+  for (const lesson of numbered) {
+    if (numbered.findLast(({ part }) => part === lesson.part) !== lesson) continue;
     const onward = ["committed-gone", "longest-outage", "no-leader", "gallery", "write"];
     assert.ok(after(lesson).some((name) => onward.includes(name)), `${lesson.slug} ends its part`);
   }

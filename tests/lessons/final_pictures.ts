@@ -83,7 +83,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     ],
     four: ["More downtime", "2.6 h 9.3 h 20 min"],
     messages: [
-      "Half as many",
+      "Just as long",
       "4 copies",
       "One write takes 3 ms 3 ms 3 ms",
       "330 writes/s ✓ keeps up ✓ keeps up ✕ falls behind",
@@ -95,17 +95,18 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     force: ["The first value, 1", "The read returned x=1", /infra1: [^;]*x=3/],
     even: ["x=1", "The read returned x=1", "infra3: x=1 (term 2, committed);"],
     split: ["Only site B", "infra4, Site B, leader", ...each([1, 2, 3], ", Site A, removed")],
+    three: ["The last value, 2", "The read returned x=2", ...each([1, 2], ", Site A, stopped")],
   },
   "tie-breaker": {
-    third: ["30 ms", /succeeded in 3\d ms/, ...each([3, 4], ", Site B, stopped")],
+    third: ["They go on, more slowly", /succeeded in 3\d ms/, ...each([3, 4], ", Site B, stopped")],
     far: ["60 ms", /succeeded in 6\d ms/, "infra5, Site C, leader"],
-    back: ["", /succeeded in \d ms/, "infra1, Site A, leader"],
+    back: ["2 ms", /succeeded in \d ms/, "infra1, Site A, leader"],
     learner: ["Two of four", "The membership change timed out", "infra5, Site C, learner"],
     witness: ["Only infra3", "infra3, Site C, leader", "The read returned x=2"],
   },
   "moving-members": {
     shrink: ["0", "The write timed out", NO_QUORUM],
-    remove: ["", "succeeded", "infra5, Site C, stopped"],
+    remove: ["It succeeds", "succeeded", "infra5, Site C, stopped"],
     move: [
       "add promote remove off",
       "succeeded",

@@ -89,9 +89,10 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
-    const numbered = lessons.filter(({ number }) => number !== null);
+    const numbered = lessons.filter(({ part }) => part !== "challenges");
     await page.getByRole("heading", { name: learnEn.title }).waitFor();
     await assertShown(() => page.locator("[data-lesson-row]").count(), numbered.length);
+    assert.equal(await page.locator("[data-lesson-row]:visible").count(), 7);
     assert.deepEqual(
       await page.locator("[data-lesson-row] .n").allTextContents(),
       numbered.map((_, at) => `${at + 1}`),
@@ -111,6 +112,7 @@ browserTest(
     const verdict = page.locator("[data-verdict=next]");
     await assertShown(() => verdict.getAttribute("data-right"), "false");
     await assertShown(() => verdict.innerText(), /your prediction\s+Two of the three/);
+    assert.notEqual(await verdict.locator(".right .reason").innerText(), "");
     await assertShown(
       () => page.locator("[data-announcement]").textContent(),
       /wrong. The answer: They hold an election/,

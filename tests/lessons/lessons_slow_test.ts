@@ -29,32 +29,18 @@ Deno.test("no lesson has a mistake in its files", () => {
   assert.deepEqual(course.problems, []);
 });
 
-Deno.test("lessons keep their numbers, and newer ones come after the lesson that they name", () => {
+Deno.test("the path comes first, and newer lessons come after the lesson that they name", () => {
   const numbers = course.lessons.flatMap(({ number }) => number === null ? [] : [number]);
 
-  assert.deepEqual(numbers, [
-    1,
-    2,
-    3,
-    15,
-    16,
-    4,
-    20,
-    21,
-    22,
-    23,
-    24,
-    8,
-    17,
-    9,
-    19,
-    10,
-    11,
-    12,
-    18,
-    13,
-    14,
-  ]);
+  assert.deepEqual(numbers.join(" "), "1 2 3 8 4 20 15 16 21 22 23 24 17 9 19 10 11 12 18 13 14");
+});
+
+Deno.test("every lesson answers its own question, in both languages", () => {
+  const open = course.lessons.filter(({ part, sizes, texts }) =>
+    part !== "challenges" && sizes.length === 0 && !(texts.en.answer && texts.zh.answer)
+  );
+
+  assert.deepEqual(open.map(({ slug }) => slug), []);
 });
 
 Deno.test("a lesson can come after another one only by its number", () => {

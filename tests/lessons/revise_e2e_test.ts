@@ -49,7 +49,7 @@ browserTest(
     assert.equal(await page.getByRole("link", { name: reviseEn.explain.see }).count(), 2);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
-    await page.goto(`${url}#/learn`);
+    await page.goto(`${url}#/learn/exam`);
     await page.locator("[data-topic=joint]").getByRole("link", { name: reviseEn.explain.had(1) }).click();
 
     assert.equal(await page.getByRole("textbox").inputValue(), "<b>both</b> lists");

@@ -41,7 +41,7 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
 
 Deno.test("model answers have three points, and exam cases have complete sentences, in both languages", () => {
   for (const { topics } of [reviseEn, reviseZh]) {
-    assert.ok(Object.values(topics).every(({ points }) => points.length === 3));
+    assert.ok(Object.values(topics).every((topic) => !("points" in topic) || topic.points.length === 3));
   }
   const prng = new Prng(1);
   for (const one of Array.from({ length: 30 }, () => drawCases(prng)).flat()) {

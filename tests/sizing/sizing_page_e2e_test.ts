@@ -3,6 +3,9 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
+import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { essayQuestions } from "#lessons/course.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
@@ -167,3 +170,23 @@ browserTest("on a phone, a selected row plays within the screen", "blank", async
     return chosen!.y > 0 && picture!.y + picture!.height <= 768;
   }, true);
 });
+
+browserTest(
+  "a typed placement gets the command's figures, as a guess until a distance is chosen",
+  "blank",
+  async ({ page, url }) => {
+    const placement = "us-east-1=2, us-west-2=2, eu-west-1=1";
+    const verdict = async () => (await page.locator("[data-answer=fast] h2").innerText()).replace(/\s/g, " ");
+    await open(page, `${url}#/sizing`);
+
+    await page.getByLabel("Members per zone").fill(placement);
+    await page.waitForURL(/eu-west-1/);
+    await open(page, `${page.url()}&seed=7`);
+
+    await assertShown(verdict, speedAnswer(describeText(placement), ANSWER_EN).title);
+    await page.getByText("it is ignored: seed=7").waitFor();
+    await page.getByText("These names look like separate regions").waitFor();
+    await page.locator("[data-answer=fast]").getByRole("button", { name: "Regions" }).click();
+    await assertShown(verdict, /^If an fsync takes 1 ms, a write takes 71 ms/);
+  },
+);

@@ -158,6 +158,14 @@ Deno.test("an address names its page, and one without a page opens the playgroun
   for (const hash of ["", "#", "#/", "#/nowhere/at/all", "#x"]) {
     assert.equal(parseHash(hash).pageName, "playground", hash);
   }
+  assert.deepEqual(["#/sizing?sites=3", "#/Lessons/4"].map((hash) => parseHash(hash).pageName), [
+    "lab",
+    "learn",
+  ]);
+  assert.deepEqual(["#/", "#/watch", "#/no/where"].map((hash) => parseHash(hash).path), [[], [], [
+    "no",
+    "where",
+  ]]);
   assert.equal(hashOf("playground"), "#/");
 });
 

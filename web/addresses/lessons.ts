@@ -31,12 +31,12 @@ export function lessonHash(lesson: Lesson, step?: string): string {
   return hashOf("learn", undefined, [lessonNameOf(lesson), ...(step === undefined ? [] : [step])]);
 }
 
-/** The lessons of the course, without challenges and the last part. */
+/** The lessons of the course, without challenges. */
 export function numberedOf(lessons: readonly Lesson[]): readonly Lesson[] {
-  return lessons.filter(({ number }) => number !== null);
+  return lessons.filter(({ part }) => part !== "challenges");
 }
 
-/** Returns the lesson's 1-based position in the course, or null for a challenge or the last part. */
+/** Returns the lesson's 1-based position in the course, or null for a challenge. */
 export function lessonPosition(lessons: readonly Lesson[], lesson: Lesson): number | null {
   const at = numberedOf(lessons).findIndex(({ slug }) => slug === lesson.slug);
   return at < 0 ? null : at + 1;

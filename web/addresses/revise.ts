@@ -22,8 +22,11 @@ export const SHEET_RUNS = {
 
 export type SheetRow = keyof typeof SHEET_RUNS;
 
+/** Sizing is practised in "Your turn" instead. */
+export type ExplainedTopic = Exclude<Topic, "sizing">;
+
 /** For each of the three points of a full answer, the run that shows it. */
-export const POINT_RUNS: Readonly<Record<Topic, readonly [string, string, string]>> = {
+export const POINT_RUNS: Readonly<Record<ExplainedTopic, readonly [string, string, string]>> = {
   figure8: ["#/learn/figure-8/majority", "#/learn/figure-8/replaced", "#/moments/figure-8"],
   ownTerm: ["#/gallery/countOnlyOwnTerm", "#/learn/figure-8/own", "#/moments/empty-entry-commits"],
   preVote: ["#/moments/without-pre-vote", "#/moments/pre-vote-saves-a-term", "#/moments/pre-vote-refused"],
@@ -37,5 +40,4 @@ export const POINT_RUNS: Readonly<Record<Topic, readonly [string, string, string
   exactlyOnce: ["#/learn/exactly-once/twice", "#/learn/exactly-once/saved", "#/learn/exactly-once/snapshot"],
   oneAtATime: ["#/learn/two-majorities/breaks", "#/learn/two-majorities/one", "#/learn/two-majorities/waits"],
   joint: ["#/moments/joint-consensus", "#/learn/two-majorities/both", "#/learn/two-majorities/leave"],
-  sizing: ["#/learn/tolerance/stairs", "#/learn/two-sites/larger", "#/learn/tie-breaker/third"],
 };

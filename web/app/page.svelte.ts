@@ -86,6 +86,12 @@ export class Page {
   offerReload(sentence: () => string): void {
     this.notice = withReload(sentence, () => this.text.nav.reload);
   }
+
+  /** Says that the address with these parts leads nowhere. */
+  reportUnknown(path: readonly string[]): void {
+    const address = `#/${path.join("/")}`.replace(/(?<=^.{40}).+/, "…");
+    this.inform(() => this.text.nav.unknown(address));
+  }
 }
 
 export function withReload(sentence: () => string, reloadLabel: () => string): Notice {

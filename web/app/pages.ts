@@ -15,11 +15,14 @@ export interface PageModule {
 }
 
 export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
-  const { pageName, query } = place;
+  const { pageName, path, query } = place;
   if (pageName === "playground") {
     return {
       component: Playground,
-      enter: ({ signal }) => session.stage.showOwn(signal),
+      enter: ({ signal }) => {
+        session.stage.showOwn(signal);
+        if (path.length > 0) session.page.reportUnknown(path);
+      },
     };
   }
   if (pageName === "run") return { component: Playground, enter: await loadRunLink(query, session) };

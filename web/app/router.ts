@@ -44,6 +44,12 @@ function withExtras(group: string, names: PageName[]): readonly PageName[] {
   return names;
 }
 
+/** The names in the top bar, which people type as addresses. */
+const ALIASES = new Map([["", "playground"], ["watch", "playground"], ["sizing", "lab"], [
+  "lessons",
+  "learn",
+]]);
+
 export interface Place {
   readonly pageName: PageName;
   /** The parts between the page's name and the question mark: `#/learn/4/2` has ["4", "2"]. */
@@ -53,15 +59,19 @@ export interface Place {
 
 /**
  * Parses the part of an address that begins with `#`. An address without the name of a page leads to the
- * playground.
+ * playground, with all its parts as the path.
  */
 export function parseHash(hash: string): Place {
   const text = hash.replace(/^#?\/?/, "");
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
   const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));
-  const pageName = PAGE_NAMES.find((known) => known === name);
-  return pageName === undefined ? { pageName: "playground", path: [], query } : { pageName, path, query };
+  const pageName = PAGE_NAMES.find((known) =>
+    known === (ALIASES.get(name.toLowerCase()) ?? name.toLowerCase())
+  );
+  return pageName === undefined
+    ? { pageName: "playground", path: [name, ...path], query }
+    : { pageName, path, query };
 }
 
 /**

@@ -18,8 +18,10 @@ import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { lossLabel } from "#core/teaching/sizing/verdict.ts";
 import { lessonHash, lessonNameOf } from "../addresses/lessons.ts";
 import { ESSAY_PATH, GLOSSARY_PATH, TABLE_PATH } from "../addresses/plain.ts";
-import { sizesEn } from "../pages/lessons/sizes/en.ts";
-import { sizesZh } from "../pages/lessons/sizes/zh.ts";
+import { yourTurnHash } from "../addresses/your_turn.ts";
+import { learnEn } from "../pages/lessons/en.ts";
+import { realCommandsOf } from "../pages/lessons/start/real_commands.ts";
+import { learnZh } from "../pages/lessons/zh.ts";
 
 export interface PlainDocument {
   /** The same in both languages. */
@@ -48,6 +50,7 @@ export interface Content {
   readonly glossary: readonly GlossaryTerm[];
 }
 
+const LEARN = { en: learnEn, zh: learnZh };
 const PLACEMENTS = [[1, 1, 1], [2, 1], [2, 2], [3, 2], [2, 2, 1], [3, 3, 3]];
 
 export function documentsOf(
@@ -175,18 +178,36 @@ function lessonDocument(lesson: Lesson, language: Language, say: Translate): Pla
       summary: say("step", at + 2, later.length + 1),
       blocks,
     })),
-    ...(lesson.sizes.length > 0 ? sizeChoiceBlocks(language) : []),
+    ...(lesson.sizes.length > 0 ? sizeChoiceBlocks(language) : conclusionBlocks(lesson, language)),
   ];
   const description = plainText(proseOf(lesson.steps[0]!.texts[language].before)[0] ?? [title]);
   return { path: `lessons/${lessonNameOf(lesson)}/`, heading: question, description, blocks };
 }
 
+/** What the interactive lesson ends on. */
+function conclusionBlocks({ slug, texts, steps }: Lesson, language: Language): PlainBlock[] {
+  if (texts[language].answer === "") return [];
+  const { finished, machines: { real } } = LEARN[language];
+  const conclusion: PlainBlock[] = [
+    { kind: "heading", id: "verdict", text: finished },
+    paragraph(strong(texts[language].answer)),
+    { kind: "list", items: steps.map((step) => [step.texts[language].takeaway]) },
+  ];
+  const commands = realCommandsOf(slug);
+  if (commands === null) return conclusion;
+  const blocks = commands.steps.flatMap((
+    { kind, name, command },
+  ): Block[] => [paragraph(real.steps[kind](name)), { kind: "code", text: command }]);
+  return [...conclusion, { kind: "folded", summary: real.title, blocks: [paragraph(real.lede), ...blocks] }];
+}
+
 function sizeChoiceBlocks(language: Language): PlainBlock[] {
-  const { verdict, choices, zones } = language === "zh" ? sizesZh : sizesEn;
+  const { verdict, choices, zones } = LEARN[language].sizes;
   return [
     { kind: "heading", id: "verdict", text: verdict },
     ...Object.values(choices).map(({ when, why }) => paragraph(strong(when), " ", why)),
     paragraph(zones),
+    paragraph({ kind: "link", address: yourTurnHash(), text: LEARN[language].yourTurn.invitation }),
     { kind: "tolerance", language },
   ];
 }

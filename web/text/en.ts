@@ -51,7 +51,7 @@ export const en = {
     /** The main navigation links. */
     main: { playground: "Watch", lab: "Sizing", setup: "Real cluster", learn: "Lessons" },
     runReal: "Run a real cluster",
-    essay: "Sizing guide",
+    unknown: (address: string) => `There is nothing at ${address}, so this page opened instead.`,
     more: "More",
     groups: { watch: "More to watch", course: "For a course", operators: "For operators" },
     pages: {

@@ -51,7 +51,7 @@ export const zh: Strings = {
     skip: "跳过导航",
     main: { playground: "实验台", lab: "集群规模", setup: "真实集群", learn: "课程" },
     runReal: "运行真实集群",
-    essay: "阅读图解",
+    unknown: (address) => `没有 ${address} 这个地址，已改为打开本页。`,
     more: "更多",
     groups: { watch: "更多演示", course: "用于教学", operators: "用于运维" },
     pages: {

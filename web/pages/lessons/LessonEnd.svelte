@@ -1,5 +1,5 @@
 <script lang="ts">
-// The end of a lesson: its takeaways, the next lesson, and other ways to go on.
+// The end of a lesson: the answer to its question, its takeaways, the next lesson, and other ways to go on.
 import { course } from "virtual:lessons";
 import { EXAM_HASH } from "../../addresses/exam.ts";
 import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addresses/lessons.ts";
@@ -15,20 +15,22 @@ let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly t
 const page = getPage();
 const { language } = $derived(page);
 const { lesson } = $derived(lessonSession);
+const { question, answer } = $derived(lesson.texts[language]);
 const place = $derived(lessonPosition(course.lessons, lesson));
 const following = $derived(place === null ? undefined : numberedOf(course.lessons)[place]);
 const guide = $derived(guideAddress(lesson, language));
 const ways = $derived(nextPages(lesson, course.lessons));
 /** The part's other lessons, which its last lesson recaps. */
 const recalled = $derived(
-  place === null || following?.part === lesson.part
+  place === null || course.lessons.findLast(({ part }) => part === lesson.part) !== lesson
     ? []
     : course.lessons.filter((other) => other.part === lesson.part && other !== lesson),
 );
 </script>
 
-<h1 class="column-title" tabindex="-1" {@attach takesFocus}>{text.finished}</h1>
-<ul class="plain-list text-lg mt-12" data-takeaways>
+{#if answer}<p class="text-md sub mb-4">{question}</p>{/if}
+<h1 class="column-title" tabindex="-1" {@attach takesFocus}>{answer || text.finished}</h1>
+<ul class="plain-list mt-12 {page.phone ? 'text-md' : 'text-lg'}" aria-label={text.finished} data-takeaways>
   {#each lesson.steps as { id, texts } (id)}
     <li class="ruled-row hstack baseline gap-12">
       <span aria-hidden="true">✓</span>{texts[language].takeaway}

@@ -1,39 +1,44 @@
 <script lang="ts">
-// The lessons of one part. On sizing, the first is all that most readers need, and the list says so.
+// A list of lessons. "Your turn" has a row of its own, under the lesson that it ends.
 import { course } from "virtual:lessons";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonPosition } from "../../addresses/lessons.ts";
+import { yourTurnHash } from "../../addresses/your_turn.ts";
 import type { LearnStrings } from "./en.ts";
 import LessonRow from "./LessonRow.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
+import { FIXED_IDS, solvedCount } from "./your_turn/attempts.ts";
 
 interface Props {
-  readonly part: string;
+  readonly lessons: readonly Lesson[];
   /** The lesson with which the reader continues. */
-  readonly current: Lesson | null | undefined;
+  readonly current: Lesson | undefined;
   readonly progress: CourseProgress;
   readonly text: LearnStrings;
 }
-let { part, current, progress, text }: Props = $props();
-const lessons = $derived(course.lessons.filter((lesson) => lesson.part === part));
+let { lessons, current, progress, text }: Props = $props();
 </script>
 
-{#snippet rows(some: readonly Lesson[])}
-  <ol class="plain-list">
-    {#each some as lesson (lesson.slug)}
-      <LessonRow
-        {lesson}
-        place={lessonPosition(course.lessons, lesson)}
-        here={lesson === current}
-        {progress}
-        {text} />
-    {/each}
-  </ol>
-{/snippet}
+<ol class="plain-list">
+  {#each lessons as lesson (lesson.slug)}
+    <LessonRow
+      {lesson}
+      place={lessonPosition(course.lessons, lesson)}
+      here={lesson === current}
+      {progress}
+      {text} />
+    {#if lesson.sizes.length > 0}
+      <li class="catalog-row">
+        <a class="cover-link text-md grow" href={yourTurnHash()}>{text.yourTurn.invitation}</a>
+        <span class="sub nowrap">{text.yourTurn.solved(solvedCount(progress), FIXED_IDS.length)}</span>
+      </li>
+    {/if}
+  {/each}
+</ol>
 
-{#if part === "how-many"}
-  <p class="bold accent-text mb-4">{text.shortRoute}</p>
-  {@render rows(lessons.slice(0, 1))}
-  <p class="bold sub mt-16 mb-4">{text.ifNeeded}</p>
-  {@render rows(lessons.slice(1))}
-{:else}{@render rows(lessons)}{/if}
+<style>
+li {
+  display: flex;
+  padding-inline: var(--s-32) var(--s-4);
+}
+</style>

@@ -85,7 +85,9 @@ function onkeydown(event: KeyboardEvent): void {
   {#if isDocked && view.isNewCluster}<p class="accent-text bold text-sm" data-new-cluster>
       {text.newCluster}
     </p>{/if}
-  {#if step === null && lesson.sizes.length > 0}<SizeChoice text={text.sizes} />
+  {#if step === null && lesson.sizes.length > 0}<SizeChoice
+      text={text.sizes}
+      yourTurn={text.yourTurn.invitation} />
   {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}
   {#if isDocked}

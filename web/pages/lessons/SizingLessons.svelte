@@ -21,7 +21,10 @@ const current = $derived(lessons.find(({ slug }) => progress.stateOf(slug) !== "
     <SizingNav current="lessons" language={page.language} />
     <h1 class="page-title">{text.parts["how-many"]}</h1>
     <p class="lede mb-16">{text.lede}</p>
-    <LessonList part="how-many" {current} {progress} {text} />
+    <p class="bold accent-text mb-4">{text.shortRoute}</p>
+    <LessonList lessons={lessons.slice(0, 1)} {current} {progress} {text} />
+    <p class="bold sub mt-16 mb-4">{text.ifNeeded}</p>
+    <LessonList lessons={lessons.slice(1)} {current} {progress} {text} />
     <p class="mt-16"><a class="btn" href={hashOf("learn")}>{text.back}</a></p>
   </main>
 </div>

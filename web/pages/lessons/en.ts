@@ -2,6 +2,7 @@
 // each lesson is in the lesson's folder.
 
 import { extraLabels } from "#web/app/extras.ts";
+import { yourTurnEn } from "./your_turn/en.ts";
 import { sizesEn } from "./sizes/en.ts";
 import { startEn } from "./start/en.ts";
 
@@ -20,6 +21,7 @@ export const learnEn = {
     "how-many": "Cluster sizing",
     breaking: "Failures and consistency",
     real: "Hands-on",
+    challenges: "Challenges",
     running: "Operating etcd",
   } as Readonly<Record<string, string>>,
   minutes: (minutes: number) => `${minutes} min`,
@@ -29,24 +31,7 @@ export const learnEn = {
   stepsDone: (done: number, all: number) => `${done} of ${all} steps`,
   shortRoute: "The ten-minute route",
   ifNeeded: "If you need it",
-  challenges: "Challenges",
-  purposes: {
-    playground: { lede: "See elections and partitions in your browser.", open: "Open the playground" },
-    lab: { lede: "How many members you need, and where.", open: "Open the fault tolerance table" },
-    setup: { lede: "Start members on your machine and use etcdctl.", open: "Get the commands" },
-  },
-  exampleColumns: ["Members per site", "Quorum", "Survives losing"],
-  mayFail: (members: number, isAnySite: boolean) =>
-    `${members} member${members === 1 ? "" : "s"}, ${isAnySite ? "or any one site" : "but not site A"}`,
-  attach: "Attach to a running cluster",
-  pageNotes: {
-    moments: "scripted runs, paused at the turning point",
-    gallery: "what breaks when a rule is removed",
-    possible: "check whether a given set of Raft logs is possible",
-    attach: "a live view of Flotilla or etcd members",
-    snapshot: "browse an etcd backup",
-    ...extraLabels("en", "note"),
-  } as Readonly<Record<string, string>>,
+  beyond: "Go deeper",
   map: {
     title: "Glossary",
     count: (met: number) => `${met} so far`,
@@ -229,6 +214,7 @@ export const learnEn = {
   },
   machines: startEn,
   sizes: sizesEn,
+  yourTurn: yourTurnEn,
   /** Clients that watch a key, with and without a proxy. */
   crowd: {
     proxy: "proxy",

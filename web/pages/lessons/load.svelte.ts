@@ -5,6 +5,7 @@ import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { EXAM_SLUG } from "../../addresses/exam.ts";
 import { lessonNamed, stepNamed } from "../../addresses/lessons.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../../addresses/revise.ts";
+import { YOUR_TURN } from "../../addresses/your_turn.ts";
 import { download } from "../../kit/download.ts";
 import type { LoadedPage, Part, Scope } from "#web/app/router.svelte.ts";
 import type { Place } from "#web/app/router.ts";
@@ -24,9 +25,11 @@ const SUBPAGES = new Map<string, () => Promise<{ readonly default: Part["compone
 
 export async function load({ path: [name, step] }: Place, session: Session): Promise<Partial<LoadedPage>> {
   await progress.ready;
-  const subpage = SUBPAGES.get(name ?? "");
-  if (subpage !== undefined) return { props: { progress, Subpage: (await download(subpage)).default } };
   const lesson = name === undefined ? null : lessonNamed(course.lessons, name, step);
+  // "Your turn" also has the released address of the free-text question on sizing.
+  const isYourTurn = name === EXPLAIN_SLUG ? step === "sizing" : step === YOUR_TURN && lesson?.sizes.length;
+  const subpage = isYourTurn ? () => import("./your_turn/YourTurn.svelte") : SUBPAGES.get(name ?? "");
+  if (subpage !== undefined) return { props: { progress, Subpage: (await download(subpage)).default } };
   if (lesson === null) return { props: { progress } };
   return {
     props: {
@@ -41,6 +44,7 @@ export async function load({ path: [name, step] }: Place, session: Session): Pro
 
 function open(lesson: Lesson, session: Session, { place: { path }, signal }: Scope): void {
   const step = stepNamed(lesson, path);
+  if (step === null && path.length > 1) session.page.reportUnknown(["learn", ...path]);
   if (current?.lesson !== lesson) {
     // A drawer left open in the playground would take the space of the question.
     session.drawers.open = [];

@@ -3,6 +3,7 @@
 import { extraLabels } from "#web/app/extras.ts";
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
+import { yourTurnZh } from "./your_turn/zh.ts";
 import { sizesZh } from "./sizes/zh.ts";
 
 export const learnZh: LearnStrings = {
@@ -17,6 +18,7 @@ export const learnZh: LearnStrings = {
     "how-many": "集群规模",
     breaking: "出故障时",
     real: "动手实践",
+    challenges: "挑战",
     running: "运维 etcd",
   },
   minutes: (minutes) => `${minutes} 分钟`,
@@ -26,23 +28,7 @@ export const learnZh: LearnStrings = {
   stepsDone: (done, all) => `${done} / ${all} 步`,
   shortRoute: "十分钟速成",
   ifNeeded: "按需选学",
-  challenges: "挑战",
-  purposes: {
-    playground: { lede: "在这个标签页里看选举和网络分区。", open: "打开实验台" },
-    lab: { lede: "需要几个成员，放在哪里。", open: "打开容错表" },
-    setup: { lede: "同一份代码走 TCP，用真正的 etcdctl 操作。", open: "获取命令" },
-  },
-  exampleColumns: ["部署方式", "法定人数", "可容忍的故障"],
-  mayFail: (members, isAnySite) => `${members} 个成员，${isAnySite ? "或任一站点" : "但站点 A 不行"}`,
-  attach: "连接运行中的集群",
-  pageNotes: {
-    moments: "排演好的运行，停在转折点",
-    gallery: "拿掉一条规则，看什么会出错",
-    possible: "判断 Raft 能否产生给定的日志",
-    attach: "实时查看 Flotilla 或 etcd 成员",
-    snapshot: "浏览 etcd 备份文件",
-    ...extraLabels("zh", "note"),
-  },
+  beyond: "深入学习",
   map: {
     title: "学到的词",
     count: (met) => `${met} 个`,
@@ -206,6 +192,7 @@ export const learnZh: LearnStrings = {
   },
   machines: startZh,
   sizes: sizesZh,
+  yourTurn: yourTurnZh,
   crowd: {
     proxy: "代理",
     cluster: "成员",

@@ -27,4 +27,9 @@ let { label, words, names, value, choose }: Props = $props();
 button {
   white-space: nowrap;
 }
+@media (max-width: 799.9px) {
+  button {
+    min-height: var(--hit);
+  }
+}
 </style>

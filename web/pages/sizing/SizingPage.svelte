@@ -61,6 +61,7 @@ $effect.pre(() => {
     sizing.dialog = opened === "planner" ? "choose" : null;
     const question = QUESTIONS.find((question) => question === part);
     if (question) void goTo(question, false);
+    else if (part && !["questions", "figures", "planner"].includes(part)) page.reportUnknown(["lab", part]);
   });
 });
 

@@ -62,7 +62,10 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
       value: "N",
       help: "etcd's --snapshot-count (default: the release's; for kubernetes, 10000)",
     },
-    release: { value: "VERSION", help: "the etcd release, 3.4 to 3.7 (default: 3.6)" },
+    release: {
+      value: "VERSION",
+      help: "the etcd release, 3.4 to 3.7 (default: 3.6, with advice that also holds on 3.5)",
+    },
     json: { help: "print the answers as JSON" },
     verify: {
       help:

@@ -164,21 +164,36 @@ export interface Lesson {
 }
 
 /**
- * Sorts by number, but puts a lesson with `after` right after the one it names. Unnumbered lessons come last.
+ * `COURSE_PATH` comes first. The others are sorted by number, where `after` stands in for a lesson's own, and
+ * unnumbered lessons come last.
  */
-export function inCourseOrder<T extends Pick<Lesson, "number" | "after">>(
+export function inCourseOrder<T extends Pick<Lesson, "slug" | "number" | "after">>(
   lessons: readonly T[],
 ): readonly T[] {
-  const place = ({ number, after }: T) => after ?? number ?? Infinity;
+  const place = ({ slug, number, after }: T) =>
+    COURSE_PATH.includes(slug) ? COURSE_PATH.indexOf(slug) - COURSE_PATH.length : after ?? number ?? Infinity;
   return lessons.toSorted((a, b) =>
     place(a) - place(b) || Number(a.after !== null) - Number(b.after !== null)
   );
 }
 
+/** The lessons that come first: failover, elections, replication, partitions, size, sites, a real cluster. */
+export const COURSE_PATH: readonly string[] = [
+  "01-meet-the-crew",
+  "02-election",
+  "03-commit",
+  "08-stale-leader",
+  "04-tolerance",
+  "20-two-sites",
+  "real-thing",
+];
+
 export interface LessonText {
   /** The topic in plain words. */
   readonly title: string;
   readonly question: string;
+  /** The answer to the question, which leads the lesson's conclusion; empty for a challenge. */
+  readonly answer: string;
   /** The random events that the set-up has fixed, as a text for the page; empty when there are none. */
   readonly rigged: string;
 }

@@ -293,15 +293,20 @@ function readFrontMatter(lines: readonly Line[], problems: Problem[]): LessonTex
     problems.push({ line: 1, message: "expected --- and title:, question: below it" });
   }
   for (const { line, text } of lines.slice(1, Math.max(1, frontMatterEnd(lines) - 1))) {
-    const match = /^(title|question|rigged): (.+)$/.exec(text);
+    const match = /^(title|question|answer|rigged): (.+)$/.exec(text);
     if (match) fields.set(match[1]!, match[2]!);
-    else problems.push({ line, message: "expected title:, question: or rigged:" });
+    else problems.push({ line, message: "expected title:, question:, answer: or rigged:" });
   }
   for (const field of ["title", "question"]) {
     if (!fields.has(field)) problems.push({ line: 1, message: `expected ${field}:` });
   }
   const field = (name: string) => fields.get(name) ?? "";
-  return { title: field("title"), question: field("question"), rigged: field("rigged") };
+  return {
+    title: field("title"),
+    question: field("question"),
+    answer: field("answer"),
+    rigged: field("rigged"),
+  };
 }
 
 /** Index of the first line after the front matter. */

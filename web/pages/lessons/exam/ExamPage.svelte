@@ -13,6 +13,7 @@ import { examZh } from "./zh.ts";
 import PageBar from "#web/app/shell/PageBar.svelte";
 import { EXAM_SLUG, examHash } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
+import TopicMap from "../revise/TopicMap.svelte";
 import { optionsOf, sizingWords } from "./exam_words.ts";
 import ExamCaseView from "./ExamCaseView.svelte";
 import ExamItemView from "./ExamItemView.svelte";
@@ -104,6 +105,9 @@ const phase = $derived.by(() => {
       </p>
     {/if}
     <p class="sub seed">{text.seed(exam.seed)}</p>
+    {#if exam.answers.length === 0 || exam.isDone}<div class="mt-24">
+        <TopicMap {lessons} {progress} />
+      </div>{/if}
   </main>
 </div>
 

@@ -11,13 +11,13 @@ interface Props {
   readonly said: PredictionAnswer;
   readonly isRevealed: boolean;
   readonly isBrief: boolean;
-  /** The option that `reason` belongs to. */
-  readonly reasonKey: string | undefined;
-  readonly reason: Snippet;
+  /** The options whose reasons are shown. */
+  readonly reasonKeys: readonly string[];
+  readonly reason: Snippet<[option: string]>;
   readonly text: LearnStrings;
   readonly onchange: ((said: PredictionAnswer) => void) | null;
 }
-let { prediction, words, said, isRevealed, isBrief, reasonKey, reason, text, onchange }: Props = $props();
+let { prediction, words, said, isRevealed, isBrief, reasonKeys, reason, text, onchange }: Props = $props();
 const { id, kind, options, right } = $derived(prediction);
 const ONE_COLUMN_MAX = 5;
 
@@ -45,7 +45,7 @@ function remark(isRight: boolean, isMine: boolean): string {
         class:mine={!onchange && isMine}
         class:right={isRight}
         class:muted={!onchange && !isMine && !isRight}
-        class:explained={option === reasonKey}
+        class:explained={reasonKeys.includes(option)}
         data-option={option}>
         {#if isRevealed}<b class="text-center" aria-hidden="true">{isRight ? "✓" : isMine ? "✕" : ""}</b>
         {:else}
@@ -65,7 +65,7 @@ function remark(isRight: boolean, isMine: boolean): string {
             </small>
           {/if}
         </span>
-        {#if option === reasonKey}<span class="reason sub mt-2">{@render reason()}</span>{/if}
+        {#if reasonKeys.includes(option)}<span class="reason sub mt-2">{@render reason(option)}</span>{/if}
       </svelte:element>
     {/if}
   {/each}

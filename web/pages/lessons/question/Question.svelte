@@ -24,19 +24,25 @@ interface Props {
 let { prediction, words, said, reveal, isBrief, text, onchange }: Props = $props();
 const { id, kind } = $derived(prediction);
 const shared = $derived({ prediction, said, isRevealed: reveal !== undefined, text, onchange });
-/** One reason is shown here: that of the first mistake. The step's folded part has the others. */
-const reasonKey = $derived(reveal?.judgement.answers[0]);
-const isInOption = $derived(kind === "choice" || (kind === "ticks" && reasonKey !== "right"));
+/** The reasons for the right answer and for the first mistake. The step's folded part has the others. */
+const reasonKeys = $derived(
+  reveal
+    ? [...new Set([kind === "choice" ? `${prediction.right[0]}` : "right", reveal.judgement.answers[0]!])]
+    : [],
+);
+const isInOption = (key: string) => kind === "choice" || (kind === "ticks" && key !== "right");
 </script>
 
-{#snippet reason()}<InlineText text={withoutYes(words.answers[reasonKey!] ?? [])} plain />{/snippet}
+{#snippet reason(key: string)}<InlineText text={withoutYes(words.answers[key] ?? [])} plain />{/snippet}
 
 <fieldset data-prediction={id} data-verdict={reveal && id} data-right={reveal?.judgement.right}>
   <legend class="bold"><InlineText text={words.ask} plain /></legend>
-  {#if kind === "choice" || kind === "ticks"}<Options {...shared} {words} {isBrief} {reasonKey} {reason} />
+  {#if kind === "choice" || kind === "ticks"}<Options {...shared} {words} {isBrief} {reasonKeys} {reason} />
   {:else if kind === "order"}<Order {...shared} {words} />
   {:else}<NumberField {...shared} />{/if}
-  {#if reveal && !isInOption}<p class="reason sub mt-6">{@render reason()}</p>{/if}
+  {#each reasonKeys.filter((key) => !isInOption(key)) as key (key)}<p class="reason sub mt-6">
+      {@render reason(key)}
+    </p>{/each}
 </fieldset>
 
 <style>

@@ -1,14 +1,13 @@
 <script lang="ts">
 // Free-text revision questions. The reader writes an answer, reveals the model answer, and ticks the points
 // that they covered. Nothing is graded automatically.
-import { type Topic, TOPICS } from "#core/teaching/lessons/exam/topics.ts";
 import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { reviseEn } from "./en.ts";
 import { reviseZh } from "./zh.ts";
 import { EXAM_HASH } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
-import { EXPLAIN_SLUG, POINT_RUNS } from "#web/addresses/revise.ts";
+import { EXPLAIN_SLUG, type ExplainedTopic, POINT_RUNS } from "#web/addresses/revise.ts";
 import { type Explanation, EXPLANATION_LENGTH_MAX, explanationOf, saveExplanation } from "./explanations.ts";
 import PageLayout from "#web/app/shell/PageLayout.svelte";
 
@@ -23,11 +22,11 @@ const page = getPage();
 const all = $derived(page.language === "zh" ? reviseZh : reviseEn);
 const text = $derived(all.explain);
 
-const NAMES = Object.keys(TOPICS) as Topic[];
+const NAMES = Object.keys(POINT_RUNS) as ExplainedTopic[];
 const topic = $derived(NAMES.find((one) => one === name) ?? NAMES[0]!);
 const following = $derived(NAMES[NAMES.indexOf(topic) + 1]);
 const own = $derived(explanationOf(progress, topic));
-const hashFor = (topic: Topic) => hashOf("learn", undefined, [EXPLAIN_SLUG, topic]);
+const hashFor = (topic: ExplainedTopic) => hashOf("learn", undefined, [EXPLAIN_SLUG, topic]);
 const save = (change: Partial<Explanation>) => saveExplanation(progress, topic, { ...own, ...change });
 const tick = (at: number) =>
   save({ ticked: own.ticked.includes(at) ? own.ticked.filter((one) => one !== at) : [...own.ticked, at] });

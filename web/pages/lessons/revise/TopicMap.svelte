@@ -9,6 +9,9 @@ import { reviseZh } from "./zh.ts";
 import { lessonHash, lessonPosition } from "#web/addresses/lessons.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "#web/addresses/revise.ts";
+import { yourTurnHash } from "#web/addresses/your_turn.ts";
+import { yourTurnEn } from "../your_turn/en.ts";
+import { yourTurnZh } from "../your_turn/zh.ts";
 import { explanationOf } from "./explanations.ts";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
@@ -42,9 +45,13 @@ const topics = $derived(
         <a class="text-sm" href={lessonHash(lesson)}>
           {isLearned ? text.map.learned : text.map.lesson(lessonPosition(lessons, lesson)!)}
         </a>
-        <a class="text-sm" href={hashOf("learn", undefined, [EXPLAIN_SLUG, topic])}>
-          {isRevealed ? text.explain.had(ticked.length) : text.explain.title}
-        </a>
+        {#if topic === "sizing"}<a class="text-sm" href={yourTurnHash()}>
+            {(page.language === "zh" ? yourTurnZh : yourTurnEn).title}
+          </a>{:else}
+          <a class="text-sm" href={hashOf("learn", undefined, [EXPLAIN_SLUG, topic])}>
+            {isRevealed ? text.explain.had(ticked.length) : text.explain.title}
+          </a>
+        {/if}
       </li>
     {/each}
   </ul>

@@ -104,16 +104,7 @@ export const reviseEn = {
         "So there is no moment at which the old and the new configuration can each decide alone.",
       ],
     },
-    sizing: {
-      name: "Cluster sizing",
-      question:
-        "A cluster must survive the loss of any one data centre. How many members does it need, and where?",
-      points: [
-        "Writes need more than half of all voters, failed ones included. Three tolerate one failure and five tolerate two; an even size adds nothing.",
-        "Each site must hold fewer than half of the voters. Two sites can never do that, so it takes three, such as 1+1+1 or 2+2+1.",
-        "The third site can be far away. But once a near site is lost, every write waits for a round trip to it.",
-      ],
-    },
+    sizing: { name: "Cluster sizing" },
   },
   sheet: {
     title: "The Raft paper and etcd, side by side",

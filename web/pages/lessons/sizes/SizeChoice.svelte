@@ -1,10 +1,11 @@
 <script lang="ts">
-// The end of "Three or five?": the recommendation, and a link that opens each choice in Sizing.
+// The end of "Three or five?": the recommendation, each choice in Sizing, and the way to "Your turn".
+import { yourTurnHash } from "#web/addresses/your_turn.ts";
 import { hashOf } from "#web/app/router.ts";
 import type { LearnStrings } from "../en.ts";
 import { takesFocus } from "../takes_focus.ts";
 
-let { text }: { readonly text: LearnStrings["sizes"] } = $props();
+let { text, yourTurn }: { readonly text: LearnStrings["sizes"]; readonly yourTurn: string } = $props();
 const CHOICES = [
   { size: 3, sites: "1+1+1" },
   { size: 5, sites: "2+2+1" },
@@ -17,11 +18,11 @@ const CHOICES = [
     {@const { when, why, open } = text.choices[size]}
     <div class="card vstack gap-8">
       <p><b>{when}</b> {why}</p>
-      <a class="btn primary big" href="{hashOf('lab')}?sites={sites}&rtt=zones">{open}</a>
+      <a class="btn" href="{hashOf('lab')}?sites={sites}&rtt=zones">{open}</a>
     </div>
   {/each}
   <p class="sub">{text.zones}</p>
-  <a class="further hstack" href="{hashOf('learn')}?part=sizing">{text.further}</a>
+  <a class="btn primary big" href={yourTurnHash()}>{yourTurn}</a>
 </div>
 
 <style>
@@ -32,8 +33,5 @@ h1 {
 .choices {
   font-size: var(--option-size);
   line-height: 1.45;
-}
-.further {
-  min-height: var(--hit);
 }
 </style>

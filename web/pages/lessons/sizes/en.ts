@@ -34,5 +34,4 @@ export const sizesEn = {
     },
   },
   zones: "Either way, use three zones: one member in each, or two, two and one.",
-  further: "If you need it: two zones, growth and disks",
 };

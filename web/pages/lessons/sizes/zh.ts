@@ -35,5 +35,4 @@ export const sizesZh: typeof sizesEn = {
     },
   },
   zones: "无论几个，都要用三个可用区：每个区一个，或者两个、两个、一个。",
-  further: "按需选学：机房、容量和磁盘",
 };

@@ -240,7 +240,8 @@ summary {
     padding-bottom: var(--s-20);
   }
   thead .picture {
-    padding-top: var(--s-4);
+    padding-bottom: var(--s-2);
+    line-height: var(--lh-md);
     clip-path: none;
     white-space: nowrap;
   }

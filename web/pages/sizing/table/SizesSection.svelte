@@ -20,13 +20,19 @@ function show(example: string): void {
 }
 </script>
 
+<!-- On a phone it follows the table, so that the row of five is on the first screen. -->
+{#snippet advice()}<p class="sub mb-12">
+    {text.bySize.advice} <a href="{guide}#even">{text.bySize.why}</a>
+  </p>{/snippet}
+
 <section aria-labelledby="by-size">
   <h2 id="by-size" class="text-xl">{text.bySize.title}</h2>
-  <p class="sub mb-12">{text.bySize.advice} <a href="{guide}#even">{text.bySize.why}</a></p>
+  {#if !page.phone}{@render advice()}{/if}
   <FaultToleranceTable
     language={page.language}
     {description}
     own={{ size: voterCountOf(description.placement), choose: (sites) => sizing.sites.set(sites) }} />
+  {#if page.phone}{@render advice()}{/if}
   <div class="hstack wrap gap-8 mt-12">
     <div class="words"><FactText fact={text.bySize.sites} /></div>
     {#each EXAMPLES as example (example)}
@@ -42,5 +48,10 @@ section {
 }
 .words {
   flex: 1 1 24em;
+}
+@media (max-width: 799.9px) {
+  section {
+    padding-top: var(--s-12);
+  }
 }
 </style>

@@ -1,0 +1,138 @@
+/// <reference lib="dom" />
+// "Your turn" in a real Chromium: each brief is solved after one wrong try.
+
+import assert from "node:assert/strict";
+import type { Locator } from "playwright-core";
+import { yourTurnEn } from "#web/pages/lessons/your_turn/en.ts";
+import { yourTurnZh } from "#web/pages/lessons/your_turn/zh.ts";
+import { PROGRESS } from "#workers/browser/record_store.ts";
+import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
+import { reloadWhenStored } from "../support/reload.ts";
+import { violationsOf } from "../web/drawer_steps.ts";
+import { SCREENS } from "./reader.ts";
+
+/** For each brief: the sites that get a member in the wrong try, what that plays, and those added to mend it. */
+const TRIES = [
+  {
+    wrong: "ABC",
+    verdict: "stops",
+    stoppedCount: 2,
+    en: "two members down, 1 of 3 is left",
+    zh: "3 个成员还剩 1 个",
+    right: "BC",
+  },
+  {
+    wrong: "AABBB",
+    verdict: "stops",
+    stoppedCount: 3,
+    en: "Without zone B, 2 of 5",
+    zh: "失去可用区 B 后",
+    right: null,
+  },
+  {
+    wrong: "BC",
+    verdict: "slow",
+    stoppedCount: 1,
+    en: "a write takes 31 ms",
+    zh: "一次写入要 31 ms",
+    right: "AC",
+  },
+];
+const READERS = [
+  {
+    how: "by touch on a phone",
+    language: "zh",
+    text: yourTurnZh,
+    screen: SCREENS.phone,
+    press: (control: Locator) => control.tap(),
+  },
+  { how: "by keyboard", language: "en", text: yourTurnEn, screen: SCREENS.laptop, press: pressByKeys },
+] as const;
+
+for (const { how, language, text, screen, press } of READERS) {
+  browserTest(`the three briefs are solved ${how}: ${language}`, "blank", async ({ url, complaints }) => {
+    await using context = await newVisitor({ ...screen, reducedMotion: "reduce" });
+    const page = await context.newPage();
+    listenForComplaints(page, complaints);
+    const button = (name: string | RegExp) => page.getByRole("button", { name });
+    const tryWith = async (sites: string) => {
+      for (const site of sites) await press(button(new RegExp(`^Add .* ${site}$| ${site} 添加`)));
+      await press(button(text.breakIt));
+    };
+    await page.goto(`${url}?lang=${language}#/lessons`);
+    await press(page.getByRole("link", { name: text.invitation }));
+
+    for (const [at, { wrong, verdict, stoppedCount, right, ...why }] of TRIES.entries()) {
+      await page.locator(`[data-brief="brief ${at + 1}"]`).waitFor();
+      await tryWith(wrong);
+      await page.locator(
+        `[data-judgement=${verdict}] [data-outcome=${verdict === "stops" ? "stop" : "continue"}]`,
+      ).waitFor();
+      assert.equal(await page.locator("[data-role=stopped]").count(), stoppedCount);
+      for (const shown of [page.getByText(why[language]), page.locator("[data-outcome]")]) {
+        const { y, height } = (await shown.boundingBox())!;
+        assert.ok(y >= 0 && y + height <= screen.viewport.height, `${shown} is out of view`);
+      }
+      await press(button(text.change));
+      await (right === null ? press(button(text.cannot)) : tryWith(right));
+      await page.getByRole("link", { name: text.brief(at + 1, true) }).waitFor();
+      if (at < 2) await press(page.getByRole("link", { name: text.next }));
+    }
+
+    await reloadWhenStored(page, PROGRESS);
+    await page.getByText("cluster start --open --sites 2+1+2 --rtt A-B=30,A-C=2,B-C=30").waitFor();
+    assert.deepEqual(await violationsOf(page, "#app"), []);
+    await press(page.getByRole("link", { name: text.sizing }));
+    await page.locator("[data-loss=none]").getByText(/^33/).waitFor();
+    await page.goto(`${url}?lang=${language}#/learn`);
+    await page.getByText(text.solved(3, 3)).waitFor();
+  });
+}
+
+browserTest(
+  "a seed opens its brief, where waste and giving up solve nothing",
+  "blank",
+  async ({ page, url }) => {
+    const press = (name: string) => page.getByRole("button", { name }).click();
+    await page.goto(`${url}#/learn/explain/sizing?seed=abc`);
+    await page.getByText("This address names no brief").waitFor();
+    await page.getByRole("link", { name: yourTurnEn.another }).click();
+    await page.waitForURL(/your-turn\?seed=\d+$/);
+    await page.goto(`${url}#/learn/tolerance/your-turn?seed=4`);
+    await page.getByText("Seed 4.").waitFor();
+
+    await press(yourTurnEn.cannot);
+    await page.getByText(yourTurnEn.titles.possible).waitFor();
+    for (const site of "AAACCBB") await press(`Add a member to zone ${site}`);
+    await page.getByText("That zone has no more machines.").waitFor();
+    await press(yourTurnEn.breakIt);
+    await page.getByText("fewer than six members").waitFor();
+    await press("Remove a member from zone B");
+    await press(yourTurnEn.breakIt);
+
+    await page.getByText("--sites A=3,C=2").waitFor();
+  },
+);
+
+browserTest("an address that leads nowhere says so", "blank", async ({ page, url }) => {
+  for (const address of ["#/lab/cheap", "#/learn/tolerance/never", "#/sizes"]) {
+    await page.goto(url + address);
+
+    await page.getByRole("alert").getByText(`There is nothing at ${address},`).waitFor();
+  }
+});
+
+async function pressByKeys(control: Locator): Promise<void> {
+  const { keyboard } = control.page();
+  for (let count = 0; count < 40; count++) {
+    const key = await control.evaluate((target) => {
+      if (target === document.activeElement) return "Enter";
+      return target.compareDocumentPosition(document.activeElement!) & Node.DOCUMENT_POSITION_FOLLOWING
+        ? "Shift+Tab"
+        : "Tab";
+    });
+    await keyboard.press(key);
+    if (key === "Enter") return;
+  }
+  assert.fail(`Tab never reaches ${control}`);
+}
