@@ -190,7 +190,7 @@ function conclusionBlocks({ slug, texts, steps }: Lesson, language: Language): P
   const { finished, machines: { real } } = LEARN[language];
   const conclusion: PlainBlock[] = [
     { kind: "heading", id: "verdict", text: finished },
-    paragraph(strong(texts[language].answer)),
+    paragraph(texts[language].question, " ", strong(texts[language].answer)),
     { kind: "list", items: steps.map((step) => [step.texts[language].takeaway]) },
   ];
   const commands = realCommandsOf(slug);

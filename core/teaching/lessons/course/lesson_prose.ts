@@ -298,7 +298,7 @@ function uncapitalized(text: string): string {
 export function withoutYes([first, ...rest]: readonly Inline[]): readonly Inline[] {
   if (typeof first !== "string") return first === undefined ? [] : [first, ...rest];
   const sentence = first.replace(/^(?:(?:Yes|Right)[.:]\s+|对[。：])/u, "");
-  // Names such as infra1 and etcd keep their small letter.
-  if (sentence === first || /^(?:infra\d|etcd)/.test(sentence)) return [sentence, ...rest];
+  // Names such as infra1, etcd and the key x keep their small letter.
+  if (sentence === first || /^(?:infra\d|etcd|\w=)/.test(sentence)) return [sentence, ...rest];
   return [sentence.charAt(0).toUpperCase() + sentence.slice(1), ...rest];
 }
