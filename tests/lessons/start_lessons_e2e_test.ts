@@ -39,8 +39,7 @@ for (const { name, ids, releases } of CLUSTERS) {
 }
 
 for (const { slug } of lessons) {
-  toolTest(
-    ["etcdctl"],
+  Deno.test(
     `${slug}: the closing commands print what the page says, in their order`,
     () =>
       withBench(async (bench) => {
@@ -50,8 +49,8 @@ for (const { slug } of lessons) {
             .replace(/(?<=127\.0\.0\.1:)\d+/g, (port) => `${portOf(port)}`)
             .split(" ").map((word) => word.replace("--data-dir=", `$&${bench.root}/`));
           const expected = new RegExp(RegExp.escape(prints));
-          if (program === "./flotilla") {
-            const task = new MemberProcess(program, words);
+          if (words[0] !== "ctl") {
+            const task = new MemberProcess(program!, words);
             // The launcher passes this signal on to the member.
             bench.keep({ kill: () => task.kill("SIGTERM") });
             await task.printed(expected);

@@ -7,7 +7,7 @@ export const CONSOLE_HELP = `Flotilla: a Raft cluster in this tab.
   flotilla.leader()               name of the leader, or null
 ${
   MEMBER_ACTIONS.map(({ kind, takes, help }) =>
-    `  flotilla.${kind}("infra1"${takes === "delay" ? ", 50" : ""})`.padEnd(34) + help
+    `  flotilla.${kind}("infra1"${takes === "delay" ? ", 50" : ""}) `.padEnd(34) + help
   ).join("\n")
 }
   flotilla.cut("infra1", "infra2")          blocks messages in both directions

@@ -57,7 +57,7 @@ function discoveryCommands(): RealCommands {
         ...member("service", { model, folders, bootstrap: `--initial-cluster=${listOf(["service"])}` }),
         kind: "service",
       },
-      { ...etcdctl("service", "put /_etcd/registry/prod/_config/size 3"), kind: "size", prints: "OK" },
+      { ...ctl("service", "put /_etcd/registry/prod/_config/size 3"), kind: "size", prints: "OK" },
       ...NAMES.map((name) => member(name, { model, folders, bootstrap })),
       WRITE,
       READ,
@@ -65,8 +65,8 @@ function discoveryCommands(): RealCommands {
   };
 }
 
-const WRITE: RealStep = { ...etcdctl("etcd0", "put hello world"), kind: "write", prints: "OK" };
-const READ: RealStep = { ...etcdctl("etcd2", "get hello"), kind: "read", prints: "world" };
+const WRITE: RealStep = { ...ctl("etcd0", "put hello world"), kind: "write", prints: "OK" };
+const READ: RealStep = { ...ctl("etcd2", "get hello"), kind: "read", prints: "world" };
 
 function member(
   name: string,
@@ -87,6 +87,6 @@ function member(
   return { kind: "member", name, command: `./flotilla member ${flags}`, prints };
 }
 
-function etcdctl(name: string, request: string) {
-  return { name, command: `etcdctl --endpoints=${clientUrl(name)} ${request}` };
+function ctl(name: string, request: string) {
+  return { name, command: `./flotilla ctl --endpoints=${clientUrl(name)} ${request}` };
 }
