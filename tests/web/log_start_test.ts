@@ -1,16 +1,35 @@
 // Tests the labels of internal log entries, and which of them count as the cluster's bootstrap.
 
 import assert from "node:assert/strict";
+import { utf8 } from "#core/base/bytes.ts";
+import { memberId } from "#core/base/ids.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
+import { entryCaption } from "#core/member/view/entry_labels.ts";
+import { encodeLogCommand, type LogRequest } from "#core/member/wire/request_codec.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { lastBootstrapIndex } from "#web/watch/log/log_window.ts";
 import { entryWords } from "#web/watch/log/entry_words.ts";
+
+const ID = "0000000000000001";
+
+/** A label with "=" is a put, whatever its key. */
+function captionOf(label: string) {
+  const [key, value] = label.split("=").map(utf8);
+  const request: LogRequest = value
+    ? putRequest({ key: key!, value })
+    : label === "clusterVersion"
+    ? { kind: "clusterVersion", version: "3.4.0" }
+    : { kind: "publish", member: memberId(ID), name: label.split(" ")[1]!, clientUrls: [] };
+  const data = label === "no-op" ? new Uint8Array() : encodeLogCommand(ID, request);
+  return entryCaption({ index: 1, term: 1, kind: "normal", data }, []);
+}
 
 function logOf(...labels: readonly string[]): readonly LogCell[] {
   return labels.map((label, at) => ({
     index: at + 1,
     term: 1,
     kind: label.startsWith("+") ? "confChange" : "normal",
-    label,
+    ...label.startsWith("+") ? { label } : captionOf(label),
     safety: "applied",
   }));
 }
@@ -27,7 +46,12 @@ Deno.test("the start of a log ends before the first write and before the next le
 });
 
 Deno.test("an entry says what it is, in both languages; a client's entry is its own text", () => {
-  assert.equal(entryWords("hello infra3", "en").long, "infra3 publishes its client address");
-  assert.equal(entryWords("clusterVersion", "zh").short, "版本");
-  assert.equal(entryWords("x=7", "en").short, "x=7");
+  assert.equal(entryWords(captionOf("hello infra3"), "en").long, "infra3 publishes its client address");
+  assert.equal(entryWords(captionOf("clusterVersion"), "zh").short, "版本");
+  assert.equal(entryWords(captionOf("x=7"), "en").short, "x=7");
+});
+
+Deno.test("a key that reads like an internal entry is still a client's write", () => {
+  assert.equal(entryWords(captionOf("hello world=1"), "en").short, "hello world=1");
+  assert.equal(lastBootstrapIndex(logOf(...START, "hello world=1")), 6);
 });

@@ -7,6 +7,7 @@ import { decodeLogCommand } from "../wire/request_codec.ts";
 import { isLongTxnEntry } from "../wire/write_codec.ts";
 import type { MemberInfo } from "../io.ts";
 import { contextOfRead } from "../replication/logged_read.ts";
+import type { InternalEntry, LogCell } from "./view.ts";
 
 const LABEL_LENGTH_MAX = 24;
 
@@ -34,6 +35,23 @@ export function entryLabel(entry: Entry, members: readonly MemberInfo[]): string
     default:
       return request.kind;
   }
+}
+
+export type EntryCaption = Pick<LogCell, "label" | "internal">;
+
+export function entryCaption(entry: Entry, members: readonly MemberInfo[]): EntryCaption {
+  const label = entryLabel(entry, members), internal = internalOf(entry);
+  return internal === null ? { label } : { label, internal };
+}
+
+function internalOf({ kind, data }: Entry): InternalEntry | null {
+  if (kind !== "normal" || isLongTxnEntry(data)) return null;
+  if (data.length === 0) return { kind: "noOp" };
+  const command = decodeLogCommand(data);
+  if (command.kind === "malformed") return null;
+  const { request } = command;
+  if (request.kind === "publish") return { kind: "publish", name: clip(request.name) };
+  return request.kind === "clusterVersion" ? { kind: "clusterVersion" } : null;
 }
 
 /** Whether a client changes keys with this entry. */

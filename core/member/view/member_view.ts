@@ -4,7 +4,7 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { Entry } from "../raft/types.ts";
-import { entryLabel } from "./entry_labels.ts";
+import { type EntryCaption, entryCaption } from "./entry_labels.ts";
 import type { MemberInfo } from "../io.ts";
 import type { MemberOptions } from "../options.ts";
 import type { StateMachine } from "../replication/state_machine.ts";
@@ -102,26 +102,24 @@ function newestCells({ raft, machine }: ViewParts, durable: LogIndex, commit: Lo
   const { firstIndex, lastIndex } = raft;
   const from = Math.max(firstIndex, lastIndex - LOG_CELLS_MAX + 1);
   const members = machine.members.list();
-  return raft.entries(from, lastIndex).map((entry) => ({
-    index: entry.index,
-    term: entry.term,
-    kind: entry.kind,
-    label: labelOf(entry, members),
-    safety: safetyOf(entry.index, { applied: machine.applied, commit, durable }),
-  }));
+  return raft.entries(from, lastIndex).map((entry) => {
+    const { index, term, kind } = entry, { label, internal } = captionOf(entry, members);
+    const safety = safetyOf(index, { applied: machine.applied, commit, durable });
+    return internal ? { index, term, kind, label, safety, internal } : { index, term, kind, label, safety };
+  });
 }
 
 /**
  * Entries never change, so each label is computed once. Labels of conf changes are not cached: they hold
  * member names, which may be published later.
  */
-const labels = new WeakMap<Entry, string>();
+const captions = new WeakMap<Entry, EntryCaption>();
 
-function labelOf(entry: Entry, members: readonly MemberInfo[]): string {
-  if (entry.kind !== "normal") return entryLabel(entry, members);
-  let label = labels.get(entry);
-  if (label === undefined) labels.set(entry, label = entryLabel(entry, members));
-  return label;
+function captionOf(entry: Entry, members: readonly MemberInfo[]): EntryCaption {
+  if (entry.kind !== "normal") return entryCaption(entry, members);
+  let caption = captions.get(entry);
+  if (caption === undefined) captions.set(entry, caption = entryCaption(entry, members));
+  return caption;
 }
 
 function safetyOf(

@@ -3,7 +3,7 @@
 
 import type { DiskImage } from "../../base/disk.ts";
 import { recover } from "../wal/wal_reader.ts";
-import { entryLabel } from "./entry_labels.ts";
+import { entryCaption } from "./entry_labels.ts";
 import { LOG_CELLS_MAX, type LogCell, type MemberView } from "./view.ts";
 
 const SEGMENT_BYTES_MAX = 2 ** 26;
@@ -17,9 +17,9 @@ export function withLogOnDisk(view: MemberView, image: DiskImage): MemberView {
   const log = entries.slice(-LOG_CELLS_MAX).map((entry): LogCell => {
     const { index, term, kind } = entry;
     const cell = known.get(index);
-    const label = cell?.term === term ? cell.label : entryLabel(entry, view.members);
+    const caption = cell?.term === term ? cell : entryCaption(entry, view.members);
     const isCommitted = index <= hardState.commit || (cell?.term === term && index <= view.commit);
-    return { index, term, kind, label, safety: isCommitted ? "committed" : "disk" };
+    return { ...caption, index, term, kind, safety: isCommitted ? "committed" : "disk" };
   });
   const lastIndex = entries.at(-1)?.index ?? snapshot?.meta.index ?? 0;
   return { ...view, log, lastIndex, durableIndex: lastIndex };

@@ -17,7 +17,13 @@ export interface LogCell {
   /** A few characters: "x=7", "del x", "txn", "no-op", "+n4". */
   readonly label: string;
   readonly safety: EntrySafety;
+  /** Only for an entry that a member writes by itself. A client's key can have any label. */
+  readonly internal?: InternalEntry;
 }
+
+export type InternalEntry =
+  | { readonly kind: "noOp" | "clusterVersion" }
+  | { readonly kind: "publish"; readonly name: string };
 
 export interface PeerProgress {
   readonly peer: MemberId;

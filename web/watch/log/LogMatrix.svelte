@@ -50,7 +50,8 @@ const session = getSession();
 const selection = getSelection();
 const text = $derived(page.text.matrix);
 const sites = $derived(siteViewFor(session.topology));
-const words = (entry: string) => entryWords(entryLabel(session.topology, entry), page.language);
+const words = ({ label, internal }: LogCellView) =>
+  entryWords({ label: entryLabel(session.topology, label), internal }, page.language);
 /** The name of this run, where two are shown. */
 const label = $derived(run === undefined ? text.label : page.text.about(text.label, run));
 let width = $state(0);
@@ -258,7 +259,7 @@ function follow(index: number, cell: LogCellView | undefined): void {
   session.touched();
   const isSame = selection.followed?.index === index && selection.followed.term === cell?.term;
   selection.followed =
-    cell === undefined || isSame ? null : { index, term: cell.term, label: words(cell.label).long };
+    cell === undefined || isSame ? null : { index, term: cell.term, label: words(cell).long };
 }
 
 /**

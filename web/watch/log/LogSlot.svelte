@@ -21,7 +21,7 @@ interface Props {
     readonly isComing: boolean;
     readonly canFollow: boolean;
   };
-  words: (label: string) => ReturnType<typeof entryWords>;
+  words: (cell: LogCellView) => ReturnType<typeof entryWords>;
   onfollow: (index: number, cell: LogCellView) => void;
 }
 let { slot, words, onfollow }: Props = $props();
@@ -40,7 +40,7 @@ const threatened = $derived.by(() => {
 
 {#if slot.kind === "entry"}
   {@const cell = slot.cell}
-  {@const labels = words(cell.label)}
+  {@const labels = words(cell)}
   <LogCell
     {cell}
     label={labels.short}

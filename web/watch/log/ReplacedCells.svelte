@@ -13,7 +13,7 @@ interface Props {
   y: number;
   width: number;
   height: number;
-  labelOf: (label: string) => string;
+  labelOf: (cell: LogCellView) => string;
   title: string;
 }
 let { log, xOf, y, width, height, labelOf, title }: Props = $props();
@@ -48,14 +48,7 @@ $effect(() => {
   {@const x = xOf(cell.index)}
   <g class="replaced click-through" style:--shown="{SHOWN_MS}ms" data-replaced={cell.index}>
     <rect {x} {y} {width} {height} />
-    <LogCell
-      cell={{ ...cell, safety: "memory" }}
-      label={labelOf(cell.label)}
-      {x}
-      {y}
-      {width}
-      {height}
-      {title} />
+    <LogCell cell={{ ...cell, safety: "memory" }} label={labelOf(cell)} {x} {y} {width} {height} {title} />
     <path d="M{x - 1} {y + height - 2}L{x + width + 1} {y + 2}" />
   </g>
 {/each}

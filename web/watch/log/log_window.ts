@@ -47,12 +47,12 @@ export function lastBootstrapIndex(log: readonly LogCell[]): LogIndex {
   if (log[0]?.index !== 1) return 0;
   let emptyCount = 0;
   // A slow start can take several elections before the version is agreed.
-  const versionAt = log.findIndex(({ label }) => label === "clusterVersion");
-  const end = log.findIndex(({ kind, label }, at) => {
-    if (label === "no-op") return ++emptyCount > 1 && at > versionAt;
+  const versionAt = log.findIndex(({ internal }) => internal?.kind === "clusterVersion");
+  const end = log.findIndex(({ kind, internal }, at) => {
+    if (internal?.kind === "noOp") return ++emptyCount > 1 && at > versionAt;
     // A membership change after the first election is not part of the bootstrap.
     if (kind !== "normal") return emptyCount > 0;
-    return label !== "clusterVersion" && !label.startsWith("hello ");
+    return internal === undefined;
   });
   return end < 0 ? log.at(-1)!.index : end;
 }

@@ -32,7 +32,9 @@ const columns = $derived(frame.members.map((member) => ({ member, cells: entries
 const rowCount = $derived(Math.max(...columns.map(({ cells }) => cells.length)));
 
 const labelOf = (cell: LogCell | "snapshot") =>
-  cell === "snapshot" ? text.snapshot : entryWords(entryLabel(frame, cell.label), page.language).short;
+  cell === "snapshot"
+    ? text.snapshot
+    : entryWords({ ...cell, label: entryLabel(frame, cell.label) }, page.language).short;
 const description = $derived(
   columns
     .map(({ member, cells }) => {
