@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The last lesson, as a reader does it: three members as processes, the page attached to them, one stopped
+// The hands-on lesson, as a reader does it: three members as processes, the page attached to them, one stopped
 // and restarted, a fourth added with etcdctl and removed again. The lesson's conditions are checked on the
 // attached cluster.
 
@@ -11,7 +11,7 @@ import { browserTest } from "../support/browser.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 
 browserTest(
-  "the last lesson detects the actions on real members",
+  "the hands-on lesson detects the actions on real members",
   "blank",
   async ({ page, url, complaints }) => {
     const ports = freePorts(4);

@@ -19,7 +19,7 @@ const filesOn = (page: Page) => page.locator("pre[data-file]").allInnerTexts();
 async function describeCluster(page: Page): Promise<string[]> {
   await page.getByLabel(/Members per (site|zone)/).fill("1+1+1");
   await press(page, /^Round trips/);
-  await press(page, "Separate regions");
+  await page.locator("[data-part=roundTrips]").getByRole("button", { name: "Regions" }).click();
   await page.getByRole("textbox", { name: "A–C" }).fill("130");
   await press(page, /^Workload/);
   const fields = {

@@ -132,7 +132,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
     await visitor.go("#/lab");
     await visitor.type(".editor input", "2+2+1");
     await visitor.click('[data-table] [data-loss="site:C"]');
-    await visitor.see("[data-outcome=continue]", "Zone C fails");
+    await visitor.see("[data-outcome=continue]", "Site C fails");
   },
 
   async "a moment opens its run"(visitor) {

@@ -38,7 +38,7 @@ for (const mergesFirst of [false, true]) {
       // A wider page plays an outage beside the table, whose text changes by itself.
       await page.setViewportSize({ width: 1100, height: 800 });
       await page.goto(`${url}#/lab`);
-      const field = page.getByLabel("Members per zone");
+      const field = page.getByLabel(/Members per (site|zone)/);
       const expected = new Map<string, string>();
       for (const placement of ["1+1", "3+1L", "2+2+1"]) {
         await field.fill(placement);
