@@ -66,3 +66,7 @@ Deno.test("what only the real etcdctl has is refused by name", async () => {
     assert.equal(code, 4);
   }
 });
+
+Deno.test("the second word of a command alone is answered with the whole command", async () => {
+  assert.match((await run(CTL, ["status"])).error, /Did you mean this\?\n\tendpoint status\n/);
+});

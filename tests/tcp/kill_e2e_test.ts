@@ -72,7 +72,7 @@ Deno.test("a member whose disk was wiped is refused until it is removed and adde
     assert.equal(refused.code, 1, refused.output);
     assert.match(
       refused.output,
-      /^error: member [0-9a-f]+ has already been bootstrapped.*member remove.*existing\n$/,
+      /^error: member [0-9a-f]+ has already been bootstrapped.*member remove.*member add \S+ --peer-urls=\S+\n$/,
     );
     assert.throws(() => Deno.statSync(spec.dataDir), Deno.errors.NotFound);
 

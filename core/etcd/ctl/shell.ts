@@ -3,7 +3,7 @@
 
 import { editDistance } from "../../base/nearest_word.ts";
 import { type CtlCall, type CtlCommand, FORMATS } from "./call.ts";
-import { findCommand, GLOBAL_FLAGS, topWords, withFullNames } from "./commands.ts";
+import { COMMANDS, findCommand, GLOBAL_FLAGS, topWords, withFullNames } from "./commands.ts";
 import { parseFlags } from "./flag_words.ts";
 import { runGoreman } from "./procfile.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, EXIT, print, printError } from "./step.ts";
@@ -149,6 +149,10 @@ function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
   const near = [...topWords(), "auth"].filter((known) =>
     editDistance(first.toLowerCase(), known) <= 2 || known.startsWith(first.toLowerCase())
   );
+  // Unlike etcdctl, a process also suggests "endpoint status" for "status".
+  if (world.program) {
+    near.push(...COMMANDS.filter(({ path }) => path[1] === first).map(({ path }) => path.join(" ")));
+  }
   const hint = near.length === 0
     ? ""
     : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}`;

@@ -75,7 +75,9 @@ export function diagnose(gathered: Evidence): readonly Finding[] {
   return [
     state,
     // "Start n2 or n3" says all that there is to say about members that have run before.
-    ...causes.filter(({ kind }) => kind !== "notStarted" || !state?.ways.length || !members.every(hasServed)),
+    ...causes.filter(({ kind }) =>
+      kind !== "notStarted" || startWay(voters) === null || !members.every(hasServed)
+    ),
     lacksMajority ? recovery(evidence, voters, causes) : null,
     causes.some(({ isMistake }) => isMistake) ? null : fork(evidence),
     forceLeftOn(evidence),

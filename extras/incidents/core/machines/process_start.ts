@@ -48,6 +48,8 @@ export function recoverMember(
   if (first?.kind === "refused") return first;
   const options: MemberOptions = {
     ...memberOptions(config, { identity, first, seed: host.prng.nextUint32(), startId: host.time.nowMs + 1 }),
+    // As in etcd, and so that reports replay unchanged.
+    publishesAfterEntry: false,
     // The simulated network does not report how a snapshot arrived.
     reportsSnapshots: false,
     // These settings are fixed so that saved reports replay identically.
