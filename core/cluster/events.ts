@@ -3,7 +3,7 @@
 
 import type { MemberId } from "../base/ids.ts";
 import type { TraceEvent } from "../member/trace.ts";
-import type { ReadConfirmed } from "../member/facts/event_facts.ts";
+import type { FactEvent } from "../member/facts/event_facts.ts";
 import type { OperatorEvent } from "./operator_event.ts";
 
 export interface ClusterEvent {
@@ -29,6 +29,27 @@ export interface ClusterEvent {
 }
 
 export interface UnnumberedEvent {
+  readonly atMs: number;
   readonly member: MemberId;
-  readonly event: ReadConfirmed;
+  readonly event: FactEvent;
+}
+
+/** The events that a frame holds. */
+export const EVENT_COUNT_MAX = 500;
+
+/** The newest events up to a moment, as many as a frame holds. */
+export function eventsUntil(archive: readonly ClusterEvent[], ms: number): readonly ClusterEvent[] {
+  let end = archive.length;
+  while (end > 0 && archive[end - 1]!.atMs > ms) end -= 1;
+  return archive.slice(Math.max(0, end - EVENT_COUNT_MAX), end);
+}
+
+/** Events are numbered by arrival and sorted by time, so the last one need not have the highest number. */
+export function lastNumberAt(archive: readonly ClusterEvent[], ms: number): number {
+  return archive.reduce((most, { atMs, number }) => atMs <= ms ? Math.max(most, number) : most, 0);
+}
+
+/** Pausing or resuming the clock changes nothing in the cluster. */
+export function isClockEvent({ event }: ClusterEvent): boolean {
+  return event.kind === "operator" && event.verb.endsWith("Clock");
 }

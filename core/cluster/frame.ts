@@ -102,6 +102,8 @@ export interface MessageSummary {
   readonly term: number;
   /** The entry before those that an append carries; the last one that a reply or a snapshot covers. */
   readonly index: number;
+  /** The term at `index`, in an append or a vote request. Left out where it was not reported. */
+  readonly logTerm?: number;
   readonly entryCount: number;
   readonly commit: number;
 }

@@ -52,6 +52,7 @@ const ENGLISH = {
   badEvent: () => "the event to open is invalid",
   badVerdict: () => "its recorded violation is invalid",
   eventNotReached: (number: number) => `it never reaches event ${number}`,
+  replayDiffers: () => "its replay differs from what was recorded",
   badCluster: () => "the cluster in it cannot be read",
   runGone: () => "it no longer exists",
   notFetched: () => "it cannot be fetched",

@@ -4,10 +4,10 @@
 import type { LogIndex, MemberId, Revision, Term } from "../base/ids.ts";
 import type { RaftEvent } from "./raft/ready.ts";
 import type { OtherReason } from "./raft/reasons.ts";
-import type { EventFacts, ReadConfirmed } from "./facts/event_facts.ts";
+import type { EventFacts, FactEvent } from "./facts/event_facts.ts";
 
-/** `facts` and `readConfirmed` are reported only with the option `tracesFacts`. */
-export type TraceEvent = WithFacts<PlainEvent> | ReadConfirmed;
+/** `facts` and a `FactEvent` are reported only with the option `tracesFacts`. */
+export type TraceEvent = WithFacts<PlainEvent> | FactEvent;
 
 type WithFacts<Event> = Event extends { readonly kind: infer Kind extends keyof EventFacts }
   ? Event & { readonly facts?: EventFacts[Kind] | undefined }

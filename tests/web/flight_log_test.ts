@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { Flight } from "#core/cluster/frame.ts";
 import { memberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import { FlightLog } from "#workers/browser/live/flight_log.ts";
+import { FlightLog } from "#core/cluster/recording/flight_log.ts";
 
 const [A, B] = [memberId("8211f1d0f64f3269"), memberId("0123456789012345")];
 

@@ -11,9 +11,10 @@ import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { stateFromText } from "#core/cluster/timeline/saved_runs/state_text.ts";
 import { clientUrlsOf, clusterIdOf, initialMembers } from "#core/cluster/identity.ts";
-import { type ForkOptions, Historian } from "#workers/browser/live/historian.ts";
+import { Historian } from "#workers/browser/live/historian.ts";
 import type { JournalReport } from "#workers/browser/live/member_protocol.ts";
 import { founders, joiner, nextMember } from "#core/cluster/member_list.ts";
+import type { ForkOptions } from "#core/cluster/recording/member_history.ts";
 
 /**
  * Begins a run of this member, on an empty disk.

@@ -98,6 +98,7 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
   badEvent: () => "要打开的事件无效",
   badVerdict: () => "其中记录的违反无效",
   eventNotReached: (number) => `它到不了事件 ${number}`,
+  replayDiffers: () => "重放的结果与录制时不同",
   badCluster: () => "其中的集群无法读取",
   runGone: () => "它已不在那里",
   notFetched: () => "无法下载",

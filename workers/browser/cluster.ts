@@ -1,5 +1,5 @@
 // A cluster as the page uses it. `ClusterHost` runs it in Web Workers, `SimCluster` in the simulator, and the
-// time machine wraps both. The page draws `ClusterFrame`s and calls `act` and `request`.
+// player shows both. The page draws `ClusterFrame`s and calls `act` and `request`.
 
 import type { DiskImage, DiskOp } from "#core/base/disk.ts";
 import type { MemberId } from "#core/base/ids.ts";
@@ -11,6 +11,7 @@ import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
+import type { LivePast } from "#core/cluster/recording/format.ts";
 
 /** The first and the last moment that can be shown. */
 export interface PastSpan {
@@ -62,6 +63,10 @@ export interface ClusterControls {
   speed(scale: number): void;
   pauseClock(): void;
   resumeClock(): void;
+  /** While the clock is paused: waits until all members have stopped at the same time, and have reported it. */
+  drain?(): Promise<void>;
+  /** Moves the paused clock on, no further than the next thing that is due, or than `limitMs`. */
+  advance?(limitMs: number): Promise<void>;
   /**
    * Discards this cluster and its disks, and starts another.
    * @param disks the first content of each member's disk, in the order of their names; default: empty disks.
@@ -103,6 +108,10 @@ export interface ClusterMemory {
   branchAt(ms: number, isExact?: boolean): Promise<SimRun>;
   /** The actions done to this cluster from this moment on, for a replay. */
   actionsSince(ms: number): Promise<readonly TimedAction[]>;
+  /** What live members did until then. Null if its beginning has been dropped, or it is too large to share. */
+  recordedUntil?(ms: number): Promise<LivePast | null>;
+  /** In a simulated run: what was reported after the archive's last event. */
+  readonly unnumbered?: ClusterEvent["unnumbered"];
   /** Whether recorded actions are still ahead. A new action or request discards them. Default: false. */
   readonly hasFuture?: boolean;
 }

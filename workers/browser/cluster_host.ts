@@ -35,6 +35,7 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "./reasons.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { FrameRequest } from "./frame_request.ts";
+import type { LivePast } from "#core/cluster/recording/format.ts";
 
 export type OpenedCluster =
   | { readonly kind: "open"; readonly cluster: ClusterHost }
@@ -44,6 +45,9 @@ export type OpenedCluster =
 const PAINTED_MS_MAX = 500;
 /** The clock advances by less than this within one task, in virtual milliseconds. */
 const SAME_MOMENT_MS = 1;
+
+/** Clients that send without a pause would keep a cluster of one site busy for ever. */
+const DRAIN_ROUNDS_MAX = 12;
 
 export class ClusterHost implements Cluster {
   /** Called when a new cluster has replaced the one whose disks the browser deleted. */
@@ -66,6 +70,7 @@ export class ClusterHost implements Cluster {
   #hasNewFrame = true;
   readonly #nextFrame = new FrameRequest(() => this.#onAnimationFrame());
   #frame: ClusterFrame | null = null;
+  #heldActionMs: number | null = null;
 
   /**
    * Opens the cluster that is stored in this browser, and resolves when its members have read their disks.
@@ -109,7 +114,7 @@ export class ClusterHost implements Cluster {
       start: (handle) => this.#startMember(handle),
       startEmpty: (handle) => this.#lifecycle.startEmpty(handle),
       wipe: (handle) => this.#lifecycle.wipe(handle),
-      record: (action) => this.#memory.noteAction(this.#clock.now(), action),
+      record: (action) => this.#memory.noteAction(this.#latestMs, action),
       report: (action, notes) =>
         this.#report({ ...operatorEvent(action, (id) => this.#nameOf(id)), ...notes }),
       changed: () => this.#sendLinks(),
@@ -162,10 +167,14 @@ export class ClusterHost implements Cluster {
     const { plan, roster } = this.#registry.cluster;
     // A worker learns late that the clock has slowed down or stopped, so it can be ahead of the page.
     const isPresent = !isExact && ms > this.now() - SAME_MOMENT_MS;
-    const atMs = isPresent
-      ? Math.max(ms, this.#eventLog.newestMs, ...this.frame.members.map(({ viewAtMs }) => viewAtMs))
-      : ms;
+    await this.drain();
+    const atMs = isPresent ? this.#latestMs : Math.floor(ms);
     return await this.#memory.branchAt(atMs, { plan, roster }, this.#eventLog.archive);
+  }
+
+  async recordedUntil(ms: number): Promise<LivePast | null> {
+    const past = await this.#memory.recordedUntil(ms);
+    return past && { ...past, roster: this.#registry.cluster.roster };
   }
 
   subscribe(onFrame: (frame: ClusterFrame) => void): () => void {
@@ -235,6 +244,33 @@ export class ClusterHost implements Cluster {
     this.#changeClock(this.#clock.resume(), "resumeClock");
   }
 
+  async drain(): Promise<void> {
+    await this.#drain();
+  }
+
+  async advance(limitMs: number): Promise<void> {
+    await this.#memberSet.started();
+    const timersMs = await this.#drain();
+    const dueMs = [...timersMs, ...this.#eventLog.flights.map(({ deliverAtMs }) => deliverAtMs)];
+    this.#sendClock(this.#clock.skipTo(Math.min(limitMs, ...dueMs.filter((ms) => ms > this.now()))));
+    await this.#drain();
+  }
+
+  /** Brings the paused clock and all workers to one time. Resolves with the times of their next timers. */
+  async #drain(): Promise<readonly number[]> {
+    await this.#actions.crashing;
+    for (let round = 1; this.#clock.record.paused; round++) {
+      const { flights } = this.#eventLog, atMs = this.now();
+      const timersMs = await Promise.all(this.#memberSet.all.map((handle) => handle.drain()));
+      this.#sendClock(this.#clock.skipTo(this.#latestMs));
+      // Within a site, a message arrives in the millisecond in which it is sent.
+      const isQuiet = this.now() === atMs && this.#eventLog.flights === flights;
+      if (this.#eventLog.expire(this.now())) this.#changed();
+      if (isQuiet || round === DRAIN_ROUNDS_MAX) return timersMs;
+    }
+    return [];
+  }
+
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
     const followed = livePlan(plan);
     if (!isPlan(followed)) {
@@ -276,6 +312,7 @@ export class ClusterHost implements Cluster {
     this.#memory.close();
     this.#memory = new LiveMemory();
     this.#eventLog.clear();
+    this.#heldActionMs = null;
     this.#autoSpeed = new AutoSpeed(plan.profile, 0);
     this.#clock = new LeadingClock(this.#autoSpeed.scale);
     if (document.hidden) this.#clock.pause("hidden");
@@ -305,7 +342,7 @@ export class ClusterHost implements Cluster {
     const { plan, incarnation } = this.#registry.cluster;
     const journal = this.#memory.openJournalPort(handle.info.id);
     handle.start({ plan, incarnation, clock: this.#clock.notice(), links: this.#linkState() }, journal);
-    handle.reportUntil(this.#eventLog.newestMs);
+    handle.reportUntil(this.#latestMs);
   }
 
   // --- Clock, links, frames
@@ -361,7 +398,7 @@ export class ClusterHost implements Cluster {
   #sendLinks(): void {
     const links = this.#linkState();
     this.#memberSet.send((control) => control.setLinks(links));
-    this.#memory.noteState(this.#clock.now(), this.#memberSet.snapshots(), links);
+    this.#memory.noteState(this.#actionMs, this.#memberSet.snapshots(), links);
     this.#changed();
   }
 
@@ -404,11 +441,23 @@ export class ClusterHost implements Cluster {
 
   /** Workers' clocks can be ahead of the page's, or behind. An action still follows its past and precedes its effects. */
   #report(event: ClusterEvent["event"]): void {
-    const atMs = Math.max(this.#clock.now(), this.#eventLog.newestMs);
+    const atMs = this.#actionMs;
     this.#eventLog.addEvent(atMs, null, event);
     this.#memberSet.reportUntil(atMs);
     this.#eventLog.settle(this.#memberSet.reportedUntilMs);
     this.#changed();
+  }
+
+  /** An action and the change that it makes share one time, even if the clock passes a millisecond between them. */
+  get #actionMs(): number {
+    if (this.#heldActionMs === null) queueMicrotask(() => this.#heldActionMs = null);
+    return this.#heldActionMs ??= this.#latestMs;
+  }
+
+  /** The latest millisecond that the page or a worker has reached. */
+  get #latestMs(): number {
+    const viewsMs = this.#memberSet.all.map(({ viewAtMs }) => viewAtMs);
+    return Math.max(Math.floor(this.#clock.now()), this.#eventLog.newestMs, ...viewsMs);
   }
 
   #nameOf(id: MemberId): string {

@@ -2,11 +2,10 @@
 // ordered list.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
+import { type ClusterEvent, EVENT_COUNT_MAX } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 
-export const EVENT_COUNT_MAX = 500;
-/** Events kept for the time machine. When there are more, the oldest quarter is dropped. */
+/** Events kept for the player. When there are more, the oldest quarter is dropped. */
 export const ARCHIVE_COUNT_MAX = 40_000;
 const FLIGHT_COUNT_MAX = 2_000;
 
@@ -80,8 +79,8 @@ export class EventLog {
   /** Removes delivered messages. True when there were any. */
   expire(nowMs: number): boolean {
     const count = this.#flights.length;
-    if (this.#flights.some(({ deliverAtMs }) => deliverAtMs < nowMs)) {
-      this.#flights = this.#flights.filter(({ deliverAtMs }) => deliverAtMs >= nowMs);
+    if (this.#flights.some(({ deliverAtMs }) => deliverAtMs <= nowMs)) {
+      this.#flights = this.#flights.filter(({ deliverAtMs }) => deliverAtMs > nowMs);
     }
     return this.#flights.length < count;
   }

@@ -94,6 +94,11 @@ export class LeadingClock {
     return this.#begin({ paused: true, pausedBecause: because });
   }
 
+  /** Moves a paused clock forward. */
+  skipTo(virtualOriginMs: number): ClockNotice | null {
+    return this.#record.paused && virtualOriginMs > this.now() ? this.#begin({ virtualOriginMs }) : null;
+  }
+
   resume(): ClockNotice | null {
     return this.#record.paused ? this.#begin({ paused: false, pausedBecause: null }) : null;
   }
@@ -122,11 +127,11 @@ export class LeadingClock {
     );
   }
 
-  /** Every change begins a new record at the current time, so virtual time never jumps. */
-  #begin(change: Partial<Pick<ClockRecord, "scale" | "paused" | "pausedBecause">>): ClockNotice {
+  /** Every change begins a new record at the current time. */
+  #begin(change: Partial<ClockRecord>): ClockNotice {
     const virtualOriginMs = this.now();
     const realOriginMs = this.#realNow();
-    this.#record = { ...this.#record, ...change, virtualOriginMs, realOriginMs };
+    this.#record = { ...this.#record, virtualOriginMs, realOriginMs, ...change };
     this.#leaseUntilMs = realOriginMs + LEASE_MS;
     return this.notice();
   }

@@ -6,6 +6,7 @@
 //   #/run?v=4&s=7c1f&n=5&p=teach&r=etcd&c=…                     one moment of it: `c` holds the cluster, packed
 //   #/run?v=3&…&c=…                                             the same, deflated, as older releases wrote it
 //   #/run?v=10&…                                                a run or a moment with behaviour 2
+//   #/run?v=12&j=…                                              a recording: `j` holds its whole file, deflated
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
@@ -17,10 +18,12 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import {
   BEHAVIOUR_RUN_VERSION,
   fileOf,
+  isRecorded,
   NETWORK_RUN_VERSION,
   PAPER_RUN_VERSION,
   planOfVersion,
   readRunText,
+  RECORDED_RUN_VERSION,
   RUN_FILE_VERSION,
   type RunFile,
   runFileToText,
@@ -85,6 +88,12 @@ export async function shortestQuery(
 
 /** Encodes a whole run as the query after `#/run?`. */
 export async function runQuery(file: RunFile): Promise<URLSearchParams> {
+  if (isRecorded(file)) {
+    return new URLSearchParams({
+      v: String(RECORDED_RUN_VERSION),
+      j: await deflate(utf8(runFileToText(file))),
+    });
+  }
   const { plan, at } = file;
   const query = planQuery(plan, plan.rules === "paper" ? PAPER_RUN_VERSION : RUN_FILE_VERSION);
   if (
@@ -139,6 +148,7 @@ export async function readRunQuery(query: URLSearchParams): Promise<RunReading> 
   if (file !== null) return await readServedRun(file);
   const isNewCluster = !["j", "c", "at"].some((name) => query.has(name));
   const version = Number(query.get("v") ?? (isNewCluster ? BEHAVIOUR_RUN_VERSION : RUN_FILE_VERSION));
+  if (version === RECORDED_RUN_VERSION) return await readDeflatedRun(query.get("j") ?? "");
   const hasBehaviour = version === BEHAVIOUR_RUN_VERSION;
   const moment = query.get("c");
   const newest = moment === null ? RUN_FILE_VERSION : MOMENT_VERSION;
@@ -159,13 +169,18 @@ export async function readRunQuery(query: URLSearchParams): Promise<RunReading> 
   if (at === undefined) return { kind: "broken", why: REASONS.badEvent() };
   const packed = query.get("j");
   if (packed === null) return { kind: "run", file: { plan, actions: [], from: null, eventsBefore: 0, at } };
-  const bytes = await inflate(packed, RUN_BYTES_MAX);
-  if (bytes === null) return { kind: "broken", why: PART_MISSING };
-  const reading = readRunText(new TextDecoder().decode(bytes));
+  const reading = await readDeflatedRun(packed);
   // The URL's readable parameters override the embedded plan.
   return reading.kind === "run"
     ? { kind: "run", file: { ...reading.file, plan: { ...reading.file.plan, ...plan }, at } }
     : reading;
+}
+
+async function readDeflatedRun(packed: string): Promise<RunReading> {
+  const bytes = await inflate(packed, RUN_BYTES_MAX);
+  return bytes === null
+    ? { kind: "broken", why: PART_MISSING }
+    : readRunText(new TextDecoder().decode(bytes));
 }
 
 /** Fetches a run that `flotilla check` serves along with the page. */

@@ -55,7 +55,10 @@ export class AccountBuilder {
     if (this.#ledger.current === 0) this.#start(event, number);
     this.#faults.advance();
     this.#requests.advance();
-    for (const earlier of unnumbered) this.#requests.take(earlier.member, earlier.event);
+    for (const earlier of unnumbered) {
+      this.#requests.take(earlier.member, earlier.event);
+      this.#logs.take(earlier.member, earlier.event, earlier.atMs);
+    }
     if (cause) this.#takeAction(cause);
     if (event.kind !== "operator") this.#takeTrace(member!, event);
     else if (!event.isAnnounced) this.#takeAction(event);

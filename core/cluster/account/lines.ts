@@ -125,7 +125,13 @@ export type StepDownCause =
   | { readonly kind: "noQuorum"; readonly withinMs: number; readonly tally: Tally }
   | { readonly kind: "unknown" };
 
-export interface Discard {
+/** How a leader found the place from which to repair a log. */
+export interface Repair {
+  /** The indexes at which the follower rejected an append, in order. Left out: none. */
+  readonly rejected?: readonly LogIndex[];
+}
+
+export interface Discard extends Repair {
   readonly kind: "discard";
   readonly member: MemberId;
   readonly first: LogIndex;
@@ -136,7 +142,7 @@ export interface Discard {
   readonly isSafe: boolean;
 }
 
-export interface CatchUp {
+export interface CatchUp extends Repair {
   readonly kind: "catchUp";
   readonly member: MemberId;
   readonly leader: MemberId | null;

@@ -5,7 +5,7 @@ import type { ConfState } from "../../member/raft/types.ts";
 import type { TraceEvent } from "../../member/trace.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
-import type { CatchUp, MembershipChange } from "./lines.ts";
+import type { CatchUp, MembershipChange, Repair } from "./lines.ts";
 
 export class LogChanges {
   readonly #ledger: Ledger;
@@ -14,18 +14,33 @@ export class LogChanges {
   readonly #absences = new Map<MemberId, CatchUp["absence"]>();
   readonly #catchingUp = new Map<MemberId, { readonly line: LineRef; readonly first: LogIndex }>();
   readonly #snapshots = new Map<MemberId, Pick<CatchUp, "leader" | "leaderFirst">>();
+  /** The search that is under way in each follower's log. */
+  readonly #searches = new Map<MemberId, { readonly fromMs: number; readonly rejected: LogIndex[] }>();
 
   constructor(ledger: Ledger, cluster: KnownCluster) {
     this.#ledger = ledger;
     this.#cluster = cluster;
   }
 
-  take(member: MemberId, event: TraceEvent): void {
+  take(member: MemberId, event: TraceEvent, atMs = this.#ledger.nowMs): void {
     switch (event.kind) {
+      case "probe": {
+        const follower = event.step === "rejection" ? member : event.peer;
+        const search = this.#searches.get(follower) ?? { fromMs: atMs, rejected: [] };
+        if (event.step === "rejection" && !search.rejected.includes(event.index)) {
+          search.rejected.push(event.index);
+        }
+        return void this.#searches.set(follower, search);
+      }
+      case "progress":
+        return void (event.state === "replicate" && this.#searches.delete(event.peer));
+      case "role":
+        return event.role === "leader" ? this.#searches.clear() : undefined;
       case "overwritten": {
         const { first, last, facts: conflict = null } = event, { isSafe } = this.#cluster;
-        return this.#ledger.add({
+        return this.#ledger.finish(this.#newLine(member), {
           kind: "discard",
+          ...this.#repairOf(member),
           member,
           first,
           last,
@@ -67,15 +82,33 @@ export class LogChanges {
     if (absence === undefined || facts?.leaderCommit == null || facts.followsSnapshot) {
       return this.stop(member);
     }
-    const open = this.#catchingUp.get(member) ?? { line: this.#ledger.newLine(), first };
+    const open = this.#catchingUp.get(member) ?? { line: this.#newLine(member), first };
     const { leader, leaderCommit } = facts;
     const range = { first: Math.min(first, open.first), last };
-    const outcome = { kind: "catchUp", member, leader, ...range, absence, leaderFirst: null } as const;
+    const outcome = {
+      kind: "catchUp",
+      member,
+      leader,
+      ...range,
+      ...this.#repairOf(member),
+      absence,
+      leaderFirst: null,
+    } as const;
     this.#catchingUp.set(member, open);
     if (last < leaderCommit) return this.#ledger.extend(open.line, outcome);
     this.#ledger.finish(open.line, outcome);
     this.#catchingUp.delete(member);
     this.#absences.delete(member);
+  }
+
+  /** A line whose replay begins with the leader's first question. */
+  #newLine(member: MemberId): LineRef {
+    return this.#ledger.newLine({ fromMs: this.#searches.get(member)?.fromMs ?? this.#ledger.nowMs });
+  }
+
+  #repairOf(member: MemberId): Repair {
+    const rejected = [...this.#searches.get(member)?.rejected ?? []];
+    return rejected.length > 0 ? { rejected } : {};
   }
 
   #install(member: MemberId, last: LogIndex): void {

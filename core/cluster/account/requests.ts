@@ -27,6 +27,7 @@ interface Request extends Omit<RequestFacts, "leader"> {
   isAnswered: boolean;
   /** Whether its entry is known to have been on a majority of the disks. */
   hadMajority?: boolean;
+  isLost?: boolean;
 }
 
 type Sent = NonNullable<OperatorEvent["sent"]>;
@@ -161,6 +162,9 @@ export class Requests {
     if (commit !== null && summary.kind === "put") {
       if (this.#puts.push({ ...summary, index: commit.entry.index }) > REQUEST_COUNT_MAX) this.#puts.shift();
     }
+    // The news of a loss belongs below the action that led to it.
+    if (!request.isAnswered && loss !== null && !request.isLost) this.#ledger.withdraw(line);
+    request.isLost = loss !== null;
     if (!request.isAnswered) return this.#showWaiting(request);
     if (commit === null && loss === null) return this.#tellSpread(request);
     const outcome: Outcome = commit

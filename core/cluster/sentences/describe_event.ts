@@ -47,6 +47,10 @@ export function describeEvent(event: TraceEvent, context: EventContext): Descrip
       values: { member, index, revision },
     }),
     snapshot: (event) => describeSnapshot(event, context),
+    probe: ({ step, peer, index, term }) => ({
+      key: `probe.${step}`,
+      values: { member, peer: context.nameOf(peer), index, term },
+    }),
     readConfirmed: ({ reader }) => ({
       key: "read.confirmed",
       values: { member, reader: context.nameOf(reader) },

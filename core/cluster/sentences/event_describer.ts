@@ -87,7 +87,7 @@ const NOTABLE = new Set<Description["key"]>([
   "stopped",
 ]);
 
-/** Whether the event list shows it by default, and a step stops at it. */
+/** Whether the event list shows it by default. */
 export function isNotable({ key, values }: Description): boolean {
   if (key === "action") return !MINOR_ACTIONS.has(values.verb);
   if (key === "disk.recovered") return values.entryCount > 0;

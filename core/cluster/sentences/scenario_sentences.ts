@@ -8,6 +8,8 @@ import type { CampaignCause, Sentences } from "./sentences.ts";
 
 export const SCENARIO_ENGLISH: Sentences = {
   ...ENGLISH,
+  "disk.durable": ({ member, index }) =>
+    `${member}'s write is on disk. Its log is safe there up to entry ${index}.`,
   "role.leads": ({ member, term, waitsForClients }) =>
     `${member} leads term ${term}.${waitsForClients ? "" : " It starts with an empty entry."}`,
   "role.asksFirst": ({ member, term, cause }) => [

@@ -20,6 +20,12 @@ interface Tally extends MemberValues {
   readonly pre: boolean;
 }
 
+interface Probe extends MemberValues {
+  readonly peer: string;
+  readonly index: number;
+  readonly term: number | null;
+}
+
 /** Members are given by name, in reasons too. */
 export interface SentenceValues {
   "role.leads": MemberValues & {
@@ -62,6 +68,15 @@ export interface SentenceValues {
   "log.overwritten": MemberValues & { readonly first: number; readonly last: number };
   /** The same where a rule of Raft is missing: the entries may have been committed. */
   "log.replaced": MemberValues & { readonly first: number; readonly last: number };
+  /** An overwrite together with its append. `first` and `last` are the new entries. */
+  "log.repaired": MemberValues & {
+    readonly writes: readonly string[];
+    readonly first: number;
+    readonly last: number;
+  };
+  "probe.offer": Probe;
+  "probe.rejection": Probe;
+  "probe.backUp": Probe;
   "log.committed": MemberValues & { readonly index: number };
   /** The leader's commit of a client's write, where the disks that hold it are known. */
   "write.committed": {

@@ -67,6 +67,24 @@ export const ENGLISH: Sentences = {
       ],
   "log.replaced": ({ member, first, last }) =>
     `${member}'s ${entries(first, last)} ${first === last ? "is" : "are"} replaced by the leader's.`,
+  "log.repaired": ({ member, writes, first, last }) => [
+    `${member} drops ${
+      writes.length > 3 ? count(writes.length, "write") : listed(writes.map((one) => abbreviate(one)))
+    },`,
+    ` which ${writes.length === 1 ? "was" : "were"} never committed, and takes ${entries(first, last)}.`,
+  ],
+  "probe.offer": ({ member, peer, index, term }) =>
+    index === 0
+      ? `${member} offers ${peer} its whole log.`
+      : `${member} asks ${peer}: do you have entry ${index} from term ${term}?`,
+  "probe.rejection": ({ member, index, term }) =>
+    term === null
+      ? `${member} says no: it has no entry ${index}.`
+      : `${member} says no: its entry ${index} is from term ${term}.`,
+  "probe.backUp": ({ member, peer, index }) =>
+    index === 0
+      ? `${member} goes back, and sends ${peer} its log from the start.`
+      : [`${member} goes back to entry ${index},`, ` and sends ${peer} what follows it.`],
   "log.committed": ({ member, index }) => `Entry ${index} and all before it are committed at ${member}.`,
   "write.committed": ({ label, disks, size }) => [
     `${abbreviate(label)} is on ${disks} of ${size} disks: committed.`,
@@ -100,7 +118,7 @@ export const ENGLISH: Sentences = {
   },
   "disk.writing": ({ member, bytes }) => `${member} writes ${count(bytes, "byte")}.`,
   "disk.durable": ({ member, index }) =>
-    `${member}'s write is on disk. Its log is safe there up to entry ${index}.`,
+    `${member}'s write is on disk. The log there ends at entry ${index}.`,
   "promise.vote": ({ member, candidate, term }) =>
     `${member} has promised its vote in term ${term} to ${candidate}.`,
   "promise.entries": ({ member, index }) => `${member} has acknowledged entry ${index} to the leader.`,

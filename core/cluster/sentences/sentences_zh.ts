@@ -59,6 +59,24 @@ export const CHINESE: Sentences = {
     `${B}被领导者的日志覆盖。`,
   ],
   "log.replaced": ({ member, first, last }) => `${member} 的${entries(first, last)}${B}被领导者的日志覆盖。`,
+  "log.repaired": ({ member, writes, first, last }) => [
+    `${member} 丢弃从未提交的 ${
+      writes.length > 3 ? `${writes.length} 次写入` : writes.map((one) => abbreviate(one)).join("、")
+    }，`,
+    `换上${entries(first, last)}。`,
+  ],
+  "probe.offer": ({ member, peer, index, term }) =>
+    index === 0
+      ? `${member} 把整份日志发给 ${peer}。`
+      : `${member} 问 ${peer}：你有任期 ${term} 的第 ${index} 条吗？`,
+  "probe.rejection": ({ member, index, term }) =>
+    term === null
+      ? `${member} 拒绝：它没有第 ${index} 条。`
+      : `${member} 拒绝：它的第 ${index} 条属于任期 ${term}。`,
+  "probe.backUp": ({ member, peer, index }) =>
+    index === 0
+      ? `${member} 退回开头，把整份日志发给 ${peer}。`
+      : [`${member} 退回到第 ${index} 条，`, `把其后的条目发给 ${peer}。`],
   "log.committed": ({ member, index }) => `在 ${member} 上，第 ${index} 条及之前的日志都已提交。`,
   "write.committed": ({ label, disks, size }) => [
     `${abbreviate(label)} 已提交：${B}${size} 个成员中有 ${disks} 个${B}已落盘。`,

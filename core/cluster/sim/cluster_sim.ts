@@ -502,7 +502,9 @@ export class ClusterSim {
       onEmptyRestart: () => this.#stopChecking(),
       tracesFacts: this.#observers.needsFacts,
       onTrace: (member, event) => {
-        if (event.kind === "readConfirmed") return this.#observers.onReadConfirmed(member, event);
+        if (event.kind === "readConfirmed" || event.kind === "probe") {
+          return this.#observers.onFactEvent(member, event);
+        }
         const record = { number: ++this.#traceCount, atMs: this.nowMs, member, event };
         addTrace(this.#hash, record);
         this.#observers.onTrace(record);

@@ -7,7 +7,7 @@ import type { Step } from "../../member/raft/step_trace.ts";
 import type { PlannedEvent } from "./event_queue.ts";
 import type { SimFrame } from "./frame.ts";
 import type { SimMember } from "./member_slot.ts";
-import type { ReadConfirmed } from "../../member/facts/event_facts.ts";
+import type { FactEvent } from "../../member/facts/event_facts.ts";
 
 export interface TraceRecord {
   /** Number of this trace event in the whole run, from 1. */
@@ -28,10 +28,10 @@ export interface SimObserver {
   readonly checksRaft?: true;
   onTrace?(record: TraceRecord): void;
   /**
-   * Makes the members add facts to their events, and receives the one kind of event that they report only then.
-   * That kind is neither numbered nor hashed, because links name events by number.
+   * Makes the members add facts to their events, and receives the events that they report only then.
+   * Those are neither numbered nor hashed, because links name events by number.
    */
-  onReadConfirmed?(leader: MemberId, event: ReadConfirmed): void;
+  onFactEvent?(member: MemberId, event: FactEvent): void;
   /**
    * After each event that a member handled.
    * @param slot `sim.member(member)`.
@@ -116,12 +116,12 @@ export class ObserverGroup implements Required<Omit<SimObserver, "checksRaft">> 
     for (const observer of this.#all) observer.onStep?.(step);
   }
 
-  onReadConfirmed(leader: MemberId, event: ReadConfirmed): void {
-    for (const observer of this.#all) observer.onReadConfirmed?.(leader, event);
+  onFactEvent(member: MemberId, event: FactEvent): void {
+    for (const observer of this.#all) observer.onFactEvent?.(member, event);
   }
 
   get needsFacts(): boolean {
-    return this.#all.some((observer) => implementsHook(observer, "onReadConfirmed"));
+    return this.#all.some((observer) => implementsHook(observer, "onFactEvent"));
   }
 
   withoutCheckers(): ObserverGroup {

@@ -154,6 +154,11 @@ export class SimRun {
     return this.#events;
   }
 
+  /** What was reported after the newest event. */
+  get unnumbered(): readonly UnnumberedEvent[] {
+    return this.#unnumbered;
+  }
+
   get violation(): RunViolation | null {
     return this.#violation;
   }
@@ -374,7 +379,7 @@ export class SimRun {
   #observer(): SimObserver {
     return {
       onTrace: (record: TraceRecord) => this.#emit(record.member, record.event),
-      onReadConfirmed: (member, event) => this.#unnumbered.push({ member, event }),
+      onFactEvent: (member, event) => this.#unnumbered.push({ atMs: this.#simNowMs, member, event }),
       onSend: (from, to, frame, isLost) =>
         this.#listener.onSend?.(from, to, frame.bytes, this.#simNowMs, isLost),
       onArrive: (planned) => this.#listener.onArrive?.(planned),

@@ -89,6 +89,20 @@ export type RequestSummary =
   | { readonly kind: "add"; readonly isLearner: boolean }
   | { readonly kind: "remove" | "promote" | "transfer"; readonly member: MemberId };
 
+/** Events that are reported only along with facts. They are neither numbered nor hashed. */
+export type FactEvent = ReadConfirmed | LogProbe;
+
+/** One step of the search for the last entry on which a leader and a follower agree. (§5.3) */
+export interface LogProbe {
+  readonly kind: "probe";
+  /** A follower reports the rejection, and the leader the others. */
+  readonly step: "offer" | "rejection" | "backUp";
+  readonly peer: MemberId;
+  /** The entry that is compared, and its term at this member. Null: the member has no such entry. */
+  readonly index: LogIndex;
+  readonly term: Term | null;
+}
+
 /** A leader has allowed a linearizable read at `reader`, after heartbeat replies from `by`. */
 export interface ReadConfirmed {
   readonly kind: "readConfirmed";

@@ -1,7 +1,7 @@
 // Adds facts to Raft's events by looking at the node while it emits them, so Raft itself does no bookkeeping
-// for explanations. Nothing is kept from one input to the next, so a restored member reports the same facts.
+// for explanations. Nothing is kept from one step to the next, so a restored member reports the same facts.
 
-import type { LogIndex } from "../../base/ids.ts";
+import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { Input, MemberInfo } from "../io.ts";
 import type { Timing } from "../options.ts";
 import type { LogPosition } from "../raft/log_position.ts";
@@ -15,7 +15,9 @@ import { idOfLogCommand } from "../wire/request_codec.ts";
 import {
   ENTRY_COUNT_MAX,
   type EventFacts,
+  type FactEvent,
   type LoggedRequest,
+  type LogProbe,
   type ReadConfirmed,
   type RoleCause,
 } from "./event_facts.ts";
@@ -29,6 +31,9 @@ export class RaftFacts {
   #message: Message | null = null;
   /** The entries that the append being handled may overwrite. */
   #tail: readonly Entry[] = [];
+  /** What an append to each peer would be, after its message in this step. */
+  readonly #probes = new Map<MemberId, LogProbe["step"]>();
+  #isStepOver = false;
 
   constructor(raft: Raft, timing: Timing, members: () => readonly MemberInfo[]) {
     this.#members = members;
@@ -40,6 +45,10 @@ export class RaftFacts {
   before(input: Input | null): void {
     const message = input?.kind === "receive" ? input.message : null;
     this.#message = message;
+    if (this.#isStepOver) this.#probes.clear();
+    this.#isStepOver = input === null;
+    if (message?.kind === "heartbeatReply") this.#probes.set(message.from, "offer");
+    if (message?.kind === "appendReply" && message.reject) this.#probes.set(message.from, "backUp");
     this.#cause = this.#causeOf(input);
     this.#tail = message?.kind === "append" ? this.#entries(message.index + 1, this.#raft.lastIndex) : [];
   }
@@ -79,8 +88,24 @@ export class RaftFacts {
     }
   }
 
+  eventsIn(ready: Ready): readonly FactEvent[] {
+    const probes = [...ready.messages, ...ready.messagesAfterWrite].flatMap((message) =>
+      this.#probeIn(message) ?? []
+    );
+    return [...this.#confirmationsIn(ready), ...probes];
+  }
+
+  #probeIn({ kind, to: peer, index, logTerm, reject }: Message): LogProbe | null {
+    if (kind === "appendReply" && reject) {
+      return { kind: "probe", step: "rejection", peer, index, term: this.#raft.termAt(index) };
+    }
+    const step = kind === "append" ? this.#probes.get(peer) : undefined;
+    if (step === undefined || this.#raft.status().progress.get(peer)?.state !== "probe") return null;
+    return { kind: "probe", step, peer, index, term: logTerm };
+  }
+
   /** The reads that a leader allows with this Ready. */
-  confirmationsIn({ messages, reads }: Ready): readonly ReadConfirmed[] {
+  #confirmationsIn({ messages, reads }: Ready): readonly ReadConfirmed[] {
     const readers = messages.filter(({ kind }) => kind === "readIndexReply").map(({ to }) => to);
     if (this.#raft.role !== "leader" || readers.length + reads.length === 0) return [];
     const { id, readConfirmers: by = [], config } = this.#raft.status();

@@ -72,6 +72,11 @@ export class ClusterJournal {
     if (this.#addedBytes >= this.#limits.bytesMax * SHARE_PART) this.#share();
   }
 
+  /** Whether nothing has been dropped. */
+  get isWhole(): boolean {
+    return this.#shortened.size === 0 && [...this.lives()].every(([, life]) => life.isWhole);
+  }
+
   /** Approximate size in memory. */
   get bytes(): number {
     return this.#measuredBytes + this.#addedBytes;

@@ -405,7 +405,7 @@ export class Consensus {
       for (const { kind, index } of ready.committed) {
         if (kind !== "normal") this.#state.changeCommitted = index;
       }
-      this.#outbox.facts?.confirmationsIn(ready).forEach((event) => this.#outbox.trace(event));
+      this.#outbox.facts?.eventsIn(ready).forEach((event) => this.#outbox.trace(event));
       for (const message of ready.messages) this.#send(message);
       for (const read of ready.reads) this.#listener!.onReadConfirmed(read);
       if (!writable) this.#applying.add(ready.committed);

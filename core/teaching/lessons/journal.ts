@@ -107,7 +107,7 @@ export class Journal implements SimObserver {
   }
 
   /** An observer with this hook gets the facts of events, such as the cause of a campaign. */
-  onReadConfirmed(): void {}
+  onFactEvent(): void {}
 
   onCrash(_sim: unknown, member: MemberId): void {
     this.#pasts.stopped(member);

@@ -37,7 +37,7 @@ export class FaultyCluster {
     this.#picture = new SimPicture(from?.frame.members);
     this.sim = new ClusterSim(settingsOf(plan), [{
       onResponse: (_requestId, response) => this.#onResponse(response),
-      onReadConfirmed: () => {},
+      onFactEvent: () => {},
       onTrace: ({ event, ...at }) => {
         if (event.kind === "committed") this.commitEvents.push({ ...at, event });
       },

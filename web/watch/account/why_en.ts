@@ -92,7 +92,7 @@ export function why(outcome: Outcome, n: Names): string {
     notStarted: ({ why }) => `It reported: ${n.reason(why)}.`,
     uncommitted: (one) => progress({ ...one, kind: "replicating" }, n),
     lost: (one) => loss(one, n),
-    discard: ({ member, first, conflict, isSafe }) =>
+    discard: ({ member, first, conflict, isSafe, rejected }) =>
       conflict === null
         ? UNKNOWN
         : `At index ${first}, ${n.one(member)} had an entry of term ${conflict.oldTerm}, and the leader, ${
@@ -100,8 +100,9 @@ export function why(outcome: Outcome, n: Names): string {
         }, had one of term ${conflict.newTerm}. The leader’s log wins. ` +
           (isSafe
             ? "The discarded entries were not committed, so no client had been told that they were stored."
-            : "Raft’s guarantees do not cover this run, so they may have been committed."),
-    catchUp: (one) => catchUp(one, n),
+            : "Raft’s guarantees do not cover this run, so they may have been committed.") +
+          search({ member, rejected }, n),
+    catchUp: (one) => catchUp(one, n) + search(one, n),
     membership: ({ before, after, isJoint }) =>
       `${before}` === `${after}`
         ? "The voters were the same as before. A learner receives the log, but does not count towards the quorum."
@@ -191,6 +192,15 @@ function election({ member, cause, isPreVote, preVoters, last, tally, result }: 
       result.isLeader ? ", the leader" : `, whose message carried term ${result.term}`
     }.`,
   ].filter(Boolean).join(" ");
+}
+
+function search({ member, rejected }: Pick<CatchUp, "member" | "rejected">, n: Names): string {
+  if (rejected === undefined) return "";
+  return ` Before that, ${n.one(member)} rejected ${
+    rejected.length === 1 ? "an append" : "appends"
+  }, because its log did not match the leader’s at index ${
+    rejected.join(", then ")
+  }. So the leader went further back.`;
 }
 
 function catchUp({ leader, first, last, absence, leaderFirst }: CatchUp, n: Names): string {

@@ -89,7 +89,7 @@ export function why(outcome: Outcome, n: Names): string {
     notStarted: ({ why }) => `它给出的原因是：${n.reason(why)}。`,
     uncommitted: (one) => progress({ ...one, kind: "replicating" }, n),
     lost: (one) => loss(one, n),
-    discard: ({ member, first, conflict, isSafe }) =>
+    discard: ({ member, first, conflict, isSafe, rejected }) =>
       conflict === null
         ? UNKNOWN
         : `在索引 ${first} 处，${n.one(member)} 的条目属于任期 ${conflict.oldTerm}，领导者 ${
@@ -97,8 +97,9 @@ export function why(outcome: Outcome, n: Names): string {
         } 的属于任期 ${conflict.newTerm}，以领导者的为准。` +
           (isSafe
             ? "被丢弃的条目没有提交，所以没有客户端收到过写入成功的响应。"
-            : "这次运行不在 Raft 的保证范围内，这些条目可能已经提交。"),
-    catchUp: (one) => catchUp(one, n),
+            : "这次运行不在 Raft 的保证范围内，这些条目可能已经提交。") +
+          search({ member, rejected }, n),
+    catchUp: (one) => catchUp(one, n) + search(one, n),
     membership: ({ before, after, isJoint }) =>
       `${before}` === `${after}`
         ? "有投票权的成员没有变化。学习者接收日志，但不计入法定人数。"
@@ -173,6 +174,13 @@ function election({ member, cause, isPreVote, preVoters, last, tally, result }: 
     result.kind === "yielded" &&
     `随后它收到了${result.isLeader ? "领导者" : ""} ${n.one(result.to)} 的消息。`,
   ].filter(Boolean).join("");
+}
+
+function search({ member, rejected }: Pick<CatchUp, "member" | "rejected">, n: Names): string {
+  if (rejected === undefined) return "";
+  return `在此之前，${n.one(member)} 的日志在索引 ${
+    rejected.join("、")
+  } 处与领导者不一致，它拒绝了追加，领导者于是向前回退。`;
 }
 
 function catchUp({ leader, first, last, absence, leaderFirst }: CatchUp, n: Names): string {

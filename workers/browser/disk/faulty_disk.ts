@@ -9,6 +9,8 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { SLOW_SYNC_MS } from "#core/cluster/behaviour.ts";
 
 export class FaultyDisk implements Disk {
+  /** Whether the real disk is at work. That takes real time, and goes on while the clock is paused. */
+  isWriting = false;
   readonly #disk: Disk;
   readonly #agenda: Pick<VirtualTimers, "at">;
   readonly #now: () => number;
@@ -34,10 +36,17 @@ export class FaultyDisk implements Disk {
       });
     // The text of ENOSPC, as etcd logs it before it stops.
     if (full) return later(() => onFailed(REASONS.noSpace()));
-    if (slowMs === 0) return this.#disk.write(write, onWritten, onFailed);
+    const begin = () => {
+      this.isWriting = true;
+      this.#disk.write(write, () => {
+        this.isWriting = false;
+        onWritten();
+      }, onFailed);
+    };
+    if (slowMs === 0) return begin();
     // Delay the write itself, not only its confirmation: after a crash in the meantime, the disk must have
     // the old bytes.
-    later(() => this.#disk.write(write, onWritten, onFailed));
+    later(begin);
   }
 
   blocksLeader(): boolean {

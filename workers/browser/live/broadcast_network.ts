@@ -20,7 +20,7 @@ import { isCut } from "#core/cluster/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import { siteDelayMs } from "#core/cluster/sites.ts";
 import { faultOf, inboxName, linkPrng, type NetworkState, peerLinksIn } from "./link_state.ts";
-import { summarize } from "../message_summary.ts";
+import { summarize } from "#core/cluster/message_summary.ts";
 import { connectedPeers, type SilentPeers, silentPeersAfter } from "#core/cluster/peer_connections.ts";
 
 /** The format of the data on a channel. */
@@ -49,6 +49,8 @@ export interface BroadcastNetworkOptions
   readonly agenda: Pick<VirtualTimers, "at">;
   /** Current virtual time. */
   readonly now: () => number;
+  /** The time of the step whose messages are being sent. */
+  readonly sentAtMs: () => number;
   readonly onFrame: (frame: Uint8Array) => void;
   /** A message was sent, or was stopped at the sender. */
   readonly onFlight: (flight: Flight) => void;
@@ -139,9 +141,9 @@ export class BroadcastNetwork implements Network {
 
   send(to: MemberId, frame: Uint8Array): void {
     if (this.#closed) return;
-    const { self, cluster, incarnation, startId, plan, now } = this.#options;
+    const { self, cluster, incarnation, startId, plan } = this.#options;
     const link = this.#linkTo(to);
-    const sentAtMs = now();
+    const sentAtMs = this.#options.sentAtMs();
     const { delayMsMin: min, delayMsMax: max } = linkDelaysOf(plan);
     const fault = faultOf(this.#links, self, to);
     const { layout, names } = this.#links;

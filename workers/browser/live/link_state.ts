@@ -1,12 +1,12 @@
 // The links of a cluster in a tab: which members are unreachable from which, the delay of each frame, and the
 // names of the channels.
 
-import { StateHash } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { LinkCut, LinkFault } from "#core/cluster/links.ts";
 import { type PeerLinks, peerLinks } from "#core/cluster/peer_connections.ts";
 import type { SiteLayout } from "#core/cluster/sites.ts";
 import { Prng } from "#core/base/prng.ts";
+import { seedFrom } from "#core/cluster/recording/live_options.ts";
 
 /** The state of the network between members, which the page sends to every worker. */
 export interface NetworkState {
@@ -44,11 +44,4 @@ export function inboxName(incarnation: string, member: MemberId): string {
  */
 export function linkPrng(seed: number, from: MemberId, to: MemberId): Prng {
   return new Prng(seedFrom("link", seed, from, to));
-}
-
-/** Combines many values into one seed, a safe integer. */
-export function seedFrom(...values: readonly (string | number)[]): number {
-  const hash = new StateHash();
-  for (const value of values) hash.addText(String(value));
-  return parseInt(hash.digest().slice(0, 13), 16);
 }

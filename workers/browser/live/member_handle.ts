@@ -54,6 +54,8 @@ interface LiveWorker {
   /** Ends the wait for the worker's first report. */
   readonly endDeadline: () => void;
   readonly ended: PromiseWithResolvers<void>;
+  /** The calls of `drain` that wait for an answer. */
+  readonly draining: ((nextMs: number) => void)[];
   /** The page has all events before this time, and has asked for those before that one. */
   reportedUntilMs: number;
   askedUntilMs: number;
@@ -100,6 +102,10 @@ export class MemberHandle {
 
   get view(): MemberView | null {
     return this.#view;
+  }
+
+  get viewAtMs(): number {
+    return this.#viewAtMs;
   }
 
   /** Replaces the last view of a stopped member by what its disk holds. */
@@ -176,6 +182,7 @@ export class MemberHandle {
       reports,
       endDeadline,
       ended: Promise.withResolvers(),
+      draining: [],
       reportedUntilMs: 0,
       askedUntilMs: 0,
       hasToldStop: false,
@@ -183,7 +190,7 @@ export class MemberHandle {
     this.#live = live;
     reports.onmessage = (event: MessageEvent<MemberReport>) => {
       if (this.#live !== live) return;
-      if (event.data.kind !== "events") endDeadline();
+      if (!["events", "drained"].includes(event.data.kind)) endDeadline();
       this.#handleReport(event.data, live);
     };
     // The worker's script could not be loaded, or an error was not caught in it.
@@ -218,6 +225,15 @@ export class MemberHandle {
     this.send((control) => control.reportUntil(atMs));
   }
 
+  /** Waits until the member has done and reported all that is due. Resolves with the time of its next timer. */
+  drain(): Promise<number> {
+    const { promise, resolve } = Promise.withResolvers<number>();
+    if (this.#live === null || !this.isReachable) return Promise.resolve(Infinity);
+    this.#live.draining.push(resolve);
+    this.send((control) => control.drain());
+    return promise.finally(startDeadline(STOP_SECONDS_MAX, () => resolve(Infinity)));
+  }
+
   /**
    * Stops the member wherever it is, as a power failure does. A terminated worker could not mark the end of
    * its reports, so it is told first.
@@ -238,6 +254,7 @@ export class MemberHandle {
       live.reports.close();
       live.endDeadline();
       live.ended.resolve();
+      for (const resolve of live.draining) resolve(Infinity);
       if (why !== null && !live.hasToldStop) {
         const event = { kind: "stopped", why: { kind: "other", text: why.text } } as const;
         this.#watcher.onEvents(this, [{ atMs: live.reportedUntilMs, event }]);
@@ -331,6 +348,8 @@ export class MemberHandle {
         this.#dropped = report.dropped;
         if (!this.isReachable) this.#set("running", null);
         return this.#watcher.onNews(this, report);
+      case "drained":
+        return live.draining.shift()?.(report.nextMs);
       case "elsewhere":
         return this.#set("elsewhere", TAB_REASONS.runsElsewhere(this.name));
       case "refused":

@@ -5,23 +5,16 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
-import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { DiskFault, Flight } from "#core/cluster/frame.ts";
-import type { ListedMember } from "#core/cluster/member_list.ts";
 import type { ViewChange } from "./view_change.ts";
 import type { NetworkState } from "./link_state.ts";
 import type { ClockNotice } from "../virtual_clock.ts";
 import type { Reason } from "#core/base/reason.ts";
+import type { LiveStart } from "#core/cluster/recording/live_options.ts";
 
-export interface MemberStart {
-  readonly member: ListedMember;
-  readonly plan: ClusterPlan;
+export interface MemberStart extends LiveStart {
   /** Different for each cluster that this browser ever had. */
   readonly incarnation: string;
-  /** Milliseconds since 1970, different for each start of this member. */
-  readonly startId: number;
-  /** How often this tab has started this member before. */
-  readonly startCount: number;
   /** Whether this tab has seen data on the member's disk, so that an empty disk means a deleted one. */
   readonly hadData: boolean;
   readonly clock: ClockNotice;
@@ -41,6 +34,8 @@ export interface MemberControl {
   resume(): void;
   /** Reports all events until `atMs`. Later ones get no earlier time, even if the worker's clock lags. */
   reportUntil(atMs: number): void;
+  /** Answers with "drained", once the member has done and reported all that is due. */
+  drain(): void;
   /** Stops the member between two steps, without finishing any work. "stopped" is then the last report. */
   stop(how: "crash" | "removed"): void;
   /** `askId` is the page's own number for the request. */
@@ -82,6 +77,8 @@ export type MemberReport =
   /** Another worker holds this member's lock. This one waits for it. */
   | { readonly kind: "elsewhere" }
   | { readonly kind: "refused"; readonly why: Reason }
+  /** `nextMs` is the time of the member's next timer. */
+  | { readonly kind: "drained"; readonly nextMs: number }
   /** `why` is null after a crash. */
   | { readonly kind: "stopped"; readonly why: Reason | null }
   /** Sent before any effect of these events can be seen. No later event has a time before `untilMs`. */

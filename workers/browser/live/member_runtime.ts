@@ -8,7 +8,6 @@ import { assert } from "#core/base/assert.ts";
 import { withOwnBytes } from "#core/base/own_bytes.ts";
 import { MemberDriver } from "#core/member/driver.ts";
 import { Member } from "#core/member/member.ts";
-import { ETCD_RULES, MEMBER_DEFAULTS, type MemberOptions, TEXTBOOK_RULES } from "#core/member/options.ts";
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import { MemberRecorder } from "#core/member/journal/member_recorder.ts";
 import { LogDeduplicator } from "#core/member/shared_values/log_deduplicator.ts";
@@ -17,11 +16,9 @@ import { diffView } from "./view_change.ts";
 import { VirtualTimers } from "./virtual_timers.ts";
 import { BroadcastNetwork } from "./broadcast_network.ts";
 import { type DiskFault, type Flight, HEALTHY_DISK } from "#core/cluster/frame.ts";
-import { TIMING } from "#core/cluster/plan.ts";
-import { clientUrlsOf, clusterIdOf, initialMembers } from "#core/cluster/identity.ts";
 import { diskName } from "./cluster_store.ts";
 import { IndexedDbDisk, type OpenedDisk } from "../disk/indexeddb_disk.ts";
-import { type NetworkState, seedFrom } from "./link_state.ts";
+import type { NetworkState } from "./link_state.ts";
 import { holdLock, memberLock } from "./locks.ts";
 import type {
   JournalReport,
@@ -38,16 +35,12 @@ import { type Reason, reasonOf, verbatim } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import { WAL_REASONS } from "#core/member/wal/reasons.ts";
 import { CANCELLED } from "#core/member/trace.ts";
+import { liveOptions, seedFrom } from "#core/cluster/recording/live_options.ts";
 
 /** Shortest time between two batches, because the page draws no more often. */
 const REPORT_MS = 16;
 /** A worker that was just terminated can hold the lock for this long. */
 const LOCK_GRACE_MS = 1_000;
-/** Small enough for a snapshot and a truncated log within an hour of use. */
-const SNAPSHOT_COUNT = 1_000;
-const CATCH_UP_ENTRIES = 500;
-const SEGMENT_BYTES_MAX = 1024 * 1024;
-
 const SENT: readonly Output["kind"][] = ["send", "peerRequest", "peerResponse", "respond"];
 
 /** A running member and its parts. */
@@ -72,6 +65,8 @@ export class MemberRuntime implements MemberControl {
   /** A step that the driver requested while the member is paused. */
   #heldFlush: (() => void) | null = null;
   #hasEnded = false;
+  /** Calls of `drain` without an answer. */
+  #drainCount = 0;
   /** The time of the latest step, which its events share with its place in the journal. */
   #stepMs = 0;
   /** From the driver's request number to the page's. */
@@ -128,12 +123,31 @@ export class MemberRuntime implements MemberControl {
     this.#running?.agenda.thaw();
     const flush = this.#heldFlush;
     this.#heldFlush = null;
-    flush?.();
+    if (flush !== null) this.#schedule(flush);
   }
 
   reportUntil(atMs: number): void {
     this.#clock!.advanceTo(atMs);
     this.#reportEvents();
+  }
+
+  drain(): void {
+    this.#drainCount += 1;
+    this.#answerDrain();
+  }
+
+  #answerDrain(): void {
+    if (this.#drainCount === 0) return;
+    const nextMs = this.#running?.agenda.nextMs ?? Infinity;
+    // The timer or the write calls this again.
+    if (nextMs <= this.#clock!.pageNow() || this.#running?.disk.isWriting) return;
+    this.#report();
+    for (; this.#drainCount > 0; this.#drainCount--) this.#post({ kind: "drained", nextMs });
+  }
+
+  /** As in the simulator, everything happens on a whole millisecond. That keeps a recording exact and small. */
+  get #nowMs(): number {
+    return Math.floor(this.#clock?.now() ?? 0);
   }
 
   stop(how: "crash" | "removed"): void {
@@ -165,7 +179,7 @@ export class MemberRuntime implements MemberControl {
     this.#askIds.delete(requestId);
     this.#running?.driver.cancel(requestId);
     this.#note(this.#events, {
-      atMs: this.#clock!.now(),
+      atMs: this.#nowMs,
       event: { kind: "responded", requestId, outcome: CANCELLED },
     });
   }
@@ -189,7 +203,7 @@ export class MemberRuntime implements MemberControl {
     }
     const opened = await openOwnDisk(start);
     if (opened.kind === "failed") return this.#end({ kind: "refused", why: opened.why });
-    const options = memberOptions(start, await quota);
+    const options = liveOptions(start, await quota);
     if (this.#hasEnded) return opened.disk.close();
     const recovery = Member.recover(options, opened.image);
     if (recovery.kind === "refused") {
@@ -200,8 +214,8 @@ export class MemberRuntime implements MemberControl {
       return this.#end({ kind: "refused", why });
     }
     const { member, outputs } = recovery;
-    const clock = this.#clock!;
-    const agenda = new VirtualTimers(clock);
+    const agenda = new VirtualTimers(this.#clock!);
+    agenda.onFired = () => queueMicrotask(() => this.#answerDrain());
     const network = new BroadcastNetwork({
       self: options.id,
       cluster: options.clusterId,
@@ -210,7 +224,8 @@ export class MemberRuntime implements MemberControl {
       plan: start.plan,
       links: this.#links,
       agenda,
-      now: () => clock.now(),
+      now: () => this.#nowMs,
+      sentAtMs: () => this.#stepMs,
       onFrame: (frame) => this.#running?.driver.deliver(frame),
       onFlight: (flight) => this.#note(this.#flights, flight),
       onLost: (messageId) => this.#note(this.#lost, messageId),
@@ -220,24 +235,24 @@ export class MemberRuntime implements MemberControl {
     if (this.#isPaused) agenda.freeze();
     // Report the start before the first step: the historian recovers its own copy of the member from the same
     // disk.
-    const life: RecordedStart = { options, image: opened.image, atMs: clock.now() };
+    const life: RecordedStart = { options, image: opened.image, atMs: this.#stepMs = this.#nowMs };
     this.#sendToHistorian({ kind: "began", life });
     const recorder = new MemberRecorder(member, () => this.#stepMs, outputs);
-    const disk = new FaultyDisk(opened.disk, agenda, () => clock.now());
+    const disk = new FaultyDisk(opened.disk, agenda, () => this.#nowMs);
     disk.setFault(this.#fault);
     const driver = new MemberDriver({
       member: { id: options.id, handle: (inputs) => this.#step(recorder, inputs) },
       disk,
       network,
       schedule: (flush) => this.#schedule(flush),
-      onTrace: (event) => this.#note(this.#events, { atMs: clock.now(), event }),
+      onTrace: (event) => this.#note(this.#events, { atMs: this.#running ? this.#nowMs : life.atMs, event }),
       onStopped: (reason) => this.#end({ kind: "stopped", why: describeReason(reason) }),
     }, outputs);
     if (driver.stopped) return;
     this.#running = { member, log: new LogDeduplicator(member), recorder, driver, network, agenda, disk };
     // Members that tick at the same instant would campaign at the same instant, so each has its own phase.
     const phaseMs = seedFrom("phase", start.plan.seed, start.member.place) % options.timing.tickMs;
-    agenda.every(options.timing.tickMs, clock.now() + 1 + phaseMs, () => {
+    agenda.every(options.timing.tickMs, this.#nowMs + 1 + phaseMs, () => {
       if (network.admitsTick()) driver.tick();
     });
     this.#report();
@@ -249,7 +264,7 @@ export class MemberRuntime implements MemberControl {
    * @returns the outputs that are left for the driver.
    */
   #step(recorder: MemberRecorder, inputs: readonly Input[]): readonly Output[] {
-    const atMs = this.#stepMs = this.#clock!.now();
+    const atMs = this.#stepMs = this.#nowMs;
     const outputs = recorder.handle(inputs);
     const replies: Reply[] = [];
     for (const output of outputs) {
@@ -273,7 +288,7 @@ export class MemberRuntime implements MemberControl {
   }
 
   #reportEvents(replies: readonly Reply[] = []): void {
-    this.#post({ kind: "events", events: this.#events, replies, untilMs: this.#clock!.now() });
+    this.#post({ kind: "events", events: this.#events, replies, untilMs: this.#nowMs });
     this.#events = [];
   }
 
@@ -282,10 +297,11 @@ export class MemberRuntime implements MemberControl {
     queueMicrotask(() => {
       if (this.#isPaused) {
         this.#heldFlush = flush;
-        return;
+      } else {
+        flush();
+        this.#reportSoon();
       }
-      flush();
-      this.#reportSoon();
+      this.#answerDrain();
     });
   }
 
@@ -314,7 +330,7 @@ export class MemberRuntime implements MemberControl {
     };
     const [flights, lost] = [this.#flights, this.#lost];
     [this.#flights, this.#lost] = [[], []];
-    const viewAtMs = this.#clock!.now();
+    const viewAtMs = this.#nowMs;
     this.#sendToHistorian({ kind: "page", steps: recorder.take(), flights, lost });
     const before = this.#reported;
     this.#reported = member.view();
@@ -331,7 +347,7 @@ export class MemberRuntime implements MemberControl {
       events: this.#events.splice(0),
       replies: [],
       unanswered,
-      untilMs: this.#clock?.now() ?? 0,
+      untilMs: this.#nowMs,
     });
     try {
       this.#report();
@@ -359,35 +375,6 @@ async function openOwnDisk({ incarnation, member, hadData }: MemberStart): Promi
   if (!hadData || opened.image.size > 0) return opened;
   opened.disk.close();
   return { kind: "failed", why: TAB_REASONS.diskDeleted() };
-}
-
-function memberOptions(
-  { member, plan, startId, startCount }: MemberStart,
-  quotaBackendBytes: number,
-): MemberOptions {
-  // The cluster id follows from the initial members.
-  const clusterId = clusterIdOf(initialMembers(plan.size));
-  const { place, bootstrap, info: { id, name } } = member;
-  return {
-    ...MEMBER_DEFAULTS,
-    id,
-    clusterId,
-    name,
-    clientUrls: clientUrlsOf(place),
-    bootstrap,
-    timing: TIMING[plan.profile],
-    rules: plan.rules === "etcd" ? ETCD_RULES : TEXTBOOK_RULES,
-    seed: seedFrom("member", plan.seed, place, startCount),
-    startId,
-    snapshotCount: SNAPSHOT_COUNT,
-    catchUpEntries: CATCH_UP_ENTRIES,
-    segmentBytesMax: SEGMENT_BYTES_MAX,
-    ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
-    quotaBackendBytes,
-    waitsForFirstLeader: true,
-    trace: true,
-    tracesFacts: true,
-  };
 }
 
 function describeReason(

@@ -19,7 +19,7 @@ export class MemberSet {
   readonly #watcher: MemberWatcher;
   #handles: readonly MemberHandle[] = [];
   /** Called whenever a member's state changes, while `started` waits. */
-  #onStarts: (() => void) | null = null;
+  readonly #onStarts = new Set<() => void>();
 
   /** @param watcher gets the reports of current members, not of removed ones. */
   constructor(watcher: MemberWatcher) {
@@ -130,14 +130,15 @@ export class MemberSet {
   /** Waits until every member has read its disk or failed to, up to a time limit. */
   async started(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.#onStarts = () => {
+    const check = () => {
       if (this.#handles.every(({ state }) => state !== "starting")) resolve();
     };
-    this.#onStarts();
+    this.#onStarts.add(check);
+    check();
     const timer = setTimeout(resolve, START_MS_MAX);
     await promise;
     clearTimeout(timer);
-    this.#onStarts = null;
+    this.#onStarts.delete(check);
   }
 
   #handleFor(member: ListedMember): MemberHandle {
@@ -146,7 +147,7 @@ export class MemberSet {
         if (!this.#handles.includes(handle)) return;
         if (batch === null) this.dropRemoved();
         this.#watcher.onNews(handle, batch);
-        if (batch === null) this.#onStarts?.();
+        if (batch === null) this.#onStarts.forEach((check) => check());
       },
       onEvents: (handle, events) => this.#handles.includes(handle) && this.#watcher.onEvents(handle, events),
     });

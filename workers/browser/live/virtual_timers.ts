@@ -26,6 +26,8 @@ interface Item {
 }
 
 export class VirtualTimers {
+  /** Called after each round of timers. */
+  onFired: () => void = () => {};
   readonly #clock: TimerClock;
   readonly #timers: Timers;
   readonly #items = new Heap<Item>((a, b) => a.atMs < b.atMs || (a.atMs === b.atMs && a.number < b.number));
@@ -57,6 +59,11 @@ export class VirtualTimers {
       this.every(periodMs, nextMs > this.#clock.pageNow() ? nextMs : this.#clock.pageNow() + periodMs, act);
       act();
     });
+  }
+
+  /** Infinity while the timers are frozen. */
+  get nextMs(): number {
+    return this.#isFrozen ? Infinity : this.#items.peek()?.atMs ?? Infinity;
   }
 
   /** Must be called after each clock notice, because the same virtual time is now at another real time. */
@@ -99,6 +106,7 @@ export class VirtualTimers {
       for (const { act } of due) act();
     } finally {
       this.#setTimer();
+      this.onFired();
     }
   }
 }

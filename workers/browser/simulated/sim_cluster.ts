@@ -9,21 +9,21 @@ import { type RunEvent, type RunListener, SimRun } from "#core/cluster/timeline/
 import type { ClusterAction, ClusterCommand, TimedAction } from "#core/cluster/actions.ts";
 import { clientUrlsOf } from "#core/cluster/identity.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, HostedMember, MessageListener } from "#core/cluster/frame.ts";
+import { type ClusterEvent, EVENT_COUNT_MAX, eventsUntil } from "#core/cluster/events.ts";
+import type { ClusterFrame, Flight, HostedMember, MessageListener } from "#core/cluster/frame.ts";
 import type { Press } from "#core/cluster/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { additionTo, leaderRequest, requireLeader, validateDelay } from "../leader_requests.ts";
 import { type ClientCall, type Cluster, type FirstDisks, NotSent, type PastSpan } from "../cluster.ts";
-import { EVENT_COUNT_MAX, keepByTime } from "../event_log.ts";
-import { eventsUntil } from "../live/live_memory.ts";
+import { keepByTime } from "../event_log.ts";
 import { newcomersIn, placesIn, SimPicture } from "./sim_picture.ts";
 import { earlierCalls } from "./earlier_calls.ts";
-import { eventOf, nameIn } from "./sim_events.ts";
+import { eventOf, eventsOf, nameIn } from "./sim_events.ts";
 import { LeadingClock, RUN_SCALE_MAX } from "../virtual_clock.ts";
 import { Failure, type Reason, reasonOf } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
+import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 
 /**
  * Highest number of milliseconds that one animation frame plays; at a speed above real time, that many times
@@ -113,11 +113,9 @@ export class SimCluster implements Cluster {
   /**
    * A cluster for a run that has already advanced. It keeps the run's events so far and the actions ahead.
    */
-  static of(run: SimRun): SimCluster {
-    const cluster = new SimCluster(
-      (listener) => run.copy(listener),
-      run.events.map((event) => eventOf(event, (id) => nameIn(run, id))),
-    );
+  static of(run: SimRun, presses?: RecordedPart["presses"]): SimCluster {
+    const cluster = new SimCluster((listener) => run.copy(listener), eventsOf(run, presses));
+    if (run.plan.learner === undefined) cluster.inheritFlights(cluster.#pastFrame(run.nowMs).flights);
     const { plan, from, events, eventNumber, eventsBefore } = run;
     // A long run has dropped its first events.
     if (from !== null && events.length === eventNumber - eventsBefore) {
@@ -212,6 +210,10 @@ export class SimCluster implements Cluster {
     return Promise.resolve(this.#run.actions.filter(({ atMs }) => atMs >= ms));
   }
 
+  get unnumbered(): ClusterEvent["unnumbered"] {
+    return this.#run.unnumbered;
+  }
+
   get hasFuture(): boolean {
     return this.#run.aheadCount > 0;
   }
@@ -220,14 +222,18 @@ export class SimCluster implements Cluster {
     if (ms < this.#run.fromMs) {
       return Promise.reject(new Failure(TAB_REASONS.beforeBranch()));
     }
-    const past = this.#run.at(Math.floor(ms));
+    return Promise.resolve(this.#pastFrame(ms));
+  }
+
+  #pastFrame(ms: number): ClusterFrame {
     const clock = { ...this.#clock.record, virtualOriginMs: ms, paused: true, pausedBecause: null };
-    const frame = this.#picture.of(past, {
-      events: eventsUntil(this.#archive, ms),
-      clock,
-      pastOf: this.#run,
-    });
-    return Promise.resolve({ ...frame, past: { atMs: ms, agrees: true } });
+    const frame = this.#picture.pastOf(this.#run, { events: eventsUntil(this.#archive, ms), clock });
+    return { ...frame, past: { atMs: ms, agrees: true } };
+  }
+
+  /** Tells when the messages in flight were sent, and which were lost. A run's state has neither. */
+  protected inheritFlights(flights: readonly Flight[]): void {
+    this.#picture.inherit(this.#run, flights);
   }
 
   branchAt(ms: number): Promise<SimRun> {
@@ -333,7 +339,15 @@ export class SimCluster implements Cluster {
 
   pauseClock(): void {
     this.#clock.pause(null);
+    // The members move only with animation frames, and the clock must not stop ahead of them.
+    if (this.#clock.now() >= this.#run.nowMs + 1) this.caughtUp();
     this.#changed();
+  }
+
+  async advance(limitMs: number): Promise<void> {
+    this.#advance(Math.min(limitMs, this.#run.nowMs + 1));
+    this.#clock.pause(null);
+    this.caughtUp();
   }
 
   resumeClock(): void {

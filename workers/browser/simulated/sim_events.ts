@@ -5,6 +5,7 @@ import type { RunEvent, SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterAction } from "#core/cluster/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { operatorEvent, type Press } from "#core/cluster/operator_event.ts";
+import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 
 /**
  * A member's name. A member that was added and not started has no name yet, and no member has one while the
@@ -12,6 +13,11 @@ import { operatorEvent, type Press } from "#core/cluster/operator_event.ts";
  */
 export function nameIn(run: SimRun | undefined, id: MemberId): string {
   return run?.sim.ids.includes(id) ? run.sim.member(id).info.name : id;
+}
+
+export function eventsOf(run: SimRun, presses: RecordedPart["presses"] = []): ClusterEvent[] {
+  const byNumber = new Map(presses.map(([event, id, isLast]) => [run.eventsBefore + event, { id, isLast }]));
+  return run.events.map((event) => eventOf(event, (id) => nameIn(run, id), byNumber.get(event.number)));
 }
 
 export function eventOf(

@@ -9,13 +9,15 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame.ts";
 import type { LinkCut, LinkFault } from "#core/cluster/links.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
-import { summarize } from "../message_summary.ts";
+import { summarize } from "#core/cluster/message_summary.ts";
 import { placeOfName } from "#core/cluster/identity.ts";
 import { type ListedMember, newcomers, nextMember } from "#core/cluster/member_list.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 
 /** A stopped message is shown for as long as its flight would have taken. */
 const STOPPED_MS = 12;
+/** A past moment is replayed from this long before it, to see its messages leave. */
+const LOOKBACK_MS = 120;
 
 interface FrameSent {
   readonly from: MemberId;
@@ -27,7 +29,6 @@ interface FrameSent {
 export class SimPicture {
   readonly #sentAtMs = new WeakMap<Uint8Array, number>();
   #stopped: Flight[] = [];
-  #stoppedCount = 0;
   /** Each member's last view while it ran; null when there is none. */
   readonly #lastView = new Map<MemberId, LastView | null>();
   readonly #readFromDisk = new WeakSet<LastView>();
@@ -94,7 +95,7 @@ export class SimPicture {
       plan: run.plan,
       clock,
       members,
-      flights: [...this.flightsOf(run, run.sim.planned()), ...(isPresent ? this.#stopped : [])],
+      flights: [...this.flightsOf(run, run.sim.planned()), ...this.#stopped],
       cuts,
       troubles: faultsOf(run),
       ...(run.sim.network.layout !== undefined && { layout: run.sim.network.layout }),
@@ -108,6 +109,30 @@ export class SimPicture {
       checkCount: run.checkCount,
       violation: run.violation,
     };
+  }
+
+  /** The frame of the earlier moment at which `clock` stands. */
+  pastOf(run: SimRun, { events, clock }: Pick<ClusterFrame, "events" | "clock">): ClusterFrame {
+    const ms = Math.min(Math.floor(clock.virtualOriginMs), run.nowMs);
+    const picture = new SimPicture(this.#shownBefore);
+    const past = run.at(ms - LOOKBACK_MS, {
+      onSend: (from, to, frame, atMs, isLost) => picture.sent(frame, { from, to, atMs, isLost }),
+    });
+    past.advanceTo(ms);
+    return picture.of(past, { events, clock, pastOf: run });
+  }
+
+  /** Takes over the messages that were in flight when the run was opened. */
+  inherit(run: SimRun, flights: readonly Flight[]): void {
+    const left = new Set(flights);
+    for (const { event, atMs } of run.sim.planned()) {
+      if (event.kind !== "frame") continue;
+      const same = [...left].find(({ from, to, deliverAtMs }) =>
+        from === event.from && to === event.to && deliverAtMs === atMs
+      );
+      if (same && left.delete(same)) this.#sentAtMs.set(event.frame.bytes, same.sentAtMs);
+    }
+    this.#stopped = [...left].filter(({ dropped, held }) => dropped && !held);
   }
 
   /** The last view of a stopped member, with the log on its disk. Each disk is read once. */
@@ -163,7 +188,9 @@ export class SimPicture {
     this.#sentAtMs.set(frame, atMs);
     const flight = isLost ? flightOf(from, to, frame, atMs) : null;
     if (flight === null) return null;
-    const messageId = `${from}/stopped/${++this.#stoppedCount}`;
+    // A replay gives the message the same ID.
+    const order = this.#stopped.length - this.#stopped.findLastIndex(({ sentAtMs }) => sentAtMs !== atMs);
+    const messageId = `${from}/stopped/${atMs}.${order}`;
     const stopped = { ...flight, messageId, deliverAtMs: atMs + STOPPED_MS, dropped: true };
     this.#stopped.push(stopped);
     return stopped;

@@ -15,6 +15,7 @@ import { type Reason, reasonOf } from "#core/base/reason.ts";
 import { isCount } from "#core/base/json.ts";
 import { REASONS } from "../../reasons.ts";
 import { jsonMistake } from "./json_mistake.ts";
+import { readRecordedFields, recordedFields, type RecordedPart } from "./recorded_part.ts";
 
 /** Since version 2, infra7 to infra9 have the addresses that live clusters give them, and so the same ids. */
 export const RUN_FILE_VERSION = 2;
@@ -42,6 +43,8 @@ export const RESTORE_RUN_VERSION = 9;
 export const BEHAVIOUR_RUN_VERSION = 10;
 /** The version of runs whose members behave as the server does. Runs of older versions need no conversion. */
 const SERVER_RUN_VERSION = 11;
+/** The version of runs with a `RecordedPart`. Runs of older versions need no conversion. */
+export const RECORDED_RUN_VERSION = 12;
 const VERSIONS: readonly number[] = [
   1,
   RUN_FILE_VERSION,
@@ -53,6 +56,7 @@ const VERSIONS: readonly number[] = [
   RESTORE_RUN_VERSION,
   BEHAVIOUR_RUN_VERSION,
   SERVER_RUN_VERSION,
+  RECORDED_RUN_VERSION,
 ];
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds
@@ -70,7 +74,7 @@ export interface RunPlace {
   readonly hash: string;
 }
 
-export interface RunFile {
+export interface RunFile extends RecordedPart {
   readonly plan: ClusterPlan;
   readonly actions: readonly TimedAction[];
   /** The live cluster that the run continues; null for a run that begins with its plan. */
@@ -118,7 +122,8 @@ export function fileOf(run: SimRun): RunFile {
   return { plan, actions, from, eventsBefore, at: { eventNumber, atMs, hash }, verdict };
 }
 
-export function runFileToText({ plan, actions, from, eventsBefore, at, verdict = null }: RunFile): string {
+export function runFileToText(file: RunFile): string {
+  const { plan, actions, from, eventsBefore, at, verdict = null } = file;
   return plainToJson({
     flotillaRun: Math.max(plan.behaviour ? BEHAVIOUR_RUN_VERSION : 0, versionOf({ plan, actions, from })),
     plan: knownPlan(plan),
@@ -126,7 +131,12 @@ export function runFileToText({ plan, actions, from, eventsBefore, at, verdict =
     ...(from === null ? {} : { from: packState(from), eventsBefore }),
     ...(at === null ? {} : { at: [at.eventNumber, at.hash, at.atMs] }),
     ...(verdict === null ? {} : { verdict }),
+    ...(isRecorded(file) && { flotillaRun: RECORDED_RUN_VERSION, ...recordedFields(file) }),
   });
+}
+
+export function isRecorded({ live, presses }: RunFile): boolean {
+  return (live ?? presses) !== undefined;
 }
 
 /** The lowest version that can describe such a run, apart from its behaviour. */
@@ -186,17 +196,26 @@ export function readRunText(text: string): RunReading {
   if (place === undefined) return { kind: "broken", why: REASONS.badEvent() };
   const found = parseVerdict(verdict);
   if (found === undefined) return { kind: "broken", why: REASONS.badVerdict() };
-  return {
-    kind: "run",
-    file: {
-      plan: planOfVersion(knownPlan(plan), flotillaRun as number),
-      actions: timed,
-      from: live,
-      eventsBefore: Number.isSafeInteger(eventsBefore) ? eventsBefore as number : 0,
-      at: place,
-      verdict: found,
-    },
+  const file: RunFile = {
+    plan: planOfVersion(knownPlan(plan), flotillaRun as number),
+    actions: timed,
+    from: live,
+    eventsBefore: Number.isSafeInteger(eventsBefore) ? eventsBefore as number : 0,
+    at: place,
+    verdict: found,
   };
+  return flotillaRun === RECORDED_RUN_VERSION
+    ? withRecordedPart(file, read.value as Record<string, unknown>)
+    : { kind: "run", file };
+}
+
+function withRecordedPart(file: RunFile, fields: Record<string, unknown>): RunReading {
+  const part = readRecordedFields(fields, file);
+  if ("kind" in part) return { kind: "broken", why: part };
+  // A later release may report more events for the same inputs.
+  const more = Math.max(0, (part.live?.replay.events.length ?? 0) - file.eventsBefore);
+  const at = file.at && { ...file.at, eventNumber: file.at.eventNumber + more };
+  return { kind: "run", file: { ...file, ...part, eventsBefore: file.eventsBefore + more, at } };
 }
 
 export type Opening =
@@ -219,6 +238,9 @@ export function openRun(file: RunFile): Opening {
     // without events is short, because members tick.
     const quietMs = Math.min(file.at.atMs - run.nowMs, QUIET_MS_MAX);
     if (quietMs > 0) run.advanceTo(run.nowMs + quietMs);
+    if (isRecorded(file) && run.hash !== file.at.hash) {
+      return { kind: "broken", why: REASONS.replayDiffers() };
+    }
     return { kind: "open", run, agrees: run.hash === file.at.hash || file.at.hash === "" };
   } catch (error) {
     return { kind: "broken", why: reasonOf(error) };

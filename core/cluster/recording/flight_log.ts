@@ -19,6 +19,8 @@ interface Block {
 }
 
 export class FlightLog {
+  /** False once flights have been dropped. */
+  isWhole = true;
   readonly #blocks: Block[] = [];
 
   add(flights: readonly Flight[]): void {
@@ -47,19 +49,22 @@ export class FlightLog {
       lost: new Set<string>(),
     };
     this.#blocks.push(block);
-    if (this.#blocks.length > FLIGHT_COUNT_MAX / BLOCK_FLIGHT_COUNT) this.#blocks.shift();
+    if (this.#blocks.length > FLIGHT_COUNT_MAX / BLOCK_FLIGHT_COUNT) {
+      this.#blocks.shift();
+      this.isWhole = false;
+    }
     return block;
   }
 
-  /** The messages that were in flight at this moment. */
-  at(ms: number): readonly Flight[] {
+  /** The messages that were in flight at this moment, or at any from then to `lastMs`. */
+  at(ms: number, lastMs = ms): readonly Flight[] {
     const flights: Flight[] = [];
     for (const { writer, fromMs, untilMs } of this.#blocks) {
-      if (fromMs > ms || untilMs <= ms) continue;
+      if (fromMs > lastMs || untilMs <= ms) continue;
       const reader = new CompactReader(writer.written);
       while (!reader.isAtEnd) {
         const flight = readFlight(reader);
-        if (flight.sentAtMs > ms || flight.deliverAtMs <= ms) continue;
+        if (flight.sentAtMs > lastMs || flight.deliverAtMs <= ms) continue;
         const isLost = this.#blocks.some(({ lost }) => lost.has(flight.messageId));
         flights.push(isLost ? { ...flight, dropped: true } : flight);
       }
@@ -75,8 +80,8 @@ function writeFlight(writer: CompactWriter, flight: Flight): void {
   writer.float(flight.deliverAtMs);
   writer.number(Number(flight.dropped) + 2 * Number(flight.reject));
   // A summary is a string only in imported logs of other programs.
-  const { term, index, entryCount, commit } = flight.summary as MessageSummary;
-  for (const number of [term, index, entryCount, commit]) writer.number(number);
+  const { term, index, logTerm = -1, entryCount, commit } = flight.summary as MessageSummary;
+  for (const number of [logTerm + 1, term, index, entryCount, commit]) writer.number(number);
   writer.number(flight.sizeBytes === undefined ? 0 : 1 + flight.sizeBytes);
 }
 
@@ -85,6 +90,7 @@ function readFlight(reader: CompactReader): Flight {
   const from = reader.held<Flight["from"]>(), to = reader.held<Flight["to"]>();
   const sentAtMs = reader.float(), deliverAtMs = reader.float();
   const flags = reader.number(), dropped = flags % 2 === 1, reject = flags >= 2;
+  const logTerm = reader.number() - 1;
   const flight = {
     messageId,
     kind,
@@ -97,6 +103,7 @@ function readFlight(reader: CompactReader): Flight {
     summary: {
       term: reader.number(),
       index: reader.number(),
+      ...(logTerm >= 0 && { logTerm }),
       entryCount: reader.number(),
       commit: reader.number(),
     },

@@ -1,0 +1,75 @@
+// A shared recording: the replay of a live cluster is its past, and the simulator carries on from its end.
+
+import { Failure } from "#core/base/reason.ts";
+import { lastNumberAt } from "#core/cluster/events.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
+import { forkedRun } from "#core/cluster/recording/forked_run.ts";
+import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { Replay } from "#core/cluster/recording/replay.ts";
+import type { SimRun } from "#core/cluster/timeline/run.ts";
+import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
+import { TAB_REASONS } from "../reasons.ts";
+import { SimCluster } from "./sim_cluster.ts";
+import { eventsOf } from "./sim_events.ts";
+import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
+
+export class RecordedCluster extends SimCluster {
+  readonly #replay: Replay;
+  readonly #endMs: number;
+
+  constructor(run: SimRun, { live: { replay, recording: { endMs } }, presses }: Required<RecordedPart>) {
+    const last = recordedFrame(replay, endMs);
+    super((listener) => run.copy(listener), [...replay.events, ...eventsOf(run, presses)], last.members);
+    this.#replay = replay;
+    this.#endMs = endMs;
+    this.inheritFlights(last.flights);
+  }
+
+  override async frameAt(ms: number): Promise<ClusterFrame> {
+    return ms < this.#endMs ? recordedFrame(this.#replay, ms) : await super.frameAt(ms);
+  }
+
+  override async branchAt(ms: number): Promise<SimRun> {
+    if (ms >= this.#endMs) return await super.branchAt(ms);
+    const replay = this.#replay, from = replay.forkAt(Math.floor(ms));
+    if (from === null) throw new Failure(TAB_REASONS.tooEarly());
+    return forkedRun(
+      { from, eventsBefore: lastNumberAt(replay.events, ms) },
+      replay.statuses.forkOptions(ms, replay)!,
+    );
+  }
+
+  override listen(onMessages: MessageListener): void {
+    super.listen(onMessages);
+    const flights = this.#replay.history.flights.at(-1, this.#endMs);
+    onMessages(flights.filter(({ deliverAtMs }) => deliverAtMs <= this.#endMs), []);
+  }
+
+  async recordedUntil(ms: number): Promise<LivePast | null> {
+    const { history, statuses, roster } = this.#replay, inputs = history.inputsUntil(ms);
+    return inputs && { ...inputs, roster, statuses: statuses.until(ms) };
+  }
+}
+
+function recordedFrame({ plan, roster, history, statuses, events }: Replay, ms: number): ClusterFrame {
+  const now: ClusterFrame = {
+    plan,
+    clock: { virtualOriginMs: ms, realOriginMs: 0, scale: 1, paused: true, pausedBecause: null },
+    members: [],
+    flights: [],
+    cuts: [],
+    events: [],
+    returned: null,
+  };
+  const moment = history.momentAt(ms);
+  const frame = moment && statuses.frameAt(ms, { moment, now, archive: events });
+  if (frame === null) throw new Failure(TAB_REASONS.tooLongAgo());
+  const isPresent = ({ info }: ListedMember) => frame.members.some(({ id }) => id === info.id);
+  const known = roster.slice(0, roster.findLastIndex(isPresent) + 1);
+  return {
+    ...frame,
+    former: roster.filter((member) => !isPresent(member)).map(({ info: { id, name } }) => ({ id, name })),
+    nextName: nextMember(known)?.name ?? null,
+    ...(frame.members.some(({ restartedEmpty }) => restartedEmpty) && { hasLostDisk: true }),
+  };
+}
