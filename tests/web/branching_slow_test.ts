@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
-import { TimeMachine } from "#web/watch/player/time_machine.svelte.ts";
+import { Player } from "#web/watch/player/player.svelte.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { MemberRuntime } from "#workers/browser/live/member_runtime.ts";
@@ -22,9 +22,9 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 40 : 2); seed++) {
       "no event was overtaken",
     );
 
-    const machine = new TimeMachine(tab.host);
+    const player = new Player(tab.host);
     for (const atMs of moments) {
-      await branchAndAct(tab, { machine, atMs, prng }).catch((cause) => {
+      await branchAndAct(tab, { player, atMs, prng }).catch((cause) => {
         throw new Error(`the branch at ${atMs} ms`, { cause });
       });
     }
@@ -35,11 +35,11 @@ Deno.test("of two branches that are made at once, only the one on the stage runs
   using tab = new SimulatedTab(1);
   await tab.load();
   await tab.untilLed();
-  const machine = new TimeMachine(tab.host);
+  const player = new Player(tab.host);
 
-  await tab.loop.settle(Promise.all([machine.branch(), machine.branch()]));
+  await tab.loop.settle(Promise.all([player.branch(), player.branch()]));
 
-  assert.deepEqual(machine.lanes.map(({ cluster }) => cluster.frame.clock.paused), [true, true, false]);
+  assert.deepEqual(player.runs.lanes.map(({ cluster }) => cluster.frame.clock.paused), [true, true, false]);
 });
 
 Deno.test("at the moment of its restart, a crashed leader does not lead again, in the past or a branch", async () => {
@@ -146,13 +146,13 @@ async function record(tab: SimulatedTab, prng: Prng): Promise<void> {
 
 async function branchAndAct(
   { loop }: SimulatedTab,
-  { machine, atMs, prng }: { readonly machine: TimeMachine; readonly atMs: number; readonly prng: Prng },
+  { player, atMs, prng }: { readonly player: Player; readonly atMs: number; readonly prng: Prng },
 ): Promise<void> {
-  machine.show(machine.lanes[0]!);
-  await loop.settle(machine.lookAt(atMs));
-  assert(machine.frame.past?.agrees, "the replay differs from the recording");
-  const inherited = machine.archive.filter((event) => event.atMs <= machine.now());
-  const branch = await loop.settle(machine.present());
+  player.show(player.runs.lanes[0]!);
+  await loop.settle(player.seek(atMs));
+  assert(player.frame.past?.agrees, "the replay differs from the recording");
+  const inherited = player.archive.filter((event) => event.atMs <= player.now());
+  const branch = await loop.settle(player.present());
   assert.equal(branch.archive.length, inherited.length);
   const checker = new FrameInvariants();
   checker.takeFrame(branch.frame);
@@ -163,13 +163,13 @@ async function branchAndAct(
   for (const { id: member, state } of branch.frame.members.toReversed()) {
     const isUp = state === "running" || state === "paused",
       crashes = isUp && (crashesAll || member === victim);
-    if (crashes) await machine.act({ kind: "crash", member });
-    if (crashes || !isUp) await machine.act({ kind: "restart", member });
+    if (crashes) await player.act({ kind: "crash", member });
+    if (crashes || !isUp) await player.act({ kind: "restart", member });
   }
-  machine.speed(6);
+  player.setSpeed(6);
   await loop.pass(100);
 
   assert.deepEqual([branch.frame.violation, checker.violation], [null, null]);
   assert.equal(new Set(branch.archive.map(({ number }) => number)).size, branch.archive.length);
-  await loop.settle(machine.lookAt(atMs));
+  await loop.settle(player.seek(atMs));
 }

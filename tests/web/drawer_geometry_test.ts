@@ -91,7 +91,7 @@ Deno.test("heartbeats of a fold are counted once each, the lost ones separately"
   assert.deepEqual(countHeartbeats(beats, { fromMs: 0, toMs: 100 }), { acked: 1, lost: 1 });
 });
 
-Deno.test("the recorder keeps each event and message once, in order of time, and marks lost messages", () => {
+Deno.test("the recorder keeps each message once, in order of time, and marks lost messages", () => {
   const recorder = new Recorder();
   const first = flight({ messageId: "1", sentAtMs: 20 });
   const events = [event(1, A, { kind: "committed", index: 1 }), event(3, A, { kind: "committed", index: 2 })];
@@ -101,7 +101,6 @@ Deno.test("the recorder keeps each event and message once, in order of time, and
   recorder.take({ ...frame, flights: [first, flight({ messageId: "2", sentAtMs: 10 })] } as never, 40);
   recorder.addFlights([], ["1"]);
 
-  assert.deepEqual(recorder.events.map(({ atMs }) => atMs), [1, 3]);
   assert.deepEqual(recorder.flights.map(({ messageId, dropped }) => [messageId, dropped]), [["2", false], [
     "1",
     true,

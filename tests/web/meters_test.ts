@@ -6,24 +6,32 @@ import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
 import { measure, type Series } from "#web/watch/drawers/meters.ts";
 import type { ClientRequestRecord } from "#web/watch/drawers/history_lanes.ts";
 import { Recorder } from "#web/watch/drawers/recorder.ts";
+import { keepByTime } from "#workers/browser/event_log.ts";
+import { Drawers } from "#web/watch/drawers/drawers.svelte.ts";
+import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 const NOW_MS = 60_000;
 const LEADERS = [{ atMs: 0, id: "a" }];
 
 /** One election, and then a message and a disk sync in every millisecond. */
-function busyMinute(): Recorder {
-  const recorder = new Recorder();
+function busyMinute() {
+  const archive: ClusterEvent[] = [];
+  const recorder = Object.assign(new Recorder(), { archive });
   for (let atMs = 1; atMs <= NOW_MS; atMs++) {
     const event = atMs === 1 ? { kind: "role", role: "leader", term: 2 } : { kind: "writeDurable" };
     const events = [{ number: atMs, atMs, member: "a", event } as ClusterEvent];
     const flights = [{ messageId: `a/${atMs}`, from: "a", sentAtMs: atMs, sizeBytes: 1000 } as Flight];
+    keepByTime(archive, events[0]!);
     recorder.take({ events, flights, members: [] } as unknown as ClusterFrame, atMs);
   }
   return recorder;
 }
 
-function metersOf(recorder: Recorder) {
-  return measure({ ...recorder, leaders: LEADERS, operations: [], nowMs: NOW_MS });
+function metersOf(recorder: ReturnType<typeof busyMinute>) {
+  using _globals = stubGlobals({ $state: PLAIN_STATE });
+  const drawers = new Drawers({ id: 0, cluster: { archive: recorder.archive } as never });
+  Object.assign(drawers.recorder, recorder, { leaders: LEADERS });
+  return drawers.measure(NOW_MS);
 }
 
 Deno.test("seconds whose records were dropped are gaps in the meters, and no second counts too little", () => {
@@ -45,6 +53,7 @@ Deno.test("write throughput has a gap up to the last dropped request, while the 
 
   const { writes, messages } = measure({
     ...new Recorder(),
+    events: [],
     leaders: LEADERS,
     operations,
     droppedUntilMs,
@@ -63,6 +72,8 @@ Deno.test("a new cluster's meters have no gaps from the one before", () => {
   const recorder = busyMinute();
 
   recorder.reset();
+  recorder.archive.length = 0;
+  keepByTime(recorder.archive, { atMs: 0, event: { kind: "config" } } as ClusterEvent);
 
   const { messages, syncs } = metersOf(recorder);
   assert.deepEqual([...new Set([...messages, ...syncs])], [0]);

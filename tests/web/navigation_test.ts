@@ -6,7 +6,8 @@ import { isAbortError } from "#web/kit/abortable.ts";
 import { type AddressBar, type LoadedPage, Router, type Scope } from "#web/app/router.svelte.ts";
 import { hashOf, type Place } from "#web/app/router.ts";
 import { Stage } from "#web/watch/stage/stage.svelte.ts";
-import { type StageOwner, TimeMachine } from "#web/watch/player/time_machine.svelte.ts";
+import { Player } from "#web/watch/player/player.svelte.ts";
+import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import "#web/watch/player/run_modules.ts";
 import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
@@ -27,8 +28,8 @@ type FakeCluster = Cluster & { readonly name: string; isClosed: boolean };
 class Tab implements AddressBar {
   readonly tasks: ((succeeds: boolean) => void)[] = [];
   readonly clusters: FakeCluster[] = [];
-  readonly machine = new TimeMachine(this.newCluster("own"));
-  readonly stage = new Stage(this.machine, () => {});
+  readonly player = new Player(this.newCluster("own"));
+  readonly stage = new Stage(this.player, () => {});
   readonly router: Router;
   readonly #owners = new Map<string, StageOwner>();
   #hash = HOME;
@@ -54,7 +55,7 @@ class Tab implements AddressBar {
   }
 
   get onStage(): FakeCluster {
-    return this.machine.lane.cluster as FakeCluster;
+    return this.player.lane.cluster as FakeCluster;
   }
 
   later(): Promise<void> {
@@ -121,10 +122,10 @@ function startWork(tab: Tab, prng: Prng): Promise<unknown> {
     });
   }
   if (name !== "own") return tab.later().then(() => handle.open(tab.newCluster(name)));
-  return scope.place.pageName === "playground" ? tab.machine.startOver({} as never) : Promise.resolve();
+  return scope.place.pageName === "playground" ? tab.player.runs.startOver({} as never) : Promise.resolve();
 }
 
-function assertConsistent({ router: { shown, place }, onStage, machine, stage, clusters }: Tab): void {
+function assertConsistent({ router: { shown, place }, onStage, player, stage, clusters }: Tab): void {
   if (shown === null) return;
   const hasFailed = "error" in shown;
   const name = hasFailed ? "own" : clusterAt(addressOf(place));
@@ -132,7 +133,7 @@ function assertConsistent({ router: { shown, place }, onStage, machine, stage, c
   else assert.equal(shown.props!["hash"], addressOf(place));
   assert.equal(onStage.name, name);
   assert.equal(onStage.isClosed, false);
-  assert.equal(stage.overlay.laneName?.(machine.lane) ?? "own", name);
+  assert.equal(stage.overlay.laneName?.(player.lane) ?? "own", name);
   const isVisible = !hasFailed && (name !== "own" || place.pageName === "playground");
   const open = clusters.filter(({ isClosed }) => !isClosed);
   assert.deepEqual(open.filter(({ frame }) => !frame.clock.paused), isVisible ? [onStage] : []);
@@ -178,7 +179,7 @@ Deno.test("a branch that is ready after its page was left does not take the stag
   using _globals = stubGlobals({ $state });
   const tab = new Tab();
   await tab.visit("#/learn/a/1");
-  const branching = tab.machine.branch();
+  const branching = tab.player.branch();
   const finishBranch = tab.tasks.pop()!;
 
   await tab.visit("#/run?n=7");

@@ -1,4 +1,4 @@
-// Tests the time machine when the page switches between runs.
+// Tests the player when the page switches between runs.
 
 import assert from "node:assert/strict";
 import type { Cluster } from "#workers/browser/cluster.ts";
@@ -6,10 +6,11 @@ import { PLAIN_STATE, stubGlobals } from "../support/stub_globals.ts";
 
 Deno.test("seeking to an unavailable time leaves the view unchanged", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { TimeMachine } = await import("#web/watch/player/time_machine.svelte.ts");
+  const { Player } = await import("#web/watch/player/player.svelte.ts");
   let isRunning = true;
-  const machine = new TimeMachine({
+  const player = new Player({
     kind: "live",
+    archive: [],
     span: { fromMs: 0, toMs: 100 },
     get frame() {
       return { members: [], clock: { paused: !isRunning } };
@@ -24,17 +25,17 @@ Deno.test("seeking to an unavailable time leaves the view unchanged", async () =
         : Promise.resolve({ members: [], past: { atMs } }),
   } as unknown as Cluster);
 
-  await assert.rejects(machine.lookAt(5), /too long ago/);
-  assert.deepEqual([machine.lookingAtMs, isRunning], [null, true]);
+  await assert.rejects(player.seek(5), /too long ago/);
+  assert.deepEqual([player.pastMs, isRunning], [null, true]);
 
-  await machine.lookAt(50);
-  await assert.rejects(machine.lookAt(5), /too long ago/);
-  assert.deepEqual([machine.lookingAtMs, isRunning], [50, false]);
+  await player.seek(50);
+  await assert.rejects(player.seek(5), /too long ago/);
+  assert.deepEqual([player.pastMs, isRunning], [50, false]);
 });
 
 Deno.test("six runs stay open, among them those in sight, however long the chain of branches is", async () => {
   using _globals = stubGlobals({ $state: PLAIN_STATE });
-  const { TimeMachine } = await import("#web/watch/player/time_machine.svelte.ts");
+  const { Player } = await import("#web/watch/player/player.svelte.ts");
   const closed = new Set<Cluster>();
   const newCluster = () => {
     const cluster = {
@@ -52,19 +53,19 @@ Deno.test("six runs stay open, among them those in sight, however long the chain
     } as unknown as Cluster;
     return cluster;
   };
-  const machine = new TimeMachine(newCluster());
+  const player = new Player(newCluster());
   const owner = { startOver: () => {}, carry: newCluster };
-  machine.beside = machine.host(newCluster(), owner);
-  const compared = machine.beside.cluster;
+  player.runs.beside = player.runs.open(newCluster(), owner);
+  const compared = player.runs.beside.cluster;
 
-  for (let count = 0; count < 7; count++) machine.host(newCluster(), owner);
+  for (let count = 0; count < 7; count++) player.runs.open(newCluster(), owner);
   assert.equal(closed.has(compared), false);
   assert.equal(closed.size, 3);
 
   for (let count = 0; count < 9; count++) {
-    await machine.branch();
-    assert.equal(closed.has(machine.lane.cluster), false, `branch ${count + 1}`);
-    assert.ok(machine.lanes.includes(machine.lane));
-    assert.equal(machine.lanes.length, 6);
+    await player.branch();
+    assert.equal(closed.has(player.lane.cluster), false, `branch ${count + 1}`);
+    assert.ok(player.runs.lanes.includes(player.lane));
+    assert.equal(player.runs.lanes.length, 6);
   }
 });

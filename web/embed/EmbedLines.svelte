@@ -19,7 +19,7 @@ const session = getSession();
 const text = $derived(page.language === "zh" ? embedZh : embedEn);
 const copy = $derived(panelStrings(page.language).copy);
 /** Captured once, when the popover opens. */
-const link = untrack(() => session.time.linkTo());
+const link = untrack(() => session.sharing.offer());
 const picture = untrack(() => stillSvg(stillOfFrame(session.frame)));
 </script>
 
@@ -31,9 +31,13 @@ const picture = untrack(() => stillSvg(stillOfFrame(session.frame)));
   <p class="head hstack spread gap-8">
     <b>{text.lede}</b><IconButton icon="close" label={text.close} size={14} onclick={onclose} />
   </p>
-  {#await link then found}
+  {#await link then { link: found, limit }}
     {#if found === null}<p>{text.tooLong}</p>{:else}
       {@const lines = embedLines(found.url, picture, text)}
+      <p class={limit ? "warn" : "sub"}>
+        {limit && page.text.runs.limits[limit]}
+        {page.text.runs.linkHolds[found.holds]}
+      </p>
       <h3 class="text-sm sub">{text.element}</h3>
       <div data-embed-lines="element"><CopyBlock command={lines.element} text={copy} /></div>
       <h3 class="text-sm sub">{text.frame}</h3>

@@ -40,7 +40,7 @@ const paused = $derived(session.frame.clock.paused);
 let begun = $state(starts);
 let hasPaused = false;
 $effect(() => {
-  if (paused) hasPaused = true;
+  if (paused && !session.caption) hasPaused = true;
   else if (hasPaused) begun = true;
 });
 $effect(() => {
@@ -54,7 +54,7 @@ $effect(() => {
   postToParent({ kind: "leader", member, term: Number(term) });
 });
 
-const broken = $derived(session.time.proof.broken);
+const broken = $derived(session.monitor.invariants.broken);
 const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
 
 /** Keys that are always forwarded to the host page, so that it can scroll or change slides. */
@@ -64,7 +64,7 @@ const ARROWS = ["ArrowLeft", "ArrowRight", "ArrowUp", "ArrowDown", "Home", "End"
 
 function press(event: KeyboardEvent): void {
   if (event.defaultPrevented || isPaletteKey(event, page)) return;
-  if (pressKey(event, session)) return event.preventDefault();
+  if (!PAGING_KEYS.includes(event.key) && pressKey(event, session)) return event.preventDefault();
   const { key, code, keyCode } = event;
   const isFree = event.target === document.body || event.target === document.documentElement;
   if (key === "Escape" || PAGING_KEYS.includes(key) || (isFree && ARROWS.includes(key))) {
@@ -77,9 +77,9 @@ function press(event: KeyboardEvent): void {
 $effect(() => {
   let wasRunning = false;
   return watchVisibility((isSeen) => {
-    if (isSeen && wasRunning) session.resumeClock();
+    if (isSeen && wasRunning) page.act(session.player.play());
     if (!isSeen) wasRunning = !session.frame.clock.paused;
-    if (!isSeen && wasRunning) session.pauseClock();
+    if (!isSeen && wasRunning) session.player.pause();
   });
 });
 </script>
@@ -117,14 +117,24 @@ $effect(() => {
       {#if subject.hasCluster}<button
           type="button"
           class="btn primary mt-4 no-shrink"
-          onclick={() => session.resumeClock()}>
+          onclick={() => session.player.resume()}>
           <Icon name="play" size={14} />{text.run}
+        </button>{/if}
+      {#if session.sharing.opened}<button
+          type="button"
+          class="btn no-shrink"
+          onclick={() => page.act(session.player.playFromStart())}>
+          {page.text.runs.fromStart}
         </button>{/if}
     {:else}
       <p class="caption phrases size-md">
         <RichText rich={page.text.situation(situationOf(session.frame))} />
       </p>
-      <div class="second"><WhatHappened isBrief /></div>
+      <div class="second">
+        {#if session.caption}<p class="sub" data-step>
+            {page.text.sentence(session.caption.description)}
+          </p>{:else}<WhatHappened isBrief />{/if}
+      </div>
     {/if}
   </section>
   {#if error === null && subject?.hasCluster}

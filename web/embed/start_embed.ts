@@ -32,10 +32,10 @@ export async function startEmbed(): Promise<void> {
   } catch (cause) {
     error = text.failed(settings.text.reason(reasonOf(cause)));
   }
-  session.time.compare(null);
+  session.player.runs.compare(null);
   const starts = address.searchParams.get("play") === "1";
-  if (starts) session.resumeClock();
-  else session.pauseClock();
+  if (starts) session.player.resume();
+  else session.player.pause();
   const target = document.getElementById("app")!;
   target.replaceChildren();
   mount(EmbedPage, { target, props: { session, subject, error, starts, text } });

@@ -7,7 +7,7 @@ import type { Session } from "../watch/session.svelte.ts";
 import type { EmbedStrings } from "./en.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
-import { loadRun } from "../watch/player/open_run.ts";
+import { loadRun } from "../watch/share/open_run.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 
 export interface Subject {
@@ -42,7 +42,7 @@ async function openQuery(session: Session, query: URLSearchParams, text: EmbedSt
   const stageRun = await loadRun(await readRunQuery(query));
   stageRun(session, session.stage.handle);
   // Running somebody's code needs consent, which only the full site asks for.
-  if (session.time.awaitsConsent !== null) throw new Error(text.holdsCode);
+  if (session.sharing.awaitsConsent !== null) throw new Error(text.holdsCode);
   const { notice } = session.page;
   session.page.notice = null;
   if (notice !== null) throw new Error(notice().replace(/[.。]$/, ""));

@@ -4,7 +4,7 @@
 import { DRAWERS } from "../watch/drawers/drawers.svelte.ts";
 import { siteViewFor } from "../watch/sites/site_view.svelte.ts";
 import type { Session } from "../watch/session.svelte.ts";
-import { STOP_NAMES } from "../watch/player/time_travel.svelte.ts";
+import { STOP_NAMES } from "../watch/player/run_monitor.svelte.ts";
 import { type ActionRow, clusterActions, linkActions } from "../watch/actions/action_table.ts";
 import { memberActions } from "../watch/actions/member_actions.ts";
 import { en, type Strings } from "../text/en.ts";
@@ -66,7 +66,7 @@ function pairs<T>(own: readonly T[], foreign: readonly T[]): readonly (readonly 
 
 /** Entries that change the view: drawers, the past, sharing the run. */
 function views(session: Session, words: PaletteStrings, other: PaletteStrings): readonly Entry[] {
-  const { drawers, time, operator, page, page: { text } } = session;
+  const { drawers, player, sharing, operator, page, page: { text } } = session;
   const foreign: Strings = text === zh ? en : zh;
   const view = entryMaker("view");
   return [
@@ -92,9 +92,9 @@ function views(session: Session, words: PaletteStrings, other: PaletteStrings): 
         },
       )
     ),
-    view("branch", text.runs.branch, foreign.runs.branch, () => time.branch(), "F"),
-    view("share", text.runs.share, foreign.runs.share, () => session.page.act(time.share())),
-    view("download", text.runs.download, foreign.runs.download, () => session.page.act(time.download())),
+    view("branch", text.runs.branch, foreign.runs.branch, () => page.act(player.branch()), "F"),
+    view("share", text.runs.share, foreign.runs.share, () => session.page.act(sharing.share())),
+    view("download", text.runs.download, foreign.runs.download, () => session.page.act(sharing.download())),
     view("undo", words.undo, other.undo, () => page.act(operator.undo()), "U"),
     view("align", words.align, other.align, () => page.act(operator.setTimers("align")), "A"),
     view("spread", words.spread, other.spread, () => page.act(operator.setTimers("spread")), "T"),
@@ -139,10 +139,10 @@ function settings(session: Session, words: PaletteStrings, other: PaletteStrings
         `stop ${stop}`,
         text.about(text.runs.stopAt, text.runs.stops[stop]),
         `${foreign.runs.stopAt} ${foreign.runs.stops[stop]}`,
-        () => void (session.time.stopAt = stop),
+        () => void (session.monitor.stopAt = stop),
       )
     ),
-    setting("pace", words.pace, other.pace, () => session.enableAutoPace(), "0"),
-    setting("real time", words.realTime, other.realTime, () => session.speed(1)),
+    setting("pace", words.pace, other.pace, () => session.player.setSpeed("auto"), "0"),
+    setting("real time", words.realTime, other.realTime, () => session.player.setSpeed(1)),
   ];
 }

@@ -101,7 +101,8 @@ export const en = {
     rulesNames: { etcd: "as in etcd", textbook: "textbook Raft", paper: "figures of the Raft paper" },
     rulesTitle: {
       etcd: "PreVote and CheckQuorum are on, as in etcd",
-      textbook: "Raft as in the paper: neither PreVote nor CheckQuorum",
+      textbook:
+        "Neither PreVote nor CheckQuorum. Unlike in the paper, requests from an older term get no reply",
       paper: "Raft as in the paper's figures: a new leader appends no no-op entry",
     },
     language: "Language",

@@ -98,7 +98,7 @@ export const zh: Strings = {
     rulesNames: { etcd: "etcd 规则", textbook: "教科书 Raft", paper: "Raft 论文插图" },
     rulesTitle: {
       etcd: "与 etcd 一样，开启 PreVote 和 CheckQuorum",
-      textbook: "论文中的 Raft：没有 PreVote，也没有 CheckQuorum",
+      textbook: "没有 PreVote 和 CheckQuorum。与论文不同，旧任期的请求不会得到响应",
       paper: "与论文插图一致：新领导者在客户端写入之前什么都不写",
     },
     language: "语言",

@@ -12,8 +12,6 @@ import type { ClockRecord, ClusterFrame, HostedMember } from "#core/cluster/fram
 import { changedPlan, type ClusterPlan } from "#core/cluster/plan.ts";
 import { keepEqual } from "#workers/browser/keep_equal.ts";
 import { Questions } from "./what_if/questions.svelte.ts";
-import { nextSpeed } from "./player/time_track.ts";
-import { AutoPace, calmScale } from "./player/auto_pace.ts";
 import { Drawers } from "./drawers/drawers.svelte.ts";
 import { FirstRun } from "./intro/first_run.svelte.ts";
 import { NewestWrite } from "./stage/newest_write.svelte.ts";
@@ -28,9 +26,8 @@ import type { Page } from "../app/page.svelte.ts";
 import { NoCluster } from "./player/shown_cluster.ts";
 import { type Topology, topologyOf } from "./topology.ts";
 import { Ticker } from "./stage/ticker.ts";
-import { TimeLine } from "./player/time_line.svelte.ts";
-import { type Lane, rootOf, TimeMachine } from "./player/time_machine.svelte.ts";
-import { TimeTravel } from "./player/time_travel.svelte.ts";
+import { Player } from "./player/player.svelte.ts";
+import { type Lane, rootOf } from "./player/runs.svelte.ts";
 import { FrameSchedule } from "./frame_schedule.ts";
 import { Stage } from "./stage/stage.svelte.ts";
 import type { Scope } from "../app/router.svelte.ts";
@@ -38,6 +35,11 @@ import { hashOf } from "../app/router.ts";
 import type { Story } from "./story/story.ts";
 import { Panels, setPanels } from "./panels.svelte.ts";
 import { Selection, setSelection } from "./selection.svelte.ts";
+import { RunMonitor } from "./player/run_monitor.svelte.ts";
+import { Sharing } from "./share/sharing.svelte.ts";
+import { type Caption, captionOf } from "./player/caption.ts";
+import { latestChanges } from "./player/steps.ts";
+import { requestsIn } from "./clients/recorded_requests.ts";
 
 /** Starts the visitor's own cluster. */
 export type OpenCluster = (onDisksDeleted: () => void) => Promise<OwnCluster>;
@@ -65,8 +67,9 @@ const DESTRUCTIVE_REQUESTS: ReadonlySet<ClientRequest["kind"]> = new Set([
 
 export class Session {
   readonly page: Page;
-  timeLine: TimeLine = $state.raw(new TimeLine());
-  readonly time: TimeTravel;
+  readonly player: Player;
+  readonly monitor: RunMonitor;
+  readonly sharing: Sharing;
   readonly stage: Stage;
   readonly selection: Selection = new Selection(this);
   readonly panels: Panels = new Panels(this);
@@ -89,7 +92,6 @@ export class Session {
   story: Story | null = $state.raw(null);
   /** The plan of a new cluster that waits for confirmation, because it replaces this one. */
   proposedPlan: ClusterPlan | null = $state.raw(null);
-  autoPace = $state(true);
   /** The frame that components draw. It and everything derived from it change together, at each redraw. */
   frame: ClusterFrame;
   /** The frame that the log matrix draws: it catches up with `frame` ten times a second. */
@@ -103,21 +105,18 @@ export class Session {
   /** The first view of each member after its disk was read, before any message reached it. */
   firstViews: ReadonlyMap<string, MemberView> = $state.raw(new Map());
 
-  readonly #cluster: TimeMachine;
   readonly #open: OpenCluster | null;
   #opening: Promise<void> | null = null;
   /** Whether the last write failed because the database was full. */
   #isFull = false;
   #newest: ClusterFrame;
-  readonly #pace = new AutoPace();
-  #isStepping = false;
   #requestCount = 0;
   #hasEntered = false;
   /** The lane that the run on the stage originally branched from. */
   #root: Lane;
 
   /** Neither a run nor the visitor's own cluster is on the stage. */
-  readonly isVacant: boolean = $derived.by(() => this.#cluster.lane.cluster instanceof NoCluster);
+  readonly isVacant: boolean = $derived.by(() => this.player.lane.cluster instanceof NoCluster);
   /** The cluster runs elsewhere, and takes no actions. */
   readonly isOnlyWatched: boolean = $derived.by(() =>
     this.frame.reported !== undefined && !this.frame.reported.actions
@@ -130,17 +129,28 @@ export class Session {
    * paused.
    */
   readonly still: boolean = $derived.by(() => this.page.reducedMotion || this.clock.paused);
+  /** The step at the playhead, while the visitor steps or looks at the past. */
+  readonly caption: Caption | null = $derived.by(() => {
+    const { frame, player } = this;
+    if (frame.past === undefined && !(frame.clock.paused && player.lastStep === "change")) return null;
+    return captionOf(latestChanges(player.lane.cluster, frame.past?.atMs ?? Infinity), frame);
+  });
+  /** The number of the newest event before the moment on the stage. */
+  readonly eventNumber: number = $derived.by(() =>
+    this.frame.run?.eventNumber ?? (this.frame.past && this.caption?.event.number) ??
+      this.monitor.lastEventNumber
+  );
   readonly tooFast: boolean = $derived.by(() => isTooFast(this));
 
   /** @param first the cluster of the first lane, or the function that starts it when it is asked for. */
   constructor(page: Page, first: Cluster | OpenCluster, firstVisit = false) {
-    const cluster = new TimeMachine(typeof first === "function" ? new NoCluster() : first);
+    const player = new Player(typeof first === "function" ? new NoCluster() : first);
     this.#open = typeof first === "function" ? first : null;
-    this.#cluster = cluster;
-    this.#root = cluster.lane;
-    this.drawers = new Drawers(cluster.lane);
+    this.player = player;
+    this.#root = player.lane;
+    this.drawers = new Drawers(player.lane);
     this.page = page;
-    this.ticker = new Ticker(() => cluster.now(), {
+    this.ticker = new Ticker(() => player.now(), {
       calm: () => this.still,
       idle: () => this.#newest.flights.every(({ kind }) => kind.startsWith("heartbeat")),
       paused: () => this.clock.paused,
@@ -151,17 +161,20 @@ export class Session {
       },
     });
     this.firstRun = new FirstRun(firstVisit);
-    this.#newest = cluster.frame;
-    this.frame = $state.raw(cluster.frame);
-    this.logFrame = $state.raw(cluster.frame);
-    this.topology = $state.raw(topologyOf(cluster.frame));
-    this.clock = $state.raw(cluster.frame.clock);
-    this.time = new TimeTravel(cluster, this);
-    this.stage = new Stage(cluster, () => this.#resetTools());
-    this.operator = new Operator(cluster, this);
-    this.#handleFrame(cluster.frame);
+    this.#newest = player.frame;
+    this.frame = $state.raw(player.frame);
+    this.logFrame = $state.raw(player.frame);
+    this.topology = $state.raw(topologyOf(player.frame));
+    this.clock = $state.raw(player.frame.clock);
+    this.monitor = new RunMonitor(player, page);
+    this.sharing = new Sharing(player, page);
+    player.onEnter = (lane) => this.#entered(lane);
+    player.onControl = () => this.touched();
+    this.stage = new Stage(player, () => this.#resetTools());
+    this.operator = new Operator(player, this);
+    this.#handleFrame(player.frame);
     // Subscribed before components are notified, so that the new frame is already stored.
-    cluster.subscribe((frame) => this.#handleFrame(frame));
+    player.subscribe((frame) => this.#handleFrame(frame));
     this.#notifyComponents();
   }
 
@@ -186,7 +199,7 @@ export class Session {
     const checkForLeader = ({ members }: ClusterFrame) => {
       if (members.some(({ view }) => view?.role === "leader")) resolve();
     };
-    const stop = this.#cluster.subscribe(checkForLeader);
+    const stop = this.player.subscribe(checkForLeader);
     checkForLeader(this.#newest);
     await promise;
     clearTimeout(timer);
@@ -209,7 +222,7 @@ export class Session {
   }
 
   now(): number {
-    return this.#cluster.now();
+    return this.player.now();
   }
 
   /** Called at any input: from then on the page does not perform the first crash by itself. */
@@ -221,7 +234,7 @@ export class Session {
 
   /** A member's disk as it is now, whether or not the member runs. */
   diskImage(name: string): Promise<DiskImage> {
-    return this.#cluster.diskImage(demandMember(this.#newest, name).name);
+    return this.player.diskImage(demandMember(this.#newest, name).name);
   }
 
   /**
@@ -230,7 +243,7 @@ export class Session {
    */
   async snapshotFile(name: string): Promise<Uint8Array<ArrayBuffer>> {
     const { snapshotFile } = await import("./drawers/terminal/snapshot_file.ts");
-    return await snapshotFile(this.#cluster, demandMember(this.#newest, name).name);
+    return await snapshotFile(this.player, demandMember(this.#newest, name).name);
   }
 
   /**
@@ -246,7 +259,7 @@ export class Session {
     this.touched();
     this.#requestCount += 1;
     const { client: asking } = this;
-    await this.#cluster.present();
+    await this.player.present();
     if (DESTRUCTIVE_REQUESTS.has(request.kind)) this.operator.markUndoPoint();
     // This client's request has caused the branch, so the client stays on it and shows the response.
     this.client = asking;
@@ -269,58 +282,14 @@ export class Session {
 
   /** Sends a request that the page needs for itself. It is not recorded in the clients' history. */
   requestUnrecorded(at: string | null, request: ClientRequest): Promise<ClientResponse> {
-    return this.#cluster.request(at, request, true);
+    return this.player.request(at, request, true);
   }
 
   watch(...watched: Parameters<Cluster["watch"]>): () => void {
-    return this.#cluster.watch(...watched);
+    return this.player.watch(...watched);
   }
 
-  // --- time
-
-  speed(scale: number): void {
-    this.touched();
-    this.autoPace = false;
-    this.#cluster.speed(scale);
-  }
-
-  speedStep(direction: 1 | -1): void {
-    this.speed(nextSpeed(this.#newest.clock.scale, direction));
-  }
-
-  enableAutoPace(): void {
-    this.touched();
-    this.autoPace = true;
-    this.#cluster.speed(calmScale(this.#newest));
-  }
-
-  /** The automatic speed does not fall below this one; 0: no limit. */
-  paceAtLeast(scale: number): void {
-    this.#pace.minScale = scale;
-  }
-
-  pauseClock(): void {
-    this.touched();
-    this.#cluster.pauseClock();
-    this.ticker.touch();
-  }
-
-  resumeClock(): void {
-    this.touched();
-    this.#isStepping = false;
-    this.#cluster.resumeClock();
-  }
-
-  toggleClock(): void {
-    if (this.#newest.clock.paused) this.resumeClock();
-    else this.pauseClock();
-  }
-
-  /** Lets the clock run until the next notable event. */
-  step(): void {
-    this.resumeClock();
-    this.#isStepping = true;
-  }
+  // --- another cluster
 
   /** Proposes a new cluster with this change, for the visitor to confirm. Unconfirmed changes accumulate. */
   proposePlan(change: Partial<ClusterPlan>): void {
@@ -348,24 +317,24 @@ export class Session {
     await handle.wait(this.startOwnCluster());
     const last = { size: this.#newest.members.length, meters: this.drawers.measure(this.now()) };
     this.proposedPlan = null;
+    this.player.goLive();
     await handle.wait(begin());
-    this.drawers.reset(last, this.#cluster.frame.members.length);
+    this.drawers.reset(last, this.player.frame.members.length);
   }
 
   /**
    * Called when another run comes on the stage. Menus, requests and reports of the previous run do not apply
    * to it.
    */
-  entered(lane: Lane): void {
+  #entered(lane: Lane): void {
     this.#hasEntered = true;
     this.proposedPlan = null;
     this.panels.menu = null;
     this.panels.reportOpen = false;
     this.drawers.message = null;
     this.client = this.#newClient();
-    this.#isStepping = false;
-    // Only a new cluster keeps a starting speed of its own until its first leader.
-    if (lane.cluster.archive.length === 0) this.#pace.reset();
+    this.monitor.enter(lane);
+    this.sharing.shown = null;
     const root = rootOf(lane);
     // A branch has the members and the entries of the run that it left, so the selection stays.
     if (root === this.#root) return;
@@ -374,7 +343,7 @@ export class Session {
     this.selection.clear();
     this.proxy.reset();
     this.firstViews = new Map();
-    this.time.compare(null);
+    this.player.runs.compare(null);
   }
 
   // --- internals
@@ -383,17 +352,17 @@ export class Session {
   #resetTools(): void {
     this.panels.closePopovers();
     this.questions.close();
-    this.time.compare(null);
-    this.time.stopAt = "never";
-    this.time.awaitsConsent = null;
+    this.player.runs.compare(null);
+    this.monitor.stopAt = "never";
+    this.sharing.awaitsConsent = null;
     this.panels.tool = "select";
-    this.paceAtLeast(0);
+    this.player.pace.minScale = 0;
     this.panels.inspectorOpen = false;
   }
 
   async #start(open: OpenCluster): Promise<void> {
     const onDisksDeleted = (): void => {
-      this.#cluster.ownWasReplaced();
+      this.player.runs.ownWasReplaced();
       this.page.notice = () => this.page.text.hosting.disksDeleted;
     };
     const opened = await open(onDisksDeleted).catch((cause: Error) => Promise.reject(this.error = cause));
@@ -405,7 +374,7 @@ export class Session {
     this.stage.adopt(opened.cluster);
     if (!wasVacant) return;
     this.panels.reportOpen = hasReturned;
-    this.#handleFrame(this.#cluster.frame);
+    this.#handleFrame(this.player.frame);
   }
 
   #newClient(): KeyClient {
@@ -424,7 +393,7 @@ export class Session {
       schedule.frameArrived();
     };
     let last: ClusterFrame | null = null;
-    this.#cluster.subscribe((frame) => {
+    this.player.subscribe((frame) => {
       const hasOnlyAged = frame === last && !frame.clock.paused;
       last = frame;
       if (timer !== null || (hasOnlyAged && !this.#showsPassingTime)) return;
@@ -436,13 +405,13 @@ export class Session {
 
   /** Whether a chart or a countdown may be on the page. Messages and timers move without new frames. */
   get #showsPassingTime(): boolean {
-    return this.drawers.open.length > 0 || this.panels.phoneTab === "time" || !this.autoPace;
+    return this.drawers.open.length > 0 || this.panels.phoneTab === "time" || !this.player.isAutoSpeed;
   }
 
   #updateStage(): void {
     this.frame = this.#newest;
     this.topology = keepEqual(this.topology, topologyOf(this.#newest));
-    if (this.clock.paused) this.ticker.touch();
+    if (this.clock.paused || this.#newest.clock.paused) this.ticker.touch();
     this.clock = this.#newest.clock;
   }
 
@@ -459,32 +428,19 @@ export class Session {
     }
     if (frame.members.length === 0) return;
     // An attached cluster reports too little for invariant checks.
-    if (frame.reported !== undefined) return this.timeLine.read(frame.events, this.#cluster.now());
-    if (frame.past !== undefined) {
-      this.questions.handleFrame(frame, this.#cluster.now());
-      return this.time.handlePastFrame(frame);
+    if (frame.reported !== undefined) return;
+    if (frame.past === undefined) {
+      this.#recordFirstViews(frame);
+      reportHostFailure(this.page, { before, after: frame });
+      this.firstRun.take(frame);
+      this.drawers.handleFrame(this.player.lane, frame);
+      if (this.monitor.handleFrame(frame).some(({ key }) => key === "action")) this.panels.reportOpen = false;
     }
-    this.#recordFirstViews(frame);
-    reportHostFailure(this.page, { before, after: frame });
-    this.timeLine.take(frame, this.#cluster.now());
-    this.firstRun.take(frame);
-    this.drawers.handleFrame(this.time.lane, frame);
-    const notable = this.time.handleFrame(frame);
-    if (notable.some(({ key }) => key === "action")) this.panels.reportOpen = false;
-    if (this.#isStepping && notable.length > 0) {
-      this.#isStepping = false;
-      this.#cluster.pauseClock();
-    }
-    this.questions.handleFrame(frame, this.#cluster.now());
-    if (this.autoPace) {
-      // A story leaves a write waiting on purpose, so the clock must not hurry to its timeout.
-      const scale = this.#pace.wish(
-        frame,
-        this.story ? [] : this.clientRequests.operations,
-        this.#cluster.now(),
-      );
-      if (scale !== null) this.#cluster.speed(scale);
-    }
+    this.questions.handleFrame(frame, this.now());
+    // A story leaves a write waiting on purpose, so the clock must not hurry to its timeout.
+    this.player.adjustSpeed(
+      this.story ? [] : frame.past ? requestsIn(frame) : this.clientRequests.operations,
+    );
   }
 
   #recordFirstViews(frame: ClusterFrame): void {
@@ -503,11 +459,13 @@ function isTooFast({ clock }: Pick<ClusterFrame, "clock">): boolean {
 }
 
 const [getSession, setSessionContext] = createContext<Session>();
-export { getSession };
+const [getPlayer, setPlayer] = createContext<Player>();
+export { getPlayer, getSession };
 
 /** Provides the session and its parts to the components below. */
 export function setSession(session: Session): Session {
   setSelection(session.selection);
+  setPlayer(session.player);
   setPanels(session.panels);
   return setSessionContext(session);
 }

@@ -9,6 +9,17 @@ import type { Flight } from "#core/cluster/frame.ts";
 export const ARCHIVE_COUNT_MAX = 40_000;
 const FLIGHT_COUNT_MAX = 2_000;
 
+const OLD_ROLE_COUNT_MAX = 1_000;
+
+/** What is known of the events that an archive has dropped to make room. */
+export interface DroppedEvents {
+  readonly untilMs?: number;
+  /** Changes of role stay longer: under load, the other events fill an archive in a few seconds. */
+  readonly roles: readonly ClusterEvent[];
+}
+
+const dropped = new WeakMap<readonly ClusterEvent[], DroppedEvents>();
+
 export class EventLog {
   #events: ClusterEvent[] = [];
   readonly #archive: ClusterEvent[] = [];
@@ -95,8 +106,16 @@ export class EventLog {
 
 /** Inserts an event by its time, which is nearly always at the end. */
 export function keepByTime(archive: ClusterEvent[], event: ClusterEvent): void {
+  if (archive.length === 0) dropped.delete(archive);
   let place = archive.length;
   while (place > 0 && archive[place - 1]!.atMs > event.atMs) place -= 1;
   archive.splice(place, 0, event);
-  if (archive.length > ARCHIVE_COUNT_MAX) archive.splice(0, ARCHIVE_COUNT_MAX / 4);
+  if (archive.length <= ARCHIVE_COUNT_MAX) return;
+  const gone = archive.splice(0, ARCHIVE_COUNT_MAX / 4);
+  const roles = [...droppedFrom(archive).roles, ...gone.filter(({ event }) => event.kind === "role")];
+  dropped.set(archive, { untilMs: gone.at(-1)!.atMs, roles: roles.slice(-OLD_ROLE_COUNT_MAX) });
+}
+
+export function droppedFrom(archive: readonly ClusterEvent[]): DroppedEvents {
+  return dropped.get(archive) ?? { roles: [] };
 }

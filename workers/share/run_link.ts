@@ -57,35 +57,6 @@ const PACKED_MOMENT_BYTES_MAX = 64 * 1024;
 
 const PART_MISSING = REASONS.partMissing();
 
-export interface ShortestQuery {
-  /** The query after `#/run?`. */
-  readonly query: URLSearchParams;
-  /** Whether the link holds the whole run so far, or only the current cluster state. */
-  readonly holds: "run" | "moment";
-}
-
-/**
- * Encodes the whole run if its link is short; otherwise the run or its current state, whichever is shorter.
- * @param lengthOf returns the length of the full URL for a query.
- * @returns null if both are too long for a link.
- */
-export async function shortestQuery(
-  run: SimRun,
-  lengthOf: (query: URLSearchParams) => number,
-): Promise<ShortestQuery | null> {
-  const options: ShortestQuery[] = [];
-  // A run branched from a live cluster embeds that cluster's full state, so it is never short.
-  if (run.from === null) options.push({ query: await runQuery(fileOf(run)), holds: "run" });
-  const [whole] = options;
-  if (whole !== undefined && lengthOf(whole.query) <= SHORT_LINK_LENGTH) return whole;
-  // Only the whole run reproduces an invariant violation.
-  const query = run.violation === null ? momentQuery(run) : null;
-  if (query !== null) options.push({ query, holds: "moment" });
-  else if (run.from !== null) options.push({ query: await runQuery(fileOf(run)), holds: "run" });
-  const [shortest] = options.sort((a, b) => lengthOf(a.query) - lengthOf(b.query));
-  return shortest !== undefined && lengthOf(shortest.query) <= LINK_LENGTH_MAX ? shortest : null;
-}
-
 /** Encodes a whole run as the query after `#/run?`. */
 export async function runQuery(file: RunFile): Promise<URLSearchParams> {
   if (isRecorded(file)) {

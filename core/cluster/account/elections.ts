@@ -78,7 +78,7 @@ export class Elections {
         if (what === "campaign") this.#asked.delete(member);
         if (facts?.kind === "campaign" && ["operator", "transfer"].includes(facts.cause.kind)) {
           const reason = why.kind === "changeNotApplied" ? why.kind : facts.isVoter ? "snapshot" : "noVoter";
-          this.#ledger.add({ kind: "noCampaign", member, why: reason });
+          this.#ledger.add({ kind: "noCampaign", member, why: facts.isStarting ? "starting" : reason });
         }
         if (facts?.kind === "noQuorum") this.#quorumChecks.set(member, facts);
         if (facts?.kind !== "inLease" || why.kind !== "inLease") return;

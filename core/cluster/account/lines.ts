@@ -117,7 +117,7 @@ export interface MinorityCampaigns extends Pick<Election, "isPreVote" | "count" 
 export interface NoCampaign {
   readonly kind: "noCampaign";
   readonly member: MemberId;
-  readonly why: "leads" | "ownVoteUnsaved" | "noVoter" | "snapshot" | "changeNotApplied";
+  readonly why: "leads" | "ownVoteUnsaved" | "noVoter" | "starting" | "snapshot" | "changeNotApplied";
 }
 
 export type StepDownCause =

@@ -16,7 +16,12 @@ export interface EventFacts {
   /** The peer URLs of the members in the list, by which one that has never started is known. */
   config: { readonly peerUrls: readonly (readonly [MemberId, readonly string[]])[] };
   refused:
-    | { readonly kind: "campaign"; readonly cause: RoleCause; readonly isVoter: boolean }
+    | {
+      readonly kind: "campaign";
+      readonly cause: RoleCause;
+      readonly isVoter: boolean;
+      readonly isStarting: boolean;
+    }
     | { readonly kind: "inLease"; readonly candidate: MemberId; readonly term: Term }
     | { readonly kind: "noQuorum"; readonly heard: readonly MemberId[]; readonly withinMs: number };
   /** `leaderCommit` is null for a leader's own entries. */

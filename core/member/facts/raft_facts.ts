@@ -127,7 +127,12 @@ export class RaftFacts {
     if (kind === "inLease") return { kind, candidate: this.#message!.from, term: this.#message!.term };
     if (kind === "mayNotCampaign" || kind === "changeNotApplied") {
       const { id, config: { voters, votersOutgoing } } = this.#raft.status();
-      return { kind: "campaign", cause: this.#cause, isVoter: [...voters, ...votersOutgoing].includes(id) };
+      return {
+        kind: "campaign",
+        cause: this.#cause,
+        isVoter: [...voters, ...votersOutgoing].includes(id),
+        isStarting: voters.length === 0,
+      };
     }
     if (kind !== "noQuorum") return undefined;
     const heard = [...this.#raft.status().progress].flatMap(([id, peer]) => peer.recentActive ? [id] : []);

@@ -24,7 +24,7 @@ const lines = $derived(played.notes.slice(Math.max(0, at - BEFORE), at + AFTER +
           type="button"
           class="mono row-button text-code columns"
           aria-current={note === played.notes[at] ? "true" : undefined}
-          onclick={() => session.time.seek(note.atMs)}>
+          onclick={() => session.page.act(session.player.seek(note.atMs))}>
           <span class="sub r">{note.line}</span> <span>{note.text}</span>
         </button>
       </li>

@@ -20,14 +20,14 @@ const spanMs = $derived(Math.max(20, (played.endMs - (played.events[0]?.atMs ?? 
 
 function play(): void {
   if (playing !== null) return stop();
-  const { time } = session;
+  const { player } = session;
   let atMs = session.now();
   if (atMs >= played.endMs) atMs = played.events[0]?.atMs ?? 0;
   let beforeMs = performance.now();
   const go = (nowMs: number): void => {
     atMs += (nowMs - beforeMs) * speed;
     beforeMs = nowMs;
-    time.seek(Math.min(atMs, played.endMs));
+    page.act(player.seek(Math.min(atMs, played.endMs)));
     if (atMs >= played.endMs) stop();
     else playing = requestAnimationFrame(go);
   };
@@ -42,7 +42,7 @@ onDestroy(stop);
 
 function step(direction: 1 | -1, event: MouseEvent): void {
   stop();
-  session.time.step(direction, event.shiftKey);
+  page.act(session.player.step(direction, event.shiftKey));
 }
 </script>
 

@@ -79,7 +79,7 @@ export class OpenLog {
   /** Goes to the moment of a line. */
   seek(line: number): void {
     const atMs = this.played?.momentOf(line) ?? null;
-    if (atMs !== null) this.#session.time.seek(atMs);
+    if (atMs !== null) this.#session.page.act(this.#session.player.seek(atMs));
   }
 
   /** Cancels any parsing and releases the stage. */
@@ -113,7 +113,7 @@ export class OpenLog {
     );
     this.#handle.open(new LogCluster(played), { startOver: () => {}, carry: (_, parent) => parent });
     this.played = played;
-    if (first === undefined) this.#session.time.seek(played.endMs);
+    if (first === undefined) this.#session.page.act(this.#session.player.seek(played.endMs));
     else this.seek(first.lines[1].line);
   }
 }

@@ -193,7 +193,7 @@ function press(event: KeyboardEvent): void {
             {language}
             {text}
             strings={page.text}
-            onseek={(atMs) => session.time.seek(atMs)}
+            onseek={(atMs) => page.act(session.player.seek(atMs))}
             onwatch={() => page.act(watch(found))} />
         {:else if trial.verdict?.kind === "held"}<HeldAnswer answer={trial.verdict} {text} {next} />
         {:else if trial.verdict?.kind === "fails"}<FailsAnswer

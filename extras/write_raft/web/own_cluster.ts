@@ -8,7 +8,7 @@ import { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
-import type { StageOwner } from "#web/watch/player/time_machine.svelte.ts";
+import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
 
 const SIZE = 3;
 

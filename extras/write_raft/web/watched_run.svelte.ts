@@ -60,7 +60,7 @@ export class WatchedRun {
     { run: text, atMs: endMs, fromStart, call }: ShownRun,
   ): Promise<WatchedRun> {
     const [{ paused }, { openRun, readRunText, SimRun }] = await Promise.all([
-      import("#web/watch/player/open_run.ts"),
+      import("#web/watch/share/open_run.ts"),
       import("#web/watch/player/run_modules.ts"),
     ]);
     await stage.wait(installCodeHost(true));
@@ -84,7 +84,7 @@ export class WatchedRun {
 
     const correct = stage.open(paused(reference));
     stage.open(paused(mine));
-    session.time.compare(correct, isWhole);
+    session.player.runs.compare(correct, isWhole);
     // A violation at the end stops the run by itself.
     stage.playUntil(endMs + AFTER_MS);
     const events = whole.run.events.map((event) => eventOf(event, (id) => nameIn(whole.run, id)));

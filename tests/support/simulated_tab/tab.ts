@@ -15,6 +15,7 @@ import { channelGlobals, Port } from "./channels.ts";
 import { EventLoop, Realm } from "./event_loop.ts";
 import { TabStorage } from "./storage.ts";
 // The page loads these lazily, which would take real time.
+import "#core/cluster/recording/forked_run.ts";
 import "#workers/browser/live/stopped_disk.ts";
 import "#web/watch/player/run_modules.ts";
 

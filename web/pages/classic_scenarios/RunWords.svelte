@@ -5,13 +5,13 @@ import { momentsEn } from "./en.ts";
 import { momentsZh } from "./zh.ts";
 import { hashOf } from "#web/app/router.ts";
 import { examHash } from "../../addresses/exam.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
-import { type Lane, rootOf } from "#web/watch/player/time_machine.svelte.ts";
+import { getPlayer } from "#web/watch/session.svelte.ts";
+import { type Lane, rootOf } from "#web/watch/player/runs.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { lane, query }: { readonly lane: Lane; readonly query: URLSearchParams } = $props();
 const page = getPage();
-const session = getSession();
+const player = getPlayer();
 /** The seed of the exam. */
 const exam = $derived(query.get("exam"));
 const slug = $derived(query.get("m") ?? exam);
@@ -19,7 +19,7 @@ const text = $derived(page.language === "zh" ? momentsZh : momentsEn);
 let closed = $state<string | null>(null);
 /** The stage may show another run, for example after a file was opened. */
 const words = $derived(
-  slug === null || closed === slug || rootOf(session.time.lane) !== lane
+  slug === null || closed === slug || rootOf(player.lane) !== lane
     ? null
     : ((exam === null ? text.moments[slug] : text.exam) ?? null),
 );

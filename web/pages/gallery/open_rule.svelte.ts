@@ -5,7 +5,7 @@ import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
 import { galleryRecord, galleryRuns } from "#core/cluster/timeline/gallery/mod.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
-import { paused } from "#web/watch/player/open_run.ts";
+import { paused } from "#web/watch/share/open_run.ts";
 import RuleBand from "./RuleBand.svelte";
 import RuleOutcome from "./RuleOutcome.svelte";
 
@@ -13,21 +13,21 @@ import RuleOutcome from "./RuleOutcome.svelte";
  * @returns false when there is no such rule.
  * @throws Error when its recording cannot be played.
  */
-export function openRule({ time, page }: Session, stage: StageHandle, name: string): boolean {
+export function openRule({ player, page }: Session, stage: StageHandle, name: string): boolean {
   const key = brokenRuleOf(name)?.key;
   if (key === undefined) return false;
   const { broken, sound } = galleryRuns(key);
   const { endMs, invariant } = galleryRecord(key)!;
   const withRule = stage.open(paused(sound));
   const without = stage.open(paused(broken));
-  time.compare(withRule);
+  player.runs.compare(withRule);
   let endedMs: number | null = $state(null);
   stage.overlay = {
     get banner() {
-      return time.lane === without ? { component: RuleBand, props: { key } } : null;
+      return player.lane === without ? { component: RuleBand, props: { key } } : null;
     },
     get outcome() {
-      return time.lane === without ? { component: RuleOutcome, props: { key }, name: key, endedMs } : null;
+      return player.lane === without ? { component: RuleOutcome, props: { key }, name: key, endedMs } : null;
     },
     laneName: (lane) =>
       lane === without ? page.text.runs.withoutRule : lane === withRule ? page.text.runs.withRule : undefined,

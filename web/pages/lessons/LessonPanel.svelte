@@ -6,7 +6,7 @@ import { lessonPosition } from "../../addresses/lessons.ts";
 import { hashOf } from "#web/app/router.ts";
 import { isSingleKey } from "#web/watch/actions/keyboard.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
+import { getPlayer } from "#web/watch/session.svelte.ts";
 import AllControls from "#web/watch/layout/AllControls.svelte";
 import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
@@ -25,7 +25,7 @@ interface Props {
 }
 let { lessonSession, text, isDocked = false }: Props = $props();
 const page = getPage();
-const session = getSession();
+const player = getPlayer();
 
 const { lesson, view } = $derived(lessonSession);
 const { step } = $derived(view);
@@ -38,7 +38,7 @@ function playOn(event: Event): void {
   event.preventDefault();
   page.router.scope.go(hashOf("playground"), ({ signal }) => {
     opened.enter(signal);
-    session.resumeClock();
+    player.resume();
   });
 }
 
@@ -53,7 +53,7 @@ function onkeydown(event: KeyboardEvent): void {
   } else if (
     shortcutKey(event) === "n" &&
     isSingleKey(event, page) &&
-    !session.time.isPast &&
+    !player.isPast &&
     lessonSession.canShow
   ) {
     page.act(lessonSession.showMe());

@@ -29,7 +29,7 @@ import type { Cluster } from "#workers/browser/cluster.ts";
 import { offerLessonCommands } from "#web/watch/drawers/terminal/lesson_commands.ts";
 import { onPageAction } from "#web/app/page_actions.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import type { StageOwner } from "#web/watch/player/time_machine.svelte.ts";
+import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
 import { isLessonCommand } from "./command_kinds.ts";
 import { CommandPlayer, type CommandResult } from "./command_player.ts";
 import { GoalPace } from "./goal_pace.ts";
@@ -81,7 +81,7 @@ export class LessonSession implements StageOwner {
       onMoment: (moment) => this.#onMoment(moment),
     });
     this.#player = new CommandPlayer(this.#stage);
-    this.#pace = new GoalPace((scale) => session.paceAtLeast(scale));
+    this.#pace = new GoalPace((scale) => session.player.pace.minScale = scale);
     this.view = $state.raw(this.#currentView());
     const { signal } = this.#closed;
     signal.addEventListener("abort", onPageAction((words) => this.reportPageAction(words)));
@@ -330,11 +330,11 @@ export class LessonSession implements StageOwner {
 
   /** Puts the present of the lesson's cluster on the stage again. */
   show(): void {
-    const { time } = this.#session;
+    const { player } = this.#session;
     const lane = this.#stage.lanes.at(-1);
-    if (lane !== undefined) time.machine.show(lane);
+    if (lane !== undefined) player.show(lane);
     else if (this.#stage.cluster !== null) this.#rebuild(this.#run.reachedCount);
-    if (time.isPast) time.now();
+    if (player.isPast) player.goLive();
   }
 
   /** Creates a cluster of another size or with other rules, which has a leader already. */

@@ -15,7 +15,7 @@ import { type RunListener, type RunOrigin, SimRun } from "#core/cluster/timeline
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import type { Lane, StageOwner } from "#web/watch/player/time_machine.svelte.ts";
+import type { Lane, StageOwner } from "#web/watch/player/runs.svelte.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 
 interface StageSettings {
@@ -56,7 +56,7 @@ export class LessonStage {
   /** The lanes of this step, oldest first. */
   get lanes(): readonly Lane[] {
     const { session, stageOwner } = this.#settings;
-    return session.time.machine.lanes.filter((lane) => lane.stageOwner === stageOwner);
+    return session.player.runs.lanes.filter((lane) => lane.stageOwner === stageOwner);
   }
 
   acquire(signal: AbortSignal): StageHandle {
@@ -72,7 +72,7 @@ export class LessonStage {
 
   /** Removes branches before the clusters that they branched from. */
   drop(lanes: readonly Lane[]): void {
-    for (const lane of lanes.toReversed()) this.#settings.session.time.machine.drop(lane);
+    for (const lane of lanes.toReversed()) this.#settings.session.player.runs.drop(lane);
   }
 
   /** Runs scenario text immediately, without animation. */
@@ -144,7 +144,7 @@ export class LessonStage {
         );
         this.#cluster.pauseClock();
         // A pace that the reader chose is kept.
-        if (!session.autoPace) this.#cluster.speed(session.time.machine.frame.clock.scale);
+        if (!session.player.isAutoSpeed) this.#cluster.speed(session.player.frame.clock.scale);
         return new RecordedRun(run, reporter);
       },
     });

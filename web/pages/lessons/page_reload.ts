@@ -14,7 +14,7 @@ export async function watchForReturn(
   const [visit] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   await session.startOwnCluster();
   if (visit?.type !== "reload" || signal.aborted) return;
-  const { returned } = session.time.machine.lanes[0]!.cluster.frame;
+  const { returned } = session.player.runs.lanes[0]!.cluster.frame;
   if (returned !== null) onReturn(returned);
 }
 
@@ -22,7 +22,7 @@ export async function watchForReturn(
 export async function reloadPage(session: Session): Promise<void> {
   const { handle } = session.stage;
   await handle.wait(session.startOwnCluster());
-  const { cluster } = session.time.machine.lanes[0]!;
+  const { cluster } = session.player.runs.lanes[0]!;
   const isEmpty = () =>
     cluster.kind === "live" &&
     cluster.frame.members.every(({ state, view }) =>

@@ -6,7 +6,7 @@ import type { Act } from "#core/teaching/possible/story.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import { hashOf } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import { paused } from "#web/watch/player/open_run.ts";
+import { paused } from "#web/watch/share/open_run.ts";
 import StoryCard from "./StoryCard.svelte";
 
 /** Cluster seconds per real second: a step takes a few seconds to watch. */
@@ -25,10 +25,10 @@ export function playStory(
     const card = { component: StoryCard, props: { ...story, actEndsMs, onclose: () => stage.overlay = {} } };
     stage.overlay = {
       get card() {
-        return session.time.lane === lane ? card : null;
+        return session.player.lane === lane ? card : null;
       },
     };
-    session.speed(SPEED);
+    session.player.setSpeed(SPEED);
     stage.playUntil(endsMs);
   });
 }

@@ -15,7 +15,7 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
     };
   }
   const [{ loadRun }, { readRunQuery }, words] = await Promise.all([
-    import("#web/watch/player/open_run.ts"),
+    import("#web/watch/share/open_run.ts"),
     import("#web/watch/player/run_modules.ts"),
     query.has("m") || query.has("exam")
       ? download(() => import("../classic_scenarios/RunWords.svelte"))
@@ -31,7 +31,7 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
     session.touched();
     if (lane === null) return session.stage.wake();
     // A link without a seed or a recording only describes a cluster, so it has no moment to wait at.
-    if (!["c", "j", "at", "file", "s"].some((part) => query.has(part))) session.resumeClock();
+    if (!["c", "j", "at", "file", "s"].some((part) => query.has(part))) session.player.resume();
     if (words !== null) stage.overlay = { banner: { component: words.default, props: { lane, query } } };
   };
 }

@@ -27,7 +27,7 @@ const session = getSession();
 const { words, names, title } = $derived(phrasing(page, nameOf));
 const { sections, newest, droppedCount } = $derived(account);
 /** Lines after the moment on the stage are dimmed. */
-const shownMs = $derived(session.time.machine.lookingAtMs ?? Infinity);
+const shownMs = $derived(session.player.pastMs ?? Infinity);
 
 let isUnfolded = $state(false);
 let openedId: number | null = $state(null);

@@ -9,7 +9,7 @@ import { accountOf } from "./feed.ts";
 let { isBrief = false }: { readonly isBrief?: boolean } = $props();
 
 const session = getSession();
-const lane = $derived(session.time.lane);
+const lane = $derived(session.player.lane);
 const account = $derived((void session.logFrame, accountOf(lane)));
 </script>
 

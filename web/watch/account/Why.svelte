@@ -2,13 +2,14 @@
 // The answer to "Why?": the reason, each voter's part, a replay, and the rule behind it. While it is open, the
 // stage highlights the members that decided and the entry in question.
 import { counts, type Line, type Part } from "#core/cluster/account/lines.ts";
-import { getSession } from "../session.svelte.ts";
+import { getPlayer } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import { replaySteps } from "./replay_steps.ts";
 import { type AccountWords, entryOf, type Names, partsOf } from "./words.ts";
 import { rulesOf } from "./rules/rules.ts";
 import { unbroken } from "#web/text/rich.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 
 let { line, words, names }: { readonly line: Line; readonly words: AccountWords; readonly names: Names } =
   $props();
@@ -23,16 +24,19 @@ const REFUSALS: readonly Part["kind"][] = [
   "follows",
 ];
 
-const session = getSession();
+const page = getPage();
+const player = getPlayer();
 const selection = getSelection();
-const { machine } = session.time;
 const { outcome } = $derived(line);
 const subject = $derived("member" in outcome ? outcome.member : null);
 const rank = ({ member }: { member: typeof subject }) => (member === subject ? "" : names.one(member!));
 const parts = $derived(partsOf(outcome).toSorted((a, b) => rank(a).localeCompare(rank(b))));
-const steps = $derived(replaySteps(line, machine));
-const isReplaying = $derived(steps.includes(machine.lookingAtMs!));
-const nextMs = $derived(isReplaying ? steps.find((ms) => ms > machine.lookingAtMs!) : steps[0]);
+const steps = $derived(replaySteps(line, player));
+/** The step that the replay is playing towards. */
+let targetMs: number | null = $state(null);
+const at = $derived(steps.indexOf(targetMs ?? player.pastMs!));
+const isReplaying = $derived(at >= 0);
+const nextMs = $derived(steps[at + 1]);
 const rules = $derived(rulesOf(outcome));
 let showsRule = $state(false);
 
@@ -43,6 +47,16 @@ $effect(() => {
     queueMicrotask(() => selection.highlighted === highlighted && (selection.highlighted = null));
   };
 });
+
+async function replayNext(): Promise<void> {
+  const ms = nextMs;
+  if (ms === undefined) return player.goLive();
+  if (!isReplaying) return await player.seek(ms);
+  // A press during the animation skips the rest of it.
+  const skipped = targetMs === null ? null : player.seek(targetMs);
+  targetMs = ms;
+  await Promise.all([skipped, player.playTo(ms)]).finally(() => targetMs === ms && (targetMs = null));
+}
 </script>
 
 <div
@@ -65,16 +79,13 @@ $effect(() => {
   {/if}
   <p class="links hstack wrap mt-4">
     {#if steps.length > 0}
-      <button
-        type="button"
-        class="quiet-link accent-text"
-        onclick={() => (nextMs === undefined ? session.time.now() : session.time.seek(nextMs))}>
+      <button type="button" class="quiet-link accent-text" onclick={() => page.act(replayNext())}>
         {!isReplaying
           ? words.labels.replay
           : nextMs === undefined
             ? words.labels.backToNow
             : words.labels.nextStep}
-        {#if isReplaying}({steps.indexOf(machine.lookingAtMs!) + 1}/{steps.length}){/if}
+        {#if isReplaying}({at + 1}/{steps.length}){/if}
       </button>
     {/if}
     {#if rules.length > 0}<button

@@ -65,6 +65,7 @@ const FAILURES = { timeout: "Timed out", disconnected: "Connection lost", cancel
 const NO_CAMPAIGN = {
   leads: "did not campaign: it was the leader",
   ownVoteUnsaved: "did not campaign again: it had only just begun to",
+  starting: "could not campaign yet: it was still starting",
   noVoter: "did not campaign: it was not a voter",
   snapshot: "did not campaign: it was installing a snapshot",
   changeNotApplied: "did not campaign: it had a membership change to apply first",

@@ -2,29 +2,33 @@
 
 import type { Line } from "#core/cluster/account/lines.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterMemory } from "#workers/browser/cluster.ts";
+import type { Player } from "../player/player.svelte.ts";
+import { changesSince } from "../player/steps.ts";
 
 const STEP_COUNT_MAX = 24;
 
 /** From just before a line's first cause to its outcome. Empty if that time cannot be shown any more. */
 export function replaySteps(
   line: Line,
-  { archive, span }: Pick<ClusterMemory, "archive" | "span">,
+  { lane, span }: Pick<Player, "lane" | "span">,
 ): number[] {
   if (span === null || line.fromMs < span.fromMs) return [];
-  const moments = archive.filter((event) =>
-    event.atMs >= line.fromMs && event.atMs < line.atMs && isPartOf(line, event)
-  )
-    .map(({ atMs }) => atMs).slice(0, STEP_COUNT_MAX);
+  const changes = [...changesSince(lane.cluster, line.fromMs)].reverse();
+  const moments = changes.filter((event) => event.atMs < line.atMs && isPartOf(line, event)).map(({ atMs }) =>
+    atMs
+  ).slice(0, STEP_COUNT_MAX);
   const before = Math.max(span.fromMs, line.fromMs - 1);
-  // A live member reports the events of one step a few microseconds apart.
-  return [before, ...moments, line.atMs].map((ms) => Math.min(ms, span.toMs))
-    .filter((ms, at, all) => (all[at + 1] ?? Infinity) - ms > 0.5);
+  return [...new Set([before, ...moments, line.atMs].map((ms) => Math.min(Math.ceil(ms), span.toMs)))];
 }
 
 function isPartOf({ outcome }: Line, { member, event }: ClusterEvent): boolean {
+  if (outcome.kind === "discard" || outcome.kind === "catchUp") {
+    return event.kind === "probe"
+      ? [member, event.peer].includes(outcome.member)
+      : event.kind === "appended" && member === outcome.member;
+  }
   if (outcome.kind !== "election") {
-    return ["requested", "appended", "writeDurable", "committed", "overwritten"].includes(event.kind);
+    return ["operator", "appended", "committed", "overwritten"].includes(event.kind);
   }
   if (event.kind === "voteCast") return event.for === outcome.member;
   return event.kind === "refused" ||

@@ -40,6 +40,7 @@ const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
 const NO_CAMPAIGN = {
   leads: "A leader has no election to win.",
   ownVoteUnsaved: "It had not yet counted its own vote. Starting again each time would prevent an election.",
+  starting: "It had not applied the member list yet, so it did not know whom to ask for votes.",
   noVoter: "A member campaigns only if its own configuration lists it as a voter. A learner never does.",
   snapshot: "A member does not campaign until the snapshot that it has received is on its disk.",
   changeNotApplied: "A committed change that it has not applied could call for a different majority.",

@@ -40,6 +40,7 @@ const REFUSALS: Readonly<Record<ReturnType<typeof refusalOf>, string>> = {
 const NO_CAMPAIGN = {
   leads: "领导者不需要再赢得选举。",
   ownVoteUnsaved: "它还没有计入自己的那一票。如果每次都重新开始，选举就永远无法完成。",
+  starting: "它还没有应用成员列表，不知道该向谁请求投票。",
   noVoter: "成员只有在自己的配置里是投票成员，才会发起选举。学习者从不发起选举。",
   snapshot: "收到的快照写入磁盘之前，成员不会发起选举。",
   changeNotApplied: "已提交但尚未应用的变更，可能会改变所需的多数派。",

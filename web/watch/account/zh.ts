@@ -60,6 +60,7 @@ const FAILURES = { timeout: "请求超时", disconnected: "连接中断", cancel
 const NO_CAMPAIGN = {
   leads: "没有发起选举：它就是领导者",
   ownVoteUnsaved: "没有再次发起选举：上一次才刚开始",
+  starting: "还在启动，暂时不能竞选",
   noVoter: "没有发起选举：它不是投票成员",
   snapshot: "没有发起选举：它正在安装快照",
   changeNotApplied: "没有发起选举：它要先应用一项成员变更",

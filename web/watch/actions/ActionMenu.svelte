@@ -17,7 +17,7 @@ import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { choiceRows, suitsStory } from "./watch_menus.ts";
-import { startPartitionStory } from "../story/start.ts";
+import { startLogRepair, startPartitionStory } from "../story/start.ts";
 
 const page = getPage();
 const session = getSession();
@@ -91,11 +91,11 @@ function item(row: ActionRow, run: () => void) {
 
 /** Partitions come first: the guided one, the presets, and the visitor's own line. */
 function clusterItems() {
-  const { frame, time } = session,
+  const { frame, player } = session,
     text = page.text.watch;
   const rows = clusterActions(frame, page.text);
   const additions = rows.filter(({ verb }) => verb.startsWith("add"));
-  const disabledReason = suitsStory(frame) && time.machine.stageOwner === null ? null : text.storyNeeds;
+  const disabledReason = suitsStory(frame) && player.runs.stageOwner === null ? null : text.storyNeeds;
   return [
     ...(frame.reported
       ? []
@@ -103,6 +103,9 @@ function clusterItems() {
           item(actionRow("story", text.story, "play", { disabledReason }), () =>
             page.act(startPartitionStory(session)),
           ),
+          ...(player.runs.stageOwner
+            ? []
+            : [item(actionRow("repair", text.repair, "play", {}), () => page.act(startLogRepair(session)))]),
         ]),
     item(
       actionRow("draw", text.draw, "knife", { key: frame.reported ? null : "P" }),
@@ -112,7 +115,10 @@ function clusterItems() {
       page.settings.allControls || frame.reported
         ? [...rows.filter((row) => !additions.includes(row)), ...additions]
         : rows
-            .filter((row) => !additions.includes(row) && row.verb !== "heal")
+            .filter(
+              (row) => !additions.includes(row) && !["heal", "chained", "constrained"].includes(row.verb),
+            )
+            .filter(({ commands }) => commands.length > 0)
             .map((row) => ({ ...row, equivalentCommand: "" })),
     ),
   ];

@@ -12,7 +12,7 @@ const question = $derived.by(() => {
   const plan = session.proposedPlan;
   if (plan === null) return "";
   const { profile } = session.frame.plan;
-  const isKept = session.time.machine.stageOwner !== null;
+  const isKept = session.player.runs.stageOwner !== null;
   if (plan.size !== session.members.length) {
     return (isKept ? text.anotherSizeAsk : text.startOverAsk)(plan.size);
   }

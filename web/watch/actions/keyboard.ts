@@ -11,6 +11,7 @@ import { pressTimeKey } from "../player/time_keys.ts";
 import { type ActionRow, clusterActions, groupActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { nextSpeed } from "../player/time_track.ts";
 
 /** Keys that auto-repeat: those that step through time or change the speed. */
 const REPEATING_KEYS: ReadonlySet<string> = new Set([
@@ -20,6 +21,8 @@ const REPEATING_KEYS: ReadonlySet<string> = new Set([
   ">",
   "ArrowLeft",
   "ArrowRight",
+  "PageUp",
+  "PageDown",
   "[",
   "]",
 ]);
@@ -96,10 +99,10 @@ const KEY_HANDLERS: Readonly<Record<string, KeyHandler>> = {
   k: drawer("terminal"),
   m: drawer("meters"),
   l: drawer("events"),
-  " ": (session) => session.toggleClock(),
-  "[": (session) => session.speedStep(-1),
-  "]": (session) => session.speedStep(1),
-  "0": (session) => session.enableAutoPace(),
+  " ": (session) => session.page.act(session.player.toggle()),
+  "[": (session) => session.player.setSpeed(nextSpeed(session.newest.clock.scale, -1)),
+  "]": (session) => session.player.setSpeed(nextSpeed(session.newest.clock.scale, 1)),
+  "0": (session) => session.player.setSpeed("auto"),
   "?": (session) => void (session.panels.helpOpen = !session.panels.helpOpen),
 };
 

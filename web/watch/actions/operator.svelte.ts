@@ -10,7 +10,8 @@ import type { FirstDisks } from "#workers/browser/cluster.ts";
 import type { ActionRow } from "./action_table.ts";
 import type { KeyClient } from "../clients/key_client.svelte.ts";
 import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/reading.ts";
-import type { Lane, TimeMachine } from "../player/time_machine.svelte.ts";
+import type { Player } from "../player/player.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { abortable } from "#web/kit/abortable.ts";
 
@@ -53,7 +54,7 @@ const UNDO_BEFORE_MS = 1;
 export class Operator {
   actionCount = 0;
 
-  readonly #cluster: TimeMachine;
+  readonly #player: Player;
   readonly #session: OperatorSession;
   /** Actions that can be undone, from all runs, the newest last. */
   #undoStack: readonly Undoable[] = $state.raw([]);
@@ -66,8 +67,8 @@ export class Operator {
    */
   #undoing: Promise<void> = Promise.resolve();
 
-  constructor(cluster: TimeMachine, session: OperatorSession) {
-    this.#cluster = cluster;
+  constructor(player: Player, session: OperatorSession) {
+    this.#player = player;
     this.#session = session;
   }
 
@@ -75,19 +76,19 @@ export class Operator {
    * What can be undone from the moment on the stage, the newest last. Actions of unrelated runs are left out.
    */
   get undoable(): readonly Undoable[] {
-    return this.#undoStack.filter((entry) => this.#cluster.isBehind(entry));
+    return this.#undoStack.filter((entry) => this.#player.runs.isBehind(entry));
   }
 
   /** Carries out all commands as one action, which is undone as one. */
   act(...commands: readonly ClusterCommand[]): Promise<void> {
-    const { lane, lookingAtMs, branching, signal } = this.#cluster;
+    const { lane, pastMs, branching, runs: { signal } } = this.#player;
     // The action belongs to the branch that it begins, and is undone there.
-    if (lookingAtMs !== null || branching !== null) {
-      return this.#try(() => this.#cluster.present()).then(() => this.act(...commands));
+    if (pastMs !== null || branching !== null) {
+      return this.#try(() => this.#player.present()).then(() => this.act(...commands));
     }
     const id = ++this.actionCount;
     const send = (command: ClusterCommand, at: number) =>
-      abortable(this.#cluster.act(command, { id, isLast: at === commands.length - 1 }), signal);
+      abortable(this.#player.act(command, { id, isLast: at === commands.length - 1 }), signal);
     const run = async () => {
       try {
         // Timers are set and campaigns begin at one instant, without waiting for each worker in turn.
@@ -96,7 +97,7 @@ export class Operator {
         await Promise.all(commands.slice(together).map((command, at) => send(command, together + at)));
       } finally {
         // An action that began a branch was not done to this run.
-        if (this.#cluster.lane !== lane) {
+        if (this.#player.lane !== lane) {
           this.#latestActions = this.#latestActions.filter((action) => action !== commands);
         }
       }
@@ -114,7 +115,7 @@ export class Operator {
    * If a branch is being made, that is the state of the branch.
    */
   async resolve<T>(intent: (frame: ClusterFrame) => T | Promise<T>): Promise<T> {
-    if (this.#cluster.branching !== null) await this.#cluster.branching;
+    if (this.#player.branching !== null) await this.#player.branching;
     return await intent(this.#session.newest);
   }
 
@@ -159,7 +160,7 @@ export class Operator {
 
   /** Decides what happens to one message that is in flight. */
   steer(flight: Flight, fate: FrameFate): Promise<void> {
-    return this.#try(() => this.#cluster.steer(flight, fate));
+    return this.#try(() => this.#player.steer(flight, fate));
   }
 
   /** Restarts every stopped member and resumes every paused one. */
@@ -206,10 +207,12 @@ export class Operator {
    * @param disks initial contents of the new members' disks, from a restored snapshot. Left out: empty disks.
    */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    const started = this.#session.replaceCluster(() => this.#try(() => this.#cluster.startOver(plan, disks)))
+    const started = this.#session.replaceCluster(() =>
+      this.#try(() => this.#player.runs.startOver(plan, disks))
+    )
       .then(
         () => {
-          if (this.#cluster.canTakeBack) this.#pushUndo("startOver", 0);
+          if (this.#player.runs.canTakeBack) this.#pushUndo("startOver", 0);
         },
       );
     this.#undoing = started.catch(() => {});
@@ -221,7 +224,7 @@ export class Operator {
    * page's own is left alone.
    */
   async replace(plan: ClusterPlan): Promise<void> {
-    const { stageOwner } = this.#cluster;
+    const { stageOwner } = this.#player.runs;
     if (stageOwner === null) await this.startOver(plan);
     else await this.#try(async () => stageOwner.startOver(plan));
   }
@@ -232,7 +235,7 @@ export class Operator {
    * that was replaced is restored from its disks. Rejects when the moment or the disks are gone.
    */
   undo(): Promise<void> {
-    const undone = abortable(this.#undoing, this.#cluster.signal).then(() => this.#undoLast());
+    const undone = abortable(this.#undoing, this.#player.runs.signal).then(() => this.#undoLast());
     this.#undoing = undone.catch(() => {});
     return undone;
   }
@@ -241,12 +244,11 @@ export class Operator {
     const last = this.undoable.at(-1);
     if (last === undefined) return;
     if (last.kind === "startOver") {
-      return await this.#session.replaceCluster(() => this.#try(() => this.#cluster.takeBack()));
+      return await this.#session.replaceCluster(() => this.#try(() => this.#player.runs.takeBack()));
     }
     await this.#try(async () => {
-      await abortable(this.#cluster.lookAt(last.atMs - UNDO_BEFORE_MS), this.#cluster.signal);
-      await this.#cluster.branch();
-      this.#cluster.resumeClock();
+      await abortable(this.#player.seek(last.atMs - UNDO_BEFORE_MS), this.#player.runs.signal);
+      await this.#player.branch();
       await Promise.all(last.before.map((commands) => this.act(...commands)));
     });
   }
@@ -257,9 +259,9 @@ export class Operator {
   }
 
   #pushUndo(kind: Undoable["kind"], atMs: number): void {
-    const { lane, lanes } = this.#cluster;
+    const { lane, lanes } = this.#player.runs;
     const known = this.#undoStack.filter((entry) =>
-      lanes.includes(entry.lane) || this.#cluster.isBehind(entry)
+      lanes.includes(entry.lane) || this.#player.runs.isBehind(entry)
     );
     this.#undoStack = [...known, { kind, lane, atMs, before: this.#actionsNow() }].slice(-UNDO_COUNT_MAX);
   }
@@ -268,12 +270,12 @@ export class Operator {
 
   /** The clock of a simulated run is slightly ahead of its members. */
   get #nowMs(): number {
-    return this.#cluster.span?.toMs ?? this.#cluster.now();
+    return Math.floor(this.#player.span?.toMs ?? this.#player.now());
   }
 
   /** The actions at this moment so far. */
   #actionsNow(): Undoable["before"] {
-    const { lane } = this.#cluster;
+    const { lane } = this.#player;
     const atMs = this.#nowMs;
     if (this.#latestActionTime?.lane !== lane || this.#latestActionTime.atMs !== atMs) {
       this.#latestActionTime = { lane, atMs };
@@ -289,7 +291,7 @@ export class Operator {
   async #try<T>(act: () => Promise<T>): Promise<T> {
     this.#session.touched();
     try {
-      const result = await abortable(act(), this.#cluster.signal);
+      const result = await abortable(act(), this.#player.runs.signal);
       this.#session.page.notice = null;
       return result;
     } catch (error) {

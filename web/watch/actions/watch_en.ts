@@ -30,6 +30,7 @@ export const watchEn = {
   serializable: "Serializable read (may be stale)",
   otherKey: "Another key …",
   story: "A partition, step by step",
+  repair: "A log repair, step by step",
   storyNeeds: "Not now: this needs your own cluster, with three or more voters and healthy disks and links.",
   draw: "Draw your own",
   drawHint: "Drag a line across the links to cut them.",
@@ -47,6 +48,7 @@ export const watchEn = {
   carriesOn: (names: readonly string[]) => `${side(names)} ${names.length === 1 ? "carries" : "carry"} on.`,
   canElect: (names: readonly string[]) => `${side(names)} can elect a leader.`,
   isStuck: (names: readonly string[]) => `${side(names)} cannot commit anything.`,
+  ledBy: (name: string, term: number) => `${name} leads term ${term}. `,
   oneSide: (needed: number, size: number) =>
     `A quorum is ${needed} of ${size}, so only one side can have it.`,
   twoLeaders: (older: string, newer: string) => `Two leaders: ${older} and ${newer}.`,

@@ -8,7 +8,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { ClientHistory } from "#core/cluster/verification/history.ts";
 import { learnerRefusal } from "#core/cluster/etcd_refusals.ts";
 import type { HostedMember } from "#core/cluster/frame.ts";
-import { isUp, leaderOf } from "#core/cluster/reading.ts";
+import { isUp, leaderOf, workingLeader } from "#core/cluster/reading.ts";
 import { FROM_KEY_END, rangeRequest, type RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { type ClientCall, type Cluster, NotSent } from "#workers/browser/cluster.ts";
@@ -131,14 +131,18 @@ export class ClientRequests {
 
   /** A cluster that existed before this page was opened has keys that the page did not write. */
   async #findBaseline(): Promise<void> {
-    const { returned, members } = this.#cluster.frame;
+    const { returned, members, clock } = this.#cluster.frame;
     const isFresh = returned === null && members.every(({ view }) => (view?.revision ?? 1) <= 1);
     if (isFresh || this.#isComplete) return;
     this.baseline = null;
     // The keys as they are now already contain what the clients of the run have written.
     if (this.#history.operations.length > 0) return;
+    // A linearizable read would hold up the first request until the clock runs. A leader that has applied
+    // its whole log can answer alone.
+    const view = workingLeader(this.#cluster.frame)?.view;
+    if (clock.paused && (!view || view.applied < view.lastIndex)) return;
     try {
-      const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END });
+      const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END, serializable: clock.paused });
       const response = await this.#cluster.request(null, all, true);
       if (!isEtcdError(response) && response.result.kind === "range") this.baseline = response.result;
     } catch {

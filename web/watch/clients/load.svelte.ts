@@ -70,10 +70,10 @@ export class Load {
     this.running = true;
     [this.answered, this.refused] = [0, 0];
     const epoch = ++this.#epoch;
-    const { machine, lane } = this.#session.time;
-    const leave = machine.subscribe(() => {
+    const { player } = this.#session, { lane } = player;
+    const leave = player.subscribe(() => {
       if (epoch !== this.#epoch) leave();
-      else if (machine.lane !== lane) this.stop();
+      else if (player.lane !== lane) this.stop();
     });
     for (let at = 1; at <= plan.writers; at++) void this.#client(`w${at}`, epoch);
     for (let at = 1; at <= plan.readers; at++) void this.#client(`r${at}`, epoch);

@@ -13,6 +13,7 @@ import type { Session } from "../session.svelte.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { CONSOLE_HELP } from "./console_help.ts";
+import { actForScript } from "./script_action.ts";
 
 declare global {
   interface Window {
@@ -47,16 +48,16 @@ export function installConsole(session: Session): void {
     },
     leader: () => leaderOf(session.newest)?.name ?? null,
     ...withCluster(session, actionsOf(session)),
-    speed: (scale) => session.speed(scale),
-    pauseClock: () => session.pauseClock(),
-    resumeClock: () => session.resumeClock(),
+    speed: (scale) => session.player.setSpeed(scale),
+    pauseClock: () => session.player.pause(),
+    resumeClock: () => session.player.resume(),
     lookAt: async (ms) => {
-      if (ms === null) session.time.now();
-      else await session.time.machine.lookAt(ms);
+      if (ms === null) session.player.goLive();
+      else await session.player.seek(ms);
     },
     run: () => {
-      const { lane, kind } = session.time.machine;
-      const { eventNumber = session.time.eventNumber, hash = null } = session.newest.run ?? {};
+      const { lane, kind } = session.player;
+      const { eventNumber = session.eventNumber, hash = null } = session.newest.run ?? {};
       return { letter: lane.letter, kind, nowMs: session.now(), eventNumber, hash };
     },
   };
@@ -71,7 +72,8 @@ type Actions = Omit<
 function withCluster(session: Session, actions: Actions): Actions {
   const guarded = Object.entries(actions).map(([name, action]) => [name, async (...values: unknown[]) => {
     if (session.isVacant || !session.page.hasStage) await session.ensureRunning();
-    return await (action as (...values: unknown[]) => unknown)(...values);
+    const act = async () => await (action as (...values: unknown[]) => unknown)(...values);
+    return await (name === "ask" || name === "startOver" ? act() : actForScript(session.player, act));
   }]);
   return Object.fromEntries(guarded) as Actions;
 }

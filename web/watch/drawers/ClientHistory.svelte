@@ -120,7 +120,7 @@ function jump(): void {
   chosen = broken[0];
   until = violatingRequests(broken[1])[0]!;
   const operation = clients.operations.find(({ requestId }) => requestId === until);
-  if (operation?.returnedAtMs != null) session.time.seek(operation.returnedAtMs);
+  if (operation?.returnedAtMs != null) page.act(session.player.seek(operation.returnedAtMs));
 }
 
 const verdictText = $derived.by(() => {
@@ -214,7 +214,7 @@ const verdictText = $derived.by(() => {
               title={titleOf(op.operation)}
               broken={marked.has(op.operation.requestId)}
               overX={over.get(op.operation.requestId)}
-              onselect={() => session.time.seek(op.operation.invokedAtMs)} />
+              onselect={() => page.act(session.player.seek(op.operation.invokedAtMs))} />
           {/each}
           <path
             class="thread"

@@ -26,7 +26,7 @@ const LOAD: Readonly<Record<Exclude<DrawerName, "terminal">, () => Promise<{ def
 
 /** Closes the drawer that was opened last. A selection on the stage is closed first. */
 function close(name: DrawerName): void | false {
-  if (panels.tool === "knife" || selection.followed !== null || session.time.isPast) return false;
+  if (panels.tool === "knife" || selection.followed !== null || session.player.isPast) return false;
   session.drawers.toggle(name);
 }
 </script>

@@ -38,7 +38,7 @@ const KEYS: Readonly<Record<DrawerName, string>> = {
   <span class="grow"></span>
   <RulesPicker />
   <span class="small-label">
-    {session.time.machine.kind === "live" ? text.workers(running) : page.text.runs.simulator}
+    {session.player.kind === "live" ? text.workers(running) : page.text.runs.simulator}
   </span>
   <InvariantStrip />
 </nav>

@@ -14,7 +14,7 @@ const text = $derived(strings.terminal);
 
 const done = $derived.by(() => {
   void session.frame;
-  const events = session.drawers.recorder.events;
+  const events = session.player.archive;
   const last = events.findLast(
     ({ event }) =>
       event.kind === "operator" &&

@@ -31,7 +31,7 @@ const kindOf = ({ event }: ClusterEvent) =>
 const rows = $derived.by(() => {
   void session.frame;
   const describer = new EventDescriber();
-  const described = session.drawers.recorder.events.map((event) => {
+  const described = session.player.archive.map((event) => {
     const description = describer.describe(event, session.frame);
     const twin =
       event.event.kind === "operator" ? equivalentCommand(event.event.verb, event.event.names) : "";
@@ -95,7 +95,10 @@ const rows = $derived.by(() => {
         {#each rows as row (row.event.number)}
           <tr class:sub={!row.isNotable} data-event={row.event.event.kind}>
             <td class="mono at nowrap">
-              <button type="button" title={text.jump} onclick={() => session.time.seek(row.event.atMs)}>
+              <button
+                type="button"
+                title={text.jump}
+                onclick={() => page.act(session.player.seek(row.event.atMs))}>
                 {(row.event.atMs / 1000).toFixed(3)} s
               </button>
             </td>

@@ -8,7 +8,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
-const proof = $derived(session.time.proof);
+const proof = $derived(session.monitor.invariants);
 const names = $derived([
   ...new Set([...checkedInvariants(session.frame), ...(proof.broken ? [proof.broken.invariant] : [])]),
 ]);

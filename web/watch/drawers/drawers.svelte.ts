@@ -6,6 +6,7 @@ import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { hasCurves, measure, type Meters } from "./meters.ts";
 import { ClientRequests } from "../clients/client_requests.svelte.ts";
 import { Recorder } from "./recorder.ts";
+import { droppedFrom } from "#workers/browser/event_log.ts";
 
 export const DRAWERS = ["spacetime", "history", "meters", "terminal", "events"] as const;
 export type DrawerName = (typeof DRAWERS)[number];
@@ -103,9 +104,10 @@ export class Drawers {
 
   /** The meters for the last minute of the lane on the stage. */
   measure(nowMs: number): Meters {
-    const { flights, events, leaders, startMs } = this.recorder;
+    const { flights, leaders, startMs } = this.recorder, { archive } = this.#tools.cluster;
+    const { roles, untilMs } = droppedFrom(archive), events = [...roles, ...archive];
     const { operations, droppedUntilMs: requests } = this.clientRequests;
-    const droppedUntilMs = { ...this.recorder.droppedUntilMs, requests };
+    const droppedUntilMs = { ...this.recorder.droppedUntilMs, requests, events: untilMs };
     return measure({ flights, events, leaders, operations, startMs, droppedUntilMs, nowMs });
   }
 

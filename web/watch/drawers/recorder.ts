@@ -1,33 +1,28 @@
-// The recent messages and events that the drawers show, collected from the frames, each once. Recording
+// The recent messages that the drawers show, collected from the frames, each once. Recording
 // starts with the page, because a drawer that is opened after a crash has to show the crash.
 
 import type { LeaderSample } from "./meters.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
 import { leaderOf } from "#core/cluster/reading.ts";
 
 const FLIGHTS_MAX = 24_000;
-const EVENTS_MAX = 24_000;
-const OLD_ROLES_MAX = 1_000;
 
 export class Recorder {
   /** Sorted by the time at which they were sent. */
   readonly flights: Flight[] = [];
-  /** Sorted by the time at which they happened. */
-  readonly events: ClusterEvent[] = [];
   /** One sample for each change of the leader. */
   readonly leaders: LeaderSample[] = [];
   /** Virtual time of the first frame. */
   startMs = 0;
-  /** The time of the newest record of each kind that was dropped to make room. */
-  droppedUntilMs: { flights?: number; events?: number } = {};
+  /** The time of the newest message that was dropped to make room. */
+  droppedUntilMs: { flights?: number } = {};
 
   #flightsById = new Map<string, Flight>();
-  #lastNumber = 0;
 
   take(frame: ClusterFrame, nowMs: number): void {
-    if (this.leaders.length === 0) this.startMs = frame.events[0]?.atMs ?? nowMs;
-    this.#recordEvents(frame.events);
+    if (this.leaders.length === 0) {
+      this.startMs = Math.min(frame.events[0]?.atMs ?? nowMs, this.flights[0]?.sentAtMs ?? nowMs);
+    }
     this.addFlights(frame.flights, []);
     const id = leaderOf(frame)?.id ?? null;
     const last = this.leaders[this.leaders.length - 1];
@@ -49,10 +44,8 @@ export class Recorder {
 
   reset(): void {
     this.flights.length = 0;
-    this.events.length = 0;
     this.leaders.length = 0;
     this.#flightsById.clear();
-    this.#lastNumber = 0;
     this.droppedUntilMs = {};
   }
 
@@ -64,20 +57,6 @@ export class Recorder {
     const place = before === undefined ? -1 : this.flights.lastIndexOf(before);
     if (place >= 0) this.flights[place] = flight;
     else insertByTime(this.flights, flight, ({ sentAtMs }) => sentAtMs);
-  }
-
-  #recordEvents(events: readonly ClusterEvent[]): void {
-    const last = this.#lastNumber;
-    for (const event of events) {
-      if (event.number <= last) continue;
-      this.#lastNumber = Math.max(this.#lastNumber, event.number);
-      insertByTime(this.events, event, ({ atMs }) => atMs);
-    }
-    if (this.events.length <= EVENTS_MAX) return;
-    const gone = this.events.splice(0, EVENTS_MAX / 4);
-    this.droppedUntilMs.events = gone.at(-1)!.atMs;
-    // Changes of role stay longer: under load, the other events fill the record in a few seconds.
-    this.events.unshift(...gone.filter(({ event }) => event.kind === "role").slice(-OLD_ROLES_MAX));
   }
 }
 

@@ -17,44 +17,41 @@ const { lines, detail } = $derived.by(
 const sites = $derived(hidesQuorum ? null : siteViewFor(session.topology));
 const { paused, pausedBecause } = $derived(session.clock);
 const wait = $derived(
-  session.autoPace ? null : longWaitOf(session.frame, session.clientRequests.operations, session.now()),
+  session.player.isAutoSpeed
+    ? null
+    : longWaitOf(session.frame, session.clientRequests.operations, session.now()),
 );
 const broken = $derived(session.members.find((member) => member.why !== null));
+/** Takes the place of the detail, so that nothing moves to make room for it. */
+const note = $derived.by(() => {
+  if (session.caption) return page.text.sentence(session.caption.description);
+  if (pausedBecause) return page.text.stage.pausedBecause[pausedBecause];
+  return paused && session.player.lastStep === "nothing" && !session.player.isPast
+    ? page.text.runs.noChange
+    : null;
+});
 </script>
-
-{#snippet status(chip: string, label: string, onclick: () => void)}
-  <p class="state hstack wrap gap-8 mt-4">
-    <span class="chip dark">{chip}</span><button type="button" class="btn sm" {onclick}>{label}</button>
-  </p>
-{/snippet}
 
 <div class="headline no-shrink" data-headline>
   <h2 class="caption phrases break-anywhere">
     {#each lines as line, at (at)}<span><RichText rich={line} />{" "}</span>{/each}
   </h2>
-  {#if session.time.isPast}
-    {#if session.time.description}<p class="text-md sub" data-step>
-        {page.text.sentence(session.time.description)}
-      </p>{/if}
-    {@render status(page.text.runs.pastChip, page.text.runs.nowTitle, () => session.time.now())}
-    {#if session.frame.past?.agrees === false}<p class="warn mt-4">{page.text.runs.disagreesHere}</p>
-    {:else}<p class="small-label mt-4 not-on-phone">{page.text.runs.pastWaits}</p>{/if}
-  {:else}
-    <p class="second text-md sub phrases" class:not-on-phone={lines.length > 1}><RichText rich={detail} /></p>
-    {#if sites}<p class="second text-md sub mt-4" class:not-on-phone={lines.length > 1}>
-        <sites.SiteWords />
-      </p>{/if}
-    {#if paused}
-      {@const chip = pausedBecause ? page.text.stage.pausedBecause[pausedBecause] : page.text.stage.paused}
-      <div class:not-on-phone={!pausedBecause}>
-        {@render status(chip, page.text.stage.resume, () => session.resumeClock())}
-      </div>
-    {/if}
-  {/if}
+  <div class="detail text-md sub">
+    <p class="second phrases" class:covered={note !== null} class:not-on-phone={lines.length > 1}>
+      <RichText rich={detail} />
+    </p>
+    <div aria-live={paused ? "polite" : "off"}>
+      {#if note !== null}<p data-step>{note}</p>{/if}
+    </div>
+  </div>
+  {#if sites}<p class="second text-md sub mt-4" class:not-on-phone={lines.length > 1}>
+      <sites.SiteWords />
+    </p>{/if}
+  {#if session.frame.past?.agrees === false}<p class="warn mt-4">{page.text.runs.disagreesHere}</p>{/if}
   {#if wait}
     <p class="wait small-label hstack wrap gap-8 mt-4">
       <span>{page.text.wait(wait.for, wait.seconds)}</span>
-      <button type="button" class="btn sm" onclick={() => session.enableAutoPace()}>
+      <button type="button" class="btn sm" onclick={() => session.player.setSpeed("auto")}>
         {page.text.time.hurry}
       </button>
     </p>
@@ -70,6 +67,19 @@ h2 {
   font-size: var(--headline-size, var(--t-xl));
   line-height: 1.3;
   letter-spacing: -0.01em;
+}
+.detail {
+  display: grid;
+  min-height: 2lh;
+}
+.detail > * {
+  grid-area: 1 / 1;
+}
+.covered {
+  visibility: hidden;
+}
+[data-step] {
+  color: var(--ink);
 }
 h2 span {
   display: block;

@@ -4,6 +4,7 @@ import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { sidesOf, situationOf, twoLeadersOf } from "#core/cluster/situation.ts";
 import type { Strings } from "#web/text/en.ts";
 import { type Rich, splitAfterSentence } from "#web/text/rich.ts";
+import { workingLeader } from "#core/cluster/reading.ts";
 
 /** @param hidesQuorum a lesson is asking which side has the quorum. */
 export function headlineOf(
@@ -26,8 +27,10 @@ export function headlineOf(
     return { lines: [first], detail };
   }
   const { majority, others, hasLeader, needed, size } = sides;
+  const leader = workingLeader(frame);
+  const ledBy = leader === null ? "" : watch.ledBy(leader.name, leader.view!.term);
   return {
     lines: [[(hasLeader ? watch.carriesOn : watch.canElect)(majority)], [watch.isStuck(others)]],
-    detail: now.kind === "splitVote" ? situation(now) : [watch.oneSide(needed, size)],
+    detail: now.kind === "splitVote" ? situation(now) : [ledBy + watch.oneSide(needed, size)],
   };
 }

@@ -21,7 +21,7 @@ const [WIDE, HIGH] = [600, 700];
 let width = $state(0);
 let height = $state(0);
 /** A lesson always gets the full list of actions, because its hints can name any of them. */
-const isShort = $derived(width < WIDE && height < HIGH && session.time.machine.stageOwner === null);
+const isShort = $derived(width < WIDE && height < HIGH && session.player.runs.stageOwner === null);
 const text = $derived(page.text.inspector);
 const member = $derived(selection.inspected);
 const problem = $derived(member && leaderProblem(session.frame, member));
@@ -36,7 +36,7 @@ function close(): void {
 
 /** Escape closes a selection on the stage first. */
 function closeLast(): void | false {
-  if (panels.tool === "knife" || selection.followed !== null || session.time.isPast) return false;
+  if (panels.tool === "knife" || selection.followed !== null || session.player.isPast) return false;
   selection.group = [];
   close();
 }

@@ -43,20 +43,20 @@ const own = $derived(watch.versions.filter(({ key }) => key === shownKey));
  */
 const recorded = $derived.by(() => {
   void session.frame;
-  return session.time.lane.cluster.hasFuture ?? false;
+  return session.player.lane.cluster.hasFuture ?? false;
 });
 
 $effect(() => {
   // Read so that the effect runs again for another run: its keys differ, though its members have the same
   // names.
-  void session.time.lane;
+  void session.player.lane;
   return () => {
     watch.end();
     leases = [];
   };
 });
 $effect(() => {
-  void session.time.lane;
+  void session.player.lane;
   // Watches again after the member came back, or after a compaction passed the watched revision.
   if (up && !recorded) watch.follow(name, compacted);
 });
@@ -65,7 +65,7 @@ $effect(() => {
 const terms = $derived.by(() => {
   const byRevision = new Map<number, number>();
   const cells = new Map((member.view?.log ?? []).map(({ index, term }) => [index, term]));
-  for (const { member: id, event } of session.drawers.recorder.events) {
+  for (const { member: id, event } of session.player.archive) {
     if (id !== member.id || event.kind !== "applied") continue;
     const term = cells.get(event.index);
     if (term !== undefined && !byRevision.has(event.revision)) byRevision.set(event.revision, term);

@@ -48,7 +48,7 @@ const line = $derived.by((): Rich => {
 {#if session.frame.clock.paused}
   <p class="paused sub mt-16">
     <span class="chip dark">{page.text.stage.paused}</span>
-    <button type="button" class="btn sm" onclick={() => session.resumeClock()}>
+    <button type="button" class="btn sm" onclick={() => session.player.resume()}>
       {page.text.stage.resume}
     </button>
   </p>

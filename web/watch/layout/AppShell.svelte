@@ -50,7 +50,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   </div>
   {#if lesson}<div class="lesson-column region"><Boundary>{@render lesson()}</Boundary></div>{/if}
   <main class="main relative on-panel" class:first class:inspected={!first && panels.inspectorOpen}>
-    {#if session.time.machine.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
+    {#if session.player.runs.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
         {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
       </Lazy>{:else}
       {#if hasColumn}<Boundary><WatchColumn /></Boundary>{/if}
@@ -84,7 +84,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
         <Boundary><Inspector /></Boundary>
       </div>{/if}
     <!-- A lesson that leaves out a rule explains what breaks. -->
-    {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
+    {#if (session.monitor.invariants.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
         load={() => import("../player/ViolationFreeze.svelte")}>
         {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
       </Lazy>{/if}

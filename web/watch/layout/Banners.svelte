@@ -6,6 +6,7 @@ import StartOverAsk from "../actions/StartOverAsk.svelte";
 import { loadSiteView, siteViewFailure } from "../sites/site_view.svelte.ts";
 import LoadFailure from "#web/kit/LoadFailure.svelte";
 import UnsavedRun from "../player/UnsavedRun.svelte";
+import OpenedRun from "../share/OpenedRun.svelte";
 
 const session = getSession();
 const { banner } = $derived(session.stage.overlay);
@@ -15,8 +16,8 @@ const failure = $derived(siteViewFailure(session.topology));
 {#if failure}<div class="banner">
     <LoadFailure error={failure} retry={loadSiteView} />
   </div>{/if}
-{#if session.time.awaitsConsent}
-  <Lazy load={() => import("../player/RunWithCode.svelte")}>
+{#if session.sharing.awaitsConsent}
+  <Lazy load={() => import("../share/RunWithCode.svelte")}>
     {#snippet children(RunWithCode)}<RunWithCode />{/snippet}
   </Lazy>
 {/if}
@@ -26,5 +27,5 @@ const failure = $derived(siteViewFailure(session.topology));
     {#snippet children(VoterLists)}<VoterLists />{/snippet}
   </Lazy>
 {/if}
-<UnsavedRun />
+<UnsavedRun /><OpenedRun />
 <StartOverAsk />

@@ -31,7 +31,7 @@ import Headline from "../headline/Headline.svelte";
 import StoryStep from "../story/StoryStep.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
 import AllControls from "./AllControls.svelte";
-import RunSeed from "../player/RunSeed.svelte";
+import ShareBox from "../share/ShareBox.svelte";
 import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
 import Transport from "../player/Transport.svelte";
 import ActionGrid from "../actions/ActionGrid.svelte";
@@ -112,7 +112,7 @@ const primary = $derived.by(() => {
       </Stage>
     </Boundary>
   </Later>
-  {#if (session.time.proof.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
+  {#if (session.monitor.invariants.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
       load={() => import("../player/ViolationFreeze.svelte")}>
       {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
     </Lazy>{/if}
@@ -148,13 +148,20 @@ const primary = $derived.by(() => {
             onclick={() => primary && page.act(primary.run())}>
             {primary?.label ?? text.waiting}
           </button>
-          <button type="button" class="btn" aria-label={page.text.time.step} onclick={() => session.step()}>
+          <button
+            type="button"
+            class="btn"
+            aria-label={page.text.time.step}
+            onclick={() => page.act(session.player.step(1))}>
             <Icon name="step" size={20} />
           </button>
         </div>
       {/if}
     {:else if tab === "log"}
       <Boundary><LogMatrix compact /></Boundary>
+      {#if session.caption}<p class="step text-md" data-step>
+          {page.text.sentence(session.caption.description)}
+        </p>{/if}
     {:else if tab === "member" && member}
       <h2 class="title">{member.name}</h2>
       <div class="verbs">
@@ -184,11 +191,11 @@ const primary = $derived.by(() => {
     {/if}
   </main>
   <footer class="columns middle bottom-bar" aria-label={page.text.time.label}>
-    <Transport large />
+    <Transport large hasSteps={(isWatching || tab === "log") && !session.story} />
     <Later>
       <Boundary><EventTrack height={56} {spanMs} /></Boundary>
     </Later>
-    {#if isWatching}<RunSeed isBrief />{/if}
+    {#if isWatching}<ShareBox isBrief />{/if}
   </footer>
   <Later>
     {#if hasTabs}<BottomTabs lesson={lesson !== undefined} />{/if}
@@ -238,7 +245,7 @@ const primary = $derived.by(() => {
   min-height: 58px;
   padding: var(--s-8) var(--s-12) 0;
 }
-.state :global(.second) {
+.state :global(:is(.second, .detail)) {
   font-size: var(--t-sm);
   line-height: 18px;
 }
@@ -333,11 +340,17 @@ header :global(.ibtn) {
   height: 44px;
 }
 footer {
-  grid-template-columns: 64px minmax(0, 1fr) auto;
+  grid-template-columns: auto minmax(0, 1fr) auto;
   padding-right: var(--s-8);
 }
 footer > :global(.transport) {
   margin-left: var(--s-8);
+}
+.step {
+  position: sticky;
+  bottom: 0;
+  padding: var(--s-8) var(--s-12);
+  background: var(--panel);
 }
 .menu {
   gap: var(--s-12) var(--s-16);

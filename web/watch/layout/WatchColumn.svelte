@@ -15,7 +15,7 @@ const panels = getPanels();
 </script>
 
 <div class="words flex-column no-shrink scrolls">
-  <div class="state no-shrink" class:tall={session.time.isPast}>
+  <div class="state no-shrink">
     {#if session.story}<StoryStep story={session.story} />
     {:else if panels.reportOpen}
       <Lazy load={() => import("../intro/ReplayReport.svelte")}>
@@ -58,10 +58,7 @@ const panels = getPanels();
 /* The list keeps its place while the headline changes. */
 @media (min-height: 620px) {
   .state {
-    min-height: 86px;
-  }
-  .tall {
-    min-height: 172px;
+    min-height: 112px;
   }
 }
 </style>

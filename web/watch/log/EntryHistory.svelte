@@ -21,8 +21,8 @@ const text = $derived(panelStrings(page.language).entry);
 const journeys = $derived.by(() => {
   void session.frame;
   const nowMs = session.now();
-  const { events } = session.drawers.recorder;
-  return journeysOf(entry.index, session.time.isPast ? events.filter(({ atMs }) => atMs <= nowMs) : events);
+  const events = session.player.archive;
+  return journeysOf(entry.index, session.player.isPast ? events.filter(({ atMs }) => atMs <= nowMs) : events);
 });
 const rows = $derived(
   session.members.map((member) => {

@@ -31,6 +31,7 @@ import ReplacedCells from "./ReplacedCells.svelte";
 import ReportedRow from "./ReportedRow.svelte";
 import RowName from "./RowName.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import RepairMarks from "./RepairMarks.svelte";
 
 let {
   compact = false,
@@ -90,8 +91,10 @@ const startIndex = $derived(
     ...views.map((view) => (view === null ? 0 : Math.min(lastBootstrapIndex(view.log), view.commit))),
   ),
 );
+/** The cells of a repair's step are brought into view. */
+const comparedIndex = $derived(session.caption?.cells?.first);
 const folded = $derived(
-  startIndex > 0 && (foldChosen ?? (selection.followed?.index ?? Infinity) > startIndex),
+  startIndex > 0 && (foldChosen ?? (selection.followed?.index ?? comparedIndex ?? Infinity) > startIndex),
 );
 const oldestIndex = $derived(
   folded
@@ -116,7 +119,11 @@ const columnCount = $derived(
 const forkIndex = $derived(firstConflict(splitLeaders(session.logFrame).map(({ view }) => view!.log)));
 const shownWindow = $derived.by(
   withStableIdentity(() =>
-    scrolledWindow({ oldest: Math.max(oldestIndex, 1), newest: lastIndex }, columnCount, anchor ?? forkIndex),
+    scrolledWindow(
+      { oldest: Math.max(oldestIndex, 1), newest: lastIndex },
+      columnCount,
+      anchor ?? comparedIndex ?? forkIndex,
+    ),
   ),
 );
 /** Whether the block before the first column represents exactly the bootstrap entries. */
@@ -412,6 +419,11 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                   class="next-mark"
                   d="M{round(row.nextX - 4)} {row.y + cellHeight + 5.2}l4-5l4 5Z" />{/if}
             {/each}
+            {#each rows as { id, y } (id)}<RepairMarks
+                member={id}
+                xOf={(index) => (index - origin) * cellWidth}
+                {y}
+                height={cellHeight} />{/each}
           </g>
         </g>
       </svg>

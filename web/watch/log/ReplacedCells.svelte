@@ -30,7 +30,7 @@ let before: { readonly log: readonly LogCellView[]; readonly run: unknown } | nu
 $effect(() => {
   void session.logFrame;
   untrack(() => {
-    const now = { log, run: session.time.isPast ? null : session.time.lane };
+    const now = { log, run: session.player.isPast ? null : session.player.lane };
     const isSame = now.run !== null && now.run === before?.run;
     const replaced = isSame && before!.log !== now.log ? replacedIn(before!.log, now.log) : [];
     if (!isSame || replaced.length > 0) cells = replaced.slice(0, COUNT_MAX);

@@ -4,7 +4,7 @@
 import { shapePath } from "#web/kit/geometry/marks.ts";
 import { getSession } from "../session.svelte.ts";
 import { isInteresting } from "./time_events.ts";
-import type { Lane } from "./time_machine.svelte.ts";
+import type { Lane } from "./runs.svelte.ts";
 
 interface Props {
   lane: Lane;

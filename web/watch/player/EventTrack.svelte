@@ -10,13 +10,13 @@ import { updateAttribute } from "../stage/ticker.ts";
 import BranchLane from "./BranchLane.svelte";
 import TrackMarks from "./TrackMarks.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { timeLineOf } from "./time_line.ts";
 
 let { height = 80, spanMs, lanes = true }: { height?: number; spanMs: number; lanes?: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
-const time = session.time;
-const machine = time.machine;
+const { player } = session;
 let width = $state(0);
 /** The visible span of the past, as a share of the normal one. The wheel changes it. */
 let zoom = $state(1);
@@ -24,16 +24,20 @@ let zoom = $state(1);
 const Y = $derived(height < 60 ? 30 : 37);
 const narrow = $derived(width < 500);
 const nowX = $derived(Math.max(width * (narrow ? 0.72 : 0.8), 40));
-const line = $derived(session.timeLine);
+const line = $derived((void session.frame, timeLineOf(player.lane)));
 /** A run that has ended at a broken invariant fills the track, however short it was. */
-const endedMs = $derived(time.proof.broken === null ? Infinity : time.proof.broken.atMs - line.startMs);
+const endedMs = $derived(
+  session.monitor.invariants.broken === null
+    ? Infinity
+    : session.monitor.invariants.broken.atMs - line.startMs,
+);
 const visibleMs = $derived(Math.min(spanMs, Math.max(endedMs * 1.1, spanMs / 20)) * zoom);
-const atMs = $derived(machine.lookingAtMs);
+const atMs = $derived(player.pastMs);
 /** While the reader looks at the past the window is fixed and does not follow the present. */
 const fixed = $derived(
   atMs === null
     ? null
-    : timeWindow({ width, nowX, spanMs: visibleMs, nowMs: machine.lane.cluster.now(), atMs }),
+    : timeWindow({ width, nowX, spanMs: visibleMs, nowMs: player.lane.cluster.now(), atMs }),
 );
 const perMs = $derived(nowX / visibleMs);
 const marks = $derived(
@@ -46,12 +50,18 @@ const spans = $derived(
     width: span.toMs === null ? null : Math.max((span.toMs - span.fromMs) * perMs, 1),
   })),
 );
-const reachMs = $derived(session.frame && machine.span ? machine.span.fromMs : line.startMs);
+const reachMs = $derived(session.frame && player.span ? player.span.fromMs : line.startMs);
 const pastFromMs = $derived(Math.max(reachMs, line.startMs));
-const others = $derived(lanes ? machine.lanes.filter((lane) => lane !== machine.lane) : []);
-const parent = $derived(machine.lane.parent);
+const others = $derived(lanes ? player.runs.lanes.filter((lane) => lane !== player.lane) : []);
+const parent = $derived(player.lane.parent);
 const playheadX = $derived(fixed === null || atMs === null ? nowX : xOf(fixed, atMs));
-const headline = $derived(time.isPast && time.description ? page.text.headline(time.description) : "");
+const headline = $derived(
+  session.caption
+    ? page.text.headline(session.caption.description)
+    : (void session.frame, player.state === "paused")
+      ? page.text.stage.paused
+      : "",
+);
 /** The label is beside the playhead, on the side with more room; on a phone it is under the track. */
 const label = $derived.by(() => {
   if (narrow) return { x: width - 6, y: height - 6, anchor: "end", room: width - 12 } as const;
@@ -64,7 +74,7 @@ const seconds = (ms: number) => (ms / 1000).toFixed(3);
 
 /** The window at this instant, which converts the pointer's place to a moment. */
 function windowNow(): TimeWindow {
-  return fixed ?? timeWindow({ width, nowX, spanMs: visibleMs, nowMs: machine.now(), atMs: null });
+  return fixed ?? timeWindow({ width, nowX, spanMs: visibleMs, nowMs: player.now(), atMs: null });
 }
 
 const drift = (node: SVGGElement) =>
@@ -83,7 +93,7 @@ const hideIfClipped = (node: SVGTextElement) =>
 const grow = (node: SVGRectElement) =>
   session.ticker.creep(() => {
     const span = line.spans[line.spans.length - 1];
-    const nowMs = machine.lane.cluster.now();
+    const nowMs = player.lane.cluster.now();
     if (span?.toMs !== null) return;
     // In whole pixels of the track, so that it changes in the same frame as the track's position.
     const endX =
@@ -114,8 +124,8 @@ function go(event: PointerEvent & { currentTarget: HTMLElement }): void {
     const ms = wanted;
     wanted = null;
     if (ms === null) return;
-    if (ms >= (machine.span?.toMs ?? 0)) time.now();
-    else time.seek(ms);
+    if (ms >= (player.span?.toMs ?? 0)) player.goLive();
+    else page.act(player.seek(ms));
   });
 }
 
@@ -135,11 +145,11 @@ function wheel(event: WheelEvent): void {
     tabindex="0"
     aria-label={page.text.time.track}
     aria-valuemin={Math.floor(reachMs)}
-    aria-valuemax={Math.ceil(machine.lane.cluster.span?.toMs ?? 0)}
-    aria-valuenow={Math.round(atMs ?? machine.lane.cluster.span?.toMs ?? 0)}
+    aria-valuemax={Math.ceil(player.lane.cluster.span?.toMs ?? 0)}
+    aria-valuenow={Math.round(atMs ?? player.lane.cluster.span?.toMs ?? 0)}
     aria-valuetext={atMs === null ? page.text.runs.now : page.text.runs.past(seconds(atMs), headline)}
     data-at={atMs === null ? "now" : String(atMs)}
-    data-event={time.event?.number ?? ""}
+    data-event={session.caption?.event.number ?? ""}
     onpointerdown={grab}
     onpointermove={go}
     onpointerup={() => (held = null)}
@@ -189,7 +199,7 @@ function wheel(event: WheelEvent): void {
             <TrackMarks {marks} y={Y} />
             {#if parent}<BranchLane
                 lane={parent}
-                fromMs={machine.lane.branchedAtMs}
+                fromMs={player.lane.branchedAtMs}
                 startMs={line.startMs}
                 {perMs}
                 y={Y}
@@ -203,15 +213,15 @@ function wheel(event: WheelEvent): void {
                   y={Y}
                   row={index + (parent ? 1 : 0)} />{/if}
             {/each}
-            {#if time.parting}
-              {@const x = (time.parting.atMs - line.startMs) * perMs}
+            {#if player.runs.divergence}
+              {@const x = (player.runs.divergence.atMs - line.startMs) * perMs}
               <path class="parting" d="M{x} 8V{height - 8}" />
               <text class="axis" x={x - 4} y={narrow ? 12 : height - 5} text-anchor="end">
                 {page.text.runs.diverged}
               </text>
             {/if}
-            {#if time.proof.broken}
-              {@const x = (time.proof.broken.atMs - line.startMs) * perMs}
+            {#if session.monitor.invariants.broken}
+              {@const x = (session.monitor.invariants.broken.atMs - line.startMs) * perMs}
               <circle class="broken" cx={x} cy={Y} r="7.5" /><text
                 class="bang chart-label text-middle"
                 {x}
@@ -221,7 +231,7 @@ function wheel(event: WheelEvent): void {
             {/if}
           </g>
           {#if fixed !== null}
-            {@const x = xOf(fixed, machine.lane.cluster.span?.toMs ?? 0)}
+            {@const x = xOf(fixed, player.lane.cluster.span?.toMs ?? 0)}
             <rect class="paper" {x} y="0" width={Math.max(width - x, 0)} height={height - 2} /><path
               class="ahead"
               d="M{x} {Y}H{width}" /><path class="ahead" d="M{x} {Y - 8}v16" />
@@ -237,12 +247,12 @@ function wheel(event: WheelEvent): void {
     {/if}
   </div>
   <!-- It lies over the track, which must keep its size while it is dragged. -->
-  {#if time.isPast}<button
+  {#if player.isPast}<button
       type="button"
       class="chip dark"
       style:top="{Y}px"
       title={page.text.runs.nowTitle}
-      onclick={() => time.now()}>
+      onclick={() => player.goLive()}>
       {page.text.runs.now}
     </button>{/if}
 </div>

@@ -1,24 +1,23 @@
 <script lang="ts">
 // The list of runs, with the one on the stage and the one beside it.
-import { openParentOf } from "./time_machine.svelte.ts";
-import { getSession } from "../session.svelte.ts";
+import { openParentOf } from "./runs.svelte.ts";
+import { getPlayer } from "../session.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
-const session = getSession();
+const player = getPlayer();
 const text = $derived(page.text.runs);
-const machine = session.time.machine;
 const seconds = (ms: number) => (ms / 1000).toFixed(2);
 const other = $derived(
-  openParentOf(machine.lane, machine.lanes) ??
-    machine.lanes.find((lane) => openParentOf(lane, machine.lanes) === machine.lane) ??
+  openParentOf(player.lane, player.runs.lanes) ??
+    player.runs.lanes.find((lane) => openParentOf(lane, player.runs.lanes) === player.lane) ??
     null,
 );
 </script>
 
-{#if machine.lanes.length > 1}
+{#if player.runs.lanes.length > 1}
   <div class="lanes hstack gap-2" role="group" aria-label={text.lanes}>
-    {#each machine.lanes as lane (lane.id)}
+    {#each player.runs.lanes as lane (lane.id)}
       {@const origin =
         lane.parent === null
           ? text.lane(lane.id + 1)
@@ -26,20 +25,20 @@ const other = $derived(
       <button
         type="button"
         class="chip"
-        class:dark={lane === machine.lane}
-        aria-pressed={lane === machine.lane}
+        class:dark={lane === player.lane}
+        aria-pressed={lane === player.lane}
         title={origin}
         data-lane={lane.letter}
-        onclick={() => session.time.show(lane)}>
+        onclick={() => player.show(lane)}>
         {lane.id + 1}
       </button>
     {/each}
-    {#if machine.beside}
-      <button type="button" class="btn sm" onclick={() => session.time.compare(null)}>
+    {#if player.runs.beside}
+      <button type="button" class="btn sm" onclick={() => player.runs.compare(null)}>
         {text.compareEnd}
       </button>
     {:else if other}
-      <button type="button" class="btn sm" onclick={() => session.time.compare(other)}>
+      <button type="button" class="btn sm" onclick={() => player.runs.compare(other)}>
         {text.compare(other.id + 1)}
       </button>
     {/if}

@@ -5,7 +5,7 @@ import { DRAWERS } from "../drawers/drawers.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import Drawer from "../drawers/Drawer.svelte";
 import LanePicker from "./LanePicker.svelte";
-import RunSeed from "./RunSeed.svelte";
+import ShareBox from "../share/ShareBox.svelte";
 import SpeedControl from "./SpeedControl.svelte";
 import StopAt from "./StopAt.svelte";
 import Transport from "./Transport.svelte";
@@ -35,7 +35,7 @@ const text = $derived(page.text.drawers);
     <div class="controls vstack gap-6 pack-start">
       <div class="line hstack wrap"><Transport /><SpeedControl /></div>
       <div class="line hstack wrap"><StopAt /><LanePicker /></div>
-      <RunSeed />
+      <ShareBox />
     </div>
   {/if}
 </div>

@@ -21,13 +21,14 @@ const shown = $derived(scale >= 0.95 ? String(Math.round(scale)) : `1/${Math.rou
     value={speedToTravel(scale)}
     aria-label={text.slider}
     aria-valuetext={shown}
-    oninput={(event) => session.speed(travelToSpeed(Number(event.currentTarget.value)))} />
+    oninput={(event) => session.player.setSpeed(travelToSpeed(Number(event.currentTarget.value)))} />
   <button
     type="button"
     class="chip"
-    aria-pressed={session.autoPace}
+    aria-pressed={session.player.isAutoSpeed}
     title={text.autoTitle}
-    onclick={() => (session.autoPace ? session.speed(scale) : session.enableAutoPace())}>
+    onclick={() =>
+      session.player.isAutoSpeed ? session.player.setSpeed(scale) : session.player.setSpeed("auto")}>
     {text.auto}
   </button>
 </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A breakpoint by event: the clock stops when it happens.
 import { getSession } from "../session.svelte.ts";
-import { STOP_NAMES, type StopName } from "./time_travel.svelte.ts";
+import { STOP_NAMES, type StopName } from "./run_monitor.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -13,8 +13,8 @@ const text = $derived(page.text.runs);
   <span class="small-label">{text.stopAt}</span>
   <select
     class="bare-select"
-    value={session.time.stopAt}
-    onchange={(event) => (session.time.stopAt = event.currentTarget.value as StopName)}>
+    value={session.monitor.stopAt}
+    onchange={(event) => (session.monitor.stopAt = event.currentTarget.value as StopName)}>
     {#each STOP_NAMES as name (name)}<option value={name}>{text.stops[name]}</option>{/each}
   </select>
 </label>

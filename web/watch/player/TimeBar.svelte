@@ -4,7 +4,7 @@ import { timingOf } from "#core/cluster/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import EventTrack from "./EventTrack.svelte";
 import LanePicker from "./LanePicker.svelte";
-import RunSeed from "./RunSeed.svelte";
+import ShareBox from "../share/ShareBox.svelte";
 import SpeedControl from "./SpeedControl.svelte";
 import StopAt from "./StopAt.svelte";
 import Transport from "./Transport.svelte";
@@ -16,12 +16,12 @@ const text = $derived(page.text.time);
 /** About ten election timeouts of the past are in sight. */
 const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
 /** Read from the present even while the past is shown, so that the track keeps its width. */
-const returned = $derived(session.frame && session.time.lane.cluster.frame.returned);
-const number = $derived(session.time.event?.number ?? session.time.eventNumber);
+const returned = $derived(session.frame && session.player.lane.cluster.frame.returned);
+const number = $derived(session.eventNumber);
 
 const { allControls } = $derived(page.settings);
 /** Many runs take their room from the clock, and not from the timeline. */
-const isCrowded = $derived(session.time.machine.lanes.length > 4);
+const isCrowded = $derived(session.player.runs.lanes.length > 4);
 let seconds = $state("0.000");
 const clock = (_node: HTMLElement) =>
   session.ticker.creep((nowMs) => {
@@ -47,13 +47,13 @@ const clock = (_node: HTMLElement) =>
       {/if}
     </div>
     <EventTrack {spanMs} height={allControls ? 80 : 56} lanes={allControls} />
-    {#if !allControls}<RunSeed isBrief />{:else}<div class="right vstack gap-2 nowrap">
+    {#if !allControls}<ShareBox isBrief />{:else}<div class="right vstack gap-2 nowrap">
         <div class="line hstack gap-8">
           <StopAt />{#if returned}<span class="small-label" data-replayed={returned.entryCount}>
               {text.replayed(returned.entryCount)}
             </span>{/if}
         </div>
-        <RunSeed />
+        <ShareBox />
       </div>{/if}
   </div>
 </footer>

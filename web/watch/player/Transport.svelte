@@ -4,7 +4,7 @@ import { getSession } from "../session.svelte.ts";
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
-let { large = false }: { large?: boolean } = $props();
+let { large = false, hasSteps = true }: { large?: boolean; hasSteps?: boolean } = $props();
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.time);
@@ -13,24 +13,24 @@ const paused = $derived(session.frame.clock.paused);
 </script>
 
 <div class="transport hstack gap-2" class:large role="group" aria-label={text.label}>
-  {#if !large}
+  {#if hasSteps}
     <IconButton
       icon="back"
       label={runs.stepBack}
-      onclick={(event) => session.time.step(-1, event.shiftKey)} />
+      onclick={(event) => page.act(session.story?.back() ?? session.player.step(-1, event.shiftKey))} />
   {/if}
   <IconButton
     icon={paused ? "play" : "pause"}
     label={paused ? text.run : text.pause}
     size={large ? 20 : 16}
     isOn
-    data-clock={paused ? "paused" : "running"}
-    onclick={() => session.toggleClock()} />
-  {#if !large}
+    data-clock={!paused ? "running" : session.player.state === "settling" ? "settling" : "paused"}
+    onclick={() => page.act(session.player.toggle())} />
+  {#if hasSteps}
     <IconButton
       icon="step"
-      label={session.time.isPast ? runs.stepOn : text.step}
-      onclick={(event) => session.time.step(1, event.shiftKey)} />
+      label={session.player.isPast ? runs.stepOn : text.step}
+      onclick={(event) => page.act(session.story?.advance() ?? session.player.step(1, event.shiftKey))} />
   {/if}
 </div>
 

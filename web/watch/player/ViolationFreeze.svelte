@@ -5,13 +5,13 @@
 import { getSession } from "../session.svelte.ts";
 import { memberNameOf } from "#core/cluster/reading.ts";
 import { eventName } from "./event_name.ts";
-import { isStop, markOf } from "./time_events.ts";
+import { isSignificant, markOf } from "./time_events.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
-const broken = $derived(session.time.proof.broken);
+const broken = $derived(session.monitor.invariants.broken);
 const names = $derived(page.text.list((broken?.members ?? []).map((id) => memberNameOf(session.frame, id))));
 /** The checker's message contains ids; the panel replaces them with names. */
 const explanation = $derived(
@@ -23,11 +23,11 @@ const explanation = $derived(
 const leadingEvents = $derived(
   broken === null
     ? []
-    : session.time.machine.archive
+    : session.player.archive
         .filter(
           (event) =>
             event.number <= broken.eventNumber &&
-            (event.number === broken.eventNumber ? isStop(event) : markOf(event) !== null),
+            (event.number === broken.eventNumber ? isSignificant(event) : markOf(event) !== null),
         )
         .slice(-8),
 );
@@ -58,7 +58,7 @@ const { outcome } = $derived(session.stage.overlay);
     <ol class="plain-list">
       {#each leadingEvents as event (event.number)}
         <li class:last={event.number === broken.eventNumber}>
-          <button type="button" class="row-button" onclick={() => session.time.seek(event.atMs)}>
+          <button type="button" class="row-button" onclick={() => page.act(session.player.seek(event.atMs))}>
             <span class="mono no-shrink muted">{event.number}</span><span>
               {eventName(event, session.frame, page.text)}
             </span>
@@ -67,10 +67,10 @@ const { outcome } = $derived(session.stage.overlay);
       {/each}
     </ol>
     <p class="acts vstack gap-8">
-      <button type="button" class="btn primary" onclick={() => session.time.step(-1)}>
+      <button type="button" class="btn primary" onclick={() => page.act(session.player.step(-1))}>
         {text.stepBackTo}
       </button>
-      <button type="button" class="btn" onclick={() => page.act(session.time.share())}>
+      <button type="button" class="btn" onclick={() => page.act(session.sharing.share())}>
         {text.shareShort}
       </button>
     </p>

@@ -4,7 +4,7 @@
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { isCut } from "#core/cluster/links.ts";
+import { isCut, linkState } from "#core/cluster/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/quorum.ts";
 import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/reading.ts";
 import { SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
@@ -50,6 +50,7 @@ export function waitOf(frame: ClusterFrame, requests: readonly AskedRequest[], n
     const leftMs = electionIn(frame);
     return leftMs === null ? null : { for: "election", leftMs };
   }
+  if (leader !== null && isRepairing(frame, leader)) return null;
   if (leader !== null && open.length === 0) return campaignIn(frame, leader);
   if (
     open.length === 0 || !open.every((request) => canOnlyTimeOut(frame, leader?.id ?? null, request, nowMs))
@@ -90,6 +91,14 @@ function electionIn(frame: ClusterFrame): number | null {
     leftTicks = Math.min(leftTicks, view.timer.deadlineTicks - view.timer.elapsedTicks);
   }
   return leftTicks === Infinity ? null : Math.max(leftTicks, 1) * tickMs;
+}
+
+/** Whether the leader can reach a follower that lacks committed entries. */
+function isRepairing({ members, cuts }: ClusterFrame, { id, view }: HostedMember): boolean {
+  return view!.progress.some(({ peer, match }) =>
+    match < view!.commit && linkState(cuts, id, peer) === "open" &&
+    members.some((one) => one.id === peer && isUp(one) && !one.disk?.slowMs)
+  );
 }
 
 function campaignIn(frame: ClusterFrame, leader: HostedMember): Wait | null {
@@ -140,7 +149,7 @@ export class AutoPace {
    * keeps it until its first leader.
    */
   wish(frame: ClusterFrame, requests: readonly AskedRequest[], nowMs: number): number | null {
-    this.#begun ||= frame.run !== undefined || leaderOf(frame) !== null;
+    this.#begun ||= (frame.run ?? frame.past) !== undefined || leaderOf(frame) !== null;
     if (!this.#begun || frame.clock.paused) return null;
     const wanted = Math.max(this.#scaleFor(frame, waitOf(frame, requests, nowMs)), this.minScale);
     const change = Math.abs(wanted - frame.clock.scale) / frame.clock.scale;

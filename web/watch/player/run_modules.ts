@@ -1,8 +1,7 @@
 // All modules that replayable runs need: the simulator, files, links. They are loaded together when the first
 // such run is.
 
-export { replayLive } from "#core/cluster/timeline/live_replay.ts";
 export { SimRun } from "#core/cluster/timeline/run.ts";
 export { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 export { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
-export { readRunQuery, shortestQuery } from "#workers/share/run_link.ts";
+export { readRunQuery } from "#workers/share/run_link.ts";

@@ -12,8 +12,10 @@ export const runsEn = {
   now: "Now",
   nowTitle: "Back to the present",
   past: (seconds: string, event: string) => `${seconds} s · ${event}`,
-  pastChip: "Rewound",
-  pastWaits: "The cluster is paused while you rewind. Any action here starts a branch.",
+  noChange: "Time passed, and nothing changed.",
+  fromStart: "Play from the start",
+  recording: "This is a recording.",
+  takeOver: "Step through it, or take over at any moment.",
   disagreesHere: "The replay of this moment differs from what was recorded.",
   reach: (seconds: string) => `t = ${seconds} s`,
   branch: "Branch here",
@@ -59,15 +61,16 @@ export const runsEn = {
   copied: "Link copied.",
   copyThis: "Copy this link:",
   linkHolds: {
-    run: "It opens this moment in the simulator, with the run up to here.",
-    moment: "It opens the cluster in its current state. To keep the whole session, save a file:",
+    run: "It opens at this moment, with everything that led to it.",
+    moment: "The link opens the cluster in its current state, without what led to it.",
   },
-  saveSession: "Save the whole session",
-  saved: {
-    run: "The run is saved as a file.",
-    replay:
-      "The session is saved as a file. The simulator repeats all actions in it. An election may end differently.",
+  limits: {
+    tooLong: "This run is too long for a link. Download it to share all of it.",
+    dropped:
+      "This run has grown too large to share from its beginning. A file starts from a recent state of the cluster.",
   },
+  earlierValues: "Links and files include earlier values, even of deleted keys.",
+  saved: "The run is saved as a file.",
   disagrees:
     "This run was replayed, but differs at that event from what its sender saw. It may come from another version.",
   notOpened: {

@@ -3,7 +3,8 @@
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { ShownCluster } from "./shown_cluster.ts";
-import { frameOf, type Lane, type TimeMachine } from "./time_machine.svelte.ts";
+import type { Player } from "./player.svelte.ts";
+import { frameOf, type Lane } from "./runs.svelte.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 
@@ -23,14 +24,14 @@ export class BesideCluster extends ShownCluster {
   /** What the picture was last made from. */
   #source: { readonly wantedMs: number; readonly present: ClusterFrame } | null = null;
 
-  constructor(machine: TimeMachine, lane: Lane) {
+  constructor(player: Player, lane: Lane) {
     super();
     this.#lane = lane;
     this.kind = lane.cluster.kind;
     this.frame = lane.cluster.frame;
     this.#atMs = lane.cluster.now();
-    this.#timer = setInterval(() => this.#follow(machine.now()), FOLLOW_MS);
-    void this.#follow(machine.now());
+    this.#timer = setInterval(() => this.#follow(player.now()), FOLLOW_MS);
+    void this.#follow(player.now());
   }
 
   override get span(): PastSpan | null {

@@ -1,13 +1,15 @@
-// Classifies events: which ones are a stop when stepping through time, which ones get a mark on the time bar,
+// Classifies events: which ones get a mark on the time bar,
 // and where two runs differ.
 
 import type { Role } from "#core/member/raft/types.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
+import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
 import type { TrackMark } from "./time_track.ts";
-import type { Lane } from "./time_machine.svelte.ts";
+import type { Cluster } from "#workers/browser/cluster.ts";
 import { eventKey } from "#core/member/trace.ts";
 
-/** Internal events at which no step stops. */
+type Lane = { readonly cluster: Cluster };
+
+/** Bookkeeping that is neither compared nor listed as a cause. */
 const SKIPPED_KINDS: ReadonlySet<string> = new Set([
   "writeIssued",
   "promised",
@@ -15,14 +17,12 @@ const SKIPPED_KINDS: ReadonlySet<string> = new Set([
   "electionTimer",
   "responded",
   "readConfirmed",
+  "probe",
   "config",
 ]);
 
-/** Pausing or resuming the clock changes nothing in the cluster. */
-const CLOCK_VERBS: ReadonlySet<string> = new Set(["pauseClock", "resumeClock"]);
-
-export function isStop({ event }: ClusterEvent): boolean {
-  return !SKIPPED_KINDS.has(event.kind) && !(event.kind === "operator" && CLOCK_VERBS.has(event.verb));
+export function isSignificant(one: ClusterEvent): boolean {
+  return !SKIPPED_KINDS.has(one.event.kind) && !isClockEvent(one);
 }
 
 export function isInteresting(event: ClusterEvent): boolean {
@@ -82,8 +82,8 @@ export interface Divergence {
 
 /** The first event of each run that the other does not have. Null while there is no such event. */
 export function divergenceOf(mine: Lane, other: Lane): Divergence | null {
-  const mineStops = mine.cluster.archive.filter(isStop);
-  const otherStops = other.cluster.archive.filter(isStop);
+  const mineStops = mine.cluster.archive.filter(isSignificant);
+  const otherStops = other.cluster.archive.filter(isSignificant);
   const count = Math.min(mineStops.length, otherStops.length);
   for (let at = 0; at <= count; at++) {
     const [a, b] = [mineStops[at] ?? null, otherStops[at] ?? null];

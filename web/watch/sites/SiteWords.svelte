@@ -21,7 +21,7 @@ const rtt = $derived(printRoundTrips(placement, "changed"));
 {#if down.length > 0}<b>{text.areDown(down)}</b>{" "}{/if}
 {#if stranded.length > 0}<b>{text.stranded(stranded)}</b>{" "}{/if}
 {#if leader}<RichText rich={text.wait(leader.site, leader.waitMs)} />{/if}
-{#if session.time.machine.stageOwner === null && session.frame.forced === undefined}
+{#if session.player.runs.stageOwner === null && session.frame.forced === undefined}
   <a class="mt-8" href={hashOf("lab", new URLSearchParams({ sites, ...(rtt !== "" && { rtt }) }))}>
     {text.table(sites)}
   </a>

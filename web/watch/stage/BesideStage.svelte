@@ -3,16 +3,16 @@
 import { onDestroy, untrack } from "svelte";
 import { BesideCluster } from "../player/second_run.ts";
 import { getSession, Session, setSession } from "../session.svelte.ts";
-import type { Lane } from "../player/time_machine.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
 import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import LogMatrix from "../log/LogMatrix.svelte";
 import Stage from "./Stage.svelte";
 
 let { lane, form, run }: { lane: Lane; form: StageForm; run: string } = $props();
 const main = getSession();
-const cluster = untrack(() => new BesideCluster(main.time.machine, lane));
+const cluster = untrack(() => new BesideCluster(main.player, lane));
 const session = new Session(main.page, cluster);
-session.autoPace = false;
+session.player.isAutoSpeed = false;
 setSession(session);
 onDestroy(() => cluster.close());
 </script>

@@ -78,7 +78,7 @@ function lineOf({ who, what, waitsMs, count, waitingCount, outcome, response }: 
   if (response === null) return what;
   // The page's own client says more about a request that reached no member.
   if (isEtcdError(response)) {
-    const isOwn = who === "you" && !session.time.isPast && state.kind === "failed";
+    const isOwn = who === "you" && !session.player.isPast && state.kind === "failed";
     // Beside the ring there is no room for etcd's prefix.
     return text.failed(
       (isOwn ? page.text.reason(state.why) : response.message).replace(/^etcdserver:\s*/, ""),

@@ -3,7 +3,7 @@
 import { getSession } from "../session.svelte.ts";
 import { eventName } from "../player/event_name.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Lane } from "../player/time_machine.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
 import BesideStage from "./BesideStage.svelte";
 import LogMatrix from "../log/LogMatrix.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
@@ -15,14 +15,14 @@ let { names }: { readonly names?: readonly [string, string] } = $props();
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
-const machine = session.time.machine;
-const beside = $derived(machine.beside);
-const parting = $derived(session.time.parting);
+const { player } = session;
+const beside = $derived(player.runs.beside);
+const parting = $derived(session.player.runs.divergence);
 /** The gallery's two runs are named "with the rule" and "without the rule". */
 const called = (lane: Lane) =>
   names
     ? names[lane === beside ? 1 : 0]
-    : session.time.besideIsOther
+    : session.player.runs.besideIsOther
       ? lane === beside
         ? text.correctRaft
         : text.ownRaft
@@ -46,22 +46,22 @@ const name = (event: ClusterEvent | null) =>
 {#if beside}
   <div class="twin region relative clips" data-twin>
     <p class="parting small-label text-center" data-parting>
-      {#if session.time.besideIsOther}&nbsp;{:else if parting}<button
+      {#if session.player.runs.besideIsOther}&nbsp;{:else if parting}<button
           type="button"
           class="btn sm"
-          onclick={() => session.time.seek(parting.atMs)}>
+          onclick={() => page.act(session.player.seek(parting.atMs))}>
           {text.partedAt((parting.atMs / 1000).toFixed(3))}
         </button>{:else}{text.notParted}{/if}
     </p>
-    <section class="half region clips" aria-label={called(machine.lane)} bind:clientWidth={width}>
+    <section class="half region clips" aria-label={called(player.lane)} bind:clientWidth={width}>
       <header>
-        <h2>{called(machine.lane)}</h2>
+        <h2>{called(player.lane)}</h2>
         <p class="sub">
           {#if parting}{name(parting.mine)}{/if}
         </p>
       </header>
-      <Stage {form} run={called(machine.lane)} />
-      <LogMatrix run={called(machine.lane)} />
+      <Stage {form} run={called(player.lane)} />
+      <LogMatrix run={called(player.lane)} />
     </section>
     <section class="half region clips" aria-label={called(beside)}>
       <header>

@@ -79,7 +79,7 @@ const reading = $derived.by((): RingReading | null => {
 });
 /** Whether this member is involved in an invariant violation. */
 const violated = $derived(
-  !session.time.isPast && (session.time.proof.broken?.members.includes(member.id) ?? false),
+  !session.player.isPast && (session.monitor.invariants.broken?.members.includes(member.id) ?? false),
 );
 /**
  * The member has not started yet. It is not drawn as stopped, so that a first visit does not begin with

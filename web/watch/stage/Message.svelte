@@ -3,7 +3,7 @@
 // cut link stops is hollow, with a slash, at the place where it was stopped. A message that is held waits
 // between two bars. A message that carries a client's write is drawn as that entry.
 import type { Point } from "#web/kit/geometry/angles.ts";
-import { flightPose, flightProgress } from "./geometry/flight.ts";
+import { flightPose, flightProgress, pausedProgress } from "./geometry/flight.ts";
 import { isHollow, markOf, shapePath, signPath } from "#web/kit/geometry/marks.ts";
 import type { Flight } from "#core/cluster/frame.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
@@ -18,6 +18,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 interface Props {
   flight: Flight;
   count: number;
+  label?: string;
   from: Point;
   to: Point;
   discRadius: number;
@@ -29,7 +30,7 @@ interface Props {
 }
 let { discRadius, scale, markScale, ...bundle }: Props = $props();
 // Each frame creates new bundles. Deriving the fields propagates only those that changed.
-const { flight, count, from, to, stopAt } = $derived(bundle);
+const { flight, count, label, from, to, stopAt } = $derived(bundle);
 
 const TAIL = 26;
 const page = getPage();
@@ -37,6 +38,10 @@ const session = getSession();
 const selection = getSelection();
 const mark = $derived(markOf(flight.kind));
 const angle = $derived((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
+const isHeartbeat = $derived(flight.kind.startsWith("heartbeat"));
+const size = $derived(isHeartbeat ? markScale : markScale * 1.25);
+/** The unit vector to the right of the message's way, where its label goes. */
+const side = $derived({ x: -Math.sin((angle * Math.PI) / 180), y: Math.cos((angle * Math.PI) / 180) });
 const solid = $derived(!mark.reply && !isHollow(mark.shape));
 
 /** The message carries the entry that the reader follows. */
@@ -68,7 +73,13 @@ const fly = (node: SVGGElement) =>
     const progress = flight.held ? 0.5 : flightProgress(flight, nowMs);
     const landed = progress >= 1 || progress < 0;
     const stopped = flight.dropped && progress >= stopAt;
-    const shown = stopped ? stopAt : page.reducedMotion ? 0.5 : progress;
+    const shown = stopped
+      ? stopAt
+      : page.reducedMotion
+        ? 0.5
+        : session.clock.paused && !isHeartbeat
+          ? Math.min(stopAt, pausedProgress(progress))
+          : progress;
     const pose = flightPose(from, to, shown, { discRadius, scale, laneOffset: 7 * Math.min(markScale, 1.1) });
     updateAttribute(node, "transform", `translate(${pose.x} ${pose.y})`);
     updateAttribute(node, "visibility", landed ? "hidden" : "visible");
@@ -109,10 +120,19 @@ const fly = (node: SVGGElement) =>
       <EntryChip {...carried} safety="memory" small={markScale < 0.9} />
     </g>{:else}<path
       class="message {mark.reply ? 'reply' : solid ? 'solid' : 'hollow'}"
-      d={shapePath(mark.shape, mark.reply, markScale)} />{/if}
-  {#if mark.reply}<path class="message-sign" d={signPath(mark.shape, flight.reject, markScale)} />{/if}
+      d={shapePath(mark.shape, mark.reply, size)} />{/if}
+  {#if mark.reply}<path class="message-sign" d={signPath(mark.shape, flight.reject, size)} />{/if}
   {#if count > 1}<text class="message-label halo" x={carried ? 30 : 11} y="4">
       {page.text.stage.count(count)}
+    </text>{:else if label && !carried}<text
+      class="label halo"
+      class:small={markScale < 0.9}
+      data-label
+      x={side.x * 14 * size}
+      y={side.y * 16 * size}
+      dy="0.35em"
+      text-anchor={side.x > 0.3 ? "start" : side.x < -0.3 ? "end" : "middle"}>
+      {label}
     </text>{/if}
   {#if flight.held}<path
       class="bars"
@@ -123,12 +143,20 @@ const fly = (node: SVGGElement) =>
 </g>
 
 <style>
+.label {
+  font-size: var(--t-lg);
+  font-weight: 700;
+  fill: var(--ink);
+}
+.label.small {
+  font-size: var(--t-sm);
+}
 .bars {
   stroke: var(--ink);
   stroke-width: 2;
   stroke-linecap: round;
 }
-.flight:global(.ghost) .carried {
+.flight:global(.ghost) :is(.carried, .label) {
   opacity: 0.55;
 }
 .slash {

@@ -7,6 +7,8 @@ import { panelStrings } from "#web/text/panels.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { paperFields } from "./paper_fields.ts";
+import type { Flight } from "#core/cluster/frame.ts";
 
 const page = getPage();
 const session = getSession();
@@ -15,10 +17,10 @@ const WIDTH = 290;
 
 const asked = $derived(session.drawers.message);
 const flight = $derived.by(() => {
-  void session.frame;
-  return asked === null
-    ? null
-    : (session.drawers.recorder.flights.findLast(({ messageId }) => messageId === asked.messageId) ?? null);
+  const isAsked = ({ messageId }: Flight) => messageId === asked?.messageId;
+  // A branch or a link has not recorded the messages of its past.
+  const shown = session.frame.flights.find(isAsked);
+  return asked === null ? null : (session.drawers.recorder.flights.findLast(isAsked) ?? shown ?? null);
 });
 const nowMs = $derived.by(() => {
   void session.frame;
@@ -27,7 +29,7 @@ const nowMs = $derived.by(() => {
 const flying = $derived(
   flight !== null && !flight.dropped && (flight.held === true || nowMs < flight.deliverAtMs),
 );
-const live = $derived(session.time.machine.kind === "live");
+const live = $derived(session.player.kind === "live");
 const FATES = $derived(
   flight?.held
     ? (["deliver", "duplicate", "drop"] as const)
@@ -81,6 +83,8 @@ const top = $derived(Math.max(8, Math.min((asked?.y ?? 0) - 20, innerHeight - he
         onclick={() => (session.drawers.message = null)} />
     </div>
     <dl class="dl">
+      {#each paperFields(flight) as [name, value] (name)}<dt class="mono" translate="no">{name}</dt>
+        <dd>{value}</dd>{/each}
       <dt>{text.says}</dt>
       <dd>{page.text.stage.summary(flight)}</dd>
       <dt>{text.sent}</dt>

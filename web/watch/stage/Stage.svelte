@@ -3,7 +3,7 @@
 // the shaded quorum area ("water"). A member's marks about a peer are drawn at that peer's angle on the ring.
 import type { Snippet } from "svelte";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { bundleFlights, stopShare } from "./geometry/flight.ts";
+import { bundleFlights, flightPose, flightProgress, pausedProgress, stopShare } from "./geometry/flight.ts";
 import { axisWordWidth } from "../log/log_window.ts";
 import {
   areasOf,
@@ -35,6 +35,7 @@ import StageStroke from "./StageStroke.svelte";
 import WriteCopies from "./WriteCopies.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
+import { labelOf, withoutOverlaps } from "./message_labels.ts";
 
 interface Props {
   form: StageForm;
@@ -187,6 +188,22 @@ const bundles = $derived(
       }),
 );
 
+const labels = $derived.by(() => {
+  const nowMs = session.now();
+  const wanted = bundles.flatMap(({ key, lead, from, to, stopAt }) => {
+    const text = labelOf(lead, page.text.stage.labels);
+    if (text === null || form === "strip") return [];
+    const progress = Math.min(stopAt, pausedProgress(flightProgress(lead, nowMs)));
+    return {
+      key,
+      text,
+      sentAtMs: lead.sentAtMs,
+      ...flightPose(from, to, progress, { ...layout, laneOffset: 28 }),
+    };
+  });
+  return new Map(withoutOverlaps(wanted).map(({ key, text }) => [key, text]));
+});
+
 const entering = spreadOverFrames<(typeof bundles)[number]>(NEW_MARKS_PER_FRAME);
 /** Entries are drawn above heartbeats, so that their labels stay readable. */
 const layerOf = ({ count, lead: { summary } }: (typeof bundles)[number]): number =>
@@ -259,6 +276,7 @@ $effect(() => {
         <Message
           flight={bundle.lead}
           count={bundle.count}
+          label={labels.get(bundle.key)}
           from={bundle.from}
           to={bundle.to}
           discRadius={sited ? 0 : layout.discRadius}

@@ -11,6 +11,7 @@ import type { Strings } from "#web/text/en.ts";
 import type { ClientRequestRecord } from "../drawers/history_lanes.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { shortText } from "#core/member/facts/request_facts.ts";
+import { requestsIn } from "../clients/recorded_requests.ts";
 
 export interface ClientBoxData {
   readonly who: "you" | "shell" | "load";
@@ -81,21 +82,28 @@ const OWN_REQUEST_COUNT_MAX = 2;
 /** The visitor's latest request to each of the members asked last. Answered ones go with the next fault or repair. */
 export function ownRequests(
   operations: readonly ClientRequestRecord[],
-  { events, past }: ClusterFrame,
+  frame: ClusterFrame,
 ): readonly OwnRequest[] {
+  const { events, past } = frame;
   const nowMs = past?.atMs ?? Infinity;
   const faultMs = events.findLast(({ event }) => event.kind === "operator" && event.facts)?.atMs ?? -1;
-  const own = operations.slice(-LOOK_BACK).filter(({ client, invokedAtMs }) =>
-    client === "you" && invokedAtMs <= nowMs
-  );
+  const firstMs = Math.floor(operations[0]?.invokedAtMs ?? Infinity);
+  const own = [
+    ...frame.reported ? [] : requestsIn(frame).filter(({ invokedAtMs }) => invokedAtMs < firstMs - 1),
+    ...operations.slice(-LOOK_BACK).filter(({ client, invokedAtMs }) =>
+      client === "you" && Math.floor(invokedAtMs) <= nowMs
+    ),
+  ];
   return own.filter((one) => own.findLast(({ member }) => member === one.member) === one)
     .filter(({ outcome, returnedAtMs, invokedAtMs }) =>
       outcome === "waiting" || (returnedAtMs ?? Infinity) > faultMs + 1 || invokedAtMs > faultMs
     )
     .slice(-OWN_REQUEST_COUNT_MAX)
-    .map(({ member, request, response, outcome, returnedAtMs }) => {
+    .map((one) => {
+      if ("what" in one) return one;
+      const { member, request, response, outcome, returnedAtMs } = one;
       const what = typed(request);
-      if ((returnedAtMs ?? 0) > nowMs) return { member, what, outcome: "waiting" };
+      if (Math.floor(returnedAtMs ?? 0) > nowMs) return { member, what, outcome: "waiting" };
       if (response?.kind !== "ok" || response.result.kind !== "range") return { member, what, outcome };
       const [first] = response.result.kvs;
       return { member, what, outcome, found: first ? shortText(first.value) : null };

@@ -6,6 +6,17 @@ import { flightsEn, flightText } from "./flights_en.ts";
 export const stageEn = {
   stage: {
     /** What a message says, in a few words. */
+    labels: {
+      vote: "vote?",
+      preVote: "pre-vote?",
+      yes: "yes",
+      no: "no",
+      has: (index: number) => `has ${index}`,
+      entries: (range: string, count: number) => `${count === 1 ? "entry" : "entries"} ${range}`,
+      snapshot: "snapshot",
+      readIndex: "read?",
+      timeoutNow: "campaign!",
+    },
     summary: (flight: Flight) => flightText(flight, flightsEn),
     label: "Cluster view",
     memberLabel: (m: { name: string; role: string; term: number; commit: number; last: number }) =>
@@ -35,11 +46,11 @@ export const stageEn = {
     },
     waterLabel: (count: number, size: number) => `quorum, ${count} of ${size}`,
     paused: "Paused",
+    resume: "Resume",
     pausedBecause: {
       hidden: "Paused while this tab was hidden",
       late: "Paused: this computer was asleep or overloaded",
     },
-    resume: "Resume",
     heal: "Heal",
     healTitle: "Heal all links",
     count: (count: number) => `×${count}`,

@@ -8,7 +8,7 @@ import { newestWriteIn, type WriteProgress } from "./write_progress.ts";
 /** The parts of the session that `NewestWrite` reads. */
 export interface WritingSession {
   readonly frame: ClusterFrame;
-  readonly time: { readonly lane: RecordedRun };
+  readonly player: { readonly lane: RecordedRun };
   readonly clientRequests: { readonly operations: readonly { readonly client: string }[] };
 }
 
@@ -25,11 +25,11 @@ export class NewestWrite {
   });
 
   readonly shown: WriteProgress | null = $derived.by(withStableIdentity(() => {
-    const { frame, time } = this.#session;
+    const { frame, player } = this.#session;
     // After a forced restart, two different entries can have the same index and term, so copies cannot be
     // counted.
     if (this.isHidden || frame.forced !== undefined || frame.hasLostDisk) return null;
-    if (this.#accountOf !== null) return newestWriteIn(this.#accountOf(time.lane), frame);
+    if (this.#accountOf !== null) return newestWriteIn(this.#accountOf(player.lane), frame);
     if (frame.events.some(({ event }) => event.kind === "operator" && event.sent)) {
       // "What happened" needs the same module, and reports a failure to load it.
       this.#loading ??= import("../account/feed.ts").then(

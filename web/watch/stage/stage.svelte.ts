@@ -4,7 +4,8 @@
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { abortable } from "#web/kit/abortable.ts";
 import type { Part } from "#web/app/router.svelte.ts";
-import { type Lane, rootOf, type StageOwner, type TimeMachine } from "../player/time_machine.svelte.ts";
+import type { Player } from "../player/player.svelte.ts";
+import { type Lane, rootOf, type StageOwner } from "../player/runs.svelte.ts";
 
 /** What a page adds to the picture of its run. Use getters for values that change. */
 export interface Overlay {
@@ -27,14 +28,14 @@ export class StageHandle {
   /** Gives the stage back before the scope ends. */
   readonly release: () => void;
   readonly owner: StageOwner | null;
-  readonly #machine: TimeMachine;
+  readonly #player: Player;
 
-  constructor(machine: TimeMachine, owner: StageOwner | null) {
+  constructor(player: Player, owner: StageOwner | null) {
     const controller = new AbortController();
-    this.signal = machine.signal = controller.signal;
+    this.signal = player.runs.signal = controller.signal;
     this.release = () => controller.abort();
     this.owner = owner;
-    this.#machine = machine;
+    this.#player = player;
   }
 
   /**
@@ -44,7 +45,7 @@ export class StageHandle {
   open(cluster: Cluster, owner = this.owner): Lane {
     if (this.signal.aborted) cluster.close();
     this.signal.throwIfAborted();
-    return this.#machine.host(cluster, owner);
+    return this.#player.runs.open(cluster, owner);
   }
 
   /** Rejects with an AbortError if the stage has been lost by the time that `work` is done. */
@@ -54,23 +55,23 @@ export class StageHandle {
 
   /** Plays the run on the stage, and pauses it once when it reaches `endMs`. */
   playUntil(endMs: number, onEnd?: () => void): void {
-    const machine = this.#machine;
-    const { lane } = machine;
-    const stop = machine.subscribe(() => {
-      if (!machine.isOnStage(lane) || machine.now() < endMs) return;
+    const player = this.#player;
+    const { lane } = player;
+    const stop = player.subscribe(() => {
+      if (!player.isOnStage(lane) || player.now() < endMs) return;
       stop();
-      machine.pauseClock();
+      player.pause();
       onEnd?.();
     });
     this.signal.addEventListener("abort", stop);
-    machine.resumeClock();
+    player.resume();
   }
 }
 
 export class Stage {
   /** The handle that has the stage. While no page has acquired it, this is the playground's. */
   handle: StageHandle;
-  readonly #machine: TimeMachine;
+  readonly #player: Player;
   readonly #onHandover: () => void;
   /** Runs that were paused only because no page shows them. */
   readonly #suspended = new WeakSet<Lane>();
@@ -81,11 +82,11 @@ export class Stage {
   #parked: { readonly owner: StageOwner; readonly lane: Lane } | null = null;
 
   /** @param onHandover called whenever another handle gets the stage. */
-  constructor(machine: TimeMachine, onHandover: () => void) {
-    this.#machine = machine;
+  constructor(player: Player, onHandover: () => void) {
+    this.#player = player;
     this.#onHandover = onHandover;
-    machine.onRenew = (cluster) => this.adopt(cluster);
-    this.handle = $state.raw(new StageHandle(machine, null));
+    player.runs.onRenew = (cluster) => this.adopt(cluster);
+    this.handle = $state.raw(new StageHandle(player, null));
   }
 
   get overlay(): Overlay {
@@ -113,7 +114,8 @@ export class Stage {
 
   /** Pauses the run while no page shows it, so that it uses no CPU. */
   rest(): void {
-    const { lane } = this.#machine;
+    if (this.#player.state === "replaying") this.#player.pause();
+    const { lane } = this.#player;
     if (lane.cluster.frame.clock.paused) return;
     this.#suspended.add(lane);
     lane.cluster.pauseClock();
@@ -121,8 +123,8 @@ export class Stage {
 
   /** Undoes `rest`. A clock that the visitor has paused stays paused. */
   wake(): void {
-    const { lane } = this.#machine;
-    if (this.#suspended.delete(lane) && this.#machine.isOnStage(lane)) lane.cluster.resumeClock();
+    const { lane } = this.#player;
+    if (this.#suspended.delete(lane) && this.#player.isOnStage(lane)) lane.cluster.resumeClock();
   }
 
   /**
@@ -130,8 +132,8 @@ export class Stage {
    * then.
    */
   adopt(cluster: Cluster): void {
-    const lane = this.#machine.adopt(cluster);
-    if (lane !== this.#machine.lane) this.#suspended.add(lane);
+    const lane = this.#player.runs.replaceOwn(cluster);
+    if (lane !== this.#player.lane) this.#suspended.add(lane);
     else if (this.#scope?.aborted) this.rest();
   }
 
@@ -141,35 +143,35 @@ export class Stage {
   }
 
   #handOver(owner: StageOwner | null): void {
-    const machine = this.#machine;
+    const player = this.#player;
     if (this.#isAcquired) this.handle.release();
     // Ends the playground's pending work, such as a branch that is being made.
     this.handle.release();
     this.rest();
-    const { lanes, lane: home } = machine;
-    this.handle = new StageHandle(machine, owner);
+    const { lanes, lane: home } = player.runs;
+    this.handle = new StageHandle(player, owner);
     this.handle.signal.addEventListener("abort", () => this.#restoreOwnRun(lanes, home));
     this.#isAcquired = true;
     this.#onHandover();
     if (this.#parked?.owner !== owner) return;
-    machine.unpark(this.#parked.lane);
+    player.runs.unpark(this.#parked.lane);
     this.#parked = null;
     this.wake();
   }
 
   #restoreOwnRun(before: readonly Lane[], home: Lane): void {
-    const machine = this.#machine;
+    const player = this.#player;
     const { owner } = this.handle;
-    const { lane } = machine;
-    const opened = machine.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
+    const { lane } = player;
+    const opened = player.runs.lanes.filter((one) => rootOf(one).id !== 0 && !before.includes(rootOf(one)));
     this.rest();
-    this.handle = new StageHandle(machine, null);
+    this.handle = new StageHandle(player, null);
     this.#isAcquired = false;
-    if (opened.includes(lane)) machine.show(machine.lanes.includes(home) ? home : machine.lanes[0]!);
+    if (opened.includes(lane)) player.show(player.runs.lanes.includes(home) ? home : player.runs.lanes[0]!);
     if (owner !== null && opened.length > 0) {
       this.#parked = { owner, lane: opened.includes(lane) ? lane : opened.at(-1)! };
-      machine.park(opened);
-    } else for (const one of opened.toReversed()) machine.drop(one);
+      player.runs.park(opened);
+    } else for (const one of opened.toReversed()) player.runs.drop(one);
     this.#onHandover();
   }
 }

@@ -6,6 +6,17 @@ import type { stageEn } from "./en.ts";
 
 export const stageZh: typeof stageEn = {
   stage: {
+    labels: {
+      vote: "投票？",
+      preVote: "预投票？",
+      yes: "同意",
+      no: "拒绝",
+      has: (index) => `已有 ${index}`,
+      entries: (range) => `条目 ${range}`,
+      snapshot: "快照",
+      readIndex: "读？",
+      timeoutNow: "去竞选！",
+    },
     summary: (flight) => flightText(flight, flightsZh),
     label: "舞台",
     memberLabel: (m) => `${m.name}，${m.role}，任期 ${m.term}，已提交 ${m.commit} / ${m.last}`,
@@ -34,8 +45,8 @@ export const stageZh: typeof stageEn = {
     },
     waterLabel: (count, size) => `法定人数，${count} / ${size}`,
     paused: "已暂停",
-    pausedBecause: { hidden: "标签页被隐藏，时钟已暂停", late: "电脑休眠或太忙，时钟已暂停" },
     resume: "继续",
+    pausedBecause: { hidden: "标签页被隐藏，时钟已暂停", late: "电脑休眠或太忙，时钟已暂停" },
     heal: "恢复网络",
     healTitle: "恢复所有连接",
     count: (count) => `×${count}`,

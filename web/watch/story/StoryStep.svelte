@@ -7,7 +7,7 @@ import type { Story } from "./story.ts";
 let { story }: { readonly story: Story } = $props();
 
 const page = getPage();
-const { title, text, button, progress, leave } = $derived(story.words);
+const { title, text, button, progress, back, leave } = $derived(story.words);
 </script>
 
 <div class="story-step flex-column no-shrink" data-story={story.isPlaying ? "playing" : "waiting"}>
@@ -32,6 +32,13 @@ const { title, text, button, progress, leave } = $derived(story.words);
       {button}
     </button>
     <span class="small-label nowrap">{progress}</span>
+    {#if back}<button
+        type="button"
+        class="leave quiet-link accent-text nowrap"
+        aria-disabled={story.isPlaying}
+        onclick={() => page.act(story.back())}>
+        {back}
+      </button>{/if}
     {#if leave}<button type="button" class="leave quiet-link accent-text nowrap" onclick={() => story.end()}>
         {leave}
       </button>{/if}

@@ -18,6 +18,7 @@ type Step = [title: string, text: string, button: string];
 
 export const storyEn = {
   wait: "Playing …",
+  back: "Back",
   leave: "Leave",
   opening: ["First, a value to agree on.", "The leader stores the key x on every member.", ""] as Step,
   steps: {

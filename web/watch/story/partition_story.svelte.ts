@@ -21,6 +21,8 @@ export default class PartitionStory implements Story {
   #at = $state(-1);
   #facts: StoryFacts = $state({ old: "", next: "", needed: 0, size: 0, first: "", lost: "", kept: "" });
 
+  /** The time at which each step waited for the reader. */
+  readonly #moments: number[] = [];
   readonly #session: Session;
   readonly #ended = new AbortController();
   /** How many actions and requests the page has made, if all since the start were the story's. */
@@ -29,13 +31,13 @@ export default class PartitionStory implements Story {
   constructor(session: Session) {
     this.#session = session;
     this.#actionCount = session.actionCount;
-    const { machine, lane } = session.time;
+    const { player } = session, { lane } = player;
     const { signal } = this.#ended;
     signal.addEventListener(
       "abort",
-      machine.subscribe(() => {
+      player.subscribe(() => {
         const hasResumed = !this.isPlaying && !lane.cluster.frame.clock.paused;
-        if (hasResumed || machine.lane !== lane) this.#close();
+        if (hasResumed || player.lane !== lane) this.#close();
         else if (session.actionCount > this.#actionCount) this.end();
       }),
     );
@@ -51,9 +53,10 @@ export default class PartitionStory implements Story {
       : words.steps[step]({ ...this.#facts, hasTwoLeaders });
     const isLast = step === "done";
     const progress = isLast || step === undefined ? "" : `${this.#at + 1}/${STEPS.length - 1}`;
-    if (!this.isPlaying) return { title, text, button, progress, leave: isLast ? null : words.leave };
+    const back = this.#at > 0 ? words.back : null;
+    if (!this.isPlaying) return { title, text, button, progress, back, leave: isLast ? null : words.leave };
     const playing = step === undefined || isLast ? { title, text } : words.playing[step](this.#facts);
-    return { ...playing, button: words.wait, progress, leave: words.leave };
+    return { ...playing, button: words.wait, progress, back, leave: words.leave };
   }
 
   start(): Promise<void> {
@@ -63,44 +66,66 @@ export default class PartitionStory implements Story {
   async advance(): Promise<void> {
     const step = STEPS[this.#at]!;
     if (this.isPlaying) return;
-    if (step === "done") this.end();
+    if (this.#at < this.#moments.length - 1) await this.#replay();
+    else if (step === "done") this.end();
     else await this.#play(() => this.#perform(step));
+  }
+
+  async back(): Promise<void> {
+    if (!this.isPlaying && this.#at > 0) await this.#session.player.seek(this.#moments[--this.#at]!);
+  }
+
+  async #replay(): Promise<void> {
+    const { player } = this.#session;
+    this.isPlaying = true;
+    try {
+      await player.seek(this.#moments[this.#at]!);
+      await player.playTo(this.#moments[this.#at + 1]!);
+    } finally {
+      this.isPlaying = false;
+    }
+    if (++this.#at === this.#moments.length - 1) player.goLive();
   }
 
   end(): void {
     this.#close();
-    this.#session.resumeClock();
+    this.#session.player.resume();
   }
 
   #close(): void {
     this.#ended.abort();
     if (this.#session.story !== this) return;
     this.#session.story = null;
-    this.#session.paceAtLeast(0);
+    this.#session.player.pace.minScale = 0;
   }
 
   async #play(step: () => Promise<unknown>): Promise<void> {
     this.isPlaying = true;
-    this.#session.time.now();
-    this.#session.enableAutoPace();
+    this.#session.player.goLive();
+    this.#session.player.setSpeed("auto");
     try {
+      const { player } = this.#session, { cluster } = player.lane;
+      // Each step begins in a millisecond of its own, so that Back can show the moment before it.
+      if (this.#at >= 0) await abortable(cluster.advance!(Math.floor(cluster.now()) + 1), this.#ended.signal);
       await abortable(step(), this.#ended.signal);
+      player.pause();
+      await cluster.drain?.();
+      this.#moments.push(cluster.now());
     } catch (error) {
       this.#close();
       throw error;
     }
-    this.#session.pauseClock();
     this.#at += 1;
     this.isPlaying = false;
   }
 
   async #open(): Promise<void> {
     const session = this.#session;
-    session.paceAtLeast(OPENING_SCALE);
+    session.player.pace.minScale = OPENING_SCALE;
     await this.#until((frame) => frame.members.every(isUp) && settledLeader(frame) !== null);
     const first = await this.#write(workingLeader(session.newest)!.name);
     await this.#until((frame) => allHave(frame, first) && settledLeader(frame) !== null);
-    session.paceAtLeast(0);
+    session.player.pace.minScale = 0;
     const { needed, voterCount: size } = quorumIn(session.newest);
     Object.assign(this.#facts, { old: workingLeader(session.newest)!.name, needed, size, first });
   }
@@ -125,7 +150,7 @@ export default class PartitionStory implements Story {
         facts.kept = `${client.nextValue(newest)}`;
         return await this.#write(facts.next);
       case "read":
-        this.#session.resumeClock();
+        this.#session.player.resume();
         await this.#own(() => client.get(SHOWN_KEY, { at: facts.next }));
         return await this.#own(() => client.get(SHOWN_KEY, { at: facts.old, serializable: true }));
       case "heal":
@@ -137,7 +162,7 @@ export default class PartitionStory implements Story {
   async #write(at: string): Promise<string> {
     const { client, newest } = this.#session;
     const value = `${client.nextValue(newest)}`;
-    this.#session.resumeClock();
+    this.#session.player.resume();
     await this.#own(() => client.put(SHOWN_KEY, value, at));
     return value;
   }
@@ -150,10 +175,10 @@ export default class PartitionStory implements Story {
   /** Runs the clock until the present meets a condition. */
   async #until(isMet: (frame: ClusterFrame) => boolean): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    const stop = this.#session.time.machine.subscribe((frame) =>
+    const stop = this.#session.player.subscribe((frame) =>
       frame.past === undefined && isMet(frame) && resolve()
     );
-    this.#session.resumeClock();
+    this.#session.player.resume();
     await abortable(promise, this.#ended.signal).finally(stop);
   }
 }

@@ -6,12 +6,16 @@ export interface Story {
     readonly text: string;
     readonly button: string;
     readonly progress: string;
+    /** Null at the first step. */
+    readonly back: string | null;
     /** Null at the last step. */
     readonly leave: string | null;
   };
   /** False while the clock is stopped for the reader. */
   readonly isPlaying: boolean;
   advance(): Promise<void>;
+  /** Shows the step before. Advancing from there replays what happened. */
+  back(): Promise<void>;
   /** Leaves the run as it is, free to play. */
   end(): void;
 }

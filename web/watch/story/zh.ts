@@ -4,6 +4,7 @@ import type { storyEn } from "./en.ts";
 
 export const storyZh: typeof storyEn = {
   wait: "进行中……",
+  back: "上一步",
   leave: "退出",
   opening: ["先写入一个值。", "领导者正把键 x 复制到每个成员。", ""],
   steps: {

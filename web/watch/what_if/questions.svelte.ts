@@ -8,7 +8,8 @@ import type { AnswerSentences } from "#core/teaching/what_if/sentences.ts";
 import { memberNameOf } from "#core/cluster/reading.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { reportPageAction } from "#web/app/page_actions.ts";
-import type { Lane, TimeMachine } from "../player/time_machine.svelte.ts";
+import type { Player } from "../player/player.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { abortable } from "#web/kit/abortable.ts";
 
@@ -16,10 +17,8 @@ import { abortable } from "#web/kit/abortable.ts";
 export interface QuestionSession {
   readonly page: Page;
   readonly newest: ClusterFrame;
-  readonly time: { readonly machine: TimeMachine };
+  readonly player: Player;
   readonly firstRun: { leave(): void };
-  pauseClock(): void;
-  resumeClock(): void;
 }
 
 /** The clock of a simulated run is up to this much ahead of its members. */
@@ -64,19 +63,19 @@ export class Questions {
 
   /** Stops the clock: the answer holds for this moment only. */
   async ask(question: Question): Promise<void> {
-    const { machine } = this.#session.time;
+    const { player } = this.#session;
     this.exam = null;
     if (this.shownOn !== null) this.back();
     // The large stage of a first visit has no place for an answer.
     this.#session.firstRun.leave();
-    this.#session.pauseClock();
-    const [lane, atMs] = [machine.lane, machine.now()];
-    const asked: OpenQuestion = { question, answer: null, lane, atMs, isPast: machine.lookingAtMs !== null };
+    this.#session.player.pause();
+    const [lane, atMs] = [player.lane, player.now()];
+    const asked: OpenQuestion = { question, answer: null, lane, atMs, isPast: player.pastMs !== null };
     this.asked = asked;
     this.majority = null;
     let answer: WhatIfAnswer;
     try {
-      const [{ ask }, run] = await Promise.all([import("./answerer.ts"), machine.branchAt(atMs)]);
+      const [{ ask }, run] = await Promise.all([import("./answerer.ts"), player.branchAt(atMs)]);
       // Let the card paint before the search blocks the main thread.
       await new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)));
       if (this.asked !== asked) return;
@@ -92,20 +91,20 @@ export class Questions {
 
   /** Asks a question in the console's format, and shows the answer on the stage. */
   async askNamed(named: NamedQuestion): Promise<void> {
-    const { machine } = this.#session.time;
+    const { player } = this.#session;
     const [{ resolveQuestion: questionOf }, run] = await abortable(
-      Promise.all([import("./answerer.ts"), machine.branchAt(machine.now())]),
-      machine.signal,
+      Promise.all([import("./answerer.ts"), player.branchAt(player.now())]),
+      player.runs.signal,
     );
     await this.ask(questionOf(run, named));
   }
 
   /** For the console: nothing on the page changes. */
   async answer(named: NamedQuestion): Promise<ConsoleAnswer> {
-    const { machine } = this.#session.time;
+    const { player } = this.#session;
     const [{ ask, resolveQuestion: questionOf, ANSWERS_EN, ANSWERS_ZH }, run] = await Promise.all([
       import("./answerer.ts"),
-      machine.branchAt(machine.now()),
+      player.branchAt(player.now()),
     ]);
     const question = questionOf(run, named);
     const answer = ask(run, question);
@@ -122,27 +121,27 @@ export class Questions {
   async show(): Promise<void> {
     const future = this.asked?.answer?.future;
     if (!future) return;
-    const { machine } = this.#session.time;
+    const { player } = this.#session;
     this.#isMoving = true;
     try {
-      await machine.openFuture(future.run);
-      this.shownOn = machine.lane;
+      await player.runs.openFuture(future.run, player.frame);
+      this.shownOn = player.lane;
     } finally {
       this.#isMoving = false;
     }
-    this.#session.resumeClock();
+    this.#session.player.resume();
   }
 
   /** Returns to the run and the moment of the question. */
   back(): void {
     const { asked, shownOn } = this;
     if (asked === null || shownOn === null) return;
-    const { machine } = this.#session.time;
+    const { player } = this.#session;
     this.shownOn = null;
     this.#isMoving = true;
-    machine.show(asked.lane);
-    machine.drop(shownOn);
-    if (asked.isPast) machine.lookAt(asked.atMs).catch(() => this.close());
+    player.show(asked.lane);
+    player.runs.drop(shownOn);
+    if (asked.isPast) player.seek(asked.atMs).catch(() => this.close());
     this.#isMoving = false;
   }
 
@@ -159,11 +158,11 @@ export class Questions {
   handleFrame({ clock }: ClusterFrame, nowMs: number): void {
     const { asked, shownOn } = this;
     if (asked === null || this.#isMoving) return;
-    const { lane } = this.#session.time.machine;
+    const { lane } = this.#session.player;
     if (shownOn !== null) {
       if (lane !== shownOn) return this.close();
       const endMs = asked.answer?.future?.steps.at(-1)?.atMs ?? 0;
-      if (!clock.paused && nowMs >= endMs) this.#session.pauseClock();
+      if (!clock.paused && nowMs >= endMs) this.#session.player.pause();
     } else {
       const isOver = !clock.paused || Math.abs(nowMs - asked.atMs) > SAME_MOMENT_MS;
       if (lane !== asked.lane || (isOver && asked.answer !== null)) this.close();

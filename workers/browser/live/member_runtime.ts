@@ -141,6 +141,7 @@ export class MemberRuntime implements MemberControl {
     const nextMs = this.#running?.agenda.nextMs ?? Infinity;
     // The timer or the write calls this again.
     if (nextMs <= this.#clock!.pageNow() || this.#running?.disk.isWriting) return;
+    this.#reportEvents();
     this.#report();
     for (; this.#drainCount > 0; this.#drainCount--) this.#post({ kind: "drained", nextMs });
   }

@@ -3,19 +3,20 @@
 import assert from "node:assert/strict";
 import { concatBytes, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
-import { deleteRangeRequest, FROM_KEY_END, putRequest, txnRequest } from "#core/member/kv/requests.ts";
+import {
+  deleteRangeRequest,
+  FROM_KEY_END,
+  putRequest,
+  rangeRequest,
+  txnRequest,
+} from "#core/member/kv/requests.ts";
 import { lastViewOf, viewOnDisk } from "#core/cluster/timeline/last_view.ts";
 import { PlainReader, PlainWriter } from "#core/cluster/timeline/saved_runs/plain_bytes.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
-import { openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import {
-  LINK_LENGTH_MAX,
-  momentQuery,
-  readRunQuery,
-  SHORT_LINK_LENGTH,
-  shortestQuery,
-} from "#workers/share/run_link.ts";
+import { fileOf, openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { LINK_LENGTH_MAX, momentQuery, readRunQuery, SHORT_LINK_LENGTH } from "#workers/share/run_link.ts";
+import { linkTo } from "#web/watch/share/shared_run.ts";
 
 /** Room for `https://…/flotilla/?lang=zh#/run?`. */
 const ADDRESS_LENGTH = 100;
@@ -115,7 +116,7 @@ function singleMemberSession(writeCount: number): SimRun {
   return run;
 }
 
-Deno.test("a link holds all of a short run, only the current state of a long one, and no oversized run", async () => {
+Deno.test("a link holds a whole run if it fits, or else its current state, and no oversized run", async () => {
   const lengthOf = (query: URLSearchParams) => query.toString().length + ADDRESS_LENGTH;
   const short = session(3, 10);
   const long = session(3, 0);
@@ -129,10 +130,21 @@ Deno.test("a link holds all of a short run, only the current state of a long one
   write(large, "x", word(40_000));
   large.advanceTo(large.nowMs + 1_000);
 
-  const holds = [];
-  for (const run of [short, long, large]) holds.push((await shortestQuery(run, lengthOf))?.holds ?? null);
+  // Reads leave nothing behind, so this run is large and its last state is small.
+  const read = session(3, 0);
+  read.act({
+    kind: "request",
+    member: read.sim.leader()!,
+    request: rangeRequest({ key: utf8(word(40_000)) }),
+  });
+  read.advanceTo(read.nowMs + 1_000);
 
-  assert.deepEqual(holds, ["run", "moment", null]);
+  const holds = [];
+  for (const run of [short, long, read, large]) {
+    holds.push((await linkTo({ run, file: fileOf(run), isWhole: true }, String))?.holds ?? null);
+  }
+
+  assert.deepEqual(holds, ["run", "run", "moment", null]);
   assert.ok(lengthOf((momentQuery(large))!) > LINK_LENGTH_MAX);
 });
 

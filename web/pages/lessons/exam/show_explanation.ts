@@ -10,7 +10,7 @@ import { playStory } from "../../possible/play_story.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import { hashOf } from "#web/app/router.ts";
-import { paused } from "#web/watch/player/open_run.ts";
+import { paused } from "#web/watch/share/open_run.ts";
 import type { LogsItem } from "./exam_words.ts";
 
 /** @param exam its address, for the way back. */

@@ -64,9 +64,9 @@ const placed = $derived(
   ),
 );
 const xs = $derived(new Map(placed.map(({ member, x }) => [member.id, x])));
-const isPresent = $derived(!session.time.isPast);
+const isPresent = $derived(!session.player.isPast);
 const ballot = $derived(
-  step.showsBallot ? (void frame, latestBallot(accountOf(session.time.lane), startMs)) : [],
+  step.showsBallot ? (void frame, latestBallot(accountOf(session.player.lane), startMs)) : [],
 );
 const isBehind = $derived(frame.run?.hash !== run?.hash || frame.run?.eventNumber !== run?.eventNumber);
 const isBusy = $derived(lessonSession.playing || (isPresent && !hasStrayed && isBehind));

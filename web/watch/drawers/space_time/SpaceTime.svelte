@@ -22,6 +22,7 @@ import { panelStrings } from "#web/text/panels.ts";
 import MemberLane from "./MemberLane.svelte";
 import Ray from "./Ray.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { droppedFrom } from "#workers/browser/event_log.ts";
 
 interface Props {
   /** Overrides the ShiViz export, which by default uses the recorder's data. */
@@ -73,7 +74,7 @@ const nowMs = $derived.by(() => {
   );
 });
 /** The moment on the stage. */
-const shownMs = $derived(session.time.isPast ? Math.min(session.now(), nowMs) : nowMs);
+const shownMs = $derived(session.player.isPast ? Math.min(session.now(), nowMs) : nowMs);
 const lanes = $derived(session.members.filter(({ name }) => !hidden.includes(name)));
 const pitch = $derived(Math.min(74, Math.max(34, (height - TOP - 30) / Math.max(1, lanes.length))));
 const yOf = $derived(new Map(lanes.map(({ id }, at) => [id as string, TOP + 18 + at * pitch])));
@@ -84,7 +85,7 @@ const picture = $derived.by(() => {
     (flight) => flight.deliverAtMs > fromMs && flight.sentAtMs <= nowMs,
   );
   const plain = heartbeats === "drawn" ? inSight : inSight.filter((flight) => !isHeartbeat(flight));
-  const events = recorder.events.filter(
+  const events = session.player.archive.filter(
     ({ atMs, event }) =>
       atMs >= fromMs && atMs <= nowMs && (event.kind === "role" || event.kind === "operator"),
   );
@@ -116,7 +117,14 @@ const rays = $derived(
 const ticks = $derived(rulerTicks(picture.ruler, 84));
 const bottom = $derived(TOP + 18 + lanes.length * pitch - pitch / 2);
 const bands = $derived(
-  lanes.map((one) => ({ y: yOf.get(one.id)!, segments: laneSegments(one, recorder.events, picture.ruler) })),
+  lanes.map((one) => ({
+    y: yOf.get(one.id)!,
+    segments: laneSegments(
+      one,
+      droppedFrom(session.player.archive).roles.concat(session.player.archive),
+      picture.ruler,
+    ),
+  })),
 );
 const labels = $derived(
   placeLabels({
@@ -124,7 +132,7 @@ const labels = $derived(
     bounds: { left: -4, right: width - NAME_WIDTH - LEFT + 2, top: 0, bottom: Math.max(height, bottom + 20) },
     axisY: TOP - 14,
     countY: TOP + 22 + pitch / 2,
-    now: { atMs: shownMs, text: session.time.isPast ? text.here : heldMs === null ? text.now : text.held },
+    now: { atMs: shownMs, text: session.player.isPast ? text.here : heldMs === null ? text.now : text.held },
     ticks,
     folds: picture.ruler.folds.map((fold) => ({
       ...fold,
@@ -141,7 +149,7 @@ function point(event: MouseEvent & { currentTarget: SVGRectElement }): void {
   // The diagram does not move while the stage goes back in time, so that the reader can see the place of the
   // selected moment in it.
   heldMs ??= nowMs;
-  session.time.seek(picture.ruler.ms(event.clientX - box.left));
+  page.act(session.player.seek(picture.ruler.ms(event.clientX - box.left)));
 }
 
 /** Only messages that match the search, or carry the followed entry, are drawn at full strength. */
@@ -158,7 +166,7 @@ async function saveForShiviz(): Promise<void> {
 
 function holdOrFollow(): void {
   heldMs = heldMs === null ? session.now() : null;
-  if (heldMs === null && session.time.isPast) session.time.now();
+  if (heldMs === null && session.player.isPast) session.player.goLive();
 }
 
 function hide(name: string): void {

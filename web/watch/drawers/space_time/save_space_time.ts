@@ -14,7 +14,7 @@ export function saveSpaceTime(
   const { frame, drawers: { recorder }, page: { text } } = session;
   const describer = new EventDescriber();
   // Describe all events before filtering, because a description may depend on earlier events.
-  const events = recorder.events.map((event) => ({
+  const events = session.player.archive.map((event) => ({
     event,
     text: text.headline(describer.describe(event, frame)),
   }))

@@ -61,7 +61,7 @@ let screen: { focus(): void } | undefined = $state();
           type="button"
           class="btn sm"
           onclick={() => {
-            session.resumeClock();
+            session.player.resume();
             screen?.focus();
           }}>
           {page.text.stage.resume}

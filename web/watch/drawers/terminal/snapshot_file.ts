@@ -3,7 +3,7 @@
 // the past.
 
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import type { TimeMachine } from "#web/watch/player/time_machine.svelte.ts";
+import type { Player } from "#web/watch/player/player.svelte.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 
@@ -15,12 +15,12 @@ const RETRY_MS = 20;
  * An etcd database followed by its SHA-256, with this member's state at the moment on the stage.
  * @throws Error in plain words when the member does not run.
  */
-export async function snapshotFile(time: TimeMachine, name: string): Promise<Uint8Array<ArrayBuffer>> {
+export async function snapshotFile(player: Player, name: string): Promise<Uint8Array<ArrayBuffer>> {
   const { encodeSnapshotFile } = await import("#core/etcd/snapshot/mod.ts");
   // The file contains every write that was answered before this call.
-  const wanted = time.lookingAtMs === null ? await appliedBy(time, name) : 0;
+  const wanted = player.pastMs === null ? await appliedBy(player, name) : 0;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-    const { sim } = await time.branchAt(time.now());
+    const { sim } = await player.branchAt(player.now());
     const { member } = sim.member(sim.idOf(name));
     if (member === null) break;
     if (member.machine.applied >= wanted) return encodeSnapshotFile(member.machine);
@@ -29,8 +29,8 @@ export async function snapshotFile(time: TimeMachine, name: string): Promise<Uin
   throw new Failure(TAB_REASONS.noAnswer(name));
 }
 
-async function appliedBy(time: TimeMachine, name: string): Promise<number> {
-  const status = await time.request(name, { kind: "status" });
+async function appliedBy(player: Player, name: string): Promise<number> {
+  const status = await player.request(name, { kind: "status" });
   if (isEtcdError(status)) throw new Error(status.message);
   return status.result.kind === "status" ? status.result.raftAppliedIndex : 0;
 }

@@ -54,6 +54,11 @@ export function flightProgress(
   return duration <= 0 ? 1 : (nowMs - flight.sentAtMs) / duration;
 }
 
+/** A step stops just as its messages leave. While paused, they are drawn clear of their sender. */
+export function pausedProgress(progress: number): number {
+  return Math.max(progress, 0.3);
+}
+
 /**
  * How far a stopped message gets, as a share of its way: 24 px short of the wall, or the middle of a cut
  * link.

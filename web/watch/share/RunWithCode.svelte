@@ -8,15 +8,15 @@ import { loadRun } from "./open_run.ts";
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
-const file = $derived(session.time.awaitsConsent);
+const file = $derived(session.sharing.awaitsConsent);
 
 async function play(chosen: RunFile): Promise<void> {
   const { handle } = session.stage;
   const stageRun = await handle.wait(loadRun({ kind: "run", file: chosen }, true));
-  session.time.awaitsConsent = null;
+  session.sharing.awaitsConsent = null;
   stageRun(session, handle);
   // A run that was saved at a moment stays there.
-  if (chosen.at === null) session.time.machine.resumeClock();
+  if (chosen.at === null) session.player.resume();
 }
 </script>
 
@@ -26,7 +26,7 @@ async function play(chosen: RunFile): Promise<void> {
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <pre class="code-block code-line overflows on-panel" tabindex="0">{codeIn(file)?.source}</pre>
     <p class="acts hstack gap-8 pack-end">
-      <button type="button" class="btn" onclick={() => (session.time.awaitsConsent = null)}>
+      <button type="button" class="btn" onclick={() => (session.sharing.awaitsConsent = null)}>
         {text.leaveIt}
       </button>
       <button type="button" class="btn primary" data-act="play-run" onclick={() => page.act(play(file))}>

@@ -11,7 +11,9 @@ import {
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 import type { Session } from "../session.svelte.ts";
 import type { StageHandle } from "../stage/stage.svelte.ts";
-import type { Lane } from "./time_machine.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
+import { RecordedCluster } from "#workers/browser/simulated/recorded_cluster.ts";
+import { REASONS } from "#core/cluster/reasons.ts";
 
 /** How far correct Raft is played beyond the last action of the run that it is compared with. */
 const BESIDE_BEYOND_MS = 10_000;
@@ -24,8 +26,8 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
   if (reading.kind !== "run") return refuse(reading);
   const { file } = reading;
   if (codeIn(file) !== null && !hasConsent) {
-    return ({ time }) => {
-      time.awaitsConsent = file;
+    return ({ sharing }) => {
+      sharing.awaitsConsent = file;
       return null;
     };
   }
@@ -36,15 +38,30 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
   const opening = openRun(file);
   if (opening.kind === "broken") return refuse(opening);
   const { run, agrees } = opening;
-  return ({ page, time }, stage) => {
+  const cluster = openedCluster(run, file);
+  if (cluster === null) return refuse({ kind: "broken", why: REASONS.badCluster() });
+  return ({ page, player, sharing }, stage) => {
     const correct = file.plan.learner?.kind === "program" ? stage.open(paused(correctRun(file, run))) : null;
-    const lane = stage.open(paused(run));
-    time.compare(correct, true);
+    const lane = stage.open(cluster);
+    sharing.opened = run.nowMs > cluster.span.fromMs && correct === null ? lane : null;
+    player.runs.compare(correct, true);
     // A run that opens just before its violation stays paused.
-    if (correct !== null && run.nowMs === 0) time.machine.resumeClock();
+    if (correct !== null && run.nowMs === 0) player.resume();
     page.notice = agrees ? null : () => page.text.runs.disagrees;
     return lane;
   };
+}
+
+/** Null for a recording whose digest is right, but whose content no cluster could have produced. */
+export function openedCluster(run: SimRun, { live, presses = [] }: RunFile): SimCluster | null {
+  try {
+    const cluster = live ? new RecordedCluster(run, { live, presses }) : SimCluster.of(run, presses);
+    cluster.pauseClock();
+    return cluster;
+  } catch (error) {
+    if (live === undefined) throw error;
+    return null;
+  }
 }
 
 /** A cluster that shows a run, with its clock paused. */

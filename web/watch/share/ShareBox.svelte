@@ -16,7 +16,7 @@ let { isBrief = false }: { readonly isBrief?: boolean } = $props();
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
-const shared = $derived(session.time.shared);
+const shared = $derived(session.sharing.shown);
 let open = $state(false);
 /** Whether the embed code is shown. */
 let embedding = $state(false);
@@ -30,14 +30,14 @@ $effect(() => {
 
 function close(): void {
   open = triesOnEtcd = false;
-  session.time.shared = null;
+  session.sharing.shown = null;
 }
 
 async function openFile(file: File): Promise<void> {
   const { handle } = session.stage;
   const [{ loadRun }, { readRunText }] = await Promise.all([
     import("./open_run.ts"),
-    import("./run_modules.ts"),
+    import("../player/run_modules.ts"),
   ]);
   const stageRun = await handle.wait(loadRun(readRunText(await file.text())));
   stageRun(session, handle);
@@ -47,19 +47,27 @@ async function openFile(file: File): Promise<void> {
 
 <div class="run hstack gap-8 nowrap relative" class:brief={isBrief}>
   {#if isBrief}
-    <button type="button" class="btn touch-target" onclick={() => page.act(session.time.share())}>
+    <button
+      type="button"
+      class="btn touch-target"
+      aria-busy={session.sharing.isBusy}
+      onclick={() => page.act(session.sharing.share())}>
       {text.shareShort}
     </button>
   {:else}
     <span class="small-label">{page.text.time.seed}</span>
     <span class="mono" data-seed>{session.frame.plan.seed.toString(16).padStart(4, "0")}</span>
-    {#if session.time.hash}<span
+    {#if session.frame.run?.hash}<span
         class="mono small-label"
-        data-run-hash={session.time.hash}
-        title={session.time.hash}>
-        {session.time.hash.slice(0, 6)}
+        data-run-hash={session.frame.run?.hash}
+        title={session.frame.run?.hash}>
+        {session.frame.run?.hash.slice(0, 6)}
       </span>{/if}
-    <button type="button" class="btn sm" onclick={() => page.act(session.time.share())}>
+    <button
+      type="button"
+      class="btn sm"
+      aria-busy={session.sharing.isBusy}
+      onclick={() => page.act(session.sharing.share())}>
       <Icon name="link" size={14} />{text.share}
     </button>
     <button type="button" class="btn sm" aria-expanded={embedding} onclick={() => (embedding = !embedding)}>
@@ -79,21 +87,25 @@ async function openFile(file: File): Promise<void> {
         <Lazy load={() => import("./TryOnEtcd.svelte")} onclose={close}>
           {#snippet children(TryOnEtcd)}<TryOnEtcd />{/snippet}
         </Lazy>
-      {:else if shared?.kind === "link"}
-        <p>{shared.copied ? text.copied : text.copyThis}</p>
-        <input
-          class="url mono field full-width"
-          readonly
-          value={shared.url}
-          aria-label={text.copyThis}
-          data-run-link
-          onfocus={(event) => event.currentTarget.select()}
-          {@attach shared.copied ? null : takesFocus} />
-        <p class="sub" data-link-holds={shared.holds}>{text.linkHolds[shared.holds]}</p>
-      {:else if shared?.kind === "file"}<p>{text.saved[shared.holds]}</p>{/if}
+      {:else if shared}
+        {#if shared.limit}<p class="warn" data-share-limit={shared.limit}>{text.limits[shared.limit]}</p>{/if}
+        {#if shared.done === "saved"}<p>{text.saved}</p>{/if}
+        {#if shared.link}
+          <p>{shared.done ? text.copied : text.copyThis}</p>
+          <input
+            class="url mono field full-width"
+            readonly
+            value={shared.link.url}
+            aria-label={text.copyThis}
+            data-run-link
+            onfocus={(event) => event.currentTarget.select()}
+            {@attach shared.done ? null : takesFocus} />
+          <p class="sub" data-link-holds={shared.link.holds}>{text.linkHolds[shared.link.holds]}</p>
+        {/if}{/if}
+      {#if !triesOnEtcd}<p class="sub">{text.earlierValues}</p>{/if}
       <p class="acts hstack wrap gap-8">
-        <button type="button" class="btn sm" onclick={() => page.act(session.time.download())}>
-          {shared?.kind === "link" && shared.holds === "moment" ? text.saveSession : text.download}
+        <button type="button" class="btn sm" onclick={() => page.act(session.sharing.download())}>
+          {text.download}
         </button>
         <button type="button" class="btn sm" onclick={() => picker?.open()}>{text.upload}</button>
         {#if isBrief && !page.phone}<button type="button" class="btn sm" onclick={() => (embedding = true)}>

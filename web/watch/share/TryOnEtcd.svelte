@@ -32,13 +32,14 @@ const WORDS = {
 };
 
 const page = getPage();
-const { time } = getSession();
+const session = getSession();
+const { player } = session;
 const words = $derived(WORDS[page.language]);
 /** Captured once, when this opens. */
-const recording = untrack(() => laneRecording(time.lane, time.machine.lookingAtMs));
+const recording = untrack(() => laneRecording(player.lane, player.pastMs));
 /** A browser renames a second download of the same name, and the command would then run the first. */
 const file = untrack(
-  () => `scenario-${time.lane.cluster.frame.plan.seed.toString(16).slice(0, 4)}-${time.eventNumber}.txt`,
+  () => `scenario-${player.lane.cluster.frame.plan.seed.toString(16).slice(0, 4)}-${session.eventNumber}.txt`,
 );
 </script>
 

@@ -1,0 +1,65 @@
+<script lang="ts">
+// A log repair in one row: the cells that the current step compares, and the leader's next index for a
+// follower that lags or differs.
+import type { MemberId } from "#core/base/ids.ts";
+import { leaderOf } from "#core/cluster/reading.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import { getSession } from "../session.svelte.ts";
+import { firstConflict } from "./log_window.ts";
+
+interface Props {
+  readonly member: MemberId;
+  readonly xOf: (index: number) => number;
+  readonly y: number;
+  readonly height: number;
+}
+let { member, xOf, y, height }: Props = $props();
+
+const page = getPage();
+const session = getSession();
+const cells = $derived(session.caption?.cells);
+const next = $derived.by(() => {
+  const { members, reported } = session.logFrame;
+  const leader = leaderOf({ members })?.view;
+  const own = members.find(({ id }) => id === member)?.view;
+  const progress = leader?.progress.find(({ peer }) => peer === member);
+  // In the state "replicate", a follower is at most one message behind.
+  if (reported || !leader || !own || !progress || progress.state === "replicate") return null;
+  return own.lastIndex < leader.commit || firstConflict([own.log, leader.log]) !== null
+    ? progress.next
+    : null;
+});
+</script>
+
+{#if cells?.members.includes(member)}
+  <rect
+    class="compared click-through"
+    data-compared={cells.first}
+    x={xOf(cells.first) - 1}
+    y={y - 2}
+    width={xOf(cells.last + 1) - xOf(cells.first) - 2}
+    height={height + 4}
+    rx="5" />
+{/if}
+{#if next !== null}
+  <g class="click-through" data-next={next} transform="translate({xOf(next)} {y + height})">
+    <path d="M-1 {-height - 2}h3V-7h40v14h-43z" />
+    <text x="21" y="4" text-anchor="middle">{page.text.matrix.next(null)}</text>
+  </g>
+{/if}
+
+<style>
+.compared {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 3;
+}
+path {
+  fill: var(--ink);
+}
+g text {
+  font-size: var(--t-xs);
+  font-weight: 700;
+  fill: var(--panel);
+}
+</style>

@@ -1,0 +1,391 @@
+// The player of the run on the stage, which works like that of a live stream: one recording, and one playhead.
+// While the playhead is in the past, the cluster waits. Looking never changes the run: an action in the past
+// begins a branch in the simulator.
+
+import type { DiskImage } from "#core/base/disk.ts";
+import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
+import type { SimRun } from "#core/cluster/timeline/run.ts";
+import { type ClusterCommand, type FrameFate, needsSimulator } from "#core/cluster/actions.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { Press } from "#core/cluster/operator_event.ts";
+import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
+import { timingOf } from "#core/cluster/reading.ts";
+import { type AskedRequest, AutoPace, calmScale } from "./auto_pace.ts";
+import { Playhead } from "./playhead.svelte.ts";
+import { frameOf, type Lane, laneAt, rootOf, Runs } from "./runs.svelte.ts";
+import { steering } from "./steering.ts";
+import { changesSince } from "./steps.ts";
+import { isInteresting } from "./time_events.ts";
+
+/** The last two are in the past. "settling": paused, but the workers are still stopping or taking a step. */
+export type PlayerState = "playing" | "settling" | "paused" | "rewound" | "replaying";
+
+/** A step gives up after this many election timeouts without a change. Every timer has run out by then. */
+const STEP_TIMEOUTS_MAX = 2.5;
+/** A held key repeats faster than workers can step. */
+const WAITING_STEPS_MAX = 8;
+
+export class Player {
+  readonly runs: Runs;
+  readonly pace = new AutoPace();
+  isAutoSpeed = $state(true);
+  /** How the last step ended, until the run plays again. */
+  lastStep: "change" | "nothing" | null = $state(null);
+  /** Called when another run has come on the stage, before subscribers receive its first frame. */
+  onEnter: (lane: Lane) => void = () => {};
+  /** Called whenever one of the player's controls is used. */
+  onControl: () => void = () => {};
+
+  readonly #playhead = new Playhead({
+    frameAt: (ms) => frameOf(this.lane, ms),
+    scale: () => this.lane.cluster.frame.clock.scale,
+    onChange: () => this.#notify(),
+  });
+  readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
+  #unsubscribe: () => void = () => {};
+  /** In the past: whether "Now" and a new branch play on. */
+  #playsOn = false;
+  #settlingCount = 0;
+  #isSettling = $state(false);
+  /** The steps that were asked for since another control was used. */
+  #steps = { done: Promise.resolve(), count: 0 };
+  #pendingBranch: { readonly done: Promise<void>; readonly signal: AbortSignal } | null = null;
+
+  constructor(cluster: Cluster) {
+    this.runs = new Runs(cluster, (lane) => this.#enter(lane));
+    this.#enter(this.lane);
+  }
+
+  get state(): PlayerState {
+    if (this.isPast) return this.#playhead.isMoving ? "replaying" : "rewound";
+    if (!this.lane.cluster.frame.clock.paused) return "playing";
+    return this.#isSettling ? "settling" : "paused";
+  }
+
+  get lane(): Lane {
+    return this.runs.lane;
+  }
+
+  get kind(): Cluster["kind"] {
+    return this.lane.cluster.kind;
+  }
+
+  /** The playhead's time; null at the end of the recording. */
+  get pastMs(): number | null {
+    return this.#playhead.atMs;
+  }
+
+  get isPast(): boolean {
+    return this.pastMs !== null;
+  }
+
+  get span(): PastSpan | null {
+    const own = this.lane.cluster.span;
+    const root = rootOf(this.lane).cluster.span;
+    return own === null ? null : { fromMs: root?.fromMs ?? own.fromMs, toMs: own.toMs };
+  }
+
+  get archive(): readonly ClusterEvent[] {
+    return this.lane.cluster.archive;
+  }
+
+  get frame(): ClusterFrame {
+    return this.#playhead.frame ?? this.lane.cluster.frame;
+  }
+
+  now(): number {
+    return this.#playhead.now() ?? this.lane.cluster.now();
+  }
+
+  /** Whether this run is on the stage, at its present. */
+  isOnStage(lane: Lane): boolean {
+    return this.lane === lane && !this.isPast;
+  }
+
+  subscribe(onFrame: (frame: ClusterFrame) => void): () => void {
+    this.#subscribers.add(onFrame);
+    return () => this.#subscribers.delete(onFrame);
+  }
+
+  // --- Controls
+
+  /** Plays on from the playhead, and carries on live at the end of the recording. */
+  async play(): Promise<void> {
+    this.#takeControl();
+    this.#playsOn = true;
+    if (!this.isPast || await this.#playhead.playTo(this.span!.toMs)) this.resume();
+  }
+
+  /** Plays the past up to a moment, and pauses there. */
+  async playTo(ms: number): Promise<void> {
+    this.#takeControl();
+    if (this.isPast && await this.#playhead.playTo(ms)) await this.#playhead.seek(ms);
+  }
+
+  async playFromStart(): Promise<void> {
+    await this.seek(-Infinity);
+    await this.play();
+  }
+
+  pause(): void {
+    this.#takeControl();
+    // If the exact moment cannot be rebuilt, the one before it stays on the stage.
+    this.#stop().catch(() => {});
+  }
+
+  async toggle(): Promise<void> {
+    if (this.state === "playing" || this.state === "replaying") this.pause();
+    else await this.play();
+  }
+
+  /** Moves to the next or the previous visible change. With `isMajor`, to one that has a mark on the time bar. */
+  step(direction: 1 | -1, isMajor = false): Promise<void> {
+    const steps = this.#steps;
+    if (steps.count >= WAITING_STEPS_MAX) return steps.done;
+    this.onControl();
+    steps.count += 1;
+    const done = steps.done.then(() =>
+      this.#step({ direction, isMajor, isWanted: () => this.#steps === steps })
+    );
+    steps.done = done.catch(() => {}).then(() => void (steps.count -= 1));
+    return this.#settle(done);
+  }
+
+  /** Rejects with a plain sentence when the moment is not available. */
+  async seek(ms: number): Promise<void> {
+    this.#takeControl();
+    await this.#seek(ms);
+  }
+
+  /** Jumps to the present, which plays on unless the visitor has paused. */
+  goLive(): void {
+    this.#takeControl();
+    this.#leavePast();
+  }
+
+  /** Jumps to the present, and plays. */
+  resume(): void {
+    this.goLive();
+    this.lastStep = null;
+    this.lane.cluster.resumeClock();
+  }
+
+  /** Puts a run on the stage, at its present. */
+  show(lane: Lane): void {
+    if (!this.isOnStage(lane)) this.runs.show(lane);
+  }
+
+  /** @param scale virtual seconds per real second. */
+  setSpeed(scale: number | "auto"): void {
+    this.onControl();
+    this.isAutoSpeed = scale === "auto";
+    this.#setScale(scale === "auto" ? calmScale(this.frame) : scale);
+  }
+
+  /** Lets the automatic speed follow what is happening. Call it with each frame. */
+  adjustSpeed(requests: readonly AskedRequest[]): void {
+    const scale = this.isAutoSpeed ? this.pace.wish(this.frame, requests, this.now()) : null;
+    if (scale !== null) this.#setScale(scale);
+  }
+
+  /**
+   * Begins a branch, by default at the playhead. It plays unless the visitor has paused.
+   * @param isExact the branch begins at this very moment, even if live members are past it, and is paused.
+   */
+  async branch(whenMs = this.now(), isExact = false): Promise<void> {
+    const { cluster } = this.lane, { members } = this.frame, wasPlaying = this.state === "playing";
+    const isPaused = isExact || !this.#isMeantToPlay;
+    const atMs = isExact ? whenMs : Math.min(whenMs, cluster.span?.toMs ?? whenMs);
+    this.#takeControl();
+    if (this.#playhead.isMoving) this.#playhead.seek(whenMs).catch(() => {});
+    // Workers must stand still, or the branch would have steps whose events it lacks.
+    const stops = wasPlaying && cluster.drain !== undefined;
+    if (stops) cluster.pauseClock();
+    const done: Promise<void> = this.runs.branch({ atMs, members, isExact, isPaused }).finally(() => {
+      if (this.#pendingBranch?.done === done) this.#pendingBranch = null;
+      if (stops && this.lane.cluster === cluster) cluster.resumeClock();
+    });
+    this.#pendingBranch = { done, signal: this.runs.signal };
+    await done;
+  }
+
+  /** The branch that is being made for the stage's current holder. */
+  get branching(): Promise<void> | null {
+    return this.#pendingBranch?.signal === this.runs.signal ? this.#pendingBranch.done : null;
+  }
+
+  /** A simulated copy of the run at this moment, which does not come on the stage. */
+  async branchAt(ms: number): Promise<SimRun> {
+    return await laneAt(this.lane, ms).cluster.branchAt(ms);
+  }
+
+  /** The cluster that actions apply to. An action in the past begins a branch first. */
+  async present(): Promise<Cluster> {
+    if (this.pastMs !== null) await this.#branchOnce();
+    await this.branching;
+    if (this.lastStep === "nothing") this.lastStep = "change";
+    return this.lane.cluster;
+  }
+
+  /**
+   * Concurrent actions share the pending branch, so cutting five links, or acting during an undo, creates
+   * only one.
+   */
+  async #branchOnce(atMs = this.now(), isExact = false): Promise<void> {
+    await (this.branching ?? this.branch(atMs, isExact));
+  }
+
+  // --- Actions
+
+  async act(command: ClusterCommand, press?: Press): Promise<void> {
+    await this.#branchIfSimulatorOnly(command);
+    const cluster = await this.present();
+    await cluster.act(command, press);
+  }
+
+  /**
+   * Commands that need the simulator begin a branch at the present moment, because workers cannot carry them
+   * out.
+   */
+  async #branchIfSimulatorOnly(command: ClusterCommand): Promise<void> {
+    if (this.pastMs === null && this.kind === "live" && needsSimulator(command)) {
+      await this.#branchOnce();
+    }
+  }
+
+  /**
+   * Decides what happens to one message that is in flight, or just was: then a branch begins before its
+   * arrival.
+   */
+  async steer(flight: Flight, fate: FrameFate): Promise<void> {
+    const nowMs = this.now(), wasPlaying = this.#isMeantToPlay;
+    const isOnItsWay = flight.held === true || nowMs < flight.deliverAtMs;
+    const branches = !isOnItsWay || this.pastMs !== null || this.kind === "live";
+    if (branches) {
+      // The record of a live cluster may have the message arrive a little earlier than the page expected.
+      const middleMs = (flight.sentAtMs + flight.deliverAtMs) / 2;
+      const flyingAtMs = Math.min(Math.max(nowMs, flight.sentAtMs), middleMs);
+      await this.#branchOnce(flight.held === true ? nowMs : flyingAtMs, true);
+    }
+    try {
+      await this.lane.cluster.act(steering(flight, fate, this.lane.cluster.frame));
+    } finally {
+      if (branches && wasPlaying) this.lane.cluster.resumeClock();
+    }
+  }
+
+  async request(at: string | null, request: ClientRequest, quiet?: boolean): Promise<ClientResponse> {
+    return await (await this.present()).request(at, request, quiet);
+  }
+
+  watch(...watched: Parameters<Cluster["watch"]>): () => void {
+    return this.lane.cluster.watch(...watched);
+  }
+
+  async diskImage(name: string): Promise<DiskImage> {
+    if (this.pastMs === null) return await this.lane.cluster.diskImage(name);
+    const run = await this.branchAt(this.pastMs);
+    return run.sim.member(run.sim.idOf(name)).disk.image();
+  }
+
+  // --- Internals
+
+  get #isMeantToPlay(): boolean {
+    return this.isPast ? this.#playsOn : this.state === "playing";
+  }
+
+  /** Cancels the steps that are under way. */
+  #takeControl(): void {
+    this.#steps = { done: Promise.resolve(), count: 0 };
+    this.onControl();
+  }
+
+  async #stop(): Promise<void> {
+    this.#playsOn = false;
+    this.lane.cluster.pauseClock();
+    if (this.#playhead.isMoving) await this.#playhead.seek(this.now());
+    else if (!this.isPast && this.lane.cluster.drain) await this.#settle(this.lane.cluster.drain());
+  }
+
+  async #settle(work: Promise<void>): Promise<void> {
+    this.#settlingCount += 1;
+    this.#isSettling = true;
+    await work.finally(() => this.#isSettling = --this.#settlingCount > 0);
+  }
+
+  async #step(
+    { direction, isMajor, isWanted }: { direction: 1 | -1; isMajor: boolean; isWanted(): boolean },
+  ): Promise<void> {
+    if (isWanted()) await this.#stop();
+    const { lane: { cluster }, span } = this;
+    if (!isWanted() || span === null) return;
+    // Our members act on whole milliseconds. An imported log has finer times.
+    const [down, up] = cluster.advance ? [Math.floor, Math.ceil] : [Number, Number];
+    const fromMs = down(this.now());
+    const stepsSince = (ms: number) =>
+      [...changesSince(cluster, ms)].filter((one) => !isMajor || isInteresting(one)).map(({ atMs }) =>
+        up(atMs)
+      );
+    const nextMs = () => stepsSince(fromMs).findLast((ms) => ms > fromMs);
+    if (direction === -1 || this.isPast) {
+      const toMs = direction === 1 ? nextMs() ?? Infinity : stepsSince(span.fromMs).find((ms) => ms < fromMs);
+      const hasMoved = direction === -1 || fromMs < down(span.toMs);
+      if (toMs === undefined) return;
+      this.lastStep = toMs === Infinity ? "nothing" : "change";
+      if (toMs < down(span.toMs)) return await this.#seek(toMs);
+      this.#leavePast();
+      if (hasMoved) return;
+    }
+    const { electionTicks, tickMs } = timingOf(this.frame);
+    const limitMs = fromMs + Math.ceil(STEP_TIMEOUTS_MAX * electionTicks * tickMs);
+    for (let beforeMs = -1; isWanted() && !nextMs() && beforeMs < cluster.now() && cluster.now() < limitMs;) {
+      beforeMs = cluster.now();
+      await cluster.advance?.(limitMs);
+    }
+    if (isWanted()) this.lastStep = nextMs() ? "change" : "nothing";
+  }
+
+  async #seek(ms: number): Promise<void> {
+    const { span, lane: { cluster } } = this;
+    if (span === null) return;
+    this.#playsOn = this.#isMeantToPlay;
+    cluster.pauseClock();
+    if (!this.isPast) void cluster.drain?.();
+    try {
+      await this.#playhead.seek(Math.min(Math.max(ms, span.fromMs), span.toMs));
+    } catch (error) {
+      if (!this.isPast && this.#playsOn) cluster.resumeClock();
+      throw error;
+    }
+  }
+
+  #leavePast(): void {
+    if (!this.isPast) return;
+    this.#playhead.clear();
+    if (this.#playsOn) this.lane.cluster.resumeClock();
+    this.#notify();
+  }
+
+  #setScale(scale: number): void {
+    const before = this.lane.cluster.frame.clock.scale;
+    this.lane.cluster.speed(scale);
+    if (this.lane.cluster.frame.clock.scale !== before) this.#playhead.refresh();
+  }
+
+  #enter(lane: Lane): void {
+    this.#unsubscribe();
+    this.#playhead.clear();
+    this.#steps = { done: Promise.resolve(), count: 0 };
+    if (lane.parent === null) this.lastStep = null;
+    // Only a new cluster keeps a starting speed of its own until its first leader.
+    if (lane.cluster.archive.length === 0) this.pace.reset();
+    this.#unsubscribe = lane.cluster.subscribe(() => this.isPast || this.#notify());
+    this.onEnter(lane);
+    this.#notify();
+  }
+
+  #notify(): void {
+    for (const onFrame of this.#subscribers) onFrame(this.frame);
+  }
+}

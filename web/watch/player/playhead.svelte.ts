@@ -1,0 +1,91 @@
+// The player's position while it is in the past, with a clock of its own and the frame that belongs there.
+
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { LeadingClock, RUN_SCALE_MAX } from "#workers/browser/virtual_clock.ts";
+
+export interface PlayheadHost {
+  frameAt(ms: number): Promise<ClusterFrame>;
+  /** The speed of the run on the stage. */
+  scale(): number;
+  onChange(): void;
+}
+
+export class Playhead {
+  /** Null at the end of the recording, where the cluster's own clock counts. */
+  atMs: number | null = $state(null);
+  /** Null until the first frame of the past has been rebuilt. */
+  frame: ClusterFrame | null = null;
+
+  readonly #host: PlayheadHost;
+  #replay: { readonly clock: LeadingClock; readonly untilMs: number } | null = null;
+  /** Frames can be rebuilt out of order: only the newest is shown. */
+  #loadNumber = 0;
+
+  constructor(host: PlayheadHost) {
+    this.#host = host;
+  }
+
+  get isMoving(): boolean {
+    return this.#replay !== null;
+  }
+
+  now(): number | null {
+    return this.#replay === null ? this.atMs : Math.min(this.#replay.clock.now(), this.#replay.untilMs);
+  }
+
+  /** Rejects when the moment cannot be rebuilt, and stays at the one that is shown. */
+  seek(ms: number): Promise<void> {
+    this.#replay = null;
+    return this.#load(ms);
+  }
+
+  /** Resolves with whether it got there without being stopped or moved. */
+  async playTo(untilMs: number): Promise<boolean> {
+    const clock = new LeadingClock(this.#host.scale(), undefined, this.now()!);
+    const replay = this.#replay = { clock, untilMs };
+    this.refresh();
+    while (this.#replay === replay) {
+      clock.frame();
+      const ms = this.now()!;
+      if (ms >= untilMs) return true;
+      // Between two milliseconds only messages and timers move, and they need no frame for that.
+      if (Math.floor(ms) > Math.floor(this.atMs!)) await this.#load(Math.floor(ms));
+      await new Promise((resolve) => requestAnimationFrame(resolve));
+    }
+    return false;
+  }
+
+  /** Shows the same moment with the current speed. */
+  refresh(): void {
+    const scale = this.#host.scale();
+    this.#replay?.clock.setScale(scale, RUN_SCALE_MAX);
+    if (this.frame === null) return;
+    this.frame = {
+      ...this.frame,
+      clock: this.#replay?.clock.record ?? { ...this.frame.clock, scale, paused: true },
+    };
+    this.#host.onChange();
+  }
+
+  clear(): void {
+    this.#loadNumber += 1;
+    this.atMs = this.frame = this.#replay = null;
+  }
+
+  async #load(ms: number): Promise<void> {
+    const number = ++this.#loadNumber;
+    this.atMs = ms;
+    try {
+      const frame = await this.#host.frameAt(ms);
+      if (number !== this.#loadNumber) return;
+      this.frame = frame;
+    } catch (error) {
+      if (number !== this.#loadNumber) return;
+      this.atMs = this.frame?.past?.atMs ?? null;
+      this.#replay = null;
+      this.refresh();
+      throw error;
+    }
+    this.refresh();
+  }
+}

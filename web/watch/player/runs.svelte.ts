@@ -1,0 +1,286 @@
+// The runs of one page: the live cluster, branches of it, and runs opened from links. One of them is on the
+// stage, and another may be shown beside it.
+
+import type { SimRun } from "#core/cluster/timeline/run.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterPlan } from "#core/cluster/plan.ts";
+import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
+import { abortable } from "#web/kit/abortable.ts";
+import { type Divergence, divergenceOf } from "./time_events.ts";
+
+/**
+ * The owner of a cluster that the page did not start itself: a lesson. It replaces and branches its cluster.
+ */
+export interface StageOwner {
+  /** Called when the visitor asks for another cluster in its place. */
+  startOver(plan: ClusterPlan): void;
+  /**
+   * Makes a cluster for a branch.
+   * @param run the state at the moment where the branch leaves `parent`.
+   */
+  carry(run: SimRun, parent: Cluster): Cluster;
+}
+
+/**
+ * One run. A live cluster that starts over gets a new lane, so that data stored by lane never belongs to
+ * another run.
+ */
+export interface Lane {
+  readonly id: number;
+  /** Its name in `flotilla.run()`: "A", "B", "C" … The page numbers its runs, because sites have letters. */
+  readonly letter: string;
+  readonly cluster: Cluster;
+  readonly stageOwner: StageOwner | null;
+  /** The lane it branched from, and when; null for a lane that is not a branch. */
+  readonly parent: Lane | null;
+  readonly branchedAtMs: number;
+  /** Where its own record begins: near `branchedAtMs`, on one of the simulator's whole milliseconds. */
+  readonly startMs: number;
+}
+
+export interface BranchPoint extends Pick<ClusterFrame, "members"> {
+  readonly atMs: number;
+  /** The branch begins at this very moment, even if live members are past it. */
+  readonly isExact: boolean;
+  readonly isPaused: boolean;
+}
+
+/**
+ * Beyond this many lanes, the oldest is closed, preferably one without branches. The first lane stays.
+ * A closed lane remains the `parent` of its branches, because it holds their past.
+ */
+const LANE_COUNT_MAX = 6;
+
+export class Runs {
+  lanes: readonly Lane[] = $state.raw([]);
+  lane: Lane = $state.raw(null as unknown as Lane);
+  /** Called when the own cluster has started over. Another page may have the stage by then. */
+  onRenew: (cluster: Cluster) => void = (cluster) => this.replaceOwn(cluster);
+  /** The lane that is shown beside the one on the stage. */
+  beside: Lane | null = $state.raw(null);
+  /** That lane runs another implementation. It differs at once, so there is no point of divergence. */
+  besideIsOther = $state(false);
+  /** The first event in which the two differ. */
+  divergence: Divergence | null = $state.raw(null);
+  /** Aborted when the stage gets a new owner, which cancels pending branches. */
+  signal: AbortSignal = new AbortController().signal;
+
+  /** Paused runs of a page that the visitor may return to. */
+  #parked: readonly Lane[] = [];
+  readonly #onEnter: (lane: Lane) => void;
+  /** Aborted when the own cluster is replaced, which cancels pending branches. */
+  #generation = new AbortController();
+
+  constructor(cluster: Cluster, onEnter: (lane: Lane) => void) {
+    this.lane = this.#add(cluster);
+    this.#onEnter = onEnter;
+  }
+
+  /** The owner of the root of the current run. It also applies to branches that the owner did not create. */
+  get stageOwner(): StageOwner | null {
+    return rootOf(this.lane).stageOwner;
+  }
+
+  compare(lane: Lane | null, isOther = false): void {
+    this.beside = lane;
+    this.besideIsOther = lane !== null && isOther;
+    this.findDivergence();
+  }
+
+  findDivergence(): void {
+    this.divergence = this.beside === null || this.besideIsOther
+      ? null
+      : divergenceOf(this.lane, this.beside);
+  }
+
+  /** Branches from the run on the stage. The branch takes the stage. */
+  async branch({ atMs, members, isExact, isPaused }: BranchPoint): Promise<void> {
+    const parent = laneAt(this.lane, atMs);
+    const { scale } = this.lane.cluster.frame.clock;
+    // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
+    const [run, { SimCluster }] = await abortable(
+      abortable(
+        Promise.all([parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
+        this.#generation.signal,
+      ),
+      this.signal,
+    );
+    // Another branch may have taken the stage meanwhile, and must not run on unseen.
+    for (const { cluster } of [parent, this.lane]) cluster.pauseClock();
+    const startMs = run.nowMs;
+    const before = eventsBefore(run, parent, Math.max(atMs, startMs));
+    const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
+      new SimCluster((listener) => run.branch(listener), before, members);
+    cluster.speed(scale);
+    if (isPaused) cluster.pauseClock();
+    this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs, startMs }));
+  }
+
+  /** Opens a scripted continuation of the current moment as a branch, ready to play. */
+  async openFuture(run: SimRun, { members, clock: { scale } }: ClusterFrame): Promise<void> {
+    const parent = laneAt(this.lane, run.nowMs);
+    const { SimCluster } = await abortable(import("./run_modules.ts"), this.signal);
+    this.lane.cluster.pauseClock();
+    const before = eventsBefore(run, parent, run.nowMs);
+    const cluster = new SimCluster((listener) => run.copy(listener), before, members);
+    cluster.speed(scale);
+    this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs, startMs: run.nowMs }));
+  }
+
+  /** Puts another run on the stage and pauses the previous one. */
+  show(lane: Lane): void {
+    this.lane.cluster.pauseClock();
+    this.#enter(lane);
+  }
+
+  /** Gives the first lane a new cluster. It waits, paused, while another run is on the stage. */
+  replaceOwn(cluster: Cluster): Lane {
+    const first = this.lanes[0]!;
+    const next = { ...first, cluster };
+    this.lanes = this.lanes.with(0, next);
+    if (this.lane === first) this.#enter(next);
+    else cluster.pauseClock();
+    return next;
+  }
+
+  /** Closes a run that is no longer needed, unless it is on the stage or has branches. */
+  drop(gone: Lane): void {
+    const isNeeded = gone === this.lane || gone.id === 0 ||
+      this.lanes.some((lane) => openParentOf(lane, this.lanes) === gone);
+    if (isNeeded || !this.lanes.includes(gone)) return;
+    if (this.beside === gone) this.beside = null;
+    this.lanes = this.lanes.filter((lane) => lane !== gone);
+    gone.cluster.close();
+  }
+
+  /** Sets runs aside that are not on the stage, and closes those that were set aside before. */
+  park(lanes: readonly Lane[]): void {
+    for (const { cluster } of this.#parked) cluster.close();
+    this.#parked = lanes;
+    this.lanes = this.lanes.filter((lane) => !lanes.includes(lane));
+  }
+
+  /** Brings the parked runs back, with `lane` on the stage. */
+  unpark(lane: Lane): void {
+    this.lanes = [...this.lanes, ...this.#parked];
+    this.#parked = [];
+    this.show(lane);
+    this.#evict(lane);
+  }
+
+  /** Puts a cluster on the stage, on a new lane. Pages call `StageHandle.open` instead. */
+  open(cluster: Cluster, stageOwner: StageOwner | null): Lane {
+    this.lane.cluster.pauseClock();
+    const lane = this.#add(cluster, { stageOwner });
+    this.#enter(lane);
+    return lane;
+  }
+
+  /**
+   * Whether this moment of a run is in the past of the run on the stage: in the run itself, or before it
+   * branched off.
+   */
+  isBehind({ lane, atMs }: { readonly lane: Lane; readonly atMs: number }): boolean {
+    let untilMs = Infinity;
+    for (let own: Lane | null = this.lane; own !== null; own = own.parent) {
+      if (own === lane) return atMs <= untilMs;
+      untilMs = own.branchedAtMs;
+    }
+    return false;
+  }
+
+  #add(cluster: Cluster, of: Partial<Omit<Lane, "id" | "letter" | "cluster">> = {}): Lane {
+    const id = Math.max(-1, ...[...this.lanes, ...this.#parked].map(({ id }) => id)) + 1;
+    const letter = String.fromCharCode(65 + id % 26);
+    const lane = { id, letter, cluster, stageOwner: null, parent: null, branchedAtMs: 0, startMs: 0, ...of };
+    this.lanes = [...this.lanes, lane];
+    this.#evict(lane);
+    return lane;
+  }
+
+  /** @param next is about to take the stage. */
+  #evict(next: Lane): void {
+    const hasBranches = (lane: Lane) => this.lanes.some((other) => openParentOf(other, this.lanes) === lane);
+    while (this.lanes.length > LANE_COUNT_MAX) {
+      const hidden = this.lanes.filter((lane) =>
+        lane.id !== 0 && ![next, this.lane, this.beside].includes(lane)
+      );
+      const gone = hidden.find((lane) => !hasBranches(lane)) ?? hidden.find(({ parent }) => parent !== null);
+      if (gone === undefined) return;
+      this.lanes = this.lanes.filter((lane) => lane !== gone);
+      gone.cluster.close();
+    }
+  }
+
+  #enter(lane: Lane): void {
+    this.lane = lane;
+    if (this.beside === lane) this.beside = null;
+    this.findDivergence();
+    this.#onEnter(lane);
+  }
+
+  async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
+    await this.#renew((first) => first.startOver(plan, disks));
+  }
+
+  get canTakeBack(): boolean {
+    return this.lanes[0]!.cluster.canTakeBack ?? false;
+  }
+
+  async takeBack(): Promise<void> {
+    await this.#renew(async (first) => await first.takeBack?.());
+  }
+
+  /**
+   * Replaces the page's own cluster. All other lanes are closed, because they belong to the old cluster, and
+   * the new cluster gets a new lane.
+   */
+  async #renew(begin: (first: Cluster) => Promise<void>): Promise<void> {
+    const first = this.lanes[0]!;
+    this.#closeLanes(this.lanes.slice(1));
+    await begin(first.cluster);
+    first.cluster.resumeClock();
+    this.onRenew(first.cluster);
+  }
+
+  /** Called when the own cluster has started over by itself. Its branches go, and other pages' runs stay. */
+  ownWasReplaced(): void {
+    const first = this.lanes[0]!;
+    this.#closeLanes(this.lanes.filter((lane) => lane !== first && rootOf(lane) === first));
+    this.onRenew(first.cluster);
+  }
+
+  #closeLanes(gone: readonly Lane[]): void {
+    this.#generation.abort();
+    this.#generation = new AbortController();
+    for (const { cluster } of gone) cluster.close();
+    this.lanes = this.lanes.filter((lane) => !gone.includes(lane));
+    this.beside = null;
+    if (gone.includes(this.lane)) this.#enter(this.lanes[0]!);
+  }
+}
+
+/** The events that a branch inherits. One that arrived after the fork has a number that the branch will use. */
+function eventsBefore(run: SimRun, parent: Lane, untilMs: number): readonly ClusterEvent[] {
+  return parent.cluster.archive.filter(({ atMs, number }) => atMs <= untilMs && number <= run.eventNumber);
+}
+
+/** The run that a lane originally branched from. */
+export function rootOf(lane: Lane): Lane {
+  return lane.parent === null ? lane : rootOf(lane.parent);
+}
+
+/** The nearest run that a lane descends from, among those that are still open. */
+export function openParentOf({ parent }: Lane, open: readonly Lane[]): Lane | null {
+  return parent === null || open.includes(parent) ? parent : openParentOf(parent, open);
+}
+
+/** The lane that has recorded a moment: a branch has no record of the time before it began. */
+export function laneAt(lane: Lane, ms: number): Lane {
+  return lane.parent !== null && ms < lane.startMs ? laneAt(lane.parent, ms) : lane;
+}
+
+export async function frameOf(lane: Lane, ms: number): Promise<ClusterFrame> {
+  return await laneAt(lane, ms).cluster.frameAt(ms);
+}

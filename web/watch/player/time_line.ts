@@ -1,0 +1,110 @@
+// The marks of the time bar, and its ribbon of leaders. Both are a fold over a run's events, so they are the
+// same however the run was reached.
+
+import type { MemberId, Term } from "#core/base/ids.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { ClusterFrame } from "#core/cluster/frame.ts";
+import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/link_changes.ts";
+import { HEALTHY_LINK, linkState } from "#core/cluster/links.ts";
+import { linkDelaysOf } from "#core/cluster/plan.ts";
+import type { ConfState } from "#core/member/raft/types.ts";
+import { type Lane, rootOf } from "./runs.svelte.ts";
+import { markOf } from "./time_events.ts";
+import type { LeaderSpan, TrackEvent } from "./time_track.ts";
+
+const EVENTS_MAX = 2_000;
+const SPANS_MAX = 400;
+
+export interface TimeLine {
+  readonly events: readonly TrackEvent[];
+  /** The periods in which a leader could reach a quorum. */
+  readonly spans: readonly LeaderSpan[];
+  readonly startMs: number;
+}
+
+const folds = new WeakMap<Lane, Fold>();
+
+/** Returns the same object until something changes. */
+export function timeLineOf(lane: Lane): TimeLine {
+  const { archive, frame, settledMs = Infinity } = lane.cluster;
+  let fold = folds.get(lane);
+  const next = fold?.last ? archive.lastIndexOf(fold.last) + 1 : 0;
+  if (fold === undefined || (next === 0 && archive.length > 0)) {
+    const origin = rootOf(lane).cluster.origin ?? null;
+    const startMs = origin?.members[0]?.viewAtMs ?? archive[0]?.atMs ?? lane.cluster.now();
+    folds.set(lane, fold = new Fold(startMs, origin));
+  }
+  fold.take(archive.slice(next).filter(({ atMs }) => atMs <= settledMs), frame);
+  return fold.line;
+}
+
+class Fold {
+  line: TimeLine;
+  last: ClusterEvent | null = null;
+  readonly #leaders = new Map<MemberId, Term>();
+  readonly #configs = new Map<MemberId, ConfState>();
+  readonly #down = new Set<MemberId>();
+  #links: ClusterLinks;
+
+  constructor(startMs: number, origin: ClusterFrame | null) {
+    this.line = { events: [], spans: [], startMs };
+    this.#links = { cuts: origin?.cuts ?? [], troubles: [] };
+    for (const { id, state, view } of origin?.members ?? []) {
+      if (state !== "running") this.#down.add(id);
+      if (view) this.#configs.set(id, view.config);
+      if (view?.role === "leader") this.#leaders.set(id, view.term);
+    }
+    this.#updateRibbon(startMs);
+  }
+
+  take(events: readonly ClusterEvent[], frame: ClusterFrame): void {
+    const marks: TrackEvent[] = [];
+    for (const event of events) {
+      const { number, atMs, member } = this.last = event;
+      const mark = markOf(event, this.#leaders.has(member!));
+      if (mark !== null) marks.push({ number, atMs, mark });
+      if (this.#note(event, frame)) this.#updateRibbon(atMs);
+    }
+    if (marks.length > 0) {
+      this.line = { ...this.line, events: [...this.line.events, ...marks].slice(-EVENTS_MAX) };
+    }
+  }
+
+  /** Returns whether the event can change the ribbon. */
+  #note({ member, event }: ClusterEvent, { plan, members }: ClusterFrame): boolean {
+    if (event.kind === "config") this.#configs.set(member!, event.config);
+    else if (event.kind === "stopped") this.#down.add(member!);
+    else if (event.kind === "role" || event.kind === "recovered") {
+      this.#down.delete(member!);
+      if (event.kind === "role" && event.role === "leader") this.#leaders.set(member!, event.term);
+      else this.#leaders.delete(member!);
+    } else if (event.kind === "operator" && event.facts) {
+      const action = event.facts, base = { ...HEALTHY_LINK, ...linkDelaysOf(plan) };
+      if (action.kind === "crash" || action.kind === "pause") this.#down.add(action.member);
+      if (action.kind === "resume") this.#down.delete(action.member);
+      if (isLinkAction(action)) {
+        this.#links = linksAfter(this.#links, action, { members: members.map(({ id }) => id), base });
+      }
+    } else return false;
+    return true;
+  }
+
+  #updateRibbon(atMs: number): void {
+    const terms = [...this.#leaders].filter(([id]) => this.#hasQuorum(id)).map(([, term]) => term);
+    const term = terms.length > 0 ? Math.max(...terms) : undefined;
+    if (this.line.spans.find(({ toMs }) => toMs === null)?.term === term) return;
+    const spans: LeaderSpan[] = this.line.spans.map((span) => ({ ...span, toMs: span.toMs ?? atMs }));
+    if (term !== undefined) spans.push({ fromMs: atMs, toMs: null, term });
+    this.line = { ...this.line, spans: spans.slice(-SPANS_MAX) };
+  }
+
+  #hasQuorum(leader: MemberId): boolean {
+    const { voters = [], votersOutgoing = [] } = this.#configs.get(leader) ?? {};
+    const answers = (id: MemberId) =>
+      !this.#down.has(id) && linkState(this.#links.cuts, leader, id) === "open";
+    return answers(leader) &&
+      [voters, votersOutgoing].every((all) =>
+        all.length === 0 || 2 * all.filter(answers).length > all.length
+      );
+  }
+}
