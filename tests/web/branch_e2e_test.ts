@@ -68,15 +68,12 @@ browserTest("the account of a saved session explains its writes", "site", async 
   await steadyLeader(page);
   await waitForAllMembers(page);
   await page.evaluate(() => flotilla.put("x", "1"));
-  // The simulated commit can take longer than the live one.
-  const untilMs = await page.evaluate(() => flotilla.run().nowMs) + 200;
-  await page.waitForFunction((untilMs) => flotilla.run().nowMs >= untilMs, untilMs);
   const path = await saveSession(page);
 
   await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles(path);
 
-  await accountOf(page).getByText("The recording starts here.").waitFor();
+  await page.getByText("This is a recording.").waitFor();
   await accountOf(page).getByText(/once [23] of 3 disks had it/).first().waitFor();
 });
 
@@ -99,9 +96,9 @@ async function saveSession(page: Page): Promise<string> {
   await page.getByRole("button", { name: "Share this moment" }).click();
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", { name: "Save the whole session" }).click(),
+    page.getByRole("button", { name: "Download this run" }).click(),
   ]);
-  await page.getByText("The session is saved as a file.").waitFor();
+  await page.getByText("The run is saved as a file.").waitFor();
   return await download.path();
 }
 

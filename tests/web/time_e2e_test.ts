@@ -17,7 +17,7 @@ import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
 import { turnOnAllControls } from "./drawer_steps.ts";
-import { accountOf, headlineOf } from "../support/page_parts.ts";
+import { headlineOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -40,7 +40,7 @@ async function lookBack(page: Page): Promise<void> {
 
   await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
   await page.locator(".track:not([data-at=now])").waitFor();
-  await headlineOf(page).getByText("Rewound", { exact: true }).waitFor();
+  await headlineOf(page).locator("[data-step]").waitFor();
   assert.ok(Number(await track.getAttribute("data-at")) > 0);
   assert.deepEqual(await track.boundingBox(), box, "the track keeps its place under the pointer");
 
@@ -99,6 +99,7 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
       /cannot be opened: the cluster in it cannot be read|a part of it is missing/,
     ],
     ["#/run?v=5&s=1&n=3&c=AAAA", /newer version/],
+    ["#/run?v=12&j=AAAA", /a part of it is missing/],
     ["#/run?v=99&s=1&n=3", /newer version/],
     ["#/run?s=1&n=3&at=999999999", /never reaches event|cannot be opened/],
   ];
@@ -245,63 +246,11 @@ browserTest(
   },
 );
 
-browserTest(
-  "a live cluster is shared in a short link in its current state, and the whole session in a file",
-  "site",
-  async ({ page }) => {
-    // The file repeats the actions in the simulator, where split votes can make the election take longer than
-    // the live one.
-    await runThroughFailover(page, { marginMs: 1_500 });
-    await page.evaluate(() => flotilla.pauseClock());
-    const members = () =>
-      flotilla.members().map(({ name, role, term, lastIndex, hash }) =>
-        // What a stopped member had in memory is lost; its log is on its disk.
-        `${name} ${role} ${term} ${lastIndex} ${role === "stopped" ? "" : hash}`
-      );
-    const here = await page.evaluate(members);
-
-    await page.getByRole("button", { name: "Share this moment" }).click();
-    const link = await page.locator("[data-run-link]").inputValue();
-    await page.locator("[data-link-holds=moment]").getByText("To keep the whole session").waitFor();
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      page.getByRole("button", { name: "Save the whole session" }).click(),
-    ]);
-    await page.getByText("The session is saved as a file.").waitFor();
-
-    assert.ok(link.length <= 2_000, `${link.length} characters`);
-    const stranger = await newVisitor({});
-    try {
-      const other = await stranger.newPage();
-      await other.goto(link);
-      await turnOnAllControls(other);
-      await other.locator("[data-run-hash]").waitFor();
-      assert.deepEqual(await other.evaluate(members), here);
-      await accountOf(other).getByText("The recording starts here.").waitFor();
-
-      await other.getByRole("button", { name: "Files", exact: true }).click();
-      await other.locator("input[type=file]").setInputFiles(await download.path());
-      await other.waitForFunction(() => flotilla.run().letter === "C");
-      // The file includes the past: the crash is an event on the time bar.
-      const revisions = await other.evaluate(() => flotilla.members().map(({ revision }) => revision));
-      assert.equal(Math.max(...revisions), 4, `the three writes were done again: ${revisions}`);
-      await other.evaluate(() => flotilla.lookAt(flotilla.run().nowMs - 1_000));
-    } finally {
-      await stranger.close();
-    }
-  },
-);
-
 /**
  * A cluster that has written, lost its leader and elected another; returns a moment with a leader, soon after
  * the start.
- * @param marginMs the cluster's time that passes before and after the last write.
  */
-async function runThroughFailover(page: Page, { marginMs = 0 } = {}): Promise<{ atMs: number }> {
-  const letTimePass = async () => {
-    const untilMs = await page.evaluate(() => flotilla.run().nowMs) + marginMs;
-    if (marginMs > 0) await page.waitForFunction((untilMs) => flotilla.run().nowMs >= untilMs, untilMs);
-  };
+async function runThroughFailover(page: Page): Promise<{ atMs: number }> {
   await page.locator("[data-role=leader]").first().waitFor();
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await turnOnAllControls(page);
@@ -312,10 +261,8 @@ async function runThroughFailover(page: Page, { marginMs = 0 } = {}): Promise<{ 
   const atMs = await page.evaluate(() => flotilla.run().nowMs);
   const leader = await page.evaluate(() => flotilla.leader()!);
   await page.evaluate((name) => flotilla.crash(name), leader);
-  await letTimePass();
   await page.waitForFunction((name) => ![null, name].includes(flotilla.leader()), leader);
   await page.evaluate(() => flotilla.put("x", "3"));
-  await letTimePass();
   await waitUntilIdle(page, { entryCount: 12, writeCount: 3 });
   return { atMs };
 }

@@ -67,8 +67,8 @@ const label = $derived.by(() => {
   if (narrow) return { x: width - 6, y: height - 6, anchor: "end", room: width - 12 } as const;
   const right = width - playheadX - 18;
   return right >= Math.min(playheadX, 240)
-    ? ({ x: playheadX + 12, y: 14, anchor: "start", room: right } as const)
-    : ({ x: playheadX - 12, y: 14, anchor: "end", room: playheadX - 18 } as const);
+    ? ({ x: playheadX + 12, y: Math.min(14, Y - 20), anchor: "start", room: right } as const)
+    : ({ x: playheadX - 12, y: Math.min(14, Y - 20), anchor: "end", room: playheadX - 18 } as const);
 });
 const seconds = (ms: number) => (ms / 1000).toFixed(3);
 

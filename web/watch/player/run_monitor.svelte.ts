@@ -62,7 +62,7 @@ export class RunMonitor {
       const { stopAt } = this;
       const page = this.#page;
       this.#player.pause();
-      page.notice = () => page.text.runs.stoppedAt(page.text.runs.stops[stopAt]);
+      page.inform(() => page.text.runs.stoppedAt(page.text.runs.stops[stopAt]));
     }
     const { runs } = this.#player;
     if (fresh.length > 0 && runs.divergence === null) runs.findDivergence();

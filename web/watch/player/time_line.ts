@@ -2,7 +2,7 @@
 // same however the run was reached.
 
 import type { MemberId, Term } from "#core/base/ids.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
+import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/link_changes.ts";
 import { HEALTHY_LINK, linkState } from "#core/cluster/links.ts";
@@ -31,10 +31,10 @@ export function timeLineOf(lane: Lane): TimeLine {
   const next = fold?.last ? archive.lastIndexOf(fold.last) + 1 : 0;
   if (fold === undefined || (next === 0 && archive.length > 0)) {
     const origin = rootOf(lane).cluster.origin ?? null;
-    const startMs = origin?.members[0]?.viewAtMs ?? archive[0]?.atMs ?? lane.cluster.now();
+    const startMs = origin?.members[0]?.viewAtMs ?? archive.find((one) => !isClockEvent(one))?.atMs ?? lane.cluster.now();
     folds.set(lane, fold = new Fold(startMs, origin));
   }
-  fold.take(archive.slice(next).filter(({ atMs }) => atMs <= settledMs), frame);
+  fold.take(archive.slice(next).filter((one) => one.atMs <= settledMs && !isClockEvent(one)), frame);
   return fold.line;
 }
 

@@ -65,7 +65,7 @@ const carried = $derived.by(
   }),
 );
 /** The distance from the message's centre to its decorations. */
-const reach = $derived((carried ? 28 : 13) * markScale);
+const reach = $derived(carried ? 28 * markScale : 13 * size);
 let tail: SVGPathElement | undefined = $state();
 
 const fly = (node: SVGGElement) =>
