@@ -32,6 +32,8 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/command/install_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/live_lessons_e2e_test.ts", args: ["--all"] },
+  { file: "tests/player/walk_e2e_test.ts", args: ["--all"] },
+  { file: "tests/player/walk_slow_test.ts", args: ["--all"] },
   { file: "tests/setup/life_e2e_test.ts", args: ["--all"] },
   { file: "tests/setup/procedures/procedures_e2e_test.ts", args: ["--all"] },
   { file: "tests/tcp/storm_e2e_test.ts", args: ["--all"] },

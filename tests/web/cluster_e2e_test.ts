@@ -318,24 +318,6 @@ async function leadsByElection(page: Page, name: string): Promise<void> {
 }
 
 browserTest(
-  "a stopped clock stops everything, and an action reports it instead of hanging",
-  "harness",
-  async ({ page }) => {
-    await openFast(page);
-    await waitForLeader(page);
-    await page.evaluate(() => harness.cluster!.pauseClock());
-    const stoodAtMs = await page.evaluate(() => harness.cluster!.now());
-
-    const refusal = await page.evaluate(() => harness.put("k", "v").then(String, String));
-
-    assert.match(refusal, /the clock is paused/);
-    assert.equal(await page.evaluate(() => harness.cluster!.now()), stoodAtMs);
-    await page.evaluate(() => harness.cluster!.resumeClock());
-    assert.ok((await page.evaluate(() => harness.put("k", "w"))).revision >= 2);
-  },
-);
-
-browserTest(
   "a page that hangs or is hidden stops the clock, and the missed time is not made up",
   "harness",
   async ({ page }) => {

@@ -135,6 +135,12 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
     await visitor.see("[data-outcome=continue]", "Site C fails");
   },
 
+  async "a recording from another engine tells its story"(visitor) {
+    await visitor.go(Deno.readTextFileSync("tests/player/format_12/link_undo.txt").trim());
+    await visitor.see("[data-section]", "You wrote x=5");
+    await visitor.see("[data-outcome=discard]", "discarded x=3");
+  },
+
   async "a moment opens its run"(visitor) {
     await visitor.go("#/moments");
     await visitor.click("[data-moment=figure-7] a, a[data-moment=figure-7]");

@@ -11,8 +11,9 @@ import type { Flight } from "#core/cluster/frame.ts";
 import { clientUrlsOf, clusterIdOf, initialMembers } from "#core/cluster/identity.ts";
 import { founders } from "#core/cluster/member_list.ts";
 import { asStoredCluster } from "#workers/browser/live/cluster_store.ts";
-import { EVENT_COUNT_MAX, EventLog } from "#workers/browser/event_log.ts";
+import { EventLog } from "#workers/browser/event_log.ts";
 import type { NetworkState } from "#workers/browser/live/link_state.ts";
+import { EVENT_COUNT_MAX } from "#core/cluster/events.ts";
 
 Deno.test("a cluster of nine has nine ids, and valid addresses", () => {
   const members = initialMembers(9);

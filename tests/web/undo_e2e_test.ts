@@ -19,7 +19,7 @@ browserTest("an action in the past can be undone", "site", async ({ page }) => {
   await steadyLeader(page);
   await page.evaluate(() => flotilla.put("k", "v"));
   await page.keyboard.press(",");
-  await headlineOf(page).getByText("Rewound", { exact: true }).waitFor();
+  await headlineOf(page).locator("[data-step]").waitFor();
   await page.keyboard.press("x");
   await page.locator("[data-role=stopped]").waitFor();
 

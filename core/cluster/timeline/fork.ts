@@ -63,16 +63,15 @@ export function forkOf(moment: LiveMoment): ClusterSimState {
   const prng = new Prng(forkSeed(plan.seed, nowMs));
   const planned: PlannedEvent<SavedEvent>[] = [];
   const happen = (atMs: number, event: SavedEvent): void => {
-    planned.push({ atMs: Math.max(nowMs, Math.round(atMs)), order: planned.length, event });
+    // The branch begins after all events of its first millisecond, so that an action there replays alike.
+    planned.push({ atMs: Math.max(nowMs + 1, Math.round(atMs)), order: planned.length, event });
   };
   const slots = moment.members.map((forked) => ({
     ...slotOf(forked, { plan, nowMs, prng, happen }),
     ...silentPeersOf(forked, moment),
   }));
   for (const { from, to, frame, deliverAtMs } of moment.frames) {
-    // The branch begins after all events of its first millisecond, so a message in flight arrives in the next
-    // at the earliest.
-    happen(Math.max(nowMs + 1, deliverAtMs), { kind: "frame", from, to, frame });
+    happen(deliverAtMs, { kind: "frame", from, to, frame });
   }
   const state: ClusterSimState = {
     queue: { planned, nowMs, nextOrder: planned.length },

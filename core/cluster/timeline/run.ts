@@ -179,6 +179,7 @@ export class SimRun {
    */
   advanceTo(ms: number): void {
     const untilMs = Math.floor(ms);
+    if (untilMs > this.#nowMs) this.#finishInstant();
     while (this.#violation === null && this.#nowMs < untilMs) {
       this.#runTo(Math.min(this.#dueMs(), untilMs));
       this.#doDue();
@@ -191,6 +192,7 @@ export class SimRun {
    */
   advanceToEvent(number: number, limitMs = 3_600_000): boolean {
     const untilMs = this.#nowMs + limitMs;
+    if (this.#eventNumber < number) this.#finishInstant();
     let pace = { ms: this.#nowMs, events: this.#eventNumber };
     while (this.#eventNumber < number) {
       if (this.#violation !== null || this.#nowMs >= untilMs) return false;
@@ -304,6 +306,11 @@ export class SimRun {
     } catch (error) {
       this.#reportViolation(error);
     }
+  }
+
+  /** A branch can begin between two actions of one instant. No event may come between them. */
+  #finishInstant(): void {
+    if (this.#actions[this.#actionCount - 1]?.atMs === this.#nowMs) this.#doDue();
   }
 
   #doDue(): void {

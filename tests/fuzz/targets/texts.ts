@@ -181,6 +181,15 @@ export const TEXT_TARGETS: readonly Target[] = [
     },
   },
   {
+    name: "recording",
+    seeds: () => [Deno.readFileSync(new URL("../../player/format_12/file_short.txt", import.meta.url))],
+    mutators: [mutateJson],
+    run: (bytes) => {
+      const reading = readRunText(fromUtf8(bytes));
+      return reading.kind === "run" && openRun(reading.file).kind === "open";
+    },
+  },
+  {
     name: "run_text",
     seeds: () => [utf8(runFileToText(fileOf(sampleRun()))), utf8(runFileToText(RUN_WITH_CODE))],
     mutators: [mutateJson],

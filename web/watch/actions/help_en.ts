@@ -37,8 +37,8 @@ export const helpEn = {
       title: "Time",
       rows: [
         ["Space", "pause, resume"],
-        [",  .", "previous, next event"],
-        ["Shift ,  .", "previous, next notable event"],
+        ["←  →", "step back, forward"],
+        ["Shift ←  →", "previous, next notable event"],
         ["N", "back to the present; in a lesson: show me"],
         ["F", "branch here"],
         ["Q", "ask what can happen next"],

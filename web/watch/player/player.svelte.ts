@@ -46,6 +46,8 @@ export class Player {
   #unsubscribe: () => void = () => {};
   /** In the past: whether "Now" and a new branch play on. */
   #playsOn = false;
+  /** The clock is paused only for `whileStill`. */
+  #isHeld = false;
   #settlingCount = 0;
   #isSettling = $state(false);
   /** The steps that were asked for since another control was used. */
@@ -194,20 +196,31 @@ export class Player {
    * @param isExact the branch begins at this very moment, even if live members are past it, and is paused.
    */
   async branch(whenMs = this.now(), isExact = false): Promise<void> {
-    const { cluster } = this.lane, { members } = this.frame, wasPlaying = this.state === "playing";
-    const isPaused = isExact || !this.#isMeantToPlay;
+    const { cluster } = this.lane, { members } = this.frame;
+    const isPaused = () => isExact || !this.#isMeantToPlay;
     const atMs = isExact ? whenMs : Math.min(whenMs, cluster.span?.toMs ?? whenMs);
     this.#takeControl();
     if (this.#playhead.isMoving) this.#playhead.seek(whenMs).catch(() => {});
-    // Workers must stand still, or the branch would have steps whose events it lacks.
-    const stops = wasPlaying && cluster.drain !== undefined;
-    if (stops) cluster.pauseClock();
-    const done: Promise<void> = this.runs.branch({ atMs, members, isExact, isPaused }).finally(() => {
-      if (this.#pendingBranch?.done === done) this.#pendingBranch = null;
-      if (stops && this.lane.cluster === cluster) cluster.resumeClock();
-    });
+    const done: Promise<void> = this.whileStill(() => this.runs.branch({ atMs, members, isExact, isPaused }))
+      .finally(() => {
+        if (this.#pendingBranch?.done === done) this.#pendingBranch = null;
+      });
     this.#pendingBranch = { done, signal: this.runs.signal };
     await done;
+  }
+
+  /** Holds live members for the time of some work. A copy of running ones would have steps whose events it lacks. */
+  async whileStill<T>(work: () => Promise<T>): Promise<T> {
+    const { lane } = this;
+    if (this.kind !== "live" || this.state !== "playing") return await work();
+    this.#isHeld = true;
+    lane.cluster.pauseClock();
+    try {
+      return await work();
+    } finally {
+      if (this.#isHeld && this.isOnStage(lane)) lane.cluster.resumeClock();
+      this.#isHeld = false;
+    }
   }
 
   /** The branch that is being made for the stage's current holder. */
@@ -292,7 +305,7 @@ export class Player {
   // --- Internals
 
   get #isMeantToPlay(): boolean {
-    return this.isPast ? this.#playsOn : this.state === "playing";
+    return this.isPast ? this.#playsOn : this.#isHeld || this.state === "playing";
   }
 
   /** Cancels the steps that are under way. */
@@ -302,7 +315,7 @@ export class Player {
   }
 
   async #stop(): Promise<void> {
-    this.#playsOn = false;
+    this.#playsOn = this.#isHeld = false;
     this.lane.cluster.pauseClock();
     if (this.#playhead.isMoving) await this.#playhead.seek(this.now());
     else if (!this.isPast && this.lane.cluster.drain) await this.#settle(this.lane.cluster.drain());

@@ -43,7 +43,8 @@ export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   readonly atMs: number;
   /** The branch begins at this very moment, even if live members are past it. */
   readonly isExact: boolean;
-  readonly isPaused: boolean;
+  /** Asked when the branch is ready, since the visitor can pause meanwhile. */
+  isPaused(): boolean;
 }
 
 /**
@@ -106,6 +107,7 @@ export class Runs {
       ),
       this.signal,
     );
+    const pauses = isPaused();
     // Another branch may have taken the stage meanwhile, and must not run on unseen.
     for (const { cluster } of [parent, this.lane]) cluster.pauseClock();
     const startMs = run.nowMs;
@@ -113,7 +115,7 @@ export class Runs {
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
       new SimCluster((listener) => run.branch(listener), before, members);
     cluster.speed(scale);
-    if (isPaused) cluster.pauseClock();
+    if (pauses) cluster.pauseClock();
     this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs, startMs }));
   }
 

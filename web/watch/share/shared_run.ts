@@ -25,10 +25,7 @@ export interface RunLink {
 
 export async function sharedRun(player: Player): Promise<SharedRun> {
   const { lane } = player, root = rootOf(lane).cluster;
-  // Workers must stand still, or the recording would have steps whose events it lacks.
-  const stops = player.kind === "live" && player.state === "playing";
-  if (stops) lane.cluster.pauseClock();
-  try {
+  return await player.whileStill(async () => {
     const run = await player.branchAt(player.now());
     const file = { ...fileOf(run), ...pressesIn(run, lane.cluster.archive) };
     if (run.from === null || root.recordedUntil === undefined) return { run, file, isWhole: true };
@@ -39,9 +36,7 @@ export async function sharedRun(player: Player): Promise<SharedRun> {
     const past = await root.recordedUntil(endMs);
     const live = past && writeRecording({ ...past, plan: run.plan, events, endMs });
     return { run, file: { ...file, ...(live && { live }) }, isWhole: live !== null };
-  } finally {
-    if (stops && player.isOnStage(lane)) lane.cluster.resumeClock();
-  }
+  });
 }
 
 /** A link to the whole run if that fits, or else to its last moment alone. Null if neither does. */

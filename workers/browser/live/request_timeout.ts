@@ -22,7 +22,9 @@ export async function withTimeout<T>(
   let watch: ReturnType<typeof setInterval> | undefined;
   const timeout = new Promise<never>((_, reject) => {
     watch = setInterval(() => {
-      if (clock().now() > deadlineMs) reject(new Error(ETCD_ERRORS.timeout.message));
+      if (!clock().record.paused && clock().now() > deadlineMs) {
+        reject(new Error(ETCD_ERRORS.timeout.message));
+      }
     }, POLL_MS);
   });
   try {

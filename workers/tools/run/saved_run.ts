@@ -104,6 +104,13 @@ export async function playShared(
     `${plan.size} members, ${plan.profile} timing, ${plan.rules} rules, seed ${
       plan.seed.toString(16)
     }, ${actions.length} actions`,
+    ...(file.live
+      ? [
+        `recorded live until ${file.live.recording.endMs} ms, with ${
+          file.live.replay.events.filter(({ member }) => member === null).length
+        } earlier actions`,
+      ]
+      : []),
     `event ${run.eventNumber} at ${run.nowMs} ms, hash ${run.hash}`,
     ...rows,
     ...(run.violation === null
