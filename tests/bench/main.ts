@@ -10,6 +10,7 @@ await runSections({
   page: import.meta.resolve("./page_bench.ts"),
   rooms: import.meta.resolve("./light_pages_bench.ts"),
   memory: import.meta.resolve("./memory_bench.ts"),
+  recording: import.meta.resolve("./recording_bench.ts"),
   tcp,
   cold,
   growth: import.meta.resolve("./growth_bench.ts"),
