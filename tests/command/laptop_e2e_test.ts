@@ -1,3 +1,4 @@
+/// <reference lib="dom" />
 // A fresh clone on a machine with only Node, and commands pasted into macOS's shell. .ci/laptop runs the
 // quick tier under similar conditions.
 
@@ -6,6 +7,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { shellWord } from "#core/base/shell_word.ts";
 import denoJson from "../../deno.json" with { type: "json" };
+import { newVisitor } from "../support/browser.ts";
 import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { runTask } from "../support/task.ts";
@@ -13,6 +15,8 @@ import { withBench } from "../support/tools.ts";
 import { pastedCommands, pasteHazards } from "./pasted_commands.ts";
 import { UserMachine } from "./user_machine.ts";
 
+const ADDRESS = /Local: +(http\S+)\n/;
+const DOWNLOAD_MS_MAX = 600_000;
 const OFFLINE = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
 
 /** Starts a cluster, and pastes the commands that it suggests. */
@@ -23,61 +27,75 @@ const FOLLOW_HINTS = `
   until grep -q 'Watch it: *http' ../log; do kill -0 $! && [ $SECONDS -lt 120 ] || { cat ../log; exit 1; }; sleep 0.1; done
   sed -nE 's/^(Write to|Break) it: +(.*)/\\2 \\&\\& echo "\\1: $?"/p' ../log | setsid -w zsh -f -i 2>&1`;
 
-toolTest([LINUX, "git", "zsh"], "a fresh clone needs only Node, and the network only once", async (test) => {
-  const machine = new UserMachine();
-  try {
-    await machine.cloneSources();
-    await machine.run("mv clone 'my clone'");
+toolTest(
+  [LINUX, "chromium", "git", "zsh"],
+  "a fresh clone needs only Node, and the network only once",
+  async (test) => {
+    const machine = new UserMachine();
+    try {
+      await machine.cloneSources();
+      await machine.run("mv clone 'my clone'");
 
-    await test.step("without npm, a first run says where to get Deno", async () => {
-      const { code, output } = await machine.start("PATH=$PWD bin/node my*/bin/flotilla.cjs sizing").ended;
+      await test.step("without npm, a first run says where to get Deno", async () => {
+        const { code, output } = await machine.start("PATH=$PWD bin/node my*/bin/flotilla.cjs sizing").ended;
 
-      assert.equal(code, 1);
-      assert.match(output, /^flotilla: Deno was not found; install it from \S+\n$/);
-    });
+        assert.equal(code, 1);
+        assert.match(output, /^flotilla: Deno was not found; install it from \S+\n$/);
+      });
 
-    await test.step("a first run without a network says what it needs", async () => {
-      const { code, output } = await machine.start(`cd my*; ${OFFLINE} ./flotilla sizing`).ended;
+      await test.step("a first run without a network says what it needs", async () => {
+        const { code, output } = await machine.start(`cd my*; ${OFFLINE} ./flotilla sizing`).ended;
 
-      assert.equal(code, 1);
-      assert.match(output, /\nflotilla: .*the first run needs the network.*\n$/);
-    });
+        assert.equal(code, 1);
+        assert.match(output, /\nflotilla: .*the first run needs the network.*\n$/);
+      });
 
-    await test.step("the first npm start is quiet, and leaves out the test tools", async () => {
-      const start = machine.start("cd my*; exec npm start -- --port 0");
-      // A download can take longer than `printed` waits.
-      let hasEnded = false;
-      void start.ended.then(() => hasEnded = true);
-      while (!hasEnded && !/Local/.test(start.output)) await start.printed(/Local/).catch(() => {});
-      const { output } = await start.kill("SIGTERM");
+      const start = machine.start("cd my*; NO_COLOR=1 exec npm start -- --port 0");
+      await test.step("the first npm start is quiet, and leaves out the test tools", async () => {
+        await start.printed(ADDRESS, DOWNLOAD_MS_MAX);
 
-      assert.match(output, /Local.*http:/);
-      assert.ok(output.split("\n").length <= 20, output);
-      assert.equal(existsSync(`${machine.root}/my clone/node_modules/playwright-core`), false);
-    });
+        assert.ok(start.output.split("\n").length <= 20, start.output);
+        assert.equal(existsSync(`${machine.root}/my clone/node_modules/playwright-core`), false);
+      });
 
-    await test.step("offline, bin/etcd runs, and so does a command printed in another folder", async () => {
-      assert.match(await machine.run(`${OFFLINE} my*/bin/etcd --version`), /^etcd Version/);
-      const [, printed] = /^usage: (.* sizing) /.exec(
-        await machine.run(`${OFFLINE} my*/flotilla sizing --help`),
-      )!;
-      assert.match(await machine.run(`${OFFLINE} ${printed} 3+2`), /Survives/);
-    });
+      await test.step("its page shows a leader, and then an edit of a component's style", async () => {
+        await using context = await newVisitor({});
+        const page = await context.newPage();
+        await page.goto(ADDRESS.exec(start.output)![1]!);
+        await page.locator("[data-role=leader]").first().waitFor();
 
-    await test.step("offline, with a dead proxy and a closed folder on the PATH, a cluster's hints work", async () => {
-      Deno.writeTextFileSync(`${machine.root}/hints.sh`, FOLLOW_HINTS);
+        const file = `${machine.root}/my clone/web/app/shell/Notice.svelte`,
+          source = Deno.readTextFileSync(file);
+        Deno.writeTextFileSync(file, source.replace("<style>", "$&:global(body) { word-spacing: 7px }"));
 
-      const output = await machine.run(
-        `cd my*; ${OFFLINE} unshare --map-user=1000 bash ../hints.sh; rmdir ../closed`,
-      );
+        await page.waitForFunction(() => getComputedStyle(document.body).wordSpacing === "7px");
+      });
+      await start.kill("SIGTERM");
+      await machine.run("cd my*; git checkout -q web");
 
-      assert.match(output, /Write to: 0[^]*Break: 0/);
-      assert.equal(await machine.run("cd my*; git status --short"), "");
-    });
-  } finally {
-    await machine.bench.dispose();
-  }
-});
+      await test.step("offline, bin/etcd runs, and so does a command printed in another folder", async () => {
+        assert.match(await machine.run(`${OFFLINE} my*/bin/etcd --version`), /^etcd Version/m);
+        const [, printed] = /^usage: (.* sizing) /m.exec(
+          await machine.run(`${OFFLINE} my*/flotilla sizing --help`),
+        )!;
+        assert.match(await machine.run(`${OFFLINE} ${printed} 3+2`), /Survives/);
+      });
+
+      await test.step("offline, with a dead proxy and a closed folder on the PATH, a cluster's hints work", async () => {
+        Deno.writeTextFileSync(`${machine.root}/hints.sh`, FOLLOW_HINTS);
+
+        const output = await machine.run(
+          `cd my*; ${OFFLINE} unshare --map-user=1000 bash ../hints.sh; rmdir ../closed`,
+        );
+
+        assert.match(output, /Write to: 0[^]*Break: 0/);
+        assert.equal(await machine.run("cd my*; git status --short"), "");
+      });
+    } finally {
+      await machine.bench.dispose();
+    }
+  },
+);
 
 toolTest(
   [LINUX, "zsh"],

@@ -103,7 +103,7 @@ export class MemberProcess {
   }
 
   /** Resolves when the output matches; rejects when the process ends first. */
-  printed(pattern: RegExp): Promise<void> {
+  printed(pattern: RegExp, timeoutMs = TIMEOUT_MS): Promise<void> {
     return new Promise((resolve, reject) => {
       const finish = (done: () => void) => {
         clearTimeout(timer);
@@ -116,7 +116,7 @@ export class MemberProcess {
         if (pattern.test(this.#output)) finish(resolve);
         else if (this.#isOver) fail("the member ended");
       };
-      const timer = setTimeout(() => fail(`${TIMEOUT_MS} ms passed`), TIMEOUT_MS);
+      const timer = setTimeout(() => fail(`${timeoutMs} ms passed`), timeoutMs);
       this.#onOutput.add(check);
       check();
     });
