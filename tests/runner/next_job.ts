@@ -29,8 +29,9 @@ export function slotCount(cores: number): number {
 }
 
 export function nextJob({ queue, ready, running, cores, load }: PoolState): Job | undefined {
-  // Once no CPU-bound job is left to use the idle time, allow another browser.
-  const hasIdleCpu = running.some(isBrowser) && [...queue, ...running].every(({ waits }) => waits);
+  // Once no CPU-bound job is left to use the idle time, allow another browser if there is such time.
+  const hasIdleCpu = load < cores && running.some(isBrowser) &&
+    [...queue, ...running].every(({ waits }) => waits);
   const slotLimit = load > LOAD_PER_CORE_MAX * cores
     ? Math.ceil(slotCount(cores) / 2)
     : slotCount(cores) + (hasIdleCpu ? BROWSER_SLOTS : 0);

@@ -66,7 +66,8 @@ Deno.test("search jobs use one core while mostly idle jobs run, and all cores af
   assert.equal(nextOnTwoCores([SEARCH, SEARCH], [SEARCH]), undefined);
 });
 
-Deno.test("a third browser starts when no search jobs remain", () => {
+Deno.test("a third browser starts only when no search jobs remain and a core is idle", () => {
+  assert.equal(nextOnTwoCores([BROWSER, BROWSER], [BROWSER], { load: 2 }), undefined);
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, SEARCH], [BROWSER]), undefined);
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, MEMBERS], [BROWSER]), "browser");
   assert.equal(nextOnTwoCores([BROWSER, BROWSER, BROWSER], [BROWSER]), undefined);

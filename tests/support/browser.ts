@@ -1,5 +1,5 @@
 // Browser tests: a site built as it ships, served under a strict Content-Security-Policy, opened in a real
-// Chromium. One browser for each test file. Each test finds a page without any storage (shared_page.ts).
+// Chromium. One browser for each test file. Each test gets a new context, and leaves a trace if it fails.
 //
 // Any error of a page (an uncaught error, a refused script, a console error) fails its test, even if the page
 // still works. Tests always wait for something that the page shows, with a time limit.
@@ -13,8 +13,7 @@
 //   ignore case, so short ones need `exact`.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.
 // - The page is laid out but not painted. Before a screenshot, run `document.adoptedStyleSheets = []` in it.
-// - Tests share one page. `addInitScript`, `route` and `newPage` cost the next test a new window, which takes
-//   a second.
+// - Read the page with `assertShown` (shown.ts) or a locator's `waitFor`, which both wait.
 
 import { cp } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
@@ -27,7 +26,8 @@ import {
 } from "playwright-core";
 import { CHROMIUM_FLAGS, CJK_FONT, SHORT_VISIT_FLAGS, TEST_BROWSER } from "./chromium.ts";
 import { isFile } from "./programs.ts";
-import { openContext, type PageChanges, SharedPages, STEP_MS_MAX } from "./shared_page.ts";
+import { openContext, type PageChanges, STEP_MS_MAX } from "./browser_context.ts";
+import { keepTrace, startTrace } from "./traces.ts";
 
 /** Longest time of a whole test. Calls of `evaluate` have no time limit of their own. */
 const TEST_MS_MAX = 240_000;
@@ -71,7 +71,7 @@ export function browserTest(name: string, opened: Opened, run: (test: BrowserTes
     // The browser outlives each test and is closed with its file.
     sanitizeOps: false,
     sanitizeResources: false,
-    fn: () => runInBrowser(opened, run),
+    fn: () => runInBrowser(name, opened, run),
   });
 }
 
@@ -114,9 +114,6 @@ let browser: Promise<Browser> | null = null;
  * behind if frames are more than 120 ms apart.
  */
 const FRAME_MS = 80;
-const throttledPages = new SharedPages(VISITOR, { frameMs: FRAME_MS });
-/** The clock of scripted clusters advances with the frames. */
-const scripted = new SharedPages(VISITOR, { frameMs: 0 });
 const servers = new Map<SiteName, Promise<StaticServer>>();
 
 export interface StaticServer {
@@ -160,7 +157,7 @@ export async function visit<T>(site: SiteName, run: (page: Page, url: string) =>
   }
 }
 
-/** A context for what the shared pages lack, such as touch or service workers. The caller closes it. */
+/** A context for what a test's own lacks, such as touch or service workers. The caller closes it. */
 export async function newVisitor(
   options: BrowserContextOptions,
   changes: Partial<PageChanges> = {},
@@ -176,45 +173,43 @@ export async function withVisitor(
   run: (page: Page, url: string) => Promise<void>,
 ): Promise<void> {
   const { url } = await servers.get(site)!;
-  const visit = await throttledPages.take((await browser)!, url);
-  let isDone = false;
-  try {
-    listenForComplaints(visit.page, complaints);
-    await run(visit.page, url);
-    isDone = true;
-  } finally {
-    await throttledPages.giveBack(visit, isDone);
-  }
+  await using context = await newVisitor({});
+  const page = await context.newPage();
+  listenForComplaints(page, complaints);
+  await run(page, url);
 }
 
-async function runInBrowser(opened: Opened, run: (test: BrowserTest) => Promise<void>): Promise<void> {
+async function runInBrowser(
+  name: string,
+  opened: Opened,
+  run: (test: BrowserTest) => Promise<void>,
+): Promise<void> {
   const site = opened === "blank" ? "site" : opened;
   if (!servers.has(site)) servers.set(site, serve(site));
   const { url } = await servers.get(site)!;
   browser ??= launch(SHORT_VISIT_FLAGS);
-  const pages = opened === "scripted" ? scripted : throttledPages;
-  const visit = await pages.take(await browser, url);
-  const { page, context } = visit;
+  // The clock of scripted clusters advances with the frames.
+  await using context = await newVisitor({}, opened === "scripted" ? { frameMs: 0 } : {});
+  await startTrace(context, name);
+  const page = await context.newPage();
   const complaints: string[] = [];
   const { promise: tooLong, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => reject(new Error(`still not done after ${TEST_MS_MAX} ms`)), TEST_MS_MAX);
-  let isDone = false;
   try {
     listenForComplaints(page, complaints);
     if (opened === "site" || opened === "harness") await page.goto(url);
     if (opened === "site") await page.waitForFunction(() => "help" in Reflect.get(globalThis, "flotilla"));
     await Promise.race([run({ page, context, url, complaints }), tooLong]);
-    isDone = true;
+    if (complaints.length > 0) throw new Error(`the page complained:\n${complaints.splice(0).join("\n")}`);
   } catch (error) {
     if (complaints.length > 0) console.error(`the page complained:\n${complaints.join("\n")}`);
     const shown = await page.locator("body").innerText({ timeout: 2_000 }).catch(() => null);
     if (shown) console.error(`the page showed: ${shown.replace(/\s+/g, " ").slice(0, SHOWN_LENGTH_MAX)}`);
+    await keepTrace(context, name);
     throw error;
   } finally {
     clearTimeout(timer);
-    await pages.giveBack(visit, isDone);
   }
-  if (complaints.length > 0) throw new Error(`the page complained:\n${complaints.join("\n")}`);
 }
 
 /** The folder of the sites that all files of a test run share; a file that is run alone builds its own. */

@@ -3,7 +3,7 @@
 // that has waited for one part cannot read another part just once.
 
 import assert from "node:assert/strict";
-import { STEP_MS_MAX } from "./shared_page.ts";
+import { STEP_MS_MAX } from "./browser_context.ts";
 
 const POLL_MS = 40;
 

@@ -26,7 +26,7 @@ export function layoutFaults(): string[] {
     readonly isRound: boolean;
   }
 
-  // Most tests make the whole page transparent. (shared_page.ts)
+  // Most tests make the whole page transparent. (browser_context.ts)
   const adopted = document.adoptedStyleSheets;
   document.adoptedStyleSheets = [];
 

@@ -83,7 +83,7 @@ export async function violationsOf(page: Page, selector: string): Promise<readon
     await page.evaluate(await Deno.readTextFile(source));
   }
   return await page.evaluate(async (part) => {
-    // Colours are compared as they are seen; most tests make the whole page transparent. (shared_page.ts)
+    // Colours are compared as they are seen; most tests make the whole page transparent. (browser_context.ts)
     const adopted = document.adoptedStyleSheets;
     document.adoptedStyleSheets = [];
     const look = async () => (await axe.run(part, { resultTypes: ["violations"] })).violations;
