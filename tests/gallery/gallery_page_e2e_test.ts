@@ -27,7 +27,7 @@ browserTest(
 
     await page.locator("[data-rule=oneVotePerTerm] a").click();
     await page.waitForSelector("[data-open=oneVotePerTerm]");
-    assert.equal(await page.locator("[data-act=run]").isDisabled(), true, "nothing runs before a guess");
+    await assertShown(() => page.locator("[data-act=run]").isDisabled(), true, "nothing runs before a guess");
     await page.locator('[data-open] input[value="A"]').check();
     await page.locator("[data-act=run]").click();
     await page.waitForSelector("[data-rule-band=oneVotePerTerm]");
@@ -49,8 +49,8 @@ browserTest(
 
     await page.locator("[data-rule-band] a").click();
     await page.waitForSelector("[data-rule=oneVotePerTerm][data-seen=true]");
-    assert.equal(
-      await page.locator('[data-open] input[value="A"]').isDisabled(),
+    await assertShown(
+      () => page.locator('[data-open] input[value="A"]').isDisabled(),
       true,
       "a guess is made once",
     );

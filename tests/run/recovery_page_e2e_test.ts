@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { printProcedure } from "#core/etcd/procedures/procedures.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -44,12 +45,12 @@ browserTest(
     await steps.locator("summary").click();
     await evidence.getByText("Checked against etcd 3.5.30").click();
 
-    assert.deepEqual(
-      await steps.locator("pre").allInnerTexts(),
+    await assertShown(
+      () => steps.locator("pre").allInnerTexts(),
       printProcedure("restore", "en").steps.map(({ command }) => command),
     );
-    assert.match(
-      await evidence.locator("pre").innerText(),
+    await assertShown(
+      () => evidence.locator("pre").innerText(),
       /flotilla run lesson:guide\/recover --etcd etcd$/,
     );
   },

@@ -7,6 +7,7 @@ import { TUTORIALS } from "#core/etcd/setup/mod.ts";
 import { formToQuery, resized } from "#web/pages/setup/form.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
+import { assertShown } from "../support/shown.ts";
 
 browserTest(
   "the tutorial's machines become its commands; localhost causes a warning, is underlined and can be corrected",
@@ -21,17 +22,20 @@ browserTest(
     await peer.fill("http://localhost:2380");
 
     await page.getByText("etcd0 and etcd1 cannot reach etcd2.").waitFor();
-    assert.equal(await page.locator("[data-cluster-id]").getAttribute("data-cluster-id"), "eb86ae09b666c59");
+    await assertShown(
+      () => page.locator("[data-cluster-id]").getAttribute("data-cluster-id"),
+      "eb86ae09b666c59",
+    );
     // In the machine's own three flags, and in every machine's list: 2 + 3 for etcd2, one each for the
     // others.
-    assert.equal(await page.locator("pre u").count(), 5);
+    await assertShown(() => page.locator("pre u").count(), 5);
     await page.getByRole("button", { name: "Use 10.0.1.12" }).click();
-    assert.equal(await peer.inputValue(), "http://10.0.1.12:2380");
+    await assertShown(() => peer.inputValue(), "http://10.0.1.12:2380");
     assert.equal(await page.locator("pre u").count(), 0);
 
     await page.getByRole("button", { name: "4 members, 1 can fail" }).click();
     await page.getByText("4 members tolerate only 1 failure, the same as 3.").waitFor();
-    assert.equal(await page.getByLabel("Name, machine 4").inputValue(), "etcd3");
+    await assertShown(() => page.getByLabel("Name, machine 4").inputValue(), "etcd3");
     await page.getByRole("button", { name: "3 members, 1 can fail" }).click();
 
     await page.getByRole("button", { name: "systemd units" }).click();
@@ -70,10 +74,10 @@ browserTest(
     const other = await page.context().newPage();
     await other.goto(link);
 
-    assert.equal(await other.getByLabel("Service and token").inputValue(), "http://127.0.0.1:8087/abc");
-    assert.equal(await other.locator("tr[data-machine]").count(), 5);
-    assert.match(
-      await other.locator("pre[data-file]").first().innerText(),
+    await assertShown(() => other.getByLabel("Service and token").inputValue(), "http://127.0.0.1:8087/abc");
+    await assertShown(() => other.locator("tr[data-machine]").count(), 5);
+    await assertShown(
+      () => other.locator("pre[data-file]").first().innerText(),
       /--discovery http:\/\/127\.0\.0\.1:8087\/abc/,
     );
     await other.close();

@@ -12,6 +12,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -36,7 +37,7 @@ browserTest(
       assert.ok(summary.includes(figure), `${figure} in ${summary}`);
     }
     await page.waitForSelector("[data-found='152']");
-    assert.equal(await page.locator("tbody tr").count(), 100);
+    await assertShown(() => page.locator("tbody tr").count(), 100);
     await page.getByRole("button", { name: snapshotEn.more(52) }).click();
     await page.waitForFunction(() => document.querySelectorAll("tbody tr").length === 152);
     assert.deepEqual(await violationsOf(page, "#app"), []);
@@ -45,7 +46,7 @@ browserTest(
     await page.waitForSelector("[data-found='1']");
     await page.getByRole("button", { name: "colour" }).click();
     await page.waitForFunction(() => document.querySelectorAll(".history li").length === 3);
-    assert.match(await page.locator(".history").innerText(), /blue[\s\S]*green[\s\S]*red/);
+    await assertShown(() => page.locator(".history").innerText(), /blue[\s\S]*green[\s\S]*red/);
     await page.getByRole("searchbox").fill("nowhere");
     await page.getByText(snapshotEn.noneFound).waitFor();
   },
@@ -112,7 +113,7 @@ browserTest(
     await give(page, "first.db", FILE);
     await give(page, "second.db", FILE);
 
-    assert.deepEqual(await page.locator("main :is(.wait, .warn)").allInnerTexts(), [
+    await assertShown(() => page.locator("main :is(.wait, .warn)").allInnerTexts(), [
       snapshotEn.reading("second.db"),
     ]);
   },

@@ -12,9 +12,9 @@ declare const flotilla: FlotillaConsole;
 
 browserTest(
   "space-time and history open side by side, and messages can be inspected",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     await page.evaluate(() => flotilla.put("x", "1"));
     await page.keyboard.press("s");
     await page.keyboard.press("v");
@@ -94,7 +94,7 @@ browserTest("a cluster of another size is compared with the previous one", "site
   await assertShown(() => page.locator("figure .line.ghost").count(), 5);
 
   await page.getByRole("button", { name: "Hide it" }).click();
-  assert.equal(await page.locator("[data-overlay], .pane.meters .ghost").count(), 0);
+  await assertShown(() => page.locator("[data-overlay], .pane.meters .ghost").count(), 0);
 });
 
 browserTest("the meters draw two outages that begin at the same instant", "blank", async ({ page, url }) => {
@@ -116,8 +116,8 @@ browserTest("the meters draw two outages that begin at the same instant", "blank
   });
 });
 
-browserTest("no drawer breaks a rule of axe, in either language or theme", "site", async ({ page }) => {
-  await openPlayground(page);
+browserTest("no drawer breaks a rule of axe, in either language or theme", "blank", async ({ page, url }) => {
+  await openRun(page, url);
   await page.evaluate(() => flotilla.put("x", "1"));
   const found: string[] = [];
   for (const scheme of ["light", "dark"] as const) {

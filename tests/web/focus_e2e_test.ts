@@ -7,6 +7,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -58,7 +59,7 @@ browserTest("text typed while a form is loading does not act on the cluster", "s
   const key = page.getByLabel("Key", { exact: true });
   await key.waitFor();
   await page.keyboard.type("s");
-  assert.equal(await key.inputValue(), `${LETTERS}s`);
+  await assertShown(() => key.inputValue(), `${LETTERS}s`);
   assert.deepEqual(await stopped(), [first]);
 
   await typeEarly(/PlacementMenu/, page.locator("[data-placement]"));
@@ -95,7 +96,7 @@ browserTest(
       await page.getByRole("button", { name: control, exact: true }).click();
       await page.keyboard.press("End");
       await page.keyboard.type(LETTERS);
-      assert.equal(await key.inputValue(), `name${LETTERS}`, control);
+      await assertShown(() => key.inputValue(), `name${LETTERS}`, control);
     }
     assert.equal(await faultCount(page), 0);
   },
@@ -143,7 +144,7 @@ browserTest("Escape closes what was opened last", "blank", async ({ page, url })
     await page.locator(part).waitFor();
   }
   for (const [part] of opened.toReversed()) {
-    assert.equal(await page.locator(part).count(), 1, part);
+    await assertShown(() => page.locator(part).count(), 1, part);
     await page.keyboard.press("Escape");
     await page.locator(part).waitFor({ state: "detached" });
   }

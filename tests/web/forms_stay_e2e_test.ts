@@ -2,12 +2,12 @@
 // What the reader is typing or pressing stays on the page, with the focus, whatever the cluster does
 // meanwhile.
 
-import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
 import { alertWith } from "../support/page_parts.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -34,7 +34,7 @@ browserTest(
     await page.locator("[data-member][data-role=stopped]").nth(1).waitFor();
     await page.keyboard.type("2x");
 
-    assert.equal(await value.inputValue(), "42x");
+    await assertShown(() => value.inputValue(), "42x");
   },
 );
 
@@ -79,6 +79,6 @@ browserTest(
     await page.evaluate(() => (location.hash = "#/learn/1"));
     await page.locator("[data-lesson][data-step]").waitFor();
 
-    assert.equal(await stopAt.inputValue(), "never");
+    await assertShown(() => stopAt.inputValue(), "never");
   },
 );

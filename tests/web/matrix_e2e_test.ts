@@ -6,60 +6,62 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, violationsOf } from "./drawer_steps.ts";
+import { openRun, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
-browserTest("hundreds of entries scroll smoothly, and stay while the log grows", "site", async ({ page }) => {
-  await openPlayground(page);
-  // A busy machine needs time for so many writes at once.
-  await page.evaluate(() => flotilla.speed(1 / 4));
-  const write = (count: number) =>
-    page.evaluate(
-      (count) =>
-        Promise.all(Array.from({ length: count }, (_, at) => flotilla.put(`k${at % 5}`, String(at)))),
-      count,
+browserTest(
+  "hundreds of entries scroll smoothly, and stay while the log grows",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    const write = (count: number) =>
+      page.evaluate(
+        (count) =>
+          Promise.all(Array.from({ length: count }, (_, at) => flotilla.put(`k${at % 5}`, String(at)))),
+        count,
+      );
+    await write(180);
+    const oldest = () =>
+      page.locator("[data-column]").evaluateAll((heads) =>
+        Math.min(...heads.map((head) => Number(head.getAttribute("data-column"))))
+      );
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll("[data-column]")].some((head) =>
+        Number(head.getAttribute("data-column")) > 180
+      )
     );
-  await write(180);
-  const oldest = () =>
-    page.locator("[data-column]").evaluateAll((heads) =>
-      Math.min(...heads.map((head) => Number(head.getAttribute("data-column"))))
-    );
-  await page.waitForFunction(() =>
-    [...document.querySelectorAll("[data-column]")].some((head) =>
-      Number(head.getAttribute("data-column")) > 180
-    )
-  );
 
-  const matrix = (await page.locator(".matrix .drawing").boundingBox())!;
-  await page.mouse.move(matrix.x + 400, matrix.y + 60);
-  // Half a column further each time: the cells move with the wheel, without jumps.
-  const before = await page.locator("[data-column]").nth(5).boundingBox();
-  await page.mouse.wheel(0, -30);
-  await page.waitForFunction((x) => {
-    const heads = [...document.querySelectorAll("[data-column]")];
-    return heads.every((head) => Math.abs(head.getBoundingClientRect().x - x) > 3);
-  }, before!.x);
-  await page.mouse.wheel(0, -4000);
-  await page.waitForFunction(() =>
-    Number(document.querySelector("[data-column]")?.getAttribute("data-column")) < 150
-  );
-  const seen = await oldest();
-  await write(12);
-  assert.equal(await oldest(), seen, "whoever looks back stays where they are");
-  await page.getByRole("button", { name: "Newest", exact: true }).click();
-  await page.waitForFunction(() =>
-    [...document.querySelectorAll("[data-column]")].some((head) =>
-      Number(head.getAttribute("data-column")) > 192
-    )
-  );
-});
+    const matrix = (await page.locator(".matrix .drawing").boundingBox())!;
+    await page.mouse.move(matrix.x + 400, matrix.y + 60);
+    // Half a column further each time: the cells move with the wheel, without jumps.
+    const before = await page.locator("[data-column]").nth(5).boundingBox();
+    await page.mouse.wheel(0, -30);
+    await page.waitForFunction((x) => {
+      const heads = [...document.querySelectorAll("[data-column]")];
+      return heads.every((head) => Math.abs(head.getBoundingClientRect().x - x) > 3);
+    }, before!.x);
+    await page.mouse.wheel(0, -4000);
+    await page.waitForFunction(() =>
+      Number(document.querySelector("[data-column]")?.getAttribute("data-column")) < 150
+    );
+    const seen = await oldest();
+    await write(12);
+    assert.equal(await oldest(), seen, "whoever looks back stays where they are");
+    await page.getByRole("button", { name: "Newest", exact: true }).click();
+    await page.waitForFunction(() =>
+      [...document.querySelectorAll("[data-column]")].some((head) =>
+        Number(head.getAttribute("data-column")) > 192
+      )
+    );
+  },
+);
 
 browserTest(
   "an entry is followed everywhere: its copies, its messages, its progress to every disk",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     // The clock is stopped, so that the followed entry stays in view.
     await page.evaluate(async () => {
       const { revision } = await flotilla.put("x", "7");
@@ -90,7 +92,7 @@ browserTest(
       String(bright),
     );
     await page.keyboard.press("Escape");
-    assert.equal(await story.count(), 0);
+    await assertShown(() => story.count(), 0);
 
     // The same with the keyboard, by its column.
     await page.locator("[data-column]").last().focus();
@@ -102,9 +104,9 @@ browserTest(
 
 browserTest(
   "clients are shown at the side, and the proxy in front of the cluster switches to another member",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
     await page.getByLabel("Endpoint").selectOption("proxy");

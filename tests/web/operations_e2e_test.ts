@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, steadyLeader } from "./drawer_steps.ts";
+import { openPlayground, openRun, steadyLeader } from "./drawer_steps.ts";
 import { drawingOf, quorumOf } from "../support/page_parts.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
 
@@ -194,8 +194,8 @@ browserTest(
   },
 );
 
-browserTest("partitions have names, and each cuts the links it describes", "site", async ({ page }) => {
-  await openPlayground(page);
+browserTest("partitions have names, and each cuts the links it describes", "blank", async ({ page, url }) => {
+  await openRun(page, url);
   const leader = await steadyLeader(page);
   await page.locator("[data-tool=cluster]").click();
   const chain = page.getByRole("menuitem", { name: /Chain/ });

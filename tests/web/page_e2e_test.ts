@@ -7,7 +7,14 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { LIVE_SPEED, steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
+import {
+  LIVE_SPEED,
+  openPlayground,
+  openRun,
+  steadyLeader,
+  turnOnAllControls,
+  waitForAllMembers,
+} from "./drawer_steps.ts";
 import { headlineOf, inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -159,26 +166,30 @@ browserTest("a reload restores the same keys and shows how much was replayed", "
   assert.equal(await waitForOneHash(page, { wanted: hash }), hash);
 });
 
-browserTest("keys trigger actions, and never while a visitor types in a field", "site", async ({ page }) => {
-  await openPlayground(page);
+browserTest(
+  "keys trigger actions, and never while a visitor types in a field",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
 
-  await page.keyboard.press("2");
-  await inspectorOf(page).getByRole("heading", { name: "infra2", exact: true }).waitFor();
-  await page.keyboard.press("x");
-  await page.locator("[data-member=infra2][data-role=stopped]").waitFor();
-  await page.keyboard.press("x");
-  await page.locator("[data-member=infra2]:not([data-role=stopped])").waitFor();
-  await page.keyboard.press("Space");
-  await page.locator("[data-clock=paused]").waitFor();
-  await page.keyboard.press("Space");
-  await page.locator("[data-clock=running]").waitFor();
+    await page.keyboard.press("2");
+    await inspectorOf(page).getByRole("heading", { name: "infra2", exact: true }).waitFor();
+    await page.keyboard.press("x");
+    await page.locator("[data-member=infra2][data-role=stopped]").waitFor();
+    await page.keyboard.press("x");
+    await page.locator("[data-member=infra2]:not([data-role=stopped])").waitFor();
+    await page.keyboard.press("Space");
+    await page.locator("[data-clock=paused]").waitFor();
+    await page.keyboard.press("Space");
+    await page.locator("[data-clock=running]").waitFor();
 
-  await page.getByRole("tab", { name: "Keys" }).click();
-  await page.getByLabel("Key", { exact: true }).fill("");
-  await page.keyboard.type("xzhe 1");
-  assert.equal(await page.getByLabel("Key", { exact: true }).inputValue(), "xzhe 1");
-  assert.equal(await page.locator("[data-role=stopped], [data-role=paused]").count(), 0);
-});
+    await page.getByRole("tab", { name: "Keys" }).click();
+    await page.getByLabel("Key", { exact: true }).fill("");
+    await page.keyboard.type("xzhe 1");
+    await assertShown(() => page.getByLabel("Key", { exact: true }).inputValue(), "xzhe 1");
+    assert.equal(await page.locator("[data-role=stopped], [data-role=paused]").count(), 0);
+  },
+);
 
 browserTest(
   "the small client puts, gets and deletes, and shows a refusal in plain words",
@@ -208,21 +219,25 @@ browserTest(
   },
 );
 
-browserTest("an action that would change nothing stays and shows the reason", "site", async ({ page }) => {
-  await openPlayground(page);
-  const leader = await steadyLeader(page);
+browserTest(
+  "an action that would change nothing stays and shows the reason",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    const leader = await steadyLeader(page);
 
-  await page.locator(`[data-member=${leader}]`).focus();
-  await page.keyboard.press("Enter");
+    await page.locator(`[data-member=${leader}]`).focus();
+    await page.keyboard.press("Enter");
 
-  const elect = page.getByRole("menuitem", { name: /^Elect/ });
-  await assertShown(() => elect.getAttribute("aria-disabled"), "true");
-  await assertShown(() => elect.innerText(), new RegExp(`Not now: ${leader} is already the leader`));
-  await assertShown(() => page.getByRole("menuitem", { name: /^Crash/ }).innerText(), /kill -9/);
-  await page.keyboard.press("Escape");
-  assert.equal(await page.getByRole("menu").count(), 0);
-  assert.equal(await page.evaluate(() => document.activeElement?.getAttribute("data-member")), leader);
-});
+    const elect = page.getByRole("menuitem", { name: /^Elect/ });
+    await assertShown(() => elect.getAttribute("aria-disabled"), "true");
+    await assertShown(() => elect.innerText(), new RegExp(`Not now: ${leader} is already the leader`));
+    await assertShown(() => page.getByRole("menuitem", { name: /^Crash/ }).innerText(), /kill -9/);
+    await page.keyboard.press("Escape");
+    await assertShown(() => page.getByRole("menu").count(), 0);
+    assert.equal(await page.evaluate(() => document.activeElement?.getAttribute("data-member")), leader);
+  },
+);
 
 browserTest(
   "language and theme are switched at once and stored; an address can select Chinese",
@@ -277,10 +292,10 @@ browserTest("another size begins another cluster after a confirmation", "site", 
 
 browserTest(
   "a phone shows everything without scrolling sideways, with targets of 44 pixels",
-  "site",
-  async ({ page }) => {
+  "blank",
+  async ({ page, url }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    await openPlayground(page);
+    await openRun(page, url);
 
     await turnOnAllControls(page);
     for (const tab of ["Log", "Member", "Keys", "Cluster"]) {
@@ -309,31 +324,35 @@ browserTest(
   },
 );
 
-browserTest("with reduced motion messages stay at mid-link with an arrowhead", "site", async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await openPlayground(page);
-  await page.evaluate(() => flotilla.speed(1 / 400));
-  await page.locator(".flight[visibility=visible] .arrow").first().waitFor({ state: "attached" });
+browserTest(
+  "with reduced motion messages stay at mid-link with an arrowhead",
+  "blank",
+  async ({ page, url }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await openRun(page, url);
+    await page.evaluate(() => flotilla.speed(1 / 400));
+    await page.locator(".flight[visibility=visible] .arrow").first().waitFor({ state: "attached" });
 
-  // Checks every frame until some message has been in flight for half a second, and returns whether it stayed
-  // in place.
-  const places = await page.evaluate(() =>
-    new Promise<(string | null)[]>((found) => {
-      const firstSeen = new Map<Element, { atMs: number; place: string | null }>();
-      const look = (nowMs: number) => {
-        for (const flight of document.querySelectorAll(".flight[visibility=visible]")) {
-          const place = flight.getAttribute("transform");
-          const first = firstSeen.get(flight);
-          if (!first) firstSeen.set(flight, { atMs: nowMs, place });
-          else if (nowMs - first.atMs > 500) return found([first.place, place]);
-        }
+    // Checks every frame until some message has been in flight for half a second, and returns whether it stayed
+    // in place.
+    const places = await page.evaluate(() =>
+      new Promise<(string | null)[]>((found) => {
+        const firstSeen = new Map<Element, { atMs: number; place: string | null }>();
+        const look = (nowMs: number) => {
+          for (const flight of document.querySelectorAll(".flight[visibility=visible]")) {
+            const place = flight.getAttribute("transform");
+            const first = firstSeen.get(flight);
+            if (!first) firstSeen.set(flight, { atMs: nowMs, place });
+            else if (nowMs - first.atMs > 500) return found([first.place, place]);
+          }
+          requestAnimationFrame(look);
+        };
         requestAnimationFrame(look);
-      };
-      requestAnimationFrame(look);
-    })
-  );
-  assert.equal(places[1], places[0]);
-});
+      })
+    );
+    assert.equal(places[1], places[0]);
+  },
+);
 
 browserTest("the console's help lists every command that it offers", "site", async ({ page }) => {
   await waitForLeader(page);

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun, violationsOf } from "./drawer_steps.ts";
+import { assertShown } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -32,9 +33,9 @@ browserTest(
     await ask.fill("infra2 elect");
     const off = page.getByRole("option", { name: /infra2: Elect/ });
     await off.filter({ hasText: "Not now: infra2 is stopped." }).waitFor();
-    assert.equal(await off.getAttribute("aria-disabled"), "true");
+    await assertShown(() => off.getAttribute("aria-disabled"), "true");
     await page.keyboard.press("Enter");
-    assert.equal(await palette.count(), 1);
+    await assertShown(() => palette.count(), 1);
 
     // A link is found by its two ends.
     await ask.fill("cut infra1 infra3");

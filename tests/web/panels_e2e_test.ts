@@ -8,7 +8,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { openPlayground, steadyLeader, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, openRun, steadyLeader, violationsOf } from "./drawer_steps.ts";
 import { inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -88,9 +88,9 @@ browserTest(
 
 browserTest(
   "the keys tab shows versions at their revisions and the results of reads",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     for (const [key, value] of [["x", "1"], ["y", "2"], ["x", "3"]] as const) {
       await page.evaluate(([key, value]) => flotilla.put(key, value), [key, value] as const);
     }
@@ -103,8 +103,8 @@ browserTest(
   },
 );
 
-browserTest("the flags tab shows commands that a Flotilla member accepts", "site", async ({ page }) => {
-  await openPlayground(page);
+browserTest("the flags tab shows commands that a Flotilla member accepts", "blank", async ({ page, url }) => {
+  await openRun(page, url);
   await openTab(page, "infra2", "flags");
 
   const command = await page.locator(".inspector pre").first().innerText();

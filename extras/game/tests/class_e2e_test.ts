@@ -6,6 +6,7 @@ import type { Page } from "playwright-core";
 import { openClass } from "../tools/main.js";
 import { browserTest, buildSite, listenForComplaints, newVisitor } from "#tests/support/browser.ts";
 import { FakePhone } from "./class_phones.ts";
+import { assertShown } from "#tests/support/shown.ts";
 
 /**
  * Finds text that is under 26 px, off screen or behind the buttons. Term numbers inside members are exempt.
@@ -71,23 +72,26 @@ browserTest(
       }
       await projector.locator("[data-over]").waitFor();
 
-      assert.equal(await projector.locator("h1").innerText(), "1 of 12 clusters lost an acknowledged write.");
+      await assertShown(
+        () => projector.locator("h1").innerText(),
+        "1 of 12 clusters lost an acknowledged write.",
+      );
       await phone.getByText("已确认的写入 x=7 丢失了。").waitFor();
       await projector.locator("[data-do=discuss]").click();
-      assert.equal(await projector.locator("[data-count]").count(), 0);
+      await assertShown(() => projector.locator("[data-count]").count(), 0);
       await projector.keyboard.press("PageDown");
-      assert.deepEqual(await projector.locator("h2").allInnerTexts(), [
+      await assertShown(() => projector.locator("h2").allInnerTexts(), [
         "1 chose “Vote yes”",
         "23 chose “Vote no”",
       ]);
       await projector.keyboard.press("PageDown");
-      assert.deepEqual(await projector.locator("h3").allInnerTexts(), [
+      await assertShown(() => projector.locator("h3").allInnerTexts(), [
         "1 cluster lost x=7.",
         "11 clusters kept every guarantee.",
       ]);
       assert.deepEqual(await illegible(projector), []);
       await projector.locator("[data-do=story]").click();
-      assert.match(await projector.locator("[data-line=answer]").innerText(), /infra4 votes for infra2/);
+      await assertShown(() => projector.locator("[data-line=answer]").innerText(), /infra4 votes for infra2/);
       assert.deepEqual(await illegible(projector), []);
     } finally {
       await laptop.close();

@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { browserTest } from "#tests/support/browser.ts";
+import { assertShown } from "#tests/support/shown.ts";
 
 browserTest(
   "a wrong vote loses x=7, is marked in the story, and can be taken back",
@@ -13,23 +14,23 @@ browserTest(
     await page.goto(`${url}#/play/missing-write`);
     await page.locator("[data-start]").click();
     await page.getByRole("heading", { name: "infra2 asks for your vote in term 2." }).waitFor();
-    assert.equal(await page.locator("[data-seat] .disc.unheard").count(), 2);
+    await assertShown(() => page.locator("[data-seat] .disc.unheard").count(), 2);
 
     await page.keyboard.press("y");
     await page.locator("[data-outcome=lost]").waitFor();
 
-    assert.match(
-      await page.locator("[data-line=answer]").innerText(),
+    await assertShown(
+      () => page.locator("[data-line=answer]").innerText(),
       /infra4 \(you\) votes for infra2.*your answer/s,
     );
-    assert.equal(await page.locator("[data-log]").count(), 5);
+    await assertShown(() => page.locator("[data-log]").count(), 5);
     assert.match(page.url(), /#\/play\/missing-write\?a=\.\.y$/);
     await page.locator("[data-take-back]").click();
     await page.locator("[data-answer=no]").dblclick();
     await page.getByRole("heading", { name: "infra5 asks for your vote in term 3." }).waitFor();
     await page.locator("[data-answer=yes]").click();
     await page.locator("[data-outcome=kept]").waitFor();
-    assert.equal(await page.locator("[data-grade=right]").count(), 2);
+    await assertShown(() => page.locator("[data-grade=right]").count(), 2);
     assert.deepEqual(workers, []);
   },
 );
@@ -40,8 +41,8 @@ browserTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/play/figure-8?a=yyy.yny.y.ny.nnnny.nyny.nyy.nyn.nnyny.nn`);
 
-    assert.match(
-      await page.locator("[data-summary]").innerText(),
+    await assertShown(
+      () => page.locator("[data-summary]").innerText(),
       /9 of 10 rounds, and 30 of 31 answers right/,
     );
     await page.getByRole("link", { name: "Write this rule" }).nth(1).click();

@@ -14,6 +14,7 @@ import { isSshLogin } from "../core/command_kinds.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/web/drawer_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
+import { assertShown } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -73,13 +74,13 @@ browserTest(
     await type(page, "etcdctl get test", /DeadlineExceeded|deadline exceeded|timed out/i);
     await traffic.getByText("All requests fail.").waitFor();
     const number = await page.locator("pre.command", { hasText: "get test" }).getAttribute("data-number");
-    assert.equal(await traffic.locator("[data-number]").last().getAttribute("data-number"), number);
+    await assertShown(() => traffic.locator("[data-number]").last().getAttribute("data-number"), number);
     await press(page, "Show a solution");
     await press(page, "End the drill");
 
     const worst = page.locator("[data-harm=true]", { hasText: "systemctl stop etcd" }).first();
     await worst.getByText("Made it worse.").waitFor();
-    assert.match(await worst.innerText(), /Without it, .*reads.* would have succeeded/);
+    await assertShown(() => worst.innerText(), /Without it, .*reads.* would have succeeded/);
     await worst.getByRole("button", { name: "Go back to this moment" }).focus();
     await page.keyboard.press("Enter");
 
@@ -133,7 +134,7 @@ browserTest(
     await page.keyboard.type("not sent");
     await page.keyboard.press("Escape");
     assert.notEqual(await page.evaluate(() => document.activeElement?.id), "terminal-line");
-    assert.equal(await page.locator("#terminal-line").inputValue(), "not sent");
+    await assertShown(() => page.locator("#terminal-line").inputValue(), "not sent");
 
     // Another incident in between, and the list.
     await page.evaluate(() => (location.hash = "#/incidents/wrong-url"));
@@ -149,7 +150,7 @@ browserTest(
     await page.locator("[data-report] [data-command]").nth(2).waitFor();
     await page.reload();
     await page.locator("[data-report=quota-full] [data-command]").nth(2).waitFor();
-    assert.match(await page.getByRole("main").innerText(), /You looked at the solution/);
+    await assertShown(() => page.getByRole("main").innerText(), /You looked at the solution/);
   },
 );
 
@@ -179,13 +180,13 @@ browserTest(
     await input.setInputFiles(file(reportFileText(report)));
 
     await page.locator("[data-report=quota-full][data-solved=true]").waitFor();
-    assert.match(
-      await page.locator("[data-harm=true]").first().innerText(),
+    await assertShown(
+      () => page.locator("[data-harm=true]").first().innerText(),
       /systemctl stop[^]*Made it worse/,
     );
     assert.equal(await page.getByRole("button", { name: "Go back to this moment" }).count(), 0);
-    assert.equal(
-      await page.locator("[data-number]").count(),
+    await assertShown(
+      () => page.locator("[data-number]").count(),
       report.commands.filter(({ line }) => !isSshLogin(line)).length,
     );
     await page.getByRole("button", { name: "More", exact: true }).click();

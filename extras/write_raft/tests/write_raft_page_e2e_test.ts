@@ -16,6 +16,7 @@ import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/web/drawer_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
 import { turnOnAllControls } from "#tests/web/drawer_steps.ts";
+import { assertShown } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -39,7 +40,7 @@ browserTest(
 
     await page.keyboard.press("Control+Enter");
     await page.locator("[data-answer=breaks][data-promise=oneLeaderPerTerm]").waitFor();
-    assert.match(await page.locator(".code-wrong").innerText(), /return true/);
+    await assertShown(() => page.locator(".code-wrong").innerText(), /return true/);
     await page.locator("[data-twin]").waitFor();
     assert.deepEqual(await faultsOf(page), []);
     for (const width of [390, 880]) {
@@ -51,7 +52,10 @@ browserTest(
 
     await page.keyboard.press("Control+A");
     await page.keyboard.type("vot");
-    assert.match(await page.locator(".cm-tooltip-autocomplete li[aria-selected]").innerText(), /^votedFor/);
+    await assertShown(
+      () => page.locator(".cm-tooltip-autocomplete li[aria-selected]").innerText(),
+      /^votedFor/,
+    );
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(RIGHT);
     await page.keyboard.press("Control+Enter");
@@ -62,8 +66,8 @@ browserTest(
 
     // The browser keeps the code and what is done.
     await reloadWhenStored(page, CODE);
-    assert.equal(await page.locator(".cm-line").first().innerText(), RIGHT.split("\n")[0]);
-    assert.equal(await page.locator("[data-done]").getAttribute("data-done"), "1");
+    await assertShown(() => page.locator(".cm-line").first().innerText(), RIGHT.split("\n")[0]);
+    await assertShown(() => page.locator("[data-done]").getAttribute("data-done"), "1");
   },
 );
 
@@ -74,20 +78,20 @@ browserTest(
     const code = "function mayVote() {\n  while (true);\n}\n";
     await page.goto(`${url}#/write/who-gets-my-vote?${await codeQuery(code)}`);
     await page.locator("[data-origin=link]").waitFor();
-    assert.equal(await page.locator(".cm-line").nth(1).innerText(), "  while (true);");
-    assert.equal(await page.locator("[data-act=run-code]").isVisible(), true, "nothing runs yet");
+    await assertShown(() => page.locator(".cm-line").nth(1).innerText(), "  while (true);");
+    await assertShown(() => page.locator("[data-act=run-code]").isVisible(), true, "nothing runs yet");
 
     await page.locator("[data-act=run-code]").click();
     const answer = page.locator("[data-answer=fails][data-reason=endless]");
     await answer.waitFor();
-    assert.match(await answer.innerText(), /line 2/);
+    await assertShown(() => answer.innerText(), /line 2/);
     const note = page.locator(".code-note-stop");
-    assert.match(await note.innerText(), /[a-z]{3}/);
+    await assertShown(() => note.innerText(), /[a-z]{3}/);
     await page.getByRole("button", { name: "中", exact: true }).click();
     await note.filter({ hasText: /^[^a-z]+$/ }).waitFor();
     await page.getByRole("button", { name: "EN", exact: true }).click();
     await page.getByRole("button", { name: writeEn.mine }).click();
-    assert.match(await page.locator(".cm-line").nth(1).innerText(), /return true/);
+    await assertShown(() => page.locator(".cm-line").nth(1).innerText(), /return true/);
   },
 );
 
@@ -122,7 +126,7 @@ browserTest(
       mimeType: "application/json",
       buffer: Buffer.from(text),
     });
-    assert.match(await page.locator("[data-run-with-code] pre").innerText(), /const enough/);
+    await assertShown(() => page.locator("[data-run-with-code] pre").innerText(), /const enough/);
 
     await page.locator("[data-act=play-run]").click();
     await page.evaluate(() => flotilla.speed(20));
