@@ -1,4 +1,4 @@
-// Keeps Svelte's output on disk between starts of `deno task play`, which otherwise spends half of its time
+// Keeps Svelte's output on disk between starts of `npm start`, which otherwise spends half of its time
 // compiling components that have not changed. Builds never use it.
 
 import { hash } from "node:crypto";
