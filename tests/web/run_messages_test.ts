@@ -81,7 +81,9 @@ Deno.test("a message that the user drops is recorded as lost", async () => {
 
 Deno.test("a lesson's cluster reports every message, too", () => {
   using _globals = stubGlobals({ requestAnimationFrame });
-  const stage = new LessonStage({ session: { autoPace: true }, stageOwner: {}, onMoment() {} } as never);
+  const stage = new LessonStage(
+    { session: { player: { isAutoSpeed: true } }, stageOwner: {}, onMoment() {} } as never,
+  );
   stage.playAtOnce("cluster members=5 seed=3\n----\n");
   const [cluster, { sim, run }] = [stage.cluster!, stage.runner.cluster!];
   const recorder = new Recorder();

@@ -94,6 +94,10 @@ export class LeadingClock {
     return this.#begin({ paused: true, pausedBecause: because });
   }
 
+  pauseAt(virtualOriginMs: number): void {
+    this.#begin({ virtualOriginMs, paused: true, pausedBecause: null });
+  }
+
   /** Moves a paused clock forward. */
   skipTo(virtualOriginMs: number): ClockNotice | null {
     return this.#record.paused && virtualOriginMs > this.now() ? this.#begin({ virtualOriginMs }) : null;

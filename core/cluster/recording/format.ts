@@ -10,13 +10,12 @@ import type { ActionNotes, OperatorEvent } from "../operator_event.ts";
 import type { MemberInputs } from "./member_history.ts";
 import type { ClusterStatus, MemberStatus } from "./status_log.ts";
 
-/** An idle cluster of three reaches this after 20 minutes of its own time. */
+/** Limits on the work of a replay. */
 export const ENTRY_COUNT_MAX = 200_000;
 export const EVENT_COUNT_MAX = 60_000;
 export const START_COUNT_MAX = 200;
 /** The messages and disk writes of a replay, and the disks that it reads. */
 export const REPLAY_BYTES_MAX = 64_000_000;
-export const JOURNAL_BYTES_MAX = 24_000_000;
 
 export interface Recording {
   /** All members that the cluster has had. Null: as the plan has it. Entries name them by their index here. */

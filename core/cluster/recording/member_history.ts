@@ -15,7 +15,6 @@ import { NEVER_RAN } from "../empty_disk.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import { concatBytes } from "#core/base/bytes.ts";
 import type { ClusterSimState } from "../sim/cluster_sim.ts";
-import { JOURNAL_BYTES_MAX } from "./format.ts";
 
 /** The replay for a fork begins this long before the oldest message in flight was sent. */
 const SEND_LAG_MS_MAX = 1_000;
@@ -24,6 +23,8 @@ const SEND_LAG_MS_MAX = 1_000;
  * this.
  */
 const FORK_BYTES_MAX = 150_000_000;
+/** Limit on the journals from which a recording is made. The page replays them on its own thread. */
+const JOURNAL_BYTES_MAX = 24_000_000;
 export interface MemberPast {
   readonly id: MemberId;
   readonly view: MemberView;

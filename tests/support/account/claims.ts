@@ -178,6 +178,11 @@ const LINES: readonly Claim[] = [
       s.asked.startsWith(`You asked ${name} `) === (what !== "took over"),
   ],
   [
+    "still starting",
+    /^(\w+) could not campaign yet/,
+    (s, name) => saw(s, name, ({ config }) => config.voters.length === 0),
+  ],
+  [
     "no campaign",
     /^(\w+) did not campaign(?: again)?: it (.*)\./,
     (s, name, why) =>
@@ -376,8 +381,8 @@ const REASONS: readonly Claim[] = [
   ["transfer", /^In a transfer|nothing to hand over/, ({ deed }) => deed!.answer === "ok"],
   [
     "rule against a campaign",
-    /no election to win|counted its own vote|campaigns only if|does not campaign until|different majority/,
-    ({ line }) => /did not campaign/.test(line.text),
+    /no election to win|counted its own vote|campaigns only if|does not campaign until|different majority|whom to ask/,
+    ({ line }) => /(did|could) not campaign/.test(line.text),
   ],
 ];
 

@@ -12,7 +12,7 @@ export const stageZh: typeof stageEn = {
       yes: "同意",
       no: "拒绝",
       has: (index) => `已有 ${index}`,
-      entries: (range) => `条目 ${range}`,
+      entries: (range) => `第 ${range} 条`,
       snapshot: "快照",
       readIndex: "读？",
       timeoutNow: "去竞选！",

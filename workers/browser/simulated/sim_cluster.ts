@@ -178,7 +178,7 @@ export class SimCluster implements Cluster {
   caughtUp(): void {
     const { paused } = this.#clock.record;
     this.#clock = this.#newClock(this.#clock.record.scale);
-    if (paused) this.#clock.pause(null);
+    if (paused) this.#clock.pauseAt(this.#run.nowMs);
     this.#changed();
   }
 
@@ -340,14 +340,14 @@ export class SimCluster implements Cluster {
   pauseClock(): void {
     this.#clock.pause(null);
     // The members move only with animation frames, and the clock must not stop ahead of them.
-    if (this.#clock.now() >= this.#run.nowMs + 1) this.caughtUp();
+    if (this.#clock.now() >= this.#run.nowMs + 1) this.#clock.pauseAt(this.#run.nowMs);
     this.#changed();
   }
 
   async advance(limitMs: number): Promise<void> {
     this.#advance(Math.min(limitMs, this.#run.nowMs + 1));
-    this.#clock.pause(null);
-    this.caughtUp();
+    this.#clock.pauseAt(this.#run.nowMs);
+    this.#changed();
   }
 
   resumeClock(): void {
