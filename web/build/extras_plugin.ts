@@ -27,11 +27,27 @@ const MODULES: Readonly<Record<string, () => string>> = {
   },
 };
 
+interface ContentModule {
+  pageContent(): object;
+}
+
+/** Node 20, which builds the package, cannot import TypeScript by itself. */
+const importedByVite = new Map<string, ContentModule>();
+
 export function extras(): Plugin {
   const contents = new Map(EXTRAS.flatMap(({ content }) => content ? [[content.module, content.entry]] : []));
   const names = [...Object.keys(MODULES), ...contents.keys()];
   return {
     name: "extras",
+    // Vite gives such an import 60 seconds. Later, a slow machine would spend them compiling components.
+    async buildStart() {
+      if ("Deno" in globalThis) return;
+      for (const file of [...contents.values()].map(pathOf)) {
+        if (importedByVite.has(file)) continue;
+        const { module } = await runnerImport<ContentModule>(file);
+        importedByVite.set(file, module);
+      }
+    },
     resolveId: (id) => (names.includes(id) ? `\0${id}` : undefined),
     load(id) {
       if (Object.hasOwn(MODULES, id.slice(1))) return MODULES[id.slice(1)]!();
@@ -47,10 +63,7 @@ export function extras(): Plugin {
 }
 
 async function content(file: string): Promise<string> {
-  // Node 20, which builds the package, cannot import TypeScript by itself.
-  const { pageContent } = "Deno" in globalThis
-    ? await import(pathToFileURL(file).href)
-    : (await runnerImport(file)).module;
+  const { pageContent } = importedByVite.get(file) ?? await import(pathToFileURL(file).href);
   const values = pageContent();
   return `export const { ${Object.keys(values)} } = JSON.parse(${JSON.stringify(JSON.stringify(values))});`;
 }
