@@ -49,7 +49,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
     // The harness implements the page's interfaces, and only long browser tests run it.
     check(
       "types of the server and the tools",
-      `check -q core workers/deno workers/tools workers/bundle workers/command/task.js workers/command/member_script.js workers/command/preload.js workers/command/build/vite_task.ts tests/support/harness/main.ts ${
+      `check -q --node-modules-dir=manual core workers/deno workers/tools workers/bundle workers/command/task.js workers/command/member_script.js workers/command/preload.js workers/command/build/vite_task.ts tests/support/harness/main.ts ${
         EXTRAS_SOURCES.join(" ")
       }`.trim(),
     ),
@@ -133,7 +133,8 @@ function testJob(
   return {
     name: files.length === 1 ? [name, ...args].join(" ") : `${name} and ${files.length - 1} more`,
     args: [
-      ...["test", "-A", "--no-check"],
+      // Deno would ask the registry about packages that are installed, and wait for it on a bad network.
+      ...["test", "-A", "--no-check", "--cached-only"],
       ...(filter === null ? [] : ["--filter", filter]),
       files.length === 1 ? first : "tests/runner/shared_process.ts",
       ...(args.length > 0 ? ["--", ...args] : []),

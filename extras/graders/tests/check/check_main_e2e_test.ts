@@ -125,7 +125,8 @@ Deno.test("--new creates a starter project and prints the command that checks it
       assert.equal(code, 0, err);
       assert.match(await Deno.readTextFile(`${folder}/${name}/${file}`), /Write Raft here/);
       assert.match(await Deno.readTextFile(`${folder}/${name}/.gitignore`), /^\/runs$/m);
-      assert.ok(out.replaceAll("'", "").includes(` task --config ${ROOT}deno.json check`), out);
+      const commands = [`deno task --config ${ROOT}deno.json check`, `${ROOT}flotilla check`];
+      assert.ok(commands.some((command) => out.replaceAll("'", "").includes(command)), out);
     }
     assert.ok(names.length >= 6);
     assert.match(
