@@ -75,6 +75,7 @@ function remark(isRight: boolean, isMine: boolean): string {
 .many {
   --option-pad: var(--s-4);
   grid: auto-flow dense auto / 1fr 1fr;
+  row-gap: var(--s-2);
   font-size: var(--t-sm);
 }
 .many .open {
