@@ -40,8 +40,8 @@ const TUTORIAL = [
   "snapshot save backup.db",
   "member add infra4 --learner --peer-urls=PEER",
   "member promote MEMBER",
-  "member update MEMBER --peer-urls=PEER",
   "move-leader MEMBER",
+  "member update MEMBER --peer-urls=PEER",
   "member remove MEMBER",
   "member remove 72a6d8ad06c5d803",
 ];

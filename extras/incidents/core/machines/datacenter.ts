@@ -1,6 +1,7 @@
 // The simulated machines of a drill and their network. It starts and stops etcd, resolves URLs to processes
 // and delivers messages.
 
+import { FLOTILLA } from "#core/base/command_name.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
 import { assert } from "#core/base/assert.ts";
 import { Prng } from "#core/base/prng.ts";
@@ -105,7 +106,9 @@ export class Datacenter implements ClientEnvironment, ClusterView {
     }
     // etcd makes its folder before it finds out whether it may start.
     if (isNew) files.addDataDir(config.dataDir);
-    return this.#fail(machine, [etcd.message, etcd.remedy].filter(Boolean).join("; "));
+    // These machines have etcdctl, and a journal has one line for each message.
+    const remedy = etcd.remedy.replaceAll(`${FLOTILLA} ctl`, "etcdctl").replace(/\n */g, " ");
+    return this.#fail(machine, [etcd.message, remedy].filter(Boolean).join("; "));
   }
 
   /** Ends etcd as systemd does. `onStopped` is called when it is gone. */
