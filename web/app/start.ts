@@ -11,6 +11,7 @@ import { Settings, storedSetting } from "./settings.svelte.ts";
 import { inNextTask } from "../kit/next_task.ts";
 import "../kit/style/kit.css";
 import { loadPage } from "./pages.ts";
+import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
 
 /** After this, the page is drawn without its cluster, so that the other pages can be reached. */
 const SPLASH_MS_MAX = 2_000;
@@ -21,8 +22,10 @@ export async function start(open: OpenCluster): Promise<void> {
   const session = new Session(page, open, storedSetting("seen") === null);
   // The playground shows the reason if its cluster does not start.
   const own = page.router.place.pageName === "playground" ? session.startOwnCluster().catch(() => {}) : null;
+  const canWait = own === null ? page.router.place.pageName !== "run" : session.firstRun.active;
+  const parts = canWait ? null : afterIntro.load();
   const patience = new Promise((resolve) => setTimeout(resolve, SPLASH_MS_MAX));
-  await Promise.all([Promise.race([own, patience]), page.settings.ready]);
+  await Promise.all([Promise.race([Promise.all([own, parts]), patience]), page.settings.ready]);
   void page.router.start((place) => loadPage(place, session));
   // Scripts take the console's presence to mean that the cluster is there.
   if (own === null) installConsole(session);

@@ -6,29 +6,25 @@ import { areasOf, roomAtLeft, wordsWidth } from "#web/kit/geometry/ring_layout.t
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import Boundary from "#web/kit/Boundary.svelte";
-import Drawer from "../drawers/Drawer.svelte";
-import DrawerTabs from "../drawers/DrawerTabs.svelte";
 import FirstRun from "../intro/FirstRun.svelte";
 import FirstRunFoot from "../intro/FirstRunFoot.svelte";
-import Inspector from "../inspector/Inspector.svelte";
-import LogMatrix from "../log/LogMatrix.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
-import ActionBar from "../actions/ActionBar.svelte";
-import Headline from "../headline/Headline.svelte";
-import WatchColumn from "./WatchColumn.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
-import TimeBar from "../player/TimeBar.svelte";
 import TopBar from "./TopBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
 
 /** The column beside the stage, where a lesson is open. */
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
+const { ActionBar, Drawer, DrawerTabs, Headline, Inspector, LogMatrix, TimeBar, WatchColumn } = $derived(
+  afterIntro.parts,
+);
 const panels = getPanels();
 const first = $derived(session.firstRun.active && lesson === undefined);
 const drawer = $derived(!first && session.drawers.open.length > 0);

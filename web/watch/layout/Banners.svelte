@@ -2,17 +2,19 @@
 // The strips between the top bar and the stage.
 import { getSession } from "../session.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
-import StartOverAsk from "../actions/StartOverAsk.svelte";
 import { loadSiteView, siteViewFailure } from "../sites/site_view.svelte.ts";
 import LoadFailure from "#web/kit/LoadFailure.svelte";
-import UnsavedRun from "../player/UnsavedRun.svelte";
-import OpenedRun from "../share/OpenedRun.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
 
 const session = getSession();
+const { OpenedRun, StartOverAsk, UnsavedRun } = $derived(afterIntro.parts);
 const { banner } = $derived(session.stage.overlay);
 const failure = $derived(siteViewFailure(session.topology));
 </script>
 
+{#if afterIntro.error}<div class="banner">
+    <LoadFailure error={afterIntro.error} retry={afterIntro.load} />
+  </div>{/if}
 {#if failure}<div class="banner">
     <LoadFailure error={failure} retry={loadSiteView} />
   </div>{/if}

@@ -8,7 +8,6 @@ import { siteViewFor } from "../sites/site_view.svelte.ts";
 import type { Snippet } from "svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
-import BottomTabs from "./BottomTabs.svelte";
 import BrandMark from "#web/kit/BrandMark.svelte";
 import EventTrack from "../player/EventTrack.svelte";
 import FindButton from "#web/app/shell/FindButton.svelte";
@@ -16,32 +15,36 @@ import FirstRunWords from "../intro/FirstRunWords.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import Later from "#web/kit/Later.svelte";
-import LazyPanel from "../inspector/LazyPanel.svelte";
 import LanguageSwitch from "#web/app/shell/LanguageSwitch.svelte";
-import LogMatrix from "../log/LogMatrix.svelte";
-import MemberStepper from "../actions/MemberStepper.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
-import PhoneTime from "../player/PhoneTime.svelte";
 import QuorumMeter from "../headline/QuorumMeter.svelte";
 import PageNav from "#web/app/shell/PageNav.svelte";
-import RulesPicker from "../actions/RulesPicker.svelte";
 import Stage from "../stage/Stage.svelte";
-import ActionBar from "../actions/ActionBar.svelte";
-import Headline from "../headline/Headline.svelte";
-import StoryStep from "../story/StoryStep.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
-import AllControls from "./AllControls.svelte";
-import ShareBox from "../share/ShareBox.svelte";
 import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
 import Transport from "../player/Transport.svelte";
-import ActionGrid from "../actions/ActionGrid.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
 
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
+const {
+  ActionBar,
+  ActionGrid,
+  AllControls,
+  BottomTabs,
+  Headline,
+  LazyPanel,
+  LogMatrix,
+  MemberStepper,
+  PhoneTime,
+  RulesPicker,
+  ShareBox,
+  StoryStep,
+} = $derived(afterIntro.parts);
 const panels = getPanels();
 const selection = getSelection();
 const { router } = page;

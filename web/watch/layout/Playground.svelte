@@ -1,6 +1,6 @@
 <script lang="ts">
 // The stage and its surroundings, wide or on a phone, with a lesson beside it where one is open.
-import { type Snippet, untrack } from "svelte";
+import { type Snippet, onMount, untrack } from "svelte";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import AppShell from "./AppShell.svelte";
@@ -11,11 +11,14 @@ import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import PageBar from "#web/app/shell/PageBar.svelte";
 import StageLayers from "./StageLayers.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
 
 let { lesson }: { readonly lesson?: Snippet } = $props();
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
+const beginsWithIntro = untrack(() => session.firstRun.active && lesson === undefined);
+onMount(() => void afterIntro.load());
 $effect(() => {
   // `session.error` has the reason of a failure.
   if (session.isVacant) untrack(() => session.startOwnCluster().catch(() => {}));
@@ -24,7 +27,7 @@ $effect(() => {
 
 <svelte:window onclick={releaseFocus} onchange={releaseFocus} />
 
-{#if session.isVacant}
+{#if session.isVacant || !(beginsWithIntro || afterIntro.isSettled)}
   <div class="page-layout">
     <PageBar />
     {#if session.error !== null}<ErrorPage error={session.error} />

@@ -6,18 +6,18 @@ import BrandMark from "#web/kit/BrandMark.svelte";
 import FindButton from "#web/app/shell/FindButton.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import LanguageSwitch from "#web/app/shell/LanguageSwitch.svelte";
-import MemberStepper from "../actions/MemberStepper.svelte";
 import QuorumMeter from "../headline/QuorumMeter.svelte";
 import PageNav from "#web/app/shell/PageNav.svelte";
 import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import AllControls from "./AllControls.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
 
 /** A lesson has the switch for all controls in its own column. */
 let { hasSwitch }: { readonly hasSwitch: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
+const { AllControls, MemberStepper } = $derived(afterIntro.parts);
 const panels = getPanels();
 </script>
 

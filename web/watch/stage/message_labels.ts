@@ -35,7 +35,7 @@ export function withoutOverlaps<Label extends Point & { readonly sentAtMs: numbe
   labels: readonly Label[],
 ): Label[] {
   const kept: Label[] = [];
-  for (const label of labels.toSorted((a, b) => b.sentAtMs - a.sentAtMs)) {
+  for (const label of labels.toSorted((a, b) => a.sentAtMs - b.sentAtMs).reverse()) {
     if (kept.every(({ x, y }) => Math.abs(x - label.x) > APART.x || Math.abs(y - label.y) > APART.y)) {
       kept.push(label);
     }
