@@ -52,7 +52,8 @@ const next = $derived.by(() => {
 .compared {
   fill: none;
   stroke: var(--accent);
-  stroke-width: 3;
+  stroke-width: 4;
+  filter: drop-shadow(0 0 4px var(--accent));
 }
 path {
   fill: var(--ink);
