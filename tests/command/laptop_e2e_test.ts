@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
+import { stripVTControlCharacters } from "node:util";
 import { shellWord } from "#core/base/shell_word.ts";
 import denoJson from "../../deno.json" with { type: "json" };
 import { newVisitor } from "../support/browser.ts";
@@ -50,9 +51,9 @@ toolTest(
         assert.match(output, /\nflotilla: .*the first run needs the network.*\n$/);
       });
 
-      const start = machine.start("cd my*; NO_COLOR=1 exec npm start -- --port 0");
+      const start = machine.start("cd my*; FORCE_COLOR=1 exec npm start -- --port 0");
       await test.step("the first npm start is quiet, and leaves out the test tools", async () => {
-        await start.printed(ADDRESS, DOWNLOAD_MS_MAX);
+        await start.printed(/Local.*\n/, DOWNLOAD_MS_MAX);
 
         assert.ok(start.output.split("\n").length <= 20, start.output);
         assert.equal(existsSync(`${machine.root}/my clone/node_modules/playwright-core`), false);
@@ -61,7 +62,7 @@ toolTest(
       await test.step("its page shows a leader, and then an edit of a component's style", async () => {
         await using context = await newVisitor({});
         const page = await context.newPage();
-        await page.goto(ADDRESS.exec(start.output)![1]!);
+        await page.goto(ADDRESS.exec(stripVTControlCharacters(start.output))![1]!);
         await page.locator("[data-role=leader]").first().waitFor();
 
         const file = `${machine.root}/my clone/web/app/shell/Notice.svelte`,

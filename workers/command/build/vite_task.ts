@@ -5,13 +5,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { build, createServer, type InlineConfig, type LogLevel, type Plugin, preview } from "vite";
-import {
-  type ArgumentsOf,
-  defineCommand,
-  expect,
-  parseCommand,
-  runWithOwnParser,
-} from "../../tools/cli/tool.ts";
+import { type ArgumentsOf, defineCommand, readArguments } from "../../tools/cli/tool.ts";
 import { onEndSignal } from "../end_signals.js";
 import { pathOf } from "../project.js";
 import { listenProblem, PORTS } from "../serve.js";
@@ -83,13 +77,14 @@ const args = typed.map((word, at) =>
   OPTIONAL_VALUES.includes(word) && (typed[at + 1] ?? "-").startsWith("-") ? `${word}=true` : word
 );
 onEndSignal(() => Deno.exit(task === "build" ? 1 : 0));
-if (task === "play") await runWithOwnParser(PLAY, () => serveSources(parseCommand(PLAY, args)));
-else if (task === "preview") await runWithOwnParser(PREVIEW, () => serveBuild(parseCommand(PREVIEW, args)));
-else await runWithOwnParser(BUILD, () => buildSite(parseCommand(BUILD, args)));
+// Not `runTool`, which would escape Vite's colours.
+if (task === "play") await serveSources(readArguments(PLAY, args));
+else if (task === "preview") await serveBuild(readArguments(PREVIEW, args));
+else await buildSite(readArguments(BUILD, args));
 
 type ServerFlags = Omit<ArgumentsOf<typeof PLAY>["flags"], "force">;
 
-async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<number> {
+async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<void> {
   let hasFailed = false;
   const failures: Plugin = {
     name: "note-failures",
@@ -110,29 +105,27 @@ async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<number
   while (bundle?.hasBuildOutput === false && !hasFailed) await setTimeout(BUNDLE_CHECK_MS);
   server.printUrls();
   server.bindCLIShortcuts({ print: true });
-  return new Promise(() => {});
 }
 
-async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<number> {
+async function serveBuild({ flags }: ArgumentsOf<typeof PREVIEW>): Promise<void> {
   const outDir = resolve(pathOf("web"), flags.outDir);
-  expect(existsSync(outDir), `there is no build in ${outDir}; run ./flotilla build first`);
+  if (!existsSync(outDir)) fail(`there is no build in ${outDir}; run ./flotilla build first`);
   const server = await preview({ ...configOf(flags), preview: serverOptions(flags), build: { outDir } })
     .catch((error) => cannotListen(error, flags));
   server.printUrls();
-  return new Promise(() => {});
 }
 
-async function buildSite({ flags }: ArgumentsOf<typeof BUILD>): Promise<number> {
+async function buildSite({ flags }: ArgumentsOf<typeof BUILD>): Promise<void> {
   const { outDir, sourcemap, minify, watch } = flags;
   await build({
     ...configOf(flags),
     build: { outDir, sourcemap: orBoolean(sourcemap), minify: minify === "true", watch: watch ? {} : null },
   });
-  return watch ? new Promise(() => {}) : 0;
+  if (!watch) Deno.exit(0);
 }
 
 function configOf(flags: { base: string | null; mode: string | null; logLevel: LogLevel }): InlineConfig {
-  expect(flags.mode !== "local", 'Vite reserves the mode "local"');
+  if (flags.mode === "local") fail('Vite reserves the mode "local"');
   return {
     configLoader: "native",
     clearScreen: false,
@@ -151,6 +144,10 @@ function orBoolean<Word extends string>(word: Word) {
 }
 
 function cannotListen(error: Error, { port, host }: ServerFlags): never {
-  console.error(`flotilla: ${listenProblem(error, port, host)}`);
+  fail(listenProblem(error, port, host));
+}
+
+function fail(problem: string): never {
+  console.error(`flotilla: ${problem}`);
   Deno.exit(1);
 }

@@ -47,10 +47,10 @@ export async function runWithOwnParser(
 }
 
 /** For the project's own scripts, which stay in its folder. */
-export function readArguments<F extends Flags>(command: Command<F>): Arguments<F> {
+export function readArguments<F extends Flags>(command: Command<F>, args = Deno.args): Arguments<F> {
   exitWithHelpIfAsked(command);
   try {
-    return parseCommand(command, Deno.args);
+    return parseCommand(command, args);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     exitWithUsage(command, error.message);
