@@ -102,11 +102,12 @@ const MOVES: Record<string, (page: Page, prng: Prng) => Promise<unknown>> = {
 };
 
 async function begin(page: Page): Promise<void> {
-  await page.waitForFunction(() => globalThis.flotilla?.leader());
+  await page.waitForFunction(() =>
+    globalThis.flotilla?.leader() && flotilla.members().slice(0, 3).every(({ term }) => term > 0)
+  );
   await page.evaluate(() => flotilla.speed(1 / 8));
   await page.locator("[data-clock=running]").waitFor();
   await pause(page);
-  // The first action also closes the report of a return visit.
   await press(page, "read");
 }
 

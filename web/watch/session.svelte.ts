@@ -436,6 +436,8 @@ export class Session {
       this.drawers.handleFrame(this.player.lane, frame);
       if (this.monitor.handleFrame(frame).some(({ key }) => key === "action")) this.panels.reportOpen = false;
     }
+    // The report stands where a step's caption goes.
+    if (frame.past !== undefined || this.player.lastStep !== null) this.panels.reportOpen = false;
     this.questions.handleFrame(frame, this.now());
     // A story leaves a write waiting on purpose, so the clock must not hurry to its timeout.
     this.player.adjustSpeed(

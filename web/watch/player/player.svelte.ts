@@ -356,7 +356,9 @@ export class Player {
       beforeMs = cluster.now();
       await cluster.advance?.(limitMs);
     }
-    if (isWanted()) this.lastStep = nextMs() ? "change" : "nothing";
+    if (!isWanted()) return;
+    this.lastStep = nextMs() ? "change" : "nothing";
+    this.#notify();
   }
 
   async #seek(ms: number): Promise<void> {

@@ -49,9 +49,9 @@ export class LiveMemory {
     this.#historian.close();
   }
 
-  /** Virtual time of the oldest moment that can be shown; null before there is one. */
+  /** Virtual time of the oldest moment that can be shown; null until all members have started, or the historian has. */
   get fromMs(): number | null {
-    return this.#fromMs;
+    return this.startedMs === null && this.#spanPollTimer === null ? null : this.#fromMs;
   }
 
   /** Virtual time by which all initial members had started; null until then. */
@@ -86,7 +86,7 @@ export class LiveMemory {
 
   noteState(atMs: number, members: readonly HostedMember[], { cuts, troubles, layout }: NetworkState): void {
     this.#statuses.add({ atMs, members: members.map(statusOf), links: { cuts, troubles, layout } });
-    this.#fromMs ??= this.startedMs;
+    if (this.startedMs !== null || members.some(({ state }) => state === "running")) this.#fromMs ??= atMs;
   }
 
   noteAction(atMs: number, action: ClusterAction): void {
