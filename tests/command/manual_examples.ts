@@ -46,6 +46,7 @@ const CONTEXTS: readonly Context[] = [
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
+  { has: "flotilla ctl endpoint status", before: [CLUSTER] },
   {
     has: "cluster exec",
     before: [
