@@ -6,7 +6,7 @@ import { idToUint64 } from "#core/member/wire/integers.ts";
 import { eventually, taskArguments } from "#workers/tools/local_members/member_process.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { LINUX, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
-import { FIRST, Laptop, laptopTest, PORT, serving } from "./laptop.ts";
+import { failure, FIRST, Laptop, laptopTest, PORT, serving } from "./laptop.ts";
 
 for (const flags of ["", "--max-learners=3"]) {
   laptopTest(`joins at the same moment take turns, in one folder or two ${flags}`.trim(), async (laptop) => {
@@ -49,7 +49,7 @@ laptopTest(
 
     await Promise.all([first.kill(), again.kill()]);
     await laptop.first("--data-dir new");
-    assert.match((await laptop.member(`--join ${FIRST}`).ended).output, /may hold the last copy/);
+    assert.match((await failure(laptop.member(`--join ${FIRST}`))).output, /may hold the last copy/);
     assert.equal(await laptop.roster(), "default");
     assert(laptop.files("home/infra2.joined.etcd/member").includes("wal"));
   },

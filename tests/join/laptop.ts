@@ -39,7 +39,7 @@ export class Laptop {
 
   /** The output of a start that must fail, and leave its folder empty. */
   async refused(flags = `--join ${FIRST}`): Promise<string> {
-    const { code, output } = await this.member(flags, "empty").ended;
+    const { code, output } = await failure(this.member(flags, "empty"));
     assert.equal(code, 1, output);
     assert.deepEqual(this.files("empty"), []);
     return output;
@@ -79,6 +79,13 @@ export class Laptop {
 export async function serving(member: MemberProcess): Promise<MemberProcess> {
   await member.printed(/Watch it: .*\n/);
   return member;
+}
+
+/** Fails, instead of waiting for ever, if the member starts after all. */
+export async function failure(member: MemberProcess) {
+  await member.printed(/^error: |Watch it: /m);
+  assert.match(member.output, /^error: /m);
+  return await member.ended;
 }
 
 export function laptopTest(name: string, body: (laptop: Laptop) => Promise<void>): void {
