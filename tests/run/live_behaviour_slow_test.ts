@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { exportScenario } from "#core/teaching/run/mod.ts";
-import { laneRecording } from "#web/watch/player/lane_recording.ts";
+import { laneRecording } from "#web/watch/share/lane_recording.ts";
 import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 
