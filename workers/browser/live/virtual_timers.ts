@@ -56,7 +56,11 @@ export class VirtualTimers {
   every(periodMs: number, firstAtMs: number, act: () => void): void {
     this.at(firstAtMs, () => {
       const nextMs = firstAtMs + periodMs;
-      this.every(periodMs, nextMs > this.#clock.pageNow() ? nextMs : Math.floor(this.#clock.pageNow()) + periodMs, act);
+      this.every(
+        periodMs,
+        nextMs > this.#clock.pageNow() ? nextMs : Math.floor(this.#clock.pageNow()) + periodMs,
+        act,
+      );
       act();
     });
   }

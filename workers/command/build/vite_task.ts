@@ -3,6 +3,7 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import process from "node:process";
 import { setTimeout } from "node:timers/promises";
 import { build, createServer, type InlineConfig, type LogLevel, type Plugin, preview } from "vite";
 import { type ArgumentsOf, defineCommand, readArguments } from "../../tools/cli/tool.ts";
@@ -70,6 +71,9 @@ const BUILD = defineCommand({
 
 /** Without a value, these flags mean "true". */
 const OPTIONAL_VALUES = ["--host", "--open", "--sourcemap", "--minify"];
+/** With one of Vite's rarer flags, its own command line does the task. */
+const VITE_ONLY =
+  /^(-[cdflmw]|--(no-)?(app|assetsDir|assetsInlineLimit|clearScreen|config|configLoader|debug|experimentalBundle|filter|manifest|profile|ssr|ssrManifest|target))(=|$)|^(oxc|terser|esbuild)$/;
 const BUNDLE_CHECK_MS = 20;
 
 const [task, ...typed] = Deno.args;
@@ -78,11 +82,23 @@ const args = typed.map((word, at) =>
 );
 onEndSignal(() => Deno.exit(task === "build" ? 1 : 0));
 // Not `runTool`, which would escape Vite's colours.
-if (task === "play") await serveSources(readArguments(PLAY, args));
+if (typed.some((word) => VITE_ONLY.test(word))) await runVite();
+else if (task === "play") await serveSources(readArguments(PLAY, args));
 else if (task === "preview") await serveBuild(readArguments(PREVIEW, args));
 else await buildSite(readArguments(BUILD, args));
 
 type ServerFlags = Omit<ArgumentsOf<typeof PLAY>["flags"], "force">;
+
+async function runVite(): Promise<void> {
+  process.argv = [
+    ...process.argv.slice(0, 2),
+    task === "play" ? "dev" : task!,
+    "--configLoader",
+    "native",
+    ...typed,
+  ];
+  await import(new URL("bin/vite.js", import.meta.resolve("vite/package.json")).href);
+}
 
 async function serveSources({ flags }: ArgumentsOf<typeof PLAY>): Promise<void> {
   let hasFailed = false;
