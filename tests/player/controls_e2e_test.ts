@@ -63,6 +63,10 @@ browserTest(
     await page.getByRole("button", { name: "Next step (1/5)" }).click();
     await page.locator("[data-step]", { hasText: "do you have entry 11" }).waitFor();
     assert.equal((await accountOf(page).boundingBox())!.y, y, "the account has moved");
+
+    await page.getByRole("button", { name: "Hide" }).click();
+    await page.getByRole("button", { name: "Play from the start" }).click();
+    await assertShown(() => accountOf(page).evaluate(({ scrollTop }) => scrollTop), 0);
   },
 );
 

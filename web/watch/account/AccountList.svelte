@@ -1,5 +1,5 @@
 <script lang="ts">
-// "What happened": the sections and lines of an account. It follows the newest line, unless the reader has
+// "What happened": the sections and lines of an account. It follows the playhead, unless the reader has
 // scrolled away from it or opened one.
 import type { Account } from "#core/cluster/account/account.ts";
 import RichText from "#web/kit/RichText.svelte";
@@ -53,11 +53,20 @@ const newestText = $derived.by(() => {
   return [...(heading ? [`${title(heading)} `] : []), ...words.line(newest, names)];
 });
 
+/** How many headings and lines come before the playhead; null in the present. */
+const passedCount = $derived(
+  shownMs === Infinity
+    ? null
+    : sections.flatMap((one) => [one, ...one.lines]).filter(({ atMs }) => atMs <= shownMs).length,
+);
+
 $effect(() => {
-  void [rows, height];
+  void [rows, height, passedCount];
   if (!list || isOpened || hasScrolledAway) return;
   const line = endsInHeading ? null : list.querySelector<HTMLElement>(`[data-line="${newest?.id}"]`);
   list.scrollTop = Math.min(list.scrollHeight, (line?.offsetTop ?? Infinity) - 32);
+  const ahead = passedCount === null ? null : list.querySelector(".later");
+  if (ahead) list.scrollTop += ahead.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom;
   followedTop = list.scrollTop;
 });
 

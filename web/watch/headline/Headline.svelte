@@ -70,7 +70,7 @@ h2 {
 }
 .detail {
   display: grid;
-  min-height: 2lh;
+  min-height: calc(2 * var(--lh-md));
 }
 .detail > * {
   grid-area: 1 / 1;

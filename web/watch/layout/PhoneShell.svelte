@@ -248,6 +248,9 @@ const primary = $derived.by(() => {
   min-height: 58px;
   padding: var(--s-8) var(--s-12) 0;
 }
+.state :global(.headline .detail) {
+  min-height: 36px;
+}
 .state :global(:is(.second, .detail)) {
   font-size: var(--t-sm);
   line-height: 18px;

@@ -31,7 +31,8 @@ export function timeLineOf(lane: Lane): TimeLine {
   const next = fold?.last ? archive.lastIndexOf(fold.last) + 1 : 0;
   if (fold === undefined || (next === 0 && archive.length > 0)) {
     const origin = rootOf(lane).cluster.origin ?? null;
-    const startMs = origin?.members[0]?.viewAtMs ?? archive.find((one) => !isClockEvent(one))?.atMs ?? lane.cluster.now();
+    const startMs = origin?.members[0]?.viewAtMs ?? archive.find((one) => !isClockEvent(one))?.atMs ??
+      lane.cluster.now();
     folds.set(lane, fold = new Fold(startMs, origin));
   }
   fold.take(archive.slice(next).filter((one) => one.atMs <= settledMs && !isClockEvent(one)), frame);
