@@ -161,6 +161,8 @@ class TwoNetworks {
           },
         },
         now: () => this.nowMs,
+        isClockPaused: () => false,
+        sentAtMs: () => this.nowMs,
         onFrame: (frame) => this.received.push(frame),
         onFlight: (flight) => this.flights.push(flight),
         onLost: (messageId) => this.lost.push(messageId),

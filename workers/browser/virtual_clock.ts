@@ -170,6 +170,10 @@ export class FollowingClock {
     return this.#latestMs;
   }
 
+  get isPaused(): boolean {
+    return this.#notice.record.paused;
+  }
+
   /** Keeps `now` from being earlier than an event that the page already has. */
   advanceTo(ms: number): void {
     this.#latestMs = Math.max(this.#latestMs, ms);

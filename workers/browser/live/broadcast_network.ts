@@ -51,6 +51,7 @@ export interface BroadcastNetworkOptions
   readonly now: () => number;
   /** The time of the step whose messages are being sent. */
   readonly sentAtMs: () => number;
+  readonly isClockPaused: () => boolean;
   readonly onFrame: (frame: Uint8Array) => void;
   /** A message was sent, or was stopped at the sender. */
   readonly onFlight: (flight: Flight) => void;
@@ -240,7 +241,7 @@ export class BroadcastNetwork implements Network {
       this.#strangerCount += 1;
       return;
     }
-    const { messageId, from, frame, deliverAtMs } = envelope;
+    const { messageId, from, frame, sentAtMs, deliverAtMs } = envelope;
     if (this.#held.count >= HELD_FRAME_COUNT_MAX || this.#held.bytes + frame.length > HELD_BYTES_MAX) {
       this.#overflowCount += 1;
       this.#options.onLost(messageId);
@@ -248,7 +249,9 @@ export class BroadcastNetwork implements Network {
     }
     this.#held.count += 1;
     this.#held.bytes += frame.length;
-    this.#options.agenda.at(deliverAtMs, () => {
+    // A frame that the browser has held back must not change a cluster that is already shown as paused.
+    const earliestMs = this.#options.isClockPaused() && deliverAtMs > sentAtMs ? this.#options.now() + 1 : 0;
+    this.#options.agenda.at(Math.max(deliverAtMs, earliestMs), () => {
       this.#held.count -= 1;
       this.#held.bytes -= frame.length;
       if (this.#closed) return;

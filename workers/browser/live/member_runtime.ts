@@ -226,6 +226,7 @@ export class MemberRuntime implements MemberControl {
       links: this.#links,
       agenda,
       now: () => this.#nowMs,
+      isClockPaused: () => this.#clock!.isPaused,
       sentAtMs: () => this.#stepMs,
       onFrame: (frame) => this.#running?.driver.deliver(frame),
       onFlight: (flight) => this.#note(this.#flights, flight),
