@@ -24,7 +24,7 @@ Deno.test("a saved finding replays to its violation, and a truncated file is rej
       `${folder}/runs`,
     ).output();
     const output = new TextDecoder().decode(stdout);
-    const file = /deno\.json'? run (\S+)/.exec(output)?.[1];
+    const file = /(?:deno\.json|flotilla)'? run (\S+)/.exec(output)?.[1];
     assert.ok(file !== undefined && file.startsWith(folder), output);
     const played = await playShared(file);
     const text = await Deno.readTextFile(file);

@@ -103,8 +103,8 @@ Deno.test("a run that is ready after its visitor has left does not enter the sta
   const run = new SimRun({ plan: { size: 3, seed: 1, profile: "teaching", rules: "textbook" } });
   run.advanceTo(50);
   const { StageHandle } = await import("#web/watch/stage/stage.svelte.ts");
-  const machine = { host: () => assert.fail("it has opened a run") };
-  const stage = new StageHandle(machine as never, null);
+  const player = { runs: { open: () => assert.fail("it has opened a run") } };
+  const stage = new StageHandle(player as never, null);
 
   const opening = WatchedRun.open({} as Session, stage, { run: runFileToText(fileOf(run)), atMs: 50 });
   stage.release();

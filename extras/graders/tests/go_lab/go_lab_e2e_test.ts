@@ -276,7 +276,10 @@ goTest(
     assert.match(report(found), /A server votes once in a term/);
     assert.equal(report(repeated), report(found));
     assert.match(found.stdout, /run go test -race too/);
-    assert(Deno.statSync(`${root}/src/raft/${/deno\.json'? logs (\S+)/.exec(found.stdout)![1]}`).size > 0);
+    assert(
+      Deno.statSync(`${root}/src/raft/${/(?:deno\.json|flotilla)'? logs (\S+)/.exec(found.stdout)![1]}`)
+        .size > 0,
+    );
     Deno.removeSync(root, { recursive: true });
   },
 );
