@@ -419,8 +419,11 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                   class="next-mark"
                   d="M{round(row.nextX - 4)} {row.y + cellHeight + 5.2}l4-5l4 5Z" />{/if}
             {/each}
-            {#each rows as { id, y } (id)}<RepairMarks
+            {#each rows as { id, y, slots } (id)}<RepairMarks
                 member={id}
+                freeIndexes={slots
+                  .filter(({ kind, isComing }) => kind === "empty" && !isComing)
+                  .map(({ index }) => index)}
                 xOf={(index) => (index - origin) * cellWidth}
                 {y}
                 height={cellHeight} />{/each}

@@ -10,10 +10,12 @@ import { firstConflict } from "./log_window.ts";
 interface Props {
   readonly member: MemberId;
   readonly xOf: (index: number) => number;
+  /** The empty cells in view, one of which can hold a label. */
+  readonly freeIndexes: readonly number[];
   readonly y: number;
   readonly height: number;
 }
-let { member, xOf, y, height }: Props = $props();
+let { member, xOf, freeIndexes, y, height }: Props = $props();
 
 const page = getPage();
 const session = getSession();
@@ -42,9 +44,12 @@ const next = $derived.by(() => {
     rx="5" />
 {/if}
 {#if next !== null}
-  <g class="click-through" data-next={next} transform="translate({xOf(next)} {y + height})">
-    <path d="M-1 {-height - 2}h3V-7h40v14h-43z" />
-    <text x="21" y="4" text-anchor="middle">{page.text.matrix.next(null)}</text>
+  {@const free = freeIndexes.find((index) => index >= next)}
+  <g class="click-through" data-next={next}>
+    <path d="M{xOf(next) - 3} {y - 2}h3v{height - 1}l7 8h-17l7-8z" />
+    {#if free !== undefined}<text x={xOf(free) + 4} y={y + height / 2 + 4}>
+        {page.text.matrix.next(null)}{free === next ? "" : ` ${next}`}
+      </text>{/if}
   </g>
 {/if}
 
@@ -61,6 +66,6 @@ path {
 g text {
   font-size: var(--t-xs);
   font-weight: 700;
-  fill: var(--panel);
+  fill: var(--ink);
 }
 </style>

@@ -33,8 +33,8 @@ const text = $derived(page.text.drawers);
   </div>
   {#if session.drawers.open.length > 0}<Drawer />{:else}
     <div class="controls vstack gap-6 pack-start">
-      <div class="line hstack wrap"><Transport /><SpeedControl /></div>
-      <div class="line hstack wrap"><StopAt /><LanePicker /></div>
+      <div class="line hstack wrap no-shrink"><Transport /><SpeedControl /></div>
+      <div class="line hstack wrap no-shrink"><StopAt /><LanePicker /></div>
       <ShareBox />
     </div>
   {/if}
