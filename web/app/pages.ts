@@ -7,6 +7,7 @@ import type { LoadedPage, Part } from "./router.svelte.ts";
 import type { OwnPageName, Place } from "./router.ts";
 import type { Session } from "../watch/session.svelte.ts";
 import Playground from "../watch/layout/Playground.svelte";
+import { afterIntro } from "../watch/layout/after_intro.svelte.ts";
 
 export interface PageModule {
   readonly default: Part["component"];
@@ -17,6 +18,7 @@ export interface PageModule {
 export async function loadPage(place: Place, session: Session): Promise<LoadedPage> {
   const { pageName, path, query } = place;
   if (pageName === "playground") {
+    if (!session.firstRun.active && !afterIntro.isSettled) await afterIntro.load();
     return {
       component: Playground,
       enter: ({ signal }) => {
@@ -25,7 +27,10 @@ export async function loadPage(place: Place, session: Session): Promise<LoadedPa
       },
     };
   }
-  if (pageName === "run") return { component: Playground, enter: await loadRunLink(query, session) };
+  if (pageName === "run") {
+    const [enter] = await Promise.all([loadRunLink(query, session), afterIntro.load()]);
+    return { component: Playground, enter };
+  }
   const module = await download(extraPages[pageName] ?? PAGES[pageName as keyof typeof PAGES]);
   return { component: module.default, ...await module.load?.(place, session) };
 }
