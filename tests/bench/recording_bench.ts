@@ -21,7 +21,7 @@ async function openMs(query: URLSearchParams): Promise<number> {
 }
 
 const rows = [];
-for (const minutes of [2, 10, 100]) {
+for (const minutes of [2, 10, 20]) {
   using tab = new SimulatedTab(1);
   const { file, run, isWhole } = await tab.loop.settle(sharedRun(await ordinaryUse(tab, minutes)));
   const query = await runQuery(file), ms = await openMs(query), moment = momentQuery(run);
