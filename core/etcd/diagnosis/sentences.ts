@@ -3,6 +3,7 @@
 
 import { FLOTILLA } from "../../base/command_name.ts";
 import { type Reason, reasonsOf } from "../../base/reason.ts";
+import { shellWord } from "#core/base/shell_word.ts";
 
 const be = (count: number) => count === 1 ? "is" : "are";
 const share = (up: number, all: number) => `${up} of ${all} member${all === 1 ? "" : "s"} ${be(up)}`;
@@ -50,7 +51,9 @@ export const SHARED_SENTENCES = {
     `Stop ${name}, rename ${dataDir}, and start it with the settings from: ${command}`,
   hadOtherData: (name: string) => `Use ${name}'s earlier --data-dir if it still exists. If not:`,
   restartAsExisting: (name: string, dataDir: string, list: string) =>
-    `Stop ${name}, rename ${dataDir}, and start it with --initial-cluster-state existing and --initial-cluster ${list}.`,
+    `Stop ${name}, rename ${dataDir}, and start it with --initial-cluster-state existing and --initial-cluster ${
+      shellWord(list)
+    }.`,
   unknownCaller: (name: string, urls: string, list: string) =>
     `Another cluster dials ${name} as its member from ${urls}, but ${name}'s own cluster is ${list}.`,
   eitherJoins: (name: string, dataDir: string) =>
@@ -171,7 +174,7 @@ const LOG_SENTENCES = {
   swapPorts: (name: string) => `Restart ${name} with --listen-client-urls and --listen-peer-urls swapped.`,
   listensElsewhere: (name: string, url: string, listening: string) =>
     `Peers dial ${name} at ${url}, but it listens for them at ${listening}.`,
-  listenAt: (name: string, url: string) => `Restart ${name} with --listen-peer-urls ${url}.`,
+  listenAt: (name: string, url: string) => `Restart ${name} with --listen-peer-urls ${shellWord(url)}.`,
   maybeElsewhere: (name: string, url: string, listening: string) =>
     `${name} cannot reach itself at ${url}, which is harmless if other machines can. If they cannot, compare that URL with its --listen-peer-urls, ${listening}.`,
   storedUrl: (name: string, url: string, dataDir: string, listening: string) =>
@@ -182,7 +185,7 @@ const LOG_SENTENCES = {
     `The cluster lists ${name} at ${url}, which other machines cannot reach. Give ${name} a --listen-peer-urls that they can, and store that URL with ${FLOTILLA} ctl member update. If adding a member has cost it the majority, first start it once with --force-new-cluster, and add that member again afterwards.`,
   moveUrl: (name: string, command: string) => `To move ${name}, run this while a majority is up: ${command}`,
   moveBack: (name: string, url: string) =>
-    `To keep the old address, restart ${name} with --listen-peer-urls ${url}.`,
+    `To keep the old address, restart ${name} with --listen-peer-urls ${shellWord(url)}.`,
   orNewCluster: (dataDir: string) => `For a new cluster instead, rename ${dataDir}.`,
 };
 

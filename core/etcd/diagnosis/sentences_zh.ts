@@ -3,6 +3,7 @@
 import { phrased, type Reason } from "../../base/reason.ts";
 import type { SHARED_SENTENCES } from "./sentences.ts";
 import { START_SENTENCES_ZH } from "./start_sentences_zh.ts";
+import { shellWord } from "#core/base/shell_word.ts";
 
 const SENTENCES: typeof SHARED_SENTENCES & typeof START_SENTENCES_ZH = {
   ...START_SENTENCES_ZH,
@@ -40,7 +41,9 @@ const SENTENCES: typeof SHARED_SENTENCES & typeof START_SENTENCES_ZH = {
     `请停止 ${name}，重命名 ${dataDir}，再用这条命令输出的设置启动它：${command}`,
   hadOtherData: (name) => `如果 ${name} 原来的 --data-dir 还在，请改用那个目录。否则，`,
   restartAsExisting: (name, dataDir, list) =>
-    `请停止 ${name}，重命名 ${dataDir}，再用 --initial-cluster-state existing 和 --initial-cluster ${list} 启动。`,
+    `请停止 ${name}，重命名 ${dataDir}，再用 --initial-cluster-state existing 和 --initial-cluster ${
+      shellWord(list)
+    } 启动。`,
   unknownCaller: (name, urls, list) =>
     `另一个集群把 ${name} 当作成员，正从 ${urls} 连接它，但 ${name} 自己的集群是 ${list}。`,
   eitherJoins: (name, dataDir) =>
