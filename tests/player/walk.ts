@@ -14,7 +14,7 @@ import { en } from "#web/text/en.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { pictureOf, storyOf, throughLink } from "./seen.ts";
 
-/** A simulated run lags its clock by up to one animation frame. */
+/** A simulated run lags its clock by up to one animation frame, at the speed that it had before. */
 const FRAME_MS = 16;
 const PRESSES = [
   "pause",
@@ -133,7 +133,7 @@ class Visitor {
     await this.#tab.loop.pass(realMs);
     assert(["playing", "replaying"].includes(player.state));
     assert(
-      this.ms > fromMs && this.ms <= fromMs + (realMs + FRAME_MS) * player.frame.clock.scale + 2,
+      this.ms > fromMs && this.ms <= fromMs + realMs * player.frame.clock.scale + FRAME_MS + 2,
       `played to ${this.ms}`,
     );
   }
