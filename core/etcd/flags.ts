@@ -191,7 +191,7 @@ function buildConfig(reader: FlagReader, release: ReleaseName, warnings: readonl
     /** Whether the member serves its live trace at /flotilla/trace. */
     traceServed: reader.boolean("experimental-flotilla-trace"),
     isTraceGiven: reader.isGiven("experimental-flotilla-trace"),
-    /** Whether the flags say who the other members are, or how to find them. */
+    /** Whether the flags list the other members, or configure discovery. */
     namesMembers: MEMBER_LIST_FLAGS.some((flag) => reader.isGiven(flag)),
     /** The member answers like this etcd release. */
     release,

@@ -52,7 +52,7 @@ export function takenPortHints(
     `Or stop it, and run a new cluster of three in one terminal:\n  ${FLOTILLA} cluster start`;
 }
 
-/** Who can use a member that has no TLS. */
+/** Describes the network exposure of a member without TLS. */
 export function reachOf({ listenClientUrls, listenPeerUrls }: MemberConfig): string {
   const open = [...listenClientUrls, ...listenPeerUrls].filter(({ host }) => !isLoopback(host));
   if (open.length === 0) return "Only this machine can reach this member.";

@@ -17,11 +17,11 @@ export interface PlacedStep {
   readonly inputs: readonly Input[];
   /** Undefined for a step without events. */
   readonly firstEvent: ClusterEvent | undefined;
-  /** The requests whose clients had given up before this step answered them. */
+  /** The requests that were cancelled before this step's response. */
   readonly unheard: readonly number[];
 }
 
-/** A start's steps end before the first one whose events are missing: the visitor never saw it. */
+/** A start's steps end before the first one whose events are missing from the archive. */
 export function placedSteps(
   id: MemberId,
   { lives, events }: Pick<LivePast, "lives"> & { readonly events: readonly ClusterEvent[] },

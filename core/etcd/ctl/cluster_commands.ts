@@ -105,7 +105,7 @@ export const CLUSTER_COMMANDS: readonly CtlCommand[] = [
   }),
   {
     path: ["move-leader"],
-    about: "Hands the lead to another member",
+    about: "Transfers leadership to another member",
     usage: "<transferee-member-id>",
     flags: [],
     *run(call) {

@@ -94,7 +94,7 @@ export interface Way {
   readonly steps: readonly Step[];
   /** None if the finding points to the manual for it. */
   readonly sentences: readonly Reason[];
-  /** The members whose writes it gives up. */
+  /** The members whose writes are discarded. */
   readonly loses?: readonly string[];
 }
 
