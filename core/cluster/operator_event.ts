@@ -21,7 +21,7 @@ export interface Press {
 export interface ActionNotes {
   /** Saved runs and scripts have none: there, the commands of one instant belong together. */
   readonly press?: Press | undefined;
-  /** An earlier event has this action as its `cause`. */
+  /** An earlier event has announced this action, usually as its `cause`. */
   readonly isAnnounced?: true;
   /** Why the member that was to start did not. */
   readonly refusal?: Reason | null | undefined;

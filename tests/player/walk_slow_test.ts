@@ -37,3 +37,10 @@ Deno.test("a link tells the same story after wiped and full disks, handovers, ba
     ]);
   }
 });
+
+Deno.test("a branch and its link agree on a member that was still starting at the fork", async () => {
+  for (const seed of [911, 1_975]) await walk(seed);
+});
+
+Deno.test("a link shows the last term of a member that changed and crashed in one millisecond", () =>
+  walk(1_114));

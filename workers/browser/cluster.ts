@@ -108,6 +108,8 @@ export interface ClusterMemory {
   branchAt(ms: number, isExact?: boolean): Promise<SimRun>;
   /** The actions done to this cluster from this moment on, for a replay. */
   actionsSince(ms: number): Promise<readonly TimedAction[]>;
+  /** For a run that begins with a recording of live members: when that recording ends. */
+  readonly liveUntilMs?: number;
   /** What live members did until then. Null if its beginning has been dropped, or it is too large to share. */
   recordedUntil?(ms: number): Promise<LivePast | null>;
   /** In a simulated run: what was reported after the archive's last event. */

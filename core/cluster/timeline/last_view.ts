@@ -16,14 +16,22 @@ export interface LastView {
 export function lastViewOf(run: SimRun, id: MemberId, beforeMs = run.nowMs): LastView | null {
   const last = run.events.findLast((event) => event.member === id && event.atMs <= beforeMs);
   if (last === undefined || last.atMs < run.fromMs) return null;
-  // The action that stopped the member came after all events of its millisecond, possibly of this one.
-  const lastMs = Math.ceil(last.atMs);
-  for (const atMs of [lastMs, lastMs - 1]) {
-    const { sim, nowMs } = run.at(atMs);
+  for (const { sim, nowMs } of statesBackFrom(run, Math.ceil(last.atMs))) {
     const view = sim.ids.includes(id) ? sim.view(id) : null;
     if (view !== null) return { view, viewAtMs: nowMs };
   }
   return null;
+}
+
+/** A member can change and stop within one millisecond, so the states between its actions are included. */
+function* statesBackFrom(run: SimRun, ms: number): Generator<SimRun> {
+  yield run.at(ms);
+  const { actions } = run;
+  for (let index = actions.findLastIndex(({ atMs }) => atMs === ms); actions[index]?.atMs === ms; index--) {
+    const before = run.beforeAction(index);
+    if (before !== null) yield before;
+  }
+  yield run.at(ms - 1);
 }
 
 /**

@@ -245,6 +245,16 @@ export class SimRun {
     return past;
   }
 
+  /** The run at the moment of this action, just before it. Null if the run cannot reach that moment. */
+  beforeAction(index: number): SimRun | null {
+    const start = this.#keyframes.findLast(({ actionCount }) => actionCount <= index);
+    if (start === undefined) return null;
+    const past = this.#restoreFrom(start, {});
+    past.#actions.length = index;
+    past.advanceTo(this.#actions[index]!.atMs);
+    return past;
+  }
+
   /** The run just after this event. */
   atEvent(number: number, listener: RunListener = {}): SimRun {
     const start = this.#keyframes.findLast(({ eventNumber }) => eventNumber < number) ?? this.#keyframes[0]!;
@@ -268,7 +278,9 @@ export class SimRun {
   /** A copy at the current time, with the same actions ahead. */
   copy(listener: RunListener = {}): SimRun {
     const copy = this.#restoreFrom(this.#capture(), listener);
-    copy.#keyframes = [...this.#keyframes.filter(({ nowMs }) => nowMs < this.#nowMs), ...copy.#keyframes];
+    const isEarlier = ({ nowMs, actionCount }: Keyframe) =>
+      nowMs < this.#nowMs || actionCount < this.#actionCount;
+    copy.#keyframes = [...this.#keyframes.filter(isEarlier), ...copy.#keyframes];
     copy.#events = [...this.#events];
     copy.#violation = this.#violation;
     return copy;

@@ -2,7 +2,6 @@
 // stage, and another may be shown beside it.
 
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
@@ -100,7 +99,7 @@ export class Runs {
     const parent = laneAt(this.lane, atMs);
     const { scale } = this.lane.cluster.frame.clock;
     // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
-    const [run, { SimCluster }] = await abortable(
+    const [run, { SimCluster, inheritedEvents }] = await abortable(
       abortable(
         Promise.all([parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
         this.#generation.signal,
@@ -111,7 +110,7 @@ export class Runs {
     // Another branch may have taken the stage meanwhile, and must not run on unseen.
     for (const { cluster } of [parent, this.lane]) cluster.pauseClock();
     const startMs = run.nowMs;
-    const before = eventsBefore(run, parent, Math.max(atMs, startMs));
+    const before = inheritedEvents(run, parent.cluster, Math.max(atMs, startMs));
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
       new SimCluster((listener) => run.branch(listener), before, members);
     cluster.speed(scale);
@@ -122,9 +121,9 @@ export class Runs {
   /** Opens a scripted continuation of the current moment as a branch, ready to play. */
   async openFuture(run: SimRun, { members, clock: { scale } }: ClusterFrame): Promise<void> {
     const parent = laneAt(this.lane, run.nowMs);
-    const { SimCluster } = await abortable(import("./run_modules.ts"), this.signal);
+    const { SimCluster, inheritedEvents } = await abortable(import("./run_modules.ts"), this.signal);
     this.lane.cluster.pauseClock();
-    const before = eventsBefore(run, parent, run.nowMs);
+    const before = inheritedEvents(run, parent.cluster, run.nowMs);
     const cluster = new SimCluster((listener) => run.copy(listener), before, members);
     cluster.speed(scale);
     this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs, startMs: run.nowMs }));
@@ -261,11 +260,6 @@ export class Runs {
     this.beside = null;
     if (gone.includes(this.lane)) this.#enter(this.lanes[0]!);
   }
-}
-
-/** The events that a branch inherits. One that arrived after the fork has a number that the branch will use. */
-function eventsBefore(run: SimRun, parent: Lane, untilMs: number): readonly ClusterEvent[] {
-  return parent.cluster.archive.filter(({ atMs, number }) => atMs <= untilMs && number <= run.eventNumber);
 }
 
 /** The run that a lane originally branched from. */

@@ -10,27 +10,29 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import { SimCluster } from "./sim_cluster.ts";
-import { eventsOf } from "./sim_events.ts";
+import { eventsAfterFork } from "./sim_events.ts";
 import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
 
 export class RecordedCluster extends SimCluster {
   readonly #replay: Replay;
-  readonly #endMs: number;
+  readonly liveUntilMs: number;
 
   constructor(run: SimRun, { live: { replay, recording: { endMs } }, presses }: Required<RecordedPart>) {
     const last = recordedFrame(replay, endMs);
-    super((listener) => run.copy(listener), [...replay.events, ...eventsOf(run, presses)], last.members);
+    const startingCount = last.members.filter(({ state }) => state === "starting").length;
+    const events = [...replay.events, ...eventsAfterFork(run, startingCount, presses)];
+    super((listener) => run.copy(listener), events, last.members);
     this.#replay = replay;
-    this.#endMs = endMs;
+    this.liveUntilMs = endMs;
     this.inheritFlights(last.flights);
   }
 
   override async frameAt(ms: number): Promise<ClusterFrame> {
-    return ms < this.#endMs ? recordedFrame(this.#replay, ms) : await super.frameAt(ms);
+    return ms < this.liveUntilMs ? recordedFrame(this.#replay, ms) : await super.frameAt(ms);
   }
 
   override async branchAt(ms: number): Promise<SimRun> {
-    if (ms >= this.#endMs) return await super.branchAt(ms);
+    if (ms >= this.liveUntilMs) return await super.branchAt(ms);
     const replay = this.#replay, from = replay.forkAt(Math.floor(ms));
     if (from === null) throw new Failure(TAB_REASONS.tooEarly());
     return forkedRun(
@@ -41,8 +43,8 @@ export class RecordedCluster extends SimCluster {
 
   override listen(onMessages: MessageListener): void {
     super.listen(onMessages);
-    const flights = this.#replay.history.flights.at(-1, this.#endMs);
-    onMessages(flights.filter(({ deliverAtMs }) => deliverAtMs <= this.#endMs), []);
+    const flights = this.#replay.history.flights.at(-1, this.liveUntilMs);
+    onMessages(flights.filter(({ deliverAtMs }) => deliverAtMs <= this.liveUntilMs), []);
   }
 
   async recordedUntil(ms: number): Promise<LivePast | null> {

@@ -6,6 +6,7 @@ import type { ClusterAction } from "#core/cluster/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { operatorEvent, type Press } from "#core/cluster/operator_event.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
+import type { Cluster } from "../cluster.ts";
 
 /**
  * A member's name. A member that was added and not started has no name yet, and no member has one while the
@@ -18,6 +19,33 @@ export function nameIn(run: SimRun | undefined, id: MemberId): string {
 export function eventsOf(run: SimRun, presses: RecordedPart["presses"] = []): ClusterEvent[] {
   const byNumber = new Map(presses.map(([event, id, isLast]) => [run.eventsBefore + event, { id, isLast }]));
   return run.events.map((event) => eventOf(event, (id) => nameIn(run, id), byNumber.get(event.number)));
+}
+
+/**
+ * The events of a run that continues a live cluster. It begins by restarting the members that were starting,
+ * which the live cluster has announced already.
+ */
+export function eventsAfterFork(
+  run: SimRun,
+  startingCount: number,
+  presses?: RecordedPart["presses"],
+): ClusterEvent[] {
+  let leftCount = startingCount;
+  return eventsOf(run, presses).map((one, at) => {
+    const { event } = run.events[at]!;
+    const isResumed = event.kind === "action" && leftCount-- > 0 && event.action.kind === "restart";
+    return isResumed && one.event.kind === "operator" && one.event.press === undefined
+      ? { ...one, event: { ...one.event, isAnnounced: true } }
+      : one;
+  });
+}
+
+/** The events that a branch inherits. One that arrived after the fork has a number that the branch will use. */
+export function inheritedEvents(run: SimRun, parent: Cluster, untilMs: number): readonly ClusterEvent[] {
+  const isFork = parent.kind === "live" || run.nowMs < (parent.liveUntilMs ?? 0);
+  const lastNumber = isFork ? run.eventsBefore : run.eventNumber;
+  const earlier = parent.archive.filter(({ atMs, number }) => atMs <= untilMs && number <= lastNumber);
+  return isFork ? [...earlier, ...eventsAfterFork(run, Infinity)] : earlier;
 }
 
 export function eventOf(
