@@ -2,7 +2,7 @@
 // reads, and what other clients notice of them. With `--with-etcd` the real etcd runs the same, and the last
 // column compares.
 //
-//   deno run -A tests/bench/growth_bench.ts [--puts 300000] [--with-etcd] [--light-client]
+//   deno run -A tests/bench/growth_bench.ts [--puts 300000] [--with-etcd] [--with-clone DIR] [--light-client]
 
 import { wrap } from "comlink";
 import { cpSync, rmSync } from "node:fs";
@@ -11,19 +11,19 @@ import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import {
   freePorts,
-  memberFlags,
-  MemberProcess,
+  type MemberProcess,
   type MemberSpec,
+  withClient,
 } from "#workers/tools/local_members/member_process.ts";
-import { type Figures, printFigures } from "./figures_table.ts";
 import type { LargeRead, LargeReadDone, LargeReader } from "./large_reader.ts";
 import { PutWatch, residentMiB } from "./member_figures.ts";
 import { type LoadClient, startGoClient } from "#workers/tools/bench/go_client.ts";
-import { ETCD_PROGRAM } from "#workers/tools/bench/peer_etcd.ts";
+import { inTurns, print, PRODUCTS, startOnce } from "#workers/tools/bench/comparison.ts";
+import type { Product } from "#workers/tools/bench/bench_cluster.ts";
 
 const CLIENT_COUNT = 64;
-/** The restart time is the median of this many. */
-const RESTART_COUNT = 5;
+/** Of the restart and the compaction. */
+const ROUND_COUNT = 5;
 /** As in etcd's usual benchmarks. */
 const VALUE_BYTES = 256;
 const LARGE_VALUE_BYTES = 100_000;
@@ -33,13 +33,19 @@ const PATIENCE_MS = 120_000;
 
 const putsAt = Deno.args.indexOf("--puts");
 const putCount = putsAt < 0 ? 300_000 : Number(Deno.args[putsAt + 1]);
-const withEtcd = Deno.args.includes("--with-etcd");
 
-type Start = (spec: MemberSpec) => MemberProcess;
+/** A stopped member's data. Each start begins with a copy of it, because a member may take a snapshot at once. */
+interface Filled {
+  readonly product: Product;
+  readonly root: string;
+  readonly spec: MemberSpec;
+  readonly figures: Map<string, number>;
+}
 
-async function measure(start: Start): Promise<Figures> {
-  const figures = new Map<string, number>();
-  const root = Deno.makeTempDirSync({ prefix: "flotilla-growth-" }), dataDir = `${root}/data`;
+const endpointOf = ({ clientPort }: MemberSpec) => `127.0.0.1:${clientPort}`;
+
+async function filled(product: Product, root: string): Promise<Filled> {
+  const figures = new Map<string, number>(), dataDir = `${root}/data`;
   const [[clientPort, peerPort]] = freePorts(1) as [[number, number]];
   const initialCluster = `infra1=http://127.0.0.1:${peerPort}`;
   const spec: MemberSpec = {
@@ -51,37 +57,57 @@ async function measure(start: Start): Promise<Figures> {
     token: "growth",
     state: "new",
   };
-  const endpoint = `127.0.0.1:${clientPort}`;
-  let member = await start(spec).ready();
+  const member = await product.start(spec).ready();
   try {
-    await fill(endpoint, figures);
+    await fill(endpointOf(spec), figures);
     figures.set("MiB resident at most, during the puts", residentMiB(member.pid, "VmHWM"));
-
+  } finally {
     await member.kill("SIGTERM");
-    // Each restart begins with the same files, because a member may take a snapshot as soon as it runs.
-    Deno.renameSync(dataDir, `${root}/stopped`);
-    const restartMs: number[] = [];
-    for (let round = 0; round < RESTART_COUNT; round++) {
-      await member.kill();
-      rmSync(dataDir, { recursive: true, force: true });
-      cpSync(`${root}/stopped`, dataDir, { recursive: true });
-      await new Deno.Command("sync").output();
-      const stopped = performance.now();
-      member = start(spec);
-      await firstRead(endpoint);
-      restartMs.push(performance.now() - stopped);
-    }
-    figures.set("ms from a restart to the first read", restartMs.sort((a, b) => a - b)[RESTART_COUNT >> 1]!);
+  }
+  Deno.renameSync(dataDir, `${root}/stopped`);
+  return { product, root, spec, figures };
+}
 
-    figures.set("MiB resident after the restart", residentMiB(member.pid, "VmRSS"));
+async function afterRestart<T>(
+  { product, root, spec }: Filled,
+  measure: (member: MemberProcess, client: GrpcClient, restartMs: number) => Promise<T>,
+): Promise<T> {
+  rmSync(spec.dataDir, { recursive: true, force: true });
+  cpSync(`${root}/stopped`, spec.dataDir, { recursive: true });
+  await new Deno.Command("sync").output();
+  const startedMs = performance.now(), member = product.start(spec);
+  try {
+    await firstRead(endpointOf(spec));
+    const restartMs = performance.now() - startedMs;
+    return await withClient(endpointOf(spec), (client) => measure(member, client, restartMs));
+  } finally {
+    await member.kill();
+  }
+}
 
-    const client = new GrpcClient(endpoint);
+const COMPACTION_ROWS = [
+  { what: "ms from a restart to the first read" },
+  { what: "MiB resident after the restart" },
+  { what: "ms of a compaction" },
+  { what: "slowest small put in ms beside it" },
+];
+
+function measureCompaction(one: Filled): Promise<number[]> {
+  return afterRestart(one, async (member, client, restartMs) => {
+    const restartedMiB = residentMiB(member.pid, "VmRSS");
     const { header } = await client.call(KV.method.range, { key: utf8("a") });
-    const watch = new PutWatch(endpoint);
-    await client.call(KV.method.compact, { revision: header!.revision, physical: true }, PATIENCE_MS);
-    figures.set("slowest small put in ms beside a compaction", await watch.slowestMs());
+    const watch = new PutWatch(endpointOf(one.spec)), startedMs = performance.now();
+    await client.call(KV.method.compact, { revision: header!.revision }, PATIENCE_MS);
+    // The response comes before the history is removed.
+    await member.printed(/finished scheduled compaction/);
+    return [restartMs, restartedMiB, performance.now() - startedMs, await watch.slowestMs()];
+  });
+}
+
+function measureLargeReads(one: Filled): Promise<void> {
+  const { figures } = one, endpoint = endpointOf(one.spec);
+  return afterRestart(one, async (member, client) => {
     await putLargeValues(client);
-    client.close();
     for (const megabytes of LARGE_READS_MB) {
       const limit = megabytes * 1_000_000 / LARGE_VALUE_BYTES;
       const watch = new PutWatch(endpoint);
@@ -90,11 +116,7 @@ async function measure(start: Start): Promise<Figures> {
       figures.set(`ms of the read of ${megabytes} MB`, bytes < megabytes * 1_000_000 ? NaN : ms);
     }
     figures.set("MiB resident at most, since the restart", residentMiB(member.pid, "VmHWM"));
-  } finally {
-    await member.kill();
-    Deno.removeSync(root, { recursive: true });
-  }
-  return figures;
+  });
 }
 
 /** Puts with random keys from as many as there are puts, so that about a third of them replace a value. */
@@ -171,8 +193,21 @@ const started = Deno.args.includes("--light-client") ? null : await startGoClien
 if (typeof started === "string") console.log(`etcd's Go client is not available: ${started}`);
 const go = typeof started === "string" ? null : started;
 console.log(`Load from ${go?.name ?? "Flotilla's light client"}.`);
-const ours = await measure((spec) => MemberProcess.start(spec));
-const theirs = withEtcd ? await measure((spec) => new MemberProcess(ETCD_PROGRAM, memberFlags(spec))) : null;
-go?.close();
-printFigures(`${putCount} puts`, ours, theirs);
+const folder = Deno.makeTempDirSync({ prefix: "flotilla-growth-" }), stores: Filled[] = [];
+try {
+  await startOnce();
+  for (const [at, product] of PRODUCTS.entries()) stores.push(await filled(product, `${folder}/${at}`));
+  const rowsOf = await inTurns(stores, ROUND_COUNT, measureCompaction);
+  for (const store of stores) await measureLargeReads(store);
+  const measuredOnce = [...stores[0]!.figures].map(([what, figure]) => ({
+    what,
+    digits: figure < 10 ? 2 : 0,
+    rounds: [stores.map(({ figures }) => figures.get(what)!)],
+  }));
+  console.log(`${putCount} puts`);
+  print([...measuredOnce, ...rowsOf(COMPACTION_ROWS)]);
+} finally {
+  go?.close();
+  Deno.removeSync(folder, { recursive: true });
+}
 Deno.exit(0);

@@ -56,7 +56,10 @@ The results are meaningful only on a quiet machine.`,
     operandsMax: Infinity,
     flags: {
       "with-etcd": { help: "measure real etcd too, and print ratios; a path after it names the program" },
-      "with-clone": { value: "DIR", help: "tcp, cold, start: measure this clone of another version too" },
+      "with-clone": {
+        value: "DIR",
+        help: "tcp, cold, growth, start: measure this clone of another version too",
+      },
       "light-client": { help: "tcp, cold, growth: use Flotilla's own client instead of etcd's Go client" },
       seconds: { value: "N", help: "length of each measurement" },
       minutes: { value: "N", help: "memory: length of the run" },
