@@ -111,10 +111,17 @@ export function urlsToProbe(
   ];
 }
 
-/** A doubtful majority that has had time to catch up was founded again. */
+/**
+ * A doubtful majority was founded again if it has a leader and nothing left to apply. etcd reports neither, so
+ * there the evidence is a leader that keeps its majority without this member.
+ */
 function withoutDoubt(evidence: Evidence): Evidence {
   const doubtful = evidence.leader === "overdue" ? doubtfulMajority(evidence) : [];
-  if (!doubtful.some(({ holdings }) => holdings?.details?.hasLeader ?? true)) return evidence;
+  const reports = doubtful.map(({ holdings }) => holdings?.details);
+  const hasLeader = reports.some((details) => details?.hasLeader ?? evidence.hearsLeader);
+  if (!hasLeader || reports.some((details) => details && details.applied < details.lastIndex)) {
+    return evidence;
+  }
   const decided = (answer: PeerAnswer): PeerAnswer =>
     answer.kind === "member" && doubtful.includes(answer)
       ? { ...answer, comparison: { ...answer.comparison!, history: "other" } }

@@ -20,6 +20,8 @@ export interface Evidence {
   readonly isRestart: boolean;
   /** "lost" since this start; "overdue" if a majority has been up for several election timeouts. */
   readonly leader: "known" | "awaited" | "lost" | "overdue";
+  /** A peer has been sending it a leader's heartbeats for longer than a leader lasts without a majority. */
+  readonly hearsLeader?: boolean;
   /** It has lacked a majority for longer than a restart of the cluster takes. */
   readonly isStalled: boolean;
   /** By peer URL. It has the member's own URL only while no peer has connected to that. */

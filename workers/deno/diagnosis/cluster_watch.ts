@@ -136,6 +136,7 @@ export class ClusterWatch {
       ...{ ...known, holdings },
       leader: this.#leader(),
       isStalled: performance.now() - this.#hadMajorityAtMs > STALLED_MS,
+      hearsLeader: members.some((peer) => network.hasLed(peer.id, flags.electionMs)),
       isFull: member.database.hasAlarm,
       answers: new Map([...probed, ...linked, ...[...probed].filter(overridesLink)]),
     };

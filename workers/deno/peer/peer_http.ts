@@ -170,6 +170,11 @@ export class PeerHttp implements Network {
     return this.#links.get(peer)?.state ?? "down";
   }
 
+  /** Whether this peer leads, and has kept its majority for several election timeouts. */
+  hasLed(peer: MemberId, electionMs: number): boolean {
+    return this.#links.get(peer)?.leadership.hasLasted(electionMs, performance.now()) ?? false;
+  }
+
   /** See `PeerLink.connection`. Null without a link. */
   connectionOf(peer: MemberId): number | null {
     return this.#links.get(peer)?.connection ?? null;

@@ -47,6 +47,7 @@ import { requestPeer } from "./peer_target.ts";
 import { PeerTraffic } from "./peer_traffic.ts";
 import type { ResponseHead } from "./response_reader.ts";
 import { type Body, bodyForEtcd, bodyForFlotilla, writeBody } from "./snapshot_transfer.ts";
+import { PeerLeadership } from "./peer_leadership.ts";
 
 /** What a member's links report to it. */
 export interface LinkEvents {
@@ -101,6 +102,7 @@ export type LinkState = "up" | "silent" | "otherMember" | "down";
 export class PeerLink {
   readonly peer: MemberId;
   readonly traffic = new PeerTraffic();
+  readonly leadership = new PeerLeadership();
   /** Changes whenever another process may have taken the peer's place. */
   connection = 0;
   readonly #context: LinkContext;
@@ -328,11 +330,12 @@ export class PeerLink {
 
   #onStreamBytes(frames: Uint8Array[] | null): void {
     this.#silentBeatCount = 0;
-    this.#heardAtMs = performance.now();
+    const nowMs = this.#heardAtMs = performance.now();
     if (frames === null) return this.#hangUp("it sent a frame larger than the limit");
     for (const frame of frames) {
       if (isLinkHeartbeat(frame)) continue;
       this.traffic.receivedBytes += frame.length;
+      this.leadership.onFrame(frame, nowMs);
       this.#appendPace.onFrame(frame);
       this.#entryPace?.onFrame(frame);
       this.#context.events.onFrame(frame, this.peer);
