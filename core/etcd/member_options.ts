@@ -50,6 +50,7 @@ export function memberOptions(
     tokenTtlMs: 1000 * config.tokenTtlSeconds,
     ...SERVER_BEHAVIOUR,
     publishesAfterEntry: true,
+    compactionStepRecords: 500,
     trace: config.logLevel === "debug" || config.traceServed,
   };
 }

@@ -209,15 +209,23 @@ export class Member {
     this.#consensus.propose();
     this.#advance();
     if (this.#consensus.recovering) return this.#outbox.take();
-    if (!this.#awaitsContinue && (this.#consensus.appliesLong || this.#service.isBusy)) {
+    if (
+      !this.#awaitsContinue &&
+      (this.#consensus.appliesLong || this.#service.isBusy || this.#compactsInBackground)
+    ) {
       this.#awaitsContinue = true;
       this.#outbox.push({ kind: "continue" });
     }
     return this.#outbox.take();
   }
 
+  get #compactsInBackground(): boolean {
+    return this.#options.compactionStepRecords !== undefined && this.machine.kv.isCompacting;
+  }
+
   /** Advances work that is spread over several steps. */
   #continue(): void {
+    if (this.#compactsInBackground && !this.#consensus.appliesLong) this.machine.kv.continueCompaction();
     this.#consensus.continueApplying();
     this.#service.continueReads();
   }

@@ -161,6 +161,11 @@ export interface MemberOptions {
   readonly publishesAfterEntry?: boolean;
   /** Limits the size of the `catchUpEntries` in memory. It needs `sendsPresentState`. Default: no limit. */
   readonly catchUpBytes?: number;
+  /**
+   * Compacts in the background: this many records for each `continue`. Left out, every step of the member also
+   * takes a large step of the compaction, as in saved runs.
+   */
+  readonly compactionStepRecords?: number;
   /** Whether defragmentation replaces the log on disk by a snapshot. Left out, it only resets `dbSize`. */
   readonly defragmentsDisk?: boolean;
   /** Whether the member makes `trace` outputs. */

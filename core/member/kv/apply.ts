@@ -22,7 +22,7 @@ import { captureTables, type KvTables, restoreTables } from "./tables.ts";
 import { countKeys, decideTxn, type KeyOp, mayFailHalfway, performTxn, refusalOfOps } from "./txn.ts";
 import { WriteTxn } from "./write_txn.ts";
 
-/** Records that one step of a compaction looks at, and up to a page more: a few milliseconds. */
+/** Records that one step of a compaction looks at, and up to a page more. Saved runs depend on it. */
 const COMPACTION_STEP_RECORDS = 3_000;
 
 /** A request that reads or changes at least this many keys is applied in steps. */
@@ -48,6 +48,8 @@ export interface KvFigures {
 export interface Store {
   tables: KvTables;
   figures: KvFigures;
+  /** Replaces `COMPACTION_STEP_RECORDS`. */
+  compactionStepRecords?: number;
 }
 
 /** Number of keys that a request reads or changes, up to `LONG_KEY_COUNT`. */
@@ -153,7 +155,7 @@ function* compact(store: Store, request: CompactRequest): Steps<CompactResponse 
 
   // The history of an earlier compaction goes first.
   while (store.tables.compaction !== null) {
-    store.tables = compactOn(store.tables);
+    store.tables = compactOn(store);
     yield;
   }
   const { log } = store.tables;
@@ -161,7 +163,7 @@ function* compact(store: Store, request: CompactRequest): Steps<CompactResponse 
   const deletionsFrom = request.keepsDeletions ? Math.min(log.endOf(request.revision - 1), end) : end;
   const compaction = { next: 0, end, deletionsFrom };
   store.tables = { ...store.tables, compactRevision: request.revision, compaction };
-  store.tables = compactOn(store.tables);
+  store.tables = compactOn(store);
   return { kind: "compact", revision: store.tables.revision };
 }
 
@@ -172,6 +174,6 @@ function grantLease(store: Store, request: LeaseGrantRequest): LeaseGrantRespons
 }
 
 /** Removes some more of the compacted history. */
-export function compactOn(tables: KvTables): KvTables {
-  return compactSome(tables, COMPACTION_STEP_RECORDS);
+export function compactOn({ tables, compactionStepRecords = COMPACTION_STEP_RECORDS }: Store): KvTables {
+  return compactSome(tables, compactionStepRecords);
 }

@@ -240,6 +240,7 @@ export class KvStore {
   #copy(): KvStore {
     const copy = KvStore.restore(this.capture());
     copy.#store.figures = this.#store.figures;
+    copy.#store.compactionStepRecords = this.#store.compactionStepRecords;
     return copy;
   }
 
@@ -338,9 +339,14 @@ export class KvStore {
     return this.#store.tables.compaction !== null;
   }
 
+  /** Limits each step of a compaction to about this many records. It is not part of the state. */
+  limitCompactionSteps(recordCount: number): void {
+    this.#store.compactionStepRecords = recordCount;
+  }
+
   /** Removes some more of the compacted history. Call this between other work. */
   continueCompaction(): void {
-    if (this.isCompacting) this.#store.tables = compactOn(this.#store.tables);
+    if (this.isCompacting) this.#store.tables = compactOn(this.#store);
   }
 
   #finishCompaction(): void {

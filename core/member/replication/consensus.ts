@@ -396,7 +396,9 @@ export class Consensus {
   /** Processes each Ready that Raft has now. */
   advance(): void {
     if (this.#state.recovering || this.#isBlocked) return;
-    if (this.#applying.isEmpty) this.#machine.kv.continueCompaction();
+    const { compactionStepRecords } = this.#options;
+    if (compactionStepRecords !== undefined) this.#machine.kv.limitCompactionSteps(compactionStepRecords);
+    else if (this.#applying.isEmpty) this.#machine.kv.continueCompaction();
     this.#continueSaving();
     for (;;) {
       const writable = this.#writes.isIdle;

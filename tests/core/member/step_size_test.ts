@@ -178,6 +178,24 @@ for (const [what, ask] of Object.entries(KINDS)) {
   });
 }
 
+Deno.test("a compaction in the background takes a page at a time, and adds no work to a put", () => {
+  const member = ManualMember.alone({ compactionStepRecords: 500 }), { kv } = member.instance.machine;
+  const put = putRequest({ key: utf8("k"), value: utf8("v") });
+  while (kv.revision < 6_000) member.sendTogether(Array(500).fill(put));
+  const counts = [kv.recordCount];
+
+  member.ask({ kind: "compact", revision: kv.revision, physical: false });
+  counts.push(kv.recordCount);
+  member.ask(put);
+  assert.equal(kv.recordCount, counts[1] + 1);
+  while (member.handle({ kind: "continue" }).some(({ kind }) => kind === "continue")) {
+    counts.push(kv.recordCount);
+  }
+
+  assert.equal(kv.recordCount, 2);
+  assert(counts.every((count, i) => i === 0 || counts[i - 1] - count <= 1_524), `${counts}`);
+});
+
 Deno.test("concurrent listings of many users are spread over several steps", () => {
   const member = ManualMember.alone();
   for (let from = 0; from < 5_000; from += 1_000) {
