@@ -316,6 +316,7 @@ export class MemberDriver {
     if (network.sendMessage) network.sendMessage(message);
     else if (message.kind === "snapshot" && network.sendSnapshot) network.sendSnapshot(message);
     else if (message.kind === "append" && network.sendAppend) network.sendAppend(message);
+    else if (message.kind === "heartbeat" && network.sendHeartbeat) network.sendHeartbeat(message);
     else network.send(message.to, encodeMessage(message));
   }
 

@@ -31,6 +31,8 @@ export interface Network {
   sendMessage?(message: Message): void;
   /** Sends an append. If omitted, appends go through `send`. */
   sendAppend?(message: Message): void;
+  /** Sends a leader's heartbeat. If omitted, heartbeats go through `send`. */
+  sendHeartbeat?(message: Message): void;
   /**
    * Sends a snapshot message of any size. If omitted, snapshots go through `send` and are limited to
    * MESSAGE_BYTES_MAX.

@@ -24,6 +24,7 @@ import { StepSchedule } from "./step_schedule.ts";
 import { afterIo, runCooperatively } from "./turns.ts";
 import type { Versions } from "./version.ts";
 import { printedEvent } from "#core/member/trace_text.ts";
+import { ReadPace } from "./peer/read_pace.ts";
 
 const SAVE_MS_MAX = 2_000;
 const SAVE_CHECK_MS = 5;
@@ -188,12 +189,15 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
     info: (line, structured) => log.info("rafthttp", line, structured),
     warn: (line, structured) => log.warn("rafthttp", line, structured),
   });
+  const guarded = on.gate.guard((peer) => driver.snapshotSent(peer, false));
+  const reads = new ReadPace(guarded, () => member.config.voters);
   const steps = new StepSchedule();
   const withClock = elapsedClock(options.timing.tickMs);
   const driver: MemberDriver = new MemberDriver({
     member: {
       id,
       handle(inputs) {
+        for (const input of inputs) if (input.kind === "receive") reads.onMessage(input.message);
         const outputs = member.handle(withClock(inputs));
         if (awaitsFirstWrite && inputs.some(({ kind }) => kind === "written")) {
           awaitsFirstWrite = false;
@@ -205,7 +209,7 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
       },
     },
     disk,
-    network: on.gate.guard((peer) => driver.snapshotSent(peer, false)),
+    network: reads.network,
     schedule: steps.schedule,
     pause: afterIo,
     onTrace: config.logLevel === "debug"
