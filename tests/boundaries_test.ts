@@ -28,7 +28,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "workers/routes": "node:",
   "workers/bundle": "node: rolldown",
   "workers/command/extras.js": "extras/*/extra.js",
-  "workers/command": "core/base bin workers/routes workers/bundle workers/tools/cli node: vite",
+  "workers/command": "core/base bin workers/routes workers/bundle node: vite",
   "workers/deno":
     "core/base core/member core/etcd core/cluster workers/routes workers/bundle/entry_url node: " +
     "@bufbuild/protobuf @peculiar/x509 reflect-metadata bcryptjs comlink jsonwebtoken ws yaml",

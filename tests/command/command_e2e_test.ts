@@ -6,7 +6,7 @@ import { COMMAND_NAMES } from "#workers/command/commands.js";
 import denoJson from "../../deno.json" with { type: "json" };
 import packageJson from "../../package.json" with { type: "json" };
 import { headersOf } from "#workers/command/site_headers.js";
-import { closest } from "#workers/tools/cli/suggest.js";
+import { closest } from "#workers/command/suggest.js";
 import { DENO_VERSION } from "#workers/command/runtimes.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { runTask, TASK } from "../support/task.ts";

@@ -6,7 +6,7 @@ import { CONSOLE_HELP } from "#web/watch/console/console_help.ts";
 import { pathOf } from "#workers/command/project.js";
 import { runTask } from "../support/task.ts";
 import { PLAY } from "#workers/command/play.js";
-import { helpOf } from "#workers/tools/cli/command.js";
+import { helpOf } from "#workers/command/flags.js";
 
 export const REFERENCE_FILE = pathOf("docs/reference.md");
 

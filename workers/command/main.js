@@ -6,14 +6,14 @@ import { cloneTasks, runTask } from "./clone_tasks.js";
 import { completionScript, SHELLS } from "./completion.js";
 import { PLAY, play } from "./play.js";
 import { version } from "./project.js";
-import { asksForHelp, helpOf, UsageError } from "../tools/cli/command.js";
+import { asksForHelp, helpOf, UsageError } from "./flags.js";
 import { WRITE_SITE, writeSite } from "./site.js";
-import { closest } from "../tools/cli/suggest.js";
+import { closest } from "./suggest.js";
 import { COMMANDS } from "./commands.js";
 import { EXTRAS } from "./extras.js";
 import { launch } from "./launch.js";
 import { typedCommand } from "./typed_command.js";
-import { fileErrorSentence } from "../tools/cli/file_error.js";
+import { fileErrorSentence } from "./file_error.js";
 
 /** The sections of --help. */
 const SECTIONS = {
@@ -104,7 +104,7 @@ function report(error) {
 }
 
 /**
- * @param {import("../tools/cli/command.js").Command} command
+ * @param {import("./flags.js").Command} command
  * @param {Subcommand["run"]} main
  * @returns {Subcommand["run"]}
  */

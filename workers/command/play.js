@@ -4,7 +4,7 @@
 import { onEndSignal } from "./end_signals.js";
 import { openBrowser } from "./open_browser.js";
 import { SITE } from "./project.js";
-import { defineCommand, parseCommand } from "../tools/cli/command.js";
+import { defineCommand, parseCommand } from "./flags.js";
 import { HOST, listen, PORTS } from "./serve.js";
 import { siteServer } from "./site_server.js";
 import { requireSite } from "./require_site.js";

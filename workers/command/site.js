@@ -4,7 +4,7 @@
 import { appendFile, cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { SITE } from "./project.js";
-import { defineCommand, expect, parseCommand } from "../tools/cli/command.js";
+import { defineCommand, expect, parseCommand } from "./flags.js";
 import { headersFile } from "./site_headers.js";
 import { requireSite } from "./require_site.js";
 

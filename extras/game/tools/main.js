@@ -10,7 +10,7 @@ import { Relay } from "./relay.js";
 import { onEndSignal } from "../../../workers/command/end_signals.js";
 import { openBrowser } from "../../../workers/command/open_browser.js";
 import { SITE } from "../../../workers/command/project.js";
-import { defineCommand, expect, parseCommand } from "../../../workers/tools/cli/command.js";
+import { defineCommand, expect, parseCommand } from "../../../workers/command/flags.js";
 import { HOST, listen, PORTS } from "../../../workers/command/serve.js";
 import { requireSite } from "../../../workers/command/require_site.js";
 

@@ -9,11 +9,11 @@ import {
   parseCommand,
   UsageError,
   usageOf,
-} from "./command.js";
-import { fileErrorSentence } from "./file_error.js";
+} from "../../command/flags.js";
+import { fileErrorSentence } from "../../command/file_error.js";
 import { guardConsole } from "./guard_console.ts";
 
-export { defineCommand, expect, LANG_FLAG, parseCommand, UsageError } from "./command.js";
+export { defineCommand, expect, LANG_FLAG, parseCommand, UsageError } from "../../command/flags.js";
 
 type Flags = Readonly<Record<string, Flag>>;
 

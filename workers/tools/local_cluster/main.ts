@@ -6,7 +6,7 @@ import type { Placement } from "#core/cluster/placement.ts";
 import { parsePlacement, printPlacement } from "#core/cluster/placement_text.ts";
 import { pathOf } from "../../command/project.js";
 import { exists } from "../../deno/files.ts";
-import { helpOf } from "../cli/command.js";
+import { helpOf } from "../../command/flags.js";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
 import { askRunner, CONTROL_PORT } from "./cluster_control.ts";
 import { ClusterError } from "./cluster_error.ts";
