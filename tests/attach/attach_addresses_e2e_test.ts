@@ -7,7 +7,7 @@ import { singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { connect, detach, ignoreNetworkErrors, leaderNode, row } from "./attach_steps.ts";
 import { TestCluster } from "../support/test_cluster.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 browserTest(
   "no address is shown as leader while the list of members is slow; once it arrives, every member has a name",
@@ -154,7 +154,7 @@ browserTest(
         await detach(visitor);
 
         // The password was sent only to the cluster, and is stored nowhere.
-        await assertShown(() => visitor.getByLabel("Password").inputValue(), "");
+        await expect(visitor.getByLabel("Password")).toHaveValue("");
         assert.equal(sent.some((one) => one.includes("annpw")), false);
         assert.doesNotMatch(
           await visitor.evaluate(() =>
@@ -219,7 +219,7 @@ browserTest(
       if (!request.url().startsWith(url) && request.url().startsWith("http")) asked.push(request.url());
     });
     await page.goto(`${url}#/attach?at=127.0.0.1:1,10.0.0.1:2379`);
-    await assertShown(() => page.getByLabel("Client URLs").inputValue(), "127.0.0.1:1,10.0.0.1:2379");
+    await expect(page.getByLabel("Client URLs")).toHaveValue("127.0.0.1:1,10.0.0.1:2379");
     await page.getByLabel("Client URLs").fill("http://root:secret@127.0.0.1:1");
     await page.getByRole("button", { name: "Connect", exact: true }).click();
     await page.getByText("contains a user name or password").waitFor();

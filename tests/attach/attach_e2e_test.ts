@@ -21,7 +21,7 @@ import {
 } from "./attach_steps.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 /** Puts and gets from both sides, then a leader that is killed, its successor, and its return. */
 async function checkFailover(
@@ -209,7 +209,7 @@ browserTest(
 
       // Another key, chosen or typed, does not get the value of the previous one.
       await key.fill("new");
-      await assertShown(() => value.inputValue(), "");
+      await expect(value).toHaveValue("");
       await value.fill("\\x41");
       await press("Put");
       await waitForNotice(/Put new at/);
@@ -219,7 +219,7 @@ browserTest(
       await choose("b");
       await gatewayPut(endpoint, "b", "newer");
       await row(page, "b").getByText("newer").waitFor();
-      await assertShown(() => value.inputValue(), "newer");
+      await expect(value).toHaveValue("newer");
 
       await choose("k\\x01");
       await press("Delete");

@@ -9,7 +9,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { turnOnAllControls } from "../web/drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -73,7 +73,7 @@ browserTest(
 
     await page.goto(`${url}?lang=zh#/moments/nothing-here`);
     await page.getByRole("alert").filter({ hasText: "nothing-here" }).waitFor();
-    await assertShown(() => page.locator("[data-moment]").count(), slugs.length);
+    await expect(page.locator("[data-moment]")).toHaveCount(slugs.length);
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await page.evaluate(() => (location.hash = "#/moments"));
     await page.getByRole("alert").waitFor({ state: "detached" });

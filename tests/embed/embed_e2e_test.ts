@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import type { Frame, Page } from "playwright-core";
 import { siteServer } from "#workers/command/site_server.js";
 import { browserTest, buildSite } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
 
 browserTest(
@@ -40,7 +40,7 @@ browserTest(
       // The moment is past its split vote when a later term has a leader.
       await moment.locator("[data-role=leader]").first().waitFor();
       await cluster.locator("[data-role=leader]").first().waitFor();
-      await assertShown(() => cluster.locator("[data-member]").count(), 5);
+      await expect(cluster.locator("[data-member]")).toHaveCount(5);
       assert.equal(await cluster.evaluate(() => document.documentElement.dataset["theme"]), "dark");
       await page.waitForFunction(() => /^start,leader infra\d/.test(document.body.dataset["told"] ?? ""));
       assert.equal(await cluster.evaluate(() => indexedDB.databases().then(({ length }) => length)), 0);

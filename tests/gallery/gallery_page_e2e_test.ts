@@ -9,7 +9,7 @@ import { galleryEn } from "#web/pages/gallery/en.ts";
 import { galleryZh } from "#web/pages/gallery/zh.ts";
 import { runsEn } from "#web/watch/player/runs_en.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -22,7 +22,7 @@ browserTest(
     await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator('a[href="#/gallery"]').first().click();
     await page.getByRole("heading", { name: galleryEn.title }).waitFor();
-    await assertShown(() => page.locator("[data-rule]").count(), BROKEN_RULES.length);
+    await expect(page.locator("[data-rule]")).toHaveCount(BROKEN_RULES.length);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.locator("[data-rule=oneVotePerTerm] a").click();
@@ -36,12 +36,16 @@ browserTest(
     const freeze = page.locator("[data-violation=oneLeaderPerTerm]");
     await freeze.waitFor();
     const { events } = galleryRecord("oneVotePerTerm")!;
-    await assertShown(() => freeze.innerText(), new RegExp(`event ${events}\\b`));
+    await expect(freeze).toHaveText(new RegExp(`event ${events}\\b`), { useInnerText: true });
     await page.waitForSelector("[data-rule-outcome=oneVotePerTerm]");
-    await assertShown(() => freeze.innerText(), /You said A\. The answer is B\.[\s\S]*the third member's/);
+    await expect(freeze).toHaveText(/You said A\. The answer is B\.[\s\S]*the third member's/, {
+      useInnerText: true,
+    });
     const halves = page.locator("[data-twin] .half h2");
-    await assertShown(() => halves.allInnerTexts(), [runsEn.withoutRule, runsEn.withRule]);
-    await assertShown(() => page.locator("[data-parting]").innerText(), /The runs differ from 0\.[1-9]/);
+    await expect(halves).toHaveText([runsEn.withoutRule, runsEn.withRule], { useInnerText: true });
+    await expect(page.locator("[data-parting]")).toHaveText(/The runs differ from 0\.[1-9]/, {
+      useInnerText: true,
+    });
     const parted = await page.locator("[data-twin] header p").allInnerTexts();
     assert.match(parted[0]!, /votes for|grants its vote/);
     assert.match(parted[1]!, /rejects|does not grant/);
@@ -70,7 +74,7 @@ browserTest(
     const end = page.locator("[data-ended=onlyPresentLeaderHoldsOff]");
     await end.waitFor();
     await page.waitForSelector("[data-rule-outcome]");
-    await assertShown(() => end.innerText(), /no progress/);
+    await expect(end).toHaveText(/no progress/, { useInnerText: true });
   },
 );
 

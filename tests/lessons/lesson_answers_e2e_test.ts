@@ -6,7 +6,7 @@ import { readCourse } from "#lessons/course.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { answer, showAllControls, startStep } from "./page_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -21,7 +21,7 @@ browserTest(
     await startStep(page, url, lessonCalled("8"));
 
     for (const goal of ["cut", "write", "stale"]) await page.locator(`[data-goal=${goal}]`).click();
-    await assertShown(() => page.locator("[data-caption]").innerText(), /The read returned x=7/);
+    await expect(page.locator("[data-caption]")).toHaveText(/The read returned x=7/, { useInnerText: true });
     await showAllControls(page);
     await page.locator("[data-request]").getByText("→ 7").waitFor();
 
@@ -43,7 +43,7 @@ browserTest(
     await page.locator("[data-goal=add]").click();
 
     await page.getByRole("button", { name: "infra2, not started" }).waitFor();
-    await assertShown(() => page.locator("[data-caption]").innerText(), /1 of the 2 votes/);
+    await expect(page.locator("[data-caption]")).toHaveText(/1 of the 2 votes/, { useInnerText: true });
     assert.equal(await page.evaluate(() => flotilla.members().length), 2);
   },
 );

@@ -10,7 +10,7 @@ import { learnEn } from "#web/pages/lessons/en.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { answer, showAllControls, startStep, waitForPhase } from "./page_steps.ts";
 
@@ -33,12 +33,14 @@ browserTest("actions from the menus count as the step's goals", "blank", async (
   await chooseFromMenu(page, "[data-member=infra4]", /^Read/);
 
   await page.locator("[data-evidence=A]").waitFor();
-  await assertShown(() => page.locator(".lost").count(), 6, "x=2 and x=3 on three members");
+  await expect(page.locator(".lost"), "x=2 and x=3 on three members").toHaveCount(6);
 
   await startStep(page, url, lessonCalled("tie-breaker"), "learner");
   await chooseFromMenu(page, "[data-site=A]", /^Fail/);
   await page.locator("[data-goal=promote]").click();
-  await assertShown(() => page.locator("[data-caption]").innerText(), /membership change timed out/);
+  await expect(page.locator("[data-caption]")).toHaveText(/membership change timed out/, {
+    useInnerText: true,
+  });
 });
 
 browserTest(
@@ -91,7 +93,7 @@ browserTest(
     await page.goto(`${url}#/learn`);
     const numbered = lessons.filter(({ part }) => part !== "challenges");
     await page.getByRole("heading", { name: learnEn.title }).waitFor();
-    await assertShown(() => page.locator("[data-lesson-row]").count(), numbered.length);
+    await expect(page.locator("[data-lesson-row]")).toHaveCount(numbered.length);
     assert.equal(await page.locator("[data-lesson-row]:visible").count(), 7);
     assert.deepEqual(
       await page.locator("[data-lesson-row] .n").allTextContents(),
@@ -110,8 +112,8 @@ browserTest(
     await page.evaluate(() => flotilla.crash(flotilla.leader()!));
     await waitForPhase(page, "revealed");
     const verdict = page.locator("[data-verdict=next]");
-    await assertShown(() => verdict.getAttribute("data-right"), "false");
-    await assertShown(() => verdict.innerText(), /your prediction\s+Two of the three/);
+    await expect(verdict).toHaveAttribute("data-right", "false");
+    await expect(verdict).toHaveText(/your prediction\s+Two of the three/, { useInnerText: true });
     assert.notEqual(await verdict.locator(".right .reason").innerText(), "");
     await assertShown(
       () => page.locator("[data-announcement]").textContent(),
@@ -146,10 +148,9 @@ browserTest("a key right after a guess reaches the stage", "blank", async ({ pag
 browserTest("an order can be sorted, and stays labelled as a prediction", "blank", async ({ page, url }) => {
   await startStep(page, url, lessonCalled("moving-members"), "move");
 
-  await assertShown(
-    () => page.locator("fieldset").innerText(),
-    /your prediction, not yet tested\s+Add infra6/,
-  );
+  await expect(page.locator("fieldset")).toHaveText(/your prediction, not yet tested\s+Add infra6/, {
+    useInnerText: true,
+  });
   await page.locator("[data-site=C]").waitFor();
 });
 
@@ -246,7 +247,7 @@ browserTest(
     await page.locator("[data-act=next]").click();
     await page.waitForSelector("[data-step=split][data-phase=asking]");
     await page.waitForSelector("[data-tool=undo][aria-disabled=true]");
-    await assertShown(() => page.locator("[data-lane]").count(), 2);
+    await expect(page.locator("[data-lane]")).toHaveCount(2);
   },
 );
 
@@ -265,13 +266,13 @@ browserTest(
     await start("etcd2").click();
     await page.locator("[data-log=etcd2]").getByText("Start etcd0 or etcd1.").waitFor();
     await start("etcd0").click();
-    await assertShown(() => page.locator("[data-cluster=A]:has(.quorum) [data-machine]").count(), 3);
+    await expect(page.locator("[data-cluster=A]:has(.quorum) [data-machine]")).toHaveCount(3);
 
     await page.locator("[data-act=next]").click();
     await answer(page, lesson.steps[1]!);
     await start("etcd2").click();
     await page.locator("[data-log=etcd2]").getByText(/but missing from/).waitFor();
-    await assertShown(() => page.locator("[data-flag] mark").allInnerTexts(), ["10.0.1.99:2380"]);
+    await expect(page.locator("[data-flag] mark")).toHaveText(["10.0.1.99:2380"], { useInnerText: true });
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await card("etcd2").getByLabel("--initial-advertise-peer-urls").fill("http://10.0.1.12:2380");

@@ -12,7 +12,7 @@ import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
 import { accountOf } from "../support/page_parts.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 const shows = (what: string, isSo: () => boolean) => eventually(what, () => Promise.resolve(isSo() || null));
 
@@ -62,7 +62,9 @@ liveViewTest(
     await page.getByRole("button", { name: /^Heal/ }).click();
     await shows("the healing", () => cluster.status.cuts.length === 0);
 
-    await assertShown(() => accountOf(page).innerText(), /You cut off infra1[^]*You healed the network/);
+    await expect(accountOf(page)).toHaveText(/You cut off infra1[^]*You healed the network/, {
+      useInnerText: true,
+    });
 
     await choose(page, "infra2", /^Pause/);
     await page.locator("[data-fault=paused]").getByRole("button", { name: "Resume" }).click();

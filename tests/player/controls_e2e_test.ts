@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { accountOf } from "../support/page_parts.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { steadyLeader } from "../web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -27,9 +27,9 @@ browserTest(
     );
 
     assert.equal(await page.evaluate(() => flotilla.run().nowMs), pausedAtMs);
-    await assertShown(() => accountOf(page).getByText("Still waiting").count(), 2);
+    await expect(accountOf(page).getByText("Still waiting")).toHaveCount(2);
     await page.locator("[data-clock=paused]").click();
-    await assertShown(() => accountOf(page).getByText("Committed in").count(), 2);
+    await expect(accountOf(page).getByText("Committed in")).toHaveCount(2);
   },
 );
 
@@ -54,7 +54,7 @@ browserTest(
     ) {
       await page.keyboard.press("PageDown");
       await page.locator("[data-step]", { hasText: caption }).waitFor();
-      await assertShown(() => page.locator(`[data-compared='${compared}']`).count(), 2);
+      await expect(page.locator(`[data-compared='${compared}']`)).toHaveCount(2);
       await page.locator(also).waitFor({ state: "attached" });
     }
 
@@ -86,6 +86,18 @@ browserTest("a presenter's keys and Back turn the story's pages", "blank", async
   await shows("still thinks it leads");
   await page.keyboard.press("PageDown");
   await shows("stuck on one disk");
+
+  for (
+    const [key, text] of [["PageUp", "still thinks it leads"], ["PageUp", "Every member has x=1"], [
+      "PageDown",
+      "still thinks it leads",
+    ]]
+  ) {
+    await page.keyboard.press(key);
+    await shows(text);
+  }
+  await expect(page.getByRole("button", { name: "Now", exact: true }), "an earlier page stays in the past")
+    .toBeVisible();
 });
 
 browserTest("Share says so when a run is too long for a link", "blank", async ({ page, url }) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { printProcedure } from "#core/etcd/procedures/procedures.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -49,9 +49,8 @@ browserTest(
       () => steps.locator("pre").allInnerTexts(),
       printProcedure("restore", "en").steps.map(({ command }) => command),
     );
-    await assertShown(
-      () => evidence.locator("pre").innerText(),
-      /flotilla run lesson:guide\/recover --etcd etcd$/,
-    );
+    await expect(evidence.locator("pre")).toHaveText(/flotilla run lesson:guide\/recover --etcd etcd$/, {
+      useInnerText: true,
+    });
   },
 );

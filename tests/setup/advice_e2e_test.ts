@@ -9,7 +9,7 @@ import { browserTest } from "../support/browser.ts";
 import { programOf } from "../support/etcd_releases.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 import { withBench } from "../support/tools.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 const NAME = "etcd starts from Set it up with the advised flags, which every tab has";
 const ETCD = programOf("3.5");
@@ -118,7 +118,7 @@ else {
         advised,
       );
       await page.getByRole("link", { name: "Set it up" }).click();
-      await assertShown(() => page.getByLabel("Data directory").inputValue(), "/srv/etcd");
+      await expect(page.getByLabel("Data directory")).toHaveValue("/srv/etcd");
     }));
 }
 
@@ -128,10 +128,10 @@ browserTest("the built site opens Real cluster with commands for a clone", "blan
 
   await start.getByText("They need only Node").waitFor();
 
-  await assertShown(() => start.locator("pre").allInnerTexts(), [
+  await expect(start.locator("pre")).toHaveText([
     "./flotilla member",
     "./flotilla member --join localhost:2379",
     "./flotilla ctl put hello world",
     "./flotilla cluster view",
-  ]);
+  ], { useInnerText: true });
 });

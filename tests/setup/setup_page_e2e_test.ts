@@ -7,7 +7,7 @@ import { TUTORIALS } from "#core/etcd/setup/mod.ts";
 import { formToQuery, resized } from "#web/pages/setup/form.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 browserTest(
   "the tutorial's machines become its commands; localhost causes a warning, is underlined and can be corrected",
@@ -22,20 +22,17 @@ browserTest(
     await peer.fill("http://localhost:2380");
 
     await page.getByText("etcd0 and etcd1 cannot reach etcd2.").waitFor();
-    await assertShown(
-      () => page.locator("[data-cluster-id]").getAttribute("data-cluster-id"),
-      "eb86ae09b666c59",
-    );
+    await expect(page.locator("[data-cluster-id]")).toHaveAttribute("data-cluster-id", "eb86ae09b666c59");
     // In the machine's own three flags, and in every machine's list: 2 + 3 for etcd2, one each for the
     // others.
-    await assertShown(() => page.locator("pre u").count(), 5);
+    await expect(page.locator("pre u")).toHaveCount(5);
     await page.getByRole("button", { name: "Use 10.0.1.12" }).click();
-    await assertShown(() => peer.inputValue(), "http://10.0.1.12:2380");
+    await expect(peer).toHaveValue("http://10.0.1.12:2380");
     assert.equal(await page.locator("pre u").count(), 0);
 
     await page.getByRole("button", { name: "4 members, 1 can fail" }).click();
     await page.getByText("4 members tolerate only 1 failure, the same as 3.").waitFor();
-    await assertShown(() => page.getByLabel("Name, machine 4").inputValue(), "etcd3");
+    await expect(page.getByLabel("Name, machine 4")).toHaveValue("etcd3");
     await page.getByRole("button", { name: "3 members, 1 can fail" }).click();
 
     await page.getByRole("button", { name: "systemd units" }).click();
@@ -74,11 +71,11 @@ browserTest(
     const other = await page.context().newPage();
     await other.goto(link);
 
-    await assertShown(() => other.getByLabel("Service and token").inputValue(), "http://127.0.0.1:8087/abc");
-    await assertShown(() => other.locator("tr[data-machine]").count(), 5);
-    await assertShown(
-      () => other.locator("pre[data-file]").first().innerText(),
+    await expect(other.getByLabel("Service and token")).toHaveValue("http://127.0.0.1:8087/abc");
+    await expect(other.locator("tr[data-machine]")).toHaveCount(5);
+    await expect(other.locator("pre[data-file]").first()).toHaveText(
       /--discovery http:\/\/127\.0\.0\.1:8087\/abc/,
+      { useInnerText: true },
     );
     await other.close();
     await page.getByRole("button", { name: "Try five members in the playground" }).click();

@@ -8,7 +8,7 @@ import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { essayQuestions } from "#lessons/course.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 
 const row = (page: Page, loss: string) => page.locator(`[data-loss="${loss}"]`).first();
@@ -71,7 +71,7 @@ browserTest("a row plays, offers recovery, and opens in Watch", "blank", async (
   await press(page, "Play it");
   await page.getByText("The last acknowledged write is lost.").waitFor();
   await press(page, "Use 2+2+1");
-  await assertShown(() => page.locator("[data-outcome=continue] [data-role=stopped]").count(), 2);
+  await expect(page.locator("[data-outcome=continue] [data-role=stopped]")).toHaveCount(2);
   await row(page, "site:C").getByRole("button").press("ArrowDown");
   await page.getByText("A leader in C would reach every site").waitFor();
   assert.deepEqual(await violationsOf(page, "main"), []);

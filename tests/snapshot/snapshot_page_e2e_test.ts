@@ -12,7 +12,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -37,7 +37,7 @@ browserTest(
       assert.ok(summary.includes(figure), `${figure} in ${summary}`);
     }
     await page.waitForSelector("[data-found='152']");
-    await assertShown(() => page.locator("tbody tr").count(), 100);
+    await expect(page.locator("tbody tr")).toHaveCount(100);
     await page.getByRole("button", { name: snapshotEn.more(52) }).click();
     await page.waitForFunction(() => document.querySelectorAll("tbody tr").length === 152);
     assert.deepEqual(await violationsOf(page, "#app"), []);
@@ -46,7 +46,7 @@ browserTest(
     await page.waitForSelector("[data-found='1']");
     await page.getByRole("button", { name: "colour" }).click();
     await page.waitForFunction(() => document.querySelectorAll(".history li").length === 3);
-    await assertShown(() => page.locator(".history").innerText(), /blue[\s\S]*green[\s\S]*red/);
+    await expect(page.locator(".history")).toHaveText(/blue[\s\S]*green[\s\S]*red/, { useInnerText: true });
     await page.getByRole("searchbox").fill("nowhere");
     await page.getByText(snapshotEn.noneFound).waitFor();
   },
@@ -113,8 +113,8 @@ browserTest(
     await give(page, "first.db", FILE);
     await give(page, "second.db", FILE);
 
-    await assertShown(() => page.locator("main :is(.wait, .warn)").allInnerTexts(), [
+    await expect(page.locator("main :is(.wait, .warn)")).toHaveText([
       snapshotEn.reading("second.db"),
-    ]);
+    ], { useInnerText: true });
   },
 );

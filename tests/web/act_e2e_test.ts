@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";
 import { alertWith } from "../support/page_parts.ts";
 
@@ -37,7 +37,7 @@ browserTest("a key does what its button does, or gives the same reason", "site",
   await page.locator(`[data-member=${name}]`).first().click();
   const button = page.locator("[data-verb=write]").first();
   // The crash is drawn with a later frame.
-  await assertShown(() => button.getAttribute("aria-disabled"), "true");
+  await expect(button).toHaveAttribute("aria-disabled", "true");
   const reason = await button.getAttribute("title");
   const revisions = () =>
     page.evaluate(() => Math.max(...flotilla.members().map(({ revision }) => revision)));
@@ -48,7 +48,7 @@ browserTest("a key does what its button does, or gives the same reason", "site",
     await alertWith(page, reason!).waitFor();
   }
 
-  await assertShown(() => button.getAttribute("aria-disabled"), "true");
+  await expect(button).toHaveAttribute("aria-disabled", "true");
   assert.equal(await revisions(), before);
 });
 

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground, openRun, steadyLeader, waitForAllMembers } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -27,7 +27,7 @@ browserTest(
 
     await page.evaluate(() => flotilla.startOver());
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
-    await assertShown(() => page.locator(".track .cross").count(), 0);
+    await expect(page.locator(".track .cross")).toHaveCount(0);
 
     await undoCrash(page);
     await page.evaluate(() => flotilla.put("x", "short"));
@@ -49,7 +49,7 @@ browserTest(
     await page.keyboard.press("u");
     await page.locator("[data-lane=C][aria-pressed=true]").waitFor();
     await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
-    await assertShown(() => page.locator("[data-lane]").count(), 3);
+    await expect(page.locator("[data-lane]")).toHaveCount(3);
 
     await page.evaluate(() => flotilla.crash("infra3"));
     await page.locator("[data-tool=undo][aria-disabled=false]").waitFor();
@@ -59,7 +59,7 @@ browserTest(
     await showAllControls(page);
     await page.waitForFunction(() => flotilla.run().letter === "D");
     assert.equal(await page.locator("[data-twin]").count(), 0, "the lesson has the stage for itself");
-    await assertShown(() => page.locator("[data-tool=undo]").getAttribute("aria-disabled"), "true");
+    await expect(page.locator("[data-tool=undo]")).toHaveAttribute("aria-disabled", "true");
   },
 );
 

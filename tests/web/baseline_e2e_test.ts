@@ -8,7 +8,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../support/browser.ts";
 import { waitForAllMembers } from "./drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -124,10 +124,9 @@ browserTest("an older browser is told which versions work", "blank", async ({ co
 
   await page.goto(url);
 
-  await assertShown(
-    () => page.getByRole("alert").innerText(),
-    /too old.*Safari 16\.4, Firefox 115, Chrome 109/,
-  );
+  await expect(page.getByRole("alert")).toHaveText(/too old.*Safari 16\.4, Firefox 115, Chrome 109/, {
+    useInnerText: true,
+  });
 });
 
 const WITHHELD: Readonly<Record<string, () => void>> = {

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { drawingOf } from "../support/page_parts.ts";
 import { steadyLeader, waitForAllMembers } from "./drawer_steps.ts";
 
@@ -21,14 +21,16 @@ browserTest(
       string,
     ];
     const quorum = page.locator("header [data-quorum]");
-    await assertShown(() => quorum.getAttribute("data-quorum"), "held");
+    await expect(quorum).toHaveAttribute("data-quorum", "held");
 
     await page.evaluate((name) => flotilla.crash(name), crashed);
     await page.evaluate(([a, b]) => flotilla.cut(a, b), [leader, cutOff] as const);
 
     await page.locator("header [data-quorum=lost]").waitFor();
-    await assertShown(() => quorum.innerText(), /No group has it\.\s+No member reaches 1 other voter\./);
-    await assertShown(() => page.locator(".water-fill").count(), 0);
+    await expect(quorum).toHaveText(/No group has it\.\s+No member reaches 1 other voter\./, {
+      useInnerText: true,
+    });
+    await expect(page.locator(".water-fill")).toHaveCount(0);
     const startMs = performance.now();
     await page.evaluate((at) => flotilla.put("x", "7", at).catch(() => null), leader);
     // At the speed of messages these are 96 s.

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { openPlayground, openRun, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -91,10 +91,10 @@ browserTest("a cluster of another size is compared with the previous one", "site
   await page.locator("[data-overlay='3']").waitFor();
   await page.locator("figure", { hasText: "Messages sent by the leader" }).getByText(/^with 3: \d+$/)
     .waitFor();
-  await assertShown(() => page.locator("figure .line.ghost").count(), 5);
+  await expect(page.locator("figure .line.ghost")).toHaveCount(5);
 
   await page.getByRole("button", { name: "Hide it" }).click();
-  await assertShown(() => page.locator("[data-overlay], .pane.meters .ghost").count(), 0);
+  await expect(page.locator("[data-overlay], .pane.meters .ghost")).toHaveCount(0);
 });
 
 browserTest("the meters draw two outages that begin at the same instant", "blank", async ({ page, url }) => {

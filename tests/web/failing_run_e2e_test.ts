@@ -11,7 +11,7 @@ import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_fil
 import { runsEn } from "#web/watch/player/runs_en.ts";
 import { BROKEN_SEEDS, huntBroken } from "../simulator/broken_seeds.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { turnOnAllControls } from "./drawer_steps.ts";
 
 function foundWithout(key: BrokenRuleKey): SimRun {
@@ -45,10 +45,9 @@ for (
       await freeze.waitFor();
       await page.locator("[data-clock=paused]").waitFor();
       await freeze.getByRole("heading", { name: runsEn.invariants[run.violation!.invariant]! }).waitFor();
-      await assertShown(
-        () => freeze.innerText(),
-        new RegExp(`Violated at event ${run.violation!.eventNumber}\\b`),
-      );
+      await expect(freeze).toHaveText(new RegExp(`Violated at event ${run.violation!.eventNumber}\\b`), {
+        useInnerText: true,
+      });
       await assertShown(() => page.locator("[data-run-hash]").getAttribute("data-run-hash"), run.hash);
     },
   );

@@ -7,7 +7,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -59,7 +59,7 @@ browserTest("text typed while a form is loading does not act on the cluster", "s
   const key = page.getByLabel("Key", { exact: true });
   await key.waitFor();
   await page.keyboard.type("s");
-  await assertShown(() => key.inputValue(), `${LETTERS}s`);
+  await expect(key).toHaveValue(`${LETTERS}s`);
   assert.deepEqual(await stopped(), [first]);
 
   await typeEarly(/PlacementMenu/, page.locator("[data-placement]"));
@@ -96,7 +96,7 @@ browserTest(
       await page.getByRole("button", { name: control, exact: true }).click();
       await page.keyboard.press("End");
       await page.keyboard.type(LETTERS);
-      await assertShown(() => key.inputValue(), `name${LETTERS}`, control);
+      await expect(key, control).toHaveValue(`name${LETTERS}`);
     }
     assert.equal(await faultCount(page), 0);
   },
@@ -144,7 +144,7 @@ browserTest("Escape closes what was opened last", "blank", async ({ page, url })
     await page.locator(part).waitFor();
   }
   for (const [part] of opened.toReversed()) {
-    await assertShown(() => page.locator(part).count(), 1, part);
+    await expect(page.locator(part), part).toHaveCount(1);
     await page.keyboard.press("Escape");
     await page.locator(part).waitFor({ state: "detached" });
   }

@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun } from "./drawer_steps.ts";
 import { alertWith } from "../support/page_parts.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -34,7 +34,7 @@ browserTest(
     await page.locator("[data-member][data-role=stopped]").nth(1).waitFor();
     await page.keyboard.type("2x");
 
-    await assertShown(() => value.inputValue(), "42x");
+    await expect(value).toHaveValue("42x");
   },
 );
 
@@ -79,6 +79,6 @@ browserTest(
     await page.evaluate(() => (location.hash = "#/learn/1"));
     await page.locator("[data-lesson][data-step]").waitFor();
 
-    await assertShown(() => stopAt.inputValue(), "never");
+    await expect(stopAt).toHaveValue("never");
   },
 );

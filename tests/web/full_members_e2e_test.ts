@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { en } from "#web/text/en.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground } from "./drawer_steps.ts";
 import { alertWith } from "../support/page_parts.ts";
 
@@ -22,7 +22,7 @@ browserTest(
 
     assert.match(await fill(page), /database space exceeded/);
     await alertWith(page, en.keys.noSpace).waitFor();
-    await assertShown(() => page.locator("[data-member]:not([data-role=stopped])").count(), 3);
+    await expect(page.locator("[data-member]:not([data-role=stopped])")).toHaveCount(3);
     await page.getByRole("button", { name: en.error.dismiss }).click();
 
     // The history can be viewed, but there is too much data to start a simulated run from it.

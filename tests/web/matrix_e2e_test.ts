@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openRun, violationsOf } from "./drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -74,9 +74,9 @@ browserTest(
 
     const story = page.locator("[data-followed]");
     await story.getByText("It is committed and cannot be lost").waitFor();
-    await assertShown(() => story.innerText(), /x=7/);
-    await assertShown(() => story.locator("tbody tr").count(), 3);
-    await assertShown(() => page.locator("[data-safety] .ring").count(), 3, "its three copies");
+    await expect(story).toHaveText(/x=7/, { useInnerText: true });
+    await expect(story.locator("tbody tr")).toHaveCount(3);
+    await expect(page.locator("[data-safety] .ring"), "its three copies").toHaveCount(3);
     assert.deepEqual(await violationsOf(page, ".matrix"), []);
 
     await page.keyboard.press("s");
@@ -92,7 +92,7 @@ browserTest(
       String(bright),
     );
     await page.keyboard.press("Escape");
-    await assertShown(() => story.count(), 0);
+    await expect(story).toHaveCount(0);
 
     // The same with the keyboard, by its column.
     await page.locator("[data-column]").last().focus();

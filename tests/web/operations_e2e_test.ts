@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { openPlayground, openRun, steadyLeader } from "./drawer_steps.ts";
 import { drawingOf, quorumOf } from "../support/page_parts.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
@@ -199,8 +199,8 @@ browserTest("partitions have names, and each cuts the links it describes", "blan
   const leader = await steadyLeader(page);
   await page.locator("[data-tool=cluster]").click();
   const chain = page.getByRole("menuitem", { name: /Chain/ });
-  await assertShown(() => chain.getAttribute("aria-disabled"), "true");
-  await assertShown(() => chain.innerText(), /needs 4 members/);
+  await expect(chain).toHaveAttribute("aria-disabled", "true");
+  await expect(chain).toHaveText(/needs 4 members/, { useInnerText: true });
 
   await page.getByRole("menuitem", { name: /Isolate the leader/ }).click();
   await page.waitForFunction(

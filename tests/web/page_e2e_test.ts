@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { LIVE_SPEED, openRun, steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
 import { headlineOf, inspectorOf } from "../support/page_parts.ts";
 
@@ -21,7 +21,7 @@ browserTest(
     await waitForLeader(page);
     const first = await leaderName(page);
 
-    await assertShown(() => page.locator("h2").innerText(), /cluster, running/);
+    await expect(page.locator("h2")).toHaveText(/cluster, running/, { useInnerText: true });
     // What a small laptop's browser leaves of its screen.
     await page.setViewportSize({ width: 1366, height: 625 });
     const countdown = page.getByText("crash automatically");
@@ -58,9 +58,9 @@ browserTest(
 
 browserTest(
   "every member has its state in data attributes, and they are kept current",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     await steadyLeader(page);
     const { revision } = await page.evaluate(() => flotilla.put("x", "7"));
     await waitForOneHash(page, { revision });
@@ -97,18 +97,18 @@ browserTest(
 
 browserTest(
   "a minority that is cut off is shown behind a wall and agrees again after Heal",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     const leader = await steadyLeader(page);
     const [a, b] = ["infra1", "infra2", "infra3"].filter((name) => name !== leader);
 
     await page.locator(`[data-member=${leader}]`).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Isolate" }).click();
     await page.locator("g.wall").waitFor();
-    await assertShown(
-      () => page.locator("header .quorum").innerText(),
+    await expect(page.locator("header .quorum")).toHaveText(
       new RegExp(`${a} and ${b} have it, with none to spare`),
+      { useInnerText: true },
     );
     const lost = page.evaluate((at) => flotilla.put("lost", "1", at).catch(() => null), leader);
     // As long as this member follows the old leader, or none, its requests are lost.
@@ -138,7 +138,9 @@ browserTest("members that are starting are not shown as stopped", "site", async 
 
   await page.locator("[data-member=infra3][aria-label^='infra3, starting']").waitFor();
   assert.equal(await page.locator(".stage .badge.stopped").count(), 0);
-  await assertShown(() => page.locator("header .quorum").innerText(), /The members are starting\./);
+  await expect(page.locator("header .quorum")).toHaveText(/The members are starting\./, {
+    useInnerText: true,
+  });
 
   release();
   await waitForLeader(page);
@@ -179,16 +181,16 @@ browserTest(
     await page.getByRole("tab", { name: "Keys" }).click();
     await page.getByLabel("Key", { exact: true }).fill("");
     await page.keyboard.type("xzhe 1");
-    await assertShown(() => page.getByLabel("Key", { exact: true }).inputValue(), "xzhe 1");
+    await expect(page.getByLabel("Key", { exact: true })).toHaveValue("xzhe 1");
     assert.equal(await page.locator("[data-role=stopped], [data-role=paused]").count(), 0);
   },
 );
 
 browserTest(
   "the small client puts, gets and deletes, and shows a refusal in plain words",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     await steadyLeader(page);
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
@@ -208,7 +210,7 @@ browserTest(
     await page.getByLabel("Endpoint").selectOption("infra1");
     await page.getByRole("button", { name: "Get", exact: true }).click();
     await page.locator("[data-answer=failed]").waitFor();
-    await assertShown(() => answer.innerText(), /^Error: .*infra1/);
+    await expect(answer).toHaveText(/^Error: .*infra1/, { useInnerText: true });
   },
 );
 
@@ -223,11 +225,15 @@ browserTest(
     await page.keyboard.press("Enter");
 
     const elect = page.getByRole("menuitem", { name: /^Elect/ });
-    await assertShown(() => elect.getAttribute("aria-disabled"), "true");
-    await assertShown(() => elect.innerText(), new RegExp(`Not now: ${leader} is already the leader`));
-    await assertShown(() => page.getByRole("menuitem", { name: /^Crash/ }).innerText(), /kill -9/);
+    await expect(elect).toHaveAttribute("aria-disabled", "true");
+    await expect(elect).toHaveText(new RegExp(`Not now: ${leader} is already the leader`), {
+      useInnerText: true,
+    });
+    await expect(page.getByRole("menuitem", { name: /^Crash/ })).toHaveText(/kill -9/, {
+      useInnerText: true,
+    });
     await page.keyboard.press("Escape");
-    await assertShown(() => page.getByRole("menu").count(), 0);
+    await expect(page.getByRole("menu")).toHaveCount(0);
     assert.equal(await page.evaluate(() => document.activeElement?.getAttribute("data-member")), leader);
   },
 );
@@ -267,7 +273,7 @@ browserTest("another size begins another cluster after a confirmation", "site", 
   await openPlayground(page);
 
   for (let size = 4; size <= 9; size++) await page.getByRole("button", { name: "More members" }).click();
-  await assertShown(() => page.locator("[data-member]").count(), 3, "nothing is thrown away before a yes");
+  await expect(page.locator("[data-member]"), "nothing is thrown away before a yes").toHaveCount(3);
   await page.getByRole("alertdialog").getByRole("button", { name: "Start over" }).click();
 
   await page.waitForFunction(() => flotilla.members().length === 9);
@@ -301,7 +307,7 @@ browserTest(
       });
       assert.deepEqual(overflow, [], tab);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, tab);
-      await assertShown(() => page.locator("[data-member]").count(), 3, "the stage stays in sight");
+      await expect(page.locator("[data-member]"), "the stage stays in sight").toHaveCount(3);
     }
     const small = await page.locator("header button, nav button, .actions button, .transport button")
       .evaluateAll((nodes) =>
@@ -347,8 +353,8 @@ browserTest(
   },
 );
 
-browserTest("the console's help lists every command that it offers", "site", async ({ page }) => {
-  await waitForLeader(page);
+browserTest("the console's help lists every command that it offers", "blank", async ({ page, url }) => {
+  await openRun(page, url);
   const printed = page.waitForEvent("console", { predicate: (line) => line.type() === "log" });
 
   await page.evaluate(() => flotilla.help());

@@ -6,7 +6,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { browserTest } from "../support/browser.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -95,7 +95,7 @@ browserTest(
       [...PAGE_NAMES.filter((name) => name !== "run").map((name) => hashOf(name)), "glossary/"].sort(),
     );
     await page.keyboard.press("Escape");
-    await assertShown(() => more.getAttribute("aria-expanded"), "false");
+    await expect(more).toHaveAttribute("aria-expanded", "false");
 
     await more.click();
     await nav.getByRole("link", { name: "Snapshot" }).click();
@@ -119,7 +119,7 @@ browserTest("a menu that is opened while a view appears stays open", "blank", as
       (button as HTMLElement).click();
     }, address);
     await page.waitForFunction(() => document.title.endsWith(" · Flotilla"));
-    await assertShown(() => more.getAttribute("aria-expanded"), "true", address);
+    await expect(more, address).toHaveAttribute("aria-expanded", "true");
   }
 });
 

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { openRun, violationsOf } from "./drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -33,9 +33,9 @@ browserTest(
     await ask.fill("infra2 elect");
     const off = page.getByRole("option", { name: /infra2: Elect/ });
     await off.filter({ hasText: "Not now: infra2 is stopped." }).waitFor();
-    await assertShown(() => off.getAttribute("aria-disabled"), "true");
+    await expect(off).toHaveAttribute("aria-disabled", "true");
     await page.keyboard.press("Enter");
-    await assertShown(() => palette.count(), 1);
+    await expect(palette).toHaveCount(1);
 
     // A link is found by its two ends.
     await ask.fill("cut infra1 infra3");

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground, openRun, steadyLeader, violationsOf } from "./drawer_steps.ts";
 import { inspectorOf } from "../support/page_parts.ts";
 
@@ -72,12 +72,11 @@ browserTest(
     await openTab(page, name, "disk");
 
     await page.locator("[data-verdict=cut]").waitFor();
-    await assertShown(
-      () => page.locator("[data-verdict]").innerText(),
-      /Torn, not corrupt\. The header is complete/,
-    );
-    await assertShown(() => page.locator("[data-state=cut]").count(), 1);
-    await assertShown(() => page.locator(".fields").innerText(), /body check\s+does not match/);
+    await expect(page.locator("[data-verdict]")).toHaveText(/Torn, not corrupt\. The header is complete/, {
+      useInnerText: true,
+    });
+    await expect(page.locator("[data-state=cut]")).toHaveCount(1);
+    await expect(page.locator(".fields")).toHaveText(/body check\s+does not match/, { useInnerText: true });
 
     await page.getByRole("tabpanel").getByRole("button", { name: `Restart ${name}` }).click();
     await page.locator(`[data-member=${name}]:not([data-role=stopped])`).waitFor();

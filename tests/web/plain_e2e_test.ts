@@ -9,7 +9,7 @@ import { readCourse } from "#lessons/course.ts";
 import { browserTest, buildSite } from "../support/browser.ts";
 import { violationsOf } from "./drawer_steps.ts";
 import { writeAddresses } from "#workers/command/site.js";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 const SCRIPT_GZIP_BYTES_MAX = 60_000;
 
@@ -81,8 +81,8 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "blank
   await page.locator("summary").first().click();
 
   await answer.waitFor();
-  await assertShown(
-    () => page.locator("main > p > a").first().getAttribute("href"),
+  await expect(page.locator("main > p > a").first()).toHaveAttribute(
+    "href",
     "../../?lang=en#/learn/two-sites",
   );
 });

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground, turnOnAllControls, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 import { accountOf, quorumOf } from "../support/page_parts.ts";
 
@@ -32,7 +32,7 @@ browserTest(
     await page.keyboard.press("Enter");
     await page.waitForSelector('[data-member=infra4][data-role="learner"]');
     await page.waitForSelector("[data-role=leader]");
-    await assertShown(() => page.locator("[data-trunk]").count(), 3);
+    await expect(page.locator("[data-trunk]")).toHaveCount(3);
     assert.equal(await page.locator("[data-link]").count(), 0);
 
     await page.evaluate(async () => {

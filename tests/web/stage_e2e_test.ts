@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 import { openPlayground, openRun, steadyLeader, violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 import { accountOf } from "../support/page_parts.ts";
 
@@ -33,9 +33,9 @@ async function separateByLasso(page: Page): Promise<void> {
   const menu = page.getByRole("menu", { name: "infra2 and infra3" });
   await menu.waitFor();
   assert.deepEqual(await violationsOf(page, "[role=menu]"), []);
-  await assertShown(
-    () => menu.getByRole("menuitem", { name: "Restart them" }).innerText(),
+  await expect(menu.getByRole("menuitem", { name: "Restart them" })).toHaveText(
     /Not now: none of them is stopped/,
+    { useInnerText: true },
   );
   await menu.getByRole("menuitem", { name: "Isolate them" }).click();
 
@@ -162,7 +162,7 @@ browserTest(
     await page.waitForFunction(() => flotilla.leader() !== null);
     await page.keyboard.press("Shift+Digit1");
     await page.keyboard.press("Shift+Digit2");
-    await assertShown(() => page.locator("[data-member][aria-pressed=true]").count(), 2);
+    await expect(page.locator("[data-member][aria-pressed=true]")).toHaveCount(2);
     await page.keyboard.press("Escape");
     await page.keyboard.press("3");
     await page.keyboard.press("Enter");

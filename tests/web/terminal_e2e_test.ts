@@ -10,7 +10,7 @@ import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { has } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
 import { openPlayground, violationsOf } from "./drawer_steps.ts";
-import { assertShown } from "../support/shown.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -57,10 +57,10 @@ browserTest(
     await page.keyboard.press("Tab");
     await page.getByRole("option", { name: /--consistency=s/ }).waitFor();
     await page.keyboard.press("Enter");
-    await assertShown(() => page.locator("#terminal-line").inputValue(), "etcdctl get x --consistency=s ");
+    await expect(page.locator("#terminal-line")).toHaveValue("etcdctl get x --consistency=s ");
     await page.keyboard.press("Control+c");
     await page.keyboard.press("ArrowUp");
-    await assertShown(() => page.locator("#terminal-line").inputValue(), "etcdctl put alpha 1");
+    await expect(page.locator("#terminal-line")).toHaveValue("etcdctl put alpha 1");
     await page.keyboard.press("Control+c");
 
     await page.locator("#terminal-line").evaluate((field) => {

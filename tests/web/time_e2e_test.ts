@@ -15,7 +15,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { zh } from "#web/text/zh.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { turnOnAllControls } from "./drawer_steps.ts";
 import { headlineOf } from "../support/page_parts.ts";
 
@@ -118,7 +118,7 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
   await notice.filter({ hasText: zh.runs.notOpened.notARun("") }).waitFor();
   await page.getByRole("button", { name: "EN", exact: true }).click();
   // The cluster is unchanged.
-  await assertShown(() => page.locator("[data-member]").count(), 3);
+  await expect(page.locator("[data-member]")).toHaveCount(3);
 }
 
 /** The page shows the rule, the event and the members. */
@@ -138,11 +138,10 @@ async function openViolation(page: Page): Promise<void> {
   await page.locator("[data-violation=logMatching]").waitFor();
   await page.locator("[data-invariants=broken]").waitFor();
   await page.locator("[data-clock=paused]").waitFor();
-  await assertShown(
-    () => page.locator("[data-violation]").innerText(),
-    /Violated at event \d+: infra\d and infra\d/,
-  );
-  await assertShown(() => page.locator(".violated").count(), 2);
+  await expect(page.locator("[data-violation]")).toHaveText(/Violated at event \d+: infra\d and infra\d/, {
+    useInnerText: true,
+  });
+  await expect(page.locator(".violated")).toHaveCount(2);
 }
 
 browserTest(
@@ -167,9 +166,9 @@ browserTest(
     await stopped.waitFor();
     await page.getByRole("button", { name: "Compare with run 1" }).click();
     await page.locator("[data-twin]").waitFor();
-    await assertShown(() => page.locator(`[data-member=${follower}]`).count(), 2);
+    await expect(page.locator(`[data-member=${follower}]`)).toHaveCount(2);
     await page.locator("[data-parting]").waitFor();
-    await assertShown(() => page.locator("[data-parting]").innerText(), /The runs differ from/);
+    await expect(page.locator("[data-parting]")).toHaveText(/The runs differ from/, { useInnerText: true });
     await page.getByRole("button", { name: "End the comparison" }).click();
     assert.equal(await page.locator("[data-twin]").count(), 0);
   },

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { openPlayground, openRun, steadyLeader } from "./drawer_steps.ts";
 import { headlineOf } from "../support/page_parts.ts";
 
@@ -57,7 +57,7 @@ browserTest("a chain of branches keeps six runs, and all of its past", "site", a
     await untilRun(page, letter);
   }
 
-  await assertShown(() => page.locator("[data-lane]").count(), 6);
+  await expect(page.locator("[data-lane]")).toHaveCount(6);
   const { width } = (await page.locator(".track").first().boundingBox())!;
   assert(width >= 280, `the timeline is ${width} px wide`);
   await page.keyboard.press("u");

@@ -6,7 +6,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { violationsOf, waitForAllMembers } from "./drawer_steps.ts";
 import { accountOf } from "../support/page_parts.ts";
 
@@ -127,15 +127,17 @@ browserTest(
 
     assert.match(await won.innerText(), /timer ran out after \d+ ms[^]*voted for itself[^]*was down/);
     assert.deepEqual(await places(), before, "the buttons keep their places");
-    await assertShown(() => page.locator(".member .selected-halo").count(), 2);
+    await expect(page.locator(".member .selected-halo")).toHaveCount(2);
     assert.deepEqual(await violationsOf(page, "main"), []);
 
     await press(page, "Replay");
-    await assertShown(() => page.locator("[data-headline] h2").innerText(), /No leader|split vote/);
+    await expect(page.locator("[data-headline] h2")).toHaveText(/No leader|split vote/, {
+      useInnerText: true,
+    });
     const next = won.getByRole("button", { name: /^Next step/ });
     const stepCount = Number(/\/(\d+)/.exec(await next.innerText())![1]);
     for (let step = 1; step < stepCount; step++) await next.filter({ hasText: `(${step}/` }).click();
-    await assertShown(() => page.locator("[data-step]").innerText(), /is the leader in term/);
+    await expect(page.locator("[data-step]")).toHaveText(/is the leader in term/, { useInnerText: true });
     await won.getByRole("button", { name: /^Back to the present/ }).click();
 
     assert.doesNotMatch(await loaded(), /RuleSheet/);
@@ -158,9 +160,9 @@ browserTest(
     );
     await page.locator(`[data-member=${follower}]`).click({ button: "right" });
     await page.getByRole("menuitem", { name: "Isolate" }).click();
-    await assertShown(
-      () => page.locator("[data-headline] h2").innerText(),
+    await expect(page.locator("[data-headline] h2")).toHaveText(
       RegExp(`carry on.\\s+${follower} cannot commit`),
+      { useInnerText: true },
     );
     await accountOf(page).locator("[data-section=isolate] li", {
       hasText: RegExp(`${follower} tried.* to start an election while it could not reach a quorum`),
@@ -190,7 +192,7 @@ browserTest(
 
     await press(page, "Undo");
     await page.getByText("This run is not saved.").waitFor();
-    await assertShown(() => accountOf(page).innerText(), /^(?![^]*You crashed)[^]*You wrote x=1/);
+    await expect(accountOf(page)).toHaveText(/^(?![^]*You crashed)[^]*You wrote x=1/, { useInnerText: true });
     await press(page, "Back to your saved cluster");
 
     await page.locator("[data-unsaved]").waitFor({ state: "detached" });
@@ -288,7 +290,9 @@ browserTest(
     await page.locator("[data-placement]").click();
     await page.locator("[data-placement-form]").getByRole("button", { name: "Start over" }).click();
 
-    await assertShown(() => accountOf(page).innerText(), /^The cluster started(?![^]*You wrote)[^]* won\s/);
+    await expect(accountOf(page)).toHaveText(/^The cluster started(?![^]*You wrote)[^]* won\s/, {
+      useInnerText: true,
+    });
     assert.equal(await page.locator("[data-copy]").count(), 0);
     assert.equal(await page.evaluate(() => flotilla.members().length), 3);
     assert.equal(await page.evaluate(() => flotilla.get("old")), null);

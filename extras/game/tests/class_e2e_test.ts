@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { openClass } from "../tools/main.js";
 import { browserTest, buildSite, listenForComplaints, newVisitor } from "#tests/support/browser.ts";
 import { FakePhone } from "./class_phones.ts";
-import { assertShown } from "#tests/support/shown.ts";
+import { expect } from "#tests/support/shown.ts";
 
 /**
  * Finds text that is under 26 px, off screen or behind the buttons. Term numbers inside members are exempt.
@@ -72,26 +72,27 @@ browserTest(
       }
       await projector.locator("[data-over]").waitFor();
 
-      await assertShown(
-        () => projector.locator("h1").innerText(),
-        "1 of 12 clusters lost an acknowledged write.",
-      );
+      await expect(projector.locator("h1")).toHaveText("1 of 12 clusters lost an acknowledged write.", {
+        useInnerText: true,
+      });
       await phone.getByText("已确认的写入 x=7 丢失了。").waitFor();
       await projector.locator("[data-do=discuss]").click();
-      await assertShown(() => projector.locator("[data-count]").count(), 0);
+      await expect(projector.locator("[data-count]")).toHaveCount(0);
       await projector.keyboard.press("PageDown");
-      await assertShown(() => projector.locator("h2").allInnerTexts(), [
+      await expect(projector.locator("h2")).toHaveText([
         "1 chose “Vote yes”",
         "23 chose “Vote no”",
-      ]);
+      ], { useInnerText: true });
       await projector.keyboard.press("PageDown");
-      await assertShown(() => projector.locator("h3").allInnerTexts(), [
+      await expect(projector.locator("h3")).toHaveText([
         "1 cluster lost x=7.",
         "11 clusters kept every guarantee.",
-      ]);
+      ], { useInnerText: true });
       assert.deepEqual(await illegible(projector), []);
       await projector.locator("[data-do=story]").click();
-      await assertShown(() => projector.locator("[data-line=answer]").innerText(), /infra4 votes for infra2/);
+      await expect(projector.locator("[data-line=answer]")).toHaveText(/infra4 votes for infra2/, {
+        useInnerText: true,
+      });
       assert.deepEqual(await illegible(projector), []);
     } finally {
       await laptop.close();

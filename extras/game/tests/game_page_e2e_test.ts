@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { browserTest } from "#tests/support/browser.ts";
-import { assertShown } from "#tests/support/shown.ts";
+import { expect } from "#tests/support/shown.ts";
 
 browserTest(
   "a wrong vote loses x=7, is marked in the story, and can be taken back",
@@ -14,23 +14,23 @@ browserTest(
     await page.goto(`${url}#/play/missing-write`);
     await page.locator("[data-start]").click();
     await page.getByRole("heading", { name: "infra2 asks for your vote in term 2." }).waitFor();
-    await assertShown(() => page.locator("[data-seat] .disc.unheard").count(), 2);
+    await expect(page.locator("[data-seat] .disc.unheard")).toHaveCount(2);
 
     await page.keyboard.press("y");
     await page.locator("[data-outcome=lost]").waitFor();
 
-    await assertShown(
-      () => page.locator("[data-line=answer]").innerText(),
+    await expect(page.locator("[data-line=answer]")).toHaveText(
       /infra4 \(you\) votes for infra2.*your answer/s,
+      { useInnerText: true },
     );
-    await assertShown(() => page.locator("[data-log]").count(), 5);
+    await expect(page.locator("[data-log]")).toHaveCount(5);
     assert.match(page.url(), /#\/play\/missing-write\?a=\.\.y$/);
     await page.locator("[data-take-back]").click();
     await page.locator("[data-answer=no]").dblclick();
     await page.getByRole("heading", { name: "infra5 asks for your vote in term 3." }).waitFor();
     await page.locator("[data-answer=yes]").click();
     await page.locator("[data-outcome=kept]").waitFor();
-    await assertShown(() => page.locator("[data-grade=right]").count(), 2);
+    await expect(page.locator("[data-grade=right]")).toHaveCount(2);
     assert.deepEqual(workers, []);
   },
 );
@@ -41,10 +41,9 @@ browserTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/play/figure-8?a=yyy.yny.y.ny.nnnny.nyny.nyy.nyn.nnyny.nn`);
 
-    await assertShown(
-      () => page.locator("[data-summary]").innerText(),
-      /9 of 10 rounds, and 30 of 31 answers right/,
-    );
+    await expect(page.locator("[data-summary]")).toHaveText(/9 of 10 rounds, and 30 of 31 answers right/, {
+      useInnerText: true,
+    });
     await page.getByRole("link", { name: "Write this rule" }).nth(1).click();
     await page.getByRole("heading", { name: "What is committed" }).waitFor();
     await page.locator("[data-play]").click();

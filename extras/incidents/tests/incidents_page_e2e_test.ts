@@ -14,7 +14,7 @@ import { isSshLogin } from "../core/command_kinds.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/web/drawer_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
-import { assertShown } from "#tests/support/shown.ts";
+import { assertShown, expect } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -80,7 +80,7 @@ browserTest(
 
     const worst = page.locator("[data-harm=true]", { hasText: "systemctl stop etcd" }).first();
     await worst.getByText("Made it worse.").waitFor();
-    await assertShown(() => worst.innerText(), /Without it, .*reads.* would have succeeded/);
+    await expect(worst).toHaveText(/Without it, .*reads.* would have succeeded/, { useInnerText: true });
     await worst.getByRole("button", { name: "Go back to this moment" }).focus();
     await page.keyboard.press("Enter");
 
@@ -134,7 +134,7 @@ browserTest(
     await page.keyboard.type("not sent");
     await page.keyboard.press("Escape");
     assert.notEqual(await page.evaluate(() => document.activeElement?.id), "terminal-line");
-    await assertShown(() => page.locator("#terminal-line").inputValue(), "not sent");
+    await expect(page.locator("#terminal-line")).toHaveValue("not sent");
 
     // Another incident in between, and the list.
     await page.evaluate(() => (location.hash = "#/incidents/wrong-url"));
@@ -150,7 +150,7 @@ browserTest(
     await page.locator("[data-report] [data-command]").nth(2).waitFor();
     await page.reload();
     await page.locator("[data-report=quota-full] [data-command]").nth(2).waitFor();
-    await assertShown(() => page.getByRole("main").innerText(), /You looked at the solution/);
+    await expect(page.getByRole("main")).toHaveText(/You looked at the solution/, { useInnerText: true });
   },
 );
 
@@ -180,13 +180,11 @@ browserTest(
     await input.setInputFiles(file(reportFileText(report)));
 
     await page.locator("[data-report=quota-full][data-solved=true]").waitFor();
-    await assertShown(
-      () => page.locator("[data-harm=true]").first().innerText(),
-      /systemctl stop[^]*Made it worse/,
-    );
+    await expect(page.locator("[data-harm=true]").first()).toHaveText(/systemctl stop[^]*Made it worse/, {
+      useInnerText: true,
+    });
     assert.equal(await page.getByRole("button", { name: "Go back to this moment" }).count(), 0);
-    await assertShown(
-      () => page.locator("[data-number]").count(),
+    await expect(page.locator("[data-number]")).toHaveCount(
       report.commands.filter(({ line }) => !isSshLogin(line)).length,
     );
     await page.getByRole("button", { name: "More", exact: true }).click();

@@ -16,7 +16,7 @@ import { browserTest } from "#tests/support/browser.ts";
 import { violationsOf } from "#tests/web/drawer_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
 import { turnOnAllControls } from "#tests/web/drawer_steps.ts";
-import { assertShown } from "#tests/support/shown.ts";
+import { assertShown, expect } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -40,7 +40,7 @@ browserTest(
 
     await page.keyboard.press("Control+Enter");
     await page.locator("[data-answer=breaks][data-promise=oneLeaderPerTerm]").waitFor();
-    await assertShown(() => page.locator(".code-wrong").innerText(), /return true/);
+    await expect(page.locator(".code-wrong")).toHaveText(/return true/, { useInnerText: true });
     await page.locator("[data-twin]").waitFor();
     assert.deepEqual(await faultsOf(page), []);
     for (const width of [390, 880]) {
@@ -52,10 +52,9 @@ browserTest(
 
     await page.keyboard.press("Control+A");
     await page.keyboard.type("vot");
-    await assertShown(
-      () => page.locator(".cm-tooltip-autocomplete li[aria-selected]").innerText(),
-      /^votedFor/,
-    );
+    await expect(page.locator(".cm-tooltip-autocomplete li[aria-selected]")).toHaveText(/^votedFor/, {
+      useInnerText: true,
+    });
     await page.keyboard.press("Control+A");
     await page.keyboard.insertText(RIGHT);
     await page.keyboard.press("Control+Enter");
@@ -66,8 +65,8 @@ browserTest(
 
     // The browser keeps the code and what is done.
     await reloadWhenStored(page, CODE);
-    await assertShown(() => page.locator(".cm-line").first().innerText(), RIGHT.split("\n")[0]);
-    await assertShown(() => page.locator("[data-done]").getAttribute("data-done"), "1");
+    await expect(page.locator(".cm-line").first()).toHaveText(RIGHT.split("\n")[0], { useInnerText: true });
+    await expect(page.locator("[data-done]")).toHaveAttribute("data-done", "1");
   },
 );
 
@@ -78,20 +77,20 @@ browserTest(
     const code = "function mayVote() {\n  while (true);\n}\n";
     await page.goto(`${url}#/write/who-gets-my-vote?${await codeQuery(code)}`);
     await page.locator("[data-origin=link]").waitFor();
-    await assertShown(() => page.locator(".cm-line").nth(1).innerText(), "  while (true);");
+    await expect(page.locator(".cm-line").nth(1)).toHaveText("  while (true);", { useInnerText: true });
     await assertShown(() => page.locator("[data-act=run-code]").isVisible(), true, "nothing runs yet");
 
     await page.locator("[data-act=run-code]").click();
     const answer = page.locator("[data-answer=fails][data-reason=endless]");
     await answer.waitFor();
-    await assertShown(() => answer.innerText(), /line 2/);
+    await expect(answer).toHaveText(/line 2/, { useInnerText: true });
     const note = page.locator(".code-note-stop");
-    await assertShown(() => note.innerText(), /[a-z]{3}/);
+    await expect(note).toHaveText(/[a-z]{3}/, { useInnerText: true });
     await page.getByRole("button", { name: "中", exact: true }).click();
     await note.filter({ hasText: /^[^a-z]+$/ }).waitFor();
     await page.getByRole("button", { name: "EN", exact: true }).click();
     await page.getByRole("button", { name: writeEn.mine }).click();
-    await assertShown(() => page.locator(".cm-line").nth(1).innerText(), /return true/);
+    await expect(page.locator(".cm-line").nth(1)).toHaveText(/return true/, { useInnerText: true });
   },
 );
 
@@ -126,7 +125,7 @@ browserTest(
       mimeType: "application/json",
       buffer: Buffer.from(text),
     });
-    await assertShown(() => page.locator("[data-run-with-code] pre").innerText(), /const enough/);
+    await expect(page.locator("[data-run-with-code] pre")).toHaveText(/const enough/, { useInnerText: true });
 
     await page.locator("[data-act=play-run]").click();
     await page.evaluate(() => flotilla.speed(20));

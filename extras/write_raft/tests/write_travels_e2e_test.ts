@@ -3,7 +3,7 @@
 
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "#tests/support/browser.ts";
-import { assertShown } from "#tests/support/shown.ts";
+import { expect } from "#tests/support/shown.ts";
 import { openPlayground } from "#tests/web/drawer_steps.ts";
 import { accountOf } from "#tests/support/page_parts.ts";
 
@@ -32,7 +32,7 @@ browserTest(
       "Still waiting, with a copy on 1 of 3 disks.",
     )
       .waitFor();
-    await assertShown(() => page.locator("[data-copy=disk]").count(), 1);
+    await expect(page.locator("[data-copy=disk]")).toHaveCount(1);
 
     await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
     await page.locator("[data-outcome=committed]").waitFor();

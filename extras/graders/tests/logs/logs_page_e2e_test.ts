@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { readLog } from "../../core/logs/read_log.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { openPlayground, violationsOf } from "#tests/web/drawer_steps.ts";
+import { openRun, violationsOf } from "#tests/web/drawer_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -97,18 +97,22 @@ browserTest(
   },
 );
 
-browserTest("the playground's space-time picture is saved as a log for ShiViz", "site", async ({ page }) => {
-  await openPlayground(page);
-  // The picture shows only the last moments, and its drawer takes time to load.
-  await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.pauseClock()));
-  await page.keyboard.press("s");
-  await page.locator("[data-ray=append]").first().waitFor();
+browserTest(
+  "the playground's space-time picture is saved as a log for ShiViz",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    // The picture shows only the last moments, and its drawer takes time to load.
+    await page.evaluate(() => flotilla.put("x", "1").then(() => flotilla.pauseClock()));
+    await page.keyboard.press("s");
+    await page.locator("[data-ray=append]").first().waitFor();
 
-  const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save", exact: true }).click();
+    const download = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save", exact: true }).click();
 
-  const reading = readLog(await Deno.readTextFile(await (await download).path()));
-  assert.ok(reading.kind === "log" && reading.form === "clocks");
-  const [{ notes }] = reading.runs as [typeof reading.runs[0]];
-  assert.ok(notes.some(({ server, messages = [] }) => server.startsWith("infra") && messages.length > 0));
-});
+    const reading = readLog(await Deno.readTextFile(await (await download).path()));
+    assert.ok(reading.kind === "log" && reading.form === "clocks");
+    const [{ notes }] = reading.runs as [typeof reading.runs[0]];
+    assert.ok(notes.some(({ server, messages = [] }) => server.startsWith("infra") && messages.length > 0));
+  },
+);
