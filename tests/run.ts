@@ -15,7 +15,7 @@ const COMMAND = defineCommand({
   name: "./flotilla test",
   usage: ["[all | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
   about:
-    `Without arguments: format, lint, types, the in-process tests and two smoke tests. This needs only Node.
+    `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node.
   all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
   TIER     one part of all: quick, slow, e2e
   soak     the long runs; with a feature, only its long runs

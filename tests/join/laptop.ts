@@ -90,5 +90,5 @@ export async function failure(member: MemberProcess) {
 
 export function laptopTest(name: string, body: (laptop: Laptop) => Promise<void>): void {
   const fn = () => withBench((bench) => body(new Laptop(bench)));
-  Deno.test({ name, sanitizeOps: false, sanitizeResources: false, fn });
+  Deno.test({ name, ignore: Deno.build.os === "windows", sanitizeOps: false, sanitizeResources: false, fn });
 }

@@ -21,6 +21,12 @@ for (const [name, seen] of Object.entries(JSON.parse(textOf("seen.json")))) {
     const reader = opened({ kind: "run", file });
 
     assert.deepEqual({ picture: pictureOf(reader.frame), spans: storyOf(reader).spans }, seen);
+    const numbers = reader.archive.map(({ number }) => number);
+    assert.deepEqual(
+      [numbers[0], new Set(numbers).size],
+      [1, numbers.length],
+      "events are numbered once, from 1",
+    );
     assert.deepEqual([code, lines.at(-1)], [0, "the same as when it was saved"]);
   });
 }

@@ -3,37 +3,16 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { Prng } from "#core/base/prng.ts";
-import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
-import { isAllowed, isSolved, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";
+import { drawBrief } from "#core/teaching/sizing/briefs/draw.ts";
+import { isSolved, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";
 import { recordOutage } from "#core/teaching/sizing/measured/outage_recording.ts";
-import { breaches, everyPlacement, fits, total } from "./brief_oracle.ts";
+import { fits } from "./brief_oracle.ts";
+import { assertVerdicts, PLACEMENTS } from "./brief_verdicts.ts";
 
 const DRAWN = Array.from({ length: 200 }, (_, at) => drawBrief(at + 1));
-const PLACEMENTS = [0, 1, 2, 3, 4].map(everyPlacement);
 
 Deno.test("every placement gets the verdict of brute force, and fails by a smallest failure", () => {
-  for (const brief of [...FIXED_BRIEFS, ...DRAWN]) {
-    const all = PLACEMENTS[brief.machines.length]!;
-    const allowed = all.filter((design) => fits(brief, design));
-    const cases = allowed.map((design) => ({ design, found: breaches(brief, design) }));
-    const leastSize = Math.min(
-      ...cases.filter(({ found }) => found.length === 0).map(({ design }) => total(design)),
-    );
-
-    assert.deepEqual(all.filter((design) => isAllowed(brief, design)), allowed);
-    assert.equal(judge(brief, "impossible").kind, leastSize === Infinity ? "impossible" : "possible");
-    for (const { design, found } of cases) {
-      const judgement = judge(brief, design), label = JSON.stringify({ brief, design });
-      assert.ok("trial" in judgement);
-      const played = judgement.trial.outage.down.toSorted();
-      if (found.length === 0) {
-        assert.equal(judgement.kind, total(design) > leastSize ? "wasteful" : "cheapest", label);
-      } else {
-        assert.equal(judgement.kind, found.find(({ down }) => `${down}` === `${played}`)?.kind, label);
-        assert.ok(found.every(({ down }) => down.length >= played.length), label);
-      }
-    }
-  }
+  DRAWN.forEach(assertVerdicts);
 });
 
 Deno.test("no fixed answer solves more than a third of the briefs, even in any order of the sites", () => {
