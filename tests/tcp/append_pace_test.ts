@@ -27,7 +27,7 @@ function steadyLink() {
     /** "after 2: 3 4, commit 3" for each append since the last call. */
     take: () => sent.splice(0),
     async takeInTime() {
-      link.nowMs += 5;
+      link.nowMs += 10;
       await new Promise((resolve) => onSent = resolve);
       return link.take();
     },
@@ -94,9 +94,18 @@ Deno.test("appends are not delayed for a follower that has clients or has reject
 
 Deno.test("a single write and its commit index are sent immediately", () => {
   using link = steadyLink();
-  link.nowMs += 5;
+  link.nowMs += 10;
   link.append(2, 1, 2);
   link.append(3, 0, 3);
 
   assert.deepEqual(link.take(), ["after 2: 3, commit 2", "after 3:, commit 3"]);
+});
+
+Deno.test("a write that follows a commit at once is steady load, however long that commit took", () => {
+  using link = steadyLink();
+  link.nowMs += 30;
+  link.append(2, 0, 2);
+  link.append(2, 1, 2);
+
+  assert.deepEqual(link.take(), []);
 });

@@ -28,29 +28,39 @@ for (const contract of DISK_CONTRACT) {
 
 Deno.test("small writes are synced in the event loop while the disk is fast, though a few syncs take longer", () => {
   const policy = new SyncPolicy();
-  const syncs = (count: number, ms: number) => Array.from({ length: count }, () => policy.took(ms));
+  const syncs = (count: number, ms: number) => Array.from({ length: count }, () => policy.took(ms, "loop"));
 
   assert.equal(policy.isLoopFor(300), false);
-  syncs(29, 0.2);
+  syncs(7, 0.2);
   assert.equal(policy.isLoopFor(300), false);
-  syncs(71, 0.2);
+  syncs(93, 0.2);
   assert.equal(policy.isLoopFor(300), true);
   assert.equal(policy.isLoopFor(30_000), false);
-  syncs(14, 3);
+  syncs(18, 3);
   assert.equal(policy.isLoopFor(300), true);
   syncs(1, 3);
   assert.equal(policy.isLoopFor(300), false);
 });
 
+Deno.test("a busy event loop does not make a fast disk look slow, and a slow disk never looks fast", () => {
+  const after = (times) => {
+    const policy = new SyncPolicy();
+    for (let i = 0; i < 20; i++) policy.took(times[i % times.length], "thread");
+    return policy.isLoopFor(300);
+  };
+
+  assert.deepEqual([after([0.4, 4]), after([2, 4]), after([0.4, 25])], [true, false, false]);
+});
+
 Deno.test("after a very slow sync, later syncs move to a thread", () => {
   const policy = new SyncPolicy();
-  for (let i = 0; i < 1000; i++) policy.took(0.2);
+  for (let i = 0; i < 1000; i++) policy.took(0.2, "thread");
 
-  policy.took(25);
-  for (let i = 0; i < 29; i++) policy.took(0.2);
+  policy.took(25, "loop");
+  for (let i = 0; i < 7; i++) policy.took(0.2, "thread");
 
   assert.equal(policy.isLoopFor(300), false);
-  policy.took(0.2);
+  policy.took(0.2, "thread");
   assert.equal(policy.isLoopFor(300), true);
 });
 

@@ -33,7 +33,7 @@ function leaderOf(voterCount, memberCount = voterCount) {
       }
     },
     async sentLate() {
-      leader.nowMs += 5;
+      leader.nowMs += 10;
       await new Promise((resolve) => onSent = resolve);
       return sent.splice(0);
     },
@@ -67,15 +67,19 @@ Deno.test("learners, repeated replies and replies to older reads do not count to
   assert.deepEqual(leader.broadcast(4), ["4 to 3", "4 to 4"]);
 });
 
-Deno.test("the slower follower gets plain heartbeats at once, and a read every five milliseconds", () => {
+Deno.test("the slower follower gets periodic heartbeats, isolated reads, and ten steady reads a second", () => {
   using leader = leaderOf(3);
   const heardAtMs = [];
 
-  for (; leader.nowMs < 12; leader.nowMs++) {
+  for (; leader.nowMs < 210; leader.nowMs++) {
     if (leader.broadcast(leader.nowMs + 1).length === 2) heardAtMs.push(leader.nowMs);
     leader.hear(leader.nowMs + 1, 2);
   }
 
-  assert.deepEqual(heardAtMs, [0, 5, 10]);
+  assert.deepEqual(heardAtMs, [0, 100, 200]);
   assert.deepEqual(leader.broadcast(0), ["0 to 2", "0 to 3"]);
+  assert.deepEqual(leader.broadcast(210), ["210 to 2", "210 to 3"]);
+  leader.hear(210, 2);
+  leader.nowMs += 10;
+  assert.deepEqual(leader.broadcast(211), ["211 to 2", "211 to 3"]);
 });

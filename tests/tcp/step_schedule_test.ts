@@ -30,5 +30,5 @@ Deno.test("single inputs are handled at once, and inputs that arrive together sh
     "it periodically checks whether inputs can be batched",
   );
   assert.equal(await steps(schedule, Array(15).fill(1)), 0);
-  assert.equal(await steps(schedule, [1, 1, 2, 1]), 3);
+  assert.equal(await steps(schedule, [1, 2, 2, 3, 1]), 4);
 });

@@ -74,9 +74,10 @@ export class OpenFile {
 
   async sync(policy: SyncPolicy): Promise<void> {
     const start = performance.now();
-    if (policy.isLoopFor(this.#unsyncedBytes)) this.#file.syncDataSync();
+    const place = policy.isLoopFor(this.#unsyncedBytes) ? "loop" : "thread";
+    if (place === "loop") this.#file.syncDataSync();
     else await this.#file.syncData();
-    policy.took(performance.now() - start);
+    policy.took(performance.now() - start, place);
     this.#unsynced = false;
     this.#unsyncedBytes = 0;
   }

@@ -7,10 +7,10 @@
 const FAST_MS = 1;
 /** One sync this slow resets the score. */
 const SLOW_MS = 20;
-/** A fast sync adds 1 to the score and a slower one subtracts this, so one in six may be slower. */
+/** A fast sync adds 1 to the score and a slower one on the loop subtracts this, so one in six may be slower. */
 const SLOW_COST = 5;
 /** The disk counts as fast from this score on. */
-const FAST_COUNT = 30;
+const FAST_COUNT = 8;
 const COUNT_MAX = 100;
 /** A write of one or two small entries. */
 const SINGLE_BYTES_MAX = 1024;
@@ -23,9 +23,13 @@ export class SyncPolicy {
     return bytes <= SINGLE_BYTES_MAX && this.#fastCount >= FAST_COUNT;
   }
 
-  /** Call this after each sync. */
-  took(ms: number): void {
+  /**
+   * Call this after each sync. The time of one on a thread includes the wait for a busy event loop, so it can show
+   * that the disk is fast, but only a long delay counts against it.
+   */
+  took(ms: number, place: "loop" | "thread"): void {
     if (ms <= FAST_MS) this.#fastCount = Math.min(COUNT_MAX, this.#fastCount + 1);
-    else this.#fastCount = ms >= SLOW_MS ? 0 : Math.max(0, this.#fastCount - SLOW_COST);
+    else if (ms >= SLOW_MS) this.#fastCount = 0;
+    else if (place === "loop") this.#fastCount = Math.max(0, this.#fastCount - SLOW_COST);
   }
 }

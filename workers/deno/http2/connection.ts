@@ -36,7 +36,7 @@ export const TURN_MS_MAX = 2;
 /** The clock is checked once per this many frames. */
 export const FRAMES_PER_CLOCK_CHECK = 16;
 /** Longest time that the acknowledgement of a ping waits for other frames. */
-const PING_WAIT_MS = 5;
+const PING_WAIT_MS = 25;
 const SETTINGS_ACK = frame(TYPE.settings, FLAG.ack, 0, new Uint8Array(0));
 
 export abstract class Http2Connection<Stream extends Http2Stream> implements StreamCarrier {

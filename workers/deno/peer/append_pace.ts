@@ -12,8 +12,8 @@ import type { LogIndex } from "#core/base/ids.ts";
 import type { Message } from "#core/member/raft/message.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 
-/** The maximum delay of an append. Writes that are closer together than this count as steady load. */
-const WAIT_MS = 5;
+/** The maximum delay of an append. Writes with shorter pauses between them count as steady load. */
+const WAIT_MS = 10;
 /** Larger batches are sent immediately. */
 const WAITING_BYTES_MAX = 16 * 1024;
 /** A follower that has sent a request within this time has clients that wait. */
@@ -59,10 +59,9 @@ export class AppendPace {
   /** Sends an append, now or within `WAIT_MS`. */
   add(append: Message): void {
     const now = this.#nowMs();
-    if (append.entries.length > 0) {
-      this.#isSteady = now - this.#appendedAtMs < WAIT_MS;
-      this.#appendedAtMs = now;
-    }
+    // The pause is counted from the last commit, so that slow writes can be steady too.
+    if (append.entries.length > 0) this.#isSteady = now - this.#appendedAtMs < WAIT_MS;
+    this.#appendedAtMs = now;
     if (append.commit > this.#commit) this.#isSpare = this.#acknowledged < append.commit;
     this.#commit = append.commit;
     const both = this.#waiting && joined(this.#waiting, append);

@@ -2,8 +2,8 @@
 // halves the messages of a read. The others get it late, or get a newer one instead, which Raft tolerates: a
 // heartbeat confirms all earlier reads too, and Raft still counts the replies itself.
 //
-// Every few milliseconds, one round goes to all followers, which ranks them again and resets their election timers.
-// If a fast follower stalls, reads are delayed once, by `WAIT_MS`. An isolated read is never delayed.
+// The leader's periodic heartbeats still go to all followers. If a fast follower stalls, reads are delayed once, by
+// `WAIT_MS`. An isolated read is never delayed.
 
 import { EMPTY_BYTES, equalBytes } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
@@ -12,8 +12,10 @@ import { majorityOf } from "#core/member/raft/quorum.ts";
 import type { Network } from "#core/member/ports.ts";
 import { encodeMessage } from "#core/member/wire/peer_codec.ts";
 
-/** How long a ranking lasts, and how long a heartbeat waits for a newer one. */
-const WAIT_MS = 5;
+/** How long a heartbeat waits for a newer one. Reads that are closer together count as steady load. */
+const WAIT_MS = 10;
+/** After this long, a round goes to all followers, to find the fastest again. */
+const RANKING_MS = 100;
 
 export class ReadPace {
   /** The network for the member's driver. */
@@ -65,8 +67,11 @@ export class ReadPace {
   }
 
   #beginRound(context: Uint8Array): void {
-    this.#round = { context, atMs: this.#nowMs() };
-    if (this.#round.atMs - this.#fullRound.atMs < WAIT_MS) return;
+    const last = this.#round, atMs = this.#nowMs();
+    this.#round = { context, atMs };
+    // A periodic heartbeat repeats the context of a waiting read.
+    const isSteady = atMs - last.atMs < WAIT_MS && !equalBytes(context, last.context);
+    if (isSteady && atMs - this.#fullRound.atMs < RANKING_MS) return;
     this.#fullRound = this.#round;
     this.#fastest.clear();
     this.#hasQuorum = false;
@@ -78,6 +83,7 @@ export class ReadPace {
     this.#timer = this.#held.size > 0 && leftMs >= 0.5 ? setTimeout(this.#onTime, leftMs) : null;
     if (this.#timer !== null) return;
     for (const heartbeat of this.#held.values()) this.network.send(heartbeat.to, encodeMessage(heartbeat));
+    if (this.#held.size > 0) this.#round = { ...this.#round, atMs: -Infinity };
     this.#held.clear();
   };
 }
