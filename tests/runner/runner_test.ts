@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { jobsOf, totalSeconds } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
-import { select, tierOf } from "./selection.ts";
+import { opensPages, select, tierOf } from "./selection.ts";
+import { ALL_FILES } from "../support/source_files.ts";
 
 /** With format, lint and types, this keeps the default run under three minutes on two cores. */
 const QUICK_SECONDS_MAX = 240;
@@ -76,4 +77,16 @@ Deno.test("a third browser starts only when no search jobs remain and a core is 
 Deno.test("a busy machine runs one browser at a time", () => {
   assert.equal(nextOnTwoCores([BROWSER], [BROWSER], { load: 11 }), undefined);
   assert.equal(nextOnTwoCores([], [BROWSER], { load: 11 }), "browser");
+});
+
+Deno.test("every test that reaches the browser through a helper is scheduled as a browser test", () => {
+  const helpers = ALL_FILES.filter(({ imports }) => imports.includes("tests/support/browser.ts")).map((
+    { path },
+  ) => path);
+  const users = ALL_FILES.filter(({ path, imports }) =>
+    path.endsWith("_e2e_test.ts") && imports.some((one) => helpers.includes(one))
+  ).map(({ path }) => path);
+
+  assert.ok(users.length > 0);
+  assert.deepEqual(users.filter((path) => !opensPages(path)), []);
 });

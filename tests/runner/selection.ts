@@ -90,7 +90,8 @@ export function tierOf(file: string): Tier {
 }
 
 export function opensPages(file: string): boolean {
-  return startsPrograms(file) && /browserTest\(|buildSite\(|newVisitor\(/.test(Deno.readTextFileSync(file));
+  return startsPrograms(file) &&
+    /browserTest\(|buildSite\(|newVisitor\(|testEveryLesson\(/.test(Deno.readTextFileSync(file));
 }
 
 export function startsPrograms(file: string): boolean {
