@@ -80,7 +80,9 @@ Deno.test("a busy machine runs one browser at a time", () => {
 });
 
 Deno.test("every test that reaches the browser through a helper is scheduled as a browser test", () => {
-  const helpers = ALL_FILES.filter(({ imports }) => imports.includes("tests/support/browser.ts")).map((
+  const helpers = ALL_FILES.filter(({ imports }) =>
+    imports.some((one) => one.startsWith("tests/support/browser."))
+  ).map((
     { path },
   ) => path);
   const users = ALL_FILES.filter(({ path, imports }) =>
