@@ -14,3 +14,7 @@ Deno.test("starts and restarts in any order are neither stopped nor accused", as
 Deno.test("members that were restored again and again with one token do not mix their histories", async () => {
   assert.deepEqual(await search("mishaps", { count: 40, mishaps: ["restoreSome"] }), []);
 });
+
+Deno.test("a peer that has applied more, but lacks the start of a third member, has another history", async () => {
+  assert.deepEqual(await search("mishaps", { first: 332, count: 1, mishaps: ["restoreSome"] }), []);
+});

@@ -30,7 +30,7 @@ export function compare(
   const isForgotten = ours !== undefined && theirs !== undefined && hasServed(ours) && !hasServed(theirs);
   // In one history, revisions only grow with the index, and a member's start is never forgotten.
   const isOther = hasSameKeys === false || found.includes("conflict") ||
-    (hasApplied(peer, own) && (isForgotten || peer.holdings!.revision < own.holdings!.revision)) ||
+    (hasApplied(peer, own) && (lacksStart(peer, own) || peer.holdings!.revision < own.holdings!.revision)) ||
     (hasApplied(own, peer) && own.holdings!.revision < peer.holdings!.revision) ||
     (ours !== undefined && hasServed(ours) && theirs === undefined && leadsAlone(peer)) ||
     isRestoredWithout(own, peer) || isRestoredWithout(peer, own);
@@ -92,6 +92,15 @@ export function isDoubtful({ comparison }: MemberAnswer): boolean {
 /** Whether the first has applied at least as many entries as the second. */
 function hasApplied({ holdings: one }: Compared, { holdings: other }: Compared): boolean {
   return !!one?.details && !!other?.details && one.details.applied >= other.details.applied;
+}
+
+/** Whether the first lists a member as not started, although the second has applied that member's start. */
+function lacksStart(one: Compared, other: Compared): boolean {
+  const own = entryOf(other, other);
+  // Until a joining member has served, its list may be one that it fetched, and so be ahead of its log.
+  if (own === undefined || !hasServed(own)) return false;
+  const started = new Set(other.members.filter(hasServed).map(({ id }) => id));
+  return one.members.some((member) => started.has(member.id) && !hasServed(member));
 }
 
 /** Whether the first was restored from a snapshot that the second one's history does not begin with. */
