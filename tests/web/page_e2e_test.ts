@@ -188,9 +188,9 @@ browserTest(
 
 browserTest(
   "the small client puts, gets and deletes, and shows a refusal in plain words",
-  "blank",
-  async ({ page, url }) => {
-    await openRun(page, url);
+  "site",
+  async ({ page }) => {
+    await openPlayground(page);
     await steadyLeader(page);
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
