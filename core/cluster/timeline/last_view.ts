@@ -16,21 +16,21 @@ export interface LastView {
 export function lastViewOf(run: SimRun, id: MemberId, beforeMs = run.nowMs): LastView | null {
   const last = run.events.findLast((event) => event.member === id && event.atMs <= beforeMs);
   if (last === undefined || last.atMs < run.fromMs) return null;
-  for (const { sim, nowMs } of statesBackFrom(run, Math.ceil(last.atMs))) {
+  for (const { sim, nowMs } of statesBackFrom(run, id, Math.ceil(last.atMs))) {
     const view = sim.ids.includes(id) ? sim.view(id) : null;
     if (view !== null) return { view, viewAtMs: nowMs };
   }
   return null;
 }
 
-/** A member can change and stop within one millisecond, so the states between its actions are included. */
-function* statesBackFrom(run: SimRun, ms: number): Generator<SimRun> {
+/** A member can change and crash within one millisecond, so the state just before its crash is included. */
+function* statesBackFrom(run: SimRun, id: MemberId, ms: number): Generator<SimRun> {
   yield run.at(ms);
-  const { actions } = run;
-  for (let index = actions.findLastIndex(({ atMs }) => atMs === ms); actions[index]?.atMs === ms; index--) {
-    const before = run.beforeAction(index);
-    if (before !== null) yield before;
-  }
+  const index = run.actions.findLastIndex(({ atMs, action }) =>
+    atMs === ms && action.kind === "crash" && action.member === id
+  );
+  const beforeCrash = index < 0 ? null : run.beforeAction(index);
+  if (beforeCrash !== null) yield beforeCrash;
   yield run.at(ms - 1);
 }
 
