@@ -152,8 +152,12 @@ async function branchAndAct(
   await loop.settle(player.seek(atMs));
   assert(player.frame.past?.agrees, "the replay differs from the recording");
   const inherited = player.archive.filter((event) => event.atMs <= player.now());
+  const starting = player.frame.members.filter(({ state }) => state === "starting").map(({ id }) => id);
   const branch = await loop.settle(player.present());
-  assert.equal(branch.archive.length, inherited.length);
+  assert.deepEqual(branch.archive.slice(0, inherited.length), inherited);
+  // A member that was starting starts in the branch, without a second announcement.
+  const added = branch.archive.slice(inherited.length);
+  assert.deepEqual(added.filter(({ member, event }) => !starting.includes(member) && !event.isAnnounced), []);
   const checker = new FrameInvariants();
   checker.takeFrame(branch.frame);
   branch.subscribe((frame) => checker.takeFrame(frame));
