@@ -55,6 +55,7 @@ $effect(() => {
       page.paletteOpen = !page.paletteOpen;
     } else if (page.hasStage && !session.isVacant && pressKey(event, session)) event.preventDefault();
   }}
+  onhashchange={() => (page.moreOpen = false)}
   onpointerdown={() => session.touched()} />
 
 <button type="button" class="skip" onclick={focusView}>{page.text.nav.skip}</button>

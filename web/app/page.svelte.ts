@@ -28,6 +28,8 @@ export class Page {
   notice: Notice | null = $state.raw(null);
   /** Whether the command palette is open. */
   paletteOpen = $state(false);
+  /** Whether the "More" menu is open. It outlives the top bar, which is replaced when a page has loaded. */
+  moreOpen = $state(false);
   /**
    * A stage is mounted, together with its actions and keys: in the playground, and beside a lesson with a
    * cluster.

@@ -1,7 +1,7 @@
 // Does for in-page navigation what a browser does on a page load: it updates the window title and moves the
 // focus, and thus a screen reader, to the start of the view.
 
-/** The controls that lead to other views. An open menu would close if it lost the focus. */
+/** The controls that lead to other views. An open menu keeps the focus. */
 const NAVIGATION = ":is(nav, header) :not([aria-expanded=true])";
 
 /** The heading of the view; the playground has none but the name of the site. */

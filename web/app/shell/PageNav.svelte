@@ -9,6 +9,7 @@ const { pageName } = $derived(page.router.place);
 </script>
 
 <SiteNav
+  bind:isOpen={page.moreOpen}
   text={page.text.nav}
   current={pageName === "run" ? "playground" : pageName}
   glossary={plainPath(GLOSSARY_PATH, page.language)} />

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The site navigation: the main pages, and a menu of the others. They are links, so that they can be opened
 // in another tab.
+import { onMount } from "svelte";
 import { hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../router.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { Strings } from "#web/text/en.ts";
@@ -12,13 +13,18 @@ interface Props {
   readonly app?: string;
   /** The glossary's address: it is a static page. */
   readonly glossary: string;
+  isOpen?: boolean;
 }
-let { text, current, app = "", glossary }: Props = $props();
+let { text, current, app = "", glossary, isOpen = $bindable(false) }: Props = $props();
 const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(current));
 let nav: HTMLElement;
 let more: HTMLElement;
-let isOpen = $state(false);
+onMount(() => {
+  // The focus was lost with the previous top bar.
+  if (isOpen) more.focus();
+});
 
+/** Listens for presses instead of the focus, which lessons and other pages also move by themselves. */
 function closeOutside({ target }: Event): void {
   if (!nav.contains(target as Node)) isOpen = false;
 }
@@ -31,11 +37,7 @@ function closeAtEscape(event: KeyboardEvent): void {
 }
 </script>
 
-<svelte:window
-  onhashchange={() => (isOpen = false)}
-  onpointerdown={closeOutside}
-  onfocusin={closeOutside}
-  onkeydowncapture={closeAtEscape} />
+<svelte:window onpointerdown={closeOutside} onkeyup={closeOutside} onkeydowncapture={closeAtEscape} />
 
 <nav class="pages hstack stretch gap-20 no-shrink relative" aria-label={text.label} bind:this={nav}>
   {#each MAIN_PAGES as pageName (pageName)}

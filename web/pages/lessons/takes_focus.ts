@@ -3,7 +3,7 @@
 /** An attachment. It leaves the focus with a reader who is typing, is in a menu or is moving a point. */
 export function takesFocus(button: HTMLElement): void {
   const isBusy = document.activeElement?.closest(
-    "input:enabled, textarea:enabled, select, [role=menu], [role=slider], dialog",
+    "input:enabled, textarea:enabled, select, [role=menu], [role=slider], dialog, nav:has([aria-expanded=true])",
   );
   if (!isBusy) button.focus({ preventScroll: true });
 }

@@ -5,7 +5,7 @@ import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
-import type { Snippet } from "svelte";
+import { type Snippet, untrack } from "svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import BrandMark from "#web/kit/BrandMark.svelte";
@@ -60,7 +60,8 @@ const { card } = $derived(session.stage.overlay);
 let menuOpen = $state(false);
 $effect(() => {
   void [router.place, panels.menu];
-  menuOpen = false;
+  // "More" may have been opened while the cluster was starting. Here it is part of this menu.
+  menuOpen = untrack(() => page.moreOpen);
 });
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
