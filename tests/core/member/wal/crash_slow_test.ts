@@ -2,6 +2,7 @@
 // model. A write is kept completely or not at all, and a crash may also interrupt a repair.
 
 import assert from "node:assert/strict";
+import { isDeepStrictEqual } from "node:util";
 import type { DiskImage, DiskOp } from "#core/base/disk.ts";
 import { Prng } from "#core/base/prng.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
@@ -109,7 +110,7 @@ function runWithCrashes(seed: number): { crashes: number; torn: number } {
     if (verdict.tornBytes > 0) counts.torn++;
     assert.equal(verdict.damagedSnapshotFile, null, context);
     if (opCount === ops.length) kept = next.after;
-    else if (zeroFill && same(recoveredState(verdict), next.after)) kept = next.after;
+    else if (zeroFill && isDeepStrictEqual(recoveredState(verdict), next.after)) kept = next.after;
     assert.deepEqual(recoveredState(verdict), kept, context);
     // A second recovery of the same bytes gives the same result, and after the repairs nothing is left to
     // repair.
@@ -121,15 +122,6 @@ function runWithCrashes(seed: number): { crashes: number; torn: number } {
     pending = [...verdict.repairs];
   }
   return counts;
-}
-
-function same(a: DurableState, b: DurableState): boolean {
-  try {
-    assert.deepEqual(a, b);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 Deno.test("a hundred disks that crash at arbitrary bytes neither lose durable data nor invent any", () => {
