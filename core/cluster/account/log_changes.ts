@@ -101,7 +101,7 @@ export class LogChanges {
     this.#absences.delete(member);
   }
 
-  /** A line whose replay begins with the leader's first probe. */
+  /** Opens a line about a log repair. Its time span starts at the leader's first probe, if there was one. */
   #newLine(member: MemberId): LineRef {
     return this.#ledger.newLine({ fromMs: this.#searches.get(member)?.fromMs ?? this.#ledger.nowMs });
   }

@@ -21,7 +21,10 @@ export interface PlacedStep {
   readonly unheard: readonly number[];
 }
 
-/** A start's steps end before the first one whose events are missing from the archive. */
+/**
+ * Replays a member's journal, and matches each step with its archived events. If a step's events are missing,
+ * it is dropped with all further steps until the member's next restart.
+ */
 export function placedSteps(
   id: MemberId,
   { lives, events }: Pick<LivePast, "lives"> & { readonly events: readonly ClusterEvent[] },

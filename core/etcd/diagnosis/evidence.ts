@@ -96,7 +96,7 @@ export interface Way {
   readonly steps: readonly Step[];
   /** None if the finding points to the manual for it. */
   readonly sentences: readonly Reason[];
-  /** The members whose writes are discarded. */
+  /** Following these steps loses any write that only these members have. */
   readonly loses?: readonly string[];
 }
 
