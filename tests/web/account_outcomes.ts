@@ -121,6 +121,7 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
       isUncertain: true,
       progress: PROGRESS[4]!,
     })),
+    { how: "unreachable", isUncertain: false, progress: { kind: "unreceived", member: A } },
   ],
   lost: (["discarded", "crashed", "wiped"] as const).map((how) => ({ ...LOSS, how })),
   uncommitted: [{ ...COMMIT, laterTerm: 4 }],

@@ -137,7 +137,7 @@ browserTest("members that are starting are not shown as stopped", "site", async 
   await page.evaluate(() => flotilla.startOver());
 
   await page.locator("[data-member=infra3][aria-label^='infra3, starting']").waitFor();
-  assert.equal(await page.locator(".stage .badge.stopped").count(), 0);
+  await expect(page.locator(".stage .badge.stopped")).toHaveCount(0);
   await expect(page.locator("header .quorum")).toHaveText(/The members are starting\./, {
     useInnerText: true,
   });
@@ -155,7 +155,8 @@ browserTest("a reload restores the same keys and shows how much was replayed", "
   await page.reload();
 
   await page.getByRole("heading", { name: /infra1–infra3 replayed \d+ entries from disk/ }).waitFor();
-  assert.ok(Number(await page.locator("[data-replayed]").getAttribute("data-replayed")) > 0);
+  await expect.poll(async () => Number(await page.locator("[data-replayed]").getAttribute("data-replayed")))
+    .toBeGreaterThan(0);
   await waitForLeader(page);
   // Entries on the disks are applied only up to the known commit index: the new leader commits the rest.
   assert.equal(await waitForOneHash(page, { wanted: hash }), hash);
@@ -182,15 +183,15 @@ browserTest(
     await page.getByLabel("Key", { exact: true }).fill("");
     await page.keyboard.type("xzhe 1");
     await expect(page.getByLabel("Key", { exact: true })).toHaveValue("xzhe 1");
-    assert.equal(await page.locator("[data-role=stopped], [data-role=paused]").count(), 0);
+    await expect(page.locator("[data-role=stopped], [data-role=paused]")).toHaveCount(0);
   },
 );
 
 browserTest(
   "the small client puts, gets and deletes, and shows a refusal in plain words",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
     await steadyLeader(page);
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
@@ -210,7 +211,7 @@ browserTest(
     await page.getByLabel("Endpoint").selectOption("infra1");
     await page.getByRole("button", { name: "Get", exact: true }).click();
     await page.locator("[data-answer=failed]").waitFor();
-    await expect(answer).toHaveText(/^Error: .*infra1/, { useInnerText: true });
+    await expect(answer).toHaveText(/^Error: infra1 is not running/, { useInnerText: true });
   },
 );
 
@@ -234,7 +235,7 @@ browserTest(
     });
     await page.keyboard.press("Escape");
     await expect(page.getByRole("menu")).toHaveCount(0);
-    assert.equal(await page.evaluate(() => document.activeElement?.getAttribute("data-member")), leader);
+    await expect(page.locator(":focus")).toHaveAttribute("data-member", leader);
   },
 );
 

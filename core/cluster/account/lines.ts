@@ -182,7 +182,8 @@ export type RequestOutcome =
   }
   | {
     readonly kind: "failed";
-    readonly how: "timeout" | "disconnected" | "cancelled";
+    /** `unreachable`: the member was already down. `disconnected`: it went down before it responded. */
+    readonly how: "timeout" | "unreachable" | "disconnected" | "cancelled";
     /** Whether the client must assume that the request may take effect. */
     readonly isUncertain: boolean;
     readonly progress: Progress;

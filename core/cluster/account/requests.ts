@@ -56,7 +56,7 @@ export class Requests {
     const line = this.#newSection({ member, summary });
     this.#unreceived.add(line);
     this.#ledger.update(line, { kind: "waiting", progress: { kind: "unreceived", member } });
-    if (this.#cluster.members.get(member)?.state === "down") this.stop(member);
+    if (this.#cluster.members.get(member)?.state === "down") this.#strand(line, "unreachable");
   }
 
   /** A change of the voters is told by the response to its request, if there is one. */
@@ -93,12 +93,16 @@ export class Requests {
       if (request.member === member && !request.isAnswered) this.#fail(request, "disconnected");
     }
     for (const line of this.#unreceived) {
-      if (line.request!.member !== member) continue;
-      const isUncertain = line.request!.summary.kind !== "read",
-        progress = { kind: "unreceived", member } as const;
-      this.#ledger.extend(line, { kind: "failed", how: "disconnected", isUncertain, progress });
-      this.#stranded.set(line, this.#ledger.nowMs);
+      if (line.request!.member === member && !this.#stranded.has(line)) this.#strand(line, "disconnected");
     }
+  }
+
+  /** Reports a request that its member has not read as failed. */
+  #strand(line: LineRef, how: "unreachable" | "disconnected"): void {
+    const { member, summary } = line.request!;
+    const isUncertain = how === "disconnected" && summary.kind !== "read";
+    this.#ledger.extend(line, { kind: "failed", how, isUncertain, progress: { kind: "unreceived", member } });
+    this.#stranded.set(line, this.#ledger.nowMs);
   }
 
   /** Call this before each event. */

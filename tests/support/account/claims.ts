@@ -240,6 +240,7 @@ const LINES: readonly Claim[] = [
     /^Connection lost/,
     ({ deed }) => /stopped before|connection (lost|refused)/.test(deed!.answer ?? "stopped before"),
   ],
+  ["unreachable", /^Connection refused/, ({ deed }) => deed!.answer?.endsWith("connection refused") ?? true],
   ["refused", /^Refused: (.*)\./, ({ deed }, error) => deed!.answer!.endsWith(error)],
   ["not committed", /^On a majority/, (s) => counted(s, /had it on disk/) * 2 > s.line.parts.length],
   ["waiting", /^Still waiting/, ({ deed, line }) => line.isOpen && deed!.answer === undefined],

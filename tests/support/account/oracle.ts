@@ -164,11 +164,11 @@ function omissions({ lines, told, history, frames, sinceMs }: {
     if (subject === undefined) continue;
     const [first = ""] = texts, isWaiting = first.startsWith("Still waiting");
     const expected = answer === undefined
-      ? /^(Still waiting|Connection lost)/
+      ? /^(Still waiting|Connection (lost|refused))/
       : answer.startsWith("ok")
       ? /^(Committed in|Got|Done|The voters changed|\S+ (did not exist|took over|was already the leader))/
       : /stopped before|connection (lost|refused)/.test(answer)
-      ? /^Connection lost/
+      ? /^Connection (lost|refused)/
       : /timed out|deadline exceeded/.test(answer)
       ? /^(Timed out|The client gave up)/
       : /^Refused/;

@@ -60,7 +60,12 @@ const STARTS = {
   midway: "The recording starts here.",
 };
 
-const FAILURES = { timeout: "Timed out", disconnected: "Connection lost", cancelled: "The client gave up" };
+const FAILURES = {
+  timeout: "Timed out",
+  unreachable: "Connection refused",
+  disconnected: "Connection lost",
+  cancelled: "The client gave up",
+};
 
 const NO_CAMPAIGN = {
   leads: "did not campaign: it was the leader",

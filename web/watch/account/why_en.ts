@@ -115,8 +115,10 @@ export function why(outcome: Outcome, n: Names): string {
             : "A voter counts even while it is not running."),
     waiting: (one) => progress(one.progress, n),
     failed: (one) =>
-      (one.how !== "disconnected" ? "" : "The member went down before it responded. ") +
-      progress(one.progress, n),
+      one.how === "unreachable"
+        ? "The member was not running, so the request had no effect."
+        : (one.how !== "disconnected" ? "" : "The member went down before it responded. ") +
+          progress(one.progress, n),
     committed: ({ commit, isLate }) =>
       commit === null ? "This recording does not reveal which disks held the entry." : commitment(commit, n) +
         (isLate

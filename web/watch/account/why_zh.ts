@@ -110,7 +110,9 @@ export function why(outcome: Outcome, n: Names): string {
           (isJoint ? "变更期间，两个条件要同时满足。" : "有投票权的成员即使没在运行，也计入总数。"),
     waiting: (one) => progress(one.progress, n),
     failed: (one) =>
-      (one.how !== "disconnected" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
+      one.how === "unreachable"
+        ? "该成员没有运行，所以这个请求没有生效。"
+        : (one.how !== "disconnected" ? "" : "该成员还没响应就停止了运行。") + progress(one.progress, n),
     committed: ({ commit, isLate }) =>
       commit === null ? "这份记录没有给出哪些磁盘保存了该条目。" : commitment(commit, n) +
         (isLate ? "那时客户端已经收到了错误，但报错不代表写入失败。" : "随后客户端收到了成功的响应。"),

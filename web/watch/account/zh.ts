@@ -55,7 +55,12 @@ const STARTS = {
   midway: "记录从这里开始。",
 };
 
-const FAILURES = { timeout: "请求超时", disconnected: "连接中断", cancelled: "客户端放弃了等待" };
+const FAILURES = {
+  timeout: "请求超时",
+  unreachable: "连接被拒绝",
+  disconnected: "连接中断",
+  cancelled: "客户端放弃了等待",
+};
 
 const NO_CAMPAIGN = {
   leads: "没有发起选举：它就是领导者",

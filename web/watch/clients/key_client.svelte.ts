@@ -11,6 +11,7 @@ import { type KeyAnswer, NotSent } from "#workers/browser/cluster.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 import type { ClusterFrame } from "#core/cluster/frame.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
+import { TAB_REASONS } from "#workers/browser/reasons.ts";
 
 /** The state of the last request, for the short text beside the client. */
 export type ClientState =
@@ -133,7 +134,9 @@ export class KeyClient {
       if (response.result.kind !== kind) throw new Error(`a ${kind} was answered as ${response.result.kind}`);
       return response.result as Extract<ClientResult, { readonly kind: Kind }>;
     } catch (error) {
-      this.#show(request, { kind: "failed", why: reasonOf(error) });
+      // A live cluster names the stopped member itself. The simulator responds like a closed port.
+      const isDown = at !== undefined && error instanceof Error && error.message === "connection refused";
+      this.#show(request, { kind: "failed", why: isDown ? TAB_REASONS.cannotAnswer(at) : reasonOf(error) });
       throw error;
     }
   }

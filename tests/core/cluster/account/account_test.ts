@@ -335,7 +335,7 @@ Deno.test("a request to a paused member has its heading at once, and a wiped mem
 
   says(
     /You wrote x=1 through B\.\nYou crashed B\.\n[^]*Write of x=1: Connection lost.*had not read the request/,
-    /You wrote x=2 through B\.\n {2}Connection lost/,
+    /You wrote x=2 through B\.\n {2}Connection refused\. \| The member was not running/,
     /You restarted B\.\n {2}B refused to start\. \| .*already been bootstrapped/,
   );
 });
