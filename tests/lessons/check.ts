@@ -32,7 +32,10 @@ const options = Object.fromEntries(Object.entries(flags).filter(([, value]) => v
 const slugs = lessonSlugs();
 for (const word of wanted) {
   if (slugs.some((slug) => slug.includes(word))) continue;
-  exitWithUsage(COMMAND, `no lesson is called ${word}`);
+  exitWithUsage(
+    COMMAND,
+    `no lesson is called ${word}; a lesson is a folder with a lesson.txt (see lessons/README.md)`,
+  );
 }
 let faultCount = 0;
 const printError = (text: string) => {
