@@ -88,7 +88,7 @@ browserTest(
     await page.getByRole("heading", { name: galleryZh.title }).waitFor();
     await page.locator("[data-rule=readAsksQuorum] a").click();
     await page.getByRole("heading", { name: galleryZh.rules.readAsksQuorum.title }).waitFor();
-    assert.equal(await page.locator("[data-rule]").first().isVisible(), false);
+    await expect(page.locator("[data-rule]").first()).toBeHidden();
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false);
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await page.locator('[data-open] input[value="B"]').check();

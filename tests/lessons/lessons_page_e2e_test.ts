@@ -94,7 +94,7 @@ browserTest(
     const numbered = lessons.filter(({ part }) => part !== "challenges");
     await page.getByRole("heading", { name: learnEn.title }).waitFor();
     await expect(page.locator("[data-lesson-row]")).toHaveCount(numbered.length);
-    assert.equal(await page.locator("[data-lesson-row]:visible").count(), 7);
+    await expect(page.locator("[data-lesson-row]:visible")).toHaveCount(7);
     assert.deepEqual(
       await page.locator("[data-lesson-row] .n").allTextContents(),
       numbered.map((_, at) => `${at + 1}`),
@@ -102,7 +102,7 @@ browserTest(
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
     await waitForPhase(page, "asking");
-    assert.equal(await page.locator("[data-act=show]").count(), 0, "nothing runs before a guess");
+    await expect(page.locator("[data-act=show]"), "nothing runs before a guess").toHaveCount(0);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.locator("[data-prediction=next] input[value=A]").check();
@@ -114,7 +114,7 @@ browserTest(
     const verdict = page.locator("[data-verdict=next]");
     await expect(verdict).toHaveAttribute("data-right", "false");
     await expect(verdict).toHaveText(/your prediction\s+Two of the three/, { useInnerText: true });
-    assert.notEqual(await verdict.locator(".right .reason").innerText(), "");
+    await expect(verdict.locator(".right .reason")).toHaveText(/\S/, { useInnerText: true });
     await assertShown(
       () => page.locator("[data-announcement]").textContent(),
       /wrong. The answer: They hold an election/,
@@ -261,7 +261,7 @@ browserTest(
     const start = (name: string) =>
       card(name).getByRole("button", { name: learnEn.machines.edit.start, exact: true });
     await showAllControls(page);
-    assert.equal(await start("etcd0").isDisabled(), true, "nothing starts before a guess");
+    await expect(start("etcd0"), "nothing starts before a guess").toBeDisabled();
     await answer(page, lesson.steps[0]!);
     await start("etcd2").click();
     await page.locator("[data-log=etcd2]").getByText("Start etcd0 or etcd1.").waitFor();

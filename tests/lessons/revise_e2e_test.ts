@@ -8,6 +8,7 @@ import { reviseEn } from "#web/pages/lessons/revise/en.ts";
 import { browserTest } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { answer, waitForPhase } from "./page_steps.ts";
+import { expect } from "../support/shown.ts";
 
 const { lessons } = readCourse();
 
@@ -46,12 +47,12 @@ browserTest(
     await page.getByRole("textbox").fill("<b>both</b> lists");
     await page.locator("[data-act=points]").click();
     await page.getByRole("checkbox").first().check();
-    assert.equal(await page.getByRole("link", { name: reviseEn.explain.see }).count(), 2);
+    await expect(page.getByRole("link", { name: reviseEn.explain.see })).toHaveCount(2);
     assert.deepEqual(await violationsOf(page, "#app"), []);
 
     await page.goto(`${url}#/learn/exam`);
     await page.locator("[data-topic=joint]").getByRole("link", { name: reviseEn.explain.had(1) }).click();
 
-    assert.equal(await page.getByRole("textbox").inputValue(), "<b>both</b> lists");
+    await expect(page.getByRole("textbox")).toHaveValue("<b>both</b> lists");
   },
 );

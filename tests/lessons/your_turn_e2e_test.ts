@@ -10,6 +10,7 @@ import { browserTest, listenForComplaints, newVisitor } from "../support/browser
 import { reloadWhenStored } from "../support/reload.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
 import { SCREENS } from "./reader.ts";
+import { expect } from "../support/shown.ts";
 
 /** For each brief: the sites that get a member in the wrong try, what that plays, and those added to mend it. */
 const TRIES = [
@@ -68,7 +69,7 @@ for (const { how, language, text, screen, press } of READERS) {
       await page.locator(
         `[data-judgement=${verdict}] [data-outcome=${verdict === "stops" ? "stop" : "continue"}]`,
       ).waitFor();
-      assert.equal(await page.locator("[data-role=stopped]").count(), stoppedCount);
+      await expect(page.locator("[data-role=stopped]")).toHaveCount(stoppedCount);
       for (const shown of [page.getByText(why[language]), page.locator("[data-outcome]")]) {
         const { y, height } = (await shown.boundingBox())!;
         assert.ok(y >= 0 && y + height <= screen.viewport.height, `${shown} is out of view`);

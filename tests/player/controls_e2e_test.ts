@@ -113,7 +113,7 @@ browserTest("Share says so when a run is too long for a link", "blank", async ({
 
   await page.getByText("This run is too long for a link.").waitFor();
   await page.getByText("include earlier values").waitFor();
-  assert.equal(await page.locator("[data-run-link]").count(), 0);
+  await expect(page.locator("[data-run-link]")).toHaveCount(0);
 });
 
 browserTest("an embedded recording plays from its start", "blank", async ({ page, url }) => {

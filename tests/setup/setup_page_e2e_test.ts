@@ -28,7 +28,7 @@ browserTest(
     await expect(page.locator("pre u")).toHaveCount(5);
     await page.getByRole("button", { name: "Use 10.0.1.12" }).click();
     await expect(peer).toHaveValue("http://10.0.1.12:2380");
-    assert.equal(await page.locator("pre u").count(), 0);
+    await expect(page.locator("pre u")).toHaveCount(0);
 
     await page.getByRole("button", { name: "4 members, 1 can fail" }).click();
     await page.getByText("4 members tolerate only 1 failure, the same as 3.").waitFor();
@@ -103,7 +103,7 @@ browserTest(
     await page.getByRole("button", { name: "3.4" }).click();
     await page.getByText("ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK").waitFor();
     await page.getByLabel("Metrics").uncheck();
-    assert(await page.getByLabel("Alerts").isDisabled());
+    await expect(page.getByLabel("Alerts")).toBeDisabled();
     await page.waitForFunction(() => location.hash.includes("release=3.4&without=metrics"));
     assert.deepEqual(await violationsOf(page, "body"), []);
 

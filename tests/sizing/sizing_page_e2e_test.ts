@@ -35,7 +35,7 @@ browserTest("a visitor picks a size, describes a cluster, and shares it", "blank
   const field = page.getByLabel(/Members per (site|zone)/);
   assert.ok((await page.locator("[data-members='9']").boundingBox())!.y < 700);
   await press(page, "5 members");
-  assert.equal(await field.inputValue(), "2+2+1");
+  await expect(field).toHaveValue("2+2+1");
   await assertRow(page, "two-members", "3–5 ms | 3–5 ms | 3–5 ms | 0–3 s");
 
   await field.fill("2＋2");
@@ -44,7 +44,7 @@ browserTest("a visitor picks a size, describes a cluster, and shares it", "blank
   await assertRow(page, "link:A-B", "all writes stop");
   await field.fill("fra=3, ams=2");
   await page.locator("[data-site=fra] [draggable]").first().dragTo(page.getByLabel("Add a site"));
-  assert.equal(await field.inputValue(), "fra=2,ams=2,C=1");
+  await expect(field).toHaveValue("fra=2,ams=2,C=1");
   await press(page, /^Round trips/);
   await page.getByRole("textbox", { name: "fra–C" }).pressSequentially("80");
   await assertRow(page, "link:A-B", "81 ms | not served | 161 ms");
@@ -62,7 +62,7 @@ browserTest("a visitor picks a size, describes a cluster, and shares it", "blank
 browserTest("a row plays, offers recovery, and opens in Watch", "blank", async ({ page, url }) => {
   await open(page, `${url}#/lab?sites=3+1L`);
   await page.locator("[data-outcome=stop] [data-recovery=restore-only]").waitFor();
-  assert.equal(await page.getByRole("button", { name: "Play it" }).count(), 0);
+  await expect(page.getByRole("button", { name: "Play it" })).toHaveCount(0);
   await press(page, "Show the steps");
   await page.getByRole("dialog").getByText("--skip-hash-check").first().waitFor();
   await page.keyboard.press("Escape");
@@ -90,7 +90,7 @@ browserTest("a row plays, offers recovery, and opens in Watch", "blank", async (
   await press(page, "Open in Watch");
   await page.waitForFunction(() => document.querySelectorAll("[data-member]").length === 5);
   await page.goBack();
-  assert.equal(await page.getByLabel("Members per site").inputValue(), "2+2+1");
+  await expect(page.getByLabel("Members per site")).toHaveValue("2+2+1");
 });
 
 browserTest(

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { browserTest, newVisitor } from "../support/browser.ts";
 import { violationsOf } from "../web/drawer_steps.ts";
+import { expect } from "../support/shown.ts";
 
 const STATIC_PAGES = ["fault-tolerance/", "sizing/", "lessons/tolerance/"];
 const press = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
@@ -43,7 +44,7 @@ browserTest("a row of a static page shows the rest, and opens in Sizing", "blank
   );
   assert.deepEqual(await violationsOf(page, "[data-tolerance]"), []);
   await page.getByRole("link", { name: "Open in Sizing" }).click();
-  assert.equal(await page.getByLabel("Members per zone").inputValue(), "2+1+1");
+  await expect(page.getByLabel("Members per zone")).toHaveValue("2+1+1");
 });
 
 browserTest("the table fits every screen without sideways scrolling", "blank", async ({ page, url }) => {

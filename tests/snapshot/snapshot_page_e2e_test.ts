@@ -64,7 +64,7 @@ browserTest(
 
     await give(page, "cut.db", FILE.subarray(0, 9000));
     await page.getByRole("alert").filter({ hasText: "cut.db" }).waitFor();
-    assert.equal(await page.getByRole("button", { name: snapshotZh.readAnyway }).count(), 0);
+    await expect(page.getByRole("button", { name: snapshotZh.readAnyway })).toHaveCount(0);
 
     await give(page, "db", FILE.subarray(0, FILE.length - 32));
     await page.getByRole("alert").filter({ hasText: "SHA-256" }).waitFor();

@@ -13,7 +13,8 @@
 //   ignore case, so short ones need `exact`.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.
 // - The page is laid out but not painted. Before a screenshot, run `document.adoptedStyleSheets = []` in it.
-// - Read the page with Playwright's `expect` (shown.ts) or a locator's `waitFor`, which both wait.
+// - Read the page with Playwright's `expect` (shown.ts) or a locator's `waitFor`, which both wait. Only
+//   check for something that must never appear, such as an alert, by reading once: it might vanish during a wait.
 
 import { cp } from "node:fs/promises";
 import { fileURLToPath } from "node:url";

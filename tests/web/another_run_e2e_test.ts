@@ -58,7 +58,7 @@ browserTest(
     await page.evaluate(() => (location.hash = "#/learn/1"));
     await showAllControls(page);
     await page.waitForFunction(() => flotilla.run().letter === "D");
-    assert.equal(await page.locator("[data-twin]").count(), 0, "the lesson has the stage for itself");
+    await expect(page.locator("[data-twin]"), "the lesson has the stage for itself").toHaveCount(0);
     await expect(page.locator("[data-tool=undo]")).toHaveAttribute("aria-disabled", "true");
   },
 );
@@ -147,7 +147,7 @@ browserTest(
     await page.waitForFunction(() => flotilla.run().kind === "run");
 
     await page.locator("[data-answer=idle]").waitFor();
-    assert.equal(await page.locator("[data-verb=put]").isDisabled(), false);
+    await expect(page.locator("[data-verb=put]")).toBeEnabled();
     await page.getByRole("button", { name: "mine", exact: true }).waitFor({ state: "detached" });
   },
 );
@@ -216,7 +216,7 @@ browserTest(
     await page.keyboard.press("Control+k");
     await page.locator(".palette input").fill("crash infra1");
     await page.locator(".palette [aria-selected=true], .palette .none").first().waitFor();
-    assert.equal(await page.locator("[data-found=verb]").count(), 0);
+    await expect(page.locator("[data-found=verb]")).toHaveCount(0);
     await page.keyboard.press("Escape");
     assert.deepEqual(
       await page.evaluate(() => flotilla.members().filter(({ role }) => role === "stopped")),

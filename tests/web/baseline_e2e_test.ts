@@ -204,7 +204,7 @@ browserTest("the Enter that ends a composition runs nothing", "site", async ({ p
   // As Safari reports it.
   await field.dispatchEvent("keydown", { key: "Enter", keyCode: 229, isComposing: false });
 
-  assert.ok(await field.isVisible());
+  await expect(field).toBeVisible();
   await field.dispatchEvent("keydown", { key: "Enter", keyCode: 13 });
   await field.waitFor({ state: "hidden" });
 });

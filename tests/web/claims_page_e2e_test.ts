@@ -57,7 +57,7 @@ browserTest("a disk that was wiped is empty wherever it is shown", "site", async
   await drawingOf(page).getByText("its disk is empty").waitFor();
   await page.locator(`[data-member=${name}][data-commit="0"][data-term="0"]`).waitFor();
   await page.locator(".matrix").getByText("3/3").first().waitFor({ state: "detached" });
-  assert(await page.locator(".matrix").getByText("2/3").count() > 0);
+  await expect(page.locator(".matrix").getByText("2/3")).not.toHaveCount(0);
 });
 
 /** @returns the leader's name. */

@@ -28,7 +28,7 @@ browserTest(
     await page.keyboard.press("Enter");
     await page.getByRole("dialog", { name: "Message" }).getByText(/append .*term \d/).waitFor();
     await page.locator("[data-verdict=linearizable]").waitFor();
-    assert.ok(await page.locator("[data-outcome=ok]").count() >= 2);
+    await expect(page.locator("[data-outcome=ok]").nth(1)).toBeAttached();
     await page.getByTitle("Hide infra1").click();
     await page.getByRole("button", { name: "Show infra1" }).waitFor();
     await page.keyboard.press("Escape");
@@ -85,7 +85,7 @@ browserTest("a cluster of another size is compared with the previous one", "site
   await page.keyboard.press("m");
   // A line needs two whole seconds of cluster time.
   await page.waitForFunction(() => flotilla.run().nowMs > 4_000);
-  assert.equal(await page.locator("[data-overlay]").count(), 0);
+  await expect(page.locator("[data-overlay]")).toHaveCount(0);
 
   await page.evaluate(() => flotilla.startOver({ size: 5 }));
   await page.locator("[data-overlay='3']").waitFor();

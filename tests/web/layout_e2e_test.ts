@@ -6,6 +6,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { layoutFaults } from "../support/text_boxes.ts";
+import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -141,7 +142,7 @@ browserTest("on a phone an overlay closes when another page opens", "site", asyn
   await page.locator("[data-member]").first().waitFor({ state: "detached" });
   await page.goBack();
   await page.locator("[data-member]").first().waitFor();
-  assert.equal(await sheet.count(), 0);
+  await expect(sheet).toHaveCount(0);
 });
 
 /** Partitions a cluster of this size while a client waits for an answer: its labels are at their longest. */

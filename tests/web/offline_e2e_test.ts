@@ -9,6 +9,7 @@ import { CHROMIUM, CHROMIUM_FLAGS } from "../support/chromium.ts";
 import { violationsOf } from "./drawer_steps.ts";
 import { HOST, listen } from "#workers/command/serve.js";
 import { siteServer } from "#workers/command/site_server.js";
+import { expect } from "../support/shown.ts";
 
 browserTest("the site opens from its copy without its server, below any folder", "harness", async () => {
   const folder = await buildSite("site");
@@ -68,7 +69,7 @@ browserTest("a newer version replaces the page once the visitor accepts it", "ha
 
     await page.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
     await page.locator("[data-role=leader]").first().waitFor();
-    assert.equal(await page.locator("[data-newer-version]").count(), 0);
+    await expect(page.locator("[data-newer-version]")).toHaveCount(0);
     assert.equal(await page.evaluate(async () => (await caches.keys()).length), 1, "the older copy is gone");
   } finally {
     await visitor.close();

@@ -188,7 +188,7 @@ browserTest(
       return await flotilla.remove(leaver!).then(() => "removed", (error: Error) => error.message);
     }, [leaver, other]);
     assert.match(answer, /timed out|leader changed/);
-    assert.equal(await page.locator(`[data-member=${leaver}]`).count() > 0, true);
+    await expect(page.locator(`[data-member=${leaver}]`)).not.toHaveCount(0);
     await page.evaluate((name) => flotilla.resume(name!), other);
     await page.waitForSelector(`[data-member=${leaver}]`, { state: "detached" });
   },

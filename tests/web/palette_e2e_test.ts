@@ -25,7 +25,7 @@ browserTest(
     assert.deepEqual(await violationsOf(page, ".palette"), []);
     await page.keyboard.press("Enter");
     await page.locator("[data-member=infra2][data-role=stopped]").waitFor();
-    assert.equal(await palette.count(), 0);
+    await expect(palette).toHaveCount(0);
 
     // A disabled action is found with its reason, and does nothing.
     await page.keyboard.press("Control+k");

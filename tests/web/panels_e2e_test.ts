@@ -34,7 +34,7 @@ browserTest(
     await page.waitForFunction(() =>
       [...document.querySelectorAll(".hex b")].map((byte) => byte.textContent).join("").includes("12026869")
     );
-    assert.equal(await page.locator("[data-verdict]").count(), 0);
+    await expect(page.locator("[data-verdict]")).toHaveCount(0);
     await page.locator("[data-record=hardState]").last().click();
     await inspectorOf(page).getByRole("heading", { name: "Term, vote and commit" }).waitFor();
     await page.locator(".fields").getByRole("button", { name: /vote [0-9a-f]{16}/ }).waitFor();

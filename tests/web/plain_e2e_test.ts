@@ -76,7 +76,7 @@ browserTest("a control changes its figure and its caption", "blank", async ({ pa
 browserTest("a lesson's page folds its answers, and leads to the lesson", "blank", async ({ page, url }) => {
   await page.goto(`${url}lessons/two-sites/`);
   const answer = page.locator("main > details").first().locator("p").first();
-  assert.equal(await answer.isVisible(), false);
+  await expect(answer).toBeHidden();
 
   await page.locator("summary").first().click();
 

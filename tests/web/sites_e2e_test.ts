@@ -33,7 +33,7 @@ browserTest(
     await page.waitForSelector('[data-member=infra4][data-role="learner"]');
     await page.waitForSelector("[data-role=leader]");
     await expect(page.locator("[data-trunk]")).toHaveCount(3);
-    assert.equal(await page.locator("[data-link]").count(), 0);
+    await expect(page.locator("[data-link]")).toHaveCount(0);
 
     await page.evaluate(async () => {
       flotilla.speed(1 / 4);
@@ -46,7 +46,7 @@ browserTest(
     await waitForAllMembers(page);
 
     assert.deepEqual(await sitesOf(page), [1, 1, 2]);
-    assert.match(await page.locator('[data-trunk="A B"]').getAttribute("aria-label") ?? "", /40 ms/);
+    await expect(page.locator('[data-trunk="A B"]')).toHaveAttribute("aria-label", /40 ms/);
     const tookMs = await page.evaluate(async () => {
       flotilla.speed(1 / 4);
       const startMs = flotilla.run().nowMs;

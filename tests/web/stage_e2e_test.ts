@@ -55,7 +55,7 @@ async function pullOut(page: Page): Promise<void> {
   assert.equal(await page.evaluate(() => flotilla.cuts().length), 0);
   await draw(page, [place, { x: place.x + 130, y: place.y - 60 }]);
   await page.waitForFunction(() => flotilla.cuts().length === 8);
-  assert.equal(await page.getByRole("menu").count(), 0, "it was no click");
+  await expect(page.getByRole("menu"), "it was no click").toHaveCount(0);
   await page.evaluate(() => flotilla.heal());
   await page.waitForFunction(() => flotilla.cuts().length === 0);
 }
@@ -182,12 +182,12 @@ browserTest(
     await page.keyboard.press("Escape");
     await page.keyboard.press("x");
     await page.keyboard.press("Space");
-    assert.equal(await page.locator("[data-role=stopped]").count(), 0);
-    assert.equal(await page.locator("[data-clock=paused]").count(), 0);
+    await expect(page.locator("[data-role=stopped]")).toHaveCount(0);
+    await expect(page.locator("[data-clock=paused]")).toHaveCount(0);
     await page.reload();
     await page.locator("[data-role=leader]").first().waitFor();
     await page.keyboard.press("?");
-    assert.equal(await sheet.count(), 0, "it is remembered");
+    await expect(sheet, "it is remembered").toHaveCount(0);
   },
 );
 

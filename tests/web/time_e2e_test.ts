@@ -41,7 +41,7 @@ async function lookBack(page: Page): Promise<void> {
   await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
   await page.locator(".track:not([data-at=now])").waitFor();
   await headlineOf(page).locator("[data-step]").waitFor();
-  assert.ok(Number(await track.getAttribute("data-at")) > 0);
+  await expect.poll(async () => Number(await track.getAttribute("data-at"))).toBeGreaterThan(0);
   assert.deepEqual(await track.boundingBox(), box, "the track keeps its place under the pointer");
 
   const at = () => track.getAttribute("data-at").then(Number);
@@ -51,7 +51,7 @@ async function lookBack(page: Page): Promise<void> {
   await page.waitForFunction(() =>
     Number(document.querySelector<HTMLElement>(".track")!.dataset["event"]) > 0
   );
-  assert.ok((await track.getAttribute("aria-valuetext"))!.length > 10);
+  await expect(track).toHaveAttribute("aria-valuetext", /.{11}/);
   await assertShown(() => playheadMatchesCaption(page), true);
   const back = await at();
   await page.keyboard.press("Shift+ArrowLeft");
@@ -124,7 +124,8 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
 /** The page shows the rule, the event and the members. */
 async function openViolation(page: Page): Promise<void> {
   await page.locator("[data-invariants=held]").waitFor();
-  assert.ok(Number(await page.locator("[data-invariants]").getAttribute("data-checks")) > 5);
+  await expect.poll(async () => Number(await page.locator("[data-invariants]").getAttribute("data-checks")))
+    .toBeGreaterThan(5);
 
   await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles({
@@ -170,7 +171,7 @@ browserTest(
     await page.locator("[data-parting]").waitFor();
     await expect(page.locator("[data-parting]")).toHaveText(/The runs differ from/, { useInnerText: true });
     await page.getByRole("button", { name: "End the comparison" }).click();
-    assert.equal(await page.locator("[data-twin]").count(), 0);
+    await expect(page.locator("[data-twin]")).toHaveCount(0);
   },
 );
 
@@ -315,8 +316,8 @@ browserTest(
 
     await page.waitForFunction(() => document.querySelectorAll("[data-member]").length === 5);
     await page.locator(".track").waitFor();
-    assert.equal(await page.locator("header").count(), 0);
-    assert.equal(await page.locator("[data-drawer]").count(), 0);
+    await expect(page.locator("header")).toHaveCount(0);
+    await expect(page.locator("[data-drawer]")).toHaveCount(0);
     assert.equal(await page.evaluate(() => flotilla.run().kind), "run");
   },
 );

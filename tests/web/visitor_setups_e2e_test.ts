@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { assertShown } from "../support/shown.ts";
+import { assertShown, expect } from "../support/shown.ts";
 import { openPlayground, openRun } from "./drawer_steps.ts";
 import { committed, PAGES } from "./slow_pages.ts";
 
@@ -51,7 +51,8 @@ for (const mergesFirst of [false, true]) {
         await field.fill(placement);
 
         await assertShown(() => textOf(page), text);
-        assert(await page.locator("main font").count() > 5, "text that did not change stays translated");
+        await expect(page.locator("main font").nth(5), "text that did not change stays translated")
+          .toBeAttached();
       }
     },
   );

@@ -125,7 +125,9 @@ browserTest(
 
     await won.getByRole("button", { name: "Why?" }).click();
 
-    assert.match(await won.innerText(), /timer ran out after \d+ ms[^]*voted for itself[^]*was down/);
+    await expect(won).toHaveText(/timer ran out after \d+ ms[^]*voted for itself[^]*was down/, {
+      useInnerText: true,
+    });
     assert.deepEqual(await places(), before, "the buttons keep their places");
     await expect(page.locator(".member .selected-halo")).toHaveCount(2);
     assert.deepEqual(await violationsOf(page, "main"), []);
@@ -205,7 +207,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await openWatch(page);
-    assert.equal(await page.locator("[data-drawer], [data-seed], select, .match-mark").count(), 0);
+    await expect(page.locator("[data-drawer], [data-seed], select, .match-mark")).toHaveCount(0);
     const hiddenCount = async () =>
       (await Promise.all([0, 1, 2].map((at) => isInView(page.locator("[data-member] .disc").nth(at)))))
         .filter((is) => !is).length;
@@ -293,7 +295,7 @@ browserTest(
     await expect(accountOf(page)).toHaveText(/^The cluster started(?![^]*You wrote)[^]* won\s/, {
       useInnerText: true,
     });
-    assert.equal(await page.locator("[data-copy]").count(), 0);
+    await expect(page.locator("[data-copy]")).toHaveCount(0);
     assert.equal(await page.evaluate(() => flotilla.members().length), 3);
     assert.equal(await page.evaluate(() => flotilla.get("old")), null);
   },

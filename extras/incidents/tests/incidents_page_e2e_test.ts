@@ -183,7 +183,7 @@ browserTest(
     await expect(page.locator("[data-harm=true]").first()).toHaveText(/systemctl stop[^]*Made it worse/, {
       useInnerText: true,
     });
-    assert.equal(await page.getByRole("button", { name: "Go back to this moment" }).count(), 0);
+    await expect(page.getByRole("button", { name: "Go back to this moment" })).toHaveCount(0);
     await expect(page.locator("[data-number]")).toHaveCount(
       report.commands.filter(({ line }) => !isSshLogin(line)).length,
     );
