@@ -26,6 +26,14 @@ Deno.test("damaged bytes are left in place for recovery to check", () => {
   assert.equal(usedBytesOf(damaged), damaged.length);
 });
 
+Deno.test("one stray byte anywhere behind the last record is not reserved space", () => {
+  for (let at = 0; at < 100; at++) {
+    const segment = concatBytes([log(record(1)), zeros(100).with(at, 1)]);
+
+    assert.equal(usedBytesOf(segment), segment.length, `byte ${at}`);
+  }
+});
+
 Deno.test("a torn record keeps the length that its header declares", () => {
   const cut = concatBytes([log(record(...zeros(100).fill(7))).subarray(0, 60), zeros(500)]);
 
