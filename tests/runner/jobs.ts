@@ -62,7 +62,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
  * belongs to the first kind that fits.
  */
 const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[] = [
-  { seconds: 70, has: opensPages },
+  { seconds: 120, has: opensPages },
   { seconds: 50, has: startsPrograms },
   { seconds: 110, has: () => true },
 ];
