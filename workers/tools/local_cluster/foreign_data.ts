@@ -7,32 +7,61 @@ import { isEmpty } from "#core/etcd/diagnosis/holdings.ts";
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { directoryOf } from "#core/etcd/diagnosis/ways.ts";
 import type { ClusterAnswer } from "#core/etcd/first_start.ts";
+import type { MemberInfo } from "#core/member/io.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import { type LocalMember, memberAt } from "./members.ts";
-import { clusterOf, holdingsAt } from "./probes.ts";
+import { clusterOf, hasIdIn, holdingsAt } from "./probes.ts";
 
 export interface ForeignMember extends ClusterAnswer {
   readonly member: LocalMember;
 }
 
-/** Finds none until every running member has answered. */
-export async function findForeign({ awake, template }: LocalCluster): Promise<readonly ForeignMember[]> {
-  if (template === null) return [];
-  const answers = (await Promise.all(awake.map(async (member) => {
-    const answer = await clusterOf(member);
-    return answer === null || answer.members.length === 0 ? [] : [{ ...answer, member }];
-  }))).flat();
-  if (answers.length < awake.length) return [];
+export interface ForeignFindings {
+  /** Among the members that have answered. */
+  readonly foreign: readonly ForeignMember[];
+  /** The running members that have not. Their answers may still change `foreign`. */
+  readonly silent: readonly LocalMember[];
+}
+
+export async function findForeign({ awake, template }: LocalCluster): Promise<ForeignFindings> {
+  if (template === null) return { foreign: [], silent: [] };
+  const answers = (await Promise.all(awake.map((member) => answerOf(member, awake))))
+    .filter((answer) => answer !== null);
   const role = { isLearner: false, isFounder: false };
   const ports = Array.from({ length: MEMBER_COUNT_MAX }, (_, at) => memberAt(at, template, role).relay!.port);
   const relayCount = ({ members }: ClusterAnswer) =>
-    ports.filter((port) => members.some(({ peerUrls }) => peerUrls.some((url) => url.endsWith(`:${port}`))))
+    ports.filter((port) => members.some((entry) => isAtPort(entry, port)))
       .length;
   // Ours is the cluster whose member lists name our relays most often.
   const [ours] = [...Map.groupBy(answers, ({ clusterId }) => clusterId)]
     .map(([id, group]) => ({ id, score: group.reduce((sum, answer) => sum + relayCount(answer), 0) }))
     .filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
-  return answers.filter(({ clusterId }) => clusterId !== ours?.id);
+  return {
+    foreign: answers.filter(({ clusterId, isDuplicate }) => isDuplicate || clusterId !== ours?.id),
+    silent: awake.filter((one) => !answers.some(({ member }) => member === one)),
+  };
+}
+
+/**
+ * IDs derive from peer URLs and the token, so equal cluster IDs do not prove that two members belong together. A
+ * duplicate was first started at another member's peer URL, and has that member's ID.
+ */
+async function answerOf(
+  member: LocalMember,
+  all: readonly LocalMember[],
+): Promise<ForeignMember & { readonly isDuplicate: boolean } | null> {
+  const answer = await clusterOf(member);
+  if (answer === null || answer.members.length === 0) return null;
+  const listed = answer.members.filter((entry) => all.some(({ relay }) => isAtPort(entry, relay!.port)));
+  if (listed.length === 0 || listed.some((entry) => isAtPort(entry, member.relay!.port))) {
+    return { ...answer, member, isDuplicate: false };
+  }
+  const isDuplicate = await hasIdIn(member, listed);
+  return isDuplicate === null ? null : { ...answer, member, isDuplicate };
+}
+
+function isAtPort({ peerUrls }: MemberInfo, port: number): boolean {
+  return peerUrls.some((url) => url.endsWith(`:${port}`));
 }
 
 export async function describeForeign(

@@ -7,7 +7,7 @@ import { findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { LocalMember } from "./members.ts";
 import { findContact } from "./membership_calls.ts";
-import { clusterOf, knownLeader, memberListOf, raftStatusOf, whyNotServing } from "./probes.ts";
+import { clusterOf, hasIdIn, knownLeader, memberListOf, raftStatusOf, whyNotServing } from "./probes.ts";
 import { saveRoster } from "./roster_file.ts";
 
 export class MembershipWatch {
@@ -91,13 +91,14 @@ export class MembershipWatch {
     if (await whyNotServing(contact) !== null) return null;
     const [before, after] = [await raftStatusOf(contact), await raftStatusOf(contact)];
     if (typeof before === "string" || typeof after === "string" || after.applied < before.commit) return null;
-    if ((await findForeign(this.#cluster)).some(({ member }) => member === contact)) return null;
+    if ((await findForeign(this.#cluster)).foreign.some(({ member }) => member === contact)) return null;
     return await memberListOf(contact);
   }
 
-  /** A member that a list lacks was removed only if it has belonged to that list's cluster. */
+  /** A member was removed only if it has belonged to the list's cluster, and the list lacks its ID. */
   async #wasListedBy(contact: LocalMember, member: LocalMember): Promise<boolean> {
     if (this.#cluster.exitOf(member.name)?.wasRemoved) return true;
+    if (!this.#ids.has(member) && await hasIdIn(member, this.#list) !== false) return false;
     const theirs = this.#clusterIds.get(member) ?? (await clusterOf(member))?.clusterId;
     return theirs !== undefined && theirs === (await clusterOf(contact))?.clusterId;
   }

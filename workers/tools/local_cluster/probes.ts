@@ -84,6 +84,12 @@ export async function alarmsOf({ clientUrl }: LocalMember): Promise<string[]> {
   return [...new Set(errors.flatMap((error) => /alarm:(\w+)/.exec(error)?.[1] ?? []))];
 }
 
+/** Whether the list has an entry with the member's own ID; null if the member does not respond. */
+export async function hasIdIn(member: LocalMember, list: readonly MemberInfo[]): Promise<boolean | null> {
+  const status = await raftStatusOf(member);
+  return typeof status === "string" ? null : list.some(({ id }) => shortId(id) === status.id);
+}
+
 /** The leader that this member knows of. */
 export async function knownLeader(member: LocalMember): Promise<MemberInfo | undefined> {
   const [status, list] = await Promise.all([raftStatusOf(member), memberListOf(member)]);

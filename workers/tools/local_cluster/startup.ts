@@ -42,9 +42,11 @@ export async function startProcesses(
   const allServe = () =>
     waitFor("the cluster", async () => {
       const problem = isOver() ? null : await whyNotAllServing(cluster.awake);
-      const foreign = isOver() ? [] : await findForeign(cluster);
-      if (foreign.length > 0) throw new ClusterError(await describeForeign(foreign, cluster));
-      return problem && problem + quorumNote(cluster);
+      if (isOver()) return null;
+      const { foreign, silent: [silent] } = await findForeign(cluster);
+      if (!silent && foreign.length > 0) throw new ClusterError(await describeForeign(foreign, cluster));
+      if (problem !== null) return problem + quorumNote(cluster);
+      return silent ? `${silent.name} has not sent its member list` : null;
     }, waitOptions);
   const joiners = cluster.members.filter(({ process, isFounder, dataDir }) =>
     processes.includes(process) && !isFounder && !exists(dataDir)
