@@ -84,6 +84,15 @@ Deno.test("a cluster is not ready until every member has told which cluster it b
     assert.deepEqual(await start().catch(namedIn), ["infra3"]);
   }));
 
+Deno.test("one error names all foreign directories, also that of a member that answers late", () =>
+  withBench(async (bench) => {
+    const { ranAlone, start } = standIns(bench);
+    ranAlone(1, DEFAULT_PEER_URL);
+    ranAlone(2, DEFAULT_PEER_URL).listsToRefuse = 2;
+
+    assert.deepEqual(await start().catch(namedIn), ["infra2", "infra3"]);
+  }));
+
 Deno.test("a removed member that still runs is dropped, even while another member does not answer", () =>
   withBench(async (bench) => {
     const { states, watch, removed } = standIns(bench);
