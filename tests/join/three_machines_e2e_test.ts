@@ -1,29 +1,27 @@
 // `--host` and `--join` across machines, each a network namespace with etcd's default ports.
 
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";
 import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
 import { LINUX, toolTest, withBench } from "../support/tools.ts";
 
 toolTest(
-  [LINUX, "ip", "nsenter"],
+  [LINUX, "ip", "nsenter", "node"],
   "three machines form a cluster, and each joiner finds its own address",
   () =>
     withBench(async (bench) => {
-      const flotilla = [Deno.execPath(), "run", "--no-config", "-A", pathOf("workers/command/task.js")];
-      const script = ["bash", pathOf("tests/join/three_machines.sh"), ...flotilla];
+      // Not `deno task member`, which keeps its data in the clone.
+      const script = ["bash", pathOf("tests/join/three_machines.sh"), pathOf("flotilla")];
 
-      const { code, output } = await bench.run("env", [
-        "-u",
-        "INIT_CWD",
-        "-C",
-        bench.root,
-        ...IN_PRIVATE_NETWORK,
-        ...script,
-      ])
+      const { code, output } = await bench.run("env", ["-C", bench.root, ...IN_PRIVATE_NETWORK, ...script])
         .ended;
 
       assert.equal(code, 0, output);
+      for (const machine of ["m1", "m2", "m3"]) {
+        const dataDirs = readdirSync(`${bench.root}/${machine}`).filter((name) => name.endsWith(".etcd"));
+        assert.equal(dataDirs.length, 1, `${machine} has its own data directory`);
+      }
       assert.match(output, /nothing listens there; .* member --host 10\.9\.0\.1\n/);
       assert.match(output, /10\.9\.0\.2 is not an address of this machine; use --host 10\.9\.0\.1\n/);
       for (const host of ["10.9.0.1", "10.9.0.2", "10.9.0.3"]) {
