@@ -72,6 +72,8 @@ async function startAndRestartSlowly(cluster: HandCluster): Promise<void> {
     );
     await cluster.follow(advice);
     await first!.says("majority");
+    // "healthy" only closes a problem that was reported, and a member that starts promptly is none.
+    await first!.says("notStarted", new RegExp(third!.name));
     await third!.start();
     await first!.says("healthy");
   }
