@@ -42,7 +42,16 @@ Deno.test("messages arrive whole and in order, and a lost peer is reported once"
 
 Deno.test("the commit index is sent with the next append, alone if none follows, and immediately to a waiting peer", async () => {
   const [a, b] = await twoPeers();
-  const sendAppends = (...appends: Message[]) => appends.forEach((one) => a.host.sendAppend(one));
+  const { now } = performance, startMs = performance.now();
+  // The clock stands still while sending: a pause of a few milliseconds would end the steady load.
+  const sendAppends = (...appends: Message[]) => {
+    performance.now = () => startMs;
+    try {
+      for (const one of appends) a.host.sendAppend(one);
+    } finally {
+      performance.now = now;
+    }
+  };
   const delivered = () =>
     b.frames.splice(0).map((frame) => {
       const decoded = decodeMessage(frame);
