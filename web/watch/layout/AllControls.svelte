@@ -1,6 +1,11 @@
 <script module lang="ts">
-/** Each layout has a switch of its own, so the new one takes the focus from the one that was pressed. */
-let wasPressed = false;
+import type { Scope } from "#web/app/router.svelte.ts";
+
+/**
+ * Each layout has a switch of its own, so the new one takes the focus from the one that was pressed. It may
+ * have to be downloaded first, and by then the visitor may be on another page.
+ */
+let pressedIn: Scope | null = null;
 </script>
 
 <script lang="ts">
@@ -16,9 +21,11 @@ const { settings } = page;
 const session = getSession();
 const panels = getPanels();
 
-function toggle(): void {
-  wasPressed = true;
-  void tick().then(() => (wasPressed = false));
+function toggle({ currentTarget: button }: { currentTarget: HTMLElement }): void {
+  pressedIn = page.router.scope;
+  void tick().then(() => {
+    if (button.isConnected) pressedIn = null;
+  });
   settings.allControls = !settings.allControls;
   remember("allControls", settings.allControls ? "on" : "off");
   panels.phoneTab = "lesson";
@@ -28,8 +35,8 @@ function toggle(): void {
 }
 
 function keepFocus(button: HTMLElement): void {
-  if (wasPressed) queueMicrotask(() => button.focus());
-  wasPressed = false;
+  if (pressedIn?.signal.aborted === false) queueMicrotask(() => button.focus());
+  pressedIn = null;
 }
 </script>
 
