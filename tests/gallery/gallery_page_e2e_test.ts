@@ -19,7 +19,6 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
-    await page.locator("[data-lesson-row]").first().waitFor();
     await page.getByRole("button", { name: "More", exact: true }).click();
     await page.locator('a[href="#/gallery"]').first().click();
     await page.getByRole("heading", { name: galleryEn.title }).waitFor();

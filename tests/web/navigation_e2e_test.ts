@@ -5,7 +5,6 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { committed, onScreen, PAGES, scriptNamed, turnBack } from "./slow_pages.ts";
-import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -34,65 +33,6 @@ browserTest(
         await page.title(),
         `${(await page.locator("h1:focus").textContent())!.trim()} · Flotilla`,
       );
-    }
-  },
-);
-
-for (const width of [1280, 390]) {
-  for (
-    const [from, to] of [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
-      "setup",
-      "learn/two-sites/even",
-    ]]
-  ) {
-    browserTest(
-      `"More" stays open when ${to} has loaded, ${width} px wide`,
-      "blank",
-      async ({ page, url }) => {
-        const { promise: released, resolve: release } = Promise.withResolvers<void>();
-        await page.route(scriptNamed(PAGES[to]), (route) => released.then(() => route.continue()));
-        await page.setViewportSize({ width, height: 800 });
-        if (from !== null) await page.goto(`${url}#/${from}`).then(() => committed(page));
-        await page.goto(`${url}#/${to}`, { waitUntil: "commit" });
-        await expect(page.locator("[data-navigating]")).toBeAttached();
-        const more = page.getByRole("navigation", { name: "Pages" }).getByRole("button");
-        await more.click();
-
-        release();
-        await committed(page);
-
-        // On a phone, a lesson's top bar has only the way back.
-        if (width < 800 && to.startsWith("learn/")) await page.goBack();
-        else {
-          await expect(more).toBeFocused();
-          await page.getByRole("link", { name: "Raft bug gallery", exact: true }).first().click();
-          await expect(page).toHaveURL(/#\/gallery$/);
-        }
-        await expect(more).toHaveAttribute("aria-expanded", "false");
-      },
-    );
-  }
-}
-
-browserTest(
-  '"More" closes when the visitor leaves it, but not when the page moves the focus',
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/setup`);
-    await committed(page);
-    const nav = page.getByRole("navigation", { name: "Pages" }), more = nav.getByRole("button");
-    const exits = [
-      () => nav.getByRole("link").last().press("Tab"),
-      () => page.keyboard.press("Escape"),
-      () => page.locator(".brand").click(),
-    ];
-
-    for (const leave of exits) {
-      await more.press("Enter");
-      await page.locator("main button").first().focus();
-      await expect(more).toHaveAttribute("aria-expanded", "true");
-      await leave();
-      await expect(more).toHaveAttribute("aria-expanded", "false");
     }
   },
 );

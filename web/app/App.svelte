@@ -1,5 +1,6 @@
 <script lang="ts">
-// Shows the page that the router has committed, and what all pages share: keys, search and update notices.
+// Shows the page that the router has committed, and what all pages share: the top bar, keys, search and
+// update notices.
 import { tick } from "svelte";
 import Boundary from "../kit/Boundary.svelte";
 import NewerVersion from "../offline/NewerVersion.svelte";
@@ -12,7 +13,7 @@ import EarlyText from "../kit/EarlyText.svelte";
 import { viewName } from "./router.ts";
 import Lazy from "../kit/Lazy.svelte";
 import LoadFailure from "../kit/LoadFailure.svelte";
-import PageBar from "./shell/PageBar.svelte";
+import TopBar from "./shell/TopBar.svelte";
 
 let { page, session }: { readonly page: Page; readonly session: Session } = $props();
 // svelte-ignore state_referenced_locally
@@ -33,12 +34,16 @@ $effect.pre(() => {
 const view = $derived(shown && viewName(router.place));
 let firstView: string | null = null;
 let hasNavigated = false;
+let focusedAtDeparture: Element | null = null;
+$effect.pre(() => {
+  if (router.isLoading) focusedAtDeparture = document.activeElement;
+});
 $effect(() => {
   firstView ??= view;
   if (view !== firstView) hasNavigated = true;
   // The playground is drawn anew when its cluster has started.
   void session.isVacant;
-  if (hasNavigated) void tick().then(followWithFocus);
+  if (hasNavigated) void tick().then(() => followWithFocus(focusedAtDeparture));
 });
 $effect(() => {
   const { title } = page.text;
@@ -59,13 +64,13 @@ $effect(() => {
   onpointerdown={() => session.touched()} />
 
 <button type="button" class="skip" onclick={focusView}>{page.text.nav.skip}</button>
+{#if page.topBar.variant !== "none"}<TopBar />{/if}
 {#if shown !== null && "component" in shown}
   {#key shown.component}<Boundary>
       <shown.component {...shown.props} />
     </Boundary>{/key}
 {:else}
   <div class="page-layout">
-    <PageBar />
     {#if shown !== null}
       <main class="page-main reading">
         <LoadFailure error={shown.error} retry={() => router.navigate()} />

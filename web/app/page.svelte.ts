@@ -1,7 +1,7 @@
 // State that all pages share: language, strings, the error notice, the screen width and the router. Pages
 // with a stage also use `Session`.
 
-import { createContext, untrack } from "svelte";
+import { createContext, type Snippet, untrack } from "svelte";
 import { prefersReducedMotion } from "svelte/motion";
 import { MediaQuery } from "svelte/reactivity";
 import { BROWSER_ADDRESS, Router } from "./router.svelte.ts";
@@ -19,6 +19,16 @@ export interface Notice {
   readonly reloadLabel?: () => string;
 }
 
+/** What the current page asks of the top bar. */
+export interface TopBarOptions {
+  /** The playground's bar is denser. "none" is for a screen that has its own bar, or needs the whole window. */
+  readonly variant?: "page" | "playground" | "none";
+  /** Shown after the navigation. */
+  readonly children?: Snippet;
+  /** Icon buttons at the right end. */
+  readonly buttons?: Snippet;
+}
+
 export class Page {
   readonly settings: Settings;
   readonly router = new Router(BROWSER_ADDRESS, (from, to) => {
@@ -28,7 +38,9 @@ export class Page {
   notice: Notice | null = $state.raw(null);
   /** Whether the command palette is open. */
   paletteOpen = $state(false);
-  /** Whether the "More" menu is open. It outlives the top bar, which is replaced when a page has loaded. */
+  /** Set by `TopBarContent`. */
+  topBar: TopBarOptions = $state.raw({});
+  /** Whether the "More" menu is open. On a phone, it moves from the top bar into the playground's menu. */
   moreOpen = $state(false);
   /**
    * A stage is mounted, together with its actions and keys: in the playground, and beside a lesson with a

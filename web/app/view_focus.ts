@@ -18,9 +18,10 @@ export function focusView(): void {
 }
 
 /** Moves the focus to a new view, unless the visitor or the view has already put it somewhere. */
-export function followWithFocus(): void {
+export function followWithFocus(focusedAtDeparture: Element | null): void {
   const { activeElement } = document;
-  if (activeElement === document.body || activeElement?.matches(NAVIGATION)) focusView();
+  const isLeftBehind = activeElement === focusedAtDeparture && activeElement?.matches(NAVIGATION);
+  if (activeElement === document.body || isLeftBehind) focusView();
 }
 
 /** @param siteTitle the title of a view without a heading. */

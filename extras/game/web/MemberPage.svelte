@@ -9,7 +9,7 @@ import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { PlayStrings } from "./en.ts";
 import Icon from "#web/kit/Icon.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import KnownRing from "./KnownRing.svelte";
 import LogRows from "./LogRows.svelte";
 import { answersText, MemberGame, playedRound, readAnswers } from "./member_game.svelte.ts";
@@ -79,9 +79,9 @@ $effect(() => {
 </script>
 
 <div class="page page-layout">
-  {#if page.phone}<PageBar />{:else}<PageBar>
+  {#if !page.phone}<TopBarContent>
       <span class="ellipsis size-md sub">{text.youAre(seatName(play.seat))}</span>
-    </PageBar>{/if}
+    </TopBarContent>{/if}
   <div class="game columns">
     <main class="columns gap-24" bind:this={main} data-phase={play.phase}>
       <h1 class="visually-hidden">{text.title}</h1>

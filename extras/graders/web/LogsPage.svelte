@@ -12,7 +12,6 @@ import { logsZh } from "./zh.ts";
 import { bytesText } from "#web/text/bytes.ts";
 import SpaceTime from "#web/watch/drawers/space_time/SpaceTime.svelte";
 import LogMatrix from "#web/watch/log/LogMatrix.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import Stage from "#web/watch/stage/Stage.svelte";
 import LogFindings from "./LogFindings.svelte";
 import LogLines from "./LogLines.svelte";
@@ -80,7 +79,6 @@ const markOf = ({
 <FileDrop bind:over onfile={(file) => opened.read(file)} />
 
 <div class="page page-layout" class:grows={run !== null} class:over>
-  <PageBar />
   <FilePicker bind:this={picker} onfile={(file) => opened.read(file)} />
   {#if shown.kind === "open" && run !== null}
     <main data-logs="open">

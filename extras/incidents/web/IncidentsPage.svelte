@@ -7,7 +7,7 @@ import { Explain, setExplain } from "#web/kit/prose/explain.svelte.ts";
 import { hashOf } from "#web/app/router.ts";
 import { incidentsEn } from "./en.ts";
 import { incidentsZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import { readReportFile } from "../core/report/report_file.ts";
 import { drillManager } from "./drill_manager.svelte.ts";
 import DrillScreen from "./DrillScreen.svelte";
@@ -75,12 +75,13 @@ onDestroy(() => drillManager.leave());
 <svelte:document onvisibilitychange={() => drillManager.drill?.hold("hidden", document.hidden)} />
 
 <div class="page page-layout">
-  {#snippet where()}<span class="place sub text-sm">
+  <TopBarContent>
+    <span class="place sub text-sm">
       {incidentCase
         ? text.place(place, cases.length)
         : text.solvedOf(cases.filter(({ slug }) => records.has(slug)).length, cases.length)}
-    </span>{/snippet}
-  <PageBar children={where} />
+    </span>
+  </TopBarContent>
   {#if opened && (asked === REPORT || served !== null)}
     <ReportPage
       report={opened}

@@ -30,8 +30,6 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn`);
-    // The loaded page replaces the top bar, which loses the focus.
-    await page.locator("h1:not(.brand)").waitFor();
     await tabTo(page, "nav button[aria-expanded]");
     await page.keyboard.press("Enter");
     await tabTo(page, 'a[href="#/write"]');

@@ -41,7 +41,7 @@ export async function load({ path }: Place, session: Session): Promise<Partial<L
 import { MILESTONES } from "../core/whole_algorithm/milestones/mod.ts";
 import { writeEn, type WriteStrings } from "./en.ts";
 import { writeZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import OwnClusterPage from "./OwnClusterPage.svelte";
 import ExerciseScreen from "./ExerciseScreen.svelte";
 import { exercises, mistakes, whole } from "virtual:write-raft";
@@ -64,9 +64,9 @@ const doneCount = $derived(exercises.filter(({ key }) => savedCode.stateOf(key) 
   <OwnClusterPage hasCode={savedCode.records.has(WHOLE)} {error} {text} />
 {:else}
   <div class="page-layout">
-    <PageBar>
+    <TopBarContent>
       <span class="count sub text-sm" data-done={doneCount}>{text.doneOf(doneCount, exercises.length)}</span>
-    </PageBar>
+    </TopBarContent>
     {#if exercise}{#key exercise}<ExerciseScreen {exercise} {exercises} {mistakes} {savedCode} {text} />{/key}
     {:else if asked === WHOLE}<AlgorithmScreen {whole} asked={milestone} {mistakes} {savedCode} {text} />
     {:else}<WriteIndex {exercises} {whole} {savedCode} {text} unknown={asked} />{/if}

@@ -20,7 +20,7 @@ const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(current)
 let nav: HTMLElement;
 let more: HTMLElement;
 onMount(() => {
-  // The focus was lost with the previous top bar.
+  // The open menu has moved here from the top bar.
   if (isOpen) more.focus();
 });
 

@@ -1,14 +1,12 @@
 <script lang="ts">
 // This page's part of the top bar: how many members of the quorum answer, the address that the page is
 // attached to, and the way to detach.
-import { getAttachment } from "./attachment.svelte.ts";
+import type { Attachment } from "./attachment.svelte.ts";
 import { hostOf } from "./endpoints.ts";
-import { getWords } from "./words.svelte.ts";
+import type { Words } from "./words.svelte.ts";
 import BarQuorum from "#web/watch/headline/BarQuorum.svelte";
 
-let { ondetach }: { ondetach: () => void } = $props();
-const attachment = getAttachment();
-const words = getWords();
+let { attachment, words }: { readonly attachment: Attachment; readonly words: Words } = $props();
 const text = $derived(words.text);
 const quorum = $derived(attachment.quorum);
 const voters = $derived(attachment.nodes.filter(({ id, isLearner }) => id !== null && !isLearner));
@@ -35,4 +33,4 @@ const sentence = $derived.by(() => {
 {#if attachment.source?.answers}<span class="chip dark no-shrink not-on-phone">
     {text.attachedTo(where)}
   </span>{/if}
-<button type="button" class="btn sm" onclick={ondetach}>{text.detach}</button>
+<button type="button" class="btn sm" onclick={() => attachment.detach()}>{text.detach}</button>

@@ -27,7 +27,7 @@ $effect.root(() => {
 // A live view of a cluster that runs elsewhere: the ring, the part of the log that the members report, the
 // keys, and the events since the page attached.
 import { untrack } from "svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import AttachBar from "./AttachBar.svelte";
 import AttachStage from "./AttachStage.svelte";
 import ConnectForm from "./ConnectForm.svelte";
@@ -69,11 +69,9 @@ const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpo
 </script>
 
 <div class="page page-layout grows" class:live={attachment.attached}>
-  <PageBar>
-    {#if attachment.attached}<AttachBar ondetach={() => attachment.detach()} />{:else}<span class="grow"
-      ></span
-      >{/if}
-  </PageBar>
+  <TopBarContent>
+    {#if attachment.attached}<AttachBar {attachment} {words} />{/if}
+  </TopBarContent>
   {#if attachment.attached}
     <AttachStage />
   {:else}
@@ -85,17 +83,17 @@ const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpo
 
 <style>
 .page.live {
-  grid-template-rows: auto minmax(0, 1fr) auto;
+  grid-template-rows: minmax(0, 1fr) auto;
 }
 main {
   grid-template-columns: minmax(0, 1fr);
 }
 @media (max-width: 959.9px) {
   .page {
-    grid-template-rows: auto auto;
+    grid-template-rows: auto;
   }
   .page.live {
-    grid-template-rows: auto auto auto;
+    grid-template-rows: auto auto;
   }
 }
 </style>

@@ -17,7 +17,6 @@ export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>
 import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { momentsEn, type MomentsStrings } from "./en.ts";
 import { momentsZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import MomentCard from "./MomentCard.svelte";
 import { MOMENT_GROUPS } from "./groups.ts";
 import { stillsSoFar } from "./stills.svelte.ts";
@@ -30,7 +29,6 @@ const stills = stillsSoFar();
 </script>
 
 <div class="page-layout">
-  <PageBar />
   <main class="page-main">
     {#if isOpening}
       <p class="wait sub" role="status">{text.opening}</p>

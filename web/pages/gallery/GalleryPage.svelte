@@ -6,7 +6,7 @@ import { galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { galleryEn, type GalleryStrings } from "./en.ts";
 import { galleryZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import { visitorsGuesses } from "./guesses.svelte.ts";
 import RuleOpen from "./RuleOpen.svelte";
 import RuleRow from "./RuleRow.svelte";
@@ -27,11 +27,11 @@ const keys = BROKEN_RULES.map(({ key }) => key);
 </script>
 
 <div class="page-layout">
-  <PageBar>
+  <TopBarContent>
     <span class="count sub text-sm" data-seen-count={guesses.seenAmong(keys)}>
       {text.seenOf(guesses.seenAmong(keys), keys.length)}
     </span>
-  </PageBar>
+  </TopBarContent>
   <main class="page-main" class:chosen={rule !== null}>
     <header>
       <h1 class="page-title">{text.title}</h1>

@@ -4,7 +4,6 @@ import { COURSE_PATH } from "#core/teaching/lessons/course/lesson.ts";
 import type { GlossaryTerm, Lesson } from "#core/teaching/lessons/mod.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import { EXAM_HASH, EXAM_SLUG } from "../../addresses/exam.ts";
 import LessonList from "./LessonList.svelte";
 import type { CourseProgress } from "./progress.svelte.ts";
@@ -38,7 +37,6 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
 </script>
 
 <div class="page-layout">
-  <PageBar />
   <main class="page-main reading">
     <h1 class="page-title balanced">{text.title}</h1>
     <p class="lede">{text.lede}</p>

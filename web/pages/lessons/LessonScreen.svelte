@@ -8,7 +8,7 @@ import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import StageLayers from "#web/watch/layout/StageLayers.svelte";
 import AllControls from "#web/watch/layout/AllControls.svelte";
 import BoardTable from "./BoardTable.svelte";
@@ -59,18 +59,17 @@ const hasTimeline = $derived(
 );
 </script>
 
-{#snippet controls()}<AllControls />{/snippet}
-
+{#if page.phone}
+  <TopBarContent variant="none" />
+  <header class="top-bar hstack gap-4">
+    <a class="back hstack gap-2 bold size-md" href={hashOf("learn")} title={text.back}>
+      <Icon name="down" />{place === null ? text.back : text.lesson(place)}
+    </a>
+    <div class="scrolls-x"><StepDots {lesson} current={view.stepIndex} {text} /></div>
+    {#if hasMoreControls}<AllControls />{/if}
+  </header>
+{:else if hasMoreControls}<TopBarContent><AllControls /></TopBarContent>{/if}
 <div class="page-layout">
-  {#if page.phone}
-    <header class="top-bar hstack gap-4">
-      <a class="back hstack gap-2 bold size-md" href={hashOf("learn")} title={text.back}>
-        <Icon name="down" />{place === null ? text.back : text.lesson(place)}
-      </a>
-      <div class="scrolls-x"><StepDots {lesson} current={view.stepIndex} {text} /></div>
-      {#if hasMoreControls}{@render controls()}{/if}
-    </header>
-  {:else}<PageBar children={hasMoreControls ? controls : undefined} />{/if}
   <main class={view.phase} class:alone={!hasFigure || table === "nothing"} data-table={table}>
     <LessonPanel {lessonSession} {text} />
     {#if hasFigure}
@@ -115,6 +114,9 @@ const hasTimeline = $derived(
 {#if page.hasStage || page.phone}<Notice fixed />{/if}
 
 <style>
+header {
+  --hit: 44px;
+}
 main,
 footer {
   padding-inline: max(var(--s-24), 50% - 620px);

@@ -3,7 +3,6 @@
 import { course } from "virtual:lessons";
 import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import SizingNav from "../sizing/SizingNav.svelte";
 import type { LearnStrings } from "./en.ts";
 import LessonList from "./LessonList.svelte";
@@ -16,7 +15,6 @@ const current = $derived(lessons.find(({ slug }) => progress.stateOf(slug) !== "
 </script>
 
 <div class="page-layout">
-  <PageBar />
   <main class="page-main reading">
     <SizingNav current="lessons" language={page.language} />
     <h1 class="page-title">{text.parts["how-many"]}</h1>

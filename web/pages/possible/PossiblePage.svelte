@@ -13,7 +13,6 @@ import { possibleEn } from "./en.ts";
 import { possibleZh } from "./zh.ts";
 import Icon from "../../kit/Icon.svelte";
 import IconButton from "../../kit/IconButton.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import { Drawing, ROWS_MIN } from "./drawing.svelte.ts";
 import ExamPart from "./ExamPart.svelte";
 import { FIGURES } from "./figures.ts";
@@ -68,7 +67,6 @@ async function play(picture: Picture, acts: readonly Act[]): Promise<void> {
 </script>
 
 <div class="page page-layout">
-  <PageBar />
   <main class="page-main columns pack-start">
     <div class="written">
       {#if exam !== null}<p><a href="{EXAM_HASH}?seed={exam}">{text.toExam}</a></p>{/if}

@@ -16,7 +16,7 @@ import { reportPageAction } from "#web/app/page_actions.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import { setupEn, type SetupStrings } from "./en.ts";
 import { setupZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import BarQuorum from "#web/watch/headline/BarQuorum.svelte";
 import FindMethod from "./FindMethod.svelte";
 import {
@@ -95,12 +95,12 @@ function fillFrom(name: string): void {
 {/snippet}
 
 <div class="page-layout grows">
-  <PageBar>
+  <TopBarContent>
     <BarQuorum
       pips={Array.from({ length: size }, (_, at) => (at < plan.quorum ? "up" : "outside"))}
       quorum={text.quorum(plan.quorum, size)}
       sentence={text.tolerates(plan.tolerates)} />
-  </PageBar>
+  </TopBarContent>
 
   <main class="relative">
     <div class="first">

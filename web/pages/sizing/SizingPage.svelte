@@ -14,7 +14,6 @@ import { tick, untrack } from "svelte";
 import { MediaQuery } from "svelte/reactivity";
 import { ESSAY_PATH, plainPath, TABLE_PATH } from "../../addresses/plain.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import Actions from "./description/Actions.svelte";
 import DescriptionCard from "./description/DescriptionCard.svelte";
 import DescriptionForm from "./description/DescriptionForm.svelte";
@@ -108,7 +107,6 @@ async function toggleSizes(): Promise<void> {
 </script>
 
 <div class="page-layout">
-  <PageBar />
   <main class="page-main text-md" bind:this={main} onscroll={followScroll}>
     <h1 class="visually-hidden">{text.title}</h1>
     <div class="side">

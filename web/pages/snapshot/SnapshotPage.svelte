@@ -15,7 +15,6 @@ import CodeText from "../../kit/CodeText.svelte";
 import { cells, CLUSTER, KEYS } from "#web/kit/geometry/signs.ts";
 import Preview from "../../kit/Preview.svelte";
 import FilePicker from "../../kit/FilePicker.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import KeyTable from "./KeyTable.svelte";
 import RestorePanel from "./RestorePanel.svelte";
 import SummaryPanel from "./SummaryPanel.svelte";
@@ -45,7 +44,6 @@ async function readOwn(): Promise<void> {
 <FileDrop bind:over onfile={(file) => page.act(view.read(file))} />
 
 <div class="page page-layout">
-  <PageBar />
   <main class="page-main" data-snapshot={opened.kind}>
     <h1 class="page-title">{text.title}</h1>
     <p class="lede"><CodeText text={text.lede} /></p>

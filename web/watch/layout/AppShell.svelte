@@ -12,7 +12,7 @@ import Notice from "#web/app/shell/Notice.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
-import TopBar from "./TopBar.svelte";
+import ClusterBar from "./ClusterBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
@@ -34,13 +34,13 @@ const hasColumn = $derived(!first && !drawer && lesson === undefined);
 const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narrow ? "tablet" : "desktop");
 </script>
 
+<ClusterBar hasSwitch={lesson === undefined} />
 <!-- Nine rows need more room than three. -->
 <div
-  class="app columns clips"
+  class="app columns"
   class:drawer
   class:taught={lesson !== undefined}
   style:--matrix-rows="{70 + session.members.length * 24}px">
-  <TopBar hasSwitch={lesson === undefined} />
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
@@ -93,30 +93,34 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
 </div>
 
 <style>
+/* Popovers may reach over the top bar, so the parent clips. */
+:global(#app:has(> .app)) {
+  overflow: hidden;
+}
 .app {
   --log-height: max(clamp(150px, 24.2dvh, 260px), min(var(--matrix-rows), 37dvh));
-  grid-template: auto auto minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
-  height: 100dvh;
+  grid-template: auto minmax(0, 1fr) auto auto auto / minmax(0, 1fr);
+  height: calc(100dvh - var(--h-top));
 }
 .app > :global(*) {
   grid-column: 1 / -1;
 }
 .under {
-  grid-row: 2;
+  grid-row: 1;
 }
 .main {
-  grid-row: 3;
+  grid-row: 2;
   display: flex;
   min-height: 0;
 }
 .app > :global(footer) {
-  grid-row: 4;
+  grid-row: 3;
 }
 .app > :global(.drawer) {
-  grid-row: 5;
+  grid-row: 4;
 }
 .app > :global(.drawer-tabs) {
-  grid-row: 6;
+  grid-row: 5;
 }
 .centre {
   flex: 1;
@@ -144,7 +148,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   grid-template-columns: clamp(320px, 32vw, 460px) minmax(0, 1fr);
 }
 .app > .lesson-column {
-  grid-area: 3 / 1;
+  grid-area: 2 / 1;
   border-right: 1px solid var(--line-strong);
 }
 .taught > .main {
@@ -152,7 +156,7 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
 }
 /* The lesson is read while a drawer is open: it keeps its height, and the drawer opens beside it. */
 .taught.drawer > .lesson-column {
-  grid-row: 3 / 6;
+  grid-row: 2 / 5;
 }
 .taught.drawer > :global(footer),
 .taught.drawer > :global(.drawer) {
@@ -222,7 +226,9 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
     overflow-y: auto;
   }
   .app.drawer {
-    grid-template-rows: auto auto minmax(170px, 1fr) repeat(3, max-content);
+    grid-template-rows: auto minmax(170px, 1fr) repeat(3, max-content);
+  }
+  :global(#app:has(> .app.drawer)) {
     overflow-y: auto;
   }
 }

@@ -22,6 +22,7 @@ import PageNav from "#web/app/shell/PageNav.svelte";
 import Stage from "../stage/Stage.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
 import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import Transport from "../player/Transport.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
@@ -83,6 +84,7 @@ const primary = $derived.by(() => {
 });
 </script>
 
+<TopBarContent variant="none" />
 <div
   class="phone columns clips on-panel"
   class:strip={tab !== "stage"}

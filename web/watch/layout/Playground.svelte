@@ -9,7 +9,6 @@ import PhoneShell from "./PhoneShell.svelte";
 import ErrorPage from "./ErrorPage.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import StageLayers from "./StageLayers.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 
@@ -29,7 +28,6 @@ $effect(() => {
 
 {#if session.isVacant || !(beginsWithIntro || afterIntro.isSettled)}
   <div class="page-layout">
-    <PageBar />
     {#if session.error !== null}<ErrorPage error={session.error} />
     {:else}<div class="opening-ring" aria-hidden="true"><i></i><i></i><i></i></div>{/if}
   </div>

@@ -4,6 +4,7 @@
 import { onDestroy } from "svelte";
 import type { ClassRound } from "../../core/class/classroom.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import { classEn } from "./en.ts";
 import { classZh } from "./zh.ts";
 import type { PlayStrings } from "../en.ts";
@@ -48,6 +49,7 @@ function warnOfLeaving(event: BeforeUnloadEvent): void {
 
 <svelte:window onbeforeunload={warnOfLeaving} />
 
+<TopBarContent variant="none" />
 <div class="projector columns relative on-panel" data-link={link}>
   {#if link === "open" && projector && shown?.invitation}
     {@const { board, invitation } = shown}

@@ -4,7 +4,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { classEn } from "./en.ts";
 import { classZh } from "./zh.ts";
 import type { PlayStrings } from "../en.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import { playHash } from "../addresses.ts";
 import { LESSON, LESSON_MINUTES, OPENING_MINUTES } from "./lesson_plan.ts";
 
@@ -18,7 +17,6 @@ const startOf = (at: number): number =>
 </script>
 
 <div class="page page-layout">
-  <PageBar />
   <main class="page-main text-lg">
     <article class="vstack gap-12">
       <h1 class="page-title">{words.title}</h1>

@@ -10,7 +10,6 @@ import { untrack } from "svelte";
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { examEn } from "./en.ts";
 import { examZh } from "./zh.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import { EXAM_SLUG, examHash } from "#web/addresses/exam.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import TopicMap from "../revise/TopicMap.svelte";
@@ -60,7 +59,6 @@ const phase = $derived.by(() => {
 </script>
 
 <div class="page-layout">
-  <PageBar />
   <main class="reading page-main" data-exam={phase}>
     {#if exam.hasFailed}
       <h1 class="page-title balanced mt-4">{text.title}</h1>

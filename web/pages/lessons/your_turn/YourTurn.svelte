@@ -5,7 +5,6 @@ import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash, lessonPosition, numberedOf } from "#web/addresses/lessons.ts";
 import { type BriefId, yourTurnHash } from "#web/addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import PageBar from "#web/app/shell/PageBar.svelte";
 import { untrack } from "svelte";
 import { learnEn } from "../en.ts";
 import { otherSeed, seedIn } from "../exam/exam.svelte.ts";
@@ -50,7 +49,6 @@ $effect(() => router.scope.keepQuery(new URLSearchParams(id.join("="))));
 {/snippet}
 
 <div class="page-layout">
-  <PageBar />
   {#key id.join()}
     <main class="page-main">
       <div class="hstack gap-12 text-md muted">

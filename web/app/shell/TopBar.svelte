@@ -1,10 +1,10 @@
 <script lang="ts">
-// The bar at the top of the pages other than the playground: the name of the product, the pages, the page's
-// own part, language and theme. On a phone the pages have a row of their own; inside a page, at an exercise
-// or an incident, the bar has only the way back to its list, since the height belongs to the terminal and the
-// code.
-import type { Snippet } from "svelte";
+// The bar above every page: the name of the product, the pages, the page's own content, language and theme.
+// It stays mounted while pages change, so that it loses neither the focus nor a click. On a phone the pages
+// have a row of their own; inside a page, at an exercise or an incident, the bar has only the way back to its
+// list, since the height belongs to the terminal and the code.
 import { hashOf } from "../router.ts";
+import Boundary from "#web/kit/Boundary.svelte";
 import BrandMark from "#web/kit/BrandMark.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import FindButton from "./FindButton.svelte";
@@ -14,34 +14,42 @@ import PageNav from "./PageNav.svelte";
 import ThemeSwitch from "./ThemeSwitch.svelte";
 import { getPage } from "../page.svelte.ts";
 
-let { children }: { children?: Snippet | undefined } = $props();
 const page = getPage();
 const { router } = page;
+const { variant, children, buttons } = $derived(page.topBar);
+const isPlayground = $derived(variant === "playground");
 const isInside = $derived(page.phone && router.place.path.length > 0);
 </script>
 
-<header class="bar top-bar hstack wrap">
+{#snippet content()}{#key children}<Boundary>{@render children?.()}</Boundary>{/key}{/snippet}
+
+<header class="top-bar hstack {isPlayground ? 'dense gap-16' : 'bar wrap'}">
   {#if isInside}
     <a class="brand back" href={hashOf(router.place.pageName)}>
       <Icon name="down" />{page.text.nav.pages[router.place.pageName]}
     </a>
   {:else}
-    <span class="brand"><BrandMark />Flotilla</span>
+    <!-- The playground has no other heading. -->
+    {#if isPlayground}<h1 class="brand"><BrandMark />Flotilla</h1>
+    {:else}<span class="brand"><BrandMark />Flotilla</span>{/if}
     <PageNav />
   {/if}
-  {#if children && !isInside}<span class="said hstack gap-12 can-shrink ruled-left">
-      {@render children()}
+  {#if isPlayground}{@render content()}
+  {:else if children && !isInside}<span class="said hstack gap-12 can-shrink ruled-left">
+      {@render content()}
     </span>{:else}<span class="grow"></span>{/if}
   <LanguageSwitch />
-  <span class="hstack"><FindButton /><ThemeSwitch /></span>
+  <span class="hstack"><FindButton /><ThemeSwitch />{@render buttons?.()}</span>
 </header>
 <!-- A stage in the page shows the notice itself. -->
 {#if !page.hasStage}<Notice fixed />{/if}
 
 <style>
+.dense {
+  height: var(--h-top);
+}
 .bar {
-  position: sticky;
-  left: 0;
+  position: relative;
   /* The menu of the other pages opens over the page. */
   z-index: 20;
   gap: 0 var(--s-24);
@@ -62,11 +70,19 @@ const isInside = $derived(page.phone && router.place.path.length > 0);
 .said {
   width: 0;
 }
-.brand,
+.bar > .brand,
 .bar > :global(.pages) {
   height: var(--h-top);
 }
 @media (max-width: 1099.9px) {
+  .dense {
+    gap: var(--s-8);
+  }
+  /* The mark alone: nine members need the room for their pips. */
+  .dense > .brand {
+    gap: 0;
+    font-size: 0;
+  }
   .bar {
     gap: 0 var(--s-12);
   }
@@ -76,13 +92,14 @@ const isInside = $derived(page.phone && router.place.path.length > 0);
 }
 @media (max-width: 799.9px) {
   .bar {
+    --hit: 44px;
     gap: 0 var(--s-8);
     padding: var(--s-4) var(--s-8) 0 var(--s-12);
   }
   .bar > :global(.pages) {
     order: 5;
   }
-  .brand,
+  .bar > .brand,
   .bar > :global(.pages) {
     height: auto;
   }
