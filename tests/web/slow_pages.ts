@@ -45,7 +45,7 @@ export function onScreen(page: Page) {
   }));
 }
 
-/** Opens `from`, sets out for `to`, and presses Back before that has loaded. Then goes forward after all. */
+/** Opens `from`, navigates to `to`, and presses Back before that has loaded. Then goes forward after all. */
 export async function turnBack(
   page: Page,
   url: string,

@@ -7,7 +7,7 @@ import { committed, PAGES, scriptNamed } from "./slow_pages.ts";
 
 const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
 
-/** Sets out for `to`, whose script is held back. The returned function lets it arrive. */
+/** Navigates to `to` with its script blocked. The returned function unblocks it and waits for the page. */
 async function startLoading(page: Page, url: string, from: string | null, to: string) {
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await page.route(scriptNamed(PAGES[to]), (route) => released.then(() => route.continue()));

@@ -19,7 +19,7 @@ export interface Notice {
   readonly reloadLabel?: () => string;
 }
 
-/** What the current page asks of the top bar. */
+/** The top bar's variant and content for the current page. */
 export interface TopBarOptions {
   /** The playground's bar is denser. "none" is for a screen that has its own bar, or needs the whole window. */
   readonly variant?: "page" | "playground" | "none";
