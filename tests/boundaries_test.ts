@@ -109,6 +109,15 @@ Deno.test("texts and geometry import neither state nor components", () => {
   );
 });
 
+// Deno runs pending microtasks in the middle of such a load. One that needs the same module then throws.
+Deno.test("the server loads no module synchronously while it runs", () => {
+  const loaders = SOURCES.filter(({ path, text }) =>
+    /^workers\/(deno|routes)\//.test(path) && /\b(getBuiltinModule|createRequire)\(/.test(text)
+  );
+
+  assert.deepEqual(loaders.map(({ path }) => path), []);
+});
+
 // The type checker takes any path that ends in .svelte for a component, and does not see tests or benchmarks.
 Deno.test("every file that is imported exists", () => {
   assert.deepEqual(

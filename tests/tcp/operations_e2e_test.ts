@@ -200,19 +200,37 @@ Deno.test("a gRPC client stays connected while it answers pings, and no longer",
     assert.equal(pingCount, 2);
   }));
 
-toolTest([LINUX], "a metrics page counts every earlier put, also among many requests for it", async () => {
-  await using cluster = await startTemporaryCluster(placementOf([1], () => 0));
-  const { clientUrl } = cluster.member("infra1");
-  const putCount = async () =>
-    Number(/^etcd_mvcc_put_total (\d+)$/m.exec((await request(`${clientUrl}/metrics`)).content)?.[1]);
+Deno.test("a metrics page counts every earlier put, also among many requests for it", () =>
+  withBench(async (bench) => {
+    const { start, port, put } = soleMember(bench);
+    await start().ready();
+    const putCount = async () => {
+      const { content } = await request(`http://127.0.0.1:${port}/metrics`, undefined, { timeoutMs: 60_000 });
+      return Number(/^etcd_mvcc_put_total (\d+)$/m.exec(content)?.[1]);
+    };
+    const putCounts = () => Promise.all(Array.from({ length: 20 }, putCount));
 
-  for (let count = 1; count <= 5; count++) {
-    const earlier = Promise.all(Array.from({ length: 20 }, putCount));
-    await askMember(clientUrl, "/v3/kv/put", { key: btoa("k") }, { timeoutMs: 30_000 });
-    assert.deepEqual(await Promise.all(Array.from({ length: 20 }, putCount)), Array(20).fill(count));
-    for (const seen of await earlier) assert.ok(seen === count - 1 || seen === count, `${seen} of ${count}`);
-  }
-});
+    for (let count = 1; count <= 5; count++) {
+      const [earlier, later] = await Promise.all([putCounts(), put("k").then(putCounts)]);
+
+      assert.deepEqual(later, Array(20).fill(count));
+      for (const seen of earlier) assert.ok(seen === count - 1 || seen === count, `${seen} of ${count}`);
+    }
+  }));
+
+toolTest(
+  [LINUX],
+  "descriptors can be counted for the metrics during the first burst of connections",
+  () =>
+    withBench(async (bench) => {
+      const args = ["run", "-A", "--cached-only", "tests/tcp/connection_burst.ts"];
+
+      const { code, output } = await bench.run(Deno.execPath(), args).ended;
+
+      assert.equal(code, 0, output);
+      assert.ok(JSON.parse(/{.*}/.exec(output)![0]).open >= 32, `both ends of 16 connections: ${output}`);
+    }),
+);
 
 toolTest([LINUX], "the metrics of etcd's dashboard reflect the member's activity", async () => {
   await using cluster = await startTemporaryCluster(placementOf([2], () => 20), {

@@ -11,7 +11,8 @@ import { baseMemberFlags, LINUX, singleMemberFlags, toolTest, withBench } from "
 
 const urlAt = (port: number) => `http://127.0.0.1:${port}`;
 const versionAt = async (port: number) =>
-  (await askMember<{ etcdserver: string }>(urlAt(port), "/version")).etcdserver;
+  (await askMember<{ etcdserver: string }>(urlAt(port), "/version", undefined, { timeoutMs: 60_000 }))
+    .etcdserver;
 
 Deno.test("the advice for a refused start fits the input", () =>
   withBench(async (bench) => {

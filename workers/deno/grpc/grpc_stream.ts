@@ -1,7 +1,7 @@
 // A gRPC call, with any number of messages in both directions. This file splits the stream's bytes into
 // messages, keeps the deadline, and sends responses only as fast as the client reads them.
 
-import process from "node:process";
+import { gunzipSync } from "node:zlib";
 import { type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
@@ -121,8 +121,6 @@ export class GrpcStream implements StreamListener {
       );
     }
     try {
-      // Few clients compress, and an import would slow down every start.
-      const { gunzipSync } = process.getBuiltinModule("node:zlib");
       return gunzipSync(frame.subarray(FRAME_HEADER_BYTES), { maxOutputLength: messageBytesMax });
     } catch (error) {
       return (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE"

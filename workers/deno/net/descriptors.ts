@@ -2,8 +2,8 @@
 // disk or its peers. Deno has no getrlimit, and shows /proc only to programs with every permission. So this
 // module finds out how many descriptors are left by opening some.
 
+import { closeSync, openSync } from "node:fs";
 import type net from "node:net";
-import process from "node:process";
 import { exists } from "../files.ts";
 import { writeLine } from "../log.ts";
 
@@ -96,8 +96,6 @@ export function descriptorUsage(): { readonly open: number | null; readonly max:
  * @returns fewer than `count` at the limit.
  */
 function lowestFree(count: number): number[] {
-  // An import would slow down every start.
-  const { closeSync, openSync } = process.getBuiltinModule("node:fs");
   const opened: number[] = [];
   try {
     while (opened.length < count) opened.push(openSync(PROBED_FILE, "r"));
