@@ -40,9 +40,12 @@ export function failedTests(output: string): readonly FailedTest[] {
 
 /** Each failed test's name with the start of its error: CI systems often show only the end of a long log. */
 export function errorsIn(output: string): readonly string[] {
-  return [...output.matchAll(/^(.+) => \S+\n(error: (?:.*\S.*\n){1,6})/gm)].map(([, name, error]) =>
-    [name, ...error!.trimEnd().split("\n")].map((line) => `  ${line!.slice(0, 400)}`).join("\n")
-  );
+  // An uncaught error cancels the test that is running, and then all later ones.
+  const running = /^(\S.*) \.\.\. cancelled/m.exec(output)?.[1];
+  const uncaught = running === undefined ? "an uncaught error" : `an uncaught error during "${running}"`;
+  return [...output.matchAll(/^(?:(.+) => \S+|\S+ \(uncaught error\))\n(error: (?:.*\S.*\n){1,6})/gm)].map((
+    [, name = uncaught, error],
+  ) => [name, ...error!.trimEnd().split("\n")].map((line) => `  ${line!.slice(0, 400)}`).join("\n"));
 }
 
 const CLOSING = /(\d+) passed(?: \(\d+ steps?\))? \| (\d+) failed(?: \(\d+ steps?\))?(?: \| (\d+) ignored)?/g;

@@ -1,5 +1,6 @@
 // A fixture for tests that start processes. It provides a temporary folder, and always stops the processes.
 
+import { stripVTControlCharacters } from "node:util";
 import denoJson from "../../deno.json" with { type: "json" };
 import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
 
@@ -11,23 +12,41 @@ export { has, LINUX, toolTest } from "./programs.ts";
  */
 export const SHORT_TIMER_FLAGS = ["--heartbeat-interval", "20", "--election-timeout", "200"];
 
-/** Starts processes, and always ends them all; has a directory that is removed afterwards. */
+/**
+ * Starts processes, and always ends them all; has a directory that is removed afterwards. If a member crashed,
+ * this fails with the member's error, where its clients would only report a broken connection.
+ */
 export async function withBench(body: (bench: Bench) => Promise<void>): Promise<void> {
   const bench = new Bench();
+  let failure: { readonly cause: unknown } | undefined;
   try {
     await body(bench);
-  } finally {
-    await bench.dispose();
+  } catch (cause) {
+    failure = { cause };
   }
+  await bench.dispose();
+  const [crash] = bench.crashes;
+  if (crash !== undefined) throw new Error(`a member crashed: ${crash}`, failure);
+  if (failure !== undefined) throw failure.cause;
 }
 
 export class Bench {
   readonly root = Deno.makeTempDirSync({ prefix: "flotilla-tcp-" });
   readonly #started: { kill(): Promise<unknown> }[] = [];
+  readonly #members: MemberProcess[] = [];
 
   /** Starts a Flotilla member with the same command as its Deno task. */
   member(flags: readonly string[], env?: Record<string, string>): MemberProcess {
-    return this.keep(MemberProcess.withFlags(flags, env));
+    const member = this.keep(MemberProcess.withFlags(flags, env));
+    this.#members.push(member);
+    return member;
+  }
+
+  /** The uncaught errors of members, with their stacks. */
+  get crashes(): string[] {
+    return this.#members.flatMap(({ output }) =>
+      /^error: (Uncaught .*)/ms.exec(stripVTControlCharacters(output))?.[1] ?? []
+    );
   }
 
   /** Starts an arbitrary program. */
