@@ -9,7 +9,7 @@ import { fromUtf8 } from "#core/base/bytes.ts";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { has } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
-import { openPlayground, violationsOf } from "./drawer_steps.ts";
+import { openPlayground, steadyLeader, violationsOf } from "./drawer_steps.ts";
 import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -28,10 +28,20 @@ browserTest("the tutorial's commands have the tutorial's output", "site", async 
   await expectOutput(page, "/foo\nbar");
   await type(page, "goreman check");
   await expectOutput(page, "valid procfile detected (etcd1, etcd2, etcd3)");
+  // Stopping the leader is the harder case, so chance does not decide it.
+  await steadyLeader(page);
+  await page.evaluate(() => flotilla.leader() === "infra1" || flotilla.transfer("infra1"));
+  await page.waitForFunction(() => flotilla.members().every(({ leader }) => leader === "infra1"));
   await type(page, "goreman run stop etcd1");
   await page.locator("[data-member=infra1][data-role=stopped]").waitFor();
   await type(page, "goreman run start etcd1");
   await page.locator("[data-member=infra1]:not([data-role=stopped])").waitFor();
+  // Until the election, infra2 forwards proposals to infra1, which no longer leads and drops them.
+  await page.waitForFunction(() =>
+    flotilla.members().every(({ leader, applied, lastIndex }) =>
+      leader !== null && leader === flotilla.leader() && applied === lastIndex
+    )
+  );
   await type(
     page,
     "etcdctl --endpoints=http://127.0.0.1:22379 member add infra4 --peer-urls=http://127.0.0.1:42380",
