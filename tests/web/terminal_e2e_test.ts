@@ -36,7 +36,7 @@ browserTest("the tutorial's commands have the tutorial's output", "site", async 
   await page.locator("[data-member=infra1][data-role=stopped]").waitFor();
   await type(page, "goreman run start etcd1");
   await page.locator("[data-member=infra1]:not([data-role=stopped])").waitFor();
-  // Until the election, infra2 forwards proposals to infra1, which no longer leads and drops them.
+  // Until the election, infra2 forwards proposals to infra1, which restarts as a follower and drops them.
   await page.waitForFunction(() =>
     flotilla.members().every(({ leader, applied, lastIndex }) =>
       leader !== null && leader === flotilla.leader() && applied === lastIndex
