@@ -55,7 +55,7 @@ Member:
   --feature-gates ''
     Features as NAME=true, comma-separated. InitialCorruptCheck and CompactHashCheck have an effect.
   --bootstrap-defrag-threshold-megabytes '0'
-    Defragment at startup if that would free this much. Here it never would, and the log says so.
+    Defragment at startup if that would free this much.
   --experimental-bootstrap-defrag-threshold-megabytes '0'
     Older name of the same.
 

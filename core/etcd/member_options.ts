@@ -51,6 +51,9 @@ export function memberOptions(
     ...SERVER_BEHAVIOUR,
     publishesAfterEntry: true,
     compactionStepRecords: 500,
+    sizeFollowsLog: true,
+    ...(config.recent.startDefragBytesMin > 0 && { startDefragBytesMin: config.recent.startDefragBytesMin }),
+    withholdsEarlyProgress: true,
     trace: config.logLevel === "debug" || config.traceServed,
   };
 }

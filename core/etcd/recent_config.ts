@@ -34,9 +34,9 @@ export function readRecentConfig(reader: FlagReader) {
     catchUpEntries: reader.count(givenFlagName(reader, "snapshot-catchup-entries"), 0),
     watchProgressMs: milliseconds(reader, givenFlagName(reader, "watch-progress-notify-interval")) ||
       MEMBER_DEFAULTS.watchProgressMs,
-    /** Whether to log a message about defragmentation at startup. */
-    tellsOfDefragmentation:
-      reader.count(givenFlagName(reader, "bootstrap-defrag-threshold-megabytes"), 0) > 0,
+    /** The free space from which a start defragments; 0 for never. */
+    startDefragBytesMin: 2 ** 20 *
+      reader.count(givenFlagName(reader, "bootstrap-defrag-threshold-megabytes"), 0),
     /** A leader of an earlier release may lower the cluster's version. */
     versionMayFall: reader.boolean("next-cluster-version-compatible"),
     /** URLs for HTTP alone; when there are any, the other client URLs serve gRPC alone. */

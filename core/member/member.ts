@@ -112,7 +112,8 @@ export class Member {
         const early = options.sendsPresentState ? replayEarly(verdict, machine, { options, outbox }) : null;
         const log = { hardState, entries: early?.entries ?? verdict.entries, snapshot: kept };
         const from = { wal: writer, log, machine: early?.machine ?? machine, base: early?.base };
-        return Member.#start(options, from, { outbox, firstOps: repairs, entryCount, tornBytes });
+        const found = { outbox, firstOps: repairs, entryCount, tornBytes, peakBytes: early?.peakBytes };
+        return Member.#start(options, from, found);
       }
       case "damaged":
         return {
@@ -138,9 +139,10 @@ export class Member {
   static #start(
     options: MemberOptions,
     from: RecoveredDisk,
-    { outbox, firstOps, ...found }: {
+    { outbox, firstOps, peakBytes = 0, ...found }: {
       readonly outbox: Outbox;
       readonly firstOps: readonly DiskOp[];
+      readonly peakBytes?: number;
       readonly entryCount: number;
       readonly tornBytes: number;
     },
@@ -149,6 +151,7 @@ export class Member {
     const snapshotIndex = snapshot?.meta.index ?? 0;
     const consensus = new Consensus(options, outbox, from);
     const service = new ClientService(options, outbox, consensus);
+    service.quota.onReplayed(peakBytes);
     const member = new Member(options, {
       outbox,
       consensus,
@@ -333,8 +336,8 @@ export class Member {
 
   /** etcd's `dbSize` and `dbSizeInUse`, and whether the NOSPACE alarm is raised. */
   get database(): { readonly fileBytes: number; readonly inUseBytes: number; readonly hasAlarm: boolean } {
-    const { kv, alarms } = this.machine;
-    return { fileBytes: this.#service.fileBytes, inUseBytes: kv.sizeBytes, hasAlarm: alarms.has("noSpace") };
+    const { kv, alarms } = this.machine, { quota } = this.#service;
+    return { fileBytes: quota.fileBytes, inUseBytes: quota.inUseBytes(kv), hasAlarm: alarms.has("noSpace") };
   }
 
   get commit(): LogIndex {

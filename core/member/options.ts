@@ -168,6 +168,19 @@ export interface MemberOptions {
   readonly compactionStepRecords?: number;
   /** Whether defragmentation replaces the log on disk by a snapshot. Left out, it only resets `dbSize`. */
   readonly defragmentsDisk?: boolean;
+  /**
+   * Makes the database's size depend on the applied entries, and not on how far a compaction has come. Also,
+   * `compact --physical` waits for the compaction, and a defragmentation for the member to catch up. Off by
+   * default, so that saved runs replay unchanged.
+   */
+  readonly sizeFollowsLog?: boolean;
+  /** Defragments at the start if that frees this much. (--bootstrap-defrag-threshold-megabytes) */
+  readonly startDefragBytesMin?: number;
+  /**
+   * Reports no progress to a watch until the store has reached its start revision. Off by default, so that
+   * saved runs replay unchanged.
+   */
+  readonly withholdsEarlyProgress?: boolean;
   /** Whether the member makes `trace` outputs. */
   readonly trace: boolean;
   /** Whether trace events carry the facts that explain them. Searches leave this off, for speed. */

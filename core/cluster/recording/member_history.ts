@@ -141,7 +141,7 @@ export class MemberHistory {
       frames.push(...this.#framesOf(journal, replayed.sends, ms));
       const { standing } = replayed;
       const files = wiped ? new Map<string, Uint8Array[]>() : journal.filesAt(ms);
-      sizeBytes += replayed.member.machine.kv.sizeBytes;
+      sizeBytes += replayed.member.machine.kv.heldBytes;
       for (const chunks of files.values()) for (const { length } of chunks) sizeBytes += length;
       if (sizeBytes > FORK_BYTES_MAX) return "tooLarge";
       members.push({

@@ -24,13 +24,14 @@ import type { AppliedCommand, ConsensusListener } from "../replication/consensus
 import { Authenticator, type AuthenticatorState, type TokenWait } from "./authenticator.ts";
 import { AutoCompactor, type AutoCompactorState } from "./auto_compactor.ts";
 import { BackendQuota } from "../replication/backend_quota.ts";
-import { Defragmentations, type DefragmentationsState } from "./defragmentations.ts";
+import { type CatchingUpState, Defragmentations, type DefragmentationsState } from "./defragmentations.ts";
 import { EntryIds } from "./entry_ids.ts";
 import { ForwardedRequests, type ForwardedRequestsState } from "./forwarded_requests.ts";
 import { LeaseKeeper, type LeaseKeeperState } from "./lease_keeper.ts";
 import { LocalRequests, type LongRead } from "./local_requests.ts";
 import { LongReads, type LongReadState } from "./long_reads.ts";
 import { type PendingRequest, PendingRequests } from "./pending_requests.ts";
+import { PhysicalCompactions, type PhysicalCompactionsState } from "./physical_compactions.ts";
 import { Proposer } from "./proposer.ts";
 import { ReadQueue, type ReadQueueState, roundContext, roundOf } from "./read_queue.ts";
 import {
@@ -62,6 +63,8 @@ export interface ClientServiceState extends MemberPublisherState {
   /** Left out while there are none. */
   readonly longReads?: readonly LongReadState[];
   readonly defragmentations?: DefragmentationsState;
+  readonly catchingUp?: CatchingUpState;
+  readonly physicalCompactions?: PhysicalCompactionsState;
   readonly beforeFirstLeader?: readonly number[];
 }
 
@@ -91,6 +94,7 @@ export class ClientService implements ConsensusListener {
   readonly #local: LocalRequests;
   readonly #proposer: Proposer;
   readonly #defragmentations: Defragmentations;
+  readonly #physicalCompactions: PhysicalCompactions;
   /** Proposals that timed out or were given up. Only metrics read it, so it is not captured. */
   #failedCount = 0;
   /** The requests that `waitsForFirstLeader` holds back; null once this member serves. */
@@ -127,8 +131,10 @@ export class ClientService implements ConsensusListener {
     );
     this.#auth = new Authenticator(options, consensus.raft.lastIndex, from?.auth);
     this.#compactor = new AutoCompactor(autoCompaction, timing.tickMs, from?.compactor);
-    this.#quota = new BackendQuota(from?.fileBytes ?? kv.sizeBytes);
-    this.#defragmentations = new Defragmentations(consensus, from?.defragmentations);
+    this.#quota = new BackendQuota(from?.fileBytes ?? kv.sizeBytes, options.sizeFollowsLog);
+    this.#defragmentations = new Defragmentations({ consensus, quota: this.#quota }, from);
+    if (!from && options.startDefragBytesMin) this.#defragmentations.planAtStart(options.startDefragBytesMin);
+    this.#physicalCompactions = new PhysicalCompactions(from?.physicalCompactions);
     this.#publisher = new MemberPublisher(
       options,
       consensus,
@@ -145,8 +151,8 @@ export class ClientService implements ConsensusListener {
     this.#proposer = new Proposer(options, consensus, this.#entryIds, this.#local);
   }
 
-  get fileBytes(): number {
-    return this.#quota.fileBytes;
+  get quota(): BackendQuota {
+    return this.#quota;
   }
 
   capture(): ClientServiceState {
@@ -161,7 +167,8 @@ export class ClientService implements ConsensusListener {
       compactor: this.#compactor.capture(),
       fileBytes: this.#quota.fileBytes,
       ...(this.#longReads.count > 0 && { longReads: this.#longReads.capture() }),
-      ...(this.#defragmentations.isActive && { defragmentations: this.#defragmentations.capture() }),
+      ...this.#defragmentations.capture(),
+      ...(!this.#physicalCompactions.isEmpty && { physicalCompactions: this.#physicalCompactions.capture() }),
       ...(this.#beforeFirstLeader && { beforeFirstLeader: this.#beforeFirstLeader }),
       ...this.#publisher.capture(),
     };
@@ -186,6 +193,10 @@ export class ClientService implements ConsensusListener {
     for (const { requestId, input } of this.#auth.takeExpired(ticks)) {
       if (input.kind === "streamMessage") this.#onWatchMessage(requestId, input.message);
       else this.#send(requestId, ETCD_ERRORS.invalidAuthToken, true);
+    }
+    for (const requestId of this.#defragmentations.overdue()) {
+      this.#reads.remove(requestId);
+      this.#defragmentations.onCaughtUp(requestId);
     }
     this.#auth.tick(this.#consensus.elapsedTicks);
     if (!this.#consensus.leads) this.#leases.demote();
@@ -243,10 +254,8 @@ export class ClientService implements ConsensusListener {
       return this.#addPending({ requestId, request, credentials }, null);
     }
     const answer = this.#local.answerLocally(request, credentials, connectedPeers);
-    if (request.kind === "defragment" && answer?.kind === "done" && this.#options.defragmentsDisk) {
-      return this.#defragmentations.add(requestId);
-    }
     if (answer) return this.#respond(requestId, answer);
+    if (request.kind === "defragment") return this.#defragment(requestId);
     const incoming = { requestId, request, credentials };
     if (isForLeader(request) && !this.#consensus.leads && connectedPeers === undefined) {
       if (this.#local.hasManyKeys(request)) {
@@ -288,6 +297,7 @@ export class ClientService implements ConsensusListener {
     }
     this.#reads.remove(requestId);
     this.#longReads.remove(requestId);
+    this.#physicalCompactions.remove(requestId);
     this.#forwarded.remove(requestId);
     this.#transfers.delete(requestId);
     this.#auth.cancel(requestId);
@@ -333,9 +343,11 @@ export class ClientService implements ConsensusListener {
     for (const requestId of this.#reads.takeServable(this.#consensus.machine.applied)) {
       const pending = this.#pending.get(requestId);
       if (pending) this.#serveRead(pending);
+      else this.#defragmentations.onCaughtUp(requestId);
     }
+    if (!this.#physicalCompactions.isEmpty) this.#answerPhysicalCompactions();
     if (this.#transfers.size > 0) this.#answerTransfers();
-    const defragmented = this.#defragmentations.isActive ? this.#defragmentations.step() : null;
+    const defragmented = this.#defragmentations.step();
     if (defragmented !== null) this.#respond(defragmented, { kind: "done" });
     this.#watches.serve(this.#consensus.machine.kv);
     this.#local.endStep();
@@ -361,7 +373,7 @@ export class ClientService implements ConsensusListener {
     this.#auth.onApplied(command, ticks);
     if (changes !== null) this.#watches.onChanges(machine.kv.revision, changes);
     if (request.kind === "compact" && !isEtcdError(answer)) this.#watches.onCompacted(request.revision);
-    this.#quota.onStoreSize(machine.kv.sizeBytes);
+    this.#quota.onStoreChanged(machine.kv);
     if (request.kind === "leaseGrant" && !isEtcdError(answer)) {
       this.#leases.onGranted(machine.kv.lease(request.id)!, ticks);
     }
@@ -389,7 +401,7 @@ export class ClientService implements ConsensusListener {
   onStateReplaced(): void {
     const { kv } = this.#consensus.machine;
     this.#watches.onStoreReplaced(kv);
-    this.#quota.onStoreSize(kv.sizeBytes);
+    this.#quota.onStoreReplaced(kv);
   }
 
   #answerTransfers(): void {
@@ -397,6 +409,30 @@ export class ClientService implements ConsensusListener {
       if (this.#consensus.raft.leader !== target) continue;
       this.#transfers.delete(requestId);
       this.#respond(requestId, { kind: "done" });
+    }
+  }
+
+  // --- Maintenance
+
+  #defragment(requestId: number): void {
+    const { defragmentsDisk, sizeFollowsLog, timing } = this.#options;
+    const { machine, raft, ticks } = this.#consensus;
+    if (!defragmentsDisk) {
+      this.#quota.defragment(machine.kv);
+      return this.#respond(requestId, { kind: "done" });
+    }
+    if (!sizeFollowsLog) return this.#defragmentations.begin(requestId);
+    this.#defragmentations.awaitCatchUp(
+      requestId,
+      raft.leader === null ? ticks : ticks + timing.electionTicks,
+    );
+    this.#reads.add(requestId);
+  }
+
+  #answerPhysicalCompactions(): void {
+    const { kv } = this.#consensus.machine;
+    for (const requestId of this.#physicalCompactions.takeDone(kv)) {
+      this.#respond(requestId, { kind: "compact", revision: kv.revision });
     }
   }
 
@@ -556,11 +592,12 @@ export class ClientService implements ConsensusListener {
   }
 
   #watchOptions(): WatchServerOptions {
-    const { timing, watchProgressMs, maxRequestBytes } = this.#options;
+    const { timing, watchProgressMs, maxRequestBytes, withholdsEarlyProgress } = this.#options;
     return {
       electionTicks: timing.electionTicks,
       progressTicks: Math.max(1, Math.ceil(watchProgressMs / timing.tickMs)),
       fragmentBytes: maxRequestBytes + RESPONSE_OVERHEAD_BYTES,
+      withholdsEarlyProgress,
     };
   }
 
@@ -579,12 +616,15 @@ export class ClientService implements ConsensusListener {
   #respondToEntry(entryId: string, answer: ClientResult | EtcdError): void {
     const pending = this.#pending.takeByEntryId(entryId);
     if (!pending) return;
-    if (pending.request.kind !== "leaseKeepAlive" || isEtcdError(answer)) {
-      return this.#send(pending.requestId, answer, true);
+    const { requestId, request } = pending;
+    if (isEtcdError(answer)) return this.#send(requestId, answer, true);
+    if (request.kind === "compact" && request.physical && this.#options.sizeFollowsLog) {
+      return this.#physicalCompactions.add(requestId, request.revision);
     }
+    if (request.kind !== "leaseKeepAlive") return this.#send(requestId, answer, true);
     // The checkpoint has reset the lease to its full TTL, so it can be renewed now.
     this.#addPending(pending, null);
-    this.#serveRead(this.#pending.get(pending.requestId)!);
+    this.#serveRead(this.#pending.get(requestId)!);
   }
 
   #respond(requestId: number, answer: ClientResult | EtcdError | LongRead): void {

@@ -139,12 +139,8 @@ export class LocalRequests {
         return this.#consensus.leads ? null : ETCD_ERRORS.notLeader;
       case "mayAdminister":
         return this.#refusalOfMaintenance(credentials) ?? { kind: "done" };
-      case "defragment": {
-        const refusal = this.#refusalOfMaintenance(credentials);
-        if (refusal) return refusal;
-        this.#quota.defragment(machine.kv.sizeBytes);
-        return { kind: "done" };
-      }
+      case "defragment":
+        return this.#refusalOfMaintenance(credentials);
       case "memberList":
         return { kind: "members", members: machine.members.list(), changed: null };
       case "status":
@@ -361,7 +357,7 @@ export class LocalRequests {
       kind: "status",
       version: RELEASES[this.#release].version,
       dbSizeBytes: this.#quota.fileBytes,
-      dbSizeInUseBytes: machine.kv.sizeBytes,
+      dbSizeInUseBytes: this.#quota.inUseBytes(machine.kv),
       leader: raft.leader,
       raftIndex: raft.commit,
       raftAppliedIndex: machine.applied,

@@ -48,6 +48,8 @@ export interface WatchServerOptions {
   readonly progressTicks: number;
   /** Responses of a watch that allows fragments are split at this size. */
   readonly fragmentBytes: number;
+  /** As in `MemberOptions`. */
+  readonly withholdsEarlyProgress?: boolean;
 }
 
 const STREAM = describeState({
@@ -248,6 +250,8 @@ export class WatchServer {
   #answerProgressRequests(requestId: number, store: KvStore): void {
     const stream = this.#state.streams.get(requestId)!;
     if (this.#hub.hasResponse(requestId)) return;
+    // Dropped, as in etcd: the store may never get that far.
+    if (this.#hub.awaitsStart(store, requestId)) stream.progressRequestCount = 0;
     while (stream.progressRequestCount > 0 && stream.unackedCount < UNACKED_EVENTS_MAX) {
       stream.progressRequestCount -= 1;
       this.#send(requestId, result({ watchId: NO_WATCH_ID, store }));
@@ -257,8 +261,12 @@ export class WatchServer {
 
   #create(requestId: number, create: WatchCreate, store: KvStore): void {
     const { fragment, ...request } = create;
-    const { fragmentBytes } = this.#options;
-    const created = this.#hub.create(store, requestId, { ...request, ...(fragment && { fragmentBytes }) });
+    const { fragmentBytes, withholdsEarlyProgress } = this.#options;
+    const created = this.#hub.create(store, requestId, {
+      ...request,
+      ...(fragment && { fragmentBytes }),
+      withholdsEarlyProgress,
+    });
     if (isEtcdError(created)) return this.refuse(requestId, created, store);
     const { watchId } = created;
     const stream = this.#state.streams.get(requestId)!;

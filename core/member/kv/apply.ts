@@ -162,6 +162,7 @@ function* compact(store: Store, request: CompactRequest): Steps<CompactResponse 
   const end = Math.min(log.endOf(request.revision), log.newestNumber + 1);
   const deletionsFrom = request.keepsDeletions ? Math.min(log.endOf(request.revision - 1), end) : end;
   const compaction = { next: 0, end, deletionsFrom };
+  log.beginCompaction(compaction);
   store.tables = { ...store.tables, compactRevision: request.revision, compaction };
   store.tables = compactOn(store);
   return { kind: "compact", revision: store.tables.revision };

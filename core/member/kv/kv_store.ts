@@ -205,10 +205,20 @@ export class KvStore {
 
   /**
    * An estimate of the bytes in use in the database file of a real etcd with this state, in whole pages. Like
-   * `dbSizeInUse`, it shrinks with compaction; the file itself shrinks only when it is defragmented.
+   * `dbSizeInUse`, it shrinks with compaction; the file itself shrinks only when it is defragmented. It depends
+   * on the applied requests alone: a compaction counts in full from its first step.
    */
   get sizeBytes(): number {
-    const bytes = this.#store.tables.log.sizeBytes + this.#store.tables.leases.size * LEASE_DATABASE_BYTES;
+    return this.#databaseBytes(this.#store.tables.log.sizeBytes);
+  }
+
+  /** The same with the history that a compaction has yet to remove, which still takes memory. */
+  get heldBytes(): number {
+    return this.#databaseBytes(this.#store.tables.log.heldBytes);
+  }
+
+  #databaseBytes(recordBytes: number): number {
+    const bytes = recordBytes + this.#store.tables.leases.size * LEASE_DATABASE_BYTES;
     return EMPTY_DATABASE_BYTES + Math.ceil(bytes / PAGE_FILL_BYTES) * PAGE_BYTES;
   }
 

@@ -10,6 +10,7 @@
 
 import { violated } from "../../base/assert.ts";
 import type { Revision } from "../../base/ids.ts";
+import { type Garbage, GarbageTotals, type GarbageTotalsState } from "./garbage.ts";
 import type { KvRecord } from "./record.ts";
 import { keyValueSize, type NewVersion, writeKeyValue } from "./record_codec.ts";
 import {
@@ -38,7 +39,9 @@ export interface RevisionLogState {
   readonly lastPageCount: number;
   readonly newestNumber: ChangeNumber;
   readonly recordCount: number;
-  readonly sizeBytes: number;
+  readonly addedBytes: number;
+  readonly heldBytes: number;
+  readonly garbage: GarbageTotalsState;
 }
 
 export class RevisionLog {
@@ -47,14 +50,18 @@ export class RevisionLog {
   #lastPageCount: number;
   #newestNumber: ChangeNumber;
   #recordCount: number;
-  #sizeBytes: number;
+  #addedBytes: number;
+  #heldBytes: number;
+  readonly #garbage: GarbageTotals;
 
   constructor(state?: RevisionLogState) {
     this.#pages = state?.pages.slice() ?? [];
     this.#lastPageCount = state?.lastPageCount ?? 0;
     this.#newestNumber = state?.newestNumber ?? 0;
     this.#recordCount = state?.recordCount ?? 0;
-    this.#sizeBytes = state?.sizeBytes ?? 0;
+    this.#addedBytes = state?.addedBytes ?? 0;
+    this.#heldBytes = state?.heldBytes ?? 0;
+    this.#garbage = new GarbageTotals(state?.garbage);
   }
 
   /** A frozen copy. It copies the list of pages only. */
@@ -64,7 +71,9 @@ export class RevisionLog {
       lastPageCount: this.#lastPageCount,
       newestNumber: this.#newestNumber,
       recordCount: this.#recordCount,
-      sizeBytes: this.#sizeBytes,
+      addedBytes: this.#addedBytes,
+      heldBytes: this.#heldBytes,
+      garbage: this.#garbage.capture(),
     };
   }
 
@@ -77,9 +86,14 @@ export class RevisionLog {
     return this.#recordCount;
   }
 
-  /** Bytes of these records in etcd's database. */
+  /** Bytes of these records in etcd's database, without those that a compaction has yet to remove. */
   get sizeBytes(): number {
-    return this.#sizeBytes;
+    return this.#addedBytes - this.#garbage.compactedBytes;
+  }
+
+  /** The same with them. */
+  get heldBytes(): number {
+    return this.#heldBytes;
   }
 
   /**
@@ -116,7 +130,7 @@ export class RevisionLog {
       page.borrow(record, links);
       this.#pages.push(page);
     }
-    this.#count(page, record.sizeBytes());
+    this.#count(page, record.sizeBytes(), links);
     return number;
   }
 
@@ -125,7 +139,7 @@ export class RevisionLog {
     const links = this.#linksOnto(older, number);
     const page = this.#pageFor(sizeBytes);
     const start = page.add(place, sizeBytes, links);
-    this.#count(page, sizeBytes);
+    this.#count(page, sizeBytes, links);
     return { page, start, number };
   }
 
@@ -134,10 +148,20 @@ export class RevisionLog {
     return isDeletion ? -this.#newestNumber : this.#newestNumber;
   }
 
-  #count(page: RecordPage, sizeBytes: number): void {
+  #count(page: RecordPage, sizeBytes: number, { number, older }: VersionLinks): void {
     this.#lastPageCount = page.count;
     this.#recordCount += 1;
-    this.#sizeBytes += RECORD_OVERHEAD_BYTES + sizeBytes;
+    this.#addedBytes += RECORD_OVERHEAD_BYTES + sizeBytes;
+    this.#heldBytes += RECORD_OVERHEAD_BYTES + sizeBytes;
+    this.#garbage.add(number, this.#garbageOf(older, number < 0 ? sizeBytes : null));
+  }
+
+  /** @param deletionBytes the size of the change if it is a deletion. */
+  #garbageOf(older: ChangeNumber, deletionBytes: number | null): Garbage {
+    return {
+      supersededBytes: older > 0 ? RECORD_OVERHEAD_BYTES + this.sizeOf(older) : 0,
+      deletionBytes: deletionBytes === null ? 0 : RECORD_OVERHEAD_BYTES + deletionBytes,
+    };
   }
 
   /** The last page, or a new one. */
@@ -287,6 +311,18 @@ export class RevisionLog {
     for (const [index, page] of this.#pages.entries()) yield page.encoded(this.#countOf(index));
   }
 
+  /** Takes all that a compaction will remove off `sizeBytes`. Call this before its first `sift`. */
+  beginCompaction(compaction: { readonly end: ChangeNumber; readonly deletionsFrom: ChangeNumber }): void {
+    this.#garbage.compact(compaction, (from, end) => this.#garbageBetween(from, end));
+  }
+
+  *#garbageBetween(from: ChangeNumber, end: ChangeNumber): Generator<Garbage> {
+    for (const [number, record] of this.records(from)) {
+      if (number >= end) return;
+      yield this.#garbageOf(this.#linksOf(number)!.older, record.isDeletion ? record.sizeBytes() : null);
+    }
+  }
+
   /**
    * Removes the records that `isKept` refuses, from the number `from` on, page by page until it has asked for
    * `countMax` records or more.
@@ -331,7 +367,7 @@ export class RevisionLog {
 
   #forget(record: KvRecord): void {
     this.#recordCount -= 1;
-    this.#sizeBytes -= RECORD_OVERHEAD_BYTES + record.sizeBytes();
+    this.#heldBytes -= RECORD_OVERHEAD_BYTES + record.sizeBytes();
   }
 
   #countOf(pageIndex: number): number {

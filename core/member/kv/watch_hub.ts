@@ -57,6 +57,8 @@ export interface WatchRequest {
    * together.
    */
   readonly fragmentBytes?: number;
+  /** Report no progress before `startRevision`. */
+  readonly withholdsEarlyProgress?: boolean;
 }
 
 export interface WatchCreated {
@@ -99,6 +101,12 @@ interface Watcher extends WatchFilter {
    * again when it has read all of the history.
    */
   isLate?: true;
+  /**
+   * Its start revision, if the store had not reached it. A client resumes after the last revision that was
+   * reported to it, so an earlier report from a member that lags would make it get events twice.
+   * (progressIfSync in mvcc/watchable_store.go)
+   */
+  readonly progressFrom?: Revision;
 }
 
 interface Stream {
@@ -192,6 +200,8 @@ export class WatchHub {
       noPut,
       noDelete,
       ...(fragmentBytes !== undefined && { fragmentBytes }),
+      ...(request.withholdsEarlyProgress && startRevision > store.revision &&
+        { progressFrom: startRevision }),
       cursor: startRevision === 0 ? store.revision + 1 : startRevision,
     };
     this.#enter(stream, watcher);
@@ -298,6 +308,12 @@ export class WatchHub {
     return this.#stream(streamId).behind.size > 0;
   }
 
+  /** Whether a watch of the stream starts after the store's revision, so that no progress may be reported. */
+  awaitsStart(store: KvStore, streamId: WatchStreamId): boolean {
+    for (const watcher of this.#stream(streamId).watchers.values()) if (isEarly(watcher, store)) return true;
+    return false;
+  }
+
   /**
    * The next response for a stream, or null when all its watches are up to date or the step is over. Call it
    * only while the client can take more. The watches of a stream take turns.
@@ -323,13 +339,13 @@ export class WatchHub {
   }
 
   /**
-   * A progress report: the watch has got all events up to its revision. Null while the watch is behind, or
-   * when it does not exist.
+   * A progress report: the watch has got all events up to its revision. Null while the watch is behind,
+   * before its start, or when it does not exist.
    */
   progress(store: KvStore, streamId: WatchStreamId, watchId: WatchId): WatchResponse | null {
     const stream = this.#stream(streamId);
     const watcher = stream.watchers.get(watchId);
-    if (watcher === undefined || stream.behind.has(watcher)) return null;
+    if (watcher === undefined || stream.behind.has(watcher) || isEarly(watcher, store)) return null;
     return responseTo(watcher, store, {});
   }
 
@@ -373,6 +389,10 @@ export class WatchHub {
     stream.isLate &&= watcher.isLate === true;
     this.#behind.add(watcher.stream);
   }
+}
+
+function isEarly({ progressFrom = 0 }: Watcher, store: KvStore): boolean {
+  return store.revision < progressFrom;
 }
 
 function freshWatchId(stream: Stream): WatchId {

@@ -3,9 +3,10 @@
 // etcd keeps its keys in one file. The file grows with use, reuses the space that compaction frees, and
 // shrinks only when it is defragmented; the quota applies to the size of the file. Flotilla has no such file,
 // but operators compact, defragment and disarm by these numbers. The size is therefore kept as etcd's file
-// would have it: the largest size in use since the last defragmentation, or since the start of the member,
-// because a start loads the store anew.
+// would have it: the largest size in use since the last defragmentation. A start finds it again by replaying the
+// log. A snapshot holds no free space, so a peak from before the snapshot that a member loads is forgotten.
 
+import type { KvStore } from "../kv/kv_store.ts";
 import type { RequestOp } from "../kv/requests.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
 
@@ -14,10 +15,13 @@ const KEY_OVERHEAD_BYTES = 256;
 const LEASE_OVERHEAD_BYTES = 64;
 
 export class BackendQuota {
+  readonly #followsLog: boolean;
   #fileBytes: number;
 
-  constructor(fileBytes = 0) {
+  /** @param followsLog the member's option `sizeFollowsLog`. */
+  constructor(fileBytes = 0, followsLog = false) {
     this.#fileBytes = fileBytes;
+    this.#followsLog = followsLog;
   }
 
   /** Size of the database file. */
@@ -25,13 +29,29 @@ export class BackendQuota {
     return this.#fileBytes;
   }
 
-  /** Call this whenever the store may have grown. */
-  onStoreSize(inUseBytes: number): void {
-    this.#fileBytes = Math.max(this.#fileBytes, inUseBytes);
+  /** The part of the file that is in use. */
+  inUseBytes(kv: KvStore): number {
+    return this.#followsLog ? kv.sizeBytes : kv.heldBytes;
   }
 
-  defragment(inUseBytes: number): void {
-    this.#fileBytes = inUseBytes;
+  /** Call this whenever the store may have grown. */
+  onStoreChanged(kv: KvStore): void {
+    this.#fileBytes = Math.max(this.#fileBytes, this.inUseBytes(kv));
+  }
+
+  /** Call this with the largest size in use among entries that were applied before this object existed. */
+  onReplayed(peakBytes: number): void {
+    if (this.#followsLog) this.#fileBytes = Math.max(this.#fileBytes, peakBytes);
+  }
+
+  /** In etcd, the leader's snapshot replaces the whole file. */
+  onStoreReplaced(kv: KvStore): void {
+    if (this.#followsLog) this.defragment(kv);
+    else this.onStoreChanged(kv);
+  }
+
+  defragment(kv: KvStore): void {
+    this.#fileBytes = this.inUseBytes(kv);
   }
 
   /** @param quotaBytes 0 or less: no limit. */

@@ -555,7 +555,9 @@ export class Consensus {
    */
   shrinkDisk(index: LogIndex): boolean {
     const { segments, mark } = this.#wal.capture();
-    if (segments.length === 1 && mark === null) return true;
+    // Replaying compacted history at the next start would bring the former size back.
+    const hasHistory = this.#options.sizeFollowsLog && this.#machine.kv.compactRevision > 0;
+    if (segments.length === 1 && mark === null && !hasHistory) return true;
     if (this.#snapshots.latestIndex < index) {
       const isInstalling = this.#raft.termAt(this.#machine.applied) === null;
       if (!isInstalling && !this.#writes.savesSnapshot) {
@@ -612,7 +614,7 @@ export class Consensus {
     const { index } = snapshot.meta;
     const keepFrom = this.#retention.compactionIndex(index - this.#options.catchUpEntries, {
       raft: this.#raft,
-      stateBytes: this.#machine.kv.sizeBytes,
+      stateBytes: this.#machine.kv.heldBytes,
       silentElections: this.#silentElections,
     });
     if (keepFrom >= this.#raft.firstIndex) this.#raft.compact(keepFrom);

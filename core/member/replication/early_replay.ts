@@ -20,6 +20,8 @@ export interface EarlyReplay {
   /** The last entry that is applied. Raft's log begins after it, as after a snapshot. */
   readonly base: SnapshotMeta;
   readonly entries: readonly Entry[];
+  /** The largest size of the store meanwhile. */
+  readonly peakBytes: number;
 }
 
 /** @param from the state in the log's snapshot, which is changed; null without a snapshot. */
@@ -52,11 +54,13 @@ export function replayEarly(
   };
   // The ids of the newest proposals are needed to recognize repeated ones.
   const lastEarly = hardState.commit - Math.max(options.catchUpEntries, SEEN_COUNT_MAX);
+  let peakBytes = machine.kv.sizeBytes;
   const apply = (entry: Entry) => {
     const steps = applyEntry(entry, target, false);
     assert(steps !== "later", "no watch needs the history yet");
     if (steps !== null) runToEnd(steps);
     while (machine.kv.isCompacting) machine.kv.continueCompaction();
+    peakBytes = Math.max(peakBytes, machine.kv.sizeBytes);
     ({ index, term } = entry);
   };
   const entries: Entry[] = [], copies = new SharedBuffer();
@@ -73,5 +77,5 @@ export function replayEarly(
       apply(entries.shift()!);
     }
   }
-  return { machine, base: { index, term, confState }, entries };
+  return { machine, base: { index, term, confState }, entries, peakBytes };
 }

@@ -23,8 +23,8 @@ export class LogDeduplicator {
   /** Call this between steps of the member. Most calls do nothing. */
   lighten(): void {
     const { machine: { kv }, applied, firstIndex } = this.#member;
-    if (Math.abs(kv.sizeBytes - this.#historyBytes) < GROWTH_BYTES) return;
-    this.#historyBytes = kv.sizeBytes;
+    if (Math.abs(kv.heldBytes - this.#historyBytes) < GROWTH_BYTES) return;
+    this.#historyBytes = kv.heldBytes;
     for (let index = Math.max(this.#next, firstIndex); index <= applied; index++) {
       const entry = this.#member.entryAt(index);
       if (entry.kind !== "normal" || longBytesOf(entry) !== null || entry.data.length < LONG_BYTES_MIN) {

@@ -59,7 +59,7 @@ Deno.test("without flags a member has etcd's defaults", () => {
     recent: {
       catchUpEntries: 5_000,
       watchProgressMs: 600_000,
-      tellsOfDefragmentation: false,
+      startDefragBytesMin: 0,
       versionMayFall: false,
       leasesAreCheckpointed: false,
       hasExtensiveMetrics: false,
@@ -126,7 +126,7 @@ Deno.test("flags of later releases accept their current and former names, and de
   for (const prefix of ["--", "--experimental-"]) {
     assert.equal(recent(`${prefix}snapshot-catchup-entries=7`).catchUpEntries, 7);
     assert.equal(recent(`${prefix}watch-progress-notify-interval=30s`).watchProgressMs, 30_000);
-    assert.equal(recent(`${prefix}bootstrap-defrag-threshold-megabytes=9`).tellsOfDefragmentation, true);
+    assert.equal(recent(`${prefix}bootstrap-defrag-threshold-megabytes=9`).startDefragBytesMin, 9 * 2 ** 20);
     assert.equal(recent(`${prefix}corrupt-check-time=5m`).corruptionChecks.intervalMs, 300_000);
   }
   const gates = "--feature-gates=CompactHashCheck=true,InitialCorruptCheck=true,LeaseCheckpoint=false";

@@ -348,3 +348,21 @@ Deno.test("a cancelled watch gets no progress notifications", () => {
 
   assert.deepEqual(watcher.texts(), []);
 });
+
+Deno.test("a watch gets no progress report, periodic or requested, until the store has reached its start", () => {
+  const watcher = new Watcher({ watchProgressMs: 200, withholdsEarlyProgress: true }), { member } = watcher;
+  const reports = () => {
+    watcher.askProgress();
+    member.tick(2);
+    return watcher.results().map(({ watchId, revision }) => [watchId, revision]);
+  };
+  watcher.create("k", { startRevision: 3, progressNotify: true });
+  watcher.results();
+
+  assert.deepEqual(reports(), []);
+  member.ask(put("other"));
+  member.swapForCopy();
+  assert.deepEqual(reports(), []);
+  member.ask(put("other"));
+  assert.deepEqual(reports(), [[-1, 3], [0, 3]]);
+});

@@ -77,6 +77,11 @@ export class SharedWatch {
     this.#call = this.#open();
   }
 
+  /** The revision up to which all events were reported. */
+  get reportedRevision(): bigint {
+    return (this.#nextRevision ?? 1n) - 1n;
+  }
+
   /** Adds a client, unless it needs events that were reported before. */
   join(listener: WatchListener): boolean {
     if (this.#isOver || this.#isHeld) return false;

@@ -198,7 +198,9 @@ class WatchClient implements CallHandler<WatchRequest> {
       shared.requestProgress((header) => {
         asked.delete(shared);
         if (lowest === null || header.revision < lowest.revision) lowest = header;
-        if (asked.size === 0) this.send({ header: lowest, watchId: WHOLE_STREAM });
+        const { revision } = lowest;
+        if (asked.size > 0 || [...this.#watches.values()].some((watch) => watch.isBeyond(revision))) return;
+        this.send({ header: lowest, watchId: WHOLE_STREAM });
       });
     }
   }
@@ -260,8 +262,16 @@ class ClientWatch implements WatchListener {
     this.#client.send({ header, watchId: this.id, events: visible }, bytes, this);
   }
 
+  /**
+   * Whether a progress report at this revision would move the client back. The shared watch may have begun
+   * before this one, or continue at a member that lags.
+   */
+  isBeyond(revision: bigint): boolean {
+    return revision < this.startRevision || revision < (this.shared?.reportedRevision ?? 0n);
+  }
+
   onProgress(header: ResponseHeader): void {
-    if (this.header === null) return;
+    if (this.header === null || this.isBeyond(header.revision)) return;
     this.header = header;
     if (this.#request.progressNotify) this.#client.send({ header, watchId: this.id });
   }

@@ -7,6 +7,7 @@ import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { shortId } from "#core/base/ids.ts";
 import { isNewer } from "#core/base/versions.ts";
 import { releaseFor } from "#core/member/release.ts";
+import { MEMBER_DEFAULTS } from "#core/member/options.ts";
 import type { ServedMember } from "../client/member_services.ts";
 import { mustFindCluster } from "./find_cluster.ts";
 
@@ -20,8 +21,14 @@ export function logStart({ config, log, options, isRestart, member }: StartedMem
     "local-member-id": id,
     ...(isRestart ? { "commit-index": member.commit } : {}),
   });
-  if (config.recent.tellsOfDefragmentation) {
-    log.info("etcdserver", "Skipping defragmentation: there is no database file that could shrink");
+  const quotaBytes = config.quotaBackendBytes;
+  if (quotaBytes > 0 && quotaBytes !== MEMBER_DEFAULTS.quotaBackendBytes) {
+    const structured = { msg: "enabled backend quota", "quota-size-bytes": quotaBytes };
+    log.info("etcdserver", `enabled backend quota of ${quotaBytes} bytes`, structured);
+  }
+  if (config.recent.startDefragBytesMin > 0) {
+    const plan = "defragmenting once the log is replayed, if the free space exceeds the threshold";
+    log.info("etcdserver", isRestart ? plan : "Skipping defragmentation: the database is empty");
   }
   if (!isRestart) return;
   const fitting = releaseFor(member.machine.clusterVersion ?? config.release);

@@ -95,7 +95,7 @@ export class EtcdProcess {
           this.#log.onStep(made);
           if (member.leader !== null && member.leader !== this.#leader) this.counts.leaderChanges += 1;
           this.#leader = member.leader;
-          this.#fileBytes = Math.max(this.#fileBytes, member.machine.kv.sizeBytes);
+          this.#fileBytes = Math.max(this.#fileBytes, member.machine.kv.heldBytes);
           return made;
         },
       },
@@ -122,7 +122,7 @@ export class EtcdProcess {
   }
 
   get usedBytes(): number {
-    return this.member.machine.kv.sizeBytes + this.#host.ballastBytes;
+    return this.member.machine.kv.heldBytes + this.#host.ballastBytes;
   }
 
   get databaseBytes(): number {

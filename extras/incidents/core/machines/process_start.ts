@@ -55,6 +55,9 @@ export function recoverMember(
     // These settings are fixed so that saved reports replay identically.
     sendsPresentState: false,
     toleratesSlowLinks: false,
+    sizeFollowsLog: false,
+    startDefragBytesMin: undefined,
+    withholdsEarlyProgress: false,
     segmentBytesMax: 64 * 1024 * 1024,
   };
   const forced = identity !== null && config.start.forceNewCluster
