@@ -22,3 +22,12 @@ Deno.test("a deadline fires unless it is cancelled, whether before or after its 
 
   assert.deepEqual(passed, ["short", "long", "last"]);
 });
+
+Deno.test("a deadline that has passed fires without a warning", async () => {
+  const module = import.meta.resolve("#workers/deno/grpc/deadline.ts");
+  const code = `(await import("${module}")).startDeadline(-5, () => console.log("passed"))`;
+
+  const { stdout, stderr } = await new Deno.Command(Deno.execPath(), { args: ["eval", code] }).output();
+
+  assert.deepEqual([stdout, stderr].map((bytes) => new TextDecoder().decode(bytes)), ["passed\n", ""]);
+});

@@ -1,9 +1,11 @@
 // Passwords: compared on a separate thread, which delays no other request, and then cached.
 
 import assert from "node:assert/strict";
+import { pathToFileURL } from "node:url";
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberPort } from "#core/etcd/stream_services.ts";
 import { PasswordChecker } from "#workers/deno/credentials/password_checker.ts";
+import { PasswordThread } from "#workers/deno/credentials/password_thread.ts";
 import { Passwords } from "#workers/deno/credentials/passwords.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { withCluster } from "../support/test_cluster.ts";
@@ -29,6 +31,24 @@ Deno.test("a correct password is cached; a wrong one, and one for another hash, 
 
   assert.deepEqual(answered, ["2 true", "long hash", "0 false", "1 false"]);
   passwords.close();
+});
+
+Deno.test("a thread that fails costs only its open requests, and the next one starts a new thread", async () => {
+  const folder = Deno.makeTempDirSync(), entry = pathToFileURL(`${folder}/worker.js`);
+  const thread = new PasswordThread(entry);
+  const hash = () => thread.run((work) => work.hash("x", COST));
+
+  await Promise.all(
+    [hash(), hash()].map((open) => assert.rejects(open, /thread that checks passwords failed/)),
+  );
+  Deno.writeTextFileSync(
+    entry,
+    `import "${import.meta.resolve("#workers/deno/credentials/password_worker.ts")}";`,
+  );
+
+  assert.match(await hash(), /^\$2/);
+  thread.close();
+  Deno.removeSync(folder, { recursive: true });
 });
 
 Deno.test("a cached password expires", async () => {

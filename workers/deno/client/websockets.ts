@@ -18,9 +18,11 @@ export function serveWebSockets(server: http.Server, messageBytesMax: number): v
   server.on("upgrade", async (request: http.IncomingMessage, socket: net.Socket, head: Buffer) => {
     socket.on("error", () => {});
     // Most members never need it.
-    const { WebSocketServer } = await import(/* @ts-types="@types/ws" */ "ws");
+    const ws = await import(/* @ts-types="@types/ws" */ "ws").catch(() => null);
+    // Its files may have been removed since the start, which must not end the member.
+    if (ws === null) return void socket.end("HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\n\r\n");
     const options = { noServer: true, maxPayload: messageBytesMax, maxFragments: FRAGMENT_COUNT_MAX };
-    new WebSocketServer(options).handleUpgrade(request, socket, head, (connection: WebSocket) => {
+    new ws.WebSocketServer(options).handleUpgrade(request, socket, head, (connection: WebSocket) => {
       const exchange = exchangeOn(connection, request);
       connection.on(
         "message",

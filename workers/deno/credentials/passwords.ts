@@ -4,9 +4,7 @@
 
 import type { Buffer } from "node:buffer";
 import { createHmac, timingSafeEqual } from "node:crypto";
-import { type Remote, wrap } from "comlink";
-import type { PasswordWork } from "./password_worker.ts";
-import { entryUrl } from "../../bundle/entry_url.ts";
+import { PasswordThread } from "./password_thread.ts";
 
 /** The default lifetime of a token. A client with a token needs no password for that time anyway. */
 const REMEMBERED_MS = 300_000;
@@ -19,8 +17,7 @@ export class Passwords {
   /** Tags of correct passwords, by their hash. A changed password has another hash, and so no tag. */
   readonly #tags = new Map<string, Buffer>();
   #forgetTimer: ReturnType<typeof setTimeout> | null = null;
-  #worker: Worker | null = null;
-  #work: Remote<PasswordWork> | null = null;
+  readonly #thread = new PasswordThread();
 
   /** @param rememberedMs how long a correct password is recognized. */
   constructor(rememberedMs = REMEMBERED_MS) {
@@ -29,7 +26,7 @@ export class Passwords {
 
   /** @param cost of bcrypt: the number of rounds is 2 to this power; 4 to 31. */
   async hash(password: string, cost: number): Promise<string> {
-    return await this.#thread().hash(password, cost);
+    return await this.#thread.run((work) => work.hash(password, cost));
   }
 
   /** Whether the hash belongs to this password. For a wrong one, this always takes the time of bcrypt. */
@@ -37,14 +34,14 @@ export class Passwords {
     const tag = createHmac("sha256", this.#key).update(passwordHash).update("\0").update(password).digest();
     const known = this.#tags.get(passwordHash);
     if (known !== undefined && timingSafeEqual(known, tag)) return true;
-    const isRight = await this.#thread().compare(password, passwordHash);
+    const isRight = await this.#thread.run((work) => work.compare(password, passwordHash));
     if (isRight) this.#remember(passwordHash, tag);
     return isRight;
   }
 
   /** Ends the thread. Its open requests get no result. */
   close(): void {
-    this.#worker?.terminate();
+    this.#thread.close();
     this.#forget();
   }
 
@@ -58,11 +55,5 @@ export class Passwords {
     if (this.#forgetTimer !== null) clearTimeout(this.#forgetTimer);
     this.#forgetTimer = null;
     this.#tags.clear();
-  }
-
-  /** Started with the first password, because most clusters have none. */
-  #thread(): Remote<PasswordWork> {
-    this.#worker ??= new Worker(entryUrl("./password_worker.ts", import.meta.url), { type: "module" });
-    return this.#work ??= wrap<PasswordWork>(this.#worker);
   }
 }

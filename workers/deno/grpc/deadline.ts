@@ -16,7 +16,7 @@ let count = 0;
 export function startDeadline(ms: number, onPassed: () => void): () => void {
   const id = ++count, dueAtMs = performance.now() + ms;
   let timer: ReturnType<typeof setTimeout> | null = null;
-  const arm = () => void (timer = setTimeout(onPassed, dueAtMs - performance.now()));
+  const arm = () => void (timer = setTimeout(onPassed, Math.max(0, dueAtMs - performance.now())));
   if (ms <= SWEEP_MS) arm();
   else {
     unarmed.set(id, arm);

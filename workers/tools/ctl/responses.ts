@@ -43,7 +43,7 @@ export class Responses<Answer> {
   async next(deadlineMs: number): Promise<Received<Answer>> {
     while (this.#queue.length === 0 && performance.now() < deadlineMs) {
       const { promise, resolve } = Promise.withResolvers<void>();
-      const timer = setTimeout(resolve, Math.min(deadlineMs - performance.now(), WAIT_MS_MAX));
+      const timer = setTimeout(resolve, Math.max(0, Math.min(deadlineMs - performance.now(), WAIT_MS_MAX)));
       this.#wake = resolve;
       await promise;
       clearTimeout(timer);
