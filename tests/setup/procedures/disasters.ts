@@ -185,12 +185,13 @@ async function fill({ voters: [first] }: FourMembers): Promise<void> {
 }
 
 /** A member that is still full raises the alarm only after it has applied a write. */
-async function assertHasRoom({ voters: [first], members: [, , , learner] }: FourMembers): Promise<void> {
+async function assertHasRoom({ voters: [first], members }: FourMembers): Promise<void> {
+  const last = members.findLast(({ isActive }) => isActive)!;
   for (let round = 0; round < 4; round++) {
     await eventually("a large put", () => succeeded(first.run(PUT_LARGE)));
   }
   await ask(first, "put marker yes");
-  await eventually("the learner", async () => await ask(learner, "get marker --consistency=s") || null);
+  await eventually(last.name, async () => await ask(last, "get marker --consistency=s") || null);
   assert.equal(await ask(first, "alarm list"), "");
 }
 
