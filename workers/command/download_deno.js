@@ -2,9 +2,10 @@
 // A clone's own Deno. npm downloads it once, so later commands need neither npm nor the network.
 
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, renameSync } from "node:fs";
 import { dirname, join } from "node:path";
 import process from "node:process";
+import { downloadError, NpmDownload } from "./npm_download.js";
 import { pathOf } from "./project.js";
 import { DENO_VERSION } from "./runtimes.js";
 
@@ -14,29 +15,20 @@ export const EXECUTABLE = process.platform === "win32" ? "deno.exe" : "deno";
 /** The platform is part of the path, because Windows and WSL can share a clone. */
 export const DOWNLOADED_DENO = pathOf(`node_modules/.runtime/${DENO_VERSION}-${PLATFORM}/${EXECUTABLE}`);
 
-export const NETWORK_ADVICE = "the first run needs the network, and https_proxy if you are behind a proxy";
-
 /** @throws {Error} with the cause, and what to do */
 export function downloadDeno() {
   console.error(`Downloading Deno ${DENO_VERSION} (42 MB, first run only)…`);
-  mkdirSync(dirname(DOWNLOADED_DENO), { recursive: true });
-  // The program appears by a rename, so an interrupted download or a concurrent one does no harm.
-  const work = mkdtempSync(`${DOWNLOADED_DENO}-`);
+  const wanted = { name: DENO_PACKAGE, version: DENO_VERSION };
+  const download = new NpmDownload([wanted]);
   try {
-    writeFileSync(join(work, "package.json"), "{}");
-    // By default, npm keeps a second copy in its cache, and retries in silence for 70 seconds.
-    const { status, stderr } = spawnSync(
-      `npm install ${DENO_PACKAGE}@${DENO_VERSION} --prefix . --cache cache --global=false --ignore-scripts ` +
-        "--no-audit --no-update-notifier --no-color --loglevel error --fetch-retries 1 --fetch-retry-mintimeout 1000",
-      { shell: true, cwd: work, encoding: "utf8" },
-    );
+    const [command, options] = download.prepare({ isCached: false });
+    const { status, stderr } = spawnSync(command, { ...options, encoding: "utf8" });
     if (existsSync(DOWNLOADED_DENO)) return;
-    if (status !== 0) {
-      const cause = /\bcode (\w+)/.exec(stderr)?.[1] ?? stderr.trim().split("\n")[0];
-      throw new Error(`npm could not download Deno (${cause}); ${NETWORK_ADVICE}`);
-    }
-    renameSync(join(work, "node_modules", DENO_PACKAGE, EXECUTABLE), DOWNLOADED_DENO);
+    if (status !== 0) throw downloadError("Deno", stderr);
+    // The program appears by a rename, so an interrupted download or a concurrent one does no harm.
+    mkdirSync(dirname(DOWNLOADED_DENO), { recursive: true });
+    renameSync(join(download.pathOf(wanted), EXECUTABLE), DOWNLOADED_DENO);
   } finally {
-    rmSync(work, { recursive: true, force: true });
+    download.remove();
   }
 }

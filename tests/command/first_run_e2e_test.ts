@@ -1,0 +1,178 @@
+// The launcher's downloads and repairs, against a registry on loopback. laptop_e2e_test.ts uses the real packages.
+
+import assert from "node:assert/strict";
+import process from "node:process";
+import { LINUX, toolTest } from "../support/programs.ts";
+import { withBench } from "../support/tools.ts";
+import { Authority } from "../tcp/certificates.ts";
+import { MockRegistry, PRIVATE_PATH, PROXY_LOGIN, TOKEN } from "./mock_registry.ts";
+import { OTHER_CPU, SmallClone } from "./small_clone.ts";
+
+const PAGE = /^leaf 1\.0\.0, native\n$/m;
+
+interface Campus {
+  readonly clone: SmallClone;
+  readonly registry: MockRegistry;
+  /** The file of the registry's CA. */
+  readonly ca: string;
+  readonly proxy: string;
+  /** The registry without TLS, and with it. */
+  readonly plain: string;
+  readonly secure: string;
+  /** An address of the registry that only the proxy can reach. */
+  readonly proxied: string;
+}
+
+function campusTest(name: string, body: (campus: Campus) => Promise<void>): void {
+  toolTest([LINUX, "openssl"], name, () =>
+    withBench(async ({ root }) => {
+      const authority = await Authority.create(root, "campus");
+      const registry = await MockRegistry.start(await authority.sign("registry"));
+      const clone = new SmallClone(`${root}/a student`, registry);
+      const plain = `http://127.0.0.1:${registry.port("http")}/`;
+      clone.write("global/etc/npmrc", `registry=${plain}`);
+      try {
+        await body({
+          ...{ clone, registry, plain, ca: authority.file },
+          proxy: `http://${PROXY_LOGIN}@127.0.0.1:${registry.port("proxy")}`,
+          secure: `https://127.0.0.1:${registry.port("https")}/`,
+          // This port speaks no TLS.
+          proxied: `https://localhost:${registry.port("http")}/`,
+        });
+      } finally {
+        registry.close();
+      }
+    }));
+}
+
+const SETTINGS: Record<string, (campus: Campus) => Record<string, string>> = {
+  "a proxy with a login, and a CA file": ({ proxied, proxy, ca }) => ({
+    registry: proxied,
+    "https-proxy": proxy,
+    cafile: ca,
+  }),
+  "a plain proxy, and unchecked certificates": ({ proxied, proxy }) => ({
+    registry: proxied,
+    proxy,
+    "strict-ssl": "false",
+  }),
+  "an exception from the proxy": ({ plain, proxy }) => ({
+    registry: plain,
+    proxy: proxy.replace(PROXY_LOGIN, "wrong:login"),
+    noproxy: "127.0.0.1",
+  }),
+  "a registry with a path, a token and an inline CA": ({ secure, ca }) => ({
+    registry: new URL(PRIVATE_PATH, secure).href,
+    [`//${new URL(secure).host}${PRIVATE_PATH}:_authToken`]: TOKEN,
+    ca: JSON.stringify(Deno.readTextFileSync(ca)),
+  }),
+};
+const PLACES = ["clone/.npmrc", "home/.npmrc", "global/etc/npmrc", "the environment"];
+
+// Each setting meets two places, and each place both commands.
+for (const [at, [name, settingsOf]] of Object.entries(SETTINGS).entries()) {
+  for (const [shift, command] of ["./flotilla build", "npm start"].entries()) {
+    const place = PLACES.at(shift - 1 - at)!;
+    campusTest(`${command} works the first time with ${name} in ${place}`, async (campus) => {
+      const { clone } = campus, settings = Object.entries(settingsOf(campus));
+      const isFile = place.endsWith("npmrc");
+      // The proxy refuses a request for a package, so no other setting can stand in for these.
+      clone.write("global/etc/npmrc", `registry=http://127.0.0.1:${campus.registry.port("proxy")}/`);
+      if (isFile) clone.write(place, settings.map((pair) => pair.join("=")).join("\n"));
+      const env = isFile
+        ? {}
+        : Object.fromEntries(settings.map(([key, value]) => [`npm_config_${key.replace("-", "_")}`, value]));
+
+      const { output } = await clone.run(command, env);
+
+      assert.match(output, PAGE);
+      assert.doesNotMatch(output, /secret/);
+      assert.equal(clone.has("node_modules/tool"), false);
+      assert.equal((await clone.run("grep -rl secret node_modules")).output, "");
+    });
+  }
+}
+
+campusTest(
+  "a scope's own registry and a CA file with a relative path apply",
+  async ({ clone, secure, ca }) => {
+    clone.write("clone/campus.pem", Deno.readTextFileSync(ca));
+    clone.write("clone/.npmrc", `@campus:registry=${secure}`);
+    const refused = await clone.run("./flotilla build");
+    clone.write("clone/.npmrc", `@campus:registry=${secure}\ncafile=campus.pem`);
+
+    const { output } = await clone.run("./flotilla build");
+
+    assert.match(
+      refused.output,
+      /\nflotilla: npm could not download the packages .*npm config set cafile FILE`\n$/,
+    );
+    assert.match(output, PAGE);
+  },
+);
+
+campusTest("a refused login is named, and its password is not", async ({ clone, plain }) => {
+  clone.write("home/.npmrc", `registry=${new URL(PRIVATE_PATH, plain.replace("//", "//me:wrong-secret@"))}`);
+
+  const { code, output } = await clone.run("./flotilla build");
+
+  assert.equal(code, 1);
+  assert.match(output, /\nflotilla: npm could not download Deno \(E401\); .*check your login\n$/);
+  assert.doesNotMatch(output, /secret/);
+});
+
+campusTest("a package that differs from the lockfile's checksum is refused", async ({ clone, registry }) => {
+  registry.publish({ name: "page", version: "1.0.0" }, { "index.js": 'module.exports = "changed";' });
+
+  assert.match((await clone.run("./flotilla build")).output, /\nflotilla: .*\(EINTEGRITY\)/);
+  assert.equal(clone.has("node_modules/page"), false);
+});
+
+campusTest("an install follows the lockfile, and keeps the test tools", async ({ clone, registry }) => {
+  assert.match((await clone.run("./flotilla test")).output, /\ntool\n$/);
+  registry.downloads.length = 0;
+  clone.lock("1.1.0");
+
+  const updated = await clone.run("./flotilla build"), again = await clone.run("./flotilla test");
+
+  assert.match(updated.output, /outdated\)…\nleaf 1\.1\.0, native\n$/);
+  assert.equal(again.output, "tool\n");
+  assert.deepEqual(registry.downloads, ["@campus/leaf@1.1.0"]);
+});
+
+campusTest(
+  "a clone that another system has used gets this system's packages",
+  async ({ clone, registry }) => {
+    const other = await clone.run(`'${Deno.execPath()}' install --arch ${OTHER_CPU}`, {
+      NPM_CONFIG_REGISTRY: `http://127.0.0.1:${registry.port("http")}/`,
+    });
+    assert(
+      clone.has("node_modules/page") && !clone.has(`node_modules/.deno/native-${process.arch}@1.0.0`),
+      other.output,
+    );
+
+    assert.match((await clone.run("npm start")).output, PAGE);
+    assert.equal((await clone.run("./flotilla build")).output, "leaf 1.0.0, native\n");
+  },
+);
+
+campusTest("a half-finished or damaged install is repaired", async ({ clone }) => {
+  const leaf = "node_modules/.deno/@campus+leaf@1.0.0";
+  await clone.run("./flotilla build");
+  for (
+    const damage of [
+      `rm ${leaf}/.initialized ${leaf}/node_modules/@campus/leaf/index.js`,
+      `rm -r ${leaf}/node_modules`,
+      "rm node_modules/.deno/page@1.0.0/node_modules/@campus/leaf",
+      "rm node_modules/page",
+    ]
+  ) {
+    assert.match((await clone.run(`${damage}; ./flotilla build`)).output, PAGE, damage);
+  }
+});
+
+campusTest("commands that start together in a fresh clone all run", async ({ clone }) => {
+  for (const { output } of await Promise.all([1, 2, 3].map(() => clone.run("./flotilla build")))) {
+    assert.match(output, PAGE);
+  }
+});
