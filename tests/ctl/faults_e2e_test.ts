@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { runTask } from "../support/task.ts";
-import { singleMemberFlags, withBench } from "../support/tools.ts";
+import { singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
+import { Authority } from "../tcp/certificates.ts";
 import { CTL, run } from "./programs.ts";
 
 Deno.test("a write passes over endpoints that are closed or frozen, and a watch resumes after a crash", () =>
@@ -70,3 +71,23 @@ Deno.test("what only the real etcdctl has is refused by name", async () => {
 Deno.test("the second word of a command alone is answered with the whole command", async () => {
   assert.match((await run(CTL, ["status"])).error, /Did you mean this\?\n\tendpoint status\n/);
 });
+
+toolTest(
+  ["openssl"],
+  "a key that does not belong to the certificate is named",
+  () =>
+    withBench(async ({ root }) => {
+      const authority = await Authority.create(root, "ca");
+      const [alice, bob] = [await authority.sign("alice"), await authority.sign("bob")];
+
+      const { error } = await run(CTL, [
+        `--endpoints=127.0.0.1:${freePorts(1)[0]![0]}`,
+        ...["--cacert", authority.file, "--cert", alice.cert, "--key", bob.key, "get", "k"],
+      ]);
+
+      assert.match(
+        error,
+        /^Error: \S+alice.crt and \S+bob.key cannot be used: the key does not belong to the cert/,
+      );
+    }),
+);

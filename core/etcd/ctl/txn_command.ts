@@ -32,9 +32,9 @@ export const TXN_COMMAND: CtlCommand = {
   flags: [bool("interactive", "name the three parts before each", "i")],
   *run(call) {
     if (call.args.length > 0) throw badArgs("txn command does not accept argument");
-    const compares = (yield* readPart("compares:")).map(parseCompare);
-    const success = (yield* readPart("success requests (get, put, del):")).map(parseOp);
-    const failure = (yield* readPart("failure requests (get, put, del):")).map(parseOp);
+    const compares = yield* readPart("compares:", parseCompare);
+    const success = yield* readPart("success requests (get, put, del):", parseOp);
+    const failure = yield* readPart("failure requests (get, put, del):", parseOp);
     const { answer, result } = yield* sendRequest(
       call,
       txnRequest({ compare: compares, success, failure }),
@@ -44,13 +44,13 @@ export const TXN_COMMAND: CtlCommand = {
   },
 };
 
-/** Reads lines up to an empty one. */
-function* readPart(prompt: string): CtlRun<string[]> {
-  const lines: string[] = [];
+/** Reads lines up to an empty one. A wrong line is refused before the next is read. */
+function* readPart<Item>(prompt: string, parse: (line: string) => Item): CtlRun<Item[]> {
+  const items: Item[] = [];
   for (;;) {
-    const line = yield* readLine(lines.length === 0 ? prompt : "");
-    if (line === null || line.trim() === "") return lines;
-    lines.push(line.trim());
+    const line = yield* readLine(items.length === 0 ? prompt : "");
+    if (line === null || line.trim() === "") return items;
+    items.push(parse(line.trim()));
   }
 }
 
@@ -61,12 +61,16 @@ const RESULTS: ReadonlyMap<string, CompareResult> = new Map([
   ["<", "less"],
 ]);
 
+/** Matches plain characters in runs: one by one, a large value would overflow the engine's stack. */
+const QUOTED = String.raw`"([^"\\]*(?:\\.[^"\\]*)*)"`;
+const COMPARISON = new RegExp(String.raw`^([^(]*)\(${QUOTED}\)\s*(\S+)\s+${QUOTED}\s*$`);
+
 /**
  * `mod("key") > "0"`.
  * @throws CtlFailure with etcdctl's text, or where etcdctl crashes.
  */
 export function parseCompare(line: string): Compare {
-  const parts = /^([^(]*)\("((?:[^"\\]|\\.)*)"\)\s*(\S+)\s+"((?:[^"\\]|\\.)*)"\s*$/.exec(line);
+  const parts = COMPARISON.exec(line);
   if (parts === null) throw invalid(`malformed comparison: ${line}`);
   const target = parts[1]!.trim();
   const [key, value] = [unescapeGo(parts[2]!), unescapeGo(parts[4]!)];

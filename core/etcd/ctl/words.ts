@@ -1,23 +1,31 @@
 // Splits a command line into words like a shell: blanks separate, quotes group, a backslash escapes the next
 // character, and $'\x01' or "$(printf '\001')" is a control character. There are no variables, wildcards or pipes.
 
-import { concatBytes, equalBytes, fromUtf8, utf8 } from "../../base/bytes.ts";
+import { equalBytes, fromUtf8, utf8 } from "../../base/bytes.ts";
 
 /**
  * A raw byte such as $'\xff' is represented in a word as a lone surrogate, which typed text never contains.
  */
 const RAW_BYTE = /([\udc80-\udcff])/u;
 const RAW_BYTE_FROM = 0xdc00;
+/** Characters that mean themselves, within quotes or not. */
+const PLAIN = /[^\\'"$# \t]+/y;
 /** As `shellWord` writes it. */
 const PRINTF = /^"\$\(printf '([^'%]*)'\)"/;
 
 /** The bytes that a command receives for a word. */
 export function bytesOfWord(word: string): Uint8Array {
-  return concatBytes(
-    word.split(RAW_BYTE).map((part, at) =>
-      at % 2 === 0 ? utf8(part) : Uint8Array.of(part.charCodeAt(0) - RAW_BYTE_FROM)
-    ),
-  );
+  if (!RAW_BYTE.test(word)) return utf8(word);
+  // The encoder writes U+FFFD, three bytes, for each raw byte.
+  const bytes = utf8(word);
+  let from = 0, to = 0;
+  for (const character of word) {
+    const code = character.codePointAt(0)!, end = from + utf8Length(code);
+    if (code >= RAW_BYTE_FROM + 0x80 && code <= RAW_BYTE_FROM + 0xff) bytes[to++] = code - RAW_BYTE_FROM;
+    else while (from < end) bytes[to++] = bytes[from++]!;
+    from = end;
+  }
+  return bytes.slice(0, to);
 }
 
 /** The inverse of `bytesOfWord`. */
@@ -26,13 +34,31 @@ export function wordOfBytes(bytes: Uint8Array): string {
   if (!text.includes("\ufffd")) return text;
   let word = "";
   for (let at = 0; at < bytes.length;) {
-    // The leading ones of a character's first byte count its bytes.
-    const part = bytes.subarray(at, at + Math.max(1, Math.clz32(~(bytes[at]! << 24))));
-    const character = fromUtf8(part), isValid = equalBytes(utf8(character), part);
-    word += isValid ? character : String.fromCharCode(RAW_BYTE_FROM + bytes[at]!);
-    at += isValid ? part.length : 1;
+    const code = codePointAt(bytes, at);
+    word += String.fromCodePoint(code ?? RAW_BYTE_FROM + bytes[at]!);
+    at += code === null ? 1 : utf8Length(code);
   }
   return word;
+}
+
+/** Null where the bytes are not UTF-8. (RFC 3629 §3) */
+function codePointAt(bytes: Uint8Array, at: number): number | null {
+  // The leading ones of a character's first byte count its bytes.
+  const first = bytes[at]!, length = Math.clz32(~(first << 24));
+  if (length === 0) return first;
+  if (length === 1 || length > 4) return null;
+  let code = first & (0x7f >> length);
+  for (let more = 1; more < length; more++) {
+    const byte = bytes[at + more] ?? 0;
+    if (byte >> 6 !== 0b10) return null;
+    code = code << 6 | byte & 0x3f;
+  }
+  const isSurrogate = code >= 0xd800 && code <= 0xdfff;
+  return utf8Length(code) === length && code <= 0x10ffff && !isSurrogate ? code : null;
+}
+
+function utf8Length(code: number): number {
+  return code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
 }
 
 export function withoutRawBytes(word: string): string {
@@ -54,7 +80,11 @@ export function splitWords(line: string, { hasGoStrings = false } = {}): SplitLi
   let quote: string | null = null;
   for (let at = 0; at < line.length; at++) {
     const character = line[at]!;
-    if (quote !== null) {
+    PLAIN.lastIndex = at;
+    if (PLAIN.test(line)) {
+      word = (word ?? "") + line.slice(at, PLAIN.lastIndex);
+      at = PLAIN.lastIndex - 1;
+    } else if (quote !== null) {
       if (character === "\\" && (quote === "$'" || (hasGoStrings && quote === '"'))) {
         const [escape] = ESCAPE.exec(line.slice(at))!;
         at += escape.length - 1;

@@ -2,7 +2,8 @@
 
 import type { Buffer } from "node:buffer";
 import type tls from "node:tls";
-import type { Refusal } from "#core/base/refusal.ts";
+import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
+import { expectPair } from "../credentials/own_certificate.ts";
 import { readFile, refusalOfFile, systemAuthorities } from "../credentials/tls_files.ts";
 import type { SubcommandFlag, SubcommandFlags } from "../subcommand.ts";
 
@@ -35,6 +36,15 @@ export function readClientTls(flags: SubcommandFlags): ClientTls | Refusal {
     const read = readFile(path, flag === "key" ? "key" : "certificate");
     if (typeof read === "string") return refusalOfFile(path, flag, read);
     files[option] = read;
+  }
+  const { cert, key } = files;
+  try {
+    if (cert !== undefined && key !== undefined) expectPair({ cert, key });
+  } catch (error) {
+    return refusal(
+      `${flags.cert} and ${flags.key} cannot be used: ${errorText(error)}`,
+      "name a certificate and the key that belongs to it",
+    );
   }
   const isTrusting = flags["insecure-skip-tls-verify"] === "true";
   return {

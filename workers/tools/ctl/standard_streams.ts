@@ -1,6 +1,6 @@
 // The input and output of `ctl`. Pipes and files get a value's exact bytes; a terminal gets only text.
 
-import { fromUtf8, utf8 } from "#core/base/bytes.ts";
+import { concatBytes, fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { terminalText } from "#core/base/plain_text.ts";
 import { errorText } from "#core/base/refusal.ts";
 import { CtlFailure, EXIT } from "#core/etcd/ctl/step.ts";
@@ -9,6 +9,9 @@ import { MIB, readLimited } from "../../deno/read_limited.ts";
 
 /** Far more than the 1.5 MiB that a member takes by default. */
 const INPUT_BYTES_MAX = 16 * MIB;
+/** bcrypt uses only the first 72. */
+const PASSWORD_BYTES_MAX = 65_536;
+const READ_BYTES = 65_536;
 /** As a shell reports SIGINT and SIGPIPE. */
 const EXIT_INTERRUPTED = 130, EXIT_BROKEN_PIPE = 141;
 const KEY = { interrupt: 3, end: 4, backspace: 8, newline: 10, enter: 13, delete: 127 };
@@ -29,7 +32,7 @@ export function printLine(to: "out" | "error", text: string): void {
 export function readInput(): Uint8Array {
   if (Deno.stdin.isTerminal()) printLine("error", "Type the value, and end it with Ctrl-D.");
   try {
-    return readLimited("-", { what: "a value", bytesMax: INPUT_BYTES_MAX }, Deno.stdin);
+    return readLimited("-", { what: "a value", bytesMax: INPUT_BYTES_MAX }, { readSync });
   } catch (error) {
     throw new CtlFailure(`standard input: ${errorText(error)}`, EXIT.invalidInput);
   }
@@ -37,15 +40,14 @@ export function readInput(): Uint8Array {
 
 /** @throws CtlFailure at the end of the input, so that a transaction that was cut short is not sent. */
 export function readLine(): string {
-  const bytes: number[] = [];
-  for (let byte = readByte(); byte !== KEY.newline; byte = readByte()) {
-    if (byte === null) {
-      printLine("error", "A transaction has three parts, and each ends with an empty line.");
-      throw new CtlFailure("EOF", EXIT.invalidInput);
-    }
-    bytes.push(byte);
+  const parts: Uint8Array[] = [];
+  while (hasInput()) {
+    const end = unread.indexOf(KEY.newline);
+    parts.push(take(end < 0 ? unread.length : end + 1));
+    if (end >= 0) return wordOfBytes(concatBytes(parts).subarray(0, -1));
   }
-  return wordOfBytes(Uint8Array.from(bytes));
+  printLine("error", "A transaction has three parts, and each ends with an empty line.");
+  throw new CtlFailure("EOF", EXIT.invalidInput);
 }
 
 /** A terminal does not show what is typed. */
@@ -59,10 +61,14 @@ export function readPassword(): string {
     if (byte === KEY.backspace || byte === KEY.delete) {
       bytes.length = Math.max(0, bytes.findLastIndex(startsCharacter));
     } else if (byte !== KEY.enter) bytes.push(byte);
+    if (bytes.length > PASSWORD_BYTES_MAX) break;
   }
   if (isTerminal) Deno.stdin.setRaw(false);
   printLine("error", "");
   if (byte === KEY.interrupt) Deno.exit(EXIT_INTERRUPTED);
+  if (bytes.length > PASSWORD_BYTES_MAX) {
+    throw new CtlFailure(`a password has at most ${PASSWORD_BYTES_MAX / 1024} KiB`, EXIT.invalidInput);
+  }
   return fromUtf8(Uint8Array.from(bytes));
 }
 
@@ -70,13 +76,36 @@ function startsCharacter(byte: number): boolean {
   return (byte & 0xc0) !== 0x80;
 }
 
-let readCount = 0;
+/** Read from the input, but not used yet. All readers share it, because a value may follow a password. */
+let unread = new Uint8Array();
+let takenBytes = 0;
 
-/** Unbuffered, because a value may follow a password. */
-function readByte(): number | null {
-  if (++readCount > INPUT_BYTES_MAX) {
+/** Waits for input if none is left. False at its end. */
+function hasInput(): boolean {
+  if (unread.length > 0) return true;
+  const buffer = new Uint8Array(READ_BYTES);
+  const count = Deno.stdin.readSync(buffer) ?? 0;
+  unread = buffer.slice(0, count);
+  return count > 0;
+}
+
+function take(count: number): Uint8Array {
+  takenBytes += count;
+  if (takenBytes > INPUT_BYTES_MAX) {
     throw new CtlFailure(`standard input has more than ${INPUT_BYTES_MAX / MIB} MiB`, EXIT.invalidInput);
   }
-  const buffer = new Uint8Array(1);
-  return Deno.stdin.readSync(buffer) === null ? null : buffer[0]!;
+  const part = unread.subarray(0, count);
+  unread = unread.subarray(count);
+  return part;
+}
+
+function readByte(): number | null {
+  return hasInput() ? take(1)[0]! : null;
+}
+
+function readSync(buffer: Uint8Array): number | null {
+  if (unread.length === 0) return Deno.stdin.readSync(buffer);
+  const part = take(Math.min(buffer.length, unread.length));
+  buffer.set(part);
+  return part.length;
 }

@@ -1,0 +1,54 @@
+// What `ctl` reads from its standard input. These tests need no etcdctl.
+
+import assert from "node:assert/strict";
+import { freePorts } from "#workers/tools/local_members/member_process.ts";
+import { singleMemberFlags, withBench } from "../support/tools.ts";
+import { CTL, run } from "./programs.ts";
+
+Deno.test("a transaction writes and compares a large binary value, which it reads in blocks", () =>
+  withBench(async (bench) => {
+    const ports = freePorts(1)[0]!, flags = [`--endpoints=127.0.0.1:${ports[0]}`, "--command-timeout=60s"];
+    await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+    // In UTF-8: two characters, a stray byte, a character that is cut short, a surrogate and an overlong form.
+    const value = "x\xc3\xa9\xf0\x9f\x98\x80\xff\xe2\x82y\xed\xa0\x80\xc0\xaf".repeat(80_000);
+    const counter = `${bench.root}/count_reads.js`;
+    Deno.writeTextFileSync(
+      counter,
+      `const read = Deno.stdin.readSync.bind(Deno.stdin);
+      Deno.stdin.readSync = (buffer) => (console.error("read"), read(buffer));`,
+    );
+
+    const written = await run(CTL.toSpliced(2, 0, `--preload=${counter}`), [...flags, "txn"], {
+      input: `\nput k "${value}"\n\n\n`,
+    });
+    const compared = await run(CTL, [...flags, "txn"], { input: `value("k") = "${value}"\n\nget k\n\n\n` });
+
+    assert.equal(written.out, "SUCCESS\n\nOK\n");
+    const readCount = written.error.match(/^read$/gm)!.length;
+    assert(readCount < value.length / 1_000, `${readCount} reads`);
+    assert(compared.out === `SUCCESS\n\nk\n${value}\n`, compared.out.slice(0, 80));
+  }));
+
+Deno.test("a wrong input is refused without a stack trace, however large", () =>
+  withBench(async ({ root }) => {
+    const large = "x".repeat(15 << 20), endpoint = `--endpoints=127.0.0.1:${freePorts(1)[0]![0]}`;
+    for (
+      const [words, input, expected] of [
+        ["txn", large + large, /^Error: standard input has more than 16 MiB\n$/],
+        ["txn", "wrong\n".repeat(4 << 20), /^Error: malformed comparison: wrong\n$/],
+        ["txn", `value("k") = "${large}"\n\nwrong\n`, /^Error: invalid txn request: wrong\n$/],
+        ["--user=alice get k", large, /^Error: a password has at most 64 KiB\n$/m],
+      ] as const
+    ) {
+      Deno.writeTextFileSync(`${root}/input`, input);
+
+      const { error } = await run(["sh", "-c", 'exec "$@" <input', "sh", ...CTL], [
+        endpoint,
+        ...words.split(" "),
+      ], {
+        cwd: root,
+      });
+
+      assert.match(error.slice(0, 200), expected);
+    }
+  }));
