@@ -53,6 +53,8 @@ const ENGLISH = {
   badVerdict: () => "its recorded violation is invalid",
   eventNotReached: (number: number) => `it never reaches event ${number}`,
   replayDiffers: () => "its replay differs from what was recorded",
+  keysReordered: () =>
+    "a program has rewritten its JSON, and its checksum no longer matches; use the original",
   badCluster: () => "the cluster in it cannot be read",
   runGone: () => "it no longer exists",
   notFetched: () => "it cannot be fetched",

@@ -1,8 +1,11 @@
 // Recordings of format 12. Every later release must replay the samples: never regenerate them.
 
 import assert from "node:assert/strict";
+import { utf8 } from "#core/base/bytes.ts";
 import { ENTRY_COUNT_MAX } from "#core/cluster/recording/format.ts";
-import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
+import { openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { compare, putRequest, txnRequest } from "#core/member/kv/requests.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
 import { linkTo, sharedRun } from "#web/watch/share/shared_run.ts";
 import { playShared, readRun } from "#workers/tools/run/saved_run.ts";
@@ -30,6 +33,56 @@ for (const [name, seen] of Object.entries(JSON.parse(textOf("seen.json")))) {
     assert.deepEqual([code, lines.at(-1)], [0, "the same as when it was saved"]);
   });
 }
+
+/** As a tool that sorts keys, or one that keeps them in a hash table, rewrites JSON. */
+function reordered(text: string, order: (keys: string[]) => string[]): string {
+  return JSON.stringify(
+    JSON.parse(text),
+    (_, value) =>
+      value?.constructor === Object
+        ? Object.fromEntries(order(Object.keys(value)).map((key) => [key, value[key]]))
+        : value,
+  );
+}
+
+function assertOpensInAnyKeyOrder(text: string): void {
+  const original = readRunText(text).file;
+  for (const order of [(keys: string[]) => keys.sort(), (keys: string[]) => keys.reverse()]) {
+    const { file, why } = readRunText(reordered(text, order));
+
+    assert.equal(why, undefined);
+    assert.equal(openRun(file).run.hash, original.at.hash);
+    assert.equal(plainToJson(file.live?.recording), plainToJson(original.live?.recording));
+  }
+}
+
+for (const name of Object.keys(JSON.parse(textOf("seen.json")))) {
+  Deno.test(`${name} opens with its hash after its JSON keys are reordered`, async () => {
+    assertOpensInAnyKeyOrder(
+      runFileToText(await readRun(name.startsWith("link") ? textOf(name) : `${FOLDER}/${name}`)),
+    );
+  });
+}
+
+Deno.test("a new recording with any kind of request opens after its JSON keys are reordered", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load();
+  await tab.untilLed();
+  const player = new Player(tab.host), key = utf8("k");
+  const unchanged = compare({ key, target: { kind: "mod", value: 0 } });
+  await tab.loop.settle(
+    player.request(null, txnRequest({ compare: [unchanged], success: [putRequest({ key, value: key })] })),
+  );
+  await tab.loop.settle(player.act({ member: player.frame.members[0]!.id, kind: "crash" }));
+
+  assertOpensInAnyKeyOrder(runFileToText((await tab.loop.settle(sharedRun(player))).file));
+});
+
+Deno.test("a rewritten recording whose digest cannot be confirmed is refused as rewritten", () => {
+  const text = textOf("file_short.txt").replace('"digest":"', "$&0");
+
+  assert.equal(readRunText(reordered(text, (keys) => keys.sort())).why.kind, "keysReordered");
+});
 
 const CHANGES = {
   "another seed": [(file) => file.plan.seed += 1, "replayDiffers"],

@@ -6,6 +6,7 @@ import { founders, isMemberList } from "../member_list.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { REASONS } from "../reasons.ts";
 import { ENTRY_COUNT_MAX, type Recording } from "./format.ts";
+import { inKeyOrder } from "./key_order.ts";
 import { Replay } from "./replay.ts";
 
 export function readRecording(recording: Recording, plan: ClusterPlan): Replay | Reason {
@@ -18,7 +19,12 @@ export function readRecording(recording: Recording, plan: ClusterPlan): Replay |
     let sentCount = 0;
     const replay = new Replay({ plan, roster }, () => delays[sentCount++]!);
     for (const entry of entries) replay.apply(entry);
-    return replay.digestOf(recording) === digest ? replay : REASONS.replayDiffers();
+    if (replay.digestOf(recording) === digest || replay.digestOf(inKeyOrder(recording)) === digest) {
+      return replay;
+    }
+    // Release 0.5.0 wrote rare objects in orders that cannot be restored.
+    const isReordered = `${Object.keys(recording)}` !== `${Object.keys(inKeyOrder(recording))}`;
+    return isReordered ? REASONS.keysReordered() : REASONS.replayDiffers();
   } catch (error) {
     return error instanceof Failure ? reasonOf(error) : REASONS.replayDiffers();
   }

@@ -16,6 +16,7 @@ import {
   type RecordingEntry,
   START_COUNT_MAX,
 } from "./format.ts";
+import { inKeyOrder } from "./key_order.ts";
 import { liveOptions } from "./live_options.ts";
 import { type PlacedStep, placedSteps } from "./placed_steps.ts";
 import { Replay } from "./replay.ts";
@@ -45,7 +46,7 @@ export function writeRecording(
   const members = roster.map((member, at) =>
     samePlain([member.info, member.bootstrap], [planned[at]?.info, planned[at]?.bootstrap]) ? null : member
   );
-  const content = { members, entries, delays, endMs };
+  const content = inKeyOrder({ members, entries, delays, endMs });
   return { recording: { ...content, digest: replay.digestOf(content) }, replay };
 }
 

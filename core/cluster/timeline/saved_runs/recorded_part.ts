@@ -5,6 +5,7 @@ import type { Reason } from "#core/base/reason.ts";
 import type { ClusterPlan } from "../../plan.ts";
 import { REASONS } from "../../reasons.ts";
 import type { Recording } from "../../recording/format.ts";
+import { inKeyOrder } from "../../recording/key_order.ts";
 import { readRecording } from "../../recording/read.ts";
 import { Replay } from "../../recording/replay.ts";
 import type { ClusterSimState } from "../../sim/cluster_sim.ts";
@@ -41,7 +42,9 @@ export function readRecordedFields(
   if (written === undefined) return { from, presses };
   const recording = written as Recording, replay = readRecording(recording, plan);
   if (!(replay instanceof Replay)) return replay;
-  const part = { live: { recording, replay }, presses };
+  // The run may be saved again, and release 0.5.0 reads only the order that the digest covers.
+  const ordered = replay.digestOf(recording) === recording.digest ? recording : inKeyOrder(recording);
+  const part = { live: { recording: ordered, replay }, presses };
   if (from !== null) return { ...part, from };
   try {
     const fork = replay.forkAt(recording.endMs), [first, second] = fromHash as ClusterSimState["hash"];
