@@ -1,5 +1,6 @@
 // The flags of `etcdctl snapshot restore`.
 
+import { GLOBAL_FLAGS } from "./ctl/commands.ts";
 import { type MemberConfig, parseCommandLine } from "./flags.ts";
 import { type InitialCluster, readInitialCluster } from "./initial_cluster.ts";
 import { FLOTILLA } from "../base/command_name.ts";
@@ -38,8 +39,11 @@ export function readRestoreCommand(
   for (let at = 0; at < argv.length; at++) {
     const argument = argv[at]!;
     const [, name, value] = /^--?([^-=][^=]*)(?:=(.*))?$/s.exec(argument) ?? [];
+    // Guides pass the connection flags to every command, and etcdctl ignores them here.
+    const ignored = GLOBAL_FLAGS.find((flag) => name === flag.name || name === flag.short);
     if (name === undefined) files.push(argument);
     else if (name === "help" || name === "h") return { kind: "help" };
+    else if (ignored !== undefined) at += value === undefined && ignored.kind !== "bool" ? 1 : 0;
     else if (name === "skip-hash-check") skipHashCheck = value !== "false";
     else if (name === "mark-compacted") markCompacted = value !== "false";
     else if (name === "bump-revision") {

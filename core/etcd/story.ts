@@ -1,6 +1,7 @@
 // Tells a person at a member's terminal, in names, how the leader, the members and the quorum have changed.
 
 import { type MemberId, shortId } from "../base/ids.ts";
+import { singleLine } from "../base/plain_text.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { majorityOf } from "../member/raft/quorum.ts";
 
@@ -74,10 +75,19 @@ function votersIn({ members }: ClusterState): MemberInfo[] {
 
 /** A member has no name until it has started. */
 export function nameOf({ name, id }: MemberInfo): string {
-  return name || `Member ${shortId(id)}`;
+  return name === "" ? `Member ${shortId(id)}` : shownName(name);
+}
+
+/** Quotes a name with spaces or line breaks, which could pass for a command. */
+export function shownName(name: string): string {
+  return /\s/.test(name) ? singleLine(JSON.stringify(name)) : name;
 }
 
 export function namesOf(members: readonly MemberInfo[]): string {
-  const names = members.map(nameOf).sort();
-  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  return listed(members.map(nameOf).sort(), "and");
+}
+
+/** "a, b and c" */
+export function listed(words: readonly string[], last: "and" | "or"): string {
+  return words.length < 2 ? words.join() : `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
 }

@@ -17,7 +17,7 @@ export function usageHints(config: MemberConfig, members: readonly MemberInfo[])
   return [
     `The member serves clients at ${config.advertiseClientUrls.join(", ")}. Ctrl-C stops it.`,
     "In another terminal:",
-    ...(isPlain ? [`  Add a member:  ${joinCommand(urls.includes(own) ? own : urls[0]!)}`] : []),
+    ...(isPlain ? [`  Add a member:  ${joinCommand(urls.includes(own) ? own : urls[0]!, config)}`] : []),
     `  Write a key:   ${ctlCommand(urls)} put hello world`,
     `  Read it:       ${ctlCommand(urls)} get hello`,
     ...(isPlain ? [`  Watch it:      ${FLOTILLA} cluster view ${addressList(urls)}`] : []),
@@ -48,7 +48,7 @@ export function takenPortHints(
     /\d+$/,
     (port) => hasDefaultPeerPort ? `${CLIENT_PORT}` : port,
   );
-  return `If a member runs there, add a second one to its cluster:\n  ${joinCommand(own)}\n` +
+  return `If a member runs there, add a second one to its cluster:\n  ${joinCommand(own, config)}\n` +
     `Or stop it, and run a new cluster of three in one terminal:\n  ${FLOTILLA} cluster start`;
 }
 
@@ -66,8 +66,28 @@ export function ctlCommand(clientUrls: readonly string[]): string {
   return `${FLOTILLA} ctl${isDefault ? "" : ` --endpoints=${addressList(clientUrls)}`}`;
 }
 
-export function joinCommand(clientUrl: string): string {
-  return `${FLOTILLA} member --join ${addressList([clientUrl])}`;
+type Access = Pick<
+  MemberConfig,
+  "corsOrigins" | "hostWhitelist" | "jsonGateway" | "isTraceGiven" | "traceServed"
+>;
+
+/**
+ * @param clientUrls separated by commas.
+ * @param like a member that the new one must be no more open than.
+ */
+export function joinCommand(clientUrls: string, like?: Access): string {
+  return `${FLOTILLA} member --join ${addressList(clientUrls.split(","))}${like ? closingFlags(like) : ""}`;
+}
+
+/** The flags that keep web pages out, each after a space. Every member serves the same keys, so all need them. */
+export function closingFlags(
+  { corsOrigins, hostWhitelist, jsonGateway, isTraceGiven, traceServed }: Access,
+): string {
+  const list = (flag: string, values: readonly string[]) =>
+    values.length === 0 || values.includes("*") ? "" : ` --${flag} ${shellWord(values.join())}`;
+  return list("cors", corsOrigins) + list("host-whitelist", hostWhitelist) +
+    (jsonGateway ? "" : " --enable-grpc-gateway=false") +
+    (isTraceGiven && !traceServed ? " --experimental-flotilla-trace=false" : "");
 }
 
 function addressList(urls: readonly string[]): string {

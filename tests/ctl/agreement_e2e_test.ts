@@ -103,6 +103,13 @@ for (const server of ["Flotilla", "etcd"]) {
           const status = ["snapshot", "status", "backup.db", "-wtable"];
           assert.deepEqual(await run(CTL, status, { cwd }), await run(["etcdctl"], status, { cwd }));
           assert.equal((await run(["etcdctl"], ["snapshot", "restore", "backup.db"], { cwd })).code, 0);
+          // As in Kubernetes' guides: the connection flags have no effect here.
+          const restore =
+            "snapshot restore backup.db --data-dir=restored --endpoints https://127.0.0.1:1 --cacert=no.crt";
+          const restored = await run(program, restore.split(" "), { cwd });
+          assert.deepEqual([restored.code, restored.out], [0, ""], restored.error);
+          assert(Deno.statSync(`${cwd}/restored/member/wal`).isDirectory);
+          assert.equal((await run(program, restore.split(" "), { cwd })).code, 1, "it overwrites nothing");
         });
       }
 

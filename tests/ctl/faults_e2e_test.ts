@@ -55,7 +55,6 @@ Deno.test("what only the real etcdctl has is refused by name", async () => {
       ["watch k -- echo", "watch -- COMMAND"],
       ["--discovery-srv example.invalid get k", "--discovery-srv"],
       ["get k -w protobuf", "--write-out=protobuf"],
-      ["snapshot restore backup.db --name n1", "snapshot restore"],
     ]
   ) {
     const { code, error } = await run(CTL, [

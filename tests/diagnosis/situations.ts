@@ -67,6 +67,7 @@ const DEFAULT_URL = "http://localhost:2380", alone = (name: string) => cluster(`
 const FORCED = { ...cluster(list(2)), clusterId: THREE.clusterId };
 const UP = member(THREE, keys(5, true), { hasOurs: true }), DOWN = { kind: "refused" } as const;
 const WORKS = { leader: "known" } as const, NEW = { stored: FRESH, holdings: keys(0), isRestart: false };
+const SHORT = { usesShorthand: true };
 const EXPIRED = { kind: "badCertificate", problem: { kind: "expired", detail: "2020-01-01" } } as const;
 const MOVED = flags({ "initial-advertise-peer-urls": peer(9), "listen-peer-urls": peer(9) });
 
@@ -189,6 +190,16 @@ export const SITUATIONS: Readonly<Record<string, readonly Finding[]>> = {
   "n1 was removed, and no member answers": [removal(seen(both(DOWN)))],
   "n1 was removed by a member that was behind": [
     removal(seen([member(FORCED, keys(2, true), { isInOurs: true })])),
+  ],
+  "n1 was started with --host, and has moved": says([UP, UP, DOWN], { ...SHORT, flags: MOVED }),
+  "n1 was started without its --host": says([UP, UP, DOWN], { ...SHORT, flags: configOf({ name: "n1" }) }),
+  "n1 was started bare in another folder": says([], { ...SHORT, ...caller }),
+  "n2 was started bare in another folder, and n3 is stopped": says([
+    member(FORCED, keys(0, true), { history: "other" }),
+    DOWN,
+  ], SHORT),
+  "n1 was started with --join, and removed": [
+    removal(seen([member(FORCED, keys(7, true), { hasOurs: true })], SHORT)),
   ],
   "n1 runs on an older copy of its disk": [lostLog(seen(both(UP), { holdings: keys(2) }))],
   "n1 runs on an older copy of its disk, and no member answers": [lostLog(seen(both(DOWN)))],

@@ -79,7 +79,10 @@ laptopTest("a join changes nothing without a member, a quorum, or room for a lea
   assert.match(await laptop.refused(), /infra3 does not answer at .*; start it/);
   await (await laptop.join("--data-dir disk")).kill();
   await second.kill();
-  assert.match(await laptop.refused(), /no quorum; start infra2 and infra3 first/);
+  assert.match(
+    await laptop.refused(),
+    /no quorum; start infra2 and infra3 first.* member --join \S+ --name infra[23] /,
+  );
   assert.deepEqual(await laptop.admin.list(), before);
 });
 
@@ -151,7 +154,7 @@ toolTest(
         return response.status;
       };
       for (const flag of ["--enable-grpc-gateway=false", "--experimental-flotilla-trace=false"]) {
-        const member = await laptop.first(flag);
+        const member = await laptop.first(`${flag} --data-dir d${flag}`);
         assert.equal(await status(), 404, flag);
         await member.kill();
       }

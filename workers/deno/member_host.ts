@@ -16,6 +16,7 @@ import { ClientPort } from "./client/client_port.ts";
 import type { ClientPorts } from "./client/member_services.ts";
 import { refusalOfCorruptData } from "./corruption_checks.ts";
 import { type DiskPaths, inspectDataDir, unusable } from "./data_dir.ts";
+import type { Reader } from "./diagnosis/cluster_watch.ts";
 import type { Log } from "./log.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
 import type { ListenAddress } from "./net/listen.ts";
@@ -44,6 +45,7 @@ export interface SpecialSettings {
   readonly entriesEveryMs?: number;
   /** Serves the live trace unless a flag decides. */
   readonly tracesByDefault?: boolean;
+  readonly reader?: Reader;
   /** Reads the flags again, with the defaults of a release that the data directory or the cluster implies. */
   readonly configFor?: (release: ReleaseName) => MemberConfig;
 }
@@ -220,6 +222,7 @@ async function runStored(
   return runMember({
     ...{ config, log, network, peerTls, namesUsers, tokens, disk, options, isRestart },
     tracesByDefault: special.tracesByDefault ?? false,
+    reader: special.reader,
     ...ports,
     ...recovery,
   });

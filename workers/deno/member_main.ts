@@ -9,17 +9,23 @@ import {
   parseConfigValues,
 } from "#core/etcd/flags.ts";
 import { LostLog } from "#core/base/assert.ts";
+import { flagsOf, flagsToRemember, type FlagValues, hasClusterFlags } from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { NEXT_STEP } from "./diagnosis/cluster_watch.ts";
+import { exists } from "./files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./log.ts";
 import { startMember } from "./member_host.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { narrate, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
+import { type Choice, chooseMember } from "./restart/choice.ts";
+import { memberIn } from "./restart/folder.ts";
+import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
+import { readStart, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
@@ -56,19 +62,31 @@ async function main(): Promise<number> {
   const { log } = opened;
   // Before the start, because a misspelt variable may be the reason why it fails.
   for (const line of command.warnings) log.warn("etcdmain", line);
-  return await run({ parse, shorthand, log, isStatic: command.namesMembers && shorthand === null });
+  const isTerminal = Deno.stdout.isTerminal() && !isConsoleJson();
+  const choice = await chooseMember({ args: Deno.args, env, shorthand, isTerminal });
+  if (choice.kind === "refused") return refuse(choice);
+  const completed = readShorthand(choice.args, env);
+  if (completed?.kind === "refused") return refuse(completed);
+  const flags = flagsOf(choice.args, env), contacts = shorthand?.join ?? [];
+  return await run({ parse, log, choice, flags, shorthand: completed, contacts, isTerminal });
 }
 
 type Parse = (args: readonly string[], release?: ReleaseName) => CommandLine;
 
-async function run({ parse, shorthand, log, isStatic }: {
+interface Run {
   readonly parse: Parse;
-  readonly shorthand: Shorthand | null;
   readonly log: Log;
-  /** The user has listed the members, as for etcd. */
-  readonly isStatic: boolean;
-}): Promise<number> {
-  const isTerminal = Deno.stdout.isTerminal() && !isConsoleJson();
+  readonly choice: Choice;
+  /** Those of the choice, and of the environment. */
+  readonly flags: FlagValues;
+  readonly shorthand: Shorthand | null;
+  /** The addresses that the user gave with --join. */
+  readonly contacts: readonly string[];
+  readonly isTerminal: boolean;
+}
+
+async function run(how: Run): Promise<number> {
+  const { parse, log, choice, shorthand, contacts, isTerminal } = how;
   const tell: Tell = isTerminal
     ? writeStory
     : (...lines) => lines.forEach((line) => log.info("flotilla", line));
@@ -76,21 +94,18 @@ async function run({ parse, shorthand, log, isStatic }: {
     const command = parse(args);
     return command.kind === "errors" ? refusal(command.errors.join("; "), "") : command as MemberConfig;
   };
-  const start = async (args: readonly string[]) => {
+  const start = async (args: readonly string[], kept: FlagValues = {}) => {
     const config = configOf(args);
     if (config.kind === "refused") return config;
-    // A release changes only defaults, so the flags stay valid.
-    const configFor = (release: ReleaseName) => parse(args, release) as MemberConfig;
-    const started = await startMember(config, log, { configFor, tracesByDefault: !isStatic });
-    return started.kind === "running" || isStatic || shorthand?.join.length
-      ? started
-      : withHints(started, config);
+    return await startAndRemember({ ...how, flags: { ...kept, ...how.flags } }, args, config);
   };
+  const isNarrated = isTerminal || shorthand !== null;
+  tell(...choice.lines);
   // Ctrl-C ends any other start at once, but a join must be undone.
   const interruption = new AbortController(), { signal } = interruption;
   const interrupted = shorthand?.join.length ? waitForSignal(log).finally(() => interruption.abort()) : null;
   const started = shorthand === null
-    ? await start(Deno.args)
+    ? await start(choice.args)
     : await (await import("./join/start.ts")).startByShorthand(
       { shorthand, parse: configOf, tell, signal },
       start,
@@ -99,14 +114,54 @@ async function run({ parse, shorthand, log, isStatic }: {
   if (started.kind === "refused") return refuse(started);
   const ending = Promise.race([started.ended, interrupted ?? waitForSignal(log)]);
   if (shorthand !== null) tell(reachOf(started.config));
-  if (isTerminal || shorthand !== null) void welcome(started, tell, ending);
-  const reason = await ending;
+  if (isNarrated) void welcome(started, tell, ending);
+  if (contacts.length > 0) void (await import("./join/moved_peers.ts")).findMovedPeers(started, contacts);
+  const reason = await ending, { dataDir } = started.config;
   await started.stop();
-  if (reason === "signal") return 0;
+  if (reason === "signal") {
+    if (isNarrated) tell(...partingLines(dataDir));
+    return 0;
+  }
   if (isLostLog(reason)) await started.explain?.("lostLog");
   const code = explainEnd(reason, log);
-  if (reason.kind === "removed") await started.explain?.("removed");
+  if (reason.kind !== "removed") return code;
+  const record = memberIn(dataDir)?.start;
+  if (record) writeStart(dataDir, { ...record, isRemoved: true });
+  await started.explain?.("removed");
   return code;
+}
+
+async function startAndRemember(
+  { parse, log, flags, shorthand, isTerminal }: Run,
+  args: readonly string[],
+  config: MemberConfig,
+): Promise<RunningMember | Refusal> {
+  const { name, dataDir, advertiseClientUrls: clientUrls, advertisePeerUrls: peerUrls } = config;
+  // The user has listed the members, as for etcd.
+  const isStatic = config.namesMembers && shorthand === null, joins = "join" in flags;
+  const usesShorthand = joins || !hasClusterFlags(flags), isFirst = !exists(`${dataDir}/member`);
+  const started = await startMember(config, log, {
+    // A release changes only defaults, so the flags stay valid.
+    configFor: (release) => parse(args, release) as MemberConfig,
+    tracesByDefault: !isStatic,
+    reader: {
+      ...{ isTerminal, usesShorthand },
+      startLines: (members) =>
+        usesShorthand || isTerminal ? startLines(members, usesShorthand ? clientUrls[0] : undefined) : [],
+    },
+  });
+  if (started.kind !== "running") return isStatic || joins ? started : withHints(started, config);
+  // A script or a service that lists the members also restarts them, and a file is its own record.
+  const isRemembered = !("config-file" in flags) && (!isStatic || isTerminal || readStart(dataDir) !== null);
+  if (started.local === undefined || !isRemembered) return started;
+  const record = { name, flags: flagsToRemember(flags), clientUrls, peerUrls, isRemoved: false };
+  const unsaved = writeStart(dataDir, record);
+  if (unsaved !== null) log.warn("etcdmain", unsaved);
+  const peerNames = config.initialCluster.split(",").map((entry) => entry.split("=")[0]!)
+    .filter((other) => other !== name);
+  const warning = isFirst && config.initialClusterState === "new" ? foundingWarning(config, peerNames) : null;
+  if (warning !== null) log.warn("diagnosis", warning, { msg: warning, diagnosis: "stoppedMembers" });
+  return started;
 }
 
 async function welcome(

@@ -12,7 +12,7 @@ import { hashInSteps, watchForCorruption } from "./corruption_checks.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { refusalOfNewerPeer } from "#core/etcd/first_start.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
-import { ClusterWatch } from "./diagnosis/cluster_watch.ts";
+import { ClusterWatch, type Reader } from "./diagnosis/cluster_watch.ts";
 import { HistoryGate } from "./diagnosis/history_gate.ts";
 import { PeerData } from "./diagnosis/peer_data.ts";
 import { handOver } from "./handover.ts";
@@ -47,7 +47,10 @@ export interface RunningMember {
 /** Access to a member from within its process. */
 export interface LocalMember {
   readonly member: ServedMember["member"];
+  /** Whether the peer is connected, and holds this cluster's data. */
   readonly reaches: (peer: MemberId) => boolean;
+  /** See `PeerHttp.redirect`. */
+  readonly redirect: (peer: MemberId, urls: readonly string[]) => void;
   readonly request: (request: ClientRequest) => Promise<ClientResponse>;
 }
 
@@ -56,6 +59,7 @@ export interface MemberParts extends ServedMember {
   readonly peerTls: TlsSides | null;
   readonly isRestart: boolean;
   readonly outputs: readonly Output[];
+  readonly reader?: Reader | undefined;
 }
 
 export function runMember(parts: MemberParts): RunningMember {
@@ -118,14 +122,15 @@ export function runMember(parts: MemberParts): RunningMember {
     isStopped = true;
     await services.close();
   };
-  const local = localMember(parts, driver), explain = watch.explain.bind(watch);
+  const local = localMember(parts, driver, gate), explain = watch.explain.bind(watch);
   return { kind: "running", config, local, serving: serving.promise, ended, stop, explain };
 }
 
-function localMember({ member, network }: MemberParts, driver: MemberDriver): LocalMember {
+function localMember({ member, network }: MemberParts, driver: MemberDriver, gate: HistoryGate): LocalMember {
   return {
     member,
-    reaches: (peer) => network.stateOf(peer) === "up",
+    reaches: (peer) => network.stateOf(peer) === "up" && gate.vouchesFor(peer),
+    redirect: (peer, urls) => network.redirect(peer, urls),
     request: (request) => new Promise((resolve) => driver.request(request, resolve, { kind: "member" })),
   };
 }

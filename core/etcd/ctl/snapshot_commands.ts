@@ -1,7 +1,5 @@
-// snapshot save and status. Files are kept by the command line's host. Restoring a file needs data
-// directories, and is a subcommand of its own.
+// snapshot save, status and restore. Files are kept by the command line's host.
 
-import { FLOTILLA } from "../../base/command_name.ts";
 import { badArgs, bool, type CtlCommand, printAs, text } from "./call.ts";
 import { goJson, humanBytes } from "./go_text.ts";
 import { field } from "./printing.ts";
@@ -69,15 +67,20 @@ export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
         "initial-advertise-peer-urls",
       ]
         .map((name) => text(name, "", "as for a member")),
+      text("bump-revision", "0", "continue this many revisions later; needs --mark-compacted"),
+      bool("mark-compacted", "let every earlier watch and read fail"),
       bool("skip-hash-check", "accept a file without a valid hash"),
     ],
-    run({ world }): never {
-      throw new CtlFailure(
-        world.program
-          ? `"snapshot restore" is a subcommand of its own, with the same flags: ${FLOTILLA} restore`
-          : "a data directory is for real members: run this on a real machine, or open the file here under Open a snapshot",
-        EXIT.badFeature,
-      );
+    *run({ world, args, flags }) {
+      if (!world.program) {
+        throw new CtlFailure(
+          "a data directory is for real members: run this on a real machine, or open the file here under Open a snapshot",
+          EXIT.badFeature,
+        );
+      }
+      if (args.length !== 1) throw badArgs("snapshot restore requires exactly one argument");
+      const given = [...flags].map(([name, value]) => `--${name}=${value}`);
+      return (yield { kind: "restoreSnapshot", args: [...args, ...given] }) as number;
     },
   },
 ];

@@ -36,6 +36,8 @@ export type CtlStep =
   | { readonly kind: "keepSnapshot"; readonly endpoint: string; readonly file: string }
   /** Reads the figures of a stored file. [SnapshotFigures, or null when there is no such file] */
   | { readonly kind: "snapshotFigures"; readonly file: string }
+  /** Creates a data directory. Only for a `program`. [the exit code] */
+  | { readonly kind: "restoreSnapshot"; readonly args: readonly string[] }
   /** Starts or stops a process of the Procfile. [null, or the reason why not] */
   | { readonly kind: "process"; readonly verb: "start" | "stop" | "restart"; readonly name: string };
 
@@ -61,7 +63,15 @@ export interface SnapshotFigures {
   readonly totalSizeBytes: number;
 }
 
-export type CtlResume = CtlAnswer | WatchUpdate | KeptSnapshot | SnapshotFigures | string | null | undefined;
+export type CtlResume =
+  | CtlAnswer
+  | WatchUpdate
+  | KeptSnapshot
+  | SnapshotFigures
+  | string
+  | number
+  | null
+  | undefined;
 
 /** A command in progress. It returns its exit code. */
 export type CtlRun<Result = number> = Generator<CtlStep, Result, CtlResume>;

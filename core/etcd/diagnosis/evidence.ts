@@ -18,6 +18,8 @@ export interface Evidence {
   /** The NOSPACE alarm is raised. */
   readonly isFull?: boolean;
   readonly isRestart: boolean;
+  /** It was started bare, or with --host or --join, so the advice uses those instead of etcd's flags. */
+  readonly usesShorthand?: boolean;
   /** "lost" since this start; "overdue" if a majority has been up for several election timeouts. */
   readonly leader: "known" | "awaited" | "lost" | "overdue";
   /** A peer has been sending it a leader's heartbeats for longer than a leader lasts without a majority. */
@@ -26,7 +28,7 @@ export interface Evidence {
   readonly isStalled: boolean;
   /** By peer URL. It has the member's own URL only while no peer has connected to that. */
   readonly answers: ReadonlyMap<string, PeerAnswer>;
-  /** The members of other clusters that have dialled this one lately. */
+  /** The members of other clusters that have dialled this one lately. Their cluster may have the same ID. */
   readonly callers: readonly Caller[];
 }
 

@@ -1,7 +1,9 @@
 // What a member says when it cannot go on under its ID: it was removed, or has lost a part of its log.
 
 import type { Reason } from "../../base/reason.ts";
+import { shellWord } from "../../base/shell_word.ts";
 import type { MemberInfo } from "../../member/io.ts";
+import { joinCommand } from "../usage_hints.ts";
 import {
   type ClusterAnswer,
   type Evidence,
@@ -25,18 +27,24 @@ export function removal(evidence: Evidence): Finding {
   const peers = peersOf(evidence).filter(({ answer }) => !isListedIn(answer, evidence));
   // If it has applied its own removal, the cluster has committed everything before that.
   const hasApplied = !stored.members.some((member) => member.id === id);
+  const endpoint = endpointAmong(stored.members.filter((one) => one.id !== id));
+  const joinAgain = evidence.usesShorthand && !/^(?!http:)|,(?!http:)/.test(endpoint)
+    ? SAY.joinAgain(SAY.command(`${joinCommand(endpoint, evidence.flags)} --name ${shellWord(self.name)}`))
+    : null;
   if (hasApplied || peers.length === 0) {
     const check = hasApplied || isEmpty(self.holdings) ? [] : [SAY.checkKeys(self.name)];
-    const again = SAY.addAgain(
-      directoryOf(self),
-      ctl(endpointAmong(stored.members.filter((one) => one.id !== id)), memberAdd(self.name, self.peerUrls)),
-    );
+    const again = joinAgain ??
+      SAY.addAgain(directoryOf(self), ctl(endpoint, memberAdd(self.name, self.peerUrls)));
     return notice("removed", cause, ...check, again);
   }
   const host = hostAmong(peers, evidence);
   return host === undefined
     ? mistake("removedAhead", cause, SAY.maybeForced(peers[0]!.name), ...choices(evidence, peers))
-    : notice("removed", cause, ...rejoin(evidence, host, join(self, { ...host.answer, ...host })));
+    : notice(
+      "removed",
+      cause,
+      ...joinAgain ? [joinAgain] : rejoin(evidence, host, join(self, { ...host.answer, ...host })),
+    );
 }
 
 /**

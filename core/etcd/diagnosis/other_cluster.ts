@@ -91,6 +91,12 @@ export function otherClusters(evidence: Evidence, hasMajority: boolean): Finding
   );
   if (unknown.length === 0) return findings;
   const urls = joined(unknown.map(({ peerUrl }) => peerUrl).sort(), "and"), self = selfOf(evidence);
+  if (evidence.usesShorthand) {
+    return [
+      ...findings,
+      mistake("unknownCaller", SAY.stray(name, urls, directoryOf(self)), SAY.leaveStray()),
+    ];
+  }
   return [
     ...findings,
     mistake(
@@ -133,6 +139,11 @@ function isSelf(member: MemberInfo, { id, flags, stored }: Evidence): boolean {
 function mismatch(evidence: Evidence, strangers: Strangers, hasMajority: boolean): Finding {
   const { flags: { name }, stored } = evidence, [{ answer: theirs }] = strangers;
   const names = joined(strangers.map((one) => one.name), "and");
+  // A member that was started without its data leads a cluster of one. That is no reason for the real one to stop.
+  const [stray] = strangers, listed = entryOf(stray, stored);
+  if (evidence.usesShorthand && theirs.members.length === 1 && listed !== undefined && hasServed(listed)) {
+    return mistake("strayFounder", SAY.strayFounder(stray.name, stray.peerUrls[0]!));
+  }
   const stops = theirs.clusterId === stored.clusterId && !hasMajority && areMajority(strangers);
   const found = (kind: string, flags: readonly string[], ...causes: Reason[]) =>
     mistake(kind, ...causes, ...unite(evidence, { strangers, hasMajority, stops, flags }));

@@ -1,8 +1,11 @@
 // Finds out whether a member is where its peers look for it. It dials its own peer URL for that, because flags
 // alone cannot tell a mistake from a forwarded port.
 
+import { FLOTILLA } from "../../base/command_name.ts";
 import { shellWord } from "../../base/shell_word.ts";
+import { addressOf, urlOf } from "../join/shorthand.ts";
 import { type Endpoint, isBindable, parseUrl } from "../urls.ts";
+import { joinCommand } from "../usage_hints.ts";
 import { explainTls } from "./certificates.ts";
 import {
   answerOf,
@@ -43,6 +46,24 @@ export function ownUrlFinding(evidence: Evidence): Finding | null {
   const listening = listenPeerUrls.map((one) => one.url).join();
   const bindable = shellWord(isBindable(endpoint) ? url : `${endpoint.scheme}://0.0.0.0:${endpoint.port}`);
   const isNew = isUnused(evidence);
+  if (evidence.usesShorthand && endpoint.scheme === "http" && !isClientPort) {
+    const cause = SAY.storedUrl(name, url, dataDir, listening), [clientUrl = ""] = flags.advertiseClientUrls;
+    if (hasMoved(evidence)) {
+      return mistake("storedUrl", cause, SAY.tellsMove(name, SAY.command(joinCommand(clientUrl))));
+    }
+    if (!advertisePeerUrls.includes(url)) {
+      const host = addressOf(urlOf(endpoint.host, endpoint.port - 1)).replace(/:2379$/, "");
+      const selector = dataDir === `${name}.etcd`
+        ? `--name ${shellWord(name)}`
+        : `--data-dir ${shellWord(dataDir)}`;
+      const command = SAY.command(`${FLOTILLA} member ${selector} --host ${shellWord(host)}`);
+      return mistake(
+        "listensElsewhere",
+        SAY.listensElsewhere(name, url, listening),
+        SAY.useHost(name, command),
+      );
+    }
+  }
   if (hasMoved(evidence)) {
     return mistake(
       "storedUrl",

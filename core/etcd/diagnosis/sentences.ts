@@ -2,6 +2,7 @@
 // copied.
 
 import { FLOTILLA } from "../../base/command_name.ts";
+import { singleLine } from "../../base/plain_text.ts";
 import { type Reason, reasonsOf } from "../../base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 
@@ -75,6 +76,8 @@ const LOG_SENTENCES = {
   removed: (name: string) => `${name} was removed from its cluster.`,
   addAgain: (dataDir: string, command: string) =>
     `To bring it back, rename ${dataDir}, and start it with the settings from: ${command}`,
+  joinAgain: (command: string) =>
+    `Its data is kept. To join as a new member, run this in the same folder: ${command}`,
   checkKeys: (name: string) => `No member answers, so ${name} may hold the last copy of some writes.`,
   maybeForced: (name: string) => `${name} may have been started with --force-new-cluster.`,
   dropForce: (name: string) =>
@@ -115,6 +118,12 @@ const LOG_SENTENCES = {
   keepData: (dataDir: string, contents: string) => `Keep ${dataDir}: it holds ${contents}.`,
   grow: (names: string, command: string) =>
     `Start any of ${names} that has data, to compare it. Add the others one by one: ${command}`,
+  stray: (name: string, urls: string, dataDir: string) =>
+    `Another cluster is calling ${name} from ${urls}. It misses a member at this address, but ${dataDir} belongs to a separate cluster.`,
+  leaveStray: () =>
+    "Unless you want two clusters, stop this member. The callers' terminals then say how to bring theirs back.",
+  strayFounder: (name: string, url: string) =>
+    `The member at ${url} does not have ${name}'s data: it has founded a cluster of its own, and does not count. It was probably started in another folder. Stop it, and this member will name the next step.`,
   askCaller: (dataDir: string, contents: string) =>
     `Keep ${dataDir}: it holds ${contents}. If the caller is Flotilla, its log compares the two sides and names the next step.`,
 
@@ -186,6 +195,9 @@ const LOG_SENTENCES = {
   moveUrl: (name: string, command: string) => `To move ${name}, run this while a majority is up: ${command}`,
   moveBack: (name: string, url: string) =>
     `To keep the old address, restart ${name} with --listen-peer-urls ${shellWord(url)}.`,
+  useHost: (name: string, command: string) => `Stop ${name}, and start it at that address: ${command}`,
+  tellsMove: (name: string, command: string) =>
+    `${name} will store its new address once it has a majority. Restart the other members, each in its own folder: ${command}`,
   orNewCluster: (dataDir: string) => `For a new cluster instead, rename ${dataDir}.`,
 };
 
@@ -226,10 +238,10 @@ export function inEnglish(sentences: readonly Reason[]): string {
   return sentences.map(({ text }) => text).join(" ");
 }
 
-/** For a terminal, which does not wrap an indented line: each command gets one. */
+/** For a terminal, which does not wrap an indented line: each command gets one, and no name can make one. */
 export function withCommandLines(sentence: Reason): string {
-  const last = sentence.values.at(-1);
+  const last = sentence.values.at(-1), line = (text: string) => singleLine(text).trim();
   return typeof last === "object" && last.kind === "command"
-    ? `${sentence.text.slice(0, -last.text.length).trimEnd()}\n  ${last.text}`
-    : sentence.text;
+    ? `${line(sentence.text.slice(0, -last.text.length))}\n  ${line(last.text)}`
+    : line(sentence.text);
 }

@@ -2,11 +2,12 @@
 
 import { FLOTILLA } from "../../base/command_name.ts";
 import { shortId } from "../../base/ids.ts";
+import { singleLine } from "../../base/plain_text.ts";
 import { refusal } from "../../base/refusal.ts";
 import { shellWord } from "../../base/shell_word.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { isLoopback } from "../setup/hosts.ts";
-import { nameOf, namesOf } from "../story.ts";
+import { listed, nameOf, namesOf } from "../story.ts";
 import { ctlCommand, joinCommand } from "../usage_hints.ts";
 import { addressOf, hostIn } from "./shorthand.ts";
 
@@ -21,15 +22,16 @@ const withHost = (url: string) =>
   `\n  ${FLOTILLA} member --host ${shellWord(addressOf(url).replace(/:2379$/, ""))}`;
 
 export const CANNOT_JOIN = {
-  nothingListens: (url: string) =>
+  /** @param flags for the printed command, each after a space. */
+  nothingListens: (url: string, flags: string) =>
     cannot(
       url,
       "nothing listens there",
       isLoopback(hostIn(url))
-        ? `name a running member, or start the first one:${
+        ? `name a running member, or start the first one, in its own folder if it has run before:${
           url.endsWith(":2379") ? `\n  ${FLOTILLA} member` : withHost(url)
-        }`
-        : `a member accepts other machines only with --host, so start it there with:${withHost(url)}`,
+        }${flags}`
+        : `a member accepts other machines only with --host, so start it there with:${withHost(url)}${flags}`,
     ),
   unresolved: (url: string) => cannot(url, "that name does not resolve", "check it, or use the IP address"),
   unreachable: (url: string) =>
@@ -38,12 +40,12 @@ export const CANNOT_JOIN = {
     cannot(
       url,
       "it accepts connections but does not answer, like a member that has no quorum",
-      "start the other members of its cluster first",
+      "start the other members of its cluster first: its terminal prints their commands",
     ),
   notEtcd: (url: string) =>
     cannot(url, "another program listens there", "give a member's client port, which is 2379 by default"),
-  peerPort: (url: string, clientUrl: string) =>
-    cannot(url, "that is a member's peer port", `use its client port:\n  ${joinCommand(clientUrl)}`),
+  peerPort: (url: string, clientUrl: string, flags: string) =>
+    cannot(url, "that is a member's peer port", `use its client port:\n  ${joinCommand(clientUrl)}${flags}`),
   peerPortClosed: (url: string, member: MemberInfo) =>
     cannot(
       url,
@@ -76,19 +78,23 @@ export const CANNOT_JOIN = {
       "its members cannot reach a loopback address on this machine",
       "omit --host and the URL flags",
     ),
-  noQuorum: (url: string, down: readonly MemberInfo[]) =>
+  noQuorum: (url: string, down: readonly MemberInfo[], startLines: readonly string[]) =>
     cannot(
       url,
       "the cluster has no quorum",
-      down.length > 0 ? `start ${namesOf(down)} first` : "its members' terminals say why",
+      down.length > 0
+        ? [`start ${namesOf(down)} first.`, ...startLines].join("\n")
+        : "its members' terminals say why",
     ),
-  voterDown: (url: string, member: MemberInfo) =>
+  voterDown: (url: string, member: MemberInfo, startLines: readonly string[]) =>
     cannot(
       url,
       `${nameOf(member)} does not answer at ${member.peerUrls.join()}`,
-      `start it, or open that port in its firewall. If it is gone for good, remove it:${
-        change(url, "remove", member)
-      }`,
+      [
+        "start it, or open that port in its firewall.",
+        ...startLines,
+        `If it is gone for good, remove it:${change(url, "remove", member)}`,
+      ].join("\n"),
     ),
   otherLearner: (url: string, learner: MemberInfo) =>
     cannot(
@@ -109,13 +115,14 @@ export const CANNOT_JOIN = {
       "another member already has this member's URLs",
       "choose other ports, or let --join pick them",
     ),
-  otherCluster: (url: string, dataDir: string) =>
+  /** @param all the directories in this folder that joined the old cluster. */
+  otherCluster: (url: string, dataDir: string, all: readonly string[]) =>
     cannot(
       url,
       `it is not the cluster that ${dataDir} joined, and that directory may hold the last copy of its keys`,
-      `to resume the old cluster, stop the member at ${
-        addressOf(url)
-      } first. To join the new one, move ${dataDir} to another folder`,
+      `to resume the old cluster, stop the member at ${addressOf(url)} first. To join the new one, move ${
+        singleLine(listed(all, "and"))
+      } to another folder`,
     ),
   failed: (url: string, error: string) => cannot(url, error, "check the members' terminals, then try again"),
 };

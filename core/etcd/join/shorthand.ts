@@ -9,7 +9,7 @@ import { visible } from "../stray_characters.ts";
 import { parseUrl, parseUrls } from "../urls.ts";
 
 export const CLIENT_PORT = 2379;
-const ADDRESS_COUNT_MAX = 16;
+export const ADDRESS_COUNT_MAX = 16;
 const ADDRESS_LENGTH_MAX = 300;
 
 export const URL_FLAGS = [

@@ -1,14 +1,17 @@
 // Gathers a running member's evidence, and logs its diagnosis. Members that are all connected send each other no
 // probes.
 
+import { shortId } from "#core/base/ids.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import { allAgree, diagnose, urlsToProbe } from "#core/etcd/diagnosis/diagnose.ts";
 import {
+  type Caller,
   type Evidence,
   type Finding,
   nameOrId,
   type PeerAnswer,
   urlsOf,
+  type Way,
 } from "#core/etcd/diagnosis/evidence.ts";
 import { formerMembers } from "#core/etcd/diagnosis/fork.ts";
 import { holdingsOf } from "#core/etcd/diagnosis/holdings.ts";
@@ -34,12 +37,24 @@ const STALLED_MS = 10_000;
 export const NEXT_STEP = "the diagnosis in its log names the next step";
 const LEADERLESS = ["waiting", "majorityLost", "noLeader", "noMembership"];
 
-type WatchedMember = Pick<ServedMember, "config" | "log" | "member" | "network" | "options"> & {
-  readonly isRestart: boolean;
-  readonly peers: PeerData;
-  readonly gate: HistoryGate;
-  readonly onEnded: (reason: Refusal) => void;
-};
+/** Who reads the diagnosis, and how that person starts members. */
+export interface Reader {
+  readonly isTerminal: boolean;
+  /** See `Evidence.usesShorthand`. */
+  readonly usesShorthand: boolean;
+  /** The commands that start these members, and where to run them. */
+  readonly startLines: (members: readonly MemberInfo[]) => readonly string[];
+}
+
+type WatchedMember =
+  & Pick<ServedMember, "config" | "log" | "member" | "network" | "options" | "tracesByDefault">
+  & {
+    readonly reader?: Reader | undefined;
+    readonly isRestart: boolean;
+    readonly peers: PeerData;
+    readonly gate: HistoryGate;
+    readonly onEnded: (reason: Refusal) => void;
+  };
 
 export class ClusterWatch {
   readonly #parts: WatchedMember;
@@ -53,6 +68,8 @@ export class ClusterWatch {
   #previous: readonly string[] = [];
   /** The kinds that were logged, and whose end was not. */
   readonly #reported = new Set<string>();
+  /** The texts that were logged, of problems that last. */
+  #told = new Set<string>();
   #hadLeader = false;
   /** Since when a majority has been up without a leader. */
   #electingSinceMs = this.#startMs;
@@ -104,7 +121,7 @@ export class ClusterWatch {
   async #gather(probes: "nothing" | "suspects" | "keys"): Promise<Evidence> {
     const { config: flags, member, network, options: { id, clusterId }, isRestart, peers, gate } =
       this.#parts;
-    const members = this.#members(), callers = network.callers.recent;
+    const members = this.#members(), callers = this.#callers();
     const linked = new Map<string, PeerAnswer>(), trusted = new Set<string>();
     // A link does not show whose history a peer has, so it stands in for a probe only while the cluster works.
     const trustsLinks = probes === "suspects" &&
@@ -137,9 +154,20 @@ export class ClusterWatch {
       leader: this.#leader(),
       isStalled: performance.now() - this.#hadMajorityAtMs > STALLED_MS,
       hearsLeader: members.some((peer) => network.hasLed(peer.id, flags.electionMs)),
+      usesShorthand: this.#parts.reader?.usesShorthand ?? false,
       isFull: member.database.hasAlarm,
       answers: new Map([...probed, ...linked, ...[...probed].filter(overridesLink)]),
     };
+  }
+
+  /** Bare members all found a cluster with the same ID. A leader knows its own members, so it can tell the others. */
+  #callers(): readonly Caller[] {
+    const { member, network, options: { id, clusterId }, tracesByDefault } = this.#parts;
+    for (const { id: caller, peerUrls } of tracesByDefault && member.leader === id ? network.unlisted : []) {
+      if (member.isRemoved(caller) || member.machine.members.get(caller) !== undefined) continue;
+      network.callers.add({ cluster: shortId(clusterId), peerUrls: peerUrls.join() });
+    }
+    return network.callers.recent;
   }
 
   #formerUrls(known: Pick<Evidence, "flags" | "stored">, isNeeded: boolean): string[] {
@@ -150,8 +178,8 @@ export class ClusterWatch {
 
   /** A joining member has only the list that it fetched, until the leader's log reaches it. */
   #members(): readonly MemberInfo[] {
-    const { member: { machine }, options: { id, bootstrap } } = this.#parts;
-    return machine.members.get(id) === undefined ? bootstrap.members : machine.members.list();
+    const { member, options: { id, bootstrap } } = this.#parts, { members } = member.machine;
+    return members.get(id) === undefined && !member.isRemoved(id) ? bootstrap.members : members.list();
   }
 
   #leader(): Evidence["leader"] {
@@ -204,9 +232,14 @@ export class ClusterWatch {
       if (isEarly || !previous.includes(problems[at]!) || !this.#reminders.isDue(problems[at]!, nowMs)) {
         continue;
       }
+      // While the cluster works, a reminder would only push the story off the screen.
+      const isMinor = this.#parts.reader?.isTerminal && evidence.leader === "known" && isOutage(finding);
+      if (isMinor && this.#told.has(problems[at]!)) continue;
       this.#log("warn", finding);
+      this.#told.add(problems[at]!);
       this.#reported.add(finding.kind);
     }
+    this.#told = this.#told.intersection(new Set([...previous, ...problems]));
     this.#reminders.keepOnly([...previous, ...problems]);
     if (member.leader !== null && !lacksMajority) this.#reportEnd(evidence, findings.length === 0);
     this.#watchesFormer = findings.some(({ isMistake, kind }) => isMistake || kind === "fork");
@@ -218,10 +251,20 @@ export class ClusterWatch {
   #log(level: "warn" | "error", finding: Finding): void {
     const { sentences, ways } = finding;
     // On a terminal, each way begins a paragraph.
-    const text = sentences.map((one) =>
-      (ways.some((way) => way.sentences[0] === one) ? "\n" : " ") + withCommandLines(one)
-    );
+    const text = sentences.map((one) => {
+      const lines = ways.filter((way) => way.sentences.at(-1) === one).flatMap((way) =>
+        this.#startLines(way)
+      );
+      return (ways.some((way) => way.sentences[0] === one) ? "\n" : " ") +
+        [withCommandLines(one), ...lines].join("\n").replace(/\n(?! )/, " ");
+    });
     this.#parts.log[level]("diagnosis", text.join("").trimStart(), fieldsOf(finding));
+  }
+
+  #startLines({ steps }: Way): readonly string[] {
+    const names = steps.flatMap((step) => step.kind === "start" ? step.names : []);
+    const members = this.#members().filter((member) => names.includes(nameOrId(member)));
+    return members.length === 0 ? [] : this.#parts.reader?.startLines(members) ?? [];
   }
 
   #reportEnd(evidence: Evidence, isHealthy: boolean): void {
@@ -239,6 +282,10 @@ export class ClusterWatch {
     this.#reported.clear();
     say("healthy", SAY.agrees(name, contentsOf(evidence.holdings)).text);
   }
+}
+
+function isOutage({ kind }: Finding): boolean {
+  return ["notStarted", "silent", "unreachable"].includes(kind);
 }
 
 function fieldsOf({ kind, isMistake, sentences, ways }: Finding) {

@@ -2,7 +2,7 @@
 // rule is in core/etcd/diagnosis/comparison.ts. A peer that cannot be asked is admitted, as etcd admits every peer.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { admits, isDoubtful } from "#core/etcd/diagnosis/comparison.ts";
+import { admits, isBlank, isDoubtful } from "#core/etcd/diagnosis/comparison.ts";
 import { answerOf, hasServed, urlsOf } from "#core/etcd/diagnosis/evidence.ts";
 import { holdingsOf, isEmpty } from "#core/etcd/diagnosis/holdings.ts";
 import type { Network } from "#core/member/ports.ts";
@@ -19,7 +19,9 @@ interface Check {
   readonly connection: number;
   /** "absent": it did not answer, and has sent nothing. */
   verdict: "pending" | "admitted" | "refused" | "absent";
-  /** For a refused peer. */
+  /** It answered with a member list that lacks this member, or with no data at all. */
+  isStranger: boolean;
+  /** For a refused peer, or a stranger. */
   recheckAtMs: number;
   readonly held: { readonly onVerdict: (isAdmitted: boolean) => void; readonly isIncoming: boolean }[];
 }
@@ -65,21 +67,42 @@ export class HistoryGate {
     return this.#checks.get(peer)?.verdict === "refused";
   }
 
+  /** Whether the peer counts towards the quorum. Followers send each other nothing, so this may start the check. */
+  vouchesFor(peer: MemberId): boolean {
+    const check = this.#checkOf(peer, false);
+    if (check === null) return false;
+    if (check.isStranger && this.#parts.nowMs() > check.recheckAtMs) void this.#check(peer, check, true);
+    return !check.isStranger && (check.verdict === "admitted" || check.verdict === "absent");
+  }
+
   #pass(peer: MemberId, isIncoming: boolean, onVerdict: (isAdmitted: boolean) => void): void {
+    const check = this.#checkOf(peer, isIncoming);
+    if (check === null) return onVerdict(true);
+    if (check.verdict === "pending" && check.held.length < HELD_COUNT_MAX) {
+      check.held.push({ onVerdict, isIncoming });
+    } else onVerdict(check.verdict === "admitted" || check.verdict === "absent");
+  }
+
+  /** Starts a check if one is due. Null without a link. */
+  #checkOf(peer: MemberId, isIncoming: boolean): Check | null {
     const connection = this.#parts.network.connectionOf(peer);
-    if (connection === null) return onVerdict(true);
+    if (connection === null) return null;
     let check = this.#checks.get(peer);
     const isOutdated = check?.connection !== connection || (check.verdict === "absent" && isIncoming);
     if (check === undefined || isOutdated) {
-      check = { connection, verdict: "pending", recheckAtMs: Infinity, held: check?.held.splice(0) ?? [] };
+      check = {
+        connection,
+        verdict: "pending",
+        isStranger: false,
+        recheckAtMs: Infinity,
+        held: check?.held.splice(0) ?? [],
+      };
       this.#checks.set(peer, check);
       void this.#check(peer, check, isIncoming);
     } else if (check.verdict === "refused" && this.#parts.nowMs() > check.recheckAtMs) {
       void this.#check(peer, check, isIncoming);
     }
-    if (check.verdict === "pending" && check.held.length < HELD_COUNT_MAX) {
-      check.held.push({ onVerdict, isIncoming });
-    } else onVerdict(check.verdict === "admitted" || check.verdict === "absent");
+    return check;
   }
 
   #hasHistory(): boolean {
@@ -116,6 +139,8 @@ export class HistoryGate {
       const earlier = this.#checks.get(other.id);
       if (earlier?.verdict === "admitted") this.#decide(earlier, "refused");
     }
+    check.isStranger = answer !== undefined &&
+      (isBlank(answer.holdings) || !answer.members.some((one) => one.id === member.id));
     if (answer) this.#decide(check, admits(evidence, peer) ? "admitted" : "refused");
     else if (check.verdict === "refused") this.#decide(check, "refused");
     else this.#decide(check, hasSent || !isChecked ? "admitted" : "absent");

@@ -5,8 +5,17 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
 import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
-import { expanded, hostIn, pinsMember, portIn, shareUrl, urlFlagsFor } from "#core/etcd/join/shorthand.ts";
+import {
+  expanded,
+  hostArguments,
+  hostIn,
+  pinsMember,
+  portIn,
+  shareUrl,
+  urlFlagsFor,
+} from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
+import { closingFlags } from "#core/etcd/usage_hints.ts";
 import { ApiClient, isClusterError } from "../admin/api_client.ts";
 import { ClusterAdmin, infoOf } from "../admin/cluster_admin.ts";
 import type { Join, Joiner } from "./join.ts";
@@ -34,7 +43,8 @@ interface Attempt extends Join {
  * @throws ClusterError, and the file system's errors.
  */
 export async function addLearner(join: Join): Promise<Joiner | Refusal | null> {
-  const url = await findContact(join.shorthand.join);
+  const config = join.parse(hostArguments(join.shorthand));
+  const url = await findContact(join.shorthand.join, config.kind === "config" ? closingFlags(config) : "");
   if (typeof url !== "string") return url;
   const admin = new ClusterAdmin(new ApiClient([url], { timeoutMs: CALL_MS_MAX }));
   try {

@@ -33,11 +33,6 @@ export class JoinedDir {
     this.path = path;
   }
 
-  static inCurrentFolder(): JoinedDir[] {
-    return [...Deno.readDirSync(".")].map(({ name }) => name).filter((name) => name.endsWith(JOINED_SUFFIX))
-      .sort().map((name) => new JoinedDir(name));
-  }
-
   get hasMember(): boolean {
     return exists(`${this.path}/member`) || exists(`${this.path}/proxy`);
   }

@@ -5,6 +5,7 @@ import { type Refusal, refusal } from "#core/base/refusal.ts";
 import type { MemberConfig } from "#core/etcd/flags.ts";
 import { shareUrl } from "#core/etcd/join/shorthand.ts";
 import { isLoopback, isWildcardHost } from "#core/etcd/setup/hosts.ts";
+import { shownName } from "#core/etcd/story.ts";
 import { shortId } from "#core/base/ids.ts";
 import type { Tell } from "../narration.ts";
 import { closeServer, listenOn } from "../net/listen.ts";
@@ -64,7 +65,7 @@ export async function announceAddress(
   const { kind } = await request({ kind: "memberUpdate", member: member.id, peerUrls });
   tell(
     kind === "ok"
-      ? `${name} has moved from ${listed.peerUrls.join()}. With etcd, you would run:`
+      ? `${shownName(name)} has moved from ${listed.peerUrls.join()}. With etcd, you would run:`
       : `The cluster still lists ${name} at ${listed.peerUrls.join()}. Start it again to retry this:`,
     `  etcdctl member update ${shortId(member.id)} --peer-urls=${peerUrls.join()}`,
   );

@@ -13,13 +13,16 @@ import {
   URL_FLAGS,
   urlFlagsFor,
 } from "#core/etcd/join/shorthand.ts";
+import { shownName } from "#core/etcd/story.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { ApiClient } from "../admin/api_client.ts";
 import { ClusterAdmin, printedId } from "../admin/cluster_admin.ts";
 import { askPeer } from "../peer/ask_peer.ts";
+import { membersInFolder } from "../restart/folder.ts";
 import type { Join, Joiner } from "./join.ts";
 import { JoinedDir, type JoinRecord } from "./joined_dir.ts";
 import { refusalOfHost } from "./own_address.ts";
+import { findContact } from "./survey.ts";
 
 /** A member that waits for a quorum does not answer, and may be waiting for this one. */
 const ANSWER_MS_MAX = 2_000;
@@ -30,12 +33,12 @@ export async function resume(join: Join): Promise<Joiner | Refusal | null> {
   const { shorthand } = join, dataDir = shorthand.given.get("data-dir");
   const admin = new ClusterAdmin(new ApiClient(shorthand.join, { timeoutMs: ANSWER_MS_MAX }));
   try {
-    for (const dir of dataDir ? [new JoinedDir(dataDir)] : JoinedDir.inCurrentFolder()) {
+    for await (const dir of dataDir ? [new JoinedDir(dataDir)] : meantDirs(shorthand)) {
       // Locking another member's directory, even briefly, would hide it from its own command.
       const found = dir.read();
       if (found === null) continue;
       if ("kind" in found) return found;
-      if (!(dataDir || await isMeant(found, shorthand, admin)) || !dir.lock()) continue;
+      if (!dir.lock()) continue;
       const record = dir.read();
       if (record !== null && !("kind" in record)) {
         const resumed = await resumeFrom(dir, { record, members: await currentMembers(admin), admin }, join);
@@ -49,10 +52,36 @@ export async function resume(join: Join): Promise<Joiner | Refusal | null> {
   }
 }
 
-async function isMeant(record: JoinRecord, shorthand: Shorthand, admin: ClusterAdmin): Promise<boolean> {
-  if (!(pinsMember(shorthand) ? fitsFlags(record, shorthand) : !record.isPinned)) return false;
-  return shareUrl(record.cluster, shorthand.join) ||
-    (await admin.list().catch(() => [])).some(({ id }) => id === record.added?.id);
+/** The directories in this folder that the command may mean, the likeliest first. */
+async function* meantDirs(shorthand: Shorthand): AsyncGenerator<JoinedDir> {
+  const others: { readonly dir: JoinedDir; readonly record: JoinRecord }[] = [];
+  for (const dir of joinedDirs()) {
+    const record = dir.read();
+    if (record === null) continue;
+    if ("kind" in record) yield dir;
+    else if (pinsMember(shorthand) && !fitsFlags(record, shorthand)) continue;
+    else if (shareUrl(record.cluster, shorthand.join) && (pinsMember(shorthand) || !record.isPinned)) {
+      yield dir;
+    } else others.push({ dir, record });
+  }
+  if (others.length === 0) return;
+  // The address may be a new one of a member that waits for these. No other member can be added there anyway.
+  const listed = await listedAt(shorthand.join) ??
+    (typeof await findContact(shorthand.join) === "string" ? await listedAt(shorthand.join) ?? [] : null);
+  for (const { dir, record } of others) {
+    if (listed?.some(({ id }) => id === record.added?.id) ?? dir.hasMember) yield dir;
+  }
+}
+
+function joinedDirs(): JoinedDir[] {
+  return membersInFolder().filter(({ cluster, damage }) => cluster !== null || damage !== null)
+    .map(({ dataDir }) => new JoinedDir(dataDir));
+}
+
+/** The member list at these client URLs; null without an answer. */
+export async function listedAt(urls: readonly string[]): Promise<readonly MemberInfo[] | null> {
+  const admin = new ClusterAdmin(new ApiClient(urls, { timeoutMs: ANSWER_MS_MAX }));
+  return await admin.list().catch(() => null).finally(() => admin.close());
 }
 
 /** Null unless a quorum confirms the list. */
@@ -106,10 +135,18 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
   }
   if (members !== null && own === undefined) {
     if (!await wasRemoved(added.id, members, admin)) {
-      return CANNOT_JOIN.otherCluster(shorthand.join[0]!, dir.path);
+      const old = joinedDirs().filter((one) => {
+        const other = one.read();
+        return other !== null && "name" in other && shareUrl(other.cluster, record.cluster) &&
+          !members.some(({ id }) => id === other.added?.id);
+      });
+      const all = new Set([dir, ...old].map(({ path }) => path));
+      return CANNOT_JOIN.otherCluster(shorthand.join[0]!, dir.path, [...all]);
     }
     tell(
-      `${name} was removed from the cluster, so it joins anew. Its old data is in ${dir.setAside(added.id)}.`,
+      `${shownName(name)} was removed from the cluster, so it joins anew. Its old data is in ${
+        dir.setAside(added.id)
+      }.`,
     );
     return null;
   }
@@ -119,7 +156,6 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
   const cluster = [...new Set([...record.cluster, ...(own ? shorthand.join : []), ...known])];
   const updated = { ...record, urls, cluster, added };
   if (JSON.stringify(updated) !== JSON.stringify(record)) dir.write(updated);
-  tell(`Resuming ${name} from ${dir.path}.`);
   return { kind: "joiner", dir, record: updated, isNew: false };
 }
 

@@ -3,8 +3,12 @@
 import { shortId } from "#core/base/ids.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import { shellWord } from "#core/base/shell_word.ts";
+import { argumentsOf, flagsToKeep, type FlagValues } from "#core/etcd/join/remembered.ts";
 import { addressOf, hostArguments } from "#core/etcd/join/shorthand.ts";
+import { shownName } from "#core/etcd/story.ts";
 import { ClusterError } from "../admin/api_client.ts";
+import { memberIn, membersInFolder } from "../restart/folder.ts";
+import { resumingLine } from "../restart/hints.ts";
 import type { RunningMember } from "../running_member.ts";
 import { addLearner } from "./add_learner.ts";
 import { etcdArguments, type Join, type Joiner } from "./join.ts";
@@ -13,7 +17,8 @@ import { promote, withdraw } from "./promotion.ts";
 import { resume } from "./resume.ts";
 import { refusalOfCall } from "./survey.ts";
 
-type Start = (args: readonly string[]) => Promise<RunningMember | Refusal>;
+/** @param kept the remembered flags among the arguments. */
+type Start = (args: readonly string[], kept?: FlagValues) => Promise<RunningMember | Refusal>;
 
 /** @returns a member that is `serving` once it is a voter; null after an early Ctrl-C. */
 export async function startByShorthand(join: Join, start: Start): Promise<RunningMember | Refusal | null> {
@@ -27,19 +32,27 @@ export async function startByShorthand(join: Join, start: Start): Promise<Runnin
     tell("With etcd, you would run:", ...etcdCommand(hostArguments(shorthand)));
   }
   const { local, config } = started;
-  if (shorthand.host === null || local === undefined) return started;
+  if (local === undefined) return started;
+  if (shorthand.host === null && memberIn(config.dataDir)?.start?.flags.host === undefined) return started;
   return { ...started, serving: started.serving.then(() => announceAddress(local, config, tell)) };
 }
 
 async function startJoining(join: Join, start: Start): Promise<RunningMember | Refusal | null> {
+  // A member that was removed joins anew, and its record is set aside with its data.
+  const earlier = [...membersInFolder(), memberIn(join.shorthand.given.get("data-dir") ?? "") ?? []].flat();
   const joiner = await findOrAdd(join);
   if (joiner?.kind !== "joiner") return joiner;
   const { shorthand, tell } = join, { dir, record: { name, urls, added: { id } } } = joiner;
-  const args = etcdArguments(shorthand, joiner);
+  const { flags = {} } = earlier.find((one) => one.dataDir === dir.path && one.cluster !== null)?.start ?? {};
+  const kept = flagsToKeep(flags, Object.fromEntries(shorthand.given));
+  const args = [...etcdArguments(shorthand, joiner), ...argumentsOf(kept)];
+  if (!joiner.isNew) tell(resumingLine({ name, dataDir: dir.path }, kept));
   if (joiner.isNew) {
     const etcdctl = `  etcdctl --endpoints=${shellWord(shorthand.join.map(addressOf).join())} member`;
     tell(
-      `${name} joins as a learner, catches up, and then becomes a voter. With etcd, you would run:`,
+      `${
+        shownName(name)
+      } joins as a learner, catches up, and then becomes a voter. With etcd, you would run:`,
       `${etcdctl} add ${shellWord(name)} --learner --peer-urls=${
         shellWord(urls["initial-advertise-peer-urls"])
       }`,
@@ -50,11 +63,14 @@ async function startJoining(join: Join, start: Start): Promise<RunningMember | R
   const end = async (isLearner: boolean, stop = async () => {}) => {
     const outcome = isLearner ? await withdraw(joiner) : "kept";
     await stop();
-    if (outcome === "kept") return tell(`To start ${name} again, run the same command in this folder.`);
+    if (outcome === "kept") return;
     dir.discard();
     tell(`The join is cancelled, and the learner ${name} is removed.`);
   };
-  const started = await start(args);
+  const started = await start(args, {
+    ...kept,
+    ...(flags.host !== undefined && !joiner.isNew && { host: flags.host }),
+  });
   if (started.kind === "refused") {
     if (joiner.isNew) await end(true);
     return started;

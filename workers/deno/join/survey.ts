@@ -14,28 +14,32 @@ import type { ClusterAdmin } from "../admin/cluster_admin.ts";
 import { probe } from "../diagnosis/probe.ts";
 import { dial } from "../net/dial.ts";
 import { askPeer } from "../peer/ask_peer.ts";
+import { startLines } from "../restart/hints.ts";
 
 const ANSWER_MS_MAX = 4_000;
 /** The first member may have been started at the same moment. */
 const START_MS_MAX = 3_000;
 const RETRY_MS = 100;
 
-/** The client URL of the first of these addresses at which a member answers. */
-export async function findContact(urls: readonly string[]): Promise<string | Refusal> {
+/**
+ * The client URL of the first of these addresses at which a member answers.
+ * @param flags those that a corrected command must keep.
+ */
+export async function findContact(urls: readonly string[], flags = ""): Promise<string | Refusal> {
   for (const untilMs = performance.now() + START_MS_MAX;; await pause(RETRY_MS)) {
     const problems: Refusal[] = [];
     for (const url of urls) {
-      const contact = await contactAt(url);
+      const contact = await contactAt(url, flags);
       if (typeof contact === "string") return contact;
       if (contact !== null) problems.push(contact);
     }
     if (problems.length > 0) return problems[0]!;
-    if (performance.now() > untilMs) return CANNOT_JOIN.nothingListens(urls[0]!);
+    if (performance.now() > untilMs) return CANNOT_JOIN.nothingListens(urls[0]!, flags);
   }
 }
 
 /** Null if no member has started there yet. */
-async function contactAt(url: string): Promise<string | Refusal | null> {
+async function contactAt(url: string, flags: string): Promise<string | Refusal | null> {
   if (url.startsWith("https:")) return CANNOT_JOIN.tls(url);
   const answer = await probe(url, { tls: null, peerUrls: [] }, { msMax: ANSWER_MS_MAX });
   switch (answer.kind) {
@@ -43,7 +47,11 @@ async function contactAt(url: string): Promise<string | Refusal | null> {
       return url;
     case "member": {
       const owner = answer.members.find(({ peerUrls }) => peerUrls.map(portIn).includes(portIn(url)));
-      return CANNOT_JOIN.peerPort(url, urlOf(hostIn(url), portIn(owner?.clientUrls[0] ?? "") || CLIENT_PORT));
+      return CANNOT_JOIN.peerPort(
+        url,
+        urlOf(hostIn(url), portIn(owner?.clientUrls[0] ?? "") || CLIENT_PORT),
+        flags,
+      );
     }
     case "refused":
     case "starting":
@@ -80,11 +88,11 @@ export async function survey(admin: ClusterAdmin, url: string): Promise<Survey |
   const programs = await Promise.all(voters.map(({ peerUrls }) => programAt(peerUrls)));
   if (programs.includes("etcd")) return CANNOT_JOIN.etcd(url);
   const down = voters.filter((_, at) => programs[at] !== "flotilla");
-  if (!await admin.hasQuorum()) return CANNOT_JOIN.noQuorum(url, down);
+  if (!await admin.hasQuorum()) return CANNOT_JOIN.noQuorum(url, down, startLines(down, url));
   if (voters.length - down.length < majorityOf(voters.length)) {
     return CANNOT_JOIN.peerPortClosed(url, down[0]!);
   }
-  if (down.length > 0) return CANNOT_JOIN.voterDown(url, down[0]!);
+  if (down.length > 0) return CANNOT_JOIN.voterDown(url, down[0]!, startLines(down.slice(0, 1), url));
   const far = voters.flatMap(({ peerUrls }) => peerUrls).filter((one) => !isLoopback(hostIn(one)));
   const routes = (await Promise.all(far.map(routeTo))).filter((route) => route !== null);
   const remote = routes.find((route) => route.isRemote);

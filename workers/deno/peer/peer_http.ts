@@ -73,6 +73,8 @@ export class PeerHttp implements Network {
   readonly #sockets = new Set<net.Socket>();
   readonly #links = new Map<MemberId, PeerLink>();
   #peers: ReadonlySet<MemberId> = new Set();
+  /** The outdated URLs of redirected peers. */
+  readonly #formerUrls = new Map<MemberId, string>();
   readonly #appendStreams = new Set<http.ServerResponse>();
   readonly #tls: TlsSides | null;
   readonly #entriesEveryMs: number;
@@ -216,9 +218,25 @@ export class PeerHttp implements Network {
     });
     for (const member of members) {
       const link = this.#links.get(member.id);
+      if (this.#formerUrls.get(member.id) === member.peerUrls.join()) continue;
+      this.#formerUrls.delete(member.id);
       if (link) link.setUrls(member.peerUrls);
       else this.#links.set(member.id, this.#connect(member));
     }
+  }
+
+  /** Dials an unreachable peer at other URLs, until the member list has new ones for it. */
+  redirect(peer: MemberId, urls: readonly string[]): void {
+    const link = this.#links.get(peer);
+    if (link === undefined || link.state === "up" || link.urls.join() === urls.join()) return;
+    if (!this.#formerUrls.has(peer)) this.#formerUrls.set(peer, link.urls.join());
+    link.setUrls(urls);
+  }
+
+  /** The peers that have dialled this member with its cluster's ID, although its list lacks them. */
+  get unlisted(): readonly MemberAddress[] {
+    return [...this.#links.values()].filter(({ peer, connected }) => connected && !this.#peers.has(peer))
+      .map(({ peer, urls }) => ({ id: peer, peerUrls: urls }));
   }
 
   close(): void {

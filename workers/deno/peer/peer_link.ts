@@ -167,6 +167,10 @@ export class PeerLink {
     return this.#outgoing !== null;
   }
 
+  get urls(): readonly string[] {
+    return this.#urls;
+  }
+
   /** The URL to try now; "" when the peer has none. */
   get #url(): string {
     return this.#urls[this.#urlAt % this.#urls.length] ?? "";

@@ -13,7 +13,7 @@ export function noQuorumHint(endpoint: string): string {
 export async function explainSilence(url: string, options: tls.ConnectionOptions): Promise<string> {
   const unreachable = await dialError(url, null);
   if (unreachable?.code === "ECONNREFUSED") {
-    return `Nothing listens at ${url}. Name a running member with --endpoints, or start one: ${FLOTILLA} member`;
+    return `Nothing listens at ${url}. Name a running member with --endpoints, or start one, in its own folder if it has run before: ${FLOTILLA} member`;
   }
   if (unreachable !== null) return `Cannot connect to ${url}: ${unreachable.message}.`;
   const isSecure = url.startsWith("https:");

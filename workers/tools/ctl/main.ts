@@ -65,6 +65,8 @@ function executorOf(call: CtlCall): Executor {
         return await saveSnapshot(client(), step);
       case "snapshotFigures":
         return readSnapshotFigures(step.file);
+      case "restoreSnapshot":
+        return await (await import("../snapshot/restore.ts")).restore(step.args);
       default:
         return violated(`etcdctl has no ${step.kind} step`);
     }

@@ -1,7 +1,7 @@
 // The terminal: its lines, its input and the running command. The commands are defined in core; this class
 // carries out their steps on the cluster of this page.
 
-import { assert } from "#core/base/assert.ts";
+import { assert, violated } from "#core/base/assert.ts";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { ClientRequest } from "#core/member/io.ts";
@@ -233,6 +233,8 @@ export class Terminal extends LineInput {
         return await this.#process(step.verb, step.name);
       case "keepSnapshot":
         return await this.#keepSnapshot(step.endpoint, step.file);
+      case "restoreSnapshot":
+        return violated("a page has no data directories");
       case "snapshotFigures":
         return await this.#snapshotFigures(step.file);
       case "watch":

@@ -1,0 +1,103 @@
+// Decides which of the folder's members a command means, and completes the command from what that member remembers.
+
+import { type Refusal, refusal } from "#core/base/refusal.ts";
+import {
+  argumentsOf,
+  flagsOf,
+  flagsToKeep,
+  type FlagValues,
+  hasClusterFlags,
+  without,
+} from "#core/etcd/join/remembered.ts";
+import { ADDRESS_COUNT_MAX, pinsMember, shareUrl, type Shorthand } from "#core/etcd/join/shorthand.ts";
+import { shownName } from "#core/etcd/story.ts";
+import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
+import { resumeLines, resumingLine, startOverLine } from "./hints.ts";
+
+export interface Command {
+  readonly args: readonly string[];
+  readonly env: ReadonlyMap<string, string>;
+  readonly shorthand: Shorthand | null;
+  /** A script that names no member means `default`, as with etcd. */
+  readonly isTerminal: boolean;
+}
+
+export interface Choice {
+  readonly kind: "choice";
+  readonly args: readonly string[];
+  /** For the user, before the start. */
+  readonly lines: readonly string[];
+}
+
+export async function chooseMember(command: Command): Promise<Choice | Refusal> {
+  const { args, env, shorthand } = command, given = flagsOf(args, env);
+  const joins = shorthand !== null && shorthand.join.length > 0;
+  const held = joins
+    ? await meantByJoin(given, shorthand)
+    : hasClusterFlags(given)
+    ? null
+    : meantByName(given, command);
+  if (held === null) return { kind: "choice", args, lines: [] };
+  if ("kind" in held) return held;
+  if (held.damage !== null) return held.damage;
+  const { name, dataDir, cluster, start } = held, own = flagsOf(args, new Map());
+  const selectors = { name: given.name ?? name, "data-dir": dataDir };
+  if (cluster !== null) {
+    if (!joins && !isStopped(held)) {
+      return refusal(`${shownName(name)} is already running`, "use its terminal, or stop it first");
+    }
+    // --join resumes it, and adds the remembered flags.
+    const join = cluster.slice(0, ADDRESS_COUNT_MAX).join();
+    return { kind: "choice", args: argumentsOf({ join, ...own, ...selectors }), lines: [] };
+  }
+  const kept = flagsToKeep(start?.flags ?? {}, given);
+  return {
+    kind: "choice",
+    args: argumentsOf({ ...kept, ...without(own, ["join"]), ...selectors }),
+    lines: isStopped(held) ? [resumingLine(held, kept)] : [],
+  };
+}
+
+function meantByName(given: FlagValues, { isTerminal, shorthand }: Command): HeldMember | Refusal | null {
+  if (given["data-dir"]) {
+    const held = memberIn(given["data-dir"]);
+    return held?.start || held?.cluster || held?.damage ? held : null;
+  }
+  const all = membersInFolder(), name = given.name ?? "default";
+  const usual = all.find(({ dataDir }) => dataDir === `${name}.etcd`) ?? null;
+  const named = all.filter((one) => one.name === name && (isKnown(one) || one.damage !== null));
+  if (!isTerminal && usual !== null && !usual.start?.isRemoved) return usual;
+  if ("name" in given) {
+    return named.length > 1
+      ? choices(named)
+      : named[0] ?? usual ?? all.find((one) => one.name === name) ?? null;
+  }
+  const isOwnChoice = !isTerminal || "force-new-cluster" in given || Boolean(shorthand?.host?.port);
+  if (isOwnChoice || (usual !== null && named.includes(usual) && isStopped(usual))) return usual;
+  const stopped = all.filter((one) => isKnown(one) && isStopped(one));
+  return stopped.length > 1 ? choices(stopped) : stopped[0] ?? usual;
+}
+
+function choices(members: readonly HeldMember[]): Refusal {
+  return refusal(
+    `this folder holds ${members.length} members that this command could start`,
+    [...resumeLines(members), startOverLine()].join("\n"),
+  );
+}
+
+/** Null leaves the choice to --join, which knows only the members that it has added. */
+async function meantByJoin(given: FlagValues, shorthand: Shorthand): Promise<HeldMember | null> {
+  const all = given["data-dir"] ? [memberIn(given["data-dir"]) ?? []].flat() : membersInFolder();
+  const named = all.filter((one) => one.name === (given.name ?? one.name));
+  const joined = named.filter(({ cluster }) => cluster !== null);
+  if ("name" in given ? joined.length > 0 : pinsMember(shorthand) || joined.some(isStopped)) return null;
+  const founders = named.filter((one) => one.cluster === null && isKnown(one) && isStopped(one));
+  if (founders.length === 0 || hasClusterFlags(given)) return null;
+  const listed = await (await import("../join/resume.ts")).listedAt(shorthand.join);
+  // A first try on this machine may have left a member named default that has nothing to do with that cluster.
+  return founders.find(({ name, start }) =>
+    "name" in given
+      ? listed?.some((one) => one.name === name) ?? true
+      : listed?.some((one) => one.name === name && shareUrl(one.peerUrls, start?.peerUrls ?? []))
+  ) ?? null;
+}

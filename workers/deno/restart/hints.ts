@@ -1,0 +1,112 @@
+// Says how to resume a member: the exact command, and the folder in which to run it. A line that starts with two
+// spaces is a command.
+
+import { dirname, resolve } from "node:path";
+import { FLOTILLA } from "#core/base/command_name.ts";
+import { singleLine } from "#core/base/plain_text.ts";
+import { shellWord } from "#core/base/shell_word.ts";
+import { argumentsOf, type FlagValues } from "#core/etcd/join/remembered.ts";
+import { hostIn } from "#core/etcd/join/shorthand.ts";
+import { isLoopback } from "#core/etcd/setup/hosts.ts";
+import { listed, shownName } from "#core/etcd/story.ts";
+import { joinCommand } from "#core/etcd/usage_hints.ts";
+import type { MemberInfo } from "#core/member/io.ts";
+import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
+
+export function resumingLine(
+  { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
+  kept: FlagValues,
+): string {
+  const flags = argumentsOf(kept).map(shellWord).join(" ");
+  return singleLine(`Resuming ${shownName(name)} from ${dataDir}${flags && `, with ${flags} as before`}.`);
+}
+
+/** For members in this folder. */
+export function resumeLines(members: readonly HeldMember[], clientUrl?: string): string[] {
+  if (members.length === 0) return [];
+  const names = listed(members.map(({ name }) => shownName(name)), "or");
+  return [
+    singleLine(`To start ${names} again, run ${members.length > 1 ? "its line" : "this"} in ${Deno.cwd()}:`),
+    ...members.map((member) => `  ${singleLine(resumeCommand(member, clientUrl))}`),
+  ];
+}
+
+function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: string): string {
+  const isInFolder = dirname(resolve(dataDir)) === Deno.cwd();
+  const isUnique = membersInFolder().filter((one) => one.name === name && isKnown(one)).length === 1;
+  // A name that ends in a line break does not fit on one line.
+  const selector = isInFolder && isUnique && !name.endsWith("\n")
+    ? dataDir === "default.etcd" && name === "default" ? "" : ` --name ${shellWord(name)}`
+    : ` --data-dir ${shellWord(dataDir)}`;
+  return (cluster === null ? `${FLOTILLA} member` : joinCommand(clientUrl ?? cluster[0]!)) + selector;
+}
+
+/**
+ * For the stopped members of a cluster, wherever they ran.
+ * @param clientUrl of a running member. Without it, there is a command only for members in this folder.
+ */
+export function startLines(members: readonly MemberInfo[], clientUrl?: string): string[] {
+  const held = membersInFolder().filter(isKnown), here: HeldMember[] = [], elsewhere: string[] = [];
+  for (const member of members.filter(({ clientUrls }) => clientUrls.length > 0)) {
+    const own = held.find((one) => holds(one, member)), host = hostIn(member.peerUrls[0] ?? "");
+    if (own !== undefined) here.push(own);
+    if (own !== undefined || clientUrl === undefined) continue;
+    const where = `the folder that holds its data${isLoopback(host) ? "" : `, on ${host}`}`;
+    // With --join, the command never founds a cluster, even in the wrong folder.
+    elsewhere.push(
+      singleLine(`To start ${shownName(member.name)} again, run this in ${where}:`),
+      singleLine(`  ${joinCommand(clientUrl)} --name ${shellWord(member.name)}`),
+    );
+  }
+  return [...resumeLines(here, clientUrl), ...elsewhere];
+}
+
+/** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray founder's. */
+function holds({ name, start, cluster }: HeldMember, member: MemberInfo): boolean {
+  if (name !== member.name) return false;
+  if (start === null) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
+  return start.peerUrls.some((url) => member.peerUrls.includes(url));
+}
+
+/** For a member that has stopped. */
+export function partingLines(dataDir: string): string[] {
+  const own = memberIn(dataDir);
+  return own?.start && isKnown(own) ? [...resumeLines([own]), startOverLine(dataDir)] : [];
+}
+
+export function startOverLine(ownDataDir?: string): string {
+  const dataDirs = membersInFolder().map(({ dataDir }) => dataDir);
+  if (ownDataDir && !dataDirs.some((one) => resolve(one) === resolve(ownDataDir))) dataDirs.push(ownDataDir);
+  return singleLine(
+    `To start over without the keys, stop all members and delete their data: here, ${
+      listed(dataDirs, "and")
+    }.`,
+  );
+}
+
+/**
+ * For a first start that founds a cluster. Null unless the folder holds a stopped member of another one.
+ * @param peerNames of the new cluster's other members.
+ */
+export function foundingWarning(
+  { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
+  peerNames: readonly string[],
+): string | null {
+  const stopped = membersInFolder().filter((one) =>
+    resolve(one.dataDir) !== resolve(dataDir) && !peerNames.includes(one.name) && !one.start?.isRemoved &&
+    isStopped(one)
+  );
+  if (stopped.length === 0) return null;
+  const unknown = stopped.filter((one) => !isKnown(one)).map((one) => shownName(one.name));
+  const dataDirs = listed(stopped.map((one) => one.dataDir), "and");
+  return [
+    singleLine(
+      `${shownName(name)} founds a new, empty cluster in ${dataDir}, beside the stopped ${dataDirs}. ` +
+        "If you meant to resume, stop it with Ctrl-C." +
+        (unknown.length === 0
+          ? ""
+          : ` Start ${listed(unknown, "or")} with the command that first started it.`),
+    ),
+    ...resumeLines(stopped.filter(isKnown)),
+  ].join("\n");
+}
