@@ -32,6 +32,10 @@ export interface LocalStatus extends ProcessStatus {
   readonly wiped: readonly string[];
   /** The members that were added by hand and have no relay: their names or, until they start, their IDs. */
   readonly unmanaged: readonly string[];
+  /** The members run in terminals of their own, and apply partitions and delays themselves. */
+  readonly isByHand?: boolean;
+  /** The client URLs that the user gave to `cluster view`. */
+  readonly endpoints?: readonly string[];
 }
 
 export type LocalCommand =
@@ -46,14 +50,11 @@ export function isMembershipChange(command: LocalCommand): command is LocalChang
 
 /** The actions that the page may ask for. */
 export const PROCESS_ACTIONS = ["crash", "restart", "pause", "resume"];
+/** The only actions on members that were started by hand. */
+export const LINK_ACTIONS = ["cut", "mend", "cutBoth", "mendBoth", "heal", "slowNetwork"];
 /** Actions that are unavailable for members started from a Procfile. */
 export const RELAY_ACTIONS = [
-  "cut",
-  "mend",
-  "cutBoth",
-  "mendBoth",
-  "heal",
-  "slowNetwork",
+  ...LINK_ACTIONS,
   "wipe",
   "add",
   "promote",

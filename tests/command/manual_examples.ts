@@ -24,6 +24,8 @@ interface Context {
 }
 
 const CLUSTER = "flotilla cluster start";
+const MEMBERS = ["flotilla member", ...Array(2).fill("flotilla member --join localhost:2379")];
+const START_OVER = "rm -r default.etcd *.joined.etcd";
 const LAB = `mkdir 6.5840 && cp -r '${pathOf("extras/graders/tests/go_lab/lab")}' 6.5840/src`;
 const KEPT = "http://127.0.0.1:4379";
 const KEPT_FLAGS =
@@ -40,11 +42,16 @@ const CONTEXTS: readonly Context[] = [
   { has: "wrangler", skip: "needs an account" },
   { has: "kube-apiserver", skip: "needs the reader's Kubernetes; see the Kubernetes soak test" },
   { has: "--measure 100s", isLong: true },
-  { has: "./flotilla cluster run", before: ["cd ../clone", `./${CLUSTER}`] },
-  { has: "./flotilla member", before: ["cd ../clone"], after: "rm -r default.etcd *.joined.etcd" },
+  {
+    has: "./flotilla cluster run",
+    before: ["cd ../clone", ...MEMBERS.map((line) => `./${line}`)],
+    after: START_OVER,
+  },
+  { has: "./flotilla member", before: ["cd ../clone"], after: START_OVER },
   { has: "./flotilla", before: ["cd ../clone"] },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
+  { has: "cluster run isolate leader", before: MEMBERS },
   { has: "cluster run add B", before: [`${CLUSTER} --sites 2+1`] },
   { has: "flotilla ctl endpoint status", before: [CLUSTER] },
   {

@@ -3,9 +3,11 @@ import { Prng } from "#core/base/prng.ts";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
 import { hostArguments, readClientUrls, readShorthand } from "#core/etcd/join/shorthand.ts";
+import { flagsToKeep, flagsToRemember } from "#core/etcd/join/remembered.ts";
 import { parseUrl } from "#core/etcd/urls.ts";
-import { reachOf } from "#core/etcd/usage_hints.ts";
+import { joinCommand, reachOf } from "#core/etcd/usage_hints.ts";
 import { parseRecord } from "#workers/deno/join/joined_dir.ts";
+import { parseStart } from "#workers/deno/restart/start_file.ts";
 
 function configOf(line: string, env = new Map<string, string>()) {
   const shorthand = readShorthand(line.split(" "), env);
@@ -93,4 +95,35 @@ Deno.test("format 1 of join.json opens whole, and a damaged or newer one does no
     }
   }
   for (let end = 0; end < json.trimEnd().length; end++) assert.equal(parseRecord(json.slice(0, end)), null);
+});
+
+Deno.test("format 1 of start.json opens whole, and a damaged or newer one does not open", () => {
+  const json = Deno.readTextFileSync(new URL("start_format_1.json", import.meta.url));
+  const { format, ...record } = JSON.parse(json);
+
+  assert.deepEqual(parseStart(json), record);
+  for (const field of ["format", ...Object.keys(record)]) {
+    for (const value of [2, undefined, null, [7], { cors: 7 }]) {
+      assert.equal(parseStart(JSON.stringify({ format, ...record, [field]: value })), null, field);
+    }
+  }
+});
+
+Deno.test("a member forgets the flags of one run, and a new flag replaces a remembered one", () => {
+  const once = { "force-new-cluster": "true", "discovery-password": "secret", "log-level": "debug" };
+  const lasting = { cors: "http://a", "listen-peer-urls": "http://b:1", "election-timeout": "500" };
+
+  assert.deepEqual(flagsToRemember({ ...once, ...lasting }), lasting);
+  assert.deepEqual(flagsToKeep(lasting, { host: "c", "election-timeout": "900" }), { cors: "http://a" });
+});
+
+Deno.test("a printed --join keeps the flags that close the member", () => {
+  const flags =
+    "--cors http://a --host-whitelist b,c --enable-grpc-gateway=false --experimental-flotilla-trace=false";
+
+  assert.equal(
+    joinCommand("http://d:1", configOf(`--host d ${flags}`)),
+    `flotilla member --join d:1 ${flags}`,
+  );
+  assert.equal(joinCommand("http://d:1", configOf("--host d --cors *")), "flotilla member --join d:1");
 });

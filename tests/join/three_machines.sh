@@ -17,6 +17,7 @@ start() {
   members[$1]=$!
 }
 stop() { kill "${members[$1]}"; wait "${members[$1]}"; }
+move() { nsenter --net="/proc/$(cat "m$1/pid")/ns/net" sh -c "ip address flush eth0; ip address add 10.9.0.$2/24 dev eth0"; }
 
 ip link add switch type bridge
 ip link set switch up
@@ -47,11 +48,33 @@ await m1/member.log "Quorum is 2 of 3"
 grep -h Anyone m?/member.log
 on 1 ctl member list
 
+# Each machine cuts off its own member, and no other machine may.
+on 2 cluster run isolate default || true
+nsenter --net="/proc/$(cat m2/pid)/ns/net" node -e \
+  'fetch("http://10.9.0.1:2379/flotilla/faults").then(async (one) => console.log(one.status, await one.text()))'
+on 1 cluster run isolate default
+await m1/member.log "counts only 1"
+on 1 ctl --command-timeout=1s put isolated yes || echo "the isolated member takes no write"
+until on 2 ctl --command-timeout=2s put majority yes; do [ $SECONDS -lt 150 ]; done
+on 1 cluster run heal
+echo "after healing: $(on 1 ctl --command-timeout=30s get majority --print-value-only)"
+
 # The third machine gets another address.
 stop 3
-nsenter --net="/proc/$(cat m3/pid)/ns/net" sh -c "ip address flush eth0; ip address add 10.9.0.4/24 dev eth0"
+move 3 4
 on 3 member --join 10.9.0.1 || true
 start 3 --join 10.9.0.1 --host 10.9.0.4
 await m3/member.log "has moved"
 stop 1
 echo "without the first: $(on 3 ctl --command-timeout=30s get hello --print-value-only)"
+
+# The next day, every machine has another address.
+stop 2
+stop 3
+for n in 1 2 3; do move $n 2$n; done
+start 1 --host 10.9.0.21
+await m1/member.log "member --join 10.9.0.21:2379"
+for n in 2 3; do start $n --join 10.9.0.21 --host 10.9.0.2$n; done
+for n in 1 2 3; do await m$n/member.log "has moved"; done
+stop 1
+echo "after the move: $(on 3 ctl --command-timeout=30s get hello --print-value-only)"

@@ -31,6 +31,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
   { file: "tests/command/install_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
+  { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/live_lessons_e2e_test.ts", args: ["--all"] },
   { file: "tests/player/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/player/walk_slow_test.ts", args: ["--all"] },

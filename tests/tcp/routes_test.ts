@@ -22,6 +22,7 @@ const EXPECTED: Record<keyof typeof TABLES, Record<string, string>> = {
       ) => [path, "GET@ HEAD@ OPTIONS@"]),
     ),
     "/flotilla/trace": "GET@ OPTIONS@",
+    "/flotilla/faults": "GET!@ POST!@ OPTIONS@",
   },
   metrics: { "/health": "GET HEAD", "/metrics": "GET HEAD", "/v3/kv/put": "" },
   peer: {

@@ -89,7 +89,8 @@ export function isDiskOpen(dataDir: string): boolean {
   if (!exists(path)) return false;
   const file = Deno.openSync(path);
   try {
-    return !file.tryLockSync(true);
+    // A shared lock, so that two such checks do not take each other for a member.
+    return !file.tryLockSync(false);
   } finally {
     file.close();
   }

@@ -20,12 +20,11 @@ import { exists } from "./files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./log.ts";
 import { startMember } from "./member_host.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { narrate, type Tell } from "./narration.ts";
+import { announceFaults, narrate, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
-import { memberIn } from "./restart/folder.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
-import { readStart, writeStart } from "./restart/start_file.ts";
+import { markStart, readStart, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
@@ -114,6 +113,7 @@ async function run(how: Run): Promise<number> {
   if (started.kind === "refused") return refuse(started);
   const ending = Promise.race([started.ended, interrupted ?? waitForSignal(log)]);
   if (shorthand !== null) tell(reachOf(started.config));
+  if (started.local !== undefined) announceFaults(started.local, tell);
   if (isNarrated) void welcome(started, tell, ending);
   if (contacts.length > 0) void (await import("./join/moved_peers.ts")).findMovedPeers(started, contacts);
   const reason = await ending, { dataDir } = started.config;
@@ -125,8 +125,7 @@ async function run(how: Run): Promise<number> {
   if (isLostLog(reason)) await started.explain?.("lostLog");
   const code = explainEnd(reason, log);
   if (reason.kind !== "removed") return code;
-  const record = memberIn(dataDir)?.start;
-  if (record) writeStart(dataDir, { ...record, isRemoved: true });
+  markStart(dataDir, "isRemoved");
   await started.explain?.("removed");
   return code;
 }
@@ -146,6 +145,7 @@ async function startAndRemember(
     tracesByDefault: !isStatic,
     reader: {
       ...{ isTerminal, usesShorthand },
+      onStray: () => markStart(dataDir, "isStray"),
       startLines: (members) =>
         usesShorthand || isTerminal ? startLines(members, usesShorthand ? clientUrls[0] : undefined) : [],
     },
@@ -154,7 +154,14 @@ async function startAndRemember(
   // A script or a service that lists the members also restarts them, and a file is its own record.
   const isRemembered = !("config-file" in flags) && (!isStatic || isTerminal || readStart(dataDir) !== null);
   if (started.local === undefined || !isRemembered) return started;
-  const record = { name, flags: flagsToRemember(flags), clientUrls, peerUrls, isRemoved: false };
+  const record = {
+    name,
+    flags: flagsToRemember(flags),
+    clientUrls,
+    peerUrls,
+    isRemoved: false,
+    isStray: false,
+  };
   const unsaved = writeStart(dataDir, record);
   if (unsaved !== null) log.warn("etcdmain", unsaved);
   const peerNames = config.initialCluster.split(",").map((entry) => entry.split("=")[0]!)

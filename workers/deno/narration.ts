@@ -1,6 +1,7 @@
 // Follows a running member, and prints its story (core/etcd/story.ts).
 
 import type { MemberId } from "#core/base/ids.ts";
+import { faultLines } from "#core/etcd/link_faults.ts";
 import { type ClusterState, storyLines } from "#core/etcd/story.ts";
 import { readHint } from "#core/etcd/usage_hints.ts";
 import type { LocalMember } from "./running_member.ts";
@@ -10,6 +11,11 @@ export type Tell = (...lines: string[]) => void;
 const CHECK_MS = 100;
 /** A link that is just being opened or replaced does not count as a failure. */
 const UNREACHABLE_CHECKS = 7;
+
+/** A member does this whether or not it tells the rest of its story. */
+export function announceFaults({ member, faults }: LocalMember, tell: Tell): void {
+  faults.onChange(() => tell(...faultLines(faults.present, member.id, member.machine.members.list())));
+}
 
 /**
  * Call this once the member serves clients, so that its replayed log is not told as news.

@@ -24,6 +24,7 @@ import { StepSchedule } from "./step_schedule.ts";
 import { afterIo, runCooperatively } from "./turns.ts";
 import type { Versions } from "./version.ts";
 import { printedEvent } from "#core/member/trace_text.ts";
+import type { InjectedFaults } from "./peer/injected_faults.ts";
 import { ReadPace } from "./peer/read_pace.ts";
 
 const SAVE_MS_MAX = 2_000;
@@ -49,6 +50,7 @@ export interface LocalMember {
   readonly member: ServedMember["member"];
   /** Whether the peer is connected, and holds this cluster's data. */
   readonly reaches: (peer: MemberId) => boolean;
+  readonly faults: Pick<InjectedFaults, "present" | "onChange">;
   /** See `PeerHttp.redirect`. */
   readonly redirect: (peer: MemberId, urls: readonly string[]) => void;
   readonly request: (request: ClientRequest) => Promise<ClientResponse>;
@@ -75,6 +77,7 @@ export function runMember(parts: MemberParts): RunningMember {
   let isStopped = false;
   const peers = new PeerData({
     ...{ member, options, tls: parts.peerTls, peerUrls: config.advertisePeerUrls },
+    isCutOff: (url) => parts.network.isCutOff(url),
     hashAt: (revision) => {
       if (!isStopped) return hashInSteps(driver, revision);
       const hashed = member.machine.kv.hashKv(revision);
@@ -129,7 +132,9 @@ export function runMember(parts: MemberParts): RunningMember {
 function localMember({ member, network }: MemberParts, driver: MemberDriver, gate: HistoryGate): LocalMember {
   return {
     member,
-    reaches: (peer) => network.stateOf(peer) === "up" && gate.vouchesFor(peer),
+    faults: network.faults,
+    reaches: (peer) =>
+      network.stateOf(peer) === "up" && !network.faults.cutsTo(peer) && gate.vouchesFor(peer),
     redirect: (peer, urls) => network.redirect(peer, urls),
     request: (request) => new Promise((resolve) => driver.request(request, resolve, { kind: "member" })),
   };

@@ -31,6 +31,7 @@ export const ROUTES = {
     ["vars",      "/debug/vars",                READ,              "whitelisted", "any"],
     ["version",   "/version",                   READ,              "whitelisted", "any"],
     ["trace",     "/flotilla/trace",            "GET",             "whitelisted", "any"],
+    ["faults",    "/flotilla/faults",           "GET POST",        "own",         "none"],
   ]),
   /** --listen-metrics-urls */
   metrics: routes([

@@ -32,7 +32,6 @@ import AttachBar from "./AttachBar.svelte";
 import AttachStage from "./AttachStage.svelte";
 import ConnectForm from "./ConnectForm.svelte";
 import { type Endpoint, hostOf } from "./endpoints.ts";
-import { endpointsToView, isLocalCommand } from "./local_command.ts";
 import { LocalControl } from "./local_control.svelte.ts";
 import type { Login } from "./login.ts";
 import { setWords, Words } from "./words.svelte.ts";
@@ -54,9 +53,8 @@ $effect(() => {
 
 // So does the address that `cluster view` prints.
 $effect(() => {
-  const url = router.place.query.get("view");
-  if (!isLocalCommand(url)) return;
-  void endpointsToView(url).then((endpoints) => endpoints && attachment.connect(endpoints));
+  const control = LocalControl.at(router.place.query.get("view"));
+  void untrack(() => control && attachment.connectLocal(control));
 });
 
 function connect(endpoints: readonly Endpoint[], login: Login | null): void {

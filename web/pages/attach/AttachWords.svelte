@@ -24,7 +24,7 @@ const words = getWords();
 const text = $derived(words.text);
 const { control, loginProblem } = $derived(attachment);
 /** Client URLs of the members that `cluster start` manages. It knows why one of them does not respond. */
-const managed = $derived(control?.status?.members.map(({ clientUrl }) => clientUrl) ?? []);
+const managed = $derived(control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? []);
 const unexplained = $derived(
   attachment.nodes.filter(({ state, endpoint }) => state === "silent" && !managed.includes(endpoint ?? "")),
 );
@@ -35,7 +35,7 @@ const [headline, detail] = $derived.by((): readonly [string, string] => {
   if (!nodes.some(({ state }) => state === "answers")) {
     return pick(nodes.some(({ state }) => state === "asking") ? text.words.asking : text.words.nobody);
   }
-  const lack = control?.status ? diagnoseMajority(control.status) : [];
+  const lack = control?.runner ? diagnoseMajority(control.runner) : [];
   if (lack.length > 0) return [text.words.noMajority, (page.language === "zh" ? inChinese : inEnglish)(lack)];
   if (leader === null) return pick(text.words.noLeader);
   const silent = unexplained.map(({ name }) => name);

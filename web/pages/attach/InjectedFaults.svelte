@@ -23,4 +23,6 @@ const text = $derived(words.text.local);
 {/each}
 {#if control.isChanging}<p class="sub" role="status">{text.changing}</p>{/if}
 {#if control.status?.unmanaged.length}<p class="sub">{text.unmanaged(control.status.unmanaged)}</p>{/if}
-{#if control.status === null}<p class="warn" role="alert">{words.text.runnerGone}</p>{/if}
+{#if control.status === null && !control.isByHand}<p class="warn" role="alert">
+    {words.text.runnerGone}
+  </p>{/if}

@@ -179,7 +179,7 @@ const promote = (node: AttachedNode) =>
   <p class="said break-anywhere" role="status">
     <CodeText text={notice()} />
   </p>
-  {#if !attachment.control}<p class="small-label">{text.machine}</p>{/if}
+  {#if !attachment.control || attachment.control.isByHand}<p class="small-label">{text.machine}</p>{/if}
 </section>
 
 <style>

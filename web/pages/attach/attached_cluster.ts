@@ -1,4 +1,4 @@
-// Adapts an attached cluster to the stage. Actions work only if `cluster start` manages the cluster.
+// Adapts an attached cluster to the stage. Actions work only through `cluster start` or `cluster view`.
 
 import { Failure } from "#core/base/reason.ts";
 import type { ClusterCommand } from "#core/cluster/actions.ts";

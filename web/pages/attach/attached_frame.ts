@@ -81,7 +81,7 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
 
 /** Why a member does not report, where that is known. */
 function causeOf(node: AttachedNode, attachment: Attachment, text: AttachStrings): string | null {
-  const status = attachment.control?.status;
+  const status = attachment.control?.runner;
   const process = status?.members.find(({ name, clientUrl }) =>
     name === node.name || clientUrl === node.endpoint
   );

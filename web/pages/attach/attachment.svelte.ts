@@ -5,7 +5,7 @@ import { createContext } from "svelte";
 import { Adviser } from "./advice/adviser.svelte.ts";
 import { situationOf } from "./advice/situation.ts";
 import { EndpointWatch } from "./endpoint_watch.svelte.ts";
-import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost } from "./endpoints.ts";
+import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./endpoints.ts";
 import type { Json, RequestResult } from "./gateway.ts";
 import { isExplained } from "./injected_faults.ts";
 import { KeyEditor } from "./key_editor.svelte.ts";
@@ -127,13 +127,21 @@ export class Attachment {
   }
 
   /**
-   * Attaches to all members of `cluster start`.
+   * Attaches to all members of `cluster start`, or to those that the user gave to `cluster view`.
    * @returns false when it does not answer.
    */
   async connectLocal(control: LocalControl, login: Login | null = null): Promise<boolean> {
     const following = new AbortController();
     if (!await control.follow(following.signal)) return false;
-    this.connect(control.status!.members.map(({ clientUrl }) => clientUrl as Endpoint), login);
+    const { members, endpoints } = control.status!;
+    const named = control.isByHand
+      ? readEndpoints(endpoints!.join())
+      : members.map(({ clientUrl }) => clientUrl as Endpoint);
+    if ("kind" in named) {
+      following.abort();
+      return false;
+    }
+    this.connect(named, login);
     control.login = login;
     this.#abort.signal.addEventListener("abort", () => following.abort());
     this.control = control;
@@ -242,7 +250,7 @@ export class Attachment {
       if (signal.aborted) return;
       if (asked?.kind === "ok") this.#updateMembers(readMembers(asked.value));
       // An open watch survives `auth enable`, but the runner's membership changes need the login.
-      if (this.control !== null && this.#login === null) {
+      if (this.control?.isByHand === false && this.#login === null) {
         void this.source?.gateway.ask("/v3/kv/range", ACCESS_PROBE);
       }
       if (asked !== undefined) this.members ??= [];
@@ -284,7 +292,7 @@ export class Attachment {
    * restarted.
    */
   #followRunner(): void {
-    const members = this.control?.status?.members;
+    const members = this.control?.runner?.members;
     if (members === undefined) return;
     for (const { clientUrl, running } of members) if (running) this.alsoAsk(clientUrl as Endpoint);
     for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {

@@ -1,4 +1,4 @@
-// The faults that were injected into a cluster of `cluster start`. The page names them and offers their
+// The faults that were injected through `cluster start`, `cluster run` or this page. The page names them and offers their
 // repair, instead of guessing at causes as it must for other clusters.
 
 import type { MemberId } from "#core/base/ids.ts";
@@ -14,11 +14,13 @@ export interface InjectedFault {
 
 type Member = LocalStatus["members"][number];
 
-export function injectedFaults({ members, wiped, cuts, delays }: LocalStatus): readonly InjectedFault[] {
+export function injectedFaults(
+  { members, wiped, cuts, delays, isByHand }: LocalStatus,
+): readonly InjectedFault[] {
   const namesOf = (matches: (member: Member) => boolean) =>
     members.filter(matches).map(({ name }) => name as MemberId);
   const paused = namesOf((member) => member.paused);
-  const stopped = namesOf(({ name, running }) => !running && !wiped.includes(name));
+  const stopped = namesOf(({ name, running }) => !isByHand && !running && !wiped.includes(name));
   const cutCount = (name: string) => cuts.filter(({ from, to }) => from === name || to === name).length;
   const isolated = namesOf(({ name }) => cuts.length > 0 && cutCount(name) === 2 * (members.length - 1));
   const isOnlyIsolation = cuts.every(({ from, to }) => isolated.includes(from) || isolated.includes(to));
@@ -56,6 +58,9 @@ function replacementOf(members: readonly Member[]): LocalCommand[] {
 /** Whether `cluster start` already knows the cause of the problem, which makes the advice unnecessary. */
 export function isExplained(advice: Advice, status: LocalStatus): boolean {
   const faults = injectedFaults(status);
+  if (status.isByHand) {
+    return status.cuts.length > 0 && (advice.kind === "cutOff" || advice.kind === "noLeader");
+  }
   switch (advice.kind) {
     // The runner's own members are silent or leaderless only during a fault, and for a moment after it.
     case "down":

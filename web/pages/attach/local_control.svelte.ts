@@ -1,4 +1,4 @@
-// A client for the control API of `cluster start` (the runner). It polls the state of the member processes
+// A client for the control API of `cluster start` (the runner) or `cluster view`. It polls the state of the members,
 // and sends actions.
 
 import { Failure, verbatim } from "#core/base/reason.ts";
@@ -7,6 +7,7 @@ import type { ClusterCommand } from "#core/cluster/actions.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
 import {
   isMembershipChange,
+  LINK_ACTIONS,
   type LocalCommand,
   type LocalStatus,
   MEMBER_FIELDS,
@@ -24,6 +25,10 @@ const POLL_INTERVAL_MS = 500;
 export class LocalControl {
   /** Null while the runner does not answer. */
   status: LocalStatus | null = $state.raw(null);
+  /** The same, unless the members were started by hand: then only their links are known, and can be changed. */
+  readonly runner: LocalStatus | null = $derived(this.status?.isByHand ? null : this.status);
+  /** It belongs to `cluster view`, whose members outlive it. */
+  isByHand = $state(false);
   /** For membership changes, if authentication is on. */
   login: Login | null = null;
   #changeCount = $state(0);
@@ -82,6 +87,9 @@ export class LocalControl {
   complete(frame: ClusterFrame): ClusterFrame {
     if (this.status === null) return frame;
     const { members, cuts, delays, layout, hasRelays, nextName } = this.status;
+    const actions = this.runner === null
+      ? members.length > 0 ? LINK_ACTIONS : []
+      : [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : [])];
     const idOf = (name: string) => frame.members.find((member) => member.name === name)?.id;
     const withIds = <Link extends { readonly from: MemberId; readonly to: MemberId }>(
       links: readonly Link[],
@@ -91,7 +99,7 @@ export class LocalControl {
         return from === undefined || to === undefined ? [] : [{ ...link, from, to }];
       });
     const stateOf = ({ name, state, view }: HostedMember): HostedMember["state"] => {
-      const process = members.find((member) => member.name === name);
+      const process = this.runner?.members.find((member) => member.name === name);
       if (process === undefined) return state;
       return !process.running
         ? "stopped"
@@ -108,7 +116,7 @@ export class LocalControl {
       cuts: withIds(cuts),
       troubles: withIds(delays),
       ...(layout.sites.length > 1 && { layout }),
-      reported: { ...frame.reported!, actions: [...PROCESS_ACTIONS, ...(hasRelays ? RELAY_ACTIONS : [])] },
+      reported: { ...frame.reported!, ...(actions.length > 0 && { actions }) },
     };
   }
 
@@ -118,5 +126,6 @@ export class LocalControl {
     if ("error" in answer) throw new Failure(verbatim(answer.error));
     // Ignore a stale response, which could overwrite the result of a later action.
     if (asked === this.#askedCount) this.status = answer;
+    this.isByHand = answer.isByHand === true;
   }
 }

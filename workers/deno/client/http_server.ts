@@ -3,6 +3,7 @@
 
 import type http from "node:http";
 import { debugVars } from "./debug_vars.ts";
+import type { FaultControl } from "./fault_control.ts";
 import { healthPage, type HealthSource } from "./health_pages.ts";
 import type { JsonGateway } from "./json_gateway.ts";
 import { isGatewayPath } from "./json_routes.ts";
@@ -21,6 +22,7 @@ export interface HttpServerParts extends MonitoringParts {
   readonly v2: V2Api | null;
   /** Null where no trace is served. */
   readonly trace: TraceStream | null;
+  readonly faults: Pick<FaultControl, "answer">;
   /** --cors: the origins that may use the API from a web page; "*" for all. */
   readonly origins: readonly string[];
   /** --host-whitelist; "*" for all. */
@@ -41,6 +43,7 @@ export function createHttpServer(parts: HttpServerParts): http.Server {
   const policy = { hosts, origins: parts.origins.length === 0 ? ["*"] : parts.origins };
   const server = httpListener(ROUTES.client, (exchange) => {
     const { name, path, request, response } = exchange;
+    if (name === "faults") return void parts.faults.answer(request, response);
     allowOrigin(parts.origins, request, response);
     if (name === "gateway") return gateway.answer(path, request, response);
     if (name === "v2" && v2 !== null) return void v2.answer(exchange);

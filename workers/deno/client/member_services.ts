@@ -20,6 +20,7 @@ import { V2Api } from "../v2/http.ts";
 import type { Versions } from "../version.ts";
 import { ApiHost } from "./api_host.ts";
 import type { ClientPort } from "./client_port.ts";
+import { FaultControl } from "./fault_control.ts";
 import { etcdGrpcMethods, etcdGrpcStreams, withCommonName } from "./grpc_methods.ts";
 import { createHttpServer, createMetricsServer, type MonitoringParts } from "./http_server.ts";
 import { JsonGateway } from "./json_gateway.ts";
@@ -57,6 +58,7 @@ export class MemberServices {
   readonly #gateway: JsonGateway;
   readonly #connections = new Set<ServerConnection>();
   readonly #trace: TraceStream | null;
+  readonly #faults: FaultControl;
   readonly #pages: MonitoringParts;
 
   constructor(
@@ -85,6 +87,7 @@ export class MemberServices {
     this.#trace = config.traceServed || isByDefault
       ? new TraceStream(member, options.id, { isByDefault })
       : null;
+    this.#faults = new FaultControl(parts, isByDefault);
     const metrics = {
       ...{ api: this.#api, member, network, disk: parts.disk, ...state },
       quotaBytes: options.quotaBackendBytes,
@@ -114,6 +117,7 @@ export class MemberServices {
       gateway: this.#gateway,
       v2: config.v2.isServed ? this.#v2 : null,
       trace: this.#trace,
+      faults: this.#faults,
       origins: config.corsOrigins,
       hosts: config.hostWhitelist,
     });
@@ -167,6 +171,7 @@ export class MemberServices {
   /** Call this after each step of the member. */
   onStep(inputs: readonly Input[], outputs: readonly Output[]): void {
     this.#trace?.addStep(inputs, outputs);
+    this.#faults.onStep();
     try {
       this.#v2.onStep();
     } catch (error) {

@@ -35,6 +35,7 @@ const ELECTION_TIMEOUTS_MAX = 6;
 /** After this long without a majority, the way to recover is added. */
 const STALLED_MS = 10_000;
 export const NEXT_STEP = "the diagnosis in its log names the next step";
+const EXPLAINED_BY_CUTS = ["unreachable", "recovery", "noLeader"];
 const LEADERLESS = ["waiting", "majorityLost", "noLeader", "noMembership"];
 
 /** Who reads the diagnosis, and how that person starts members. */
@@ -44,6 +45,8 @@ export interface Reader {
   readonly usesShorthand: boolean;
   /** The commands that start these members, and where to run them. */
   readonly startLines: (members: readonly MemberInfo[]) => readonly string[];
+  /** Called when this member is alone, and another cluster is calling it. */
+  readonly onStray: () => void;
 }
 
 type WatchedMember =
@@ -196,7 +199,9 @@ export class ClusterWatch {
     const { log, member, config: { name }, onEnded } = this.#parts,
       nowMs = performance.now(),
       previous = this.#previous;
-    const findings = diagnose(evidence);
+    // The member has announced its injected cuts, and must not blame the network or advise a recovery for them.
+    const isCut = this.#parts.network.faults.present.cuts.length > 0;
+    const findings = diagnose(evidence).filter(({ kind }) => !isCut || !EXPLAINED_BY_CUTS.includes(kind));
     if (log.isOn("debug")) {
       const checked = {
         msg: "checked",
@@ -235,6 +240,9 @@ export class ClusterWatch {
       // While the cluster works, a reminder would only push the story off the screen.
       const isMinor = this.#parts.reader?.isTerminal && evidence.leader === "known" && isOutage(finding);
       if (isMinor && this.#told.has(problems[at]!)) continue;
+      if (finding.kind === "unknownCaller" && evidence.stored.members.length === 1) {
+        this.#parts.reader?.onStray();
+      }
       this.#log("warn", finding);
       this.#told.add(problems[at]!);
       this.#reported.add(finding.kind);

@@ -17,6 +17,8 @@ const REUSE_MS_MIN = 1_000;
 interface Parts extends Prober {
   readonly member: Member;
   readonly options: Pick<MemberOptions, "clusterId">;
+  /** Whether an injected fault keeps this member from the URL. */
+  readonly isCutOff?: (url: string) => boolean;
   readonly hashAt: (revision: Revision) => Promise<Omit<PeerHash, "revision"> | null>;
 }
 
@@ -58,6 +60,7 @@ export class PeerData {
     { hashes = false, msMax }: { hashes?: boolean; msMax?: number },
   ): Promise<PeerAnswer> {
     const { member, options: { clusterId } } = this.#parts;
+    if (this.#parts.isCutOff?.(url)) return { kind: "unreachable" };
     // Both are read before the request, so that whatever the peer has applied since cannot look like a gap.
     const holdings = holdingsOf(member), members = member.machine.members.list();
     const found = await probe(url, this.#parts, { report: { holdings, matches: null }, msMax });

@@ -19,6 +19,7 @@ import type { MemberAddress, MemberInfo } from "#core/member/io.ts";
 import type { Network } from "#core/member/ports.ts";
 import { DEFAULT_RELEASE, RELEASES } from "#core/member/release.ts";
 import type { Message } from "#core/member/raft/message.ts";
+import { encodeMessage } from "#core/member/wire/peer_codec.ts";
 import { closeServer, detachedServer, type ListenAddress, listenOn } from "../net/listen.ts";
 import { HOLDINGS_HEADER } from "./ask_peer.ts";
 import { keepAppendStream } from "./append_stream.ts";
@@ -34,6 +35,7 @@ import type { WarnOfTls } from "../credentials/rejections.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
 import { tlsServer } from "../credentials/tls_server.ts";
 import { ForeignCallers } from "./foreign_callers.ts";
+import { InjectedFaults } from "./injected_faults.ts";
 import { readBody } from "../net/read_body.ts";
 import { versionJson, type Versions } from "../version.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
@@ -66,6 +68,9 @@ export interface PeerEvents extends LinkEvents {
 
 export class PeerHttp implements Network {
   readonly callers = new ForeignCallers();
+  readonly faults = new InjectedFaults();
+  /** The connections of requests that a cut has left unanswered. */
+  readonly #ignored = new Set<net.Socket>();
   readonly #servers: http.Server[] = [];
   /** The listening servers: the HTTP servers themselves, or the TLS servers before them. */
   readonly #ports: net.Server[] = [];
@@ -94,6 +99,7 @@ export class PeerHttp implements Network {
     this.#tls = tls;
     this.#entriesEveryMs = entriesEveryMs;
     this.#firstVersions = { release: RELEASES[release], clusterVersion: null };
+    this.faults.onChange(() => this.#applyCuts());
   }
 
   /** Applies --host-whitelist. Peers may also use the names in this member's peer URLs. */
@@ -146,7 +152,16 @@ export class PeerHttp implements Network {
   /** Starts to answer requests, and to connect to the members of `setPeers`. */
   start(identity: PeerIdentity, events: PeerEvents): void {
     this.#identity = identity;
-    this.#events = events;
+    this.#events = {
+      ...events,
+      onFrame: (frame, from) => {
+        const delayMs = this.faults.delayMs("from", from);
+        if (delayMs === 0) return events.onFrame(frame, from);
+        // The stream reuses its buffer.
+        const copy = new Uint8Array(frame);
+        this.faults.postpone({ delayMs, sizeBytes: copy.length }, () => events.onFrame(copy, from));
+      },
+    };
   }
 
   /** Requests from other clusters, or for another member. */
@@ -193,11 +208,46 @@ export class PeerHttp implements Network {
   }
 
   send(to: MemberId, frame: Uint8Array): void {
-    this.#links.get(to)?.send(frame);
+    const delayMs = this.faults.delayMs("to", to);
+    if (delayMs === 0) this.#links.get(to)?.send(frame);
+    else this.faults.postpone({ delayMs, sizeBytes: frame.length }, () => this.#links.get(to)?.send(frame));
   }
 
   sendAppend(message: Message): void {
-    this.#links.get(message.to)?.sendAppend(message);
+    if (this.faults.delayMs("to", message.to) === 0) this.#links.get(message.to)?.sendAppend(message);
+    else this.send(message.to, encodeMessage(message));
+  }
+
+  /** Whether an injected fault has cut either direction of the link to the peer with this URL. */
+  isCutOff(url: string): boolean {
+    return this.faults.isActive &&
+      [...this.#links.values()].some(({ peer, urls }) =>
+        urls.includes(url) && (this.faults.cutsFrom(peer) || this.faults.cutsTo(peer))
+      );
+  }
+
+  #applyCuts(): void {
+    for (const [id, link] of this.#links) {
+      link.setCuts({ isCutIn: this.faults.cutsFrom(id), isCutOut: this.faults.cutsTo(id) });
+    }
+    // The peers need not wait for a timeout before they dial again.
+    for (const socket of this.#ignored) socket.destroy();
+  }
+
+  /** As behind a packet filter, a request over a cut link gets no response. */
+  #ignores(name: string, request: http.IncomingMessage): boolean {
+    const { headers, socket } = request,
+      from = String(headers["x-server-from"]).padStart(16, "0") as MemberId;
+    const isCut = name === "members"
+      ? String(headers["x-peerurls"]).split(",").some((url) => this.isCutOff(url))
+      : name === "stream"
+      ? this.faults.cutsTo(from)
+      : this.faults.cutsFrom(from);
+    if (!isCut) return false;
+    request.resume();
+    this.#ignored.add(socket);
+    socket.on("end", () => socket.destroy()).on("close", () => this.#ignored.delete(socket));
+    return true;
   }
 
   sendSnapshot(message: Message): void {
@@ -242,6 +292,7 @@ export class PeerHttp implements Network {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.faults.close();
     // Before the streams end, or the peers would dial them again.
     for (const port of this.#ports) void closeServer(port);
     const ending = [...this.#links.values()].map((link) => link.close());
@@ -275,6 +326,7 @@ export class PeerHttp implements Network {
       if (name === "version") return endJson(response, versionJson(this.#firstVersions));
       return end(response, 503, "member is starting");
     }
+    if (this.faults.isActive && this.#ignores(name, request)) return;
     response.setHeader("X-Etcd-Cluster-ID", shortId(identity.clusterId));
     response.setHeader("X-Server-Version", versionsOf(identity).release.version);
 

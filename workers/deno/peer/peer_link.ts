@@ -136,6 +136,9 @@ export class PeerLink {
   /** Called when the current or next dial is accepted, or has failed. */
   readonly #onDialled: (() => void)[] = [];
   #version: string | null = null;
+  /** Injected faults: nothing may come from the peer, or go to it. */
+  #isCutIn = false;
+  #isCutOut = false;
   #closed = false;
 
   constructor(address: MemberAddress, context: LinkContext) {
@@ -182,6 +185,17 @@ export class PeerLink {
     this.#urls = urls;
     this.#urlAt = 0;
     this.#hangUp(null);
+  }
+
+  /** Closes the connections of a direction that is cut, and opens none until it is mended. */
+  setCuts({ isCutIn, isCutOut }: { readonly isCutIn: boolean; readonly isCutOut: boolean }): void {
+    const isMended = this.#isCutIn && !isCutIn;
+    [this.#isCutIn, this.#isCutOut] = [isCutIn, isCutOut];
+    if (isCutIn) this.#hangUp("cut off by an injected fault");
+    if (isMended) this.#dial();
+    if (!isCutOut) return;
+    this.#outgoing?.destroy();
+    for (const post of this.#posts) post.destroy();
   }
 
   send(frame: Uint8Array): void {
@@ -279,7 +293,7 @@ export class PeerLink {
 
   #dial(): void {
     if (this.#redialTimer !== null) clearTimeout(this.#redialTimer);
-    if (this.#closed) return;
+    if (this.#closed || this.#isCutIn) return;
     const { headers, localId, tls } = this.#context;
     const request = {
       path: `/raft/stream/message/${shortId(localId)}`,
@@ -479,6 +493,6 @@ export class PeerLink {
   }
 
   #request(path: string, options: http.RequestOptions): http.ClientRequest | null {
-    return requestPeer(this.#url, path, options, this.#context.tls);
+    return this.#isCutOut ? null : requestPeer(this.#url, path, options, this.#context.tls);
   }
 }

@@ -91,11 +91,14 @@ async function meantByJoin(given: FlagValues, shorthand: Shorthand): Promise<Hel
   const named = all.filter((one) => one.name === (given.name ?? one.name));
   const joined = named.filter(({ cluster }) => cluster !== null);
   if ("name" in given ? joined.length > 0 : pinsMember(shorthand) || joined.some(isStopped)) return null;
-  const founders = named.filter((one) => one.cluster === null && isKnown(one) && isStopped(one));
+  const founders = named.filter((one) =>
+    one.cluster === null && isKnown(one) && !one.start?.isStray && isStopped(one)
+  );
   if (founders.length === 0 || hasClusterFlags(given)) return null;
   const listed = await (await import("../join/resume.ts")).listedAt(shorthand.join);
   // A first try on this machine may have left a member named default that has nothing to do with that cluster.
-  return founders.find(({ name, start }) =>
+  // One that was only starting has answered by now, and is not meant either.
+  return founders.filter(isStopped).find(({ name, start }) =>
     "name" in given
       ? listed?.some((one) => one.name === name) ?? true
       : listed?.some((one) => one.name === name && shareUrl(one.peerUrls, start?.peerUrls ?? []))

@@ -5,6 +5,7 @@ import { dirname, resolve } from "node:path";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { singleLine } from "#core/base/plain_text.ts";
 import { shellWord } from "#core/base/shell_word.ts";
+import { hasServed } from "#core/etcd/diagnosis/evidence.ts";
 import { argumentsOf, type FlagValues } from "#core/etcd/join/remembered.ts";
 import { hostIn } from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
@@ -22,13 +23,16 @@ export function resumingLine(
 }
 
 /** For members in this folder. */
-export function resumeLines(members: readonly HeldMember[], clientUrl?: string): string[] {
-  if (members.length === 0) return [];
-  const names = listed(members.map(({ name }) => shownName(name)), "or");
-  return [
-    singleLine(`To start ${names} again, run ${members.length > 1 ? "its line" : "this"} in ${Deno.cwd()}:`),
-    ...members.map((member) => `  ${singleLine(resumeCommand(member, clientUrl))}`),
-  ];
+export function resumeLines(members: readonly HeldMember[]): string[] {
+  const lead = `To start ${listed(members.map(({ name }) => shownName(name)), "or")} again, run`;
+  return commandLines(lead, members);
+}
+
+function commandLines(lead: string, members: readonly HeldMember[], clientUrl?: string): string[] {
+  return members.length === 0 ? [] : [
+    `${lead} ${members.length > 1 ? "its command" : "this"} in ${Deno.cwd()}:`,
+    ...members.map((member) => `  ${resumeCommand(member, clientUrl)}`),
+  ].map(singleLine);
 }
 
 function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: string): string {
@@ -42,28 +46,29 @@ function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: strin
 }
 
 /**
- * For the stopped members of a cluster, wherever they ran.
+ * Follows the sentence "Start X", for members that have run before, wherever that was.
  * @param clientUrl of a running member. Without it, there is a command only for members in this folder.
  */
 export function startLines(members: readonly MemberInfo[], clientUrl?: string): string[] {
   const held = membersInFolder().filter(isKnown), here: HeldMember[] = [], elsewhere: string[] = [];
-  for (const member of members.filter(({ clientUrls }) => clientUrls.length > 0)) {
+  const lead = (some: readonly { name: string }[]) =>
+    members.length === 1 ? "Run" : `For ${listed(some.map(({ name }) => shownName(name)), "or")}, run`;
+  for (const member of members.filter(hasServed).sort((a, b) => a.name < b.name ? -1 : 1)) {
     const own = held.find((one) => holds(one, member)), host = hostIn(member.peerUrls[0] ?? "");
     if (own !== undefined) here.push(own);
     if (own !== undefined || clientUrl === undefined) continue;
-    const where = `the folder that holds its data${isLoopback(host) ? "" : `, on ${host}`}`;
     // With --join, the command never founds a cluster, even in the wrong folder.
     elsewhere.push(
-      singleLine(`To start ${shownName(member.name)} again, run this in ${where}:`),
-      singleLine(`  ${joinCommand(clientUrl)} --name ${shellWord(member.name)}`),
+      `${lead([member])} this in the folder that holds its data${isLoopback(host) ? "" : `, on ${host}`}:`,
+      `  ${joinCommand(clientUrl)} --name ${shellWord(member.name)}`,
     );
   }
-  return [...resumeLines(here, clientUrl), ...elsewhere];
+  return [...commandLines(lead(here), here, clientUrl), ...elsewhere.map(singleLine)];
 }
 
 /** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray founder's. */
 function holds({ name, start, cluster }: HeldMember, member: MemberInfo): boolean {
-  if (name !== member.name) return false;
+  if (name !== member.name || start?.isStray) return false;
   if (start === null) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
   return start.peerUrls.some((url) => member.peerUrls.includes(url));
 }
@@ -71,6 +76,9 @@ function holds({ name, start, cluster }: HeldMember, member: MemberInfo): boolea
 /** For a member that has stopped. */
 export function partingLines(dataDir: string): string[] {
   const own = memberIn(dataDir);
+  if (own?.start?.isStray) {
+    return [singleLine(`${dataDir} holds the separate cluster. Delete it unless you need its keys.`)];
+  }
   return own?.start && isKnown(own) ? [...resumeLines([own]), startOverLine(dataDir)] : [];
 }
 

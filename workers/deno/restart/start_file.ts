@@ -15,6 +15,8 @@ export interface StartRecord {
   readonly peerUrls: readonly string[];
   /** It has learnt of its removal, so it cannot be resumed. */
   readonly isRemoved: boolean;
+  /** In its last run, another cluster took it for a member of its own. */
+  readonly isStray: boolean;
 }
 
 const pathIn = (dataDir: string) => `${dataDir}/member/start.json`;
@@ -33,12 +35,13 @@ export function readStart(dataDir: string): StartRecord | Refusal | null {
 }
 
 export function parseStart(json: string): StartRecord | null {
-  const { format, name, flags, clientUrls, peerUrls, isRemoved } = Object(parsedJson(json));
+  const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray } = Object(parsedJson(json));
   if (format !== FORMAT || !Array.isArray(clientUrls) || !Array.isArray(peerUrls)) return null;
   if (typeof flags !== "object" || flags === null || Array.isArray(flags)) return null;
   const texts = [name, ...clientUrls, ...peerUrls, ...Object.values(flags)];
-  if (texts.some((one) => typeof one !== "string") || typeof isRemoved !== "boolean") return null;
-  return { name, flags, clientUrls, peerUrls, isRemoved };
+  if (texts.some((one) => typeof one !== "string")) return null;
+  if (typeof isRemoved !== "boolean" || typeof isStray !== "boolean") return null;
+  return { name, flags, clientUrls, peerUrls, isRemoved, isStray };
 }
 
 /** @returns a warning if it fails, as it may on a full disk. */
@@ -53,4 +56,10 @@ export function writeStart(dataDir: string, record: StartRecord): string | null 
   } catch (error) {
     return `cannot write ${path}: ${errorText(error)}; give all of this member's flags at its next start`;
   }
+}
+
+export function markStart(dataDir: string, mark: "isRemoved" | "isStray"): void {
+  const record = readStart(dataDir);
+  // Without the mark, the hints are only less exact.
+  if (record !== null && "name" in record) writeStart(dataDir, { ...record, [mark]: true });
 }

@@ -69,6 +69,14 @@ async function respond(
   socket.resume().end(lines.join("\n") + "\n");
 }
 
+export function isListening(port: number): Promise<boolean> {
+  const socket = net.connect({ port, host: HOST });
+  return new Promise<boolean>((resolve) =>
+    socket.on("connect", () => resolve(true)).on("error", () => resolve(false))
+  )
+    .finally(() => socket.destroy());
+}
+
 /**
  * @returns the lines to print.
  * @throws ClusterError

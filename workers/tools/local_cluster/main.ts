@@ -8,13 +8,15 @@ import { pathOf } from "../../command/project.js";
 import { exists } from "../../deno/files.ts";
 import { helpOf } from "../../command/flags.js";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
-import { askRunner, CONTROL_PORT } from "./cluster_control.ts";
+import { askRunner, CONTROL_PORT, isListening } from "./cluster_control.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterOperator } from "./cluster_operator.ts";
 import { execWithCluster } from "./exec.ts";
+import { HandCluster } from "./hand_cluster.ts";
 import { localClusterOf } from "./placed_cluster.ts";
 import { processNamesIn, procfileCluster, procfileOf } from "./procfile_cluster.ts";
 import { loadRoster } from "./roster_file.ts";
+import { VERBS } from "./run_request.ts";
 import { runCluster } from "./start.ts";
 import { dataLocation, quorumNote } from "./startup.ts";
 import { viewCluster } from "./view.ts";
@@ -48,7 +50,9 @@ run controls the cluster from another terminal. A and B are sites, members, or t
   remove A               remove it from the cluster and delete its data
   stop|start|restart A…  control members or Procfile processes; stop sends SIGTERM
   wait                   wait until there is a leader
-  list, status           print the processes, or the members with the leader and faults`,
+  list, status           print the processes, or the members with the leader and faults
+
+Members that you started yourself on this machine take isolate, cut, delay, heal, wait and status.`,
   operandsMax: Infinity,
   takesProgram: true,
   flags: {
@@ -221,7 +225,11 @@ async function run(flags: Flags, port: number, words: readonly string[]): Promis
   const [, name, password = Deno.env.get("ETCDCTL_PASSWORD") ?? ""] =
     /^([^:]+)(?::(.*))?$/s.exec(user ?? "") ?? [];
   const login = name === undefined ? undefined : { name, password };
-  for (const line of await askRunner(port, [...words, ...switches], { login, onWait: console.error })) {
+  const request = [...words, ...switches], options = { login, onWait: console.error };
+  const isRunnerMeant = flags.p !== null || Deno.env.has("GOREMAN_RPC_PORT") || !VERBS.includes(verb) ||
+    await isListening(port);
+  const byHand = isRunnerMeant ? null : await HandCluster.find();
+  for (const line of await (byHand?.perform(request, options) ?? askRunner(port, request, options))) {
     console.log(line);
   }
   return 0;

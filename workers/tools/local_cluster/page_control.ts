@@ -15,10 +15,11 @@ import { ROUTES } from "../../routes/routes.js";
 
 const BODY_BYTES_MAX = 16_384;
 
-/** A cluster that this process runs, or only the client URLs of one that runs elsewhere. */
-type Shown = Pick<ClusterOperator, "status" | "act"> | {
-  readonly status: { readonly endpoints: readonly string[] };
-};
+/** A cluster that this process runs, or one that runs elsewhere. */
+export interface Shown extends Pick<ClusterOperator, "status" | "act"> {
+  /** For a cluster that does not follow its members by itself. */
+  readonly beforeStatus?: () => Promise<void>;
+}
 
 export class PageControl {
   /** Includes the token. */
@@ -57,6 +58,7 @@ export class PageControl {
     const headers = { "access-control-allow-origin": origin, "cache-control": "no-store" };
     try {
       if (request.method === "POST") await this.#act(request);
+      else await this.#cluster.beforeStatus?.();
       return Response.json(this.#cluster.status, { headers });
     } catch (error) {
       if (!(error instanceof ClusterError)) throw error;
@@ -71,14 +73,13 @@ export class PageControl {
     }
     this.#origin = new URL(url).origin;
     const location = `${url}#/attach?${new URLSearchParams({
-      ["act" in this.#cluster ? "control" : "view"]: this.url,
+      [this.#cluster.status.isByHand ? "view" : "control"]: this.url,
     })}`;
     return new Response(null, { status: 303, headers: { location, "referrer-policy": "no-referrer" } });
   }
 
   /** @throws ClusterError */
   async #act(request: Request): Promise<void> {
-    if (!("act" in this.#cluster)) throw new ClusterError("cluster view does not control the members");
     const length = Number(request.headers.get("content-length") ?? Infinity);
     const body: unknown = length <= BODY_BYTES_MAX ? await request.json().catch(() => null) : null;
     const { members, unmanaged } = this.#cluster.status;

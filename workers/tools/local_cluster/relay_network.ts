@@ -10,7 +10,7 @@ import { processesAtPort } from "../local_members/port_owner.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { HOST, type LocalMember } from "./members.ts";
 
-const NO_DELAY = { delayMsMin: 0, delayMsMax: 0, lossPerMille: 0, duplicatePerMille: 0 };
+export const NO_DELAY = { delayMsMin: 0, delayMsMax: 0, lossPerMille: 0, duplicatePerMille: 0 };
 
 interface Node {
   /** The advertised host and port. */

@@ -4,6 +4,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
 import { durationMs } from "#core/etcd/duration.ts";
+import { DELAY_MS_MAX } from "#core/etcd/link_faults.ts";
 import { ClusterError, notManaged } from "./cluster_error.ts";
 
 /** With their arguments. */
@@ -21,8 +22,6 @@ export const COMMAND_USAGES = {
   promote: "WHAT…",
   remove: "WHAT…",
 } as const;
-
-const DELAY_MS_MAX = 10_000;
 
 /**
  * @returns no commands where nothing would change.

@@ -6,7 +6,9 @@ import { openBrowser } from "../../command/open_browser.js";
 import { onSignal } from "../../deno/signals.ts";
 import { servePage } from "../cli/page_server.ts";
 import { UsageError } from "../cli/tool.ts";
-import { PageControl } from "./page_control.ts";
+import { ClusterError } from "./cluster_error.ts";
+import { HandCluster } from "./hand_cluster.ts";
+import { PageControl, type Shown } from "./page_control.ts";
 import { END_SIGNALS } from "./start.ts";
 
 /** @returns the exit code, after Ctrl-C. */
@@ -14,11 +16,27 @@ export async function viewCluster(addresses: readonly string[], opensPage: boole
   const endpoints = readClientUrls(addresses.join() || "localhost")?.slice(0, MEMBER_COUNT_MAX);
   if (endpoints === undefined) throw new UsageError("view takes client addresses, such as localhost:2379");
   const served = await servePage("");
-  const page = new PageControl({ status: { endpoints } }, () => Promise.resolve(served));
+  const page = new PageControl(viewOf(endpoints), () => Promise.resolve(served));
   console.log(`Live view: ${page.url}\nCtrl-C closes it. The members keep running.`);
   if (opensPage) openBrowser(page.url);
   await new Promise((resolve) => onSignal(END_SIGNALS, resolve));
   await page.close();
   served.close();
   return 0;
+}
+
+/** The page reads the members itself. This process injects the faults, which no page may. */
+export function viewOf(endpoints: readonly string[]): Shown {
+  const cluster = new HandCluster(endpoints);
+  return {
+    get status() {
+      return { ...cluster.status, endpoints };
+    },
+    act: (commands) => cluster.act(commands),
+    // Members that take no faults can still be watched.
+    beforeStatus: () =>
+      cluster.refresh().catch((error) => {
+        if (!(error instanceof ClusterError)) throw error;
+      }),
+  };
 }

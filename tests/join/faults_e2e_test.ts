@@ -1,0 +1,137 @@
+// Partitions and delays between members that were started by hand, and who may ask for them.
+
+import assert from "node:assert/strict";
+import http from "node:http";
+import { FAULTS_PATH } from "#core/etcd/link_faults.ts";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
+import { etcdctl } from "../support/etcdctl.ts";
+import { type Bench, toolTest, withBench } from "../support/tools.ts";
+import { FIRST, Laptop, PORT } from "./laptop.ts";
+import { privateCases } from "./private_cases.ts";
+import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
+
+async function run(bench: Bench, words: string, folder?: string): Promise<string> {
+  const { code, text } = await new Terminal(bench, `flotilla cluster run ${words}`, folder).ended;
+  assert.equal(code, 0, text);
+  return text;
+}
+
+await privateCases(import.meta, {
+  async "an isolated leader takes no write, the others do, and healing unites them"(bench) {
+    const members = await threeMembers(bench);
+    const [, name] = /The leader is (\w+)/.exec(await run(bench, "wait"))!;
+    const at = ["default", "infra2", "infra3"].indexOf(name!),
+      portOf = (place: number) => 2379 + 10 * (place % 3);
+
+    assert.match(
+      await run(bench, "isolate leader", `${bench.root}/any`),
+      new RegExp(`${name} +running, cut off from \\w+ \\w+`),
+    );
+
+    await members[at]!.says(/Injected fault: this member drops all messages to and from \w+ and \w+\./);
+    await eventually("a write", async () => await put(portOf(at + 1), "majority") || null);
+    assert(!await put(portOf(at), "minority", 500));
+    await members[at]!.says(/has lost its majority/);
+    assert.doesNotMatch(members[at]!.text, /firewall|member remove/);
+    assert.doesNotMatch(await run(bench, "heal"), /cut off/);
+    assert.deepEqual(await keysAt(portOf(at)), ["hello", "majority"]);
+  },
+
+  async "a delay slows writes, a cut spares the other links, and a restart ends both"(bench) {
+    const [first] = await threeMembers(bench);
+
+    await run(bench, "cut default infra3");
+    await run(bench, "delay default infra2 200ms");
+
+    await first.says(/delays messages to and from infra2 by 200 ms/);
+    const tookMs = await eventually("a write", async () => {
+      const startMs = performance.now();
+      return await put(2379, "slow") ? performance.now() - startMs : null;
+    });
+    assert(tookMs >= 400, `a round trip took ${tookMs} ms`);
+    await first.signal("SIGINT");
+    await new Terminal(bench, "flotilla member").serving();
+    assert.doesNotMatch(await run(bench, "status"), /cut off| ms /);
+    const refused = await new Terminal(bench, "flotilla cluster run fail infra2").ended;
+    assert.match(refused.text, /"fail" needs a cluster from .* cluster start/);
+  },
+});
+
+/** fetch would not send these headers as they are. */
+function statusOf(headers: Record<string, string>, body?: object): Promise<number | undefined> {
+  const options = {
+    host: "127.0.0.1",
+    port: PORT,
+    path: FAULTS_PATH,
+    method: body ? "POST" : "GET",
+    headers,
+    agent: false,
+  };
+  return new Promise((resolve, reject) =>
+    http.request(options, (response) => resolve(response.resume().statusCode)).on("error", reject)
+      .end(body && JSON.stringify(body))
+  );
+}
+
+toolTest(
+  ["etcdctl"],
+  "only a local program injects faults, and only into a member that traces by default",
+  () =>
+    withBench(async (bench) => {
+      const laptop = new Laptop(bench), none = { cuts: [], delays: [] };
+      const list = `--initial-cluster n=http://localhost:${PORT + 1}`;
+      const urls =
+        `--name n --listen-peer-urls http://localhost:${
+          PORT + 1
+        } --initial-advertise-peer-urls http://localhost:${PORT + 1} ` +
+        `--listen-client-urls http://${FIRST} --advertise-client-urls http://${FIRST}`;
+      const closing = [
+        "--enable-grpc-gateway=false",
+        "--experimental-flotilla-trace=false",
+        "--experimental-flotilla-trace",
+        list,
+      ];
+      for (const [at, flags] of closing.entries()) {
+        const member = await laptop.member(`${urls} ${flags}`, `closed${at}`).ready();
+        assert.equal(await statusOf({}, none), 403, flags);
+        await member.kill();
+      }
+      const first = await laptop.first();
+      await laptop.join();
+      const [from, to] = (await laptop.admin.list()).map(({ id }) => id);
+      const delay = (delayMs: unknown) => ({ cuts: [], delays: [{ from, to, delayMs }] });
+
+      for (
+        const headers of [
+          { origin: "http://example.com" },
+          { origin: `http://127.0.0.1:${PORT}` },
+          { "sec-fetch-site": "cross-site" },
+          { host: "rebound.example.com" },
+          { "x-forwarded-for": "192.0.2.1" },
+        ]
+      ) {
+        assert.deepEqual(
+          [await statusOf(headers), await statusOf(headers, delay(1))],
+          [403, 403],
+          JSON.stringify(headers),
+        );
+      }
+      for (
+        const body of [{}, delay(10_001), delay("1"), { ...none, cuts: [{ from, to: "1" }] }, {
+          ...none,
+          cuts: [null],
+        }]
+      ) {
+        assert.equal(await statusOf({}, body), 400, JSON.stringify(body));
+      }
+      assert.doesNotMatch(first.output, /Injected fault/);
+      assert.equal(await statusOf({}, delay(1)), 200);
+      await first.printed(/Injected fault/);
+
+      await etcdctl(FIRST, "user", "add", "root:secret");
+      await etcdctl(FIRST, "auth", "enable");
+
+      await first.printed(/The injected faults are over/);
+      assert.equal(await statusOf({}, delay(1)), 403);
+    }),
+);

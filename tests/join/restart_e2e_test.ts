@@ -1,0 +1,130 @@
+// Members that are stopped and started again, as their terminals advise or by the obvious command.
+
+import assert from "node:assert/strict";
+import { cpSync, existsSync } from "node:fs";
+import { pathOf } from "#workers/command/project.js";
+import { eventually, taskArguments } from "#workers/tools/local_members/member_process.ts";
+import { privateCases } from "./private_cases.ts";
+import { keysAt, Terminal, threeMembers } from "./terminal.ts";
+
+await privateCases(import.meta, {
+  async "a name resumes its member, and each parting command starts its own"(bench) {
+    const members = await threeMembers(bench, "--cors http://localhost:8080");
+    for (const member of members) await member.signal("SIGINT");
+    const [first, , third] = members.map((member) => member.offers().at(-1)!);
+    await members[2].says(/To start over.* here, default.etcd, infra2.joined.etcd and infra3.joined.etcd\./s);
+    assert.deepEqual(first, { line: "flotilla member", folder: members[0].folder });
+
+    const again = [third!.line, "flotilla member --name infra2"].map((line) => new Terminal(bench, line));
+
+    await again[0]!.says(
+      /Resuming infra3 from infra3.joined.etcd, with --cors=http:..localhost:8080 as before/,
+    );
+    assert.deepEqual(await keysAt(2389), ["hello"]);
+    const fromPage = { method: "POST", body: "{}", headers: { origin: "http://example.com" } };
+    for (const port of [2389, 2399]) {
+      assert.equal((await fetch(`http://127.0.0.1:${port}/v3/kv/range`, fromPage)).status, 403);
+    }
+    assert.match((await new Terminal(bench, "flotilla member --name infra2").ended).text, /already running/);
+    await new Terminal(bench, "flotilla member --join localhost:2389").says(
+      /Resuming default from default.etcd/,
+    );
+    assert.deepEqual(await keysAt(2379), ["hello"]);
+  },
+
+  async "the data of release 0.5.0 resumes, and a new cluster beside it warns"(bench) {
+    cpSync(pathOf("tests/join/folder_0.5.0"), `${bench.root}/home`, { recursive: true });
+
+    const other = await new Terminal(bench, "flotilla member --name other").serving();
+    await other.says(/other founds a new, empty cluster in other.etcd, beside the stopped default.etcd,/);
+    assert.equal(other.offers().length, 3);
+    await other.signal("SIGKILL");
+    const first = new Terminal(bench, "flotilla member");
+    await first.says(/Start infra2 or infra3\.[^]*--name infra3\n/);
+    for (const { line, folder } of first.offers().slice(0, 2)) new Terminal(bench, line, folder!);
+
+    for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
+  },
+
+  async "without default.etcd, a person gets the choices, and a script gets a new cluster"(bench) {
+    const home = `${bench.root}/home`;
+    cpSync(pathOf("tests/join/folder_0.5.0"), home, { recursive: true });
+    Deno.removeSync(`${home}/default.etcd`, { recursive: true });
+
+    const asked = new Terminal(bench, "flotilla member");
+    assert.equal((await asked.ended).code, 1);
+    assert.deepEqual(asked.offers().map(({ line }) => line.split(" ").at(-1)), ["infra2", "infra3"]);
+    assert(!existsSync(`${home}/default.etcd`));
+
+    const script = await bench.run("env", ["-C", home, Deno.execPath(), ...taskArguments()]).ready();
+    assert.match(script.output, /founds a new, empty cluster.* --name infra2/);
+    const join = new Terminal(bench, "flotilla member --join localhost:2379");
+    await join.says(/move infra2.joined.etcd and infra3.joined.etcd to another folder/);
+  },
+
+  async "--host and etcd's flags are remembered, but a command with etcd's flags stands alone"(bench) {
+    const urls = "--listen-client-urls http://localhost:7001 --advertise-client-urls http://localhost:7001";
+    const lines = [
+      "--host localhost:7011 --data-dir disk",
+      `--name n ${urls} --initial-cluster n=http://localhost:2380`,
+    ];
+    for (const line of lines) {
+      const member = await new Terminal(bench, `flotilla member ${line}`).serving();
+      const [address] = await member.says(/serves clients at \S+/);
+      await member.signal("SIGINT");
+
+      const again = await new Terminal(bench, member.offers().at(-1)!.line).serving();
+
+      assert(again.text.includes(address), again.text);
+      await again.signal("SIGKILL");
+    }
+    const plain = new Terminal(bench, "flotilla member --name n --initial-cluster n=http://localhost:2380");
+    await plain.says(/serves clients at http:..localhost:2379/);
+  },
+
+  async "a stray founder warns, is not counted, and does not stop the last survivor"(bench) {
+    const [first, second, third] = await threeMembers(bench, "", `${bench.root}/third`);
+    await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
+    await third.says(/Start default or infra2/);
+
+    const stray = new Terminal(bench, "flotilla member", third.folder);
+
+    await stray.says(/Another cluster is calling default from http:..localhost:2400/);
+    await third.says(/does not have default's data/);
+    assert.doesNotMatch(third.text, /is back|Recover/);
+    const from = third.text.length;
+    await stray.signal("SIGINT");
+    await third.says(/Start default or infra2[^]*--name infra2\n/, from);
+    const { line, folder } = third.offers(from)[0]!;
+    assert.deepEqual([stray.offers(), folder], [[], null], "the stray's data is not offered");
+    assert.match((await new Terminal(bench, line, `${bench.root}/wrong`).ended).text, /cannot join/);
+    new Terminal(bench, line, first.folder);
+    assert.deepEqual(await keysAt(2399), ["hello"]);
+  },
+
+  async "a removed member gives one instruction, and raises no alarm"(bench) {
+    const [, , third] = await threeMembers(bench), [, id] = await third.says(/member promote (\w+)/);
+
+    const remove = () => new Terminal(bench, `flotilla ctl member remove ${id}`).ended;
+    await eventually("the removal", async () => (await remove()).code === 0 || null);
+
+    const words = (await third.ended).text.split("permanently removed")[1]!;
+    assert.doesNotMatch(words.replace(/\s+/g, " "), /No member answers|last copy/);
+    const commands = words.match(/flotilla .*/g)!;
+    assert.equal(commands.length, 1, words);
+    await new Terminal(bench, commands[0]!).says(/The voters are default, infra2 and infra3/);
+  },
+
+  async "no part of a name is laid out as a command"(bench) {
+    const [first] = await threeMembers(bench);
+    const name = `--name "$(printf '  echo one\\n  echo two')"`;
+    const odd = await new Terminal(bench, `flotilla member --join localhost:2379 --data-dir odd ${name}`)
+      .serving();
+
+    await odd.signal("SIGINT");
+
+    await first.says(/remove it:/);
+    assert.doesNotMatch(first.text + odd.text, /^ {4}echo|^\s*echo two\s*$/m);
+    await new Terminal(bench, first.offers().at(-1)!.line).says(/Resuming .* from odd/);
+  },
+});

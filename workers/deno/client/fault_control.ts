@@ -1,0 +1,73 @@
+// /flotilla/faults: lets a program on this machine cut and delay the member's links. SECURITY.md states who may ask.
+// The route's row keeps web pages out.
+
+import type http from "node:http";
+import { fromUtf8 } from "#core/base/bytes.ts";
+import { parsedJson } from "#core/base/json.ts";
+import { type FaultReport, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
+import { refused, sendRefusal } from "#workers/routes/admit.js";
+import { readBody } from "../net/read_body.ts";
+import type { ServedMember } from "./member_services.ts";
+
+const BODY_BYTES_MAX = 64 * 1024;
+
+type Parts = Pick<ServedMember, "member" | "network" | "options">;
+
+export class FaultControl {
+  readonly #parts: Parts;
+  readonly #tracesByDefault: boolean;
+
+  constructor(parts: Parts, tracesByDefault: boolean) {
+    this.#parts = parts;
+    this.#tracesByDefault = tracesByDefault;
+  }
+
+  /** Call this after each step. Once authentication is on, no request could end a fault any more. */
+  onStep(): void {
+    const { member, network: { faults } } = this.#parts;
+    if (faults.isActive && member.machine.auth.enabled) faults.replace(NO_FAULTS);
+  }
+
+  async answer(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+    const { member, network } = this.#parts;
+    const body = await readBody(request, BODY_BYTES_MAX).catch(() => null),
+      objection = this.#objection(request);
+    if (objection !== null) return sendRefusal(response, refused(403, objection));
+    const members = member.machine.members.list(),
+      peers = members.map(({ id }) => id).filter((id) => id !== member.id);
+    if (request.method === "POST") {
+      const faults = body && readFaults(parsedJson(fromUtf8(body)), member.id, peers);
+      if (faults === null) {
+        return sendRefusal(response, refused(400, "these are not faults of this member's links"));
+      }
+      network.faults.replace(faults);
+    }
+    const report: FaultReport = {
+      ...{
+        id: member.id,
+        clusterId: this.#parts.options.clusterId,
+        leader: member.leader,
+        term: member.term,
+      },
+      ...{
+        members,
+        connected: peers.filter((id) => network.stateOf(id) === "up"),
+        ...network.faults.present,
+      },
+    };
+    response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify(report));
+  }
+
+  #objection({ socket, headers }: http.IncomingMessage): string | null {
+    const isLocal = /^(::1$|(::ffff:)?127\.)/.test(socket.remoteAddress ?? "");
+    if (!isLocal || "x-forwarded-for" in headers) {
+      return "faults are injected only from the member's own machine";
+    }
+    if (!this.#tracesByDefault) {
+      return "faults need a member that serves its trace by default, which this one's flags prevent";
+    }
+    return this.#parts.member.machine.auth.enabled
+      ? "faults cannot be injected while authentication is on"
+      : null;
+  }
+}

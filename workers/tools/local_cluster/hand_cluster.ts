@@ -1,0 +1,204 @@
+// A cluster whose members run in terminals of their own. Each fault is held by one member on this machine, the first
+// that the command names, so that restarting that member ends it.
+
+import { FLOTILLA } from "#core/base/command_name.ts";
+import { type MemberId, shortId } from "#core/base/ids.ts";
+import { type ClusterLinks, isLinkAction, type LinkAction, linksAfter } from "#core/cluster/link_changes.ts";
+import { HEALTHY_LINK, type LinkCut } from "#core/cluster/links.ts";
+import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
+import type { Faults } from "#core/etcd/link_faults.ts";
+import type { MemberInfo } from "#core/member/io.ts";
+import { ClusterError } from "./cluster_error.ts";
+import { isLeaderWord, withFormerLeader } from "./former_leader.ts";
+import { askMember, findHandMembers, type HandMember, likelyUrls } from "./hand_members.ts";
+import { NO_DELAY } from "./relay_network.ts";
+import { commandsOf } from "./run_commands.ts";
+import { memberLines } from "./status_text.ts";
+import { waitFor, type WaitOptions } from "./waiting.ts";
+
+const WAIT_TIMEOUT_MS = 30_000;
+const VERBS = ["isolate", "cut", "delay", "heal", "status", "wait"];
+
+export class HandCluster {
+  #clientUrls: readonly string[];
+  #local: readonly HandMember[] = [];
+  /** The last list that a member has reported. */
+  #members: readonly MemberInfo[] = [];
+
+  constructor(clientUrls: readonly string[]) {
+    this.#clientUrls = clientUrls;
+  }
+
+  /**
+   * The cluster of the members in this folder, or else of those at the usual ports.
+   * @throws ClusterError
+   */
+  static async find(): Promise<HandCluster | null> {
+    for (const urls of likelyUrls()) {
+      const cluster = new HandCluster(urls);
+      await cluster.refresh();
+      if (cluster.#local.length > 0) return cluster;
+    }
+    return null;
+  }
+
+  /** @throws ClusterError */
+  async refresh(): Promise<void> {
+    this.#local = await findHandMembers(this.#clientUrls).catch((error) => {
+      this.#local = [];
+      throw error;
+    });
+    this.#members = this.#local.toSorted((a, b) => b.term - a.term)[0]?.members ?? this.#members;
+    this.#clientUrls = [...new Set([...this.#clientUrls, ...this.#local.map(({ url }) => url)])];
+  }
+
+  /** A member counts as running if it answers here, or is connected to one that does. */
+  get status(): LocalStatus {
+    const links = this.#local.map((one) => this.#namedLinks(one));
+    const newestTerm = Math.max(...this.#local.map(({ term }) => term));
+    const leader = this.#local.find(({ term, leader }) => term === newestTerm && leader !== null)?.leader;
+    const members = this.#members.map(({ id, clientUrls, isLearner }) => ({
+      ...{ name: this.#nameOf(id), process: this.#nameOf(id), site: "A", clientUrl: clientUrls[0] ?? "" },
+      running: this.#local.some((one) => one.id === id || one.connected.includes(id)),
+      ...{ paused: false, isLearner },
+    })).sort((a, b) => a.name < b.name ? -1 : 1);
+    return {
+      members,
+      cuts: links.flatMap(({ cuts }) => cuts),
+      delays: links.flatMap(({ troubles }) => troubles),
+      layout: { sites: [{ name: "A", members: members.map(({ name }) => name) }], roundTrips: [] },
+      ...{ hasRelays: false, isByHand: true, leader: leader ? this.#nameOf(leader) : null },
+      ...{ nextName: null, wiped: [], unmanaged: [] },
+    };
+  }
+
+  /**
+   * One request of `cluster run`.
+   * @returns the lines to print.
+   * @throws ClusterError
+   */
+  async perform(typed: readonly string[], options: WaitOptions): Promise<readonly string[]> {
+    const holders = this.#local.filter(({ cuts, delays }) => cuts.length + delays.length > 0);
+    const formerLeaders = new Set(holders.map(({ id }) => this.#nameOf(id)));
+    if (!VERBS.includes(typed[0]!)) throw notForHandMembers(typed[0]!);
+    const words = withFormerLeader({ status: this.status, formerLeaders }, typed), [verb] = words;
+    if (verb === "wait" || words.some(isLeaderWord)) await this.#waitForLeader(options);
+    if (verb !== "status" && verb !== "wait") await this.act(commandsOf(this.status, words));
+    const { status } = this, { leader } = status;
+    if (words.includes("--json")) return [JSON.stringify(status, null, 2)];
+    if (verb === "wait") return [`The leader is ${leader}.`];
+    const [running, others] = [true, false].map((is) =>
+      status.members.filter(({ running }) => running === is)
+    );
+    return [
+      ...memberLines({ ...status, members: running! }),
+      ...others!.map(({ name }) => `${name}  not reachable from this machine`),
+      ...verb === "status" ? [leader === null ? "There is no leader." : `The leader is ${leader}.`] : [],
+    ];
+  }
+
+  /**
+   * Changes nothing unless every command can be carried out.
+   * @param commands name their members.
+   * @throws ClusterError
+   */
+  async act(commands: readonly LocalCommand[]): Promise<void> {
+    await this.refresh();
+    if (this.#local.length === 0) throw new ClusterError("no member of this cluster answers on this machine");
+    const held = new Map(this.#local.map((one) => [this.#nameOf(one.id), this.#namedLinks(one)]));
+    const members = this.#members.map(({ id }) => this.#nameOf(id));
+    const after = (links: ClusterLinks, action: LinkAction) =>
+      linksAfter(links, action, { members, base: NO_DELAY });
+    const actions = commands.flatMap((command): LinkAction[] => {
+      if (!isLinkAction(command)) throw notForHandMembers(command.kind);
+      if (command.kind !== "slowNetwork") return [command];
+      const settings = { delayMsMin: command.delayMs, delayMsMax: command.delayMs };
+      return members.filter((to) => to !== command.member).map((to) => ({
+        kind: "link",
+        from: command.member,
+        to,
+        settings,
+      }));
+    });
+    // Both directions of a delay go to the same member.
+    const [first] = actions.flatMap(endsOf);
+    for (const action of actions) {
+      const undo = undoOf(action), ends = endsOf(action);
+      for (const [name, links] of held) held.set(name, after(links, undo));
+      if (undo === action) continue;
+      const holder = [...ends.filter((end) => end === first), ...ends].find((end) => held.has(end));
+      if (holder === undefined) throw elsewhere(ends);
+      held.set(holder, after(held.get(holder)!, action));
+    }
+    this.#local = await Promise.all(this.#local.map(async ({ id, url }) => {
+      const answer = await askMember(url, this.#faultsOf(held.get(this.#nameOf(id))!));
+      if (answer === null) throw new ClusterError(`${this.#nameOf(id)} did not take the change; try again`);
+      return answer;
+    }));
+  }
+
+  async #waitForLeader(options: WaitOptions): Promise<void> {
+    await waitFor("a leader", async () => {
+      await this.refresh();
+      const { leader, members, cuts } = this.status;
+      if (leader === null) return "none is elected";
+      // A leader that has just lost its quorum does not know it yet.
+      const voters = members.filter(({ isLearner }) => !isLearner);
+      const isCutOff = (name: string) => cuts.some(({ from, to }) => from === leader && to === name);
+      const isRemote = !this.#local.some(({ id }) => this.#nameOf(id) === leader);
+      const near = voters.filter(({ name, running }) => (running || isRemote) && !isCutOff(name));
+      const isUp = members.some(({ name, running }) => name === leader && running);
+      return isUp && near.length > voters.length / 2 ? null : `${leader} cannot reach a quorum`;
+    }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
+  }
+
+  /** Commands and the status use names where the types say IDs. */
+  #nameOf(id: MemberId): MemberId {
+    const name = this.#members.find((one) => one.id === id)?.name;
+    const isUnique = this.#members.filter((one) => one.name === name).length === 1;
+    return (name && isUnique ? name : shortId(id)) as MemberId;
+  }
+
+  #namedLinks({ cuts, delays }: Faults): ClusterLinks {
+    const named = <Link extends LinkCut>(link: Link) => ({
+      ...link,
+      from: this.#nameOf(link.from),
+      to: this.#nameOf(link.to),
+    });
+    return { cuts: cuts.map(named), troubles: delays.map((delay) => named({ ...HEALTHY_LINK, ...delay })) };
+  }
+
+  /** Without the links of members that were removed meanwhile. */
+  #faultsOf({ cuts, troubles }: ClusterLinks): Faults {
+    const idOf = (name: string) => this.#members.find(({ id }) => this.#nameOf(id) === name)?.id;
+    const withIds = <Link extends LinkCut>(link: Link) => {
+      const [from, to] = [idOf(link.from), idOf(link.to)];
+      return from && to ? [{ ...link, from, to }] : [];
+    };
+    return { cuts: cuts.flatMap(withIds), delays: troubles.flatMap(withIds) };
+  }
+}
+
+function endsOf(action: LinkAction): MemberId[] {
+  return "a" in action ? [action.a, action.b] : "from" in action ? [action.from, action.to] : [];
+}
+
+/** What takes a fault from whichever member holds it. A repair is its own. */
+function undoOf(action: LinkAction): LinkAction {
+  if (action.kind === "cut") return { ...action, kind: "mend" };
+  if (action.kind === "cutBoth") return { ...action, kind: "mendBoth" };
+  return action.kind === "link" && action.settings.delayMsMin ? { ...action, settings: {} } : action;
+}
+
+function elsewhere(ends: readonly string[]): ClusterError {
+  return new ClusterError(
+    `neither ${ends.join(" nor ")} answers on this machine; run this command on the machine of ${ends[0]}`,
+  );
+}
+
+function notForHandMembers(verb: string): ClusterError {
+  return new ClusterError(
+    `"${verb}" needs a cluster from ${FLOTILLA} cluster start. These members run in terminals of their own, ` +
+      `where Ctrl-C stops them; they take ${VERBS.join(", ")}`,
+  );
+}
