@@ -46,24 +46,8 @@ export function ownUrlFinding(evidence: Evidence): Finding | null {
   const listening = listenPeerUrls.map((one) => one.url).join();
   const bindable = shellWord(isBindable(endpoint) ? url : `${endpoint.scheme}://0.0.0.0:${endpoint.port}`);
   const isNew = isUnused(evidence);
-  if (evidence.usesShorthand && endpoint.scheme === "http" && !isClientPort) {
-    const cause = SAY.storedUrl(name, url, dataDir, listening), [clientUrl = ""] = flags.advertiseClientUrls;
-    if (hasMoved(evidence)) {
-      return mistake("storedUrl", cause, SAY.tellsMove(name, SAY.command(joinCommand(clientUrl))));
-    }
-    if (!advertisePeerUrls.includes(url)) {
-      const host = addressOf(urlOf(endpoint.host, endpoint.port - 1)).replace(/:2379$/, "");
-      const selector = dataDir === `${name}.etcd`
-        ? `--name ${shellWord(name)}`
-        : `--data-dir ${shellWord(dataDir)}`;
-      const command = SAY.command(`${FLOTILLA} member ${selector} --host ${shellWord(host)}`);
-      return mistake(
-        "listensElsewhere",
-        SAY.listensElsewhere(name, url, listening),
-        SAY.useHost(name, command),
-      );
-    }
-  }
+  const ofHost = evidence.usesShorthand && !isClientPort ? hostFinding(evidence, endpoint, listening) : null;
+  if (ofHost !== null) return ofHost;
   if (hasMoved(evidence)) {
     return mistake(
       "storedUrl",
@@ -103,6 +87,26 @@ export function ownUrlFinding(evidence: Evidence): Finding | null {
   return answer.kind !== "refused" || wasReached
     ? null
     : notice("maybeElsewhere", SAY.maybeElsewhere(name, url, listening));
+}
+
+/** For a member whose --host has changed, or was left out. */
+function hostFinding(
+  evidence: Evidence,
+  { url, scheme, host, port }: Endpoint,
+  listening: string,
+): Finding | null {
+  const { name, dataDir, advertisePeerUrls, advertiseClientUrls: [clientUrl = ""] } = evidence.flags;
+  if (scheme !== "http" || advertisePeerUrls.includes(url)) return null;
+  if (hasMoved(evidence)) {
+    const join = SAY.command(joinCommand(clientUrl));
+    return mistake("storedUrl", SAY.storedUrl(name, url, dataDir, listening), SAY.tellsMove(name, join));
+  }
+  const address = addressOf(urlOf(host, port - 1)).replace(/:2379$/, "");
+  const selector = dataDir === `${name}.etcd`
+    ? `--name ${shellWord(name)}`
+    : `--data-dir ${shellWord(dataDir)}`;
+  const command = SAY.command(`${FLOTILLA} member ${selector} --host ${shellWord(address)}`);
+  return mistake("listensElsewhere", SAY.listensElsewhere(name, url, listening), SAY.useHost(name, command));
 }
 
 /** Whether the flags give this member another peer URL than its data does. */

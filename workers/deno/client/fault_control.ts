@@ -5,13 +5,19 @@ import type http from "node:http";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
 import { type FaultReport, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
+import type { Member } from "#core/member/member.ts";
+import type { MemberOptions } from "#core/member/options.ts";
 import { refused, sendRefusal } from "#workers/routes/admit.js";
 import { readBody } from "../net/read_body.ts";
-import type { ServedMember } from "./member_services.ts";
+import type { PeerHttp } from "../peer/peer_http.ts";
 
 const BODY_BYTES_MAX = 64 * 1024;
 
-type Parts = Pick<ServedMember, "member" | "network" | "options">;
+interface Parts {
+  readonly member: Member;
+  readonly network: PeerHttp;
+  readonly options: MemberOptions;
+}
 
 export class FaultControl {
   readonly #parts: Parts;
