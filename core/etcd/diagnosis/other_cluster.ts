@@ -91,7 +91,7 @@ export function otherClusters(evidence: Evidence, hasMajority: boolean): Finding
   );
   if (unknown.length === 0) return findings;
   const urls = joined(unknown.map(({ peerUrl }) => peerUrl).sort(), "and"), self = selfOf(evidence);
-  if (evidence.usesShorthand) {
+  if (evidence.usesShorthand && stored.members.length === 1) {
     return [
       ...findings,
       mistake("unknownCaller", SAY.stray(name, urls, directoryOf(self)), SAY.leaveStray()),
