@@ -1,234 +1,165 @@
-// The clients of the fault injection test (storm.ts). Each uses one member until it stops responding, and
-// records its requests and responses. The outcome of an unanswered request is unknown.
+// The clients of a storm that read, write, compact, hold leases and compare members. Each runs until the session
+// ends. watchers.ts has those that watch.
 
-import { utf8 } from "#core/base/bytes.ts";
-import type { EtcdError } from "#core/base/etcd_error.ts";
-import type { MemberId } from "#core/base/ids.ts";
-import { Prng } from "#core/base/prng.ts";
-import { ClientHistory } from "#core/cluster/verification/history.ts";
-import {
-  compare,
-  deleteRangeRequest,
-  type KeyValue,
-  putRequest,
-  rangeRequest,
-  type ResponseOp,
-  txnRequest,
-} from "#core/member/kv/requests.ts";
-import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
-import type { KeyValue as WireKeyValue } from "#core/member/wire/gen/kv_pb.ts";
-import { KV, type ResponseOp as WireResponseOp } from "#core/member/wire/gen/rpc_pb.ts";
-import { deleteRangeToWire, putToWire, rangeToWire, txnToWire } from "../core/member/wire/key_requests.ts";
-import { GrpcClient, GrpcError } from "#workers/tools/local_members/grpc_client.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Prng } from "#core/base/prng.ts";
+import { Lease as LeaseService, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { ANSWER_MS_MAX, messageOf } from "./kv_calls.ts";
+import { ALL_KEYS, KEYS, type Kv, type Lease, type Request, spanOf } from "./record.ts";
+import type { Session } from "./session.ts";
 
-const ANSWER_MS_MAX = 1_500;
-/** The pause between two requests of one client: it keeps the history small enough to check. */
 const PAUSE_MS = 8;
 const BACKGROUND_READ_MS = 40;
-/** Every so many reads, the history is compacted: about every three seconds. */
-const READS_PER_COMPACTION = 75;
-const KEYS = ["a", "b", "c"];
+const SAMPLE_MS = 60;
+const TTL_SECONDS = 2;
 
-export class StormClients {
-  readonly history = new ClientHistory();
-  readonly #endpoints: readonly string[];
-  readonly #startedMs = performance.now();
-  #nextRequestId = 1;
-  #stopping = false;
-  #running: Promise<void>[] = [];
-  /** When a write was last acknowledged, and the longest time without one, in ms. */
-  #writtenAtMs = performance.now();
-  longestOutageMs = 0;
+export async function runClients(session: Session, prng: Prng): Promise<void> {
+  const several = (count: number, run: (session: Session, prng: Prng) => Promise<void>) =>
+    Array.from({ length: count }, () => run(session, prng.fork()));
+  await Promise.all([
+    ...several(3, runWriter),
+    ...several(3, runReader),
+    ...several(2, runLeaseHolder),
+    runCompactor(session, prng.fork()),
+    ...session.members.flatMap((
+      member,
+    ) => [runBackgroundReader(session, member), runSampler(session, member)]),
+  ]);
+}
 
-  constructor(endpoints: readonly string[]) {
-    this.#endpoints = endpoints;
-  }
-
-  start(count: number, seed: number): void {
-    this.#running = [
-      ...Array.from({ length: count }, (_, at) => this.#runClient(at, new Prng(seed + at))),
-      this.#runBackgroundReader(new Prng(seed + count)),
-    ];
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping = true;
-    await Promise.all(this.#running);
-  }
-
-  /** Reads every key once more through each member: every acknowledged write must be there. */
-  async readAll(): Promise<void> {
-    for (const endpoint of this.#endpoints) {
-      const client = new GrpcClient(endpoint);
-      for (const key of KEYS) await this.#sendAndRecord(client, endpoint, rangeRequest({ key: utf8(key) }));
-      client.close();
+async function runWriter(session: Session, prng: Prng): Promise<void> {
+  const mods = new Map<string, number>();
+  while (session.isOn) {
+    const request = randomWrite(session, { prng, mods });
+    const answer = session.phase === "lull" ? null : await session.send(session.pick(prng), request);
+    for (const kv of answer?.results.flat().filter((one): one is Kv => one instanceof Object) ?? []) {
+      mods.set(kv.key, kv.mod);
     }
-  }
-
-  async #runClient(clientIndex: number, prng: Prng): Promise<void> {
-    let at = clientIndex % this.#endpoints.length;
-    let client = new GrpcClient(this.#endpoints[at]!);
-    const seen = new Map<string, number>();
-    while (!this.#stopping) {
-      const key = prng.pick(KEYS);
-      const request = this.#randomRequest(prng, key, seen.get(key) ?? 0);
-      const response = await this.#sendAndRecord(client, this.#endpoints[at]!, request);
-      if (response.kind === "ok") {
-        if (response.result.kind === "range") seen.set(key, response.result.kvs[0]?.modRevision ?? 0);
-        else this.#recordWrite();
-      } else {
-        client.close();
-        at = (at + 1) % this.#endpoints.length;
-        client = new GrpcClient(this.#endpoints[at]!);
-      }
-      await new Promise<void>((resolve) => setTimeout(resolve, PAUSE_MS));
-    }
-    client.close();
-  }
-
-  /**
-   * A client that does not wait: it sends a read at intervals, to any member, whether or not the earlier
-   * reads were answered. So reads are pending at a member that is suspended while the others continue, and
-   * its answers after it resumes are recorded. It also compacts the history from time to time.
-   */
-  async #runBackgroundReader(prng: Prng): Promise<void> {
-    const clients = new Map<string, GrpcClient>();
-    const open: Promise<unknown>[] = [];
-    for (let count = 1; !this.#stopping; count++) {
-      const endpoint = prng.pick(this.#endpoints);
-      let client = clients.get(endpoint);
-      if (client === undefined || client.closed) clients.set(endpoint, client = new GrpcClient(endpoint));
-      open.push(this.#sendAndRecord(client, endpoint, rangeRequest({ key: utf8(prng.pick(KEYS)) })));
-      if (count % READS_PER_COMPACTION === 0) open.push(compact(client));
-      await new Promise<void>((resolve) => setTimeout(resolve, BACKGROUND_READ_MS));
-    }
-    await Promise.all(open);
-    for (const client of clients.values()) client.close();
-  }
-
-  #recordWrite(): void {
-    const nowMs = performance.now();
-    this.longestOutageMs = Math.max(this.longestOutageMs, nowMs - this.#writtenAtMs);
-    this.#writtenAtMs = nowMs;
-  }
-
-  #randomRequest(prng: Prng, keyText: string, modRevision: number): ClientRequest {
-    const key = utf8(keyText);
-    const value = utf8(String(this.#nextRequestId));
-    if (prng.chance(400)) return rangeRequest({ key });
-    if (prng.chance(600)) return putRequest({ key, value });
-    if (prng.chance(200)) return deleteRangeRequest({ key });
-    return txnRequest({
-      compare: [compare({ key, target: { kind: "mod", value: modRevision } })],
-      success: [putRequest({ key, value })],
-      failure: [rangeRequest({ key })],
-    });
-  }
-
-  async #sendAndRecord(
-    client: GrpcClient,
-    endpoint: string,
-    request: ClientRequest,
-  ): Promise<ClientResponse> {
-    const requestId = this.#nextRequestId++;
-    const member = endpoint as string as MemberId;
-    this.history.invoked({ requestId, member, request, atMs: this.#nowMs() });
-    const response = await sendRequest(client, request);
-    this.history.returned(requestId, response, this.#nowMs());
-    return response;
-  }
-
-  #nowMs(): number {
-    return performance.now() - this.#startedMs;
+    if (answer === null || session.phase !== "burst") await sleep(PAUSE_MS * session.options.stretch);
   }
 }
 
-/** Removes all versions but the newest. A member that cannot do it now may do it the next time. */
-async function compact(client: GrpcClient): Promise<void> {
-  try {
-    const { header } = await client.call(KV.method.range, { key: utf8(KEYS[0]!) }, ANSWER_MS_MAX);
-    await client.call(KV.method.compact, { revision: header!.revision }, ANSWER_MS_MAX);
-  } catch (error) {
-    if (!(error instanceof GrpcError)) throw error;
+/** @param mods the mod revision of each key, as the client last read it. */
+function randomWrite(session: Session, { prng, mods }: { prng: Prng; mods: Map<string, number> }): Request {
+  const [a, b, c] = KEYS.slice(prng.below(KEYS.length - 2)) as [string, string, string];
+  const readAll = { kind: "range", span: ALL_KEYS } as const;
+  switch (prng.below(6)) {
+    case 0:
+      return { kind: "delete", span: { key: a, end: prng.pick(["", c]) } };
+    case 1: {
+      const success = [session.put(a), { kind: "delete", span: spanOf(b) } as const, session.put(c), readAll];
+      return { kind: "txn", success, failure: [] };
+    }
+    case 2:
+    case 3: {
+      const compare = { key: a, mod: mods.get(a) ?? 0 };
+      return { kind: "txn", compare, success: [session.put(a), session.put(b)], failure: [readAll] };
+    }
+    default:
+      return session.put(prng.pick(KEYS));
   }
 }
 
-async function sendRequest(client: GrpcClient, request: ClientRequest): Promise<ClientResponse> {
-  try {
-    const result = await callKv(client, request);
-    const header = { clusterId: "", memberId: "", revision: 0, raftTerm: 0 } as never;
-    return { kind: "ok", header, result };
-  } catch (error) {
-    if (!(error instanceof GrpcError)) throw error;
-    // After any error the outcome is unknown, unless the request was a read.
-    return { kind: "error", code: "unavailable", message: error.message } as EtcdError;
+async function runReader(session: Session, prng: Prng): Promise<void> {
+  while (session.isOn) {
+    const readAll = { kind: "range", span: ALL_KEYS } as const;
+    const request = prng.pick<Request>([
+      readAll,
+      { kind: "range", span: spanOf(prng.pick(KEYS)) },
+      { kind: "txn", success: [readAll], failure: [] },
+      { ...readAll, revision: Math.max(session.record.base, session.newest - prng.below(400)) },
+      { ...readAll, isSerializable: true },
+    ]);
+    const answer = await session.send(session.pick(prng), request);
+    if (answer === null || session.phase !== "burst") await sleep(PAUSE_MS * session.options.stretch);
   }
 }
 
-async function callKv(client: GrpcClient, request: ClientRequest): Promise<ClientResult> {
-  switch (request.kind) {
-    case "put": {
-      const { header } = await client.call(KV.method.put, putToWire(request), ANSWER_MS_MAX);
-      return { kind: "put", revision: Number(header!.revision), prevKv: null };
+/**
+ * Reads at intervals, whether or not the earlier reads were answered. So reads are waiting at a suspended
+ * leader when it resumes. During a burst it spares the followers: requests of their own would end the pacing.
+ */
+async function runBackgroundReader(session: Session, member: number): Promise<void> {
+  const open = new Set<Promise<unknown>>();
+  for (; session.isOn; await sleep(BACKGROUND_READ_MS)) {
+    const isDue = session.leaders.has(member) || (session.phase !== "burst" && session.options.stretch < 2);
+    if (!isDue) continue;
+    const read = session.send(member, { kind: "range", span: spanOf(KEYS[0]!) }).finally(() =>
+      open.delete(read)
+    );
+    open.add(read);
+  }
+  await Promise.all(open);
+}
+
+/** Spares what no watch has delivered yet, so the watched history has no gaps. */
+async function runCompactor(session: Session, prng: Prng): Promise<void> {
+  for (; session.isOn; await sleep(prng.between(300, 1_500))) {
+    const revision = session.watched - prng.below(200);
+    if (revision > 0) await session.send(session.pick(prng), { kind: "compact", revision });
+  }
+}
+
+/** Holds one lease after another, renews it a few times, and then revokes it or lets it expire. */
+async function runLeaseHolder(session: Session, prng: Prng): Promise<void> {
+  const client = () => session.client(session.pick(prng));
+  for (; session.isOn; await sleep(100 * session.options.stretch)) {
+    const id = prng.between(1, 2 ** 30), ID = BigInt(id), grantSentMs = performance.now();
+    const granted = await client().call(
+      LeaseService.method.leaseGrant,
+      { ID, TTL: BigInt(TTL_SECONDS) },
+      ANSWER_MS_MAX,
+    )
+      .catch(messageOf);
+    if (typeof granted === "string") continue;
+    const lease: Lease = { id, ttlMs: 1000 * Number(granted.TTL), grantSentMs, renewals: [] };
+    session.record.leases.push(lease);
+    for (const key of [`l${id}a`, `l${id}b`]) {
+      await session.send(session.pick(prng), { ...session.put(key), lease: id } as Request);
     }
-    case "range": {
-      const { header, kvs, count } = await client.call(KV.method.range, rangeToWire(request), ANSWER_MS_MAX);
-      return toRangeResponse(Number(header!.revision), kvs, count);
-    }
-    case "deleteRange": {
-      const { header, deleted } = await client.call(
-        KV.method.deleteRange,
-        deleteRangeToWire(request),
-        ANSWER_MS_MAX,
+    for (let left = prng.below(4); left > 0 && session.isOn; left--) {
+      await sleep(prng.between(200, 1_200));
+      const sentMs = performance.now();
+      const renewed = await client().call(LeaseService.method.leaseKeepAlive, { ID }, ANSWER_MS_MAX).catch(
+        messageOf,
       );
-      return {
-        kind: "deleteRange",
-        revision: Number(header!.revision),
-        deleted: Number(deleted),
-        prevKvs: [],
-      };
+      if (typeof renewed === "string") continue;
+      const term = Number(renewed.header!.raftTerm);
+      lease.renewals.push({ sentMs, endedMs: performance.now(), term, isAlive: renewed.TTL > 0n });
     }
-    case "txn": {
-      const answer = await client.call(KV.method.txn, txnToWire(request), ANSWER_MS_MAX);
-      const revision = Number(answer.header!.revision);
-      return {
-        kind: "txn",
-        revision,
-        succeeded: answer.succeeded,
-        responses: answer.responses.map((op) => toResponseOp(op, revision)),
-      };
-    }
-    default:
-      throw new Error(`no client of a storm asks for ${request.kind}`);
+    if (!prng.chance(250)) continue;
+    lease.revoke = { sentMs: performance.now() };
+    await client().call(LeaseService.method.leaseRevoke, { ID }, ANSWER_MS_MAX).catch(messageOf);
   }
 }
 
-function toResponseOp({ response }: WireResponseOp, revision: number): ResponseOp {
-  switch (response.case) {
-    case "responsePut":
-      return { kind: "put", revision, prevKv: null };
-    case "responseRange":
-      return toRangeResponse(revision, response.value.kvs, response.value.count);
-    default:
-      throw new Error(`a transaction answered with ${response.case}`);
+/** Asks a member for its status, and now and then for its hash at a revision that the others also pick. */
+async function runSampler(session: Session, member: number): Promise<void> {
+  for (let hashed = 0; session.isOn; await sleep(SAMPLE_MS)) {
+    await sampleStatus(session, member);
+    const revision = session.watched - session.watched % 200;
+    if (revision === hashed || member < session.options.etcdCount) continue;
+    const answer = await session.client(member)
+      .call(Maintenance.method.hashKV, { revision: BigInt(revision) }, ANSWER_MS_MAX).catch(messageOf);
+    if (typeof answer === "string") continue;
+    hashed = revision;
+    const point = `revision ${revision}, compacted to ${answer.compactRevision}`;
+    session.record.hashes.push({ member, point, value: answer.hash });
   }
 }
 
-function toRangeResponse(
-  revision: number,
-  kvs: readonly WireKeyValue[],
-  count: bigint,
-): Extract<ResponseOp, { kind: "range" }> {
-  return { kind: "range", revision, kvs: kvs.map(toKeyValue), more: false, count: Number(count) };
-}
-
-function toKeyValue({ key, value, createRevision, modRevision, version }: WireKeyValue): KeyValue {
-  return {
-    key,
-    value,
-    createRevision: Number(createRevision),
-    modRevision: Number(modRevision),
-    version: Number(version),
-    lease: "",
-  };
+/** Returns the member's applied index, or null if it does not answer. */
+export async function sampleStatus(session: Session, member: number): Promise<bigint | null> {
+  const status = await session.client(member).call(Maintenance.method.status, {}, ANSWER_MS_MAX).catch(
+    messageOf,
+  );
+  if (typeof status === "string") return null;
+  if (status.leader === status.header!.memberId) session.leaders.set(member, Number(status.raftTerm));
+  else session.leaders.delete(member);
+  // etcd's size depends on how its pages happen to be filled.
+  if (member >= session.options.etcdCount) {
+    const point = `entry ${status.raftAppliedIndex}`;
+    session.record.sizes.push({ member, point, value: Number(status.dbSizeInUse) });
+  }
+  return status.raftAppliedIndex;
 }

@@ -14,11 +14,13 @@ export const FAULT_KINDS = [
   "wipe",
   "full",
   "transfer",
+  "depose",
 ] as const;
 /**
  * `deaf`: one member receives nothing. `mute`: nothing that one member sends arrives. `apart`: no member
  * receives anything. `slow`: messages to one member arrive late. `transfer`: the leader hands its lead to the
- * member.
+ * member. `depose`: the member and the largest minority around it are suspended until the others have moved
+ * on, and resume behind a partition.
  */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 

@@ -1,6 +1,7 @@
 // `deno task storm` runs real member processes and concurrent clients, and injects a fault every few seconds:
 // SIGKILL, SIGSTOP, a cut, slow or reset link, a lost or full disk, or a leadership transfer. It then checks
-// the history for linearizability. With `--etcd 2`, two members are real etcd, and their warnings are listed;
+// every read, write, watch and lease against one history, and compares the members' sizes and hashes.
+// With `--etcd 2`, two members are real etcd, and their warnings are listed;
 // `--etcd 3` shows the warnings of a pure etcd cluster for comparison.
 
 import process from "node:process";
@@ -41,6 +42,7 @@ for (let run = 0; run < options.runs; run++) {
   });
   if (isTerminal) process.stdout.write("\r\x1b[K");
   console.log(formatReport(report));
+  console.log(formatChecked(report));
   for (const [kind, count] of report.warnings) console.log(`  ${String(count).padStart(4)} × ${kind}`);
   if (!report.isSound) saveHistory(report);
   allPassed &&= report.isSound;
@@ -54,9 +56,17 @@ function formatReport({ seed, counts, faults, longestOutageMs, verdict }: StormR
     `longest without a write ${(longestOutageMs / 1000).toFixed(1)} s; ${injected}`;
 }
 
+function formatChecked({ counts }: StormReport): string {
+  return `  checked ${counts.watches} watches with ${counts.events} events and ${counts.progressReports} ` +
+    `progress reports, ${counts.leases} leases, sizes at ${counts.sizeComparisons} entries, ` +
+    `hashes at ${counts.hashComparisons} revisions\n` +
+    `  ${counts.compactions} compactions, ${counts.snapshots} snapshots installed, ` +
+    `${counts.pacedAppends} paced appends, ${counts.pacedReads} paced reads`;
+}
+
 /** The history of a failed run, kept for analysis. */
-function saveHistory({ seed, operations }: StormReport): void {
-  const text = JSON.stringify(operations, (_, value) => value instanceof Uint8Array ? [...value] : value, 1);
+function saveHistory({ seed, record, violations }: StormReport): void {
+  const text = JSON.stringify({ violations, ...record });
   Deno.mkdirSync("runs", { recursive: true });
   const file = `runs/storm-${seed}.json`;
   Deno.writeTextFileSync(file, text);

@@ -1,30 +1,45 @@
 // Runs one fault injection test (a "storm"): starts member processes and clients, injects faults, lets the
-// cluster recover, and checks the clients' history.
+// cluster recover, and checks all that the clients recorded.
 
-import type { MemberId } from "#core/base/ids.ts";
-import type { LinkAction } from "#core/cluster/link_changes.ts";
-import { checkHistory } from "#core/cluster/verification/kv_model.ts";
-import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import { setTimeout as sleep } from "node:timers/promises";
+import { utf8 } from "#core/base/bytes.ts";
+import { Prng } from "#core/base/prng.ts";
+import { DEFAULT_RELEASE } from "#core/member/release.ts";
+import { KV, Lease, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
-import { StormClients } from "./clients.ts";
+import { checkRecord, countsOf, type Violation } from "./check.ts";
+import { runClients, sampleStatus } from "./clients.ts";
 import type { Fault, FaultKind } from "./fault_plan.ts";
-import { type RealEtcd, StormCluster } from "./storm_cluster.ts";
+import { findLeader, injectFault } from "./faults.ts";
+import { ALL_KEYS, KEYS, type StormRecord } from "./record.ts";
+import { Session } from "./session.ts";
+import { type Programs, StormCluster } from "./storm_cluster.ts";
+import { runWatchers } from "./watchers.ts";
 
-const CLIENTS = 5;
-/** The limit on steps of the search for a linear order; beyond it the result is unknown. */
-const STEPS_MAX = 20_000_000;
-/** A member whose files may not grow stops at its next write. */
-const SMALL_BYTES = 1;
+/** A longer storm spreads the load of this many seconds over its time. */
+const FULL_LOAD_SECONDS_MAX = 180;
+/** Keys that no client uses. With them, a compaction takes several steps. */
+const BALLAST = { txnCount: 40, keysPerTxn: 100, valueBytes: 100 };
+
+type Counts = ReturnType<typeof countsOf> & StormCluster["counts"];
+
+export interface StormOptions extends Partial<Programs> {
+  readonly members: number;
+  readonly seconds: number;
+  /** The load goes on after the faults until it has reached these counts, however slow the machine is. */
+  readonly atLeast?: Partial<Counts>;
+  readonly onProgress?: (text: string) => void;
+}
 
 export interface StormReport {
   readonly seed: number;
-  readonly operations: readonly ClientOperation[];
-  readonly counts: Readonly<Record<"ok" | "failed" | "unknown", number>>;
+  readonly record: StormRecord;
+  readonly counts: Counts;
   readonly faults: ReadonlyMap<FaultKind, number>;
   readonly longestOutageMs: number;
   /** What real etcd members have logged as a warning or worse: the kinds of line, each with its count. */
   readonly warnings: ReadonlyMap<string, number>;
+  readonly violations: readonly Violation[];
   /** "linearizable", or what is wrong. */
   readonly verdict: string;
   readonly isSound: boolean;
@@ -33,114 +48,129 @@ export interface StormReport {
 export async function runStorm(
   seed: number,
   faults: readonly Fault[],
-  { members, seconds, without = null, etcd = null, onProgress = () => {} }: {
-    readonly members: number;
-    readonly seconds: number;
-    /** A rule of Raft that the members lack. */
-    readonly without?: string | null;
-    /** Some members are a real etcd. */
-    readonly etcd?: RealEtcd | null;
-    readonly onProgress?: (text: string) => void;
-  },
+  options: StormOptions,
 ): Promise<StormReport> {
-  const cluster = await StormCluster.start(members, { without, etcd });
-  const faultCounts = new Map<FaultKind, number>();
-  try {
-    const clients = new StormClients(Array.from({ length: members }, (_, at) => cluster.endpoint(at)));
-    const startedMs = performance.now();
-    clients.start(CLIENTS, seed);
-    for (const fault of faults) {
-      await until(startedMs + fault.atMs);
-      const at = fault.member ?? await findLeader(cluster) ?? 0;
-      onProgress(`${((performance.now() - startedMs) / 1000).toFixed(1)} s  ${fault.kind} infra${at + 1}`);
-      await injectFault(cluster, fault, at);
-      faultCounts.set(fault.kind, (faultCounts.get(fault.kind) ?? 0) + 1);
-    }
-    await until(startedMs + seconds * 1_000);
-    // Members that lack a rule may never agree again: the answers that clients received are enough to detect
-    // it.
-    const convergence = without === null ? waitForEqualHashes(cluster) : Promise.resolve();
-    const divergence = await convergence.then(() => null, (error: Error) => error.message);
-    await clients.stop();
-    await clients.readAll();
-    const report = {
-      ...verifyClientHistory(seed, clients, faultCounts),
-      warnings: warningsIn(cluster.etcdLines),
-    };
-    return divergence === null || !report.isSound
-      ? report
-      : { ...report, verdict: divergence, isSound: false };
-  } finally {
-    await cluster.close();
-  }
-}
-
-/** What each fault does to the link between its member and one peer. */
-export const LINK_FAULTS = {
-  deaf: (member, peer) => ({ kind: "cut", from: peer, to: member }),
-  mute: (member, peer) => ({ kind: "cut", from: member, to: peer }),
-  // A partition without groups separates all members.
-  apart: () => ({ kind: "partition", groups: [] }),
-  slow: (member, peer) => ({
-    kind: "link",
-    from: peer,
-    to: member,
-    settings: { delayMsMin: 80, delayMsMax: 80 },
-  }),
-} satisfies Record<string, (member: MemberId, peer: MemberId) => LinkAction>;
-
-/** Returns once the fault is over. */
-async function injectFault(cluster: StormCluster, { kind, forMs }: Fault, at: number): Promise<void> {
-  const member = cluster.ids[at]!, peers = cluster.ids.filter((id) => id !== member);
-  switch (kind) {
-    case "kill":
-      await cluster.kill(at);
-      await wait(forMs);
-      await cluster.restart(at);
-      return;
-    case "stop":
-      await cluster.act([{ kind: "pause", member }]);
-      await wait(forMs);
-      return await cluster.act([{ kind: "resume", member }]);
-    case "deaf":
-    case "mute":
-    case "apart":
-    case "slow":
-      await cluster.act(peers.map((peer) => LINK_FAULTS[kind](member, peer)));
-      await wait(forMs);
-      return await cluster.act([{ kind: "heal" }]);
-    case "reset":
-      return await cluster.resetConnections(at);
-    case "wipe":
-      return await cluster.replace(at);
-    case "transfer":
-      return await transferLead(cluster, at);
-    case "full":
-      await cluster.limitFiles(at, SMALL_BYTES);
-      await wait(forMs);
-      await cluster.kill(at);
-      await cluster.restart(at);
-  }
-}
-
-/** Makes the member the leader; the next one if it leads already. */
-async function transferLead(cluster: StormCluster, to: number): Promise<void> {
-  const leader = await eventually("a leader", () => findLeader(cluster));
-  const at = leader === to ? (to + 1) % cluster.size : to;
-  await eventually(`infra${at + 1} leads`, async () => {
-    const from = await findLeader(cluster);
-    if (from === null || from === at) return from;
-    const target = await withClient(
-      cluster.endpoint(at),
-      (client) => client.call(Maintenance.method.status, {}),
-    );
-    const targetID = target.header!.memberId;
-    await withClient(
-      cluster.endpoint(from),
-      (client) => client.call(Maintenance.method.moveLeader, { targetID }, 2_000),
-    );
-    return null;
+  const { members, seconds, defect = null, release = DEFAULT_RELEASE, etcd = null, atLeast = {} } = options;
+  const cluster = await StormCluster.start(members, { defect, release, etcd });
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(() => cluster.close());
+  const record: StormRecord = {
+    base: await addBallast(cluster),
+    dropsCompactedDeletions: cluster.release === "3.4" || etcd !== null,
+    ...{ operations: [], watches: [], leases: [], sizes: [], hashes: [] },
+  };
+  const session = new Session(record, {
+    endpoints: Array.from({ length: members }, (_, at) => cluster.endpoint(at)),
+    etcdCount: etcd?.count ?? 0,
+    stretch: Math.max(1, seconds / FULL_LOAD_SECONDS_MAX),
   });
+  const prng = new Prng(seed),
+    watching = runWatchers(session, prng.fork()),
+    working = runClients(session, prng);
+  cleanUp.defer(async () => {
+    session.isOn = session.isWatching = false;
+    await Promise.all([working, watching]).finally(() => session.close());
+  });
+  const counts = (): Counts => ({ ...countsOf(record), ...cluster.counts });
+
+  const faultCounts = await injectFaults(cluster, faults, options);
+  const failure = await (async () => {
+    for (const [name, count] of Object.entries(atLeast) as [keyof Counts, number][]) {
+      await eventually(`${count} ${name}`, async () => counts()[name] >= count || sleep(200, null));
+    }
+    session.isOn = false;
+    await working;
+    // Members with a defect may never agree again.
+    await (defect === null ? settle(session) : watchToEnd(session));
+  })().then(() => null, (error: Error) => error.message);
+  await cleanUp.disposeAsync();
+
+  const violations = checkRecord(record), problem = failure ?? violations[0]?.text.slice(0, 600);
+  return {
+    ...{ seed, record, violations, counts: counts(), faults: faultCounts },
+    longestOutageMs: session.longestOutageMs,
+    warnings: warningsIn(cluster.etcdLines),
+    verdict: problem ?? "linearizable",
+    isSound: problem === undefined,
+  };
+}
+
+/** Returns a revision that all members have, and after which no ballast arrives. */
+async function addBallast(cluster: StormCluster): Promise<number> {
+  const { txnCount, keysPerTxn, valueBytes } = BALLAST, value = new Uint8Array(valueBytes);
+  for (let txn = 0; txn < txnCount; txn++) {
+    const success = Array.from({ length: keysPerTxn }, (_, at) => ({
+      request: { case: "requestPut", value: { key: utf8(`ballast/${txn}/${at}`), value } } as const,
+    }));
+    // A repeated transaction changes nothing, so an attempt that timed out cannot add a revision later.
+    const compare = [{
+      key: success[0]!.request.value.key,
+      targetUnion: { case: "version", value: 0n } as const,
+    }];
+    await eventually(
+      "the first writes",
+      () => withClient(cluster.endpoint(0), (client) => client.call(KV.method.txn, { compare, success })),
+    );
+  }
+  let revision = 0;
+  for (let at = 0; at < cluster.size; at++) {
+    const { header } = await eventually(
+      "the first reads",
+      () => withClient(cluster.endpoint(at), (client) => client.call(KV.method.range, { key: utf8("k") })),
+    );
+    revision = Number(header!.revision);
+  }
+  return revision;
+}
+
+/** Returns when the storm's time is over. */
+async function injectFaults(
+  cluster: StormCluster,
+  faults: readonly Fault[],
+  { seconds, onProgress }: StormOptions,
+): Promise<Map<FaultKind, number>> {
+  const counts = new Map<FaultKind, number>(), startedMs = performance.now();
+  const until = (ms: number) => sleep(Math.max(0, startedMs + ms - performance.now()));
+  for (const fault of faults) {
+    await until(fault.atMs);
+    const at = fault.member ?? await eventually("a leader", () => findLeader(cluster));
+    onProgress?.(`${((performance.now() - startedMs) / 1000).toFixed(1)} s  ${fault.kind} infra${at + 1}`);
+    await injectFault(cluster, fault, at);
+    counts.set(fault.kind, (counts.get(fault.kind) ?? 0) + 1);
+  }
+  await until(seconds * 1_000);
+  return counts;
+}
+
+/** Without faults and load, every member must serve, every lease must end, and all members must agree. */
+async function settle(session: Session): Promise<void> {
+  const { members } = session;
+  await eventually("the end of all leases", async () => {
+    const { leases } = await session.client(0).call(Lease.method.leaseLeases, {});
+    return leases.length === 0 || null;
+  });
+  for (const member of members) {
+    await eventually(`a write at infra${member + 1}`, () => session.send(member, session.put(KEYS[0]!)));
+    await eventually(
+      `a read at infra${member + 1}`,
+      () => session.send(member, { kind: "range", span: ALL_KEYS }),
+    );
+  }
+  await watchToEnd(session);
+  await eventually("equal keys on all members", async () => {
+    const rows = await Promise.all(members.map(async (member) => {
+      const { hash, header } = await session.client(member).call(Maintenance.method.hashKV, {});
+      return `${hash} ${header!.revision} ${await sampleStatus(session, member)}`;
+    }));
+    return new Set(rows).size === 1 || null;
+  });
+}
+
+async function watchToEnd(session: Session): Promise<void> {
+  await eventually(
+    "a watch that delivers the last revision",
+    async () => session.watched >= session.newest || null,
+  );
 }
 
 /** Groups lines that differ only in names, numbers and times. */
@@ -156,61 +186,4 @@ function warningsIn(lines: readonly string[]): Map<string, number> {
     kinds.set(kind, (kinds.get(kind) ?? 0) + 1);
   }
   return kinds;
-}
-
-function verifyClientHistory(
-  seed: number,
-  clients: StormClients,
-  faults: ReadonlyMap<FaultKind, number>,
-): Omit<StormReport, "warnings"> {
-  const { operations } = clients.history;
-  const verdict = checkHistory(operations, STEPS_MAX);
-  const count = (outcome: ClientOperation["outcome"]) =>
-    operations.filter((one) => one.outcome === outcome).length;
-  return {
-    seed,
-    operations,
-    counts: { ok: count("ok"), failed: count("failed"), unknown: count("unknown") + count("waiting") },
-    faults,
-    longestOutageMs: clients.longestOutageMs,
-    verdict: verdict.kind === "linearizable"
-      ? "linearizable"
-      : verdict.kind === "violation"
-      ? `the answer to request ${verdict.operation.requestId} fits no order of those before it`
-      : `nobody knows: ${verdict.why}`,
-    isSound: verdict.kind === "linearizable",
-  };
-}
-
-async function findLeader(cluster: StormCluster): Promise<number | null> {
-  for (let at = 0; at < cluster.size; at++) {
-    if (!cluster.runs(at)) continue;
-    const status = await withClient(
-      cluster.endpoint(at),
-      (client) => client.call(Maintenance.method.status, {}, 500),
-    ).catch(() => null);
-    if (status !== null && status.leader !== 0n && status.leader === status.header!.memberId) return at;
-  }
-  return null;
-}
-
-async function waitForEqualHashes(cluster: StormCluster): Promise<void> {
-  await eventually("equal keys on all members", async () => {
-    const rows = await Promise.all(Array.from({ length: cluster.size }, async (_, at) => {
-      const { hash, header } = await withClient(
-        cluster.endpoint(at),
-        (client) => client.call(Maintenance.method.hashKV, {}, 2_000),
-      );
-      return `${hash} ${header!.revision}`;
-    }));
-    return new Set(rows).size === 1 || null;
-  });
-}
-
-function wait(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
-function until(ms: number): Promise<void> {
-  return wait(Math.max(0, ms - performance.now()));
 }

@@ -14,9 +14,16 @@ import { waitFor } from "#workers/tools/local_cluster/waiting.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { SHORT_TIMER_FLAGS } from "../support/tools.ts";
+import type { Defect } from "./storm_member.ts";
 
 const START = { timeoutMs: 60_000 };
-const BROKEN_MAIN = fileURLToPath(new URL("broken_member.ts", import.meta.url));
+const MEMBER = [
+  ...[Deno.execPath(), "run", ...denoFlags("member"), "--node-modules-dir=manual"],
+  fileURLToPath(new URL("storm_member.ts", import.meta.url)),
+];
+const PROGRESS_FLAG = "--watch-progress-notify-interval=200ms";
+/** A member that was away for a second catches up from a snapshot. */
+const SNAPSHOT_FLAGS = ["--snapshot-count=200", "--snapshot-catchup-entries=50"];
 
 /** The first members are these programs instead of Flotilla's. */
 export interface RealEtcd {
@@ -25,22 +32,26 @@ export interface RealEtcd {
   readonly programs: readonly string[];
 }
 
-interface Programs {
-  /** A rule of Raft that Flotilla's members lack (core/cluster/broken_rules.ts). */
-  readonly without: string | null;
+export interface Programs {
+  /** What is wrong with Flotilla's members. */
+  readonly defect: Defect | null;
+  /** The release that they emulate, unless some members are real etcd. */
+  readonly release: string;
   readonly etcd: RealEtcd | null;
 }
 
 export class StormCluster extends LocalCluster {
   /** The log lines of the members that are a real etcd. */
   readonly etcdLines: readonly string[];
+  /** The messages that leaders have delayed, and the snapshots that members have installed. */
+  readonly counts: Readonly<Record<"pacedAppends" | "pacedReads" | "snapshots", number>>;
   readonly #programs: Programs;
-  readonly #release: string;
+  readonly release: string;
   /** Members that have been replaced, and so join the cluster instead of founding it. */
   readonly #replaced = new Set<string>();
 
   private constructor(size: number, programs: Programs) {
-    const etcdLines: string[] = [];
+    const etcdLines: string[] = [], counts = { pacedAppends: 0, pacedReads: 0, snapshots: 0 };
     super(partsOf(placementOf([size], () => 0), {
       etcd: null,
       flags: SHORT_TIMER_FLAGS,
@@ -50,11 +61,16 @@ export class StormCluster extends LocalCluster {
       write(line) {
         const [, number, text] = /etcd(\d) \| (.*)/.exec(line) ?? [];
         if (Number(number) <= (programs.etcd?.count ?? 0)) etcdLines.push(text!);
+        const [, appends = 0, reads = 0] = /paced (\d+) appends and (\d+) reads/.exec(line) ?? [];
+        counts.pacedAppends += Number(appends);
+        counts.pacedReads += Number(reads);
+        if (/"applied snapshot"/.test(line)) counts.snapshots += 1;
       },
     }));
     this.etcdLines = etcdLines;
+    this.counts = counts;
     this.#programs = programs;
-    this.#release = programs.etcd === null ? "3.4" : releaseOf(programs.etcd.programs[0]!);
+    this.release = programs.etcd === null ? programs.release : releaseOf(programs.etcd.programs[0]!);
   }
 
   static async start(size: number, programs: Programs): Promise<StormCluster> {
@@ -97,13 +113,11 @@ export class StormCluster extends LocalCluster {
   }
 
   #commandOf(at: number): readonly string[] {
-    const { etcd, without } = this.#programs;
+    const { etcd, defect } = this.#programs;
     const flags = this.template!.flags.filter((flag) => !flag.startsWith("--experimental-flotilla"));
     if (etcd !== null && at < etcd.count) return [etcd.programs[at % etcd.programs.length]!, ...flags];
-    const program = without === null
-      ? this.template!.program
-      : [Deno.execPath(), "run", ...denoFlags("member"), BROKEN_MAIN, without];
-    return [...program, ...flags, `--experimental-flotilla-release=${this.#release}`];
+    const own = [`--experimental-flotilla-release=${this.release}`, PROGRESS_FLAG];
+    return [...MEMBER, defect ?? "none", ...flags, ...own, ...(etcd === null ? SNAPSHOT_FLAGS : [])];
   }
 
   /** Starts the member and waits until it serves clients. */

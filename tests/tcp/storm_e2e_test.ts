@@ -1,17 +1,30 @@
-// A short fault injection test on real processes; `deno task storm` runs the long version. It also verifies
-// that the test catches an impossible history, and members with a Raft rule disabled.
+// A short storm on real processes, and in the long form one of five members. It also verifies that the storm
+// catches false answers, and members whose Raft is broken.
 
 import assert from "node:assert/strict";
-import { utf8 } from "#core/base/bytes.ts";
-import type { MemberId } from "#core/base/ids.ts";
-import { ClientHistory } from "#core/cluster/verification/history.ts";
-import { checkHistory } from "#core/cluster/verification/kv_model.ts";
-import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
-import type { ClientResult } from "#core/member/io.ts";
-import { drawFaults, FAULT_KINDS, type FaultKind } from "../storm/fault_plan.ts";
+import { checkRecord } from "../storm/check.ts";
+import { drawFaults, type Fault, FAULT_KINDS, type FaultKind } from "../storm/fault_plan.ts";
+import { LIES, secondWatch } from "../storm/lies.ts";
 import { runStorm } from "../storm/storm.ts";
 import { releaseTests } from "../support/etcd_releases.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
+
+/** Enough of everything that the checks are not empty. A storm that cannot reach these fails. */
+const ENOUGH = {
+  ok: 2_000,
+  pacedAppends: 20,
+  pacedReads: 100,
+  compactions: 3,
+  progressReports: 50,
+  leases: 4,
+  renewals: 2,
+  sizeComparisons: 10,
+  hashComparisons: 1,
+};
+
+function atLeader(kinds: readonly FaultKind[]): Fault[] {
+  return kinds.map((kind, at) => ({ kind, member: null, atMs: 1_500 + 2_500 * at, forMs: 900 }));
+}
 
 Deno.test("the faults of a seed are always the same, and include every kind in the long run", () => {
   const how = { members: 3, seconds: 600 };
@@ -21,73 +34,81 @@ Deno.test("the faults of a seed are always the same, and include every kind in t
   assert.deepEqual(new Set(faults.map(({ kind }) => kind)), new Set(FAULT_KINDS));
 });
 
-Deno.test("three processes under random faults stay linearizable and lose no acknowledged write", async () => {
-  const faults = (["kill", "deaf", "stop", "wipe"] as const).map((kind, at) => ({
-    kind: kind as FaultKind,
-    member: kind === "wipe" ? 1 : null,
-    atMs: 800 + 3_000 * at,
-    forMs: 900,
-  }));
-  const report = await runStorm(1, faults, { members: 3, seconds: 14 });
+Deno.test("three processes under faults and load agree with one history", async (test) => {
+  const faults = atLeader(["kill", "depose", "deaf", "wipe"]);
 
-  assert.equal(report.verdict, "linearizable");
-  assert.equal(report.faults.size, 4);
-  assert(report.counts.ok > 500, `only ${report.counts.ok} answers`);
+  const { verdict, record } = await runStorm(1, faults, {
+    members: 3,
+    seconds: 12,
+    release: "3.6",
+    atLeast: ENOUGH,
+  });
+
+  assert.equal(verdict, "linearizable");
+  await test.step("a true copy of the history passes", () => {
+    const copy = structuredClone(record);
+    secondWatch(copy);
+
+    assert.deepEqual(checkRecord(copy), []);
+  });
+  for (const [name, [kind, plant]] of Object.entries(LIES)) {
+    await test.step(`the checks notice ${name}`, () => {
+      const copy = structuredClone(record);
+      plant(copy);
+
+      const kinds = new Set(checkRecord(copy).map(({ kind }) => kind));
+      assert(kinds.has(kind), `only: ${[...kinds]}`);
+    });
+  }
 });
+
+for (const members of IS_LONG_FORM ? [3, 5] : [3]) {
+  Deno.test(`a leader of ${members} that confirms reads with one member too few is caught`, async () => {
+    const faults = atLeader(["depose", "depose", "depose"]);
+
+    const { violations } = await runStorm(1, faults, { members, seconds: 7, defect: "smallReadQuorum" });
+
+    assert(violations.some(({ kind }) => kind === "staleAnswer"), violations[0]?.text ?? "no violation");
+  });
+}
 
 releaseTests(
   "a mixed cluster with etcd RELEASE stays linearizable under random faults",
   async ({ program }) => {
-    const faults = (["kill", "apart"] as const).map((kind, at) => ({
-      kind,
-      member: null,
-      atMs: 800 + 3_000 * at,
-      forMs: 900,
-    }));
+    const etcd = { count: 2, programs: [program] };
 
-    const report = await runStorm(1, faults, {
+    const report = await runStorm(1, atLeader(["kill", "apart"]), {
       members: 3,
-      seconds: 7,
-      etcd: { count: 2, programs: [program] },
+      seconds: 6,
+      etcd,
+      atLeast: { ok: 500 },
     });
 
     assert.equal(report.verdict, "linearizable");
-    assert(report.counts.ok > 100, `only ${report.counts.ok} answers`);
   },
 );
 
-Deno.test("a history in which an acknowledged write is missing is detected", () => {
-  const history = new ClientHistory();
-  const member = "1" as MemberId;
-  const respond = (requestId: number, result: ClientResult) =>
-    history.returned(requestId, { kind: "ok", header: {} as never, result }, requestId);
-  history.invoked({
-    requestId: 1,
-    member,
-    request: putRequest({ key: utf8("a"), value: utf8("1") }),
-    atMs: 1,
-  });
-  respond(1, { kind: "put", revision: 2, prevKv: null });
-  history.invoked({ requestId: 2, member, request: rangeRequest({ key: utf8("a") }), atMs: 2 });
-  respond(2, { kind: "range", revision: 2, kvs: [], more: false, count: 0 });
-
-  assert.equal(checkHistory(history.operations).kind, "violation");
-});
-
 if (IS_LONG_FORM) {
-  Deno.test("members that accept half the votes as a quorum are detected: after a partition, each side continues alone", async () => {
-    const faults = [0, 1, 2].map((at) => ({
-      kind: "apart" as FaultKind,
-      member: 0,
-      atMs: 800 + 2_500 * at,
-      forMs: 1_200,
-    }));
-    let isSound = true;
-    for (let attempt = 1; attempt <= 4 && isSound; attempt++) {
-      const report = await runStorm(attempt, faults, { members: 2, seconds: 9, without: "moreThanHalf" });
-      ({ isSound } = report);
-    }
+  for (const [seed, release] of [[1, "3.4"], [2, "3.6"]] as const) {
+    Deno.test(`five processes of release ${release} agree with one history under all kinds of fault`, async () => {
+      const how = { members: 5, seconds: 150 }, faults = drawFaults(seed, how);
 
-    assert.equal(isSound, false);
+      const report = await runStorm(seed, faults, { ...how, release, atLeast: { ...ENOUGH, snapshots: 1 } });
+
+      console.log(report.counts);
+      assert.equal(report.verdict, "linearizable");
+      assert.equal(report.faults.size, FAULT_KINDS.length);
+    });
+  }
+
+  Deno.test("members that accept half the votes as a quorum are caught: each side of a partition continues alone", async () => {
+    const faults = atLeader(["apart", "apart", "apart", "apart"]).map((fault) => ({
+      ...fault,
+      forMs: 1_500,
+    }));
+
+    const { violations } = await runStorm(1, faults, { members: 2, seconds: 11, defect: "moreThanHalf" });
+
+    assert.notEqual(violations.length, 0);
   });
 }

@@ -10,7 +10,7 @@ import { ONE_SITE } from "#core/cluster/sites.ts";
 import type { LocalMember } from "#workers/tools/local_cluster/members.ts";
 import { RelayNetwork } from "#workers/tools/local_cluster/relay_network.ts";
 import { PeerRelay } from "#workers/tools/local_members/peer_relay.ts";
-import { LINK_FAULTS } from "../storm/storm.ts";
+import { LINK_FAULTS } from "../storm/faults.ts";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 
 const A = memberIdOf(0xa), B = memberIdOf(0xb);

@@ -22,6 +22,8 @@ const REQUEST_MS = 100;
 const TYPE_FIELD = 0x08, APPEND_REPLY = 4, HEARTBEAT_REPLY = 9;
 
 export class AppendPace {
+  /** Appends with entries that this process has delayed. The storm checks that its load causes some. */
+  static delayedCount = 0;
   readonly #send: (append: Message) => void;
   readonly #nowMs: () => number;
   #waiting: Message | null = null;
@@ -73,6 +75,7 @@ export class AppendPace {
     const mayWait = next.entries.length === 0 || (this.#isSpare && isSmall(next));
     if (!mayWait || !this.#isSteady || now - this.#requestedAtMs < REQUEST_MS) this.#release();
     else this.#timer ??= setTimeout(this.#onTime, WAIT_MS);
+    if (this.#waiting !== null && append.entries.length > 0) AppendPace.delayedCount += 1;
   }
 
   clear(): void {

@@ -18,6 +18,8 @@ const WAIT_MS = 10;
 const RANKING_MS = 100;
 
 export class ReadPace {
+  /** Heartbeats that this process has delayed. The storm checks that its load causes some. */
+  static delayedCount = 0;
   /** The network for the member's driver. */
   readonly network: Network;
   readonly #voters: () => readonly MemberId[];
@@ -51,6 +53,7 @@ export class ReadPace {
     if (confirmsRead && context !== this.#round.context) this.#beginRound(context);
     if (confirmsRead && this.#hasQuorum && !this.#fastest.has(to)) {
       this.#held.set(to, heartbeat);
+      ReadPace.delayedCount += 1;
       this.#timer ??= setTimeout(this.#onTime, WAIT_MS);
     } else {
       this.#held.delete(to);

@@ -1,13 +1,13 @@
-// A small gRPC client for tests and bench: unary calls on one connection, which it never replaces. (grpc-js
+// A small gRPC client for tests and bench: calls and streams on one connection, which it never replaces. (grpc-js
 // uses Deno's node:http2, whose native part can abort the process when connections break, and breaking
 // connections is what these tests do. The real etcdctl checks our wire format.)
 
 import { Buffer } from "node:buffer";
 import net from "node:net";
-import { create, type DescMessage, type DescMethodUnary, fromBinary, toBinary } from "@bufbuild/protobuf";
-import type { MessageInitShape, MessageShape } from "@bufbuild/protobuf";
+import { create, type DescMessage, fromBinary, toBinary } from "@bufbuild/protobuf";
+import type { DescMethod, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
 import { pathOf } from "#core/member/wire/rpc.ts";
-import { callHeaders, FRAME_HEADER_BYTES, frameOf } from "../../deno/grpc/grpc_wire.ts";
+import { callHeaders, FRAME_HEADER_BYTES, frameOf, FrameReader } from "../../deno/grpc/grpc_wire.ts";
 import { ClientConnection } from "../../deno/http2/client_connection.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
 
@@ -20,6 +20,16 @@ export class GrpcError extends Error {
   }
 }
 
+type Method<I, O> = DescMethod & { readonly input: I; readonly output: O };
+
+export interface GrpcStream<I extends DescMessage> {
+  /** Resolves when the server ends the stream, its connection breaks, or it is cancelled. */
+  readonly ended: Promise<void>;
+  send(request: MessageInitShape<I>): void;
+  cancel(): void;
+}
+
+const RESPONSE_BYTES_MAX = 64 << 20;
 const UNAVAILABLE = 14;
 const DEADLINE_EXCEEDED = 4;
 
@@ -41,9 +51,9 @@ export class GrpcClient {
     return !this.#connection.usable;
   }
 
-  /** Calls a method of the schema, for example `KV.method.put`. Rejects with a GrpcError. */
+  /** Sends one message to a method of the schema, such as `KV.method.put`. Rejects with a GrpcError. */
   async call<I extends DescMessage, O extends DescMessage>(
-    method: DescMethodUnary<I, O>,
+    method: Method<I, O>,
     request: MessageInitShape<I>,
     timeoutMs = 10_000,
   ): Promise<MessageShape<O>> {
@@ -85,6 +95,36 @@ export class GrpcClient {
       stream.sendData(frameOf(message));
       stream.end();
     });
+  }
+
+  /** Opens a stream in both directions, such as a watch. The connection must not be closed. */
+  stream<I extends DescMessage, O extends DescMessage>(
+    method: Method<I, O>,
+    onResponse: (response: MessageShape<O>) => void,
+  ): GrpcStream<I> {
+    const { promise: ended, resolve } = Promise.withResolvers<void>(), frames = new FrameReader();
+    let isOpen = true;
+    const end = () => (isOpen = false, resolve());
+    const cancel = () => {
+      if (isOpen) stream.cancel();
+      end();
+    };
+    const stream = this.#connection.open(callHeaders(this.#url, pathOf(method)), {
+      onHeaders() {},
+      onData(bytes) {
+        frames.add(bytes);
+        for (let frame; isOpen && (frame = frames.next(RESPONSE_BYTES_MAX)) !== null;) {
+          if (typeof frame === "number") return cancel();
+          onResponse(fromBinary(method.output, frame.subarray(FRAME_HEADER_BYTES)));
+        }
+      },
+      onEnd: end,
+      onBroken: end,
+    });
+    const send = (request: MessageInitShape<I>) => {
+      if (isOpen) stream.sendData(frameOf(toBinary(method.input, create(method.input, request))));
+    };
+    return { ended, send, cancel };
   }
 
   close(): void {
