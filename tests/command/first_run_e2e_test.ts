@@ -176,3 +176,18 @@ campusTest("commands that start together in a fresh clone all run", async ({ clo
     assert.match(output, PAGE);
   }
 });
+
+campusTest(
+  "a proxy that refuses every tunnel ends the run with its status",
+  async ({ clone, proxied, proxy }) => {
+    // More packages than sockets, as in a real clone.
+    clone.write(
+      "home/.npmrc",
+      `registry=${proxied}\nproxy=${proxy.replace(PROXY_LOGIN, "a:b")}\nmaxsockets=1`,
+    );
+
+    const { output } = await clone.run("timeout 120 ./flotilla build", { DENO: Deno.execPath() });
+
+    assert.match(output, /\nflotilla: npm could not download the packages \(E407\); .*check your login\n$/);
+  },
+);

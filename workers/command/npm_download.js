@@ -92,7 +92,7 @@ export function downloadError(what, stderr) {
 /** @param {string} code */
 function adviceFor(code) {
   if (/CERT|SIGNATURE/.test(code)) return "name your network's CA with `npm config set cafile FILE`";
-  if (/^E40[13]$|AUTH/.test(code)) return "npm's registry or proxy refused it, so check your login";
+  if (/^E40[137]$|AUTH/.test(code)) return "npm's registry or proxy refused it, so check your login";
   if (/^E404$|^ETARGET$/.test(code)) return "npm's registry lacks a package or a version";
   if (code === "EINTEGRITY") return "a download differs from its checksum, so check npm's registry and proxy";
   if (/^(ENOSPC|EACCES|EPERM|EROFS)$/.test(code)) return "it cannot write to the clone or to its cache";

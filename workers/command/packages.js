@@ -103,6 +103,7 @@ async function installWithNpm(deno, { tree, missing, hasTestTools }) {
   // Deno ignores a project that lies inside node_modules.
   const cwd = mkdtempSync(join(tmpdir(), "flotilla-packages-"));
   try {
+    if (missing.length > 1) await tryOne(missing);
     if (missing.length > 0) await runNpm(download, missing.length);
     // A command that started at the same time may have finished, and be using the packages.
     if (isInstalled(tree)) return;
@@ -125,6 +126,17 @@ async function installWithNpm(deno, { tree, missing, hasTestTools }) {
     download.remove();
     rmSync(cwd, { recursive: true, force: true });
   }
+}
+
+/**
+ * If a proxy refuses its tunnels, npm fails only while it has no more requests than sockets. With more, it
+ * reconnects forever.
+ *
+ * @param {readonly LockedPackage[]} missing
+ */
+async function tryOne(missing) {
+  const download = new NpmDownload(missing.slice(0, 1));
+  await runNpm(download, missing.length).finally(() => download.remove());
 }
 
 /**
