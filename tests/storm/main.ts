@@ -1,5 +1,5 @@
 // `deno task storm` runs real member processes and concurrent clients, and injects a fault every few seconds:
-// SIGKILL, SIGSTOP, a cut, slow or reset link, a lost or full disk, or a leadership transfer. It then checks
+// SIGKILL, SIGSTOP, a cut, slow or reset link, a lost or full disk, a leadership transfer, or a deposed leader. It then checks
 // every read, write, watch and lease against one history, and compares the members' sizes and hashes.
 // With `--etcd 2`, two members are real etcd, and their warnings are listed;
 // `--etcd 3` shows the warnings of a pure etcd cluster for comparison.
@@ -13,7 +13,7 @@ const COMMAND = defineCommand({
   name: "./flotilla storm",
   usage: ["[FLAGS]"],
   about:
-    "Injects random faults into a cluster of real processes, and checks that its history is linearizable.",
+    "Injects random faults into a cluster of real processes, and checks its reads, writes, watches and leases.",
   flags: {
     seed: { value: "N", range: [1, 2 ** 31], default: 1, help: "first seed" },
     seconds: { value: "N", range: [5, 3_600], default: 60, help: "length of a run" },

@@ -56,7 +56,7 @@ export async function runStorm(
   cleanUp.defer(() => cluster.close());
   const record: StormRecord = {
     base: await addBallast(cluster),
-    dropsCompactedDeletions: cluster.release === "3.4" || etcd !== null,
+    dropsCompactedDeletions: cluster.emulated === "3.4" || etcd !== null,
     ...{ operations: [], watches: [], leases: [], sizes: [], hashes: [] },
   };
   const session = new Session(record, {

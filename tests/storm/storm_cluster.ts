@@ -46,7 +46,8 @@ export class StormCluster extends LocalCluster {
   /** The messages that leaders have delayed, and the snapshots that members have installed. */
   readonly counts: Readonly<Record<"pacedAppends" | "pacedReads" | "snapshots", number>>;
   readonly #programs: Programs;
-  readonly release: string;
+  /** The release that Flotilla's members emulate. */
+  readonly emulated: string;
   /** Members that have been replaced, and so join the cluster instead of founding it. */
   readonly #replaced = new Set<string>();
 
@@ -70,7 +71,7 @@ export class StormCluster extends LocalCluster {
     this.etcdLines = etcdLines;
     this.counts = counts;
     this.#programs = programs;
-    this.release = programs.etcd === null ? programs.release : releaseOf(programs.etcd.programs[0]!);
+    this.emulated = programs.etcd === null ? programs.release : releaseOf(programs.etcd.programs[0]!);
   }
 
   static async start(size: number, programs: Programs): Promise<StormCluster> {
@@ -116,7 +117,7 @@ export class StormCluster extends LocalCluster {
     const { etcd, defect } = this.#programs;
     const flags = this.template!.flags.filter((flag) => !flag.startsWith("--experimental-flotilla"));
     if (etcd !== null && at < etcd.count) return [etcd.programs[at % etcd.programs.length]!, ...flags];
-    const own = [`--experimental-flotilla-release=${this.release}`, PROGRESS_FLAG];
+    const own = [`--experimental-flotilla-release=${this.emulated}`, PROGRESS_FLAG];
     return [...MEMBER, defect ?? "none", ...flags, ...own, ...(etcd === null ? SNAPSHOT_FLAGS : [])];
   }
 
