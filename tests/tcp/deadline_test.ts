@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { startDeadline } from "#workers/deno/grpc/deadline.ts";
+import { stubGlobals } from "../support/stub_globals.ts";
 
 Deno.test("a deadline fires unless it is cancelled, whether before or after its timer is set", async () => {
   const passed: string[] = [];
@@ -23,11 +24,11 @@ Deno.test("a deadline fires unless it is cancelled, whether before or after its 
   assert.deepEqual(passed, ["short", "long", "last"]);
 });
 
-Deno.test("a deadline that has passed fires without a warning", async () => {
-  const module = import.meta.resolve("#workers/deno/grpc/deadline.ts");
-  const code = `(await import("${module}")).startDeadline(-5, () => console.log("passed"))`;
+Deno.test("a deadline that has passed sets no negative timer, which would print a warning", () => {
+  const delays: number[] = [];
+  using _ = stubGlobals({ setTimeout: (_run: unknown, ms: number) => delays.push(ms) });
 
-  const { stdout, stderr } = await new Deno.Command(Deno.execPath(), { args: ["eval", code] }).output();
+  startDeadline(-5, () => {});
 
-  assert.deepEqual([stdout, stderr].map((bytes) => new TextDecoder().decode(bytes)), ["passed\n", ""]);
+  assert.deepEqual(delays, [0]);
 });
