@@ -70,7 +70,7 @@ const width = $derived((pips[pips.length - 1]?.x ?? 0) + (sites ? 10 : 6));
 const capsules = $derived.by(() => {
   const found: Pip[][] = [];
   for (const pip of sites === null ? [] : pips) {
-    if (found.at(-1)?.[0]!.site === pip.site) found.at(-1)!.push(pip);
+    if (found.at(-1)?.[0]?.site === pip.site) found.at(-1)!.push(pip);
     else found.push([pip]);
   }
   return found;
