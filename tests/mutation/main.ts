@@ -18,7 +18,7 @@ const PROGRESS_EVERY = 50;
 const COMMAND = defineCommand({
   name: "./flotilla mutation",
   usage: [`[${PACKAGES.join("|")}|FILE …] [FLAGS]`],
-  about: "Mutation testing of the core.",
+  about: "Mutation testing of the core, and of the page with its components.",
   operandsMax: Infinity,
   flags: {
     sample: {
@@ -35,9 +35,12 @@ const { operands, flags } = readArguments(COMMAND);
 const sample = flags.sample === 0 ? undefined : { count: flags.sample, seed: flags.seed };
 
 /** The packages, or single files, that are tested together. */
-const subjects = (operands.length === 0 ? PACKAGES : operands).map((name) => {
+const subjects = (operands.length === 0 ? PACKAGES.filter((pkg) => pkg !== "web") : operands).map((name) => {
   const pkg = PACKAGES.find((pkg) => pkg === name || sourcesOf(pkg).includes(name));
   if (pkg === undefined) exitWithUsage(COMMAND, `no such package or file: ${name}`);
+  if (name === "web" && !sample) {
+    exitWithUsage(COMMAND, "all of web would take days: add --sample, or name files");
+  }
   return pkg === name
     ? { name: folderOf(pkg), sources: sourcesOf(pkg), pkg }
     : { name, sources: [name], pkg };
@@ -56,6 +59,7 @@ async function test({ name, sources, pkg }: (typeof subjects)[number]): Promise<
   let testedCount = 0;
   const results = await testMutants(sandbox, testsOf(pkg), {
     ...(sample && { testMsMax: SAMPLE_TEST_MS_MAX }),
+    ...(pkg === "web" && { testMsMax: Infinity }),
     onResult: () => {
       testedCount += 1;
       if (testedCount % PROGRESS_EVERY === 0 && Deno.stderr.isTerminal()) {

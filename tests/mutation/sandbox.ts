@@ -28,6 +28,8 @@ export interface Sample {
 
 const CHANGE_LENGTH_MAX = 70;
 
+const SOURCE_COUNT_MAX = 150;
+
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 
 /** The messages of assertions are for engineers, and no test compares them. */
@@ -60,7 +62,7 @@ const LOGGER = {
 };
 
 /**
- * Copies the files for the core's tests into `root`, which must be an empty directory, and adds the mutants
+ * Copies the files for the tests into `root`, which must be an empty directory, and adds the mutants
  * to `sources`.
  * @param sources files of the tree, relative to its root.
  * @param sample left out: every mutant.
@@ -70,19 +72,29 @@ export async function makeSandbox(
   sources: readonly string[],
   sample?: Sample,
 ): Promise<Sandbox> {
-  for (const folder of ["core", "workers", "web", "tests"]) {
+  for (const folder of ["core", "workers", "web", "tests", "extras", "lessons"]) {
     await copyModules(`${ROOT}${folder}`, `${root}/${folder}`);
   }
-  for (const file of ["package.json", "deno.json", "README.md", "README.zh.md"]) {
+  for (
+    const file of [
+      "package.json",
+      "deno.json",
+      "deno.lock",
+      "tsconfig.json",
+      "vite.config.ts",
+      "README.md",
+      "README.zh.md",
+    ]
+  ) {
     await Deno.copyFile(`${ROOT}${file}`, `${root}/${file}`);
   }
-  for (const name of ["node_modules", "extras", "lessons", "docs"]) {
+  for (const name of ["node_modules", "docs"]) {
     // Windows lets any user create a junction, but not a symbolic link.
     await Deno.symlink(`${ROOT}${name}`, `${root}/${name}`, { type: "junction" });
   }
 
   const texts = new Map(
-    sources.map((file) => [file, Deno.readTextFileSync(`${ROOT}${file}`)]),
+    narrowed(sources, sample).map((file) => [file, Deno.readTextFileSync(`${ROOT}${file}`)]),
   );
   const { files, mutants } = await new Instrumenter(LOGGER).instrument(
     [...texts].map(([name, content]) => ({ name, content, mutate: true })),
@@ -115,6 +127,19 @@ export async function makeSandbox(
   };
 }
 
+/**
+ * Instrumenting a thousand files takes minutes, so a sample is drawn from some of them.
+ * Every file has the same chance, and so has every mutant of those files.
+ */
+function narrowed(sources: readonly string[], sample?: Sample): readonly string[] {
+  if (sample === undefined || sources.length < SOURCE_COUNT_MAX) return sources;
+  const places = choose([...sources.keys()], {
+    count: Math.max(SOURCE_COUNT_MAX, 2 * sample.count),
+    seed: sample.seed,
+  });
+  return sources.filter((_, at) => places.has(at));
+}
+
 function choose(ids: readonly number[], sample?: Sample): ReadonlySet<number> {
   if (sample === undefined || sample.count >= ids.length) return new Set(ids);
   const prng = new Prng(sample.seed), chosen = new Set<number>();
@@ -132,17 +157,17 @@ function short(code: string): string {
  * mutant.
  */
 function withSwitches(code: string, chosen: ReadonlySet<number>): string {
-  const calls = code.replace(
+  return code.replace(
     /stryMutAct_9fa48\("(\d+)"\)/g,
     (_, id) => chosen.has(Number(id)) ? `isActive_9fa48(${id})` : "false",
   )
     .replace(/stryCov_9fa48\([^)]*\)/g, "0");
-  return `import { isActive as isActive_9fa48 } from "#tests/mutation/switches.ts";\n${calls}`;
 }
 
 async function copyModules(source: string, target: string): Promise<void> {
   await Deno.mkdir(target, { recursive: true });
   for await (const { name, isDirectory } of Deno.readDir(source)) {
+    if (`${source}/${name}` === `${ROOT}tests/out`) continue;
     if (isDirectory) await copyModules(`${source}/${name}`, `${target}/${name}`);
     else await Deno.copyFile(`${source}/${name}`, `${target}/${name}`);
   }

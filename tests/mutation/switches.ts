@@ -1,4 +1,4 @@
-// Selects the active mutant. Every module with mutants imports `isActive` and calls it at each of them, to
+// Selects the active mutant. Every module with mutants calls `isActive` at each of them, to
 // choose between the mutant and the original code.
 
 /** How often each mutant was reached, by its number. The caller may reset it. */
@@ -15,6 +15,9 @@ export function activate(mutant: number, hitCountMax = Infinity): void {
   active = mutant;
   hitsMax = hitCountMax;
 }
+
+// The page's script has modules of its own, so it reaches this one through a global.
+Object.assign(globalThis, { isActive_9fa48: isActive });
 
 export function isActive(mutant: number): boolean {
   const count = ++hits[mutant]!;
