@@ -4,14 +4,15 @@
 import type { BuildName, Job } from "./jobs.ts";
 
 interface Build {
-  /** The environment variable with its folder. */
-  readonly variable: string;
+  /** The environment variable with its folder; null for a build that keeps its own cache. */
+  readonly variable: string | null;
   /** The arguments of `deno` that build it; the folder comes last. */
   readonly args: readonly string[];
 }
 
 const BUILDS: Readonly<Record<BuildName, Build>> = {
   sites: { variable: "FLOTILLA_SITES", args: ["run", "-A", "--no-check", "tests/support/build_sites.ts"] },
+  page: { variable: null, args: ["run", "-A", "--no-check", "--cached-only", "tests/support/dom/bundle.ts"] },
 };
 
 export class Builds {
@@ -21,7 +22,7 @@ export class Builds {
   /** Starts each build that several jobs need, unless the environment already provides it. */
   constructor(jobs: readonly Job[]) {
     for (const name of Object.keys(BUILDS) as BuildName[]) {
-      const isGiven = Boolean(Deno.env.get(BUILDS[name].variable));
+      const { variable } = BUILDS[name], isGiven = variable !== null && Boolean(Deno.env.get(variable));
       if (isGiven || jobs.filter(({ needs }) => needs.includes(name)).length < 2) continue;
       const folder = build(name);
       this.#folders.set(name, folder);
@@ -43,7 +44,8 @@ export class Builds {
     const variables: Record<string, string> = {};
     for (const name of needs) {
       const folder = await this.#folders.get(name);
-      if (folder) variables[BUILDS[name].variable] = folder;
+      const { variable } = BUILDS[name];
+      if (folder && variable) variables[variable] = folder;
     }
     return variables;
   }

@@ -2,10 +2,10 @@
 
 import { existsSync, readdirSync } from "node:fs";
 import { secondsOf } from "./durations.ts";
-import { opensPages, type Selection, startsPrograms, type TestRun, tierOf } from "./selection.ts";
+import { opensPages, runsPage, type Selection, startsPrograms, type TestRun, tierOf } from "./selection.ts";
 
 /** What is built once for all jobs that need it. (builds.ts) */
-export type BuildName = "sites";
+export type BuildName = "sites" | "page";
 
 export interface Job {
   readonly name: string;
@@ -39,6 +39,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
       "run -A node_modules/prettier/bin/prettier.cjs --check --cache **/*.svelte",
     ),
     check("lint", "lint -q"),
+    check("lint of the components", "run -A --cached-only tests/runner/lint_components.ts"),
   ],
   types: [
     // --tsgo is the native compiler, which takes a fifth of the time.
@@ -64,6 +65,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
 const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[] = [
   { seconds: 120, has: opensPages },
   { seconds: 50, has: startsPrograms },
+  { seconds: 110, has: runsPage },
   { seconds: 110, has: () => true },
 ];
 
@@ -141,7 +143,10 @@ function testJob(
     ],
     files,
     waits: startsPrograms(first),
-    needs: files.some(opensPages) ? ["sites"] : [],
+    needs: [
+      ...files.some(opensPages) ? ["sites" as const] : [],
+      ...files.some(runsPage) ? ["page" as const] : [],
+    ],
     minutesMax: isSoak({ file: first, args }) ? 300 : 30,
   };
 }

@@ -59,7 +59,7 @@ const LONG_FORMS: readonly TestRun[] = [
 
 /** Groups that cut across features. A file belongs to the first one that fits. */
 const GROUPS: Readonly<Record<string, (file: string) => boolean>> = {
-  web: (file) => file.startsWith("tests/web/") || opensPages(file),
+  web: (file) => file.startsWith("tests/web/") || opensPages(file) || runsPage(file),
   vopr: (file) => file.startsWith("tests/simulator/"),
   tcp: (file) => file.startsWith("tests/tcp/") || startsPrograms(file),
   core: () => true,
@@ -94,6 +94,11 @@ export function tierOf(file: string): Tier {
 export function opensPages(file: string): boolean {
   return startsPrograms(file) &&
     /browserTest\(|buildSite\(|newVisitor\(|testEveryLesson\(/.test(Deno.readTextFileSync(file));
+}
+
+/** Whether the file runs the page in its own process. */
+export function runsPage(file: string): boolean {
+  return /support\/in_process\.ts"/.test(Deno.readTextFileSync(file));
 }
 
 export function startsPrograms(file: string): boolean {

@@ -25,13 +25,16 @@ import {
   chromium,
   type Page,
 } from "playwright-core";
+import { expect } from "playwright/test";
 import { CHROMIUM_FLAGS, CJK_FONT, SHORT_VISIT_FLAGS, TEST_BROWSER } from "./chromium.ts";
 import { isFile } from "./programs.ts";
 import { openContext, type PageChanges, STEP_MS_MAX } from "./browser_context.ts";
+import { useWaiting } from "./shown.ts";
 import { keepTrace, startTrace } from "./traces.ts";
 
 /** Longest time of a whole test. Calls of `evaluate` have no time limit of their own. */
 const TEST_MS_MAX = 240_000;
+const POLL_MS = 40;
 /** Characters of the page's text that a failed test prints. */
 const SHOWN_LENGTH_MAX = 1_500;
 
@@ -123,6 +126,16 @@ export interface StaticServer {
 }
 
 Deno.test.afterAll(closeAll);
+
+const patientExpect = expect.configure({ timeout: STEP_MS_MAX });
+useWaiting({
+  expect: patientExpect,
+  async until(what, holds) {
+    await patientExpect.poll(holds, { intervals: [POLL_MS] }).toBe(true).catch((cause) => {
+      throw new Error(`waited in vain for ${what()}`, { cause });
+    });
+  },
+});
 
 /** Launches Chromium. If the fonts of the golden screenshots are installed, it is restricted to them. */
 function launch(flags: readonly string[] = []): Promise<Browser> {

@@ -2,21 +2,38 @@
 // stage follows the cluster a frame later, and the logs later still (web/watch/frame_schedule.ts). So a test
 // that has waited for one part cannot read another part just once.
 
-import { expect as playwrightExpect } from "playwright/test";
-import { STEP_MS_MAX } from "./browser_context.ts";
+import { inspect, isDeepStrictEqual } from "node:util";
+import type { Expect } from "playwright/test";
 
-const POLL_MS = 40;
+/** How assertions wait: in a browser (browser.ts), or in virtual time (in_process.ts). */
+interface Waiting {
+  expect(subject: unknown, message?: string): unknown;
+  until(what: () => string, holds: () => Promise<boolean>): Promise<unknown>;
+}
 
-export const expect = playwrightExpect.configure({ timeout: STEP_MS_MAX });
+let waiting: Waiting;
+
+export function useWaiting(chosen: Waiting): Disposable {
+  const before = waiting;
+  waiting = chosen;
+  return { [Symbol.dispose]: () => void (waiting = before) };
+}
+
+/** Playwright's assertions about a locator. */
+export const expect = ((subject: unknown, message?: string) => waiting.expect(subject, message)) as Expect;
 
 /** For what no locator's assertion can read: waits until `read` gives `expected`, or matches it. */
 export async function assertShown<T>(
   read: () => Promise<T>,
   expected: T | RegExp,
-  message?: string,
+  message = "",
 ): Promise<void> {
-  const options = { message, intervals: [POLL_MS] };
-  if (expected instanceof RegExp) {
-    await expect.poll(async () => String(await read()), options).toMatch(expected);
-  } else await expect.poll(read, options).toEqual(expected);
+  let last: T;
+  await waiting.until(
+    () => `${message} ${inspect(expected)}; the last was ${inspect(last)}`.trim(),
+    async () => {
+      last = await read();
+      return expected instanceof RegExp ? expected.test(String(last)) : isDeepStrictEqual(last, expected);
+    },
+  );
 }

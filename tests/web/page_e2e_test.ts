@@ -155,8 +155,7 @@ browserTest("a reload restores the same keys and shows how much was replayed", "
   await page.reload();
 
   await page.getByRole("heading", { name: /infra1–infra3 replayed \d+ entries from disk/ }).waitFor();
-  await expect.poll(async () => Number(await page.locator("[data-replayed]").getAttribute("data-replayed")))
-    .toBeGreaterThan(0);
+  await expect(page.locator("[data-replayed]")).toHaveAttribute("data-replayed", /^[1-9]/);
   await waitForLeader(page);
   // Entries on the disks are applied only up to the known commit index: the new leader commits the rest.
   assert.equal(await waitForOneHash(page, { wanted: hash }), hash);

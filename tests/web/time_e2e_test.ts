@@ -41,7 +41,7 @@ async function lookBack(page: Page): Promise<void> {
   await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
   await page.locator(".track:not([data-at=now])").waitFor();
   await headlineOf(page).locator("[data-step]").waitFor();
-  await expect.poll(async () => Number(await track.getAttribute("data-at"))).toBeGreaterThan(0);
+  await assertShown(async () => Number(await track.getAttribute("data-at")) > 0, true);
   assert.deepEqual(await track.boundingBox(), box, "the track keeps its place under the pointer");
 
   const at = () => track.getAttribute("data-at").then(Number);
@@ -124,8 +124,10 @@ async function openBrokenRuns(page: Page, url: string): Promise<void> {
 /** The page shows the rule, the event and the members. */
 async function openViolation(page: Page): Promise<void> {
   await page.locator("[data-invariants=held]").waitFor();
-  await expect.poll(async () => Number(await page.locator("[data-invariants]").getAttribute("data-checks")))
-    .toBeGreaterThan(5);
+  await assertShown(
+    async () => Number(await page.locator("[data-invariants]").getAttribute("data-checks")) > 5,
+    true,
+  );
 
   await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles({

@@ -1,5 +1,5 @@
 // Keeps Svelte's output on disk between starts of `npm start`, which otherwise spends half of its time
-// compiling components that have not changed. Builds never use it.
+// compiling components that have not changed. So do the tests that run the page in process. Releases never use it.
 
 import { hash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -17,8 +17,8 @@ export function withCompileCache(plugins: Plugin[]): Plugin[] {
     if (!COMPILERS.includes(name) || typeof transform !== "object") continue;
     const compile = transform.handler;
     transform.handler = async function (code, id, options) {
-      const { command, cacheDir, consumer, isProduction } = this.environment.config;
-      if (command !== "serve") return compile.call(this, code, id, options);
+      const { command, mode, cacheDir, consumer, isProduction } = this.environment.config;
+      if (command !== "serve" && mode !== "test") return compile.call(this, code, id, options);
       settings ??= hash("sha256", SETTINGS.map((path) => readFileSync(pathOf(path), "utf8")).join());
       // One file for each module, so the cache does not grow with edits.
       const folder = join(cacheDir, "svelte"), file = join(folder, `${hash("sha1", id)}.json`);

@@ -21,7 +21,8 @@ export class Port {
     this.addEventListener("message", listener);
   }
 
-  addEventListener(_type: string, listener: Listener): void {
+  addEventListener(type: string, listener: Listener): void {
+    if (type !== "message") return;
     this.#listeners.add(listener);
     this.#realm = this.#loop.realm;
     for (const data of this.#waiting.splice(0)) this.receive(data);
@@ -86,15 +87,18 @@ export function channelGlobals(loop: EventLoop): Record<string, unknown> {
 /** Grants each lock in order. A realm's locks are released a moment after its end. */
 function lockManager(loop: EventLoop) {
   const queues = new Map<string, Promise<unknown>>();
+  const held = new Set<string>();
   return {
+    query: () => Promise.resolve({ held: [...held].map((name) => ({ name })) }),
     request(name: string, _options: unknown, hold: () => Promise<void>): Promise<unknown> {
       const { realm } = loop;
       const released = Promise.resolve(queues.get(name)).then(() =>
         new Promise<void>((release) => {
           if (!realm.isAlive) return release();
           realm.onEnd.push(() => loop.after(loop.prng.below(60), release, loop.browser));
+          held.add(name);
           loop.after(loop.latencyMs(), () => hold().then(release), realm);
-        })
+        }).then(() => void held.delete(name))
       );
       queues.set(name, released);
       return released;

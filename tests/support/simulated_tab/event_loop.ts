@@ -86,7 +86,7 @@ export class EventLoop {
 
   /** Replacements for the global timers and clock. */
   globals(): Record<string, unknown> {
-    const clear = (task?: Pick<Task, "run">) => task && (task.run = null);
+    const clear = (task?: Pick<Task, "run">) => task instanceof Object && (task.run = null);
     return {
       performance: { timeOrigin: 0, now: () => this.nowMs },
       setTimeout: (run: () => void, ms = 0) => this.after(Math.max(ms, 0.1), run),
