@@ -13,12 +13,8 @@ import type { ConfState, Entry } from "./raft/types.ts";
 import { recover as recoverWal } from "./wal/wal_reader.ts";
 import { WalWriter } from "./wal/wal_writer.ts";
 import { bootstrapLog } from "./membership/bootstrap.ts";
-import {
-  Consensus,
-  type ConsensusState,
-  type RecoveredDisk,
-  type RecoveredLog,
-} from "./replication/consensus.ts";
+import { Consensus } from "./replication/consensus.ts";
+import type { ConsensusState, RecoveredDisk, RecoveredLog } from "./replication/consensus_state.ts";
 import type { Input, Output } from "./io.ts";
 import { kvHashOf, viewOf } from "./view/member_view.ts";
 import type { MemberOptions } from "./options.ts";
@@ -170,7 +166,7 @@ export class Member {
   /** @param options those of the captured member. */
   static restore(options: MemberOptions, state: MemberState): Member {
     const outbox = new Outbox(options.trace);
-    const consensus = Consensus.restore(options, outbox, state.consensus);
+    const consensus = new Consensus(options, outbox, state.consensus);
     const service = new ClientService(options, outbox, consensus, state.service);
     // The constructors' outputs are not part of the run.
     outbox.take();

@@ -20,7 +20,7 @@ import { Alarms } from "../../member/replication/alarms.ts";
 import { ClusterMembers, LEARNER_COUNT_MAX } from "../../member/membership/cluster_members.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { changeOf } from "../../member/membership/membership_entry.ts";
-import type { RecoveredLog } from "../../member/replication/consensus.ts";
+import type { RecoveredLog } from "../../member/replication/consensus_state.ts";
 import { StateMachine } from "../../member/replication/state_machine.ts";
 import type { Entry, Snapshot } from "../../member/raft/types.ts";
 import { hex16, type WalIdentity } from "../../member/wal/segment.ts";

@@ -9,7 +9,7 @@ import { Alarms } from "../../member/replication/alarms.ts";
 import { ClusterMembers } from "../../member/membership/cluster_members.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { MEMBER_DEFAULTS } from "../../member/options.ts";
-import type { RecoveredLog } from "../../member/replication/consensus.ts";
+import type { RecoveredLog } from "../../member/replication/consensus_state.ts";
 import { StateMachine } from "../../member/replication/state_machine.ts";
 import type { ConfState, Snapshot } from "../../member/raft/types.ts";
 import type { WalIdentity } from "../../member/wal/segment.ts";

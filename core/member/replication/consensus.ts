@@ -1,108 +1,41 @@
-// The replicated half of a member: Raft, its log on disk, and the state machine. It proposes what the client
-// half gives it and reports to its listener what was applied. (raftNode in etcdserver/raft.go)
+// The replicated half of a member: it connects Raft, its log on disk, and the state machine. It proposes what
+// the client half gives it, and reports to its listener what was applied. ready_loop.ts has the order of
+// writing, sending and applying, and log_compaction.ts the snapshots.
 //
-//   enqueue ─┐                    ┌─▶ send
-//   receive ─┼─▶ RaftNode ─Ready─▶┤
-//   tick    ─┘      ▲             └─▶ write ──▶ (disk) ──▶ onWritten ─┬─▶ send messagesAfterWrite
-//                   └─────────────────────────────────────────────────┴─▶ StateMachine ─▶ listener
+//   enqueue ─┐
+//   receive ─┼─▶ Raft ─▶ ReadyLoop ─▶ ApplyQueue ─▶ StateMachine ─▶ listener
+//   tick    ─┘
 
-import { describeState, mapOf, plain, savedAs, type SavedOf } from "../../base/state.ts";
 import type { DiskOp } from "../../base/disk.ts";
-import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
-import { Prng, type PrngState } from "../../base/prng.ts";
+import type { LogIndex, MemberId } from "../../base/ids.ts";
+import { Prng } from "../../base/prng.ts";
+import type { LiveOf } from "../../base/state.ts";
 import type { Pace } from "../../base/steps.ts";
 import type { Message } from "../raft/message.ts";
-import type { RaftOptions } from "../raft/options.ts";
 import type { RaftHost } from "../raft/raft_core.ts";
-import { type Raft, RAFT_NODE, type RaftAlgorithm } from "../raft/raft.ts";
-import type { RaftNodeCapture } from "../raft/raft_node.ts";
-import type { Ready } from "../raft/ready.ts";
-import type { ConfChange, Entry, HardState, Snapshot, SnapshotMeta } from "../raft/types.ts";
-import { WalWriter, type WalWriterState } from "../wal/wal_writer.ts";
+import { type Raft, RAFT_NODE } from "../raft/raft.ts";
+import type { ConfChange, Snapshot } from "../raft/types.ts";
+import { WalWriter } from "../wal/wal_writer.ts";
 import { confChangeCodec } from "../wire/conf_change_codec.ts";
 import { firstConfig, firstState } from "../membership/bootstrap.ts";
-import {
-  MemberRemoval,
-  type MemberRemovalState,
-  removalConfirmation,
-  removalQuery,
-} from "../membership/member_removal.ts";
+import { MemberRemoval, removalConfirmation, removalQuery } from "../membership/member_removal.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Outbox } from "../outbox.ts";
 import type { ApplyTarget } from "./applier.ts";
-import { ApplyQueue, type ApplyQueueState } from "./apply_queue.ts";
+import { ApplyQueue } from "./apply_queue.ts";
+import { BufferedProposals } from "./buffered_proposals.ts";
 import type { ConsensusListener } from "./consensus_listener.ts";
-import { DiskWrites, type DiskWritesState } from "./disk_writes.ts";
-import { BufferedProposals, type BufferedProposalsState } from "./buffered_proposals.ts";
+import { type ConsensusState, type RecoveredDisk, STATE } from "./consensus_state.ts";
+import { DiskWrites } from "./disk_writes.ts";
+import { LogCompaction } from "./log_compaction.ts";
 import { LogRetention } from "./log_retention.ts";
 import { LogTrimmer } from "./log_trimmer.ts";
-import { Proposals, type ProposalsState, type WaitingProposal } from "./proposals.ts";
+import { promiseIn } from "./promises.ts";
+import { Proposals, type WaitingProposal } from "./proposals.ts";
 import { raftOptionsOf } from "./raft_settings.ts";
-import { Snapshots, type SnapshotsState } from "./snapshots.ts";
-import { StateMachine, type StateMachineState } from "./state_machine.ts";
-
-/** The log as it was read from disk, or the first entries for an empty disk. */
-export interface RecoveredLog {
-  readonly hardState: HardState;
-  readonly entries: readonly Entry[];
-  readonly snapshot: Snapshot | null;
-}
-
-export interface RecoveredDisk {
-  readonly wal: WalWriter;
-  readonly log: RecoveredLog;
-  /** The state in the log's snapshot; null without a snapshot. */
-  readonly machine: StateMachine | null;
-  /**
-   * Set where `machine` has entries after the snapshot applied: the last of them. The log's entries begin
-   * after it.
-   */
-  readonly base?: SnapshotMeta;
-}
-
-const STATE = describeState({
-  /** The tick at which the last message of each member arrived. */
-  receivedAtTick: savedAs("heardAtTick", mapOf<MemberId, number>()),
-  tick: plain(0),
-  /** The term for which this leader has recorded the proposals that its log holds and has not applied. */
-  tailKnownInTerm: plain<Term>(0),
-  /**
-   * True until the first write after a recovery is durable. Raft sends nothing before that. Local responses
-   * and confirmations to removed members may leave, because they do not depend on this disk.
-   */
-  recovering: plain(false),
-  /**
-   * The hard state on disk. A new term or vote causes a write. A new commit index alone is only written
-   * together with other data, except when it commits a membership change: a member that lost such an index in
-   * a crash would still count on a removed member.
-   */
-  savedHardState: plain<HardState>({ term: 0, vote: null, commit: 0 }),
-  hardStateToSave: plain<HardState | null>(null),
-  /** Index of the newest membership change that is committed. */
-  changeCommitted: plain<LogIndex>(0),
-  /** The last `peers` output as JSON. */
-  lastPeers: savedAs("lastRoster", plain("")),
-});
-
-export interface ConsensusState extends SavedOf<typeof STATE>, DiskWritesState, SnapshotsState {
-  readonly raft: RaftNodeCapture;
-  readonly prng: PrngState;
-  readonly wal: WalWriterState;
-  readonly machine: StateMachineState;
-  readonly proposals: ProposalsState;
-  /** Left out while no entry waits to be applied. */
-  readonly longApply?: ApplyQueueState;
-  /** Left out while no forwarded proposal waits. */
-  readonly buffered?: BufferedProposalsState;
-  /** Followers for which entries are kept. Left out while there is none. */
-  readonly catchingUp?: readonly MemberId[];
-  /** Left out unless the host reports the time. */
-  readonly elapsedTicks?: number;
-  /** Left out while it is false. */
-  readonly isBlocked?: true;
-  /** Null unless this member was removed. */
-  readonly departure: MemberRemovalState | null;
-}
+import { ReadyLoop } from "./ready_loop.ts";
+import { Snapshots } from "./snapshots.ts";
+import { StateMachine } from "./state_machine.ts";
 
 export class Consensus {
   /** Only the host reads it, so it is not captured. */
@@ -110,82 +43,81 @@ export class Consensus {
   readonly #options: MemberOptions;
   readonly #outbox: Outbox;
   #listener: ConsensusListener | null = null;
-  #prng: Prng;
-  #raft: Raft;
+  readonly #prng: Prng;
+  readonly #raft: Raft;
   readonly #wal: WalWriter;
-  #writes: DiskWrites;
-  #snapshots: Snapshots;
-  #retention = new LogRetention();
+  readonly #writes: DiskWrites;
+  readonly #snapshots: Snapshots;
+  readonly #retention: LogRetention;
   readonly #trimmer: LogTrimmer;
+  readonly #loop: ReadyLoop;
+  readonly #compaction: LogCompaction;
   #machine: StateMachine;
-  #state = STATE.first();
+  readonly #state: LiveOf<typeof STATE>;
   /** The time since the start, if the host reports it. */
   hostTicks: number | undefined;
   /** Until the write in flight is durable, Raft neither ticks nor sends. */
-  #isBlocked = false;
-  #proposals = new Proposals();
-  #buffered: BufferedProposals;
-  #removal: MemberRemoval;
+  #isBlocked: boolean;
+  readonly #proposals: Proposals;
+  readonly #buffered: BufferedProposals;
+  readonly #removal: MemberRemoval;
   readonly #applying = new ApplyQueue({
     target: (pace) => this.#applyTarget(pace),
     onApplied: (appliedBefore) => this.#onApplied(appliedBefore),
   });
   /** The waiting entries of a captured member, until there is a listener. */
-  #toContinue: ConsensusState["longApply"];
+  readonly #toContinue: ConsensusState["longApply"];
 
-  constructor(options: MemberOptions, outbox: Outbox, from: RecoveredDisk) {
-    const { hardState, entries, snapshot } = from.log;
+  /** @param from a captured state needs the options of the captured member. */
+  constructor(options: MemberOptions, outbox: Outbox, from: RecoveredDisk | ConsensusState) {
+    const saved = "raft" in from ? from : undefined;
     this.#options = options;
     this.#outbox = outbox;
-    this.#wal = from.wal;
-    this.#state.savedHardState = hardState;
-    this.#writes = new DiskWrites(outbox);
-    this.#snapshots = new Snapshots(options, outbox, {
-      latestSnapshot: snapshot,
-      snapshotToSave: null,
-      snapshotSentAtTick: [],
-    });
-    this.#removal = new MemberRemoval(options.timing);
+    this.#state = STATE.load(saved);
+    this.#writes = new DiskWrites(outbox, saved);
+    this.#retention = new LogRetention(saved?.catchingUp);
     this.#trimmer = new LogTrimmer(options, this.#silentElections);
-    this.#buffered = new BufferedProposals(2 * options.timing.electionTicks);
-    this.#machine = from.machine ?? firstState(options.bootstrap);
-    this.#prng = new Prng(options.seed);
-    const base = from.base ?? snapshot?.meta ??
-      { index: 0, term: 0, confState: firstConfig(options.bootstrap) };
-    this.#raft = this.#algorithm().start(
-      this.#raftOptions(),
-      { hardState, snapshot: base, entries, applied: base.index },
-      this.#raftHost(),
-    );
-  }
-
-  /** @param options those of the captured member. */
-  static restore(options: MemberOptions, outbox: Outbox, state: ConsensusState): Consensus {
-    const emptyLog: RecoveredLog = {
-      hardState: { term: 0, vote: null, commit: 0 },
-      entries: [],
-      snapshot: null,
-    };
-    const wal = WalWriter.restore(state.wal);
-    const consensus = new Consensus(options, outbox, { wal, log: emptyLog, machine: null });
-    consensus.#prng = new Prng(state.prng);
-    consensus.#raft = consensus.#algorithm().restore(
-      consensus.#raftOptions(),
-      state.raft,
-      consensus.#raftHost(),
-    );
-    consensus.#writes = new DiskWrites(outbox, state);
-    consensus.#snapshots = new Snapshots(options, outbox, state);
-    consensus.#retention = new LogRetention(state.catchingUp);
-    consensus.#machine = StateMachine.restore(state.machine);
-    consensus.#state = STATE.load(state);
-    consensus.#proposals = new Proposals(state.proposals);
-    consensus.#removal = new MemberRemoval(options.timing, state.departure ?? undefined);
-    consensus.#buffered = new BufferedProposals(2 * options.timing.electionTicks, state.buffered);
-    consensus.hostTicks = state.elapsedTicks;
-    consensus.#isBlocked = state.isBlocked ?? false;
-    consensus.#toContinue = state.longApply;
-    return consensus;
+    this.#proposals = new Proposals(saved?.proposals);
+    this.#buffered = new BufferedProposals(2 * options.timing.electionTicks, saved?.buffered);
+    this.#removal = new MemberRemoval(options.timing, saved?.departure ?? undefined);
+    this.#prng = new Prng(saved?.prng ?? options.seed);
+    this.hostTicks = saved?.elapsedTicks;
+    this.#isBlocked = saved?.isBlocked ?? false;
+    this.#toContinue = saved?.longApply;
+    const algorithm = options.algorithm ?? RAFT_NODE;
+    const raftOptions = raftOptionsOf(options, this.#prng, (event) => outbox.trace(event));
+    if ("raft" in from) {
+      this.#wal = WalWriter.restore(from.wal);
+      this.#snapshots = new Snapshots(options, outbox, from);
+      this.#machine = StateMachine.restore(from.machine);
+      this.#raft = algorithm.restore(raftOptions, from.raft, this.#raftHost());
+    } else {
+      const { hardState, entries, snapshot } = from.log;
+      const base = from.base ?? snapshot?.meta ??
+        { index: 0, term: 0, confState: firstConfig(options.bootstrap) };
+      this.#wal = from.wal;
+      this.#state.savedHardState = hardState;
+      this.#snapshots = new Snapshots(options, outbox, {
+        latestSnapshot: snapshot,
+        snapshotToSave: null,
+        snapshotSentAtTick: [],
+      });
+      this.#machine = from.machine ?? firstState(options.bootstrap);
+      this.#raft = algorithm.start(
+        raftOptions,
+        { hardState, snapshot: base, entries, applied: base.index },
+        this.#raftHost(),
+      );
+    }
+    this.#loop = this.#readyLoop();
+    this.#compaction = new LogCompaction(options, {
+      raft: this.#raft,
+      wal: this.#wal,
+      writes: this.#writes,
+      snapshots: this.#snapshots,
+      retention: this.#retention,
+      silentElections: this.#silentElections,
+    });
   }
 
   capture(): ConsensusState {
@@ -325,13 +257,8 @@ export class Consensus {
     this.#isBlocked = this.leads && this.writeInFlight;
   }
 
-  /** Has no effect while a write is in flight. */
   saveCommit(): void {
-    if (!this.#writes.isIdle) return;
-    const hardState = this.#state.savedHardState = this.#state.hardStateToSave ?? this.#state.savedHardState;
-    this.#state.hardStateToSave = null;
-    const ops = this.#wal.append({ hardState, entries: [], snapshot: null });
-    this.#writes.issue(ops, this.#wal.lastIndex, { ready: null, snapshot: null });
+    this.#loop.saveCommit();
   }
 
   onWritten(writeId: number): void {
@@ -339,11 +266,8 @@ export class Consensus {
     this.#isBlocked = false;
     const { ready, snapshot } = this.#writes.complete(writeId);
     this.#state.recovering = false;
-    if (snapshot) this.#onSnapshotSaved(snapshot);
-    if (ready) {
-      if (ready.receipt) this.#raft.written(ready.receipt);
-      this.#release(ready);
-    }
+    if (snapshot) this.#compaction.onSaved(snapshot, this.#machine);
+    if (ready) this.#loop.onWritten(ready);
   }
 
   onSnapshotSent(peer: MemberId, ok: boolean): void {
@@ -399,88 +323,32 @@ export class Consensus {
     const { compactionStepRecords } = this.#options;
     if (compactionStepRecords !== undefined) this.#machine.kv.limitCompactionSteps(compactionStepRecords);
     else if (this.#applying.isEmpty) this.#machine.kv.continueCompaction();
-    this.#continueSaving();
-    for (;;) {
-      const writable = this.#writes.isIdle;
-      if (!this.#raft.hasReady(writable)) break;
-      const ready = this.#raft.takeReady(writable);
-      for (const { kind, index } of ready.committed) {
-        if (kind !== "normal") this.#state.changeCommitted = index;
-      }
-      this.#outbox.facts?.eventsIn(ready).forEach((event) => this.#outbox.trace(event));
-      for (const message of ready.messages) this.#send(message);
-      for (const read of ready.reads) this.#listener!.onReadConfirmed(read);
-      if (!writable) this.#applying.add(ready.committed);
-      else this.#save(ready);
-    }
-    if (this.#writes.isIdle) this.#saveSnapshot();
-    // Without entries to write, a piece of a large snapshot is a write of its own.
-    if (this.#writes.isIdle && this.#snapshots.saving && this.#writes.hasLater) {
-      this.#writes.issue([], this.#raft.lastIndex, { ready: null, snapshot: null });
-    }
+    this.#compaction.beforeEntries();
+    this.#loop.run();
+    this.#compaction.afterEntries();
     this.#applying.renewPace();
   }
 
-  // --- Processing a Ready
-
-  /**
-   * Writes the Ready's data. Its messages and entries are released now if nothing must be written, or else
-   * afterwards.
-   */
-  #save(ready: Ready): void {
-    const { hardState, entries, snapshot } = ready;
-    const current = hardState ?? this.#state.hardStateToSave;
-    const commitsChange = current !== null &&
-      this.#state.savedHardState.commit < this.#state.changeCommitted &&
-      current.commit >= this.#state.changeCommitted;
-    const mustWrite = entries.length > 0 || snapshot !== null || commitsChange ||
-      (hardState !== null &&
-        (hardState.term !== this.#state.savedHardState.term ||
-          hardState.vote !== this.#state.savedHardState.vote));
-    if (!mustWrite) {
-      this.#state.hardStateToSave = current;
-      if (ready.receipt) this.#raft.written(ready.receipt);
-      return this.#release(ready);
-    }
-    // In the paper, the commit index is volatile. (Figure 2)
-    const written = current && this.#options.rules.literal ? { ...current, commit: 0 } : current;
-    const ops = this.#wal.append({ hardState: written, entries, snapshot });
-    if (current) this.#state.savedHardState = current;
-    this.#state.hardStateToSave = null;
-    // Committed entries that are on disk already do not wait for this write.
-    const { committed } = ready;
-    const firstWritten = snapshot ? 0 : entries[0]?.index ?? Infinity;
-    let onDiskCount = 0;
-    while (onDiskCount < committed.length && committed[onDiskCount]!.index < firstWritten) onDiskCount += 1;
-    const waiting = onDiskCount === 0 ? ready : { ...ready, committed: committed.slice(onDiskCount) };
-    this.#writes.issue(ops, this.#raft.lastIndex, { ready: waiting, snapshot: null });
-    if (onDiskCount > 0) this.#applying.add(committed.slice(0, onDiskCount));
+  #readyLoop(): ReadyLoop {
+    const savesCommit = !this.#options.rules.literal;
+    const parts = { raft: this.#raft, wal: this.#wal, writes: this.#writes, state: this.#state, savesCommit };
+    return new ReadyLoop(parts, {
+      onReady: (ready) => this.#outbox.facts?.eventsIn(ready).forEach((event) => this.#outbox.trace(event)),
+      onReads: (reads) => {
+        for (const read of reads) this.#listener!.onReadConfirmed(read);
+      },
+      send: (message) => this.#send(message),
+      sendDurable: (message) => {
+        this.#send(message);
+        const promise = this.#outbox.traces && promiseIn(message, this.#raft, this.#options.id);
+        if (promise) this.#outbox.trace(promise);
+      },
+      install: (snapshot) => this.#install(snapshot),
+      apply: (entries) => this.#applying.add(entries),
+    });
   }
 
-  /** Sends and applies what had to wait until the Ready's data is durable. */
-  #release(ready: Ready): void {
-    if (ready.snapshot) this.#install(ready.snapshot);
-    for (const message of ready.messagesAfterWrite) {
-      this.#send(message);
-      if (this.#outbox.traces) this.#traceAcknowledgement(message);
-    }
-    this.#applying.add(ready.committed);
-  }
-
-  /** Traces the state that this message claims to be durable, for the checkers. */
-  #traceAcknowledgement(message: Message): void {
-    const { kind, term, reject, index } = message;
-    if (kind === "vote") {
-      this.#outbox.trace({ kind: "promised", term, vote: this.#options.id, acknowledged: null });
-    } else if (kind === "voteReply") {
-      this.#outbox.trace({ kind: "promised", term, vote: reject ? null : message.to, acknowledged: null });
-    } else if (kind === "appendReply" && term === this.#raft.term) {
-      // An acknowledgement of an older term does not count: its entries may have been replaced since.
-      const entryTerm = reject ? null : this.#raft.termAt(index);
-      const acknowledged = entryTerm === null ? null : { index, term: entryTerm };
-      this.#outbox.trace({ kind: "promised", term, vote: null, acknowledged });
-    }
-  }
+  // --- Applying
 
   /** Whether `continueApplying` has something to do. */
   get appliesLong(): boolean {
@@ -549,79 +417,19 @@ export class Consensus {
 
   // --- Snapshots
 
-  /**
-   * Takes a step towards replacing the log up to `index` by a snapshot, which has no compacted history.
-   * @returns true once the old files are being removed, or if there are none.
-   */
+  /** See `LogCompaction`. */
   shrinkDisk(index: LogIndex): boolean {
-    const { segments, mark } = this.#wal.capture();
-    // Replaying compacted history at the next start would bring the former size back.
-    const hasHistory = this.#options.sizeFollowsLog && this.#machine.kv.compactRevision > 0;
-    if (segments.length === 1 && mark === null && !hasHistory) return true;
-    if (this.#snapshots.latestIndex < index) {
-      const isInstalling = this.#raft.termAt(this.#machine.applied) === null;
-      if (!isInstalling && !this.#writes.savesSnapshot) {
-        this.#snapshots.take(this.#machine, this.#raft);
-      }
-      return false;
-    }
-    if (this.#writes.isIdle && this.#writes.hasLater) {
-      this.#writes.issue([], this.#raft.lastIndex, { ready: null, snapshot: null });
-    }
-    return !this.#writes.hasLater;
+    return this.#compaction.shrinkDisk(index, this.#machine);
   }
 
   #install(snapshot: Snapshot): void {
     this.#applying.clear();
-    const abandoned = this.#snapshots.saving;
-    if (abandoned) this.#writes.addLater([{ kind: "remove", file: abandoned.file }]);
-    this.#machine = this.#snapshots.install(snapshot);
-    this.#writes.addLater(this.#wal.release(snapshot.meta.index));
+    this.#machine = this.#compaction.install(snapshot);
     this.#emitPeers();
     this.#listener!.onStateReplaced();
   }
 
-  /** Writes the member's own snapshot while the disk has no other work. */
-  #saveSnapshot(): void {
-    const snapshot = this.#snapshots.takeUnsaved();
-    if (!snapshot) return;
-    const saving = this.#wal.saveSnapshot(snapshot);
-    const discardsEarly = this.#options.raft?.rules?.canDiscardLog("writing");
-    const cutting = discardsEarly ? this.#wal.release(snapshot.meta.index) : [];
-    this.#writes.issue([...cutting, ...saving], this.#raft.lastIndex, { ready: null, snapshot });
-  }
-
-  /**
-   * Advances the saving of a large snapshot, whose pieces are added to WAL writes. Its WAL mark goes ahead of
-   * waiting entries, because under load it would otherwise starve.
-   */
-  #continueSaving(): void {
-    const saving = this.#snapshots.saving;
-    if (saving === null || this.#writes.hasLater) return;
-    const { snapshot, fileCheck } = saving;
-    if (fileCheck === null) {
-      const op = saving.step();
-      if (op !== null) this.#writes.addLater([op]);
-    } else if (this.#writes.isIdle) {
-      const ops = this.#wal.markSnapshot(snapshot.meta, fileCheck);
-      this.#writes.issue(ops, this.#raft.lastIndex, { ready: null, snapshot });
-    }
-  }
-
-  /** Compacts the log, which is safe only now that the snapshot is durable. */
-  #onSnapshotSaved(snapshot: Snapshot): void {
-    if (!this.#snapshots.onSaved(snapshot)) return;
-    const { index } = snapshot.meta;
-    const keepFrom = this.#retention.compactionIndex(index - this.#options.catchUpEntries, {
-      raft: this.#raft,
-      stateBytes: this.#machine.kv.heldBytes,
-      silentElections: this.#silentElections,
-    });
-    if (keepFrom >= this.#raft.firstIndex) this.#raft.compact(keepFrom);
-    this.#writes.addLater(this.#wal.release(index));
-  }
-
-  // --- Peers and settings
+  // --- Peers
 
   #emitPeers(): void {
     const listed = this.#machine.members.list();
@@ -633,14 +441,6 @@ export class Consensus {
     if (peers === this.#state.lastPeers) return;
     this.#state.lastPeers = peers;
     this.#outbox.push({ kind: "peers", members });
-  }
-
-  #algorithm(): RaftAlgorithm {
-    return this.#options.algorithm ?? RAFT_NODE;
-  }
-
-  #raftOptions(): RaftOptions {
-    return raftOptionsOf(this.#options, this.#prng, (event) => this.#outbox.trace(event));
   }
 
   #raftHost(): RaftHost {

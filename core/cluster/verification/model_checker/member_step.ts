@@ -1,6 +1,6 @@
 // One member of a model between two actions: the captured `RaftNode`, its disk, and the write in flight. A
 // step restores the node, gives it one input, does the host's part (see core/member/raft/ready.ts; the real
-// host is core/member/replication/consensus.ts), and captures it again. Time does not pass by itself: a timer
+// host is core/member/replication/ready_loop.ts), and captures it again. Time does not pass by itself: a timer
 // ends only by an action.
 
 import { InvariantViolation } from "#core/base/assert.ts";
@@ -24,7 +24,7 @@ import {
 } from "#core/member/raft/mod.ts";
 import type { InvariantName } from "../../violation.ts";
 import { canonicalText } from "./relabel.ts";
-import type { RecoveredLog } from "#core/member/replication/consensus.ts";
+import type { RecoveredLog } from "#core/member/replication/consensus_state.ts";
 
 /** A write in flight, and what follows when it is durable. */
 interface ModelWrite {
