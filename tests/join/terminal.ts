@@ -39,8 +39,12 @@ export class Terminal {
     return this.#process.output.replaceAll("\r", "");
   }
 
+  /** Fails, instead of waiting for ever, if the command goes on. */
   get ended(): Promise<{ readonly code: number; readonly text: string }> {
-    return this.#process.ended.then(({ code }) => ({ code, text: this.text }));
+    return eventually(
+      "the end of the command",
+      async () => this.#hasEnded ? { code: (await this.#process.ended).code, text: this.text } : null,
+    );
   }
 
   /**
