@@ -1,8 +1,7 @@
 // `deno task storm` runs real member processes and concurrent clients, and injects a fault every few seconds:
-// SIGKILL, SIGSTOP, a cut, slow or reset link, a lost or full disk, a leadership transfer, or a deposed leader. It then checks
-// every read, write, watch and lease against one history, and compares the members' sizes and hashes.
-// With `--etcd 2`, two members are real etcd, and their warnings are listed;
-// `--etcd 3` shows the warnings of a pure etcd cluster for comparison.
+// SIGKILL, SIGSTOP, a cut, slow or reset link, a lost or full disk, a leadership transfer, or a deposed leader.
+// README.md lists what it then checks. With `--etcd 2`, two members are real etcd, and their warnings are
+// listed; `--etcd 3` shows the warnings of a pure etcd cluster for comparison.
 
 import process from "node:process";
 import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
