@@ -191,3 +191,10 @@ campusTest(
     assert.match(output, /\nflotilla: npm could not download the packages \(E407\); .*check your login\n$/);
   },
 );
+
+campusTest("Deno resolves the packages where the lockfile is missing", async ({ clone, plain }) => {
+  const { output } = await clone.run("rm deno.lock; ./flotilla test", { NPM_CONFIG_REGISTRY: plain });
+
+  assert.match(output, /^tool$/m);
+  assert(clone.has("deno.lock"));
+});

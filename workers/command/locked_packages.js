@@ -36,8 +36,7 @@ import { pathOf } from "./project.js";
  * @returns {LockedTree | null} null if deno.lock lacks a package, as after an edit of package.json
  */
 export function lockedTree({ hasTestTools, cpus }) {
-  /** @type {{ version: string, specifiers: Record<string, string>, npm: Record<string, LockEntry> }} */
-  const { version, specifiers, npm } = readJson("deno.lock");
+  const { version, specifiers = {}, npm = {} } = readLockfile();
   // A dependency is "name" if the lockfile has one version of it, and "name@version_peers" otherwise.
   const idByName = new Map(Object.keys(npm).map((id) => [splitId(id).name, id]));
   const idOf = (/** @type {string} */ dependency) => idByName.get(dependency) ?? dependency;
@@ -101,6 +100,19 @@ export function isUnpacked({ folder, name }) {
 
 export function hasAnyTestTool() {
   return Object.keys(testTools()).some((name) => existsSync(pathOf(`node_modules/${name}`)));
+}
+
+/**
+ * Empty if the file is missing or damaged, which Deno then repairs or explains.
+ *
+ * @returns {{ version?: string, specifiers?: Record<string, string>, npm?: Record<string, LockEntry> }}
+ */
+function readLockfile() {
+  try {
+    return readJson("deno.lock");
+  } catch {
+    return {};
+  }
 }
 
 /** @returns {Record<string, string>} such as "npm:name@1.2.3", by name */
