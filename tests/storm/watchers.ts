@@ -1,5 +1,6 @@
-// The clients of a storm that watch. One at each member follows all keys, and resumes where it left off. Others
-// move between members, and start in the past or at the newest revision, which a lagging member has yet to reach.
+// The clients of a storm that watch. At each member, one follows all keys and resumes where it left off, and one
+// starts again and again after the newest revision, which a lagging member has yet to reach. Others move between
+// members, and start in the past.
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Prng } from "#core/base/prng.ts";
@@ -14,7 +15,7 @@ const RETRY_MS = 50;
 
 export async function runWatchers(session: Session, prng: Prng): Promise<void> {
   await Promise.all([
-    ...session.members.map((member) => followAll(session, member)),
+    ...session.members.flatMap((member) => [followAll(session, member), startAhead(session, member)]),
     ...[prng.fork(), prng.fork()].map((own) => roam(session, own)),
   ]);
 }
@@ -31,6 +32,13 @@ async function followAll(session: Session, member: number): Promise<void> {
   }
 }
 
+async function startAhead(session: Session, member: number): Promise<void> {
+  for (; session.isWatching; await sleep(RETRY_MS * session.options.stretch)) {
+    const watch = { member, span: spanOf(KEYS[0]!), start: session.newest + 1, replies: [] };
+    await follow(session, watch, { forMs: 1.5 * PROGRESS_REQUEST_MS, onReply() {} });
+  }
+}
+
 async function roam(session: Session, prng: Prng): Promise<void> {
   for (; session.isWatching; await sleep(RETRY_MS * session.options.stretch)) {
     const span = prng.pick([
@@ -38,7 +46,7 @@ async function roam(session: Session, prng: Prng): Promise<void> {
       { key: KEYS[1]!, end: KEYS[4]! },
       spanOf("k-never-written"),
     ]);
-    const start = Math.max(session.record.base, session.newest - prng.pick([0, prng.below(400)])) + 1;
+    const start = Math.max(session.record.base, session.newest - prng.below(400)) + 1;
     const watch = { member: prng.pick(session.members), span, start, replies: [] };
     await follow(session, watch, { forMs: prng.between(100, 700), onReply() {} });
   }
