@@ -127,12 +127,14 @@ async function addBallast(cluster: StormCluster): Promise<number> {
 async function injectFaults(
   cluster: StormCluster,
   faults: readonly Fault[],
-  { seconds, onProgress }: StormOptions,
+  { seconds, defect, onProgress }: StormOptions,
 ): Promise<Map<FaultKind, number>> {
   const counts = new Map<FaultKind, number>(), startedMs = performance.now();
   const until = (ms: number) => sleep(Math.max(0, startedMs + ms - performance.now()));
   for (const fault of faults) {
     await until(fault.atMs);
+    // A fault that restarts its member would hide a crash. Members with a defect may crash.
+    if (!defect) cluster.expectAllRunning();
     const at = fault.member ?? await eventually("a leader", () => findLeader(cluster));
     onProgress?.(`${((performance.now() - startedMs) / 1000).toFixed(1)} s  ${fault.kind} infra${at + 1}`);
     await injectFault(cluster, fault, at);

@@ -103,6 +103,12 @@ export class StormCluster extends LocalCluster {
     return this.isRunning(this.ids[at]!);
   }
 
+  /** @throws with the last output of each member that has ended. */
+  expectAllRunning(): void {
+    const ended = this.members.filter((_, at) => !this.runs(at)).map(({ process }) => process);
+    if (ended.length > 0) throw new Error(describeFailures(this, ended));
+  }
+
   /** Unlike those of a local cluster, a storm's members can be different programs. */
   override startMember(name: string): void {
     const member = this.member(name);
