@@ -93,10 +93,15 @@ export function sidesAmong(
   members: readonly MemberId[],
   cuts: readonly LinkCut[],
 ): readonly (readonly MemberId[])[] {
-  let sides: MemberId[][] = [];
-  for (const id of members) {
-    const linked = sides.filter((side) => side.some((one) => linkState(cuts, id, one) !== "cut"));
-    sides = [...sides.filter((side) => !linked.includes(side)), [...linked.flat(), id]];
+  return connectedGroups(members, (a, b) => linkState(cuts, a, b) !== "cut");
+}
+
+/** The groups of members that reach each other, directly or through others. */
+export function connectedGroups<T>(members: readonly T[], isLinked: (a: T, b: T) => boolean): T[][] {
+  let sides: T[][] = [];
+  for (const member of members) {
+    const linked = sides.filter((side) => side.some((one) => isLinked(member, one)));
+    sides = [...sides.filter((side) => !linked.includes(side)), [...linked.flat(), member]];
   }
   return sides;
 }

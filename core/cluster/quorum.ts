@@ -8,7 +8,7 @@
 
 import type { LogIndex, MemberId, Term } from "../base/ids.ts";
 import type { MemberView } from "../member/view/view.ts";
-import { majorityOf, toleratedFailures } from "../member/raft/quorum.ts";
+import { majorityOf, quorumVotes, toleratedFailures } from "../member/raft/quorum.ts";
 import type { ClusterFrame, HostedMember } from "./frame.ts";
 
 /** Why no member can lead: the first reason that applies. */
@@ -74,6 +74,14 @@ export function votersOf(frame: Pick<ClusterFrame, "members">): readonly MemberI
 /** One list of voters, or the old and the new one of a joint configuration. */
 export function listsOf({ config }: MemberView): readonly (readonly MemberId[])[] {
   return config.votersOutgoing.length > 0 ? [config.votersOutgoing, config.voters] : [config.voters];
+}
+
+/** Whether these members have a majority of the voters and, under joint consensus, of the old voters too. */
+export function hasMajorities(
+  { voters, votersOutgoing }: Pick<MemberView["config"], "voters" | "votersOutgoing">,
+  members: readonly MemberId[],
+): boolean {
+  return quorumVotes({ voters, votersOutgoing }, new Map(members.map((id) => [id, true]))) === "won";
 }
 
 function newestLists({ members }: Pick<ClusterFrame, "members">): readonly (readonly MemberId[])[] {

@@ -30,8 +30,14 @@ export function drawnRole(member: HostedMember): DrawnRole {
 
 /** The role in the member's last view, even if it has stopped since. */
 export function raftRole(member: HostedMember): Exclude<DrawnRole, "stopped" | "paused"> {
-  const role = member.view?.role ?? "follower";
-  return role === "preCandidate" ? "pre-candidate" : role;
+  return spelledRole(member.view?.role ?? "follower");
+}
+
+/** A role as texts, scenarios and class names spell it. */
+export function spelledRole<Role extends string>(
+  role: Role,
+): Exclude<Role, "preCandidate"> | "pre-candidate" {
+  return role === "preCandidate" ? "pre-candidate" : role as Exclude<Role, "preCandidate">;
 }
 
 /** The content of a member's disc wherever it is drawn small. */

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A small version of a member's disc, which shows its term and role in a row.
 import type { Disc } from "#core/cluster/reading.ts";
-import Hatched from "./Hatched.svelte";
+import DiscFace from "./DiscFace.svelte";
 
 interface Props {
   readonly disc: Disc;
@@ -18,9 +18,15 @@ const fontSize = $derived(radius * (strong ? 0.9 : 1.2));
 </script>
 
 <g class="t{(disc.term ?? 0) % 6}">
-  <circle class="disc" class:stopped class:unheard cx={x} cy={y} r={radius} />
-  {#if stopped && !unheard}<Hatched {x} {y} {radius} />{/if}
-  <circle class="outline {unheard ? 'unheard' : disc.outline}" class:row={!strong} cx={x} cy={y} r={radius} />
+  <DiscFace
+    {x}
+    {y}
+    {radius}
+    outline={unheard ? "unheard" : disc.outline}
+    isStopped={stopped}
+    isUnheard={unheard}
+    isHatched={stopped && !unheard}
+    isThin={!strong} />
   <text
     class="disc-number"
     class:stopped
@@ -31,20 +37,3 @@ const fontSize = $derived(radius * (strong ? 0.9 : 1.2));
     {disc.term ?? "?"}
   </text>
 </g>
-
-<style>
-.row {
-  stroke-width: 1.25;
-}
-.row:global(.leader) {
-  stroke-width: 3;
-}
-.row:global(.candidate) {
-  stroke-width: 2;
-  stroke-dasharray: 3 2;
-}
-.row:global(.pre-candidate) {
-  stroke-width: 1.75;
-  stroke-dasharray: 0.1 3;
-}
-</style>

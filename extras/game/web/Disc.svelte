@@ -1,7 +1,7 @@
 <script lang="ts">
 // Draws a member as a circle of any size, in the stage's style.
 import type { SceneMember, Seat } from "../core/scene.ts";
-import Hatched from "#web/kit/Hatched.svelte";
+import DiscFace from "#web/kit/DiscFace.svelte";
 import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 import { seatPosition } from "./ring.ts";
 
@@ -22,9 +22,12 @@ const isStopped = $derived(role === "stopped");
   transform="translate({x} {y}) scale({radius / 34})"
   data-seat={seat}
   data-role={role}>
-  <circle class="disc" class:stopped={isStopped} class:unheard={term === null} r="34" />
-  {#if isStopped}<Hatched radius={34} />{/if}
-  <circle class="outline {term === null ? 'unheard' : role}" r={role === "leader" ? 32.5 : 34} />
+  <DiscFace
+    radius={34}
+    outline={term === null ? "unheard" : role}
+    {isStopped}
+    isUnheard={term === null}
+    inset={role === "leader" ? 1.5 : 0} />
   <text class="disc-number" class:stopped={isStopped || term === null} text-anchor="middle" dy="0.35em">
     {term ?? "?"}
   </text>

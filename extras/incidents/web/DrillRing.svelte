@@ -1,8 +1,8 @@
 <script lang="ts">
 // The members of a drill on their ring, drawn as in the playground. It shows the state inside the members.
 import type { MemberId } from "#core/base/ids.ts";
-import type { DrawnRole } from "#core/cluster/reading.ts";
-import { isQuorum } from "#core/member/raft/quorum.ts";
+import { type DrawnRole, spelledRole } from "#core/cluster/reading.ts";
+import { hasMajorities } from "#core/cluster/quorum.ts";
 import type { RingMember } from "../jobs/drill_protocol.ts";
 import { ringLayout } from "#web/kit/geometry/ring_layout.ts";
 import type { RingReading } from "#web/watch/stage/geometry/rings.ts";
@@ -11,7 +11,6 @@ import MemberDisc from "#web/watch/stage/MemberDisc.svelte";
 import MemberLabel from "#web/watch/stage/MemberLabel.svelte";
 import QuorumArea from "#web/watch/stage/QuorumArea.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import HatchPattern from "#web/kit/HatchPattern.svelte";
 
 let { members, text }: { readonly members: readonly RingMember[]; readonly text: IncidentsStrings } =
   $props();
@@ -24,9 +23,7 @@ const height = $derived(
   Math.max(...layout.places.map(({ y, labelSide }) => y + (labelSide === "below" ? 90 : 62) * layout.scale)),
 );
 const roles = $derived(
-  members.map(({ view }): DrawnRole =>
-    view === null ? "stopped" : view.role === "preCandidate" ? "pre-candidate" : view.role,
-  ),
+  members.map(({ view }): DrawnRole => (view === null ? "stopped" : spelledRole(view.role))),
 );
 const leader = $derived(
   members
@@ -44,14 +41,16 @@ const quorumPlaces = $derived.by(() => {
       ({ peer, heardTicksAgo }) => peer === voter && (heardTicksAgo ?? Infinity) <= timer.electionTicks,
     );
   const led = members.flatMap(({ view }, at) =>
-    view !== null &&
-    view.clusterId === leader.clusterId &&
-    config.voters.includes(view.id) &&
-    isHeard(view.id)
-      ? [layout.places[at]!]
+    view?.clusterId === leader.clusterId && config.voters.includes(view.id) && isHeard(view.id)
+      ? [{ id: view.id, at }]
       : [],
   );
-  return isQuorum(led.length, config.voters.length) ? led : [];
+  return hasMajorities(
+    config,
+    led.map(({ id }) => id),
+  )
+    ? led.map(({ at }) => layout.places[at]!)
+    : [];
 });
 function readingOf({ view }: RingMember): RingReading | null {
   if (view === null) return null;
@@ -66,7 +65,6 @@ function readingOf({ view }: RingMember): RingReading | null {
 </script>
 
 <svg class="full-width" viewBox="0 0 {WIDTH} {height}" role="group" aria-label={text.ring} data-ring>
-  <HatchPattern id="hatch" />
   {#if quorumPlaces.length > 0}<QuorumArea
       places={quorumPlaces}
       pad={PAD * layout.scale * 1.3}

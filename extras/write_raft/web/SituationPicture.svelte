@@ -1,6 +1,7 @@
 <script lang="ts">
 // Draws an exercise's call with the stage's symbols. What the function decides is dashed, in the accent
 // colour.
+import DiscFace from "#web/kit/DiscFace.svelte";
 import type { Exercise } from "../core/verdict.ts";
 import { flightPose } from "#web/watch/stage/geometry/flight.ts";
 import { CROWN } from "#web/kit/geometry/marks.ts";
@@ -38,7 +39,7 @@ const hue = (term: number | null) => (term === null ? "termless" : `t${term % 6}
             width={2 * r}
             height={2 * r}
             rx="7" />
-        {:else}<circle class="disc" {r} /><circle class="outline {role}" {r} />{/if}
+        {:else}<DiscFace radius={r} outline={role} />{/if}
         {#if term !== null}<text class="disc-number text-middle" y={r * 0.26} font-size={r * 0.72}>
             {term}
           </text>{/if}

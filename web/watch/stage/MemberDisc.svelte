@@ -1,6 +1,7 @@
 <script lang="ts">
 // A member on the ring, in the playground and of an attached cluster: fill and number show the term, outline
 // and badge the role, the ring around it the timer or, for a leader, its contact with each peer.
+import DiscFace from "#web/kit/DiscFace.svelte";
 import { pointAt, round } from "#web/kit/geometry/angles.ts";
 import type { RingReading } from "./geometry/rings.ts";
 import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
@@ -47,13 +48,15 @@ const badgePlace = $derived.by(() => {
     {reading}
     {place}
     {layout} />{/if}
-<circle class="disc" class:stopped class:unheard={term === null} cx={place.x} cy={place.y} {r} />
-{#if stopped && term !== null}<circle cx={place.x} cy={place.y} {r} fill="url(#hatch)" />{/if}
-<circle
-  class="outline {term === null ? 'unheard' : outline}"
-  cx={place.x}
-  cy={place.y}
-  r={outline === "leader" ? r - 1.5 * k : r} />
+<DiscFace
+  x={place.x}
+  y={place.y}
+  radius={r}
+  outline={term === null ? "unheard" : outline}
+  isStopped={stopped}
+  isUnheard={term === null}
+  isHatched={stopped && term !== null}
+  inset={outline === "leader" ? 1.5 * k : 0} />
 {#if outline === "learner"}<circle class="outline learner" cx={place.x} cy={place.y} r={r - 4 * k} />{/if}
 {#if votes.length > 0}<VoteDots
     marks={votes}

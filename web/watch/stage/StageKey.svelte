@@ -9,6 +9,7 @@ const KEY_REACH = 270;
 
 <script lang="ts">
 // The stage's legend. It can be collapsed to a "?" button.
+import DiscFace from "#web/kit/DiscFace.svelte";
 import { arcPath } from "#web/kit/geometry/angles.ts";
 import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import Icon from "#web/kit/Icon.svelte";
@@ -68,11 +69,7 @@ function toggle(): void {
           <text class="note" x="16" y="4">{message.word}</text>
         </g>
       {/each}
-      <circle class="disc stopped" cx="146" cy="104" r="7" /><circle
-        cx="146"
-        cy="104"
-        r="7"
-        fill="url(#hatch)" /><circle class="outline stopped" cx="146" cy="104" r="7" />
+      <DiscFace x={146} y={104} radius={7} outline="stopped" />
       <text class="note" x="162" y="108">{text.stopped}</text>
     </svg>
   {/if}

@@ -6,7 +6,8 @@ import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { OperatorAction } from "#core/cluster/actions.ts";
-import { isQuorum } from "#core/member/raft/quorum.ts";
+import { connectedGroups } from "#core/cluster/links.ts";
+import { hasMajorities } from "#core/cluster/quorum.ts";
 import type { StartOutcome } from "../start_model.ts";
 
 export type LessonEvent =
@@ -138,24 +139,16 @@ export function memberIn(cluster: ClusterNow, id: MemberId): MemberNow | null {
  * ways.
  */
 export function sidesOf(cluster: ClusterNow): readonly (readonly MemberNow[])[] {
-  const sides: MemberNow[][] = [];
-  for (const member of cluster.members) {
-    const isOpen = (other: MemberNow) =>
-      !cluster.isCut(member.id, other.id) && !cluster.isCut(other.id, member.id);
-    // A member may connect groups that were separate until now.
-    const near = sides.filter((side) => side.some(isOpen));
-    const rest = sides.filter((side) => !near.includes(side));
-    sides.splice(0, sides.length, ...rest, [...near.flat(), member]);
-  }
-  return sides;
+  return connectedGroups(cluster.members, (a, b) => !cluster.isCut(a.id, b.id) && !cluster.isCut(b.id, a.id));
 }
 
-/** Whether these members have a majority of the voters in the configuration that was applied last. */
+/** Whether these members are a quorum of the configuration that was applied last. */
 export function haveQuorum(cluster: ClusterNow, members: readonly MemberNow[]): boolean {
   let best: MemberNow | null = null;
   for (const member of cluster.members) {
     if (member.state === "running" && (!best || member.applied > best.applied)) best = member;
   }
   const voters = best?.voters ?? cluster.members.map(({ id }) => id);
-  return isQuorum(members.filter(({ id }) => voters.includes(id)).length, voters.length);
+  return voters.length > 0 &&
+    hasMajorities({ voters, votersOutgoing: best?.oldVoters ?? [] }, members.map(({ id }) => id));
 }

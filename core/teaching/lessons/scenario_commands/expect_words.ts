@@ -9,7 +9,8 @@ import { rangeRequest } from "#core/member/kv/requests.ts";
 import { readMember } from "./action_words.ts";
 import type { Arguments } from "./arguments.ts";
 import { requestText } from "./client_words.ts";
-import { readKind, roleText } from "./show_words.ts";
+import { spelledRole } from "#core/cluster/reading.ts";
+import { readKind } from "./show_words.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
 
 export const EXPECT_USAGE = "expect leader [<member>] [term=N] | no-leader | role <member> <role> | " +
@@ -96,7 +97,7 @@ function expectRole(args: Arguments, cluster: ScriptCluster): string {
   const member = readMember(args, cluster);
   const wanted = args.oneOf("a role", ROLES);
   const { state } = cluster.sim.member(member);
-  const is = state === "running" ? roleText(cluster.sim.view(member)!.role) : state;
+  const is = state === "running" ? spelledRole(cluster.sim.view(member)!.role) : state;
   return is === wanted ? OK : `${cluster.names.shown(member)} is ${is}`;
 }
 

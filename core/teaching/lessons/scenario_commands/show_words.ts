@@ -1,6 +1,7 @@
 // Reads a cluster without changing it: tables and sentences for `members`, `log`, `member`, `events`,
 // `history`.
 
+import { spelledRole } from "#core/cluster/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { EntrySafety, LogCell, MemberView } from "#core/member/view/view.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
@@ -34,7 +35,7 @@ export function showMembers(cluster: ScriptCluster): string {
     const view = cluster.sim.view(id);
     if (!view) return [name, state];
     const { role, term, commit, applied, lastIndex, kvHash } = view;
-    return [name, state === "paused" ? `paused ${roleText(role)}` : roleText(role)].concat(
+    return [name, state === "paused" ? `paused ${spelledRole(role)}` : spelledRole(role)].concat(
       [term, commit, applied, lastIndex].map(String),
       kvHash,
     );
@@ -76,7 +77,7 @@ export function showMember(id: MemberId, cluster: ScriptCluster): string {
   const name = (other: MemberId | null) => (other === null ? "nobody" : cluster.names.shown(other));
   const { timer, recovered } = view;
   const lines = [
-    `${named}: ${state === "paused" ? "paused " : ""}${roleText(view.role)} in term ${view.term}`,
+    `${named}: ${state === "paused" ? "paused " : ""}${spelledRole(view.role)} in term ${view.term}`,
     `leader ${name(view.leader)}, vote ${
       name(view.votedFor)
     }, timer ${timer.elapsedTicks} of ${timer.deadlineTicks} ticks`,
@@ -179,8 +180,4 @@ export function showLinks(cluster: ScriptCluster): string {
     .join(
       "\n",
     );
-}
-
-export function roleText(role: MemberView["role"]): string {
-  return role === "preCandidate" ? "pre-candidate" : role;
 }

@@ -1,5 +1,6 @@
 // A simulated cluster for one figure, with clients that report what was acknowledged.
 
+import { spelledRole } from "#core/cluster/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { placedMembers, placementOf } from "#core/cluster/placement.ts";
 import type { MemberView } from "#core/member/view/view.ts";
@@ -64,7 +65,7 @@ export class Trial extends OutageRun {
 
   #drawn(id: MemberId, translate: Translate): Group["members"][number] {
     const { role: shown, term, timer } = this.view(id);
-    const role = !this.#isRunning(id) ? "stopped" : shown === "preCandidate" ? "pre-candidate" : shown;
+    const role = !this.#isRunning(id) ? "stopped" : spelledRole(shown);
     const hasTimer = role !== "stopped" && role !== "leader";
     const timeLeft = hasTimer ? 1 - timer.elapsedTicks / timer.deadlineTicks : 0;
     return { disc: { role, outline: role, term }, label: translate(role), timeLeft };

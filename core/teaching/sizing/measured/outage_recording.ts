@@ -1,7 +1,7 @@
 // A row of the fault tolerance table as a recording: a second of writes, the outage, and what follows.
 
 import { placedMembers, type Placement } from "#core/cluster/placement.ts";
-import type { Disc } from "#core/cluster/reading.ts";
+import { type Disc, spelledRole } from "#core/cluster/reading.ts";
 import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { firstVoterIn } from "../losses.ts";
 import type { ToleranceRow } from "../tolerance_table.ts";
@@ -40,7 +40,7 @@ export function recordOutage(
   const step = (write = played.write(stepMs)) => {
     const discs = ids.map((id, index): Disc => {
       const view = run.sim.member(id).state === "running" ? run.sim.view(id) : null;
-      const role = view === null ? "stopped" : view.role === "preCandidate" ? "pre-candidate" : view.role;
+      const role = view === null ? "stopped" : spelledRole(view.role);
       return { role, outline: role, term: view?.term ?? steps.at(-1)!.discs[index]!.term };
     });
     steps.push({ discs, write });

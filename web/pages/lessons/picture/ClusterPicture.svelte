@@ -5,7 +5,6 @@ import { splitLeaders } from "#core/cluster/reading.ts";
 import { roundTripMs } from "#core/cluster/sites.ts";
 import { type LessonStep, optionOf, targetsOf } from "#core/teaching/lessons/mod.ts";
 import { MediaQuery } from "svelte/reactivity";
-import HatchPattern from "#web/kit/HatchPattern.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import { getPanels } from "#web/watch/panels.svelte.ts";
@@ -148,7 +147,6 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         </div>
       {/each}
       <svg class="relative click-through full-width" height={layout.height}>
-        <defs><HatchPattern id="hatch" /></defs>
         <RowLinks {groups} {xs} {layout} text={text.picture} />
         {#each placed as { member, site, x } (member.id)}<RowMember
             vote={isPresent ? voteOf(ballot, member.id) : null}

@@ -1,5 +1,6 @@
 <script lang="ts">
 // One member in a lesson's picture. Pressing it opens the same menu as in the playground.
+import DiscFace from "#web/kit/DiscFace.svelte";
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { listsOf } from "#core/cluster/quorum.ts";
 import { discOf, memberNameOf } from "#core/cluster/reading.ts";
@@ -104,9 +105,7 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
         d={timerArc({ x: 0, y: 0 }, ring, timerRemaining(view.timer, 0))}
         stroke-width={radius / 9} />
     {/if}
-    <circle class="disc" class:stopped={isStopped} r={radius} />
-    {#if isStopped}<circle r={radius} fill="url(#hatch)" />{/if}
-    <circle class="outline {outline}" r={radius} />
+    <DiscFace {radius} {outline} {isStopped} />
   </g>
   <g aria-hidden="true">
     {#if !isStopped}

@@ -4,7 +4,7 @@
 import type { SizeState } from "#core/teaching/lessons/course/size_comparison.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { groupOutline } from "#web/kit/geometry/wall.ts";
-import Hatched from "#web/kit/Hatched.svelte";
+import DiscFace from "#web/kit/DiscFace.svelte";
 import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 
 let {
@@ -74,9 +74,7 @@ const wall = $derived(`M${(ring[1]!.x + ring[2]!.x) / 2} -66V66`);
       {#if requests.some(({ member, outcome }) => member === at && outcome === null)}<circle
           class="selected-halo"
           r={RADIUS + 6} />{/if}
-      <circle class="disc" class:stopped={isStopped} r={RADIUS} />
-      {#if isStopped}<Hatched x={0} y={0} radius={RADIUS} />{/if}
-      <circle class="outline {drawn}" r={RADIUS} />
+      <DiscFace radius={RADIUS} outline={drawn} />
       <text class="disc-number text-middle" class:stopped={isStopped} y="8" font-size="22">{at + 1}</text>
       <RoleBadge role={drawn} x={RADIUS * 0.85} y={-RADIUS * 0.85} scale={1} />
     </g>

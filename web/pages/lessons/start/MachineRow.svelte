@@ -1,6 +1,6 @@
 <script lang="ts">
 // The machines in a row, with a box around each cluster. A machine has a term, and so a hue, only while Raft runs.
-import HatchPattern from "#web/kit/HatchPattern.svelte";
+import DiscFace from "#web/kit/DiscFace.svelte";
 import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
 import type { RowLayout } from "../picture/row_layout.ts";
 import type { StartStrings } from "./en.ts";
@@ -32,7 +32,6 @@ const { radius, y, lineHeight, isCompact, boxes } = $derived(layout);
 </script>
 
 <svg class="full-width no-shrink" class:compact={isCompact} height={layout.height}>
-  <defs><HatchPattern id="hatch" /></defs>
   {#each groups as { letter, machines, memberCount }, at (at)}
     {@const { left, right, xs } = boxes[at]!}
     {@const runningXs = xs.filter((_, place) => isRunningMember(machines[place]!))}
@@ -81,13 +80,7 @@ const { radius, y, lineHeight, isCompact, boxes } = $derived(layout);
               rx="8" />
             <path class="arrow" d="M10-5H-10l5-5M-10 5H10l-5 5" transform="scale({radius / 21})" />
           {:else}
-            <circle
-              class="disc"
-              class:unheard={!isRunningMember(machine)}
-              class:stopped={outline === "stopped"}
-              r={radius} />
-            {#if outline === "stopped"}<circle r={radius} fill="url(#hatch)" />{/if}
-            <circle class="outline {outline}" r={radius} />
+            <DiscFace {radius} {outline} isUnheard={!isRunningMember(machine)} />
           {/if}
           {#if isRunningMember(machine)}
             <text class="note word" y={isCompact ? -3 : -7}>{text.term}</text>

@@ -5,7 +5,7 @@ import { type Outage, reaches } from "#core/teaching/sizing/losses.ts";
 import { writeLatencyMs } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { printMs } from "#core/teaching/sizing/model/quantities.ts";
-import Hatched from "#web/kit/Hatched.svelte";
+import DiscFace from "#web/kit/DiscFace.svelte";
 import type { SizingStrings } from "../en.ts";
 import { BOX_HEIGHT, STAGE_WIDTH, stageLayout } from "./stage_layout.ts";
 
@@ -64,15 +64,17 @@ function latencyMsIn(site: number): number | null {
     {@const { role, term } = discs[index] ?? { role: "follower", term: null }}
     {@const hasRoom = radius >= 20}
     <g class="t{(term ?? 0) % 6}" data-role={role} transform="translate({x} {y})">
-      <circle class="disc" class:stopped={role === "stopped" || term === null} r={radius} />
-      {#if role === "stopped"}<Hatched {radius} />
-      {:else if term !== null}
+      <DiscFace
+        {radius}
+        outline={role}
+        isStopped={role === "stopped" || term === null}
+        isHatched={role === "stopped"} />
+      {#if role !== "stopped" && term !== null}
         {#if hasRoom}<text class="disc-number word not-bold" y="-4">{text.player.term}</text>{/if}
         <text class="disc-number" font-size={Math.min(16, 1.3 * radius)} y={hasRoom ? 13 : 0.4 * radius}>
           {term}
         </text>
       {/if}
-      <circle class="outline {role}" r={radius} />
       {#if role === "leader" || isLearner}
         <g transform="translate({0.78 * radius} {-0.78 * radius}) scale({hasRoom ? 1 : 0.7})">
           <circle class="badge" r="10" />
