@@ -1,6 +1,7 @@
 // Reads --initial-cluster for a member's first start: the members and their ids. (etcd:
 // ServerConfig.VerifyBootstrap and VerifyJoinExisting)
 
+import { clusterList } from "./member_flags.ts";
 import type { ClusterId, MemberId } from "../base/ids.ts";
 import { type Reason, verbatim } from "../base/reason.ts";
 import type { MemberInfo } from "../member/io.ts";
@@ -103,8 +104,7 @@ export function initialClusterWith(
   // The list groups URLs by name, but a cluster's names may be empty or equal.
   const isUnique = (name: string) =>
     name !== "" && [...others, added].filter((one) => one.name === name).length === 1;
-  return [...others.map((one) => isUnique(one.name) ? one : { ...one, name: one.id }), added]
-    .flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join();
+  return clusterList([...others.map((one) => isUnique(one.name) ? one : { ...one, name: one.id }), added]);
 }
 
 function localMemberErrors(

@@ -4,7 +4,8 @@
 import { type Refusal, refusal } from "../../base/refusal.ts";
 import { FlagReader, readArguments, readEnvironment } from "../flag_reader.ts";
 import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flag_table.ts";
-import { isAddress, isLoopback, isWildcardHost } from "../setup/hosts.ts";
+import { isAddress } from "../member_flags.ts";
+import { isLoopback, isWildcardHost } from "../setup/hosts.ts";
 import { visible } from "../stray_characters.ts";
 import { parseUrl, parseUrls } from "../urls.ts";
 

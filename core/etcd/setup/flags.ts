@@ -1,9 +1,10 @@
 // Derives each member's etcd flags from the setup form. Every tab of the setup page prints this one list.
 
+import { listenUrl, startFlags } from "../member_flags.ts";
 import { parseUrl } from "../urls.ts";
 import { certificateFlags } from "./certificates.ts";
 import type { ReviewPart, SetupForm, SetupMachine, Tuning } from "./form.ts";
-import { hostOf, isAddress, isLoopback } from "./hosts.ts";
+import { hostOf, isLoopback } from "./hosts.ts";
 
 /** The flags of one member, in the order of etcd's tutorials. */
 export type FlagValues = readonly {
@@ -29,32 +30,22 @@ export function flagsOf(
 ): FlagValues {
   const { name, peerUrl, clientUrl } = machine;
   const sharesHost = form.machines.some((other) => other !== machine && hostOf(other) === hostOf(machine));
-  const flags = [
-    { flag: "name", value: name },
-    { flag: "data-dir", value: sharesHost ? `${form.dataDir}/${name}` : form.dataDir },
-    { flag: "listen-peer-urls", value: listenUrl(peerUrl) },
-    { flag: "initial-advertise-peer-urls", value: peerUrl },
-    { flag: "listen-client-urls", value: clientListenUrls(clientUrl) },
-    { flag: "advertise-client-urls", value: clientUrl },
-  ];
-  switch (form.method) {
-    case "static":
-      flags.push(
-        { flag: "initial-cluster-token", value: form.token },
-        { flag: "initial-cluster", value: initialCluster },
-        { flag: "initial-cluster-state", value: "new" },
-      );
-      break;
-    case "discovery":
-      flags.push({ flag: "discovery", value: form.discoveryUrl });
-      break;
-    case "dns":
-      flags.push(
-        { flag: "discovery-srv", value: form.domain },
-        { flag: "initial-cluster-token", value: form.token },
-        { flag: "initial-cluster-state", value: "new" },
-      );
-      break;
+  const member = {
+    name,
+    dataDir: sharesHost ? `${form.dataDir}/${name}` : form.dataDir,
+    peerUrls: [peerUrl],
+    clientUrls: [clientUrl],
+    listenClientUrls: [clientListenUrls(clientUrl)],
+  };
+  const cluster = { state: "new", list: initialCluster, token: form.token } as const;
+  const flags = [...startFlags(member, form.method === "static" ? cluster : null, { isPeerPortFirst: true })];
+  if (form.method === "discovery") flags.push({ flag: "discovery", value: form.discoveryUrl });
+  if (form.method === "dns") {
+    flags.push(
+      { flag: "discovery-srv", value: form.domain },
+      { flag: "initial-cluster-token", value: form.token },
+      { flag: "initial-cluster-state", value: "new" },
+    );
   }
   return [...flags, ...tuningFlags(form), ...certificateFlags(machine, form, peerAutoTls)];
 }
@@ -80,13 +71,6 @@ export function tuningFlags(form: Tuning): FlagValues {
     ...(requestBytesMax === null ? [] : [{ flag: "max-request-bytes", value: `${requestBytesMax}` }]),
   ];
   return flags.filter(({ part }) => part === undefined || !form.without.includes(part));
-}
-
-/** etcd cannot listen on a host name, so the machine listens on all of its addresses. */
-export function listenUrl(url: string): string {
-  const endpoint = parseUrl(url);
-  if ("why" in endpoint || isAddress(endpoint.host)) return url;
-  return `${endpoint.scheme}://0.0.0.0:${endpoint.port}`;
 }
 
 /** Clients on the same machine can also use the loopback address. */

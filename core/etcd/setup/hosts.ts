@@ -20,7 +20,3 @@ export function isLoopback(host: string): boolean {
 export function isWildcardHost(host: string): boolean {
   return host === "0.0.0.0" || host === "::" || host === "";
 }
-
-export function isAddress(host: string): boolean {
-  return host === "localhost" || host.includes(":") || /^\d+\.\d+\.\d+\.\d+$/.test(host);
-}

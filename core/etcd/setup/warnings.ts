@@ -4,7 +4,8 @@ import { isNewer } from "../../base/versions.ts";
 import { parseUrl } from "../urls.ts";
 import { isQuorum, toleratedFailures } from "../../member/raft/quorum.ts";
 import { MACHINE_COUNT_MAX, type SetupForm } from "./form.ts";
-import { hostOf, isAddress, isLoopback, isWildcardHost } from "./hosts.ts";
+import { isAddress } from "../member_flags.ts";
+import { hostOf, isLoopback, isWildcardHost } from "./hosts.ts";
 import type { SetupWarning } from "./sentences.ts";
 
 export function warningsOf(form: SetupForm): readonly SetupWarning[] {

@@ -14,6 +14,7 @@
 // Machines with etcd run it from the beginning. The lines after the settings happen one after the other. The
 // same text prepares simulated machines and real processes.
 
+import { clusterList, flagArguments, startFlags } from "#core/etcd/member_flags.ts";
 import { ScenarioError, suggestion } from "#core/teaching/lessons/scenario_error.ts";
 import { ALERT_RULES, type AlertName, isAlertName } from "./alerts.ts";
 import type { ClientPlan } from "./clients.ts";
@@ -307,15 +308,10 @@ function planMachines(draft: Draft): readonly MachinePlan[] {
     }
     const clientUrl = clientUrlOf(name);
     const own = flags.filter(({ of }) => of === "all" || of === name).flatMap(({ words }) => words);
+    const member = { name, dataDir: "data", clientUrls: [clientUrl], peerUrls: [peerUrl(name)] };
+    const list = spare.includes(name) ? clusterList([member]) : cluster;
     const usual = [
-      `--name=${name}`,
-      "--data-dir=data",
-      `--listen-client-urls=${clientUrl}`,
-      `--advertise-client-urls=${clientUrl}`,
-      `--listen-peer-urls=${peerUrl(name)}`,
-      `--initial-advertise-peer-urls=${peerUrl(name)}`,
-      `--initial-cluster=${spare.includes(name) ? `${name}=${peerUrl(name)}` : cluster}`,
-      "--initial-cluster-state=new",
+      ...flagArguments(startFlags(member, { state: "new", list })),
       "--initial-cluster-token=shop",
     ];
     const isGiven = (flag: string) => own.some((word) => word.startsWith(`${flag.split("=")[0]}=`));

@@ -2,7 +2,7 @@
 // The flags that this member runs with, and the commands that start the same member on a real machine.
 import type { HostedMember } from "#core/cluster/frame.ts";
 import { getSession } from "../session.svelte.ts";
-import { isEtcdClock, startCommand, startFlags } from "./start_command.ts";
+import { flagsOfMember, isEtcdClock, startCommand } from "./start_command.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -13,7 +13,7 @@ const page = getPage();
 const session = getSession();
 const strings = $derived(panelStrings(page.language));
 const text = $derived(strings.flags);
-const flags = $derived(startFlags(session.frame, member));
+const flags = $derived(flagsOfMember(session.frame, member));
 </script>
 
 <section class="first panel-section">
@@ -23,8 +23,8 @@ const flags = $derived(startFlags(session.frame, member));
 <section class="panel-section">
   <h3 class="mb-4">{text.etcd}</h3>
   <p class="sub mb-8">
-    {text.etcdNote}{#if !isEtcdClock(session.frame)}
-      {text.clockNote}{/if}
+    {text.etcdNote}
+    {#if !isEtcdClock(session.frame)}{text.clockNote}{/if}
   </p>
   <CopyBlock command={startCommand("etcd", flags)} text={strings.copy} />
 </section>
@@ -32,7 +32,7 @@ const flags = $derived(startFlags(session.frame, member));
   <h3 class="mb-4">{text.title}</h3>
   <p class="sub mb-8">{text.what}</p>
   <dl class="vstack">
-    {#each flags as flag (flag.name)}<dt class="mono sub">--{flag.name}</dt>
+    {#each flags as flag (flag.flag)}<dt class="mono sub">--{flag.flag}</dt>
       <dd class="mono mb-6">{flag.value}</dd>{/each}
   </dl>
 </section>

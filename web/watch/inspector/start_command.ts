@@ -3,38 +3,41 @@
 
 import { shellWord } from "#core/base/shell_word.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
+import { CLUSTER_TOKEN, initialMembers, MEMBER_COUNT_MAX, nameAt } from "#core/cluster/identity.ts";
+import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
+import { clusterList, type Flag, startFlags, type StartingCluster } from "#core/etcd/member_flags.ts";
 import { timingOf } from "#core/cluster/reading.ts";
 
-export interface StartFlag {
-  readonly name: string;
-  readonly value: string;
-}
-
 /** Every flag that this member was started with, in the order of the tutorials. */
-export function startFlags(frame: ClusterFrame, member: HostedMember): readonly StartFlag[] {
+export function flagsOfMember(frame: ClusterFrame, member: HostedMember): readonly Flag[] {
   const { tickMs, heartbeatTicks, electionTicks } = timingOf(frame);
-  const known = member.view?.members ?? frame.members.find(({ view }) => view !== null)?.view?.members ?? [];
-  const own = known.find(({ id }) => id === member.id);
-  const peers = own?.peerUrls.join(",") ?? "";
-  const clients = own?.clientUrls.join(",") ?? "";
-  const cluster = known.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",");
+  const { founders, own, listed } = addressesOf(frame, member);
+  const cluster: StartingCluster = founders.some(({ id }) => id === member.id)
+    ? { state: "new", list: clusterList(founders), token: CLUSTER_TOKEN }
+    : { state: "existing", list: initialClusterWith(listed, own) };
   return [
-    { name: "name", value: member.name },
-    { name: "listen-client-urls", value: clients },
-    { name: "advertise-client-urls", value: clients },
-    { name: "listen-peer-urls", value: peers },
-    { name: "initial-advertise-peer-urls", value: peers },
-    { name: "initial-cluster-token", value: "etcd-cluster-1" },
-    { name: "initial-cluster", value: cluster },
-    { name: "initial-cluster-state", value: "new" },
+    ...startFlags(own, cluster),
     ...(isEtcdClock(frame)
       ? [
-        { name: "heartbeat-interval", value: String(tickMs * heartbeatTicks) },
-        { name: "election-timeout", value: String(tickMs * electionTicks) },
+        { flag: "heartbeat-interval", value: String(tickMs * heartbeatTicks) },
+        { flag: "election-timeout", value: String(tickMs * electionTicks) },
       ]
       : []),
-    { name: "pre-vote", value: String(frame.plan.rules === "etcd") },
+    { flag: "pre-vote", value: String(frame.plan.rules === "etcd") },
   ].filter(({ value }) => value !== "");
+}
+
+function addressesOf({ plan, members }: ClusterFrame, { id, name }: HostedMember) {
+  const all = initialMembers(MEMBER_COUNT_MAX, plan.addresses);
+  // etcd's founders are all voters, so a learner is added afterwards.
+  const founders = all.slice(0, plan.size).filter(({ name }) => !plan.nonVoters?.includes(name));
+  const lists = members.flatMap(({ view }) => view ?? []).sort((a, b) => b.applied - a.applied);
+  // A member that has not started has no name or client URL in the list.
+  const listed = (lists[0]?.members ?? []).map((one) => ({ ...one, name: one.name || nameAt(one.peerUrls) }));
+  const usual = all.find((one) => one.name === name);
+  const entry = listed.find((one) => one.id === id);
+  const clientUrls = entry?.clientUrls.length ? entry.clientUrls : usual?.clientUrls ?? [];
+  return { founders, listed, own: { name, peerUrls: entry?.peerUrls ?? usual?.peerUrls ?? [], clientUrls } };
 }
 
 /**
@@ -47,12 +50,12 @@ export function isEtcdClock(frame: ClusterFrame): boolean {
 }
 
 /** @param program "etcd", or the command that starts a Flotilla member. */
-export function startCommand(program: string, flags: readonly StartFlag[]): string {
+export function startCommand(program: string, flags: readonly Flag[]): string {
   return [
     program,
     ...flags.map((
-      { name, value },
-    ) => (name === "pre-vote" ? `--pre-vote=${value}` : `--${name} ${shellWord(value)}`)),
+      { flag, value },
+    ) => (flag === "pre-vote" ? `--pre-vote=${value}` : `--${flag} ${shellWord(value)}`)),
   ]
     .join(" ");
 }

@@ -1,6 +1,7 @@
 // The members of a local cluster: those that the runner configures itself, with the names and ports of etcd's
 // tutorials, or those that a Procfile starts.
 
+import { clusterList, flagArguments, startFlags } from "#core/etcd/member_flags.ts";
 import { join } from "node:path";
 import { defaultMemberName } from "#core/cluster/identity.ts";
 import { tutorialPorts } from "#core/cluster/local_status.ts";
@@ -60,16 +61,12 @@ export function memberAt(
 /** The flags that differ from member to member. */
 export function ownFlags(member: LocalMember, all: readonly LocalMember[]): string[] {
   const peers = all.filter((peer) => peer.isFounder || !member.isFounder);
-  return [
-    `--name=${member.name}`,
-    `--data-dir=${member.dataDir}`,
-    `--listen-client-urls=${member.clientUrl}`,
-    `--advertise-client-urls=${member.clientUrl}`,
-    `--listen-peer-urls=${urlAt(member.relay!.innerPort)}`,
-    `--initial-advertise-peer-urls=${member.peerUrl}`,
-    `--initial-cluster=${peers.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join()}`,
-    `--initial-cluster-state=${member.isFounder ? "new" : "existing"}`,
-  ];
+  const { name, dataDir, clientUrl, peerUrl, isFounder, relay } = member;
+  const urls = { clientUrls: [clientUrl], peerUrls: [peerUrl], listenPeerUrls: [urlAt(relay!.innerPort)] };
+  const list = clusterList(peers.map(({ name, peerUrl }) => ({ name, peerUrls: [peerUrl] })));
+  return flagArguments(
+    startFlags({ name, dataDir, ...urls }, { state: isFounder ? "new" : "existing", list }),
+  );
 }
 
 /** A port that the member's process needs, and on which something else listens. */

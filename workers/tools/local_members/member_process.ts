@@ -1,6 +1,7 @@
 // Runs members as child processes for benchmarks and tests, with the same command as `deno task member`.
 // Callers can wait for a line of output or for the exit.
 
+import { startFlags } from "#core/etcd/member_flags.ts";
 import assert from "node:assert/strict";
 import { pathOf } from "../../command/project.js";
 import { GrpcClient } from "./grpc_client.ts";
@@ -27,20 +28,12 @@ export interface MemberSpec {
 }
 
 export function memberFlags(spec: MemberSpec): string[] {
-  const client = `http://127.0.0.1:${spec.clientPort}`, peer = `http://127.0.0.1:${spec.peerPort}`;
-  // deno-fmt-ignore
-  return [
-    "--name", spec.name,
-    "--data-dir", spec.dataDir,
-    "--listen-client-urls", client,
-    "--advertise-client-urls", client,
-    "--listen-peer-urls", peer,
-    "--initial-advertise-peer-urls", peer,
-    "--initial-cluster-token", spec.token,
-    "--initial-cluster", spec.initialCluster,
-    "--initial-cluster-state", spec.state,
-    ...(spec.extra ?? []),
-  ];
+  const { name, dataDir, state, token, initialCluster: list, extra = [] } = spec;
+  const [clientUrls, peerUrls] = [[`http://127.0.0.1:${spec.clientPort}`], [
+    `http://127.0.0.1:${spec.peerPort}`,
+  ]];
+  const flags = startFlags({ name, dataDir, clientUrls, peerUrls }, { state, list, token });
+  return [...flags.flatMap(({ flag, value }) => [`--${flag}`, value]), ...extra];
 }
 
 export interface Ended {

@@ -1,5 +1,6 @@
 // Runs `flotilla observe`: prints the plan, joins the cluster as a learner, and cleans up on exit.
 
+import { flagArguments, startFlags } from "#core/etcd/member_flags.ts";
 import type tls from "node:tls";
 import { parseCommandLine } from "#core/etcd/flags.ts";
 import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
@@ -127,17 +128,13 @@ async function start({ flags, folder, others, release, log }: {
   readonly release: ReleaseName;
   readonly log: Log;
 }): Promise<RunningMember | string> {
-  const peerUrl = flags["listen-peer-url"]!, clientUrl = flags["listen-client-url"]!;
+  const peerUrls = [flags["listen-peer-url"]!], clientUrls = [flags["listen-client-url"]!];
+  const listened = { listenPeerUrls: peerUrls, listenClientUrls: clientUrls };
+  const own = { name: NAME, dataDir: folder.dataDir, peerUrls, clientUrls, ...listened };
   const command = parseCommandLine([
-    ...["--name", NAME, "--data-dir", folder.dataDir],
-    ...["--listen-peer-urls", peerUrl, "--initial-advertise-peer-urls", peerUrl],
-    ...["--listen-client-urls", clientUrl, "--advertise-client-urls", clientUrl],
-    ...[
-      "--initial-cluster",
-      initialClusterWith(others.map(infoOf), { name: NAME, peerUrls: [peerUrl] }),
-      "--initial-cluster-state",
-      "existing",
-    ],
+    ...flagArguments(
+      startFlags(own, { state: "existing", list: initialClusterWith(others.map(infoOf), own) }),
+    ),
     ...[
       // The learner's data is only for this visit, and its syncs would slow down members on the same disk.
       "--unsafe-no-fsync",

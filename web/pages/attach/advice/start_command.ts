@@ -1,6 +1,7 @@
 // Builds the command that starts a newly added member. etcd knows only its peer URLs, so its name and client
 // URL are modelled on the other members'.
 
+import { clusterList, startFlags } from "#core/etcd/member_flags.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import type { ListedMember } from "../responses.ts";
@@ -29,30 +30,20 @@ export function startCommand(
     names.set(member.id, isFit ? wanted : newName([...taken, ...situation.members.map(({ name }) => name)]));
   }
   const name = names.get(added.id)!;
-  const cluster = situation.members.flatMap(({ id, peerUrls }) =>
-    peerUrls.map((url) => `${names.get(id)}=${url}`)
-  );
+  const list = clusterList(situation.members.map(({ id, peerUrls }) => ({ name: names.get(id)!, peerUrls })));
   const clientUrls = before(added)?.clientUrls ?? [clientUrlFor(added, situation)];
   const quotaBytes = Math.max(0, ...situation.members.map(({ figures }) => figures?.quotaBytes ?? 0));
-  const flags = {
-    name,
-    // The ID keeps the directory distinct from that of the replaced member.
-    "data-dir": `${name.replace(/[^\w-]/g, "_")}-${added.id.slice(0, 7)}.etcd`,
-    "listen-client-urls": listenUrls(clientUrls),
-    "advertise-client-urls": clientUrls.join(","),
-    "listen-peer-urls": listenUrls(added.peerUrls),
-    "initial-advertise-peer-urls": added.peerUrls.join(","),
-    "initial-cluster": cluster.join(","),
-    "initial-cluster-state": "existing",
-    // With a smaller quota than the others, it would raise the alarm NOSPACE for all.
-    ...(quotaBytes === 0 || quotaBytes === DEFAULT_QUOTA_BYTES
-      ? {}
-      : { "quota-backend-bytes": `${quotaBytes}` }),
-  };
+  // The ID keeps the directory distinct from that of the replaced member.
+  const dataDir = `${name.replace(/[^\w-]/g, "_")}-${added.id.slice(0, 7)}.etcd`;
+  const flags = [
+    ...startFlags({ name, dataDir, clientUrls, peerUrls: added.peerUrls }, { state: "existing", list }),
+  ];
+  // With a smaller quota than the others, it would raise the alarm NOSPACE for all.
+  if (quotaBytes !== 0 && quotaBytes !== DEFAULT_QUOTA_BYTES) {
+    flags.push({ flag: "quota-backend-bytes", value: `${quotaBytes}` });
+  }
   const server = situation.isFlotilla ? `${FLOTILLA} member` : "etcd";
-  return [server, ...Object.entries(flags).map(([flag, value]) => `--${flag}=${shellWord(value)}`)].join(
-    " \\\n  ",
-  );
+  return [server, ...flags.map(({ flag, value }) => `--${flag}=${shellWord(value)}`)].join(" \\\n  ");
 }
 
 /** The next name after those of the others: e4 after e1, e2 and e3. */
@@ -86,12 +77,4 @@ function parseUrl(url = ""): { scheme: string; host: string; machine: string; po
     machine: host === "localhost" ? "127.0.0.1" : host,
     port: Number(port ?? CLIENT_PORT),
   };
-}
-
-/** etcd cannot listen on a host name, so the machine listens on all of its addresses. */
-function listenUrls(urls: readonly string[]): string {
-  const listened = urls.map((url) =>
-    url.replace(/^(https?:\/\/)(?!localhost:)[^/:[]*[a-z][^/:]*/i, "$10.0.0.0")
-  );
-  return [...new Set(listened)].join(",");
 }

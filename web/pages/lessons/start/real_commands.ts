@@ -1,5 +1,6 @@
 // The commands that repeat a bootstrap lesson with real members on one machine.
 
+import { clusterList, flagArguments, startFlags } from "#core/etcd/member_flags.ts";
 import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { StartModel } from "#core/teaching/lessons/mod.ts";
 import type { StartStrings } from "./en.ts";
@@ -28,7 +29,8 @@ const CLIENT_PORTS: Readonly<Record<string, number>> = {
 };
 const clientUrl = (name: string) => `http://127.0.0.1:${CLIENT_PORTS[name]}`;
 const peerUrl = (name: string) => `http://127.0.0.1:${CLIENT_PORTS[name]! + 1}`;
-const listOf = (names: readonly string[]) => names.map((name) => `${name}=${peerUrl(name)}`).join();
+const listOf = (names: readonly string[]) =>
+  clusterList(names.map((name) => ({ name, peerUrls: [peerUrl(name)] })));
 
 /** Null for any other lesson. */
 export function realCommandsOf(slug: string): RealCommands | null {
@@ -76,12 +78,13 @@ function member(
     readonly bootstrap: string;
   },
 ): RealStep {
-  const flags = [
-    `--name=${name} --data-dir=${folders.replace("*", name)}`,
-    `--listen-peer-urls=${peerUrl(name)} --initial-advertise-peer-urls=${peerUrl(name)}`,
-    `--listen-client-urls=${clientUrl(name)} --advertise-client-urls=${clientUrl(name)}`,
-    bootstrap,
-  ].join(" ");
+  const own = {
+    name,
+    dataDir: folders.replace("*", name),
+    peerUrls: [peerUrl(name)],
+    clientUrls: [clientUrl(name)],
+  };
+  const flags = [...flagArguments(startFlags(own, null, { isPeerPortFirst: true })), bootstrap].join(" ");
   model.start(flags.split(" "));
   const prints = inEnglish(model.view().machines.at(-1)!.log[0]!.sentences);
   return { kind: "member", name, command: `./flotilla member ${flags}`, prints };
