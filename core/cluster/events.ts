@@ -4,7 +4,7 @@
 import type { MemberId } from "../base/ids.ts";
 import type { TraceEvent } from "../member/trace.ts";
 import type { FactEvent } from "../member/facts/event_facts.ts";
-import type { OperatorEvent } from "./operator_event.ts";
+import type { OperatorEvent } from "./actions/operator_event.ts";
 
 export interface ClusterEvent {
   /**

@@ -1,9 +1,9 @@
 // What `cluster start` reports about its processes, to `cluster run status --json` and to its page. Links
 // name their members.
 
-import type { ClusterCommand } from "./actions.ts";
-import type { LinkCut, LinkFault } from "./links.ts";
-import type { SiteLayout } from "./sites.ts";
+import type { ClusterCommand } from "./actions/actions.ts";
+import type { LinkCut, LinkFault } from "./network/links.ts";
+import type { SiteLayout } from "./sites/sites.ts";
 
 /** What the runner knows without asking its members. */
 export interface ProcessStatus {

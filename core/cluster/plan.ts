@@ -4,8 +4,8 @@
 import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../member/options.ts";
 import { type BrokenRuleKey, brokenRuleOf } from "./broken_rules.ts";
 import { type AddressPlan, MEMBER_COUNT_MAX } from "./identity.ts";
-import type { LinkSettings } from "./links.ts";
-import { hasValidSites, type PlannedSites } from "./sites.ts";
+import type { LinkSettings } from "./network/links.ts";
+import { hasValidSites, type PlannedSites } from "./sites/sites.ts";
 import { isStudentCode, type StudentCode } from "./student_code.ts";
 import { BEHAVIOUR, type Behaviour } from "./behaviour.ts";
 

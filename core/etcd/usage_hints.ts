@@ -3,7 +3,7 @@
 import { FLOTILLA } from "../base/command_name.ts";
 import { shellWord } from "../base/shell_word.ts";
 import type { MemberInfo } from "../member/io.ts";
-import type { MemberConfig } from "./flags.ts";
+import type { MemberConfig } from "./flags/flags.ts";
 import { addressOf, CLIENT_PORT, shareUrl, urlOf } from "./join/shorthand.ts";
 import { isLoopback, isWildcardHost } from "./setup/hosts.ts";
 

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
-import { outputOf } from "../tcp/newer_etcd.ts";
+import { outputOf } from "../support/newer_etcd.ts";
 import { baseMemberFlags, type Bench, has, singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
 import { install, reportSkipped } from "../support/skipped.ts";

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { has, singleMemberFlags, withBench } from "../support/tools.ts";
 import { type BrowserTest, browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import {
   connect,
   detach,

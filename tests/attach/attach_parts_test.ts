@@ -32,7 +32,7 @@ import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
 import { attachedFrame } from "#web/pages/attach/attached_frame.ts";
 import { columnHeads, withCommitted } from "#web/watch/log/log_window.ts";
-import { connectivity } from "#core/cluster/reading.ts";
+import { connectivity } from "#core/cluster/frame/reading.ts";
 
 Deno.test("endpoints are client URLs, and nothing else is accepted as one", () => {
   assert.deepEqual(readEndpoints(" 127.0.0.1:2379,http://10.0.1.10:2379/ \n[::1]:2379 127.0.0.1:2379"), [

@@ -2,8 +2,8 @@
 
 import { create, type DescMessage, type DescMethodUnary, fromBinary, toBinary } from "@bufbuild/protobuf";
 import type { DescMethod, MessageInitShape, MessageShape } from "@bufbuild/protobuf";
-import { GrpcChannel } from "#workers/deno/grpc/grpc_channel.ts";
-import { EndpointPool } from "#workers/deno/proxy/endpoint_pool.ts";
+import { GrpcChannel } from "#workers/deno/client/grpc_channel.ts";
+import { EndpointPool } from "#workers/deno/client/endpoint_pool.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 
 const PATIENCE_MS = 200_000;

@@ -1,7 +1,7 @@
 // The length of a recording's link, and the time to open it, beside a link that holds only its last moment.
 
 import { sharedRun } from "#web/watch/share/shared_run.ts";
-import { momentQuery, readRunQuery, runQuery } from "#workers/share/run_link.ts";
+import { readRunQuery, runQuery, stateQuery } from "#workers/share/run_link.ts";
 import { ordinaryUse } from "../player/ordinary_use.ts";
 import { opened, storyOf } from "../player/seen.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
@@ -24,7 +24,7 @@ const rows = [];
 for (const minutes of [2, 10, 20]) {
   using tab = new SimulatedTab(1);
   const { file, run, isWhole } = await tab.loop.settle(sharedRun(await ordinaryUse(tab, minutes)));
-  const query = await runQuery(file), ms = await openMs(query), moment = momentQuery(run);
+  const query = await runQuery(file), ms = await openMs(query), moment = stateQuery(run);
   rows.push({
     minutes,
     whole: isWhole,

@@ -6,8 +6,8 @@
 import { create, toBinary } from "@bufbuild/protobuf";
 import { utf8 } from "#core/base/bytes.ts";
 import { KV, WatchRequestSchema } from "#core/member/wire/gen/rpc_pb.ts";
-import { GrpcChannel } from "#workers/deno/grpc/grpc_channel.ts";
-import { EndpointPool } from "#workers/deno/proxy/endpoint_pool.ts";
+import { GrpcChannel } from "#workers/deno/client/grpc_channel.ts";
+import { EndpointPool } from "#workers/deno/client/endpoint_pool.ts";
 import { GrpcClient } from "#workers/tools/local_members/grpc_client.ts";
 import { BenchCluster, ETCD, FLOTILLA, type Product } from "#workers/tools/bench/bench_cluster.ts";
 import { type Calls, load, PUTS, putsOf } from "#workers/tools/bench/load_client.ts";

@@ -7,8 +7,8 @@ import { momentsEn } from "#web/pages/classic_scenarios/en.ts";
 import { momentsZh } from "#web/pages/classic_scenarios/zh.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
-import { turnOnAllControls } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
+import { turnOnAllControls } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;

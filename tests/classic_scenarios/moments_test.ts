@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { MOMENTS } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { MOMENT_GROUPS } from "#web/pages/classic_scenarios/groups.ts";
-import { momentQuery } from "#web/pages/classic_scenarios/open_moment.ts";
+import { classicScenarioQuery } from "#web/pages/classic_scenarios/open_moment.ts";
 import { momentsEn } from "#web/pages/classic_scenarios/en.ts";
 import { momentsZh } from "#web/pages/classic_scenarios/zh.ts";
 import { LINK_LENGTH_MAX, readRunQuery } from "#workers/share/run_link.ts";
@@ -23,7 +23,7 @@ Deno.test("every moment has texts in both languages, and a place on the page", (
 
 Deno.test("a moment's link is short, opens at the scripted moment, and the rest of the run follows", async () => {
   for (const slug of slugs) {
-    const query = await momentQuery(slug);
+    const query = await classicScenarioQuery(slug);
     assert.ok(query !== null && query.toString().length < LINK_LENGTH_MAX, slug);
     assert.equal(query.get("m"), slug);
     const reading = await readRunQuery(query);
@@ -31,9 +31,9 @@ Deno.test("a moment's link is short, opens at the scripted moment, and the rest 
     const opening = openRun(reading.file);
     assert.ok(opening.kind === "open" && opening.agrees, slug);
   }
-  const healed = await readRunQuery((await momentQuery("clean-cut-of-four"))!);
+  const healed = await readRunQuery((await classicScenarioQuery("clean-cut-of-four"))!);
   assert.ok(healed.kind === "run");
   const opening = openRun(healed.file);
   assert.ok(opening.kind === "open" && opening.run.aheadCount > 0);
-  assert.equal(await momentQuery("no-such-moment"), null);
+  assert.equal(await classicScenarioQuery("no-such-moment"), null);
 });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import process from "node:process";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { withBench } from "../support/tools.ts";
-import { Authority } from "../tcp/certificates.ts";
+import { Authority } from "../tcp/credentials/certificates.ts";
 import { MockRegistry, PRIVATE_PATH, PROXY_LOGIN, TOKEN } from "./mock_registry.ts";
 import { OTHER_CPU, SmallClone } from "./small_clone.ts";
 

@@ -38,7 +38,7 @@ const CONTEXTS: readonly Context[] = [
   { has: "./flotilla test", skip: "runs these tests" },
   { has: "./flotilla bench", skip: "a benchmark" },
   { has: "GIT-URL", skip: "install_e2e_test.ts has installed the package with it" },
-  { has: "replace", skip: "tests/tcp/moving_e2e_test.ts runs it" },
+  { has: "replace", skip: "tests/tcp/against_etcd/moving_e2e_test.ts runs it" },
   { has: "wrangler", skip: "needs an account" },
   { has: "kube-apiserver", skip: "needs the reader's Kubernetes; see the Kubernetes soak test" },
   { has: "--measure 100s", isLong: true },

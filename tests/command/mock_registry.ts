@@ -10,7 +10,7 @@ import { type AddressInfo, connect } from "node:net";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
 import { createTar } from "nanotar";
-import type { Certificate } from "../tcp/certificates.ts";
+import type { Certificate } from "../tcp/credentials/certificates.ts";
 
 export const TOKEN = "registry-secret", PROXY_LOGIN = "student:proxy-secret";
 /** Under this path, the registry asks for the token. */

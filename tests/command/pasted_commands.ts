@@ -1,7 +1,7 @@
 // The commands that users paste, and what in a command would mean something else to macOS's shell.
 
 import { existsSync, readdirSync } from "node:fs";
-import { ACTION_ROWS, withoutRemark } from "#core/cluster/action_rows.ts";
+import { ACTION_ROWS, withoutRemark } from "#core/cluster/actions/action_rows.ts";
 import { planSetup } from "#core/etcd/setup/plan.ts";
 import { encrypted, FIRST_FORM, TUTORIAL_NAMES, withTutorial } from "#web/pages/setup/form.ts";
 import { copiedText, filesOf } from "#web/pages/setup/output.ts";

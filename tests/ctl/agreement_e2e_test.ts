@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { splitWords } from "#core/etcd/ctl/mod.ts";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { SHORT_TIMER_FLAGS, singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
-import { Authority } from "../tcp/certificates.ts";
+import { Authority } from "../tcp/credentials/certificates.ts";
 import { CTL, run } from "./programs.ts";
 
 /** Standard input follows " < ". LEASE and MEMBER are the IDs that were last printed; PEER is an unused URL. */

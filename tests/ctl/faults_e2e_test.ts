@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { eventually, freePorts } from "#workers/tools/local_members/member_process.ts";
 import { runTask } from "../support/task.ts";
 import { singleMemberFlags, toolTest, withBench } from "../support/tools.ts";
-import { Authority } from "../tcp/certificates.ts";
+import { Authority } from "../tcp/credentials/certificates.ts";
 import { CTL, run } from "./programs.ts";
 
 Deno.test("a write passes over endpoints that are closed or frozen, and a watch resumes after a crash", () =>

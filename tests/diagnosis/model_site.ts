@@ -22,11 +22,11 @@ import {
   startInNewCluster,
   startInRunningCluster,
   type StartRefusal,
-} from "#core/etcd/first_start.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
-import { forcedCluster, refusalOfSecondForce } from "#core/etcd/force_cluster.ts";
-import { type InitialCluster, readInitialCluster } from "#core/etcd/initial_cluster.ts";
-import { memberOptions } from "#core/etcd/member_options.ts";
+} from "#core/etcd/start/first_start.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import { forcedCluster, refusalOfSecondForce } from "#core/etcd/start/force_cluster.ts";
+import { type InitialCluster, readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
+import { memberOptions } from "#core/etcd/start/member_options.ts";
 import type { ClientRequest, ClientResponse, Input, Output } from "#core/member/io.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { Member } from "#core/member/member.ts";

@@ -10,7 +10,7 @@ import { galleryZh } from "#web/pages/gallery/zh.ts";
 import { runsEn } from "#web/watch/player/runs_en.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 

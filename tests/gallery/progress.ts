@@ -3,7 +3,7 @@
 
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
-import type { TimedAction } from "#core/cluster/actions.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
 
 export type ProgressRuleKey = "randomTimeouts" | "askBeforeTerm" | "onlyPresentLeaderHoldsOff";
 

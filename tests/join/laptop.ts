@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { KV, Lease } from "#core/member/wire/gen/rpc_pb.ts";
-import { ApiClient } from "#workers/deno/admin/api_client.ts";
-import { ClusterAdmin } from "#workers/deno/admin/cluster_admin.ts";
+import { ApiClient } from "#workers/deno/client/api_client.ts";
+import { ClusterAdmin } from "#workers/deno/client/cluster_admin.ts";
 import { type MemberProcess, taskArguments } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { type Bench, withBench } from "../support/tools.ts";

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { parseCommandLine } from "#core/etcd/flags.ts";
-import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
 import { hostArguments, readClientUrls, readShorthand } from "#core/etcd/join/shorthand.ts";
 import { flagsToKeep, flagsToRemember } from "#core/etcd/join/remembered.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { joinCommand, reachOf } from "#core/etcd/usage_hints.ts";
 import { parseRecord } from "#workers/deno/join/joined_dir.ts";
 import { parseStart } from "#workers/deno/restart/start_file.ts";

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { closingExam } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { examEn } from "#web/pages/lessons/exam/en.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 
 const SEED = 1;
 

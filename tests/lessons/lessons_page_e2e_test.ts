@@ -11,7 +11,7 @@ import { PROGRESS } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "../support/reload.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { answer, showAllControls, startStep, waitForPhase } from "./page_steps.ts";
 
 declare const flotilla: FlotillaConsole;

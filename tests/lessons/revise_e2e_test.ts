@@ -6,7 +6,7 @@ import { readCourse } from "#lessons/course.ts";
 import { lessonNamed } from "#web/addresses/lessons.ts";
 import { reviseEn } from "#web/pages/lessons/revise/en.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { answer, waitForPhase } from "./page_steps.ts";
 import { expect } from "../support/shown.ts";
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { NEVER, sizingItems } from "#core/teaching/lessons/exam/sizing_items.ts";
 import { parseCommand } from "#core/teaching/lessons/parse.ts";
 import { ScenarioRunner } from "#core/teaching/lessons/scenario_runner.ts";

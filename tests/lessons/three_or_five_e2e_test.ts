@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readCourse } from "#lessons/course.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { assertShown } from "../support/shown.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { answer, startStep, waitForPhase } from "./page_steps.ts";
 import { completeLesson, SCREENS } from "./reader.ts";
 

@@ -8,7 +8,7 @@ import { yourTurnZh } from "#web/pages/lessons/your_turn/zh.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { reloadWhenStored } from "../support/reload.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { SCREENS } from "./reader.ts";
 import { expect } from "../support/shown.ts";
 

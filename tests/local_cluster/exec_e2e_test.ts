@@ -5,7 +5,7 @@ import { shellWord } from "#core/base/shell_word.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { TASK } from "../support/task.ts";
 import { LINUX, toolTest, withBench } from "../support/tools.ts";
-import { exists } from "#workers/deno/files.ts";
+import { exists } from "#workers/deno/disk/files.ts";
 import { Terminal } from "./terminal.ts";
 
 const RUN = [Deno.execPath(), ...TASK, "cluster", "run"].map(shellWord).join(" ");

@@ -7,7 +7,7 @@ import { memberAt } from "#workers/tools/local_cluster/members.ts";
 import { MembershipWatch } from "#workers/tools/local_cluster/membership_watch.ts";
 import { loadRoster } from "#workers/tools/local_cluster/roster_file.ts";
 import { startProcesses } from "#workers/tools/local_cluster/startup.ts";
-import { ONE_SITE } from "#core/cluster/sites.ts";
+import { ONE_SITE } from "#core/cluster/sites/sites.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { type Bench, withBench } from "../support/tools.ts";

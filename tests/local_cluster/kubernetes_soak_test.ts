@@ -2,7 +2,7 @@
 // restart.
 
 import assert from "node:assert/strict";
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { perform } from "#workers/tools/local_cluster/run_request.ts";

@@ -4,7 +4,7 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { type Placement, placementOf } from "#core/cluster/placement.ts";
+import { type Placement, placementOf } from "#core/cluster/sites/placement.ts";
 import { ClusterOperator } from "#workers/tools/local_cluster/cluster_operator.ts";
 import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
 import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";

@@ -1,7 +1,7 @@
 // `cluster start` with a placement: what it prints, faults from the terminal, and what it leaves behind.
 
 import assert from "node:assert/strict";
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { askMember } from "#workers/tools/local_cluster/gateway.ts";
 import { localClusterOf } from "#workers/tools/local_cluster/placed_cluster.ts";
 import { checkCommands, shellCommandOf } from "#workers/tools/local_cluster/procfile.ts";

@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { denoArguments } from "#workers/command/deno_arguments.js";
 import { Auth } from "#core/member/wire/gen/rpc_pb.ts";
-import { ApiClient } from "#workers/deno/admin/api_client.ts";
-import { ClusterAdmin } from "#workers/deno/admin/cluster_admin.ts";
+import { ApiClient } from "#workers/deno/client/api_client.ts";
+import { ClusterAdmin } from "#workers/deno/client/cluster_admin.ts";
 import { releaseTests } from "../support/etcd_releases.ts";
 import { etcdctl } from "../support/etcdctl.ts";
 import { eventually, freePorts, MemberProcess } from "#workers/tools/local_members/member_process.ts";

@@ -6,7 +6,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { accountOf } from "../support/page_parts.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { steadyLeader } from "../web/drawer_steps.ts";
+import { steadyLeader } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 

@@ -1,7 +1,7 @@
 // What a visitor does in Watch, at the automatic speed and with a press every twelve seconds.
 
 import { utf8 } from "#core/base/bytes.ts";
-import { leaderOf } from "#core/cluster/reading.ts";
+import { leaderOf } from "#core/cluster/frame/reading.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import { Operator } from "#web/watch/actions/operator.svelte.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";

@@ -1,8 +1,8 @@
 // What a visitor sees of a run, as plain data, and the way of a link to its reader.
 
 import assert from "node:assert/strict";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { openRun, type RunReading } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { accountOf } from "#web/watch/account/feed.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";

@@ -1,8 +1,8 @@
 // The player's rules, and the sameness of a link, over many random runs on the simulated tab.
 
 import assert from "node:assert/strict";
-import { parsePlacement } from "#core/cluster/placement_text.ts";
-import { placedPlan } from "#core/cluster/sites.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
+import { placedPlan } from "#core/cluster/sites/sites.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
 import { planOfSeed, visit } from "../support/account/random_visit.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";

@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 

@@ -10,7 +10,7 @@ import {
   type RunReading,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { parseCommand, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
-import { momentQuery, readRunQuery, runQuery } from "#workers/share/run_link.ts";
+import { readRunQuery, runQuery, stateQuery } from "#workers/share/run_link.ts";
 
 const ISOLATE = "partition n1,n2 | n3; run for=1s";
 const STOP_ALL = "crash n1; crash n2; crash n3";
@@ -97,7 +97,7 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
   const { run } = play(
     `${ISOLATE}; crash n3; wipe n3; restart n3; slow-disk n1 10s; put x 2 nowait; run for=20ms`,
   );
-  const text = runFileToText(fileOf(run)), queries = [await runQuery(fileOf(run)), momentQuery(run)!];
+  const text = runFileToText(fileOf(run)), queries = [await runQuery(fileOf(run)), stateQuery(run)!];
   const stateOf = ({ plan, sim }: typeof run) => [
     plan.behaviour,
     sim.capture().slots.map((

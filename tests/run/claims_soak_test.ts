@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { MemberId } from "#core/base/ids.ts";
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { CHECKED_RELEASES } from "#core/teaching/lessons/evidence/mod.ts";
 import { askMember, request } from "#workers/tools/local_cluster/gateway.ts";
 import type { LocalCluster, LocalMember } from "#workers/tools/local_cluster/local_cluster.ts";

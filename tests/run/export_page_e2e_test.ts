@@ -5,7 +5,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { has } from "../support/programs.ts";
 import { runTask } from "../support/task.ts";
-import { openPlayground, steadyLeader } from "../web/drawer_steps.ts";
+import { openPlayground, steadyLeader } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 

@@ -5,7 +5,7 @@ import { fileOf } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { parseCommand, parseScenario, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { exportScenario, recordingOf } from "#core/teaching/run/mod.ts";
-import { momentQuery, runQuery } from "#workers/share/run_link.ts";
+import { runQuery, stateQuery } from "#workers/share/run_link.ts";
 import { scenarioOfRun } from "#workers/tools/run/scenario_source.ts";
 import { simulate } from "#workers/tools/run/simulation.ts";
 import { mirror } from "./mirror_members.ts";
@@ -93,7 +93,7 @@ Deno.test("what only the simulator can do is named and left out", () => {
 
 Deno.test("a link to a moment says that it holds no actions", async () => {
   await assert.rejects(
-    scenarioOfRun(`#/run?${momentQuery(runOf(START))}`),
+    scenarioOfRun(`#/run?${stateQuery(runOf(START))}`),
     /not the actions.*Try this on real etcd/,
   );
 });

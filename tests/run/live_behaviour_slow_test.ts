@@ -5,7 +5,7 @@ import { utf8 } from "#core/base/bytes.ts";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { exportScenario } from "#core/teaching/run/mod.ts";
 import { laneRecording } from "#web/watch/share/lane_recording.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 
 /** Three members with the key "k". infra1 leads. */
@@ -145,7 +145,13 @@ liveTest(
       branchedAtMs: 0,
       startMs: 0,
     };
-    const branch = { ...live, cluster: SimCluster.of(run), parent: live, branchedAtMs: atMs, startMs: atMs };
+    const branch = {
+      ...live,
+      cluster: SimulatedCluster.of(run),
+      parent: live,
+      branchedAtMs: atMs,
+      startMs: atMs,
+    };
 
     const { text, omissions } = exportScenario(await tab.loop.settle(laneRecording(branch, null)));
 

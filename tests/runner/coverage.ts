@@ -18,8 +18,8 @@ const IN_PROCESS_E2E = [
 const REPETITIVE = [
   "tests/simulator/seeds_slow_test.ts",
   "tests/sizing/monte_carlo_slow_test.ts",
-  "tests/tcp/power_loss_slow_test.ts",
-  "tests/web/branching_slow_test.ts",
+  "tests/tcp/disk/power_loss_slow_test.ts",
+  "tests/player/branching_slow_test.ts",
 ];
 /** Instrumented tests may take this many times as long. */
 const SLOWDOWN_MAX = 4;

@@ -3,7 +3,7 @@
 
 import { existsSync } from "node:fs";
 import { CJK_FONT, TEST_BROWSER } from "../support/chromium.ts";
-import { newer } from "../tcp/newer_etcd.ts";
+import { newer } from "../support/newer_etcd.ts";
 import { CPP_JSON_HEADER, DEBIAN_CRATES, has } from "../support/programs.ts";
 
 // deno-fmt-ignore

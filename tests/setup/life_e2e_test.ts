@@ -7,7 +7,7 @@ import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { planSetup } from "#core/etcd/setup/plan.ts";
 import { releaseTests } from "../support/etcd_releases.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
-import { newer } from "../tcp/newer_etcd.ts";
+import { newer } from "../support/newer_etcd.ts";
 import { has, withBench } from "../support/tools.ts";
 import {
   loopbackForm,

@@ -10,7 +10,7 @@ import { type SetupForm, type SetupMachine, TUTORIALS } from "#core/etcd/setup/f
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { type Ended, freePorts, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
-import { newer } from "../tcp/newer_etcd.ts";
+import { newer } from "../support/newer_etcd.ts";
 
 const STAND_INS: Readonly<Record<string, string>> = {
   ssh: `[ -d "$BENCH/$1" ] || { echo "ssh: $1 is down" >&2; exit 255; }

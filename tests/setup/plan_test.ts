@@ -2,7 +2,7 @@
 // describe the effect.
 
 import assert from "node:assert/strict";
-import { parseCommandLine } from "#core/etcd/flags.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import {
   planSetup,
   type SetupForm,

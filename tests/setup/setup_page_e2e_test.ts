@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { TUTORIALS } from "#core/etcd/setup/mod.ts";
 import { formToQuery, resized } from "#web/pages/setup/form.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
 
 browserTest(

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import type { MemberId } from "#core/base/ids.ts";
 import { runHunt } from "#core/cluster/verification/hunt.ts";
-import type { ClusterSim, SimObserver, TraceRecord } from "#core/cluster/sim/cluster_sim.ts";
+import type { SimObserver, Simulator, TraceRecord } from "#core/cluster/sim/simulator.ts";
 
 /**
  * The seeds up to 200 that cover each fault and recovery outcome ten times with the fewest events, plus those
@@ -68,7 +68,7 @@ class RecoveryMarks implements SimObserver {
     if (event.snapshotIndex > 0) this.seen.add("snapshot");
   }
 
-  onRestart(sim: ClusterSim, member: MemberId): void {
+  onRestart(sim: Simulator, member: MemberId): void {
     const { state, why } = sim.member(member);
     if (state !== "refused") return;
     this.seen.add(why?.includes("already been bootstrapped") ? "emptied" : "damaged");

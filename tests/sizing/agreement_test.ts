@@ -1,12 +1,12 @@
 // A sample of placements, by formula and on simulated members. agreement_soak_test.ts has all of them.
 
 import assert from "node:assert/strict";
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { writesContinue } from "#core/teaching/sizing/losses.ts";
 import { recordOutage } from "#core/teaching/sizing/measured/outage_recording.ts";
 import { toleranceRow, toleranceTable } from "#core/teaching/sizing/tolerance_table.ts";
-import { assertTableAgrees, Simulator, withDistinctRoundTrips } from "./simulated_table.ts";
+import { assertTableAgrees, TableSimulator, withDistinctRoundTrips } from "./simulated_table.ts";
 
 const SAMPLE = {
   "1": [1],
@@ -26,7 +26,7 @@ for (const [name, sites] of Object.entries(SAMPLE)) {
 Deno.test("one member that reaches a quorum can lead, but not if its log is behind", () => {
   const placement = withDistinctRoundTrips([1, 1, 3]);
   const outage = { down: [2, 3], cut: [0, 1] } as const;
-  const simulator = new Simulator(placement, 1);
+  const simulator = new TableSimulator(placement, 1);
 
   assert.equal(simulator.commitsAfter(outage, "up to date"), true);
   assert.equal(simulator.commitsAfter(outage, "lagging"), false);
@@ -88,7 +88,7 @@ Deno.test("a forced restart can lose an acknowledged write even where a copy sur
 Deno.test("with one member in each of three sites, replacing a member exposes a site in either order", () => {
   const survivesEverySite = (counts: number[]) =>
     toleranceTable(placementOf(counts)).every(({ loss, writes }) => loss.kind !== "site" || writes);
-  const simulator = new Simulator(withDistinctRoundTrips([2, 1, 1]), 1);
+  const simulator = new TableSimulator(withDistinctRoundTrips([2, 1, 1]), 1);
 
   assert.deepEqual([[1, 1, 1], [1, 1], [2, 1, 1]].map(survivesEverySite), [true, false, false]);
   assert.equal(simulator.commits({ down: [0, 1], cut: null }), false);

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { phrased } from "#core/base/reason.ts";
-import { isPlacement, placedMembers, type Placement, placementOf } from "#core/cluster/placement.ts";
-import { PLACEMENT_REASONS_ZH } from "#core/cluster/placement_reasons.ts";
-import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { isPlacement, placedMembers, type Placement, placementOf } from "#core/cluster/sites/placement.ts";
+import { PLACEMENT_REASONS_ZH } from "#core/cluster/sites/placement_reasons.ts";
+import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 
 function read(text: string, roundTrips = ""): Placement {
   const parsed = parsePlacement(text, roundTrips);

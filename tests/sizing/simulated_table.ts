@@ -1,8 +1,8 @@
 // Compares the fault tolerance table of a placement with what simulated members do.
 
 import assert from "node:assert/strict";
-import { placedMembers, type Placement, placementOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { placedMembers, type Placement, placementOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import {
   lossName,
@@ -27,7 +27,7 @@ export function withDistinctRoundTrips(sites: Parameters<typeof placementOf>[0])
  * @returns the number of simulated outages.
  */
 export function assertTableAgrees(placement: Placement, seed: number): number {
-  const simulator = new Simulator(placement, seed);
+  const simulator = new TableSimulator(placement, seed);
   for (const row of toleranceTable(placement)) {
     const where = `${printPlacement(placement)}, ${lossName(row.loss, (site) => "ABC"[site]!)}, seed ${seed}`;
     const outages = outagesOf(placement, row.loss);
@@ -51,7 +51,7 @@ export function assertTableAgrees(placement: Placement, seed: number): number {
   return simulator.outageCount;
 }
 
-export class Simulator {
+export class TableSimulator {
   outageCount = 0;
   readonly #settled = new Map<number, SimRun>();
   readonly #commits = new Map<string, boolean>();

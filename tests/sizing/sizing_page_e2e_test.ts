@@ -9,7 +9,7 @@ import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { essayQuestions } from "#lessons/course.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 
 const row = (page: Page, loss: string) => page.locator(`[data-loss="${loss}"]`).first();
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();

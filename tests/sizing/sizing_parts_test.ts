@@ -1,8 +1,8 @@
 // The Sizing page's links and editing, without a browser.
 
 import assert from "node:assert/strict";
-import { type PlacedMember, type Placement, placementOf } from "#core/cluster/placement.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { type PlacedMember, type Placement, placementOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { adviceFor, advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";

@@ -1,7 +1,7 @@
 // How often the election after a leader's crash needs a second term. The sizing guide quotes these figures.
 
 import assert from "node:assert/strict";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { ETCD_RULES, ETCD_TIMING } from "#core/member/options.ts";
 import { essayQuestions } from "#lessons/course.ts";
 
@@ -23,7 +23,7 @@ function splitVotePercent(
 ): number {
   let splitCount = 0;
   for (let seed = 1; seed <= runCount; seed++) {
-    const sim = new ClusterSim({
+    const sim = new Simulator({
       seed,
       size,
       timing: ETCD_TIMING,

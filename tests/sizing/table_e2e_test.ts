@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { browserTest, newVisitor } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
 
 const STATIC_PAGES = ["fault-tolerance/", "sizing/", "lessons/tolerance/"];

@@ -1,7 +1,7 @@
 // The fault tolerance table's arithmetic, without a page.
 
 import assert from "node:assert/strict";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { sizeRows } from "#core/teaching/sizing/answers/size_rows.ts";
 import { costRows, downtimeText } from "#core/teaching/sizing/answers/speed.ts";

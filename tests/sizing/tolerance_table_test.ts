@@ -1,8 +1,8 @@
 // Tests the fault tolerance table, its verdict and the suggested placement.
 
 import assert from "node:assert/strict";
-import { placedMembers, type Placement, placementOf, sitePairs } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement } from "#core/cluster/placement_text.ts";
+import { placedMembers, type Placement, placementOf, sitePairs } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { furtherFailuresTolerated, lossName, quorumOf } from "#core/teaching/sizing/losses.ts";
 import { compositions, nearestBetter } from "#core/teaching/sizing/nearest_better.ts";
 import { placesIn } from "#core/teaching/sizing/subsets.ts";

@@ -2,7 +2,7 @@
 // with etcd.
 
 import assert from "node:assert/strict";
-import { newer, newerEtcdTest } from "../tcp/newer_etcd.ts";
+import { newer, newerEtcdTest } from "../support/newer_etcd.ts";
 import { toolTest } from "../support/programs.ts";
 
 interface Row {

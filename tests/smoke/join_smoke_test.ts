@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { status } from "#core/etcd/ctl/grpc_results.ts";
 import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
-import { TRACE_PATH } from "#workers/deno/client/trace_stream.ts";
+import { TRACE_PATH } from "#workers/deno/api/trace_stream.ts";
 import { laptopTest, PORT } from "../join/laptop.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 

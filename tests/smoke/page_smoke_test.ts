@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { en } from "#web/text/en.ts";
-import { openRun } from "../web/drawer_steps.ts";
+import { openRun } from "../support/watch_steps.ts";
 import { expect } from "../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -10,7 +10,7 @@ import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import { snapshotZh } from "#web/pages/snapshot/zh.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
-import { violationsOf } from "../web/drawer_steps.ts";
+import { violationsOf } from "../support/watch_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
 import { expect } from "../support/shown.ts";
 

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import type { MemberId } from "#core/base/ids.ts";
-import type { LinkAction } from "#core/cluster/link_changes.ts";
+import type { LinkAction } from "#core/cluster/actions/link_changes.ts";
 import { KV, Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { eventually, withClient } from "#workers/tools/local_members/member_process.ts";
 import type { Fault } from "./fault_plan.ts";

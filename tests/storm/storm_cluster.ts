@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import type { MemberId } from "#core/base/ids.ts";
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { Cluster } from "#core/member/wire/gen/rpc_pb.ts";
 import { denoFlags } from "#workers/command/deno_arguments.js";
 import { LocalCluster } from "#workers/tools/local_cluster/local_cluster.ts";

@@ -4,10 +4,10 @@
 
 import process from "node:process";
 import { type BrokenRuleKey, brokenRuleOf, rulesWithout } from "#core/cluster/broken_rules.ts";
-import { parseCommandLine } from "#core/etcd/flags.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { CORRECT_RULES, type RaftRules } from "#core/member/raft/rules.ts";
-import { openLog } from "#workers/deno/log.ts";
+import { openLog } from "#workers/deno/process/log.ts";
 import { startMember } from "#workers/deno/member_host.ts";
 import { AppendPace } from "#workers/deno/peer/append_pace.ts";
 import { ReadPace } from "#workers/deno/peer/read_pace.ts";

@@ -5,7 +5,7 @@
 // still works. Tests always wait for something that the page shows, with a time limit.
 //
 // - Starting a live cluster takes longer than most tests. Outside the playground, pass "blank" instead of
-//   "site" and open your own URL. In the playground, `openRun` (tests/web/drawer_steps.ts) opens a simulated
+//   "site" and open your own URL. In the playground, `openRun` (tests/support/watch_steps.ts) opens a simulated
 //   cluster.
 // - Any member can win an election, including a restarted leader, and a vote can be split. At `speed(1)`, a busy
 //   machine also causes extra elections: use `LIVE_SPEED`, or `steadyLeader` for a fixed leader.

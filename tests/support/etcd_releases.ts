@@ -2,7 +2,7 @@
 // FLOTILLA_ETCD_3_6 and FLOTILLA_ETCD_3_7 give the paths of those two binaries.
 
 import { existsSync } from "node:fs";
-import { newer } from "../tcp/newer_etcd.ts";
+import { newer } from "./newer_etcd.ts";
 import { has } from "./programs.ts";
 import { install, reportSkipped } from "./skipped.ts";
 

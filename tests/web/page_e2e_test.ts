@@ -7,7 +7,13 @@ import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { LIVE_SPEED, openRun, steadyLeader, turnOnAllControls, waitForAllMembers } from "./drawer_steps.ts";
+import {
+  LIVE_SPEED,
+  openRun,
+  steadyLeader,
+  turnOnAllControls,
+  waitForAllMembers,
+} from "../support/watch_steps.ts";
 import { headlineOf, inspectorOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { showAllControls } from "../lessons/page_steps.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { violationsOf, waitForAllMembers } from "./drawer_steps.ts";
+import { violationsOf, waitForAllMembers } from "../support/watch_steps.ts";
 import { accountOf } from "../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -10,7 +10,7 @@ import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
-import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
-import { situationOf } from "#core/cluster/situation.ts";
+import { memberNameOf, timingOf } from "#core/cluster/frame/reading.ts";
+import { situationOf } from "#core/cluster/frame/situation.ts";
 import { isPaletteKey, pressKey } from "../watch/actions/keyboard.ts";
 import { setPage } from "../app/page.svelte.ts";
 import { type Session, setSession } from "../watch/session.svelte.ts";

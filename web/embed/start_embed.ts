@@ -3,7 +3,7 @@
 
 import { mount } from "svelte";
 import { SimRun } from "#core/cluster/timeline/run.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import { installConsole } from "../watch/console/console.ts";
 import { type LanguageCode, languageIn, parseHash } from "../app/router.ts";
 import { Page } from "../app/page.svelte.ts";
@@ -21,7 +21,9 @@ export async function startEmbed(): Promise<void> {
   const settings = await readerSettings(address);
   const text = settings.language === "zh" ? embedZh : embedEn;
   // The subject replaces this cluster, which is never seen.
-  const first = SimCluster.of(new SimRun({ plan: { size: 1, profile: "teaching", rules: "etcd", seed: 1 } }));
+  const first = SimulatedCluster.of(
+    new SimRun({ plan: { size: 1, profile: "teaching", rules: "etcd", seed: 1 } }),
+  );
   first.pauseClock();
   const session = new Session(new Page(settings), first);
   installConsole(session);

@@ -49,8 +49,8 @@ async function openQuery(session: Session, query: URLSearchParams, text: EmbedSt
 }
 
 async function openMoment(session: Session, slug: string, text: EmbedStrings): Promise<Subject> {
-  const { momentQuery } = await import("../pages/classic_scenarios/open_moment.ts");
-  const query = await momentQuery(slug);
+  const { classicScenarioQuery } = await import("../pages/classic_scenarios/open_moment.ts");
+  const query = await classicScenarioQuery(slug);
   if (query === null) throw new Failure(TAB_REASONS.noMoment(slug));
   await openQuery(session, query, text);
   return await wordsOfMoment(session, slug);

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The fill, hatching and outline of a member's disc, for the inside of an svg. The fill is the colour of the term
 // class around it, such as `t2`.
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 import Hatched from "./Hatched.svelte";
 
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A still of a moment: the ring with roles, terms and cuts, and the ends of the logs, with a hue for each
 // term. Committed entries are filled.
-import { type DrawnRole, spelledRole } from "#core/cluster/reading.ts";
+import { type DrawnRole, spelledRole } from "#core/cluster/frame/reading.ts";
 import { type Still, STILL_CELLS_MAX } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import LogStrip from "./LogStrip.svelte";
 import SmallRing from "./SmallRing.svelte";

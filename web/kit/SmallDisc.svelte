@@ -1,6 +1,6 @@
 <script lang="ts">
 // A small version of a member's disc, which shows its term and role in a row.
-import type { Disc } from "#core/cluster/reading.ts";
+import type { Disc } from "#core/cluster/frame/reading.ts";
 import DiscFace from "./DiscFace.svelte";
 
 interface Props {

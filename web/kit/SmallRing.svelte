@@ -2,7 +2,7 @@
 // A still cluster at a small size, for the inside of an svg. A member with a term is a disc, as on the stage.
 // One without is a dot, or a cross if it is down.
 import type { Snippet } from "svelte";
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 import { type Point, round } from "./geometry/angles.ts";
 import { type Ring, type RingCuts, ringLinks, ringPlace } from "./geometry/small_ring.ts";
 import { groupOutline } from "./geometry/wall.ts";

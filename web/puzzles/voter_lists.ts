@@ -1,8 +1,8 @@
 // Computes the rows of VoterLists.svelte: each group's configuration and the voters that it can reach.
 
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { linkState } from "#core/cluster/links.ts";
-import { isUp, listsOf } from "#core/cluster/quorum.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { linkState } from "#core/cluster/network/links.ts";
+import { isUp, listsOf } from "#core/cluster/frame/quorum.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 
 export interface VoterRow {

@@ -1,7 +1,7 @@
 // Builds the content of each static ("plain") page, as blocks that `Prose.svelte` renders.
 
 import type { Language } from "#core/base/language.ts";
-import { siteLetter } from "#core/cluster/placement.ts";
+import { siteLetter } from "#core/cluster/sites/placement.ts";
 import type { Block, GlossaryTerm, Inline, Lesson, LessonStep } from "#core/teaching/lessons/mod.ts";
 import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
 import { type Evidence, evidenceForSection, evidenceForStep } from "#core/teaching/lessons/evidence/mod.ts";

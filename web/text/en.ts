@@ -7,7 +7,7 @@ import { ENGLISH } from "#core/cluster/sentences/sentences_en.ts";
 import { eventText } from "./event_text.ts";
 import { offlineEn } from "../offline/en.ts";
 import { runsEn } from "../watch/player/runs_en.ts";
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 import { list, quorum, quorumHolders, situation, wait } from "../watch/headline/situation_en.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { watchEn } from "../watch/actions/watch_en.ts";

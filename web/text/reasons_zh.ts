@@ -2,7 +2,7 @@
 
 import type { ViolationPhrases } from "#core/cluster/verification/reasons.ts";
 import { BREACHES_ZH } from "#core/cluster/verification/reasons_zh.ts";
-import { PLACEMENT_REASONS_ZH } from "#core/cluster/placement_reasons.ts";
+import { PLACEMENT_REASONS_ZH } from "#core/cluster/sites/placement_reasons.ts";
 import type { ClusterPhrases } from "#core/cluster/reasons.ts";
 import type { FilePhrases } from "#core/etcd/snapshot/reasons.ts";
 import type { WalPhrases } from "#core/member/wal/reasons.ts";

@@ -1,13 +1,13 @@
 // 页面的全部中文。现在时；先成员，再原因，后结果；数字用阿拉伯数字。词汇表：领导者、跟随者、候选者、预候选者、任期、
 // 法定人数、成员、学习者、日志、日志条目、提交、退位、网络分区。英文词只在第一次出现时放在括号里。
-// tests/web/chinese_terms_test.ts 列出不再使用的词。
+// tests/web/text/chinese_terms_test.ts 列出不再使用的词。
 
 import { extraLabels } from "../app/extras.ts";
 import { CHINESE } from "#core/cluster/sentences/sentences_zh.ts";
 import { eventText } from "./event_text.ts";
 import { offlineZh } from "../offline/zh.ts";
 import { runsZh } from "../watch/player/runs_zh.ts";
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 import type { Strings } from "./en.ts";
 import { list, quorum, quorumHolders, situation, wait } from "../watch/headline/situation_zh.ts";
 import { phrased } from "#core/base/reason.ts";

@@ -1,6 +1,6 @@
 // Tells the visitor when the browser, rather than Raft, keeps their own cluster from running.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { HostingProblem } from "#workers/browser/cluster.ts";
 import { watchHost } from "#workers/browser/live/locks.ts";
 import { reloadMayHelp } from "#workers/browser/reasons.ts";

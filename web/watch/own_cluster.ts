@@ -17,6 +17,6 @@ export async function openOwnCluster(onDisksDeleted: () => void): Promise<OwnClu
     opened.cluster.onDisksDeleted = onDisksDeleted;
     return opened;
   }
-  const { SimCluster, SimRun } = await import("./player/run_modules.ts");
-  return { cluster: SimCluster.of(new SimRun({ plan: defaultPlan() })), problem: opened.error };
+  const { SimulatedCluster, SimRun } = await import("./player/run_modules.ts");
+  return { cluster: SimulatedCluster.of(new SimRun({ plan: defaultPlan() })), problem: opened.error };
 }

@@ -1,8 +1,8 @@
 // The members and the log entry that the visitor has picked out on the stage.
 
 import { createContext } from "svelte";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { memberByName } from "#core/cluster/reading.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { memberByName } from "#core/cluster/frame/reading.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { FollowedEntry } from "./log/followed_entry.ts";
 

@@ -2,8 +2,8 @@
 // it.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { type Connectivity, connectivity, isUp, isVoter } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { type Connectivity, connectivity, isUp, isVoter } from "#core/cluster/frame/reading.ts";
 
 export interface Topology extends Pick<ClusterFrame, "cuts" | "troubles" | "layout" | "former"> {
   readonly members: readonly {

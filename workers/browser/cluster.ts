@@ -1,12 +1,12 @@
-// A cluster as the page uses it. `ClusterHost` runs it in Web Workers, `SimCluster` in the simulator, and the
+// A cluster as the page uses it. `ClusterHost` runs it in Web Workers, `SimulatedCluster` in the simulator, and the
 // player shows both. The page draws `ClusterFrame`s and calls `act` and `request`.
 
 import type { DiskImage, DiskOp } from "#core/base/disk.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterCommand, TimedAction } from "#core/cluster/actions.ts";
+import type { ClusterCommand, TimedAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
-import type { Press } from "#core/cluster/operator_event.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame/frame.ts";
+import type { Press } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";

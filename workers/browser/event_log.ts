@@ -3,7 +3,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { type ClusterEvent, EVENT_COUNT_MAX } from "#core/cluster/events.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 
 /** Events kept for the player. When there are more, the oldest quarter is dropped. */
 export const ARCHIVE_COUNT_MAX = 40_000;

@@ -1,6 +1,6 @@
 // Requests for changes that only the leader can make.
 
-import type { ClusterCommand, MembershipChange, OperatorAction } from "#core/cluster/actions.ts";
+import type { ClusterCommand, MembershipChange, OperatorAction } from "#core/cluster/actions/actions.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { nextMember } from "#core/cluster/member_list.ts";
 import type { ClientRequest } from "#core/member/io.ts";

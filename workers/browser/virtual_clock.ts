@@ -8,7 +8,7 @@
 // up. When the page runs again, it begins a new record where the lease ended.
 
 import { assert } from "#core/base/assert.ts";
-import type { ClockRecord } from "#core/cluster/frame.ts";
+import type { ClockRecord } from "#core/cluster/frame/frame.ts";
 
 /** Length of a lease. An animation frame that comes later than this pauses the clock. */
 export const LEASE_MS = 500;

@@ -6,7 +6,7 @@ import type { MemberDriver } from "#core/member/driver.ts";
 import type { Member } from "#core/member/member.ts";
 import { isNewer, minorVersionOf, withoutPatch } from "#core/base/versions.ts";
 import { DEFAULT_RELEASE, type Release } from "#core/member/release.ts";
-import type { Log } from "./log.ts";
+import type { Log } from "./process/log.ts";
 import type { PeerHttp } from "./peer/peer_http.ts";
 
 const CHECK_MS = 100;

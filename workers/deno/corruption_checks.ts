@@ -7,7 +7,7 @@ import type { KvHash } from "#core/member/kv/mod.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
-import type { Log } from "./log.ts";
+import type { Log } from "./process/log.ts";
 import { fetchPeerHash } from "./peer/ask_peer.ts";
 import type { PeerTls } from "./peer/peer_target.ts";
 import type { Refusal } from "#core/base/refusal.ts";

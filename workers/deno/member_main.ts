@@ -7,17 +7,17 @@ import {
   type MemberConfig,
   parseCommandLine,
   parseConfigValues,
-} from "#core/etcd/flags.ts";
+} from "#core/etcd/flags/flags.ts";
 import { LostLog } from "#core/base/assert.ts";
 import { flagsOf, flagsToRemember, type FlagValues, hasClusterFlags } from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
-import type { StartRefusal } from "#core/etcd/first_start.ts";
+import type { StartRefusal } from "#core/etcd/start/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { NEXT_STEP } from "./diagnosis/cluster_watch.ts";
-import { exists } from "./files.ts";
-import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./log.ts";
+import { exists } from "./disk/files.ts";
+import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./process/log.ts";
 import { startMember } from "./member_host.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { announceFaults, narrate, type Tell } from "./narration.ts";
@@ -26,7 +26,7 @@ import { type Choice, chooseMember } from "./restart/choice.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
 import { markStart, readStart, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
-import { waitForSignal } from "./signals.ts";
+import { waitForSignal } from "./process/signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
 
 const EXIT_BAD_FLAGS = 2;

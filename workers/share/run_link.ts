@@ -10,10 +10,10 @@
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
-import type { Placement } from "#core/cluster/placement.ts";
-import { parsePlacement } from "#core/cluster/placement_text.ts";
-import { profileFor } from "#core/cluster/site_commands.ts";
-import { placedPlan } from "#core/cluster/sites.ts";
+import type { Placement } from "#core/cluster/sites/placement.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
+import { profileFor } from "#core/cluster/sites/site_commands.ts";
+import { placedPlan } from "#core/cluster/sites/sites.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import {
   BEHAVIOUR_RUN_VERSION,
@@ -86,7 +86,7 @@ export async function runQuery(file: RunFile): Promise<URLSearchParams> {
  * Encodes only the run's current cluster state.
  * @returns null if the compact format cannot represent it.
  */
-export function momentQuery(run: SimRun): URLSearchParams | null {
+export function stateQuery(run: SimRun): URLSearchParams | null {
   const { plan, sim, eventNumber } = run;
   // The compact format cannot hold student code, the paper's rules, or the features added in format 8.
   if (plan.learner !== undefined || plan.rules === "paper") return null;

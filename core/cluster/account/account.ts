@@ -4,7 +4,7 @@
 import type { MemberId } from "../../base/ids.ts";
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { ClusterEvent } from "../events.ts";
-import type { OperatorEvent } from "../operator_event.ts";
+import type { OperatorEvent } from "../actions/operator_event.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { Elections } from "./elections.ts";
 import { Faults } from "./faults.ts";

@@ -1,8 +1,8 @@
 // The headings for faults and repairs, and the line that says why one causes no election.
 
 import type { MemberId } from "../../base/ids.ts";
-import { sidesAmong } from "../links.ts";
-import type { OperatorEvent } from "../operator_event.ts";
+import { sidesAmong } from "../network/links.ts";
+import type { OperatorEvent } from "../actions/operator_event.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
 import type { Heading, Outcome } from "./lines.ts";

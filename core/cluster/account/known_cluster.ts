@@ -4,11 +4,11 @@ import type { MemberId, Term } from "../../base/ids.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import type { ConfState, Role } from "../../member/raft/types.ts";
 import type { TraceEvent } from "../../member/trace.ts";
-import type { ClusterAction } from "../actions.ts";
-import type { ClusterFrame } from "../frame.ts";
+import type { ClusterAction } from "../actions/actions.ts";
+import type { ClusterFrame } from "../frame/frame.ts";
 import { nameAt } from "../identity.ts";
-import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../link_changes.ts";
-import { isCut } from "../links.ts";
+import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../actions/link_changes.ts";
+import { isCut } from "../network/links.ts";
 import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
 import { counts, type Obstacle, type Part, type Tally } from "./lines.ts";
 

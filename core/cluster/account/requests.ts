@@ -5,7 +5,7 @@ import { ETCD_ERRORS } from "../../base/etcd_error.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { EventFacts, RequestFacts, RequestSummary } from "../../member/facts/event_facts.ts";
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
-import type { OperatorEvent } from "../operator_event.ts";
+import type { OperatorEvent } from "../actions/operator_event.ts";
 import { EntryCopies } from "./entry_copies.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";

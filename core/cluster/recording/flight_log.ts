@@ -1,6 +1,6 @@
 // A compact log of sent messages, for showing past moments. A cluster sends hundreds per second.
 
-import type { Flight, MessageSummary } from "#core/cluster/frame.ts";
+import type { Flight, MessageSummary } from "#core/cluster/frame/frame.ts";
 import { CompactReader, CompactWriter } from "#core/member/journal/compact_bytes.ts";
 
 /** Flights kept. When there are more, the oldest ones are dropped. */

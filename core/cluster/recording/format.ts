@@ -6,7 +6,7 @@ import type { Input } from "#core/member/io.ts";
 import { CANCELLED, type StopCause } from "#core/member/trace.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { ListedMember } from "../member_list.ts";
-import type { ActionNotes, OperatorEvent } from "../operator_event.ts";
+import type { ActionNotes, OperatorEvent } from "../actions/operator_event.ts";
 import type { MemberInputs } from "./member_history.ts";
 import type { ClusterStatus, MemberStatus } from "./status_log.ts";
 

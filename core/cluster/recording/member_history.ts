@@ -7,14 +7,14 @@ import type { MemberView } from "#core/member/view/view.ts";
 import { type ForkedFrame, type ForkedMember, forkOf } from "../timeline/fork.ts";
 import { encodeMessage } from "#core/member/wire/peer_codec.ts";
 import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
-import { type Flight, HEALTHY_DISK, type HostedMember } from "../frame.ts";
-import { type LinkCut, type LinkFault, settingsOf } from "../links.ts";
+import { type Flight, HEALTHY_DISK, type HostedMember } from "../frame/frame.ts";
+import { type LinkCut, type LinkFault, settingsOf } from "../network/links.ts";
 import type { ListedMember } from "../member_list.ts";
 import { FlightLog } from "./flight_log.ts";
-import { NEVER_RAN } from "../empty_disk.ts";
+import { NEVER_RAN } from "../network/empty_disk.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import { concatBytes } from "#core/base/bytes.ts";
-import type { ClusterSimState } from "../sim/cluster_sim.ts";
+import type { SimulatorState } from "../sim/simulator.ts";
 
 /** The replay for a fork begins this long before the oldest message in flight was sent. */
 const SEND_LAG_MS_MAX = 1_000;
@@ -106,7 +106,7 @@ export class MemberHistory {
     return members.length === 0 ? null : { members, flights: this.flights.at(ms), agrees };
   }
 
-  forkAt(ms: number, options: ForkOptions): ClusterSimState | "tooLarge" | null {
+  forkAt(ms: number, options: ForkOptions): SimulatorState | "tooLarge" | null {
     const { plan, roster, states, startingSinceMs, cuts, troubles, layout } = options;
     if (!this.#reaches(ms)) return null;
     const frames: ForkedFrame[] = [];

@@ -15,13 +15,13 @@ import type { Message } from "#core/member/raft/message.ts";
 import { CANCELLED } from "#core/member/trace.ts";
 import { decodeMessage, encodeMessage } from "#core/member/wire/peer_codec.ts";
 import type { ClusterEvent } from "../events.ts";
-import { HEALTHY_LINKS } from "../link_changes.ts";
+import { HEALTHY_LINKS } from "../actions/link_changes.ts";
 import type { ListedMember } from "../member_list.ts";
-import { summarize } from "../message_summary.ts";
-import { operatorEvent } from "../operator_event.ts";
+import { summarize } from "../frame/message_summary.ts";
+import { operatorEvent } from "../actions/operator_event.ts";
 import { type ClusterPlan, TIMING } from "../plan.ts";
 import { REASONS } from "../reasons.ts";
-import type { ClusterSimState } from "../sim/cluster_sim.ts";
+import type { SimulatorState } from "../sim/simulator.ts";
 import { plainToJson } from "../timeline/saved_runs/plain_json.ts";
 import { Agenda } from "./agenda.ts";
 import {
@@ -122,7 +122,7 @@ export class Replay {
   }
 
   /** The simulated cluster that continues from this moment; null if the members had not started. */
-  forkAt(ms: number): ClusterSimState | null {
+  forkAt(ms: number): SimulatorState | null {
     const options = this.statuses.forkOptions(ms, this);
     const state = options && this.history.forkAt(ms, options);
     return state === "tooLarge" ? null : state;

@@ -3,7 +3,7 @@
 import type { MemberId } from "#core/base/ids.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { type ClusterEvent, eventsUntil } from "../events.ts";
-import type { ClusterFrame, HostedMember } from "../frame.ts";
+import type { ClusterFrame, HostedMember } from "../frame/frame.ts";
 import type { ForkOptions, PastMoment } from "./member_history.ts";
 
 const STATUS_COUNT_MAX = 2_000;

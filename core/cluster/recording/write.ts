@@ -3,7 +3,7 @@
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import { Failure } from "#core/base/reason.ts";
 import type { ClusterEvent } from "../events.ts";
-import { HEALTHY_LINKS } from "../link_changes.ts";
+import { HEALTHY_LINKS } from "../actions/link_changes.ts";
 import { founders } from "../member_list.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { samePlain } from "../timeline/saved_runs/plain_bytes.ts";

@@ -1,7 +1,7 @@
 // Actions in English: the label of each in the member's menu, and the sentence when it has happened.
 
 import { abbreviate } from "../../base/abbreviate.ts";
-import type { ActionVerb } from "../action_rows.ts";
+import type { ActionVerb } from "../actions/action_rows.ts";
 import type { Wording } from "./sentences.ts";
 
 export const LABELS_EN = {

@@ -1,7 +1,7 @@
 // 操作的中文：成员菜单里的名称，以及操作发生后的一句话。
 
 import { abbreviate } from "../../base/abbreviate.ts";
-import type { ActionVerb } from "../action_rows.ts";
+import type { ActionVerb } from "../actions/action_rows.ts";
 import type { LABELS_EN } from "./actions_en.ts";
 import { PHRASE_BREAK as B, type Wording } from "./sentences.ts";
 

@@ -2,10 +2,10 @@
 // ones. The account of a run is in ../account.
 
 import type { TraceEvent } from "../../member/trace.ts";
-import { type ActionVerb, isActionVerb } from "../action_rows.ts";
+import { type ActionVerb, isActionVerb } from "../actions/action_rows.ts";
 import type { ClusterEvent } from "../events.ts";
-import type { ClusterFrame } from "../frame.ts";
-import { memberByName, memberNameOf } from "../reading.ts";
+import type { ClusterFrame } from "../frame/frame.ts";
+import { memberByName, memberNameOf } from "../frame/reading.ts";
 import { describeEvent } from "./describe_event.ts";
 import { MemberPasts } from "./member_pasts.ts";
 import type { Description } from "./sentences.ts";

@@ -4,7 +4,7 @@
 
 import type { RaftRefusal, VoteReason } from "../../member/raft/reasons.ts";
 import type { StopCause } from "../../member/trace.ts";
-import type { ActionVerb } from "../action_rows.ts";
+import type { ActionVerb } from "../actions/action_rows.ts";
 
 /** The reason for a member's campaign. */
 export type CampaignCause = "timer" | "operator" | "transfer";

@@ -5,7 +5,7 @@ import { Heap } from "../../base/heap.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest } from "../../member/io.ts";
 import { SimFrame } from "./frame.ts";
-import type { StreamAction } from "../actions.ts";
+import type { StreamAction } from "../actions/actions.ts";
 
 /** @param F the representation of a frame: an object while running, bytes when saved. */
 export type SimEvent<F = SimFrame> =

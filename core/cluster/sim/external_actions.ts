@@ -10,8 +10,8 @@ import { clonePlain } from "../../base/clone.ts";
 import { Heap } from "../../base/heap.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest } from "../../member/io.ts";
-import type { SimAction, TimedAction } from "../actions.ts";
-import type { ClusterSim } from "./cluster_sim.ts";
+import type { SimAction, TimedAction } from "../actions/actions.ts";
+import type { Simulator } from "./simulator.ts";
 import type { Reason } from "../../base/reason.ts";
 
 /** The owners of turns, in the order in which they act on one millisecond. */
@@ -37,13 +37,13 @@ export interface ExternalActionsState {
 }
 
 export class ExternalActions {
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly #planned = new Heap<PlannedTurn>(isBefore);
   readonly #takers = new Map<TurnOwner, TurnTaker>();
   #nextOrder = 0;
   #done: TimedAction[] = [];
 
-  constructor(sim: ClusterSim, from?: ExternalActionsState) {
+  constructor(sim: Simulator, from?: ExternalActionsState) {
     this.sim = sim;
     if (!from) return;
     for (const turn of from.planned) this.#planned.push(turn);

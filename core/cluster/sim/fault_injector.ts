@@ -6,8 +6,8 @@
 import { copied, describeState, type LiveOf, mapOf, plain, type SavedOf, setOf } from "../../base/state.ts";
 import type { MemberId } from "../../base/ids.ts";
 import { Prng, type PrngState } from "../../base/prng.ts";
-import type { OperatorAction, TimedAction } from "../actions.ts";
-import type { ClusterSim } from "./cluster_sim.ts";
+import type { OperatorAction, TimedAction } from "../actions/actions.ts";
+import type { Simulator } from "./simulator.ts";
 import {
   isGone,
   mostAdvanced,
@@ -125,7 +125,7 @@ export class FaultInjector implements TurnTaker {
     return this.#state.done;
   }
 
-  get #sim(): ClusterSim {
+  get #sim(): Simulator {
     return this.#turns!.sim;
   }
 

@@ -36,8 +36,13 @@ import type { SimNetwork } from "./sim_network.ts";
 import { type Reason, verbatim } from "../../base/reason.ts";
 import { REASONS } from "../reasons.ts";
 import { SLOW_SYNC_MS } from "../behaviour.ts";
-import { refusalOfEmptyDisk, type Surroundings } from "../empty_disk.ts";
-import { connectedPeers, type PeerLinks, type SilentPeers, silentPeersAfter } from "../peer_connections.ts";
+import { refusalOfEmptyDisk, type Surroundings } from "../network/empty_disk.ts";
+import {
+  connectedPeers,
+  type PeerLinks,
+  type SilentPeers,
+  silentPeersAfter,
+} from "../network/peer_connections.ts";
 
 export type SimMemberState = "running" | "paused" | "stopped" | "refused" | "removed";
 

@@ -2,21 +2,21 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import type { MemberInfo } from "../../member/io.ts";
-import type { ClusterSim } from "./cluster_sim.ts";
+import type { Simulator } from "./simulator.ts";
 
 /** Members with unusable disks that are still in the leader's member list. */
-export function refusedMembers(sim: ClusterSim, leader: MemberId): readonly MemberId[] {
+export function refusedMembers(sim: Simulator, leader: MemberId): readonly MemberId[] {
   const listed = new Set(membersOf(sim, leader).map((member) => member.id));
   return sim.ids.filter((id) => sim.member(id).state === "refused" && listed.has(id));
 }
 
-function membersOf(sim: ClusterSim, id: MemberId): readonly MemberInfo[] {
+function membersOf(sim: Simulator, id: MemberId): readonly MemberInfo[] {
   return sim.member(id).member!.machine.members.list();
 }
 
 /** Members that were added but not started, each with the member list for its start. */
 export function unstartedMembers(
-  sim: ClusterSim,
+  sim: Simulator,
   leader: MemberId,
 ): readonly { readonly info: MemberInfo; readonly members: readonly MemberInfo[] }[] {
   const members = membersOf(sim, leader);
@@ -29,7 +29,7 @@ export function unstartedMembers(
 }
 
 /** The running member with the newest member list; null when none runs. */
-export function mostAdvanced(sim: ClusterSim): MemberId | null {
+export function mostAdvanced(sim: Simulator): MemberId | null {
   const running = sim.ids.filter((id) => sim.member(id).state === "running");
   const appliedOf = (id: MemberId) => sim.member(id).member!.applied;
   return running.reduce<MemberId | null>(
@@ -42,7 +42,7 @@ export function mostAdvanced(sim: ClusterSim): MemberId | null {
  * Whether a member was removed. It is enough that one running member has applied the removal; the removed
  * member itself may not have received it.
  */
-export function isGone(sim: ClusterSim, id: MemberId): boolean {
+export function isGone(sim: Simulator, id: MemberId): boolean {
   return sim.member(id).state === "removed" ||
     sim.ids.some((other) => sim.member(other).member?.isRemoved(id));
 }
@@ -52,7 +52,7 @@ export function isGone(sim: ClusterSim, id: MemberId): boolean {
  * otherwise 0.
  * @param except a member that need not run.
  */
-export function settledVoterCount(sim: ClusterSim, except: MemberId | null = null): number {
+export function settledVoterCount(sim: Simulator, except: MemberId | null = null): number {
   let common: string | null = null;
   let voterCount = 0;
   for (const id of sim.ids) {

@@ -4,7 +4,7 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import type { Prng } from "../../base/prng.ts";
-import type { OperatorAction } from "../actions.ts";
+import type { OperatorAction } from "../actions/actions.ts";
 
 export type PartitionShape = "halves" | "isolate" | "isolateLeader" | "ring" | "bridge";
 

@@ -4,11 +4,11 @@
 
 import { clonePlain } from "../../base/clone.ts";
 import type { MemberId } from "../../base/ids.ts";
-import { type LinkSettings, qualityOf } from "../links.ts";
+import { type LinkSettings, qualityOf } from "../network/links.ts";
 import { Prng, type PrngState } from "../../base/prng.ts";
 import type { Network } from "../../member/ports.ts";
 import { encodeMessage } from "../../member/wire/peer_codec.ts";
-import { siteDelayMs, type SiteLayout } from "../sites.ts";
+import { siteDelayMs, type SiteLayout } from "../sites/sites.ts";
 import type { EventQueue } from "./event_queue.ts";
 import { SimFrame } from "./frame.ts";
 

@@ -1,14 +1,14 @@
 // What an etcd process learns about its peers outside Raft: from its sockets, and from their HTTP responses.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { Surroundings } from "../empty_disk.ts";
-import { type PeerLinks, peerLinks } from "../peer_connections.ts";
+import type { Surroundings } from "../network/empty_disk.ts";
+import { type PeerLinks, peerLinks } from "../network/peer_connections.ts";
 import type { MemberView } from "../../member/view/view.ts";
 import type { PlannedEvent } from "./event_queue.ts";
 import type { SimMember } from "./member_slot.ts";
 import type { SimNetwork } from "./sim_network.ts";
 
-/** The part of `ClusterSim` that these functions read. */
+/** The part of `Simulator` that these functions read. */
 interface SimPeers {
   readonly ids: readonly MemberId[];
   readonly network: SimNetwork;

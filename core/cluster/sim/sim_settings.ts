@@ -1,9 +1,9 @@
 // All settings of a simulated cluster, as numbers. Most of them follow from the ClusterPlan that a user
 // chooses.
 
-import type { LinkSettings } from "../links.ts";
+import type { LinkSettings } from "../network/links.ts";
 import { type ClusterLimits, type ClusterPlan, linkDelaysOf, type RulesName } from "../plan.ts";
-import { sitesOfPlan } from "../sites.ts";
+import { sitesOfPlan } from "../sites/sites.ts";
 import {
   ETCD_RULES,
   ETCD_TIMING,

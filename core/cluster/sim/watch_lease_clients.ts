@@ -9,7 +9,7 @@ import type { MemberId, Revision } from "../../base/ids.ts";
 import { Prng, type PrngState } from "../../base/prng.ts";
 import { FROM_KEY_END, type LeaseId, putRequest } from "../../member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, WatchMessage, WatchResult } from "../../member/io.ts";
-import type { SimObserver } from "./cluster_sim.ts";
+import type { SimObserver } from "./simulator.ts";
 import type { ExternalActions, TurnTaker } from "./external_actions.ts";
 
 export interface SessionPlan {

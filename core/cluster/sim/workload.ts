@@ -14,7 +14,7 @@ import {
   txnRequest,
 } from "../../member/kv/requests.ts";
 import type { ClientRequest, ClientResponse } from "../../member/io.ts";
-import type { SimObserver } from "./cluster_sim.ts";
+import type { SimObserver } from "./simulator.ts";
 import type { ExternalActions, TurnTaker } from "./external_actions.ts";
 
 export interface WorkloadPlan {

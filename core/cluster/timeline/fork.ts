@@ -7,11 +7,11 @@ import { StateHash } from "../../base/bytes.ts";
 import type { DiskWrite } from "../../base/disk.ts";
 import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
-import type { ClusterSimState } from "../sim/cluster_sim.ts";
+import type { SimulatorState } from "../sim/simulator.ts";
 import type { SlotState } from "../sim/member_slot.ts";
-import { type LinkSettings, linkState } from "../links.ts";
+import { type LinkSettings, linkState } from "../network/links.ts";
 import type { ClusterPlan } from "../plan.ts";
-import type { SiteLayout } from "../sites.ts";
+import type { SiteLayout } from "../sites/sites.ts";
 import { settingsOf, type SimSettings } from "../sim/sim_settings.ts";
 import type { PlannedEvent, SavedEvent } from "../sim/event_queue.ts";
 import { stateToText } from "./saved_runs/state_text.ts";
@@ -57,7 +57,7 @@ export interface LiveMoment {
 }
 
 /** The simulated cluster that continues from `moment`. Equal moments give equal clusters. */
-export function forkOf(moment: LiveMoment): ClusterSimState {
+export function forkOf(moment: LiveMoment): SimulatorState {
   const plan = settingsOf(moment.plan);
   const nowMs = Math.round(moment.atMs);
   const prng = new Prng(forkSeed(plan.seed, nowMs));
@@ -73,7 +73,7 @@ export function forkOf(moment: LiveMoment): ClusterSimState {
   for (const { from, to, frame, deliverAtMs } of moment.frames) {
     happen(deliverAtMs, { kind: "frame", from, to, frame });
   }
-  const state: ClusterSimState = {
+  const state: SimulatorState = {
     queue: { planned, nowMs, nextOrder: planned.length },
     network: {
       prng: prng.fork().state(),
@@ -118,7 +118,7 @@ interface ForkContext {
 function slotOf(
   forked: ForkedMember,
   { plan, nowMs, prng, happen }: ForkContext,
-): ClusterSimState["slots"][number] {
+): SimulatorState["slots"][number] {
   const { info, bootstrap, state, why, member, seed, startId, nextRequestId } = forked;
   const { tickMs } = plan.timing;
   const { files, pendingWrite, tickedAtMs, wiped, disk: { slowMs, full } } = forked;

@@ -13,15 +13,15 @@ import { RealTimeOrder, type RealTimeOrderState } from "../verification/real_tim
 import { ServedOnce } from "../verification/served_once.ts";
 import { type RunViolation, Violation } from "../violation.ts";
 import type { TraceEvent } from "../../member/trace.ts";
-import type { ClusterAction, TimedAction } from "../actions.ts";
+import type { ClusterAction, TimedAction } from "../actions/actions.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { settingsOf } from "../sim/sim_settings.ts";
-import { ClusterSim, type ClusterSimState, type SimObserver, type TraceRecord } from "../sim/cluster_sim.ts";
+import { type SimObserver, Simulator, type SimulatorState, type TraceRecord } from "../sim/simulator.ts";
 import type { Reason } from "../../base/reason.ts";
-import { etcdRefusal } from "../etcd_refusals.ts";
+import { etcdRefusal } from "../actions/etcd_refusals.ts";
 import { REASONS } from "../reasons.ts";
 import type { ClusterEvent, UnnumberedEvent } from "../events.ts";
-import type { ActionNotes } from "../operator_event.ts";
+import type { ActionNotes } from "../actions/operator_event.ts";
 
 /** A run that is searched for an event measures its pace over this long, and may get this many times faster. */
 const PACE_MS = 60_000;
@@ -43,7 +43,7 @@ export interface RunListener extends Pick<SimObserver, "onArrive" | "onResponse"
 }
 
 interface Keyframe {
-  readonly sim: ClusterSimState;
+  readonly sim: SimulatorState;
   readonly invariants: ClusterInvariantsState;
   readonly order?: RealTimeOrderState;
   readonly watches: readonly (readonly [requestId: number, member: MemberId])[];
@@ -58,7 +58,7 @@ export interface RunOrigin {
   /** In order of time. Actions after the current time are done when the run reaches them. */
   readonly actions?: readonly TimedAction[];
   /** The state of a live cluster to continue from; without it, the run begins with its plan. */
-  readonly from?: ClusterSimState | null;
+  readonly from?: SimulatorState | null;
   /** Events before the first one, for a run that continues another. */
   readonly eventsBefore?: number;
   /** A violation that was found by checks outside the members, and that a replay cannot detect. */
@@ -73,7 +73,7 @@ export const EVENT_COUNT_MAX = 20_000;
 
 export class SimRun {
   readonly plan: ClusterPlan;
-  readonly from: ClusterSimState | null;
+  readonly from: SimulatorState | null;
   readonly eventsBefore: number;
   /** Null after the run was changed before the violation. */
   #verdict: RunViolation | null;
@@ -82,7 +82,7 @@ export class SimRun {
   /** Actions done so far. */
   #actionCount: number;
   #keyframes: Keyframe[];
-  #sim: ClusterSim;
+  #sim: Simulator;
   #invariants: ClusterInvariants;
   /** Null when a rule is removed that does not affect responses. */
   #order: RealTimeOrder | null;
@@ -116,11 +116,11 @@ export class SimRun {
       ? [this.#invariants]
       : [this.#invariants, this.#order];
     if (watched?.has("servedOnce")) checkers.push(new ServedOnce());
-    this.#sim = new ClusterSim(settingsOf(this.plan), [...checkers, this.#observer()], state);
+    this.#sim = new Simulator(settingsOf(this.plan), [...checkers, this.#observer()], state);
     this.#keyframes = [at ?? this.#capture()];
   }
 
-  get sim(): ClusterSim {
+  get sim(): Simulator {
     return this.#sim;
   }
 
@@ -439,7 +439,7 @@ export class SimRun {
 
   /** The first events come from the constructor of the simulator, when `#sim` is not set yet. */
   get #simNowMs(): number {
-    return (this.#sim as ClusterSim | undefined)?.nowMs ?? this.#nowMs;
+    return (this.#sim as Simulator | undefined)?.nowMs ?? this.#nowMs;
   }
 
   #reportViolation(error: unknown): void {

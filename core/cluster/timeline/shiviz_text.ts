@@ -2,7 +2,7 @@
 // finds an event in it, then an empty line, then the events with their vector clocks.
 
 import type { ClusterEvent } from "../events.ts";
-import type { Flight } from "../frame.ts";
+import type { Flight } from "../frame/frame.ts";
 
 export interface SpaceTimeEvent {
   readonly host: string;

@@ -2,7 +2,7 @@
 // core/cluster/verification/shrink.ts.
 
 import { smallest } from "../verification/shrink.ts";
-import type { ClusterAction, TimedAction } from "../actions.ts";
+import type { ClusterAction, TimedAction } from "../actions/actions.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { type RunViolation, violationKey } from "../violation.ts";
 import { SimRun } from "./run.ts";

@@ -6,12 +6,12 @@ import { describeState, type LiveOf, mapOf, plain, savedAs, type SavedOf } from 
 import { crc32c } from "../../base/crc32c.ts";
 import type { LogIndex, MemberId, Term } from "../../base/ids.ts";
 import type { Member } from "../../member/member.ts";
-import type { ClusterSim, SimObserver, TraceRecord } from "../sim/cluster_sim.ts";
+import type { SimObserver, Simulator, TraceRecord } from "../sim/simulator.ts";
 import type { SimFrame } from "../sim/frame.ts";
 import { type InvariantName, Violation } from "../violation.ts";
 import type { Reason } from "../../base/reason.ts";
 import { VIOLATION_REASONS } from "./reasons.ts";
-import { NEVER_RAN } from "../empty_disk.ts";
+import { NEVER_RAN } from "../network/empty_disk.ts";
 
 /** A member's state at its last check, since its last start. */
 interface LastCheck {
@@ -157,7 +157,7 @@ export class ClusterInvariants implements SimObserver {
     }
   }
 
-  afterStep(sim: ClusterSim, id: MemberId, { member } = sim.member(id)): void {
+  afterStep(sim: Simulator, id: MemberId, { member } = sim.member(id)): void {
     if (!member) return;
     this.#state.checkCount += 1;
     const touched = this.#touched.size > 0 ? this.#touched.get(id) : undefined;
@@ -181,14 +181,14 @@ export class ClusterInvariants implements SimObserver {
     if (before === null || now.applied !== before.applied) this.#checkState(id, member, now.applied);
   }
 
-  onCrash(_sim: ClusterSim, id: MemberId): void {
+  onCrash(_sim: Simulator, id: MemberId): void {
     this.#state.seen.delete(id);
     this.#state.logs.delete(id);
     this.#touched.delete(id);
   }
 
   /** After a restart, the disk must hold everything that was promised before. */
-  onRestart(sim: ClusterSim, id: MemberId): void {
+  onRestart(sim: Simulator, id: MemberId): void {
     const { member, state, refusal, damaged } = sim.member(id);
     const acknowledged = this.#acknowledgedBy(id);
     if (!member) {

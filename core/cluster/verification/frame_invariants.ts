@@ -1,7 +1,7 @@
 // Feeds the frames of one run to `ViewInvariants`. A restart may lower a member's commit index, so two of its
 // views are compared only if no restart can lie between them.
 
-import type { ClusterFrame } from "../frame.ts";
+import type { ClusterFrame } from "../frame/frame.ts";
 import type { InvariantName } from "../violation.ts";
 import { invariantsFor } from "./broken_rule_invariants.ts";
 import { SHOWN_INVARIANTS, ViewInvariants } from "./view_invariants.ts";

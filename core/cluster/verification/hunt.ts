@@ -5,8 +5,8 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
-import type { OperatorAction, TimedAction } from "../actions.ts";
-import { ClusterSim, type ClusterSimState, type SimObserver } from "../sim/cluster_sim.ts";
+import type { OperatorAction, TimedAction } from "../actions/actions.ts";
+import { type SimObserver, Simulator, type SimulatorState } from "../sim/simulator.ts";
 import { FaultInjector, type FaultInjectorState } from "../sim/fault_injector.ts";
 import { toleratedFailures } from "../../member/raft/quorum.ts";
 import {
@@ -58,7 +58,7 @@ export interface HuntResult {
 
 /** The content of a hunt's keyframe. */
 export interface HuntState {
-  readonly sim: ClusterSimState;
+  readonly sim: SimulatorState;
   readonly turns: ExternalActionsState;
   readonly faults: FaultInjectorState;
   readonly workload: WorkloadState;
@@ -106,7 +106,7 @@ const LOSSY_TIMEOUT_FACTOR = 4;
 /** A run in progress. `runHunt` is the usual way to run one. */
 export class Hunt {
   readonly plan: HuntPlan;
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly turns: ExternalActions;
   readonly faults: FaultInjector;
   readonly workload: Workload;
@@ -133,7 +133,7 @@ export class Hunt {
       plan.sessions.watcherCount > 0,
     );
     this.sessions = new WatchAndLeaseClients(plan.sessions, { seed: seed + 3, listener }, from?.sessions);
-    this.sim = new ClusterSim(plan.cluster, [
+    this.sim = new Simulator(plan.cluster, [
       this.invariants,
       ...(this.order === null ? [] : [this.order]),
       this.sessionChecks,

@@ -6,7 +6,7 @@ import { describeState, type LiveOf, mapOf, plain, type SavedOf } from "../../ba
 import { isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId, Revision } from "../../base/ids.ts";
 import type { ClientRequest, ClientResponse } from "../../member/io.ts";
-import type { SimObserver } from "../sim/cluster_sim.ts";
+import type { SimObserver } from "../sim/simulator.ts";
 import { Violation } from "../violation.ts";
 
 /** A request without a response yet, and the newest revision in any response before it. */

@@ -8,7 +8,7 @@ import { Violation } from "../violation.ts";
 import { rangeRequest } from "../../member/kv/requests.ts";
 import type { Member } from "../../member/member.ts";
 import { type NumberedCommand, numberedCommand } from "../../member/replication/numbered_command.ts";
-import type { ClusterSim, SimObserver } from "../sim/cluster_sim.ts";
+import type { SimObserver, Simulator } from "../sim/simulator.ts";
 import { decodeLogCommand } from "../../member/wire/request_codec.ts";
 
 export class ServedOnce implements SimObserver {
@@ -17,7 +17,7 @@ export class ServedOnce implements SimObserver {
   /** By the entry's data, which members share. */
   readonly #commands = new WeakMap<Uint8Array, NumberedCommand | "other">();
 
-  afterStep(sim: ClusterSim, id: MemberId, { member } = sim.member(id)): void {
+  afterStep(sim: Simulator, id: MemberId, { member } = sim.member(id)): void {
     if (!member || this.#checked.get(id) === member.applied || member.firstIndex > 1) return;
     this.#checked.set(id, member.applied);
     for (const [client, numbers] of this.#asked(member)) this.#check(member, id, client, numbers);

@@ -3,7 +3,7 @@
 // smaller run need not be a part of the larger one: without an action, the random draws change. It is another
 // run that breaks the same invariant.
 
-import type { ClusterAction, OperatorAction, TimedAction } from "../actions.ts";
+import type { ClusterAction, OperatorAction, TimedAction } from "../actions/actions.ts";
 import { violationKey } from "../violation.ts";
 import { runPlan } from "./gallery.ts";
 import type { HuntPlan, HuntResult } from "./hunt.ts";

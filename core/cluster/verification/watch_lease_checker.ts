@@ -7,7 +7,7 @@ import type { LogIndex, MemberId, Revision } from "../../base/ids.ts";
 import type { KvStore } from "../../member/kv/kv_store.ts";
 import type { KvEvent, LeaseId } from "../../member/kv/requests.ts";
 import type { WatchResult } from "../../member/io.ts";
-import type { ClusterSim, SimObserver } from "../sim/cluster_sim.ts";
+import type { SimObserver, Simulator } from "../sim/simulator.ts";
 import type { SessionListener, Watching } from "../sim/watch_lease_clients.ts";
 import { Violation } from "../violation.ts";
 
@@ -39,7 +39,7 @@ const STATE = describeState({
 export type WatchLeaseCheckerState = SavedOf<typeof STATE>;
 
 export class WatchLeaseChecker implements SimObserver, SessionListener {
-  #sim: ClusterSim | null = null;
+  #sim: Simulator | null = null;
   readonly #state: LiveOf<typeof STATE>;
   /** The latest addition to `compactedAt`, cached because the check runs after every event. */
   #lastCompactedAt: Revision | null = null;
@@ -60,11 +60,11 @@ export class WatchLeaseChecker implements SimObserver, SessionListener {
     return this.#state.toldCount;
   }
 
-  attach(sim: ClusterSim): void {
+  attach(sim: Simulator): void {
     this.#sim = sim;
   }
 
-  afterStep(sim: ClusterSim, id: MemberId, { member } = sim.member(id)): void {
+  afterStep(sim: Simulator, id: MemberId, { member } = sim.member(id)): void {
     if (!member || (!this.#hasWatches && this.#state.leases.length === 0)) return;
     const { kv, applied } = member.machine;
     if (this.#hasWatches) this.#learn(kv);
@@ -134,7 +134,7 @@ export class WatchLeaseChecker implements SimObserver, SessionListener {
   }
 
   /** Call this when the cluster has been at rest for longer than any lease lives. */
-  checkAtRest(sim: ClusterSim, watchings: readonly Readonly<Watching>[]): void {
+  checkAtRest(sim: Simulator, watchings: readonly Readonly<Watching>[]): void {
     const leader = sim.member(sim.leader()!).member!.machine;
     for (const watching of watchings) {
       if (watching.next === 0) fail("watchTellsAll", watching, "no stream was ever made");

@@ -5,7 +5,7 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult } from "../../member/io.ts";
 import { saturate, uint64ToId } from "../../member/wire/integers.ts";
-import { type MemberAnswer, type ResultOf, resultOf } from "../answers.ts";
+import { type MemberAnswer, type ResultOf, resultOf } from "../api/answers.ts";
 import type { FlagSpec } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, DEADLINE, EXIT, print, requestFrom } from "./step.ts";

@@ -3,8 +3,8 @@
 import { type MemberId, shortId } from "../../base/ids.ts";
 import type { ClientRequest } from "../../member/io.ts";
 import { idToUint64 } from "../../member/wire/integers.ts";
-import { clusterHeaderOf, type MemberAnswer, type ResultOf } from "../answers.ts";
-import { parseUrls } from "../urls.ts";
+import { clusterHeaderOf, type MemberAnswer, type ResultOf } from "../api/answers.ts";
+import { parseUrls } from "../flags/urls.ts";
 import {
   askEndpoint,
   badArgs,

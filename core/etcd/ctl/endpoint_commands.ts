@@ -5,7 +5,7 @@ import { shortId } from "../../base/ids.ts";
 import { utf8 } from "../../base/bytes.ts";
 import { rangeRequest } from "../../member/kv/requests.ts";
 import { idToUint64 } from "../../member/wire/integers.ts";
-import { headerOf, type MemberAnswer, resultOf } from "../answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "../api/answers.ts";
 import { askEndpoint, bool, type CtlCall, type CtlCommand, int, intFlag, printAs } from "./call.ts";
 import { endpointsOf } from "./cluster_commands.ts";
 import { duration, type GoJson, goJson, humanBytes, unlessEmpty } from "./go_text.ts";

@@ -27,7 +27,7 @@ import {
 import { idToUint64, leaseToWire, uint64ToId } from "../../member/wire/integers.ts";
 import { pathOf } from "../../member/wire/rpc.ts";
 import { encodeRequest } from "../../member/wire/write_codec.ts";
-import type { MemberAnswer } from "../answers.ts";
+import type { MemberAnswer } from "../api/answers.ts";
 import * as read from "./grpc_results.ts";
 
 export interface WireCall<Answer = MemberAnswer> {

@@ -15,7 +15,7 @@ import {
   type SortTarget,
 } from "../../member/kv/requests.ts";
 import { int64ToId, saturate } from "../../member/wire/integers.ts";
-import { headerOf, type MemberAnswer } from "../answers.ts";
+import { headerOf, type MemberAnswer } from "../api/answers.ts";
 import {
   badArgs,
   bool,

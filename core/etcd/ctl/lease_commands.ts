@@ -3,7 +3,7 @@
 import { fromUtf8 } from "../../base/bytes.ts";
 import type { LeaseId } from "../../member/kv/requests.ts";
 import { int64ToId, saturate } from "../../member/wire/integers.ts";
-import { headerOf, type MemberAnswer } from "../answers.ts";
+import { headerOf, type MemberAnswer } from "../api/answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, isSet, printAs, sendRequest } from "./call.ts";
 import { type GoJson, goJson, parseInteger } from "./go_text.ts";
 import { field, headerJson, headerLines, leaseNumber } from "./printing.ts";

@@ -4,7 +4,7 @@ import { isEtcdError } from "../../base/etcd_error.ts";
 import type { KeyValue } from "../../member/kv/requests.ts";
 import type { WatchEvent } from "../../member/kv/stored_events.ts";
 import { AUTO_WATCH_ID } from "../../member/kv/watch_hub.ts";
-import { headerOf, type MemberAnswer, resultOf } from "../answers.ts";
+import { headerOf, type MemberAnswer, resultOf } from "../api/answers.ts";
 import { badArgs, bool, type CtlCall, type CtlCommand, int, intFlag, isSet, printAs } from "./call.ts";
 import { goJson } from "./go_text.ts";
 import { keySpan } from "./kv_commands.ts";

@@ -1,7 +1,7 @@
 // Decides which flags a member remembers, and combines them with those of the command that resumes it.
 
-import { readArguments, readEnvironment } from "../flag_reader.ts";
-import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flag_table.ts";
+import { readArguments, readEnvironment } from "../flags/flag_reader.ts";
+import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flags/flag_table.ts";
 import { URL_FLAGS } from "./shorthand.ts";
 
 /** By name, without the dashes. */

@@ -2,12 +2,12 @@
 // ETCD_HOST means other things in many environments.
 
 import { type Refusal, refusal } from "../../base/refusal.ts";
-import { FlagReader, readArguments, readEnvironment } from "../flag_reader.ts";
-import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flag_table.ts";
-import { isAddress } from "../member_flags.ts";
+import { FlagReader, readArguments, readEnvironment } from "../flags/flag_reader.ts";
+import { MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flags/flag_table.ts";
+import { isAddress } from "../start/member_flags.ts";
 import { isLoopback, isWildcardHost } from "../setup/hosts.ts";
-import { visible } from "../stray_characters.ts";
-import { parseUrl, parseUrls } from "../urls.ts";
+import { visible } from "../flags/stray_characters.ts";
+import { parseUrl, parseUrls } from "../flags/urls.ts";
 
 export const CLIENT_PORT = 2379;
 export const ADDRESS_COUNT_MAX = 16;

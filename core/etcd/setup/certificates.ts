@@ -2,7 +2,7 @@
 // and one certificate for each member and for clients.
 
 import { shellWord } from "../../base/shell_word.ts";
-import { parseUrl } from "../urls.ts";
+import { parseUrl } from "../flags/urls.ts";
 import type { SetupForm, SetupMachine } from "./form.ts";
 import { isLoopback } from "./hosts.ts";
 import { fileNameOf } from "./file_name.ts";

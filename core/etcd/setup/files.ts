@@ -1,7 +1,7 @@
 // Commands, systemd units and DNS records, as text to copy.
 
 import { shellWord } from "../../base/shell_word.ts";
-import { parseUrl } from "../urls.ts";
+import { parseUrl } from "../flags/urls.ts";
 import { type FlagValues, SWITCHES } from "./flags.ts";
 import type { SetupForm } from "./form.ts";
 import { FLOTILLA } from "../../base/command_name.ts";

@@ -1,7 +1,7 @@
 // Derives each member's etcd flags from the setup form. Every tab of the setup page prints this one list.
 
-import { listenUrl, startFlags } from "../member_flags.ts";
-import { parseUrl } from "../urls.ts";
+import { listenUrl, startFlags } from "../start/member_flags.ts";
+import { parseUrl } from "../flags/urls.ts";
 import { certificateFlags } from "./certificates.ts";
 import type { ReviewPart, SetupForm, SetupMachine, Tuning } from "./form.ts";
 import { hostOf, isLoopback } from "./hosts.ts";

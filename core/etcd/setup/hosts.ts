@@ -1,6 +1,6 @@
 // Extracts and classifies the hosts in the setup form's URLs.
 
-import { parseUrl } from "../urls.ts";
+import { parseUrl } from "../flags/urls.ts";
 import type { SetupMachine } from "./form.ts";
 
 /**

@@ -4,8 +4,8 @@
 
 import { shortId } from "../../base/ids.ts";
 import { shellWord } from "../../base/shell_word.ts";
-import { parseCommandLine } from "../flags.ts";
-import { readInitialCluster } from "../initial_cluster.ts";
+import { parseCommandLine } from "../flags/flags.ts";
+import { readInitialCluster } from "../start/initial_cluster.ts";
 import { majorityOf, toleratedFailures } from "../../member/raft/quorum.ts";
 import { certificatesScript, clientCertificateFlags } from "./certificates.ts";
 import { commandText, flagText, programOf, recordsOf, unitText } from "./files.ts";

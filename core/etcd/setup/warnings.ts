@@ -1,10 +1,10 @@
 // Problems in a form that would otherwise appear only when the members start, or later.
 
 import { isNewer } from "../../base/versions.ts";
-import { parseUrl } from "../urls.ts";
+import { parseUrl } from "../flags/urls.ts";
 import { isQuorum, toleratedFailures } from "../../member/raft/quorum.ts";
 import { MACHINE_COUNT_MAX, type SetupForm } from "./form.ts";
-import { isAddress } from "../member_flags.ts";
+import { isAddress } from "../start/member_flags.ts";
 import { hostOf, isLoopback, isWildcardHost } from "./hosts.ts";
 import type { SetupWarning } from "./sentences.ts";
 

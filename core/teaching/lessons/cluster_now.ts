@@ -1,7 +1,7 @@
 // Gives lesson conditions a view of a simulated cluster. Member state is computed lazily, once per event.
 
 import type { MemberId } from "../../base/ids.ts";
-import { siteOf } from "../../cluster/sites.ts";
+import { siteOf } from "../../cluster/sites/sites.ts";
 import type { ClusterNow, MemberNow } from "./course/lesson_events.ts";
 import type { ScriptCluster } from "./script_cluster.ts";
 

@@ -4,7 +4,7 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import { pendingConvergence } from "../../cluster/verification/convergence.ts";
-import { MEMBER_ACTIONS } from "../../cluster/action_rows.ts";
+import { MEMBER_ACTIONS } from "../../cluster/actions/action_rows.ts";
 import { ACTION_USAGES, readActions, readMember } from "./scenario_commands/action_words.ts";
 import { Arguments } from "./scenario_commands/arguments.ts";
 import { ASK_USAGE, runAskCommand } from "./scenario_commands/ask_words.ts";

@@ -3,7 +3,7 @@
 import type { MemberId } from "../../base/ids.ts";
 import type { ClientOperation } from "../../cluster/verification/history.ts";
 import type { ClientRequest } from "../../member/io.ts";
-import type { OperatorAction } from "../../cluster/actions.ts";
+import type { OperatorAction } from "../../cluster/actions/actions.ts";
 import type { SimSettings } from "../../cluster/sim/sim_settings.ts";
 import type { ClusterReader } from "../../cluster/sim/cluster_reader.ts";
 import type { LessonEvent } from "./course/lesson_events.ts";

@@ -1,7 +1,7 @@
 // The operations through which a scenario reads and changes its cluster.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { OperatorAction } from "../../cluster/actions.ts";
+import type { OperatorAction } from "../../cluster/actions/actions.ts";
 import type { ClientRequest, WatchCreate } from "../../member/io.ts";
 import type { ClusterReader } from "../../cluster/sim/cluster_reader.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";

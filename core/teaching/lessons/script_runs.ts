@@ -4,22 +4,22 @@
 import type { MemberId } from "../../base/ids.ts";
 import { ClusterInvariants } from "../../cluster/verification/cluster_invariants.ts";
 import type { ClientRequest, WatchCreate } from "../../member/io.ts";
-import type { OperatorAction } from "../../cluster/actions.ts";
-import { etcdRefusal } from "../../cluster/etcd_refusals.ts";
+import type { OperatorAction } from "../../cluster/actions/actions.ts";
+import { etcdRefusal } from "../../cluster/actions/etcd_refusals.ts";
 import { planOf, type SimSettings } from "../../cluster/sim/sim_settings.ts";
-import { ClusterSim } from "../../cluster/sim/cluster_sim.ts";
+import { Simulator } from "../../cluster/sim/simulator.ts";
 import { type RunEvent, type RunListener, SimRun } from "../../cluster/timeline/run.ts";
 import type { Journal } from "./journal.ts";
 import type { ScriptRun } from "./script_run.ts";
 
 /** Drives a private simulator, without recording. */
 export class DirectRun implements ScriptRun {
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly #journal: Journal;
 
   constructor(plan: SimSettings, journal: Journal) {
     this.#journal = journal;
-    this.sim = new ClusterSim(plan, [journal, new ClusterInvariants()]);
+    this.sim = new Simulator(plan, [journal, new ClusterInvariants()]);
   }
 
   act(action: OperatorAction): string | null {
@@ -82,7 +82,7 @@ export class RecordedRun implements ScriptRun {
     return new RecordedRun(run, reporter);
   }
 
-  get sim(): ClusterSim {
+  get sim(): Simulator {
     return this.#run.sim;
   }
 

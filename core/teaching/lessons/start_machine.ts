@@ -2,7 +2,7 @@
 // has run longest wins.
 
 import type { ClusterId, MemberId } from "../../base/ids.ts";
-import type { MemberConfig } from "../../etcd/flags.ts";
+import type { MemberConfig } from "../../etcd/flags/flags.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 

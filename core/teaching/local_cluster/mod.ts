@@ -2,7 +2,7 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import type { Reason } from "../../base/reason.ts";
-import { linkState } from "../../cluster/links.ts";
+import { linkState } from "../../cluster/network/links.ts";
 import type { LocalStatus } from "../../cluster/local_status.ts";
 import { countVoters, hasMajority, startWay, type Voter } from "../../etcd/diagnosis/majority.ts";
 import { SAY } from "../../etcd/diagnosis/sentences.ts";

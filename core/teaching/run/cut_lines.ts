@@ -1,7 +1,7 @@
 // The shortest way to say which links are cut. The page cuts a partition link by link.
 
 import type { MemberId } from "../../base/ids.ts";
-import { isCut, type LinkCut, linkState } from "../../cluster/links.ts";
+import { isCut, type LinkCut, linkState } from "../../cluster/network/links.ts";
 
 /** @param members their short names, which the cuts use as IDs. */
 export function cutLines(

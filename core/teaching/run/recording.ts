@@ -1,7 +1,7 @@
 // What a visitor did to a cluster, live or simulated.
 
 import type { MemberId } from "../../base/ids.ts";
-import type { TimedAction } from "../../cluster/actions.ts";
+import type { TimedAction } from "../../cluster/actions/actions.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import { type RunEvent, type RunOrigin, SimRun } from "../../cluster/timeline/run.ts";
 

@@ -4,13 +4,13 @@
 import { abbreviate } from "../../base/abbreviate.ts";
 import type { MemberId } from "../../base/ids.ts";
 import type { Language } from "../../base/language.ts";
-import { MEMBER_ACTIONS } from "../../cluster/action_rows.ts";
-import type { ClusterAction, TimedAction } from "../../cluster/actions.ts";
+import { MEMBER_ACTIONS } from "../../cluster/actions/action_rows.ts";
+import type { ClusterAction, TimedAction } from "../../cluster/actions/actions.ts";
 import { nameAt } from "../../cluster/identity.ts";
-import { type LinkAction, linksAfter } from "../../cluster/link_changes.ts";
-import { type LinkCut, qualityOf } from "../../cluster/links.ts";
-import { operatorEvent } from "../../cluster/operator_event.ts";
-import { ClusterSim } from "../../cluster/sim/cluster_sim.ts";
+import { type LinkAction, linksAfter } from "../../cluster/actions/link_changes.ts";
+import { type LinkCut, qualityOf } from "../../cluster/network/links.ts";
+import { operatorEvent } from "../../cluster/actions/operator_event.ts";
+import { Simulator } from "../../cluster/sim/simulator.ts";
 import { settingsOf } from "../../cluster/sim/sim_settings.ts";
 import { membershipChangeOf } from "../../member/clients/request_kinds.ts";
 import { shortName } from "../lessons/mod.ts";
@@ -43,7 +43,7 @@ class ScenarioExport {
   readonly #recording: Recording;
   readonly #words: typeof EXPORT_WORDS.en;
   /** The cluster at the beginning of the recording. */
-  readonly #start: ClusterSim;
+  readonly #start: Simulator;
   readonly #names = new Map<MemberId, string>();
   readonly #draft: ScenarioDraft;
   readonly #omissions = new Set<string>();
@@ -59,7 +59,7 @@ class ScenarioExport {
     const { plan, from, elections } = recording;
     this.#recording = recording;
     this.#words = EXPORT_WORDS[language];
-    const start = this.#start = new ClusterSim(settingsOf(plan), [], from ?? undefined);
+    const start = this.#start = new Simulator(settingsOf(plan), [], from ?? undefined);
     for (const id of start.ids) this.#names.set(id, start.member(id).info.name);
     const winner = start.leader();
     this.#elections = [

@@ -2,16 +2,16 @@
 // actions bring a new cluster to the same members, keys and faults, though not to the same log.
 
 import { isEtcdError } from "../../base/etcd_error.ts";
-import type { ClusterAction } from "../../cluster/actions.ts";
-import type { ClusterSim } from "../../cluster/sim/cluster_sim.ts";
-import { ONE_SITE, roundTripMs, siteOf } from "../../cluster/sites.ts";
+import type { ClusterAction } from "../../cluster/actions/actions.ts";
+import type { Simulator } from "../../cluster/sim/simulator.ts";
+import { ONE_SITE, roundTripMs, siteOf } from "../../cluster/sites/sites.ts";
 import type { ClientRequest } from "../../member/io.ts";
 import { FROM_KEY_END, putRequest, rangeRequest } from "../../member/kv/requests.ts";
 
 const KEY_COUNT_MAX = 50;
 
 export function actionsLeadingTo(
-  sim: ClusterSim,
+  sim: Simulator,
 ): { readonly actions: readonly ClusterAction[]; readonly omittedKeyCount: number } {
   const newest = sim.views().toSorted((a, b) => b.applied - a.applied)[0];
   if (newest === undefined || newest.members.length === 0) {
@@ -55,7 +55,7 @@ export function actionsLeadingTo(
 }
 
 function layoutChangesOf(
-  { plan: { layout: planned = ONE_SITE }, network: { layout = ONE_SITE } }: ClusterSim,
+  { plan: { layout: planned = ONE_SITE }, network: { layout = ONE_SITE } }: Simulator,
 ): readonly ClusterAction[] {
   return [
     ...layout.sites.flatMap(({ name: site, members }) =>
@@ -69,7 +69,7 @@ function layoutChangesOf(
   ];
 }
 
-function faultsOf(sim: ClusterSim): readonly ClusterAction[] {
+function faultsOf(sim: Simulator): readonly ClusterAction[] {
   const ofMembers = sim.ids.flatMap((member): ClusterAction[] => {
     const { state, wiped } = sim.member(member), disk = sim.diskFault(member);
     const kinds = [

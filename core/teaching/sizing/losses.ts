@@ -1,6 +1,6 @@
 // What a placement can lose, and what each loss does to writes. Learners never count towards a quorum.
 
-import { placedMembers, type Placement, sitePairs, voterCountOf } from "../../cluster/placement.ts";
+import { placedMembers, type Placement, sitePairs, voterCountOf } from "../../cluster/sites/placement.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 
 /** Everything in a loss fails at the same moment. Sites are given by index. */

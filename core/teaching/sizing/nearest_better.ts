@@ -1,7 +1,12 @@
 // The closest placement that survives more.
 
 import { MEMBER_COUNT_MAX } from "../../cluster/identity.ts";
-import { defaultRoundTripMs, type Placement, placementOf, siteLetter } from "../../cluster/placement.ts";
+import {
+  defaultRoundTripMs,
+  type Placement,
+  placementOf,
+  siteLetter,
+} from "../../cluster/sites/placement.ts";
 import { majorityOf } from "../../member/raft/quorum.ts";
 import { votersLeft } from "./losses.ts";
 

@@ -3,8 +3,8 @@
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { defaultMemberName } from "#core/cluster/identity.ts";
-import { placedMembers, type Placement } from "#core/cluster/placement.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import type { ClientRow } from "./model/client_view.ts";
 import type { Description } from "./model/description.ts";
 import { timeoutFlags, timeoutsOf } from "./timeouts.ts";

@@ -1,7 +1,7 @@
 // Raft's timeouts for a placement. etcd's tuning guide asks for a heartbeat interval near the longest round
 // trip between members, and an election timeout of at least ten round trips.
 
-import type { Placement } from "../../cluster/placement.ts";
+import type { Placement } from "../../cluster/sites/placement.ts";
 
 export interface Timeouts {
   readonly heartbeatMs: number;

@@ -1,6 +1,6 @@
 // The fault tolerance table of a placement: one row for each loss. docs/sizing.md defines the columns.
 
-import { memberCountOf, type Placement, sitePairs, voterCountOf } from "../../cluster/placement.ts";
+import { memberCountOf, type Placement, sitePairs, voterCountOf } from "../../cluster/sites/placement.ts";
 import {
   commitLatencyMs,
   furtherFailuresTolerated,

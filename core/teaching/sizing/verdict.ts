@@ -1,7 +1,7 @@
 // The fault tolerance table in words: a verdict, one thing worth knowing, and how to reach a better
 // placement.
 
-import { type Placement, voterCountOf } from "../../cluster/placement.ts";
+import { type Placement, voterCountOf } from "../../cluster/sites/placement.ts";
 import { type Loss, quorumOf } from "./losses.ts";
 import type { BetterPlacement } from "./nearest_better.ts";
 import type { ToleranceStrings } from "./tolerance_en.ts";

@@ -4,7 +4,7 @@ import type { MemberId, Term } from "../../base/ids.ts";
 import type { MemberView } from "../../member/view/view.ts";
 import type { Message } from "../../member/raft/message.ts";
 import { isQuorum } from "../../member/raft/quorum.ts";
-import type { SimMemberState } from "../../cluster/sim/cluster_sim.ts";
+import type { SimMemberState } from "../../cluster/sim/simulator.ts";
 import type { SimRun } from "../../cluster/timeline/run.ts";
 import { hasEntry, type VoterLog } from "./logs.ts";
 import type { LogPosition } from "../../member/raft/log_position.ts";

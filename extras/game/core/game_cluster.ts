@@ -5,7 +5,7 @@ import { InvariantViolation } from "#core/base/assert.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import type { PlannedEvent, SimEvent } from "#core/cluster/sim/event_queue.ts";
 import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
@@ -49,7 +49,7 @@ const SLOW_LINK_MS = 220;
 const KEY = utf8("x");
 
 export class GameCluster {
-  readonly #sim: ClusterSim;
+  readonly #sim: Simulator;
   readonly #incidentRecorder = new IncidentRecorder((id) => this.#seatOf(id));
   readonly #ids: readonly MemberId[] = [];
   /** The rule overrides for the event that is being handled. */
@@ -70,7 +70,7 @@ export class GameCluster {
     const rules = new Proxy(own, {
       get: (_, name: keyof RaftRules) => this.#ruleOverrides[name] ?? own[name],
     });
-    this.#sim = new ClusterSim(
+    this.#sim = new Simulator(
       { ...settingsOf(PLAN), rulesOf: () => rules },
       this.#incidentRecorder.observers,
     );

@@ -8,7 +8,7 @@ import { ClusterInvariants } from "#core/cluster/verification/cluster_invariants
 import { ClientHistory, type ClientOperation } from "#core/cluster/verification/history.ts";
 import { findLostWrites } from "#core/cluster/verification/lost_writes.ts";
 import { RealTimeOrder } from "#core/cluster/verification/real_time_order.ts";
-import type { ClusterSim, SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import type { SimObserver, Simulator } from "#core/cluster/sim/simulator.ts";
 import { type InvariantName, Violation } from "#core/cluster/violation.ts";
 import type { ClientResponse } from "#core/member/io.ts";
 import type { Seat } from "./scene.ts";
@@ -69,9 +69,9 @@ export class IncidentRecorder {
     const checks = new ClusterInvariants(undefined, new Set<InvariantName>(INVARIANTS));
     this.observers = [this.#recorder(), {
       onTrace: (record) => checks.onTrace(record),
-      afterStep: (sim, id) => this.#check(() => checks.afterStep(sim as ClusterSim, id)),
-      onCrash: (sim, id) => checks.onCrash(sim as ClusterSim, id),
-      onRestart: (sim, id) => checks.onRestart(sim as ClusterSim, id),
+      afterStep: (sim, id) => this.#check(() => checks.afterStep(sim as Simulator, id)),
+      onCrash: (sim, id) => checks.onCrash(sim as Simulator, id),
+      onRestart: (sim, id) => checks.onRestart(sim as Simulator, id),
     }];
   }
 
@@ -79,7 +79,7 @@ export class IncidentRecorder {
    * Returns the incidents since the last call.
    * @param id the member that handled the last event.
    */
-  drain(sim: ClusterSim, id: MemberId): readonly Incident[] {
+  drain(sim: Simulator, id: MemberId): readonly Incident[] {
     for (const requestId of this.#answered.splice(0)) this.#noteResponse(sim, requestId);
     this.#findLoss(sim, id);
     return this.#incidents.splice(0);
@@ -121,7 +121,7 @@ export class IncidentRecorder {
     };
   }
 
-  #noteResponse(sim: ClusterSim, requestId: number): void {
+  #noteResponse(sim: Simulator, requestId: number): void {
     const operation = this.#history.operation(requestId)!;
     const { request, member } = operation;
     const response = operation.response as ClientResponse;
@@ -152,7 +152,7 @@ export class IncidentRecorder {
   }
 
   /** An acknowledged write is lost once a leader has applied its index and the store lacks the write. */
-  #findLoss(sim: ClusterSim, id: MemberId): void {
+  #findLoss(sim: Simulator, id: MemberId): void {
     const { member } = sim.member(id);
     if (!this.#isBroken || !member?.leads) return;
     const lost = this.#confirmed.find(({ operation, index }) =>

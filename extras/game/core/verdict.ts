@@ -1,7 +1,7 @@
 // Explains a game's outcome: which wrong answers caused its violation, and through which events.
 
 import { smallest } from "#core/cluster/verification/shrink.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import type { SafetyViolation } from "./incident_recorder.ts";
 import { type Game, type GameEvent, type PlayerAnswer, replay } from "./game.ts";
 import { gradeAnswer, questionId } from "./question.ts";

@@ -1,7 +1,7 @@
 // Presents a parsed log to the stage as a read-only cluster that can be inspected at any point in time.
 
 import type { PlayedLog } from "../core/logs/played_log.ts";
-import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame/frame.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { ShownCluster } from "#web/watch/player/shown_cluster.ts";
 import { Failure } from "#core/base/reason.ts";

@@ -12,7 +12,7 @@ import { readCases } from "../content/cases.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { isSshLogin } from "../core/command_kinds.ts";
 import { browserTest } from "#tests/support/browser.ts";
-import { violationsOf } from "#tests/web/drawer_steps.ts";
+import { violationsOf } from "#tests/support/watch_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
 import { assertShown, expect } from "#tests/support/shown.ts";
 

@@ -10,7 +10,7 @@ import { canHaveOwnMounts } from "../tools/small_disks.ts";
 import { standInsOf } from "../tools/stand_ins.ts";
 import { releaseTests } from "#tests/support/etcd_releases.ts";
 import { MemberProcess } from "#workers/tools/local_members/member_process.ts";
-import { newer, newerEtcdTest } from "#tests/tcp/newer_etcd.ts";
+import { newer, newerEtcdTest } from "#tests/support/newer_etcd.ts";
 import { LINUX, toolTest } from "#tests/support/tools.ts";
 import { drillsEnded, playHere } from "./incident_way.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";

@@ -12,7 +12,7 @@ import { DrillTerminal, pageWith, WORDS } from "./drill_terminal.ts";
 import { RealDrill } from "./real_drill.ts";
 import { againWithOwnMounts, canHaveOwnMounts, hasOwnMounts } from "./small_disks.ts";
 import { type StandIn, standInsOf } from "./stand_ins.ts";
-import { onSignal } from "#workers/deno/signals.ts";
+import { onSignal } from "#workers/deno/process/signals.ts";
 import {
   type ArgumentsOf,
   defineCommand,
@@ -24,7 +24,7 @@ import {
 import type { Language } from "#core/base/language.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { denoArguments } from "#workers/command/deno_arguments.js";
-import { MIB, readLimited } from "#workers/deno/read_limited.ts";
+import { MIB, readLimited } from "#workers/deno/process/read_limited.ts";
 
 const INCIDENT = defineCommand({
   name: `${FLOTILLA} incident`,

@@ -18,7 +18,7 @@ import {
   type WatchResponse,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { idToUint64, uint64ToId } from "#core/member/wire/integers.ts";
-import { ApiClient } from "#workers/deno/admin/api_client.ts";
+import { ApiClient } from "#workers/deno/client/api_client.ts";
 import { pause } from "./real_time.ts";
 
 const CONNECT_EVERY_MS = 250;

@@ -2,7 +2,7 @@
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { parseCommandLine } from "#core/etcd/flags.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { fillingKey, fillingValue } from "../core/filling.ts";
 import type { RealMachine } from "./real_machine.ts";
 import { pause } from "./real_time.ts";

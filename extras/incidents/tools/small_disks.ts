@@ -1,7 +1,7 @@
 // Disks that can really fill up: a small tmpfs for each machine. Without root that takes a user namespace, so
 // the drill starts itself again in one. No process outside sees these mounts, and they end with the drill.
 
-import { onSignal } from "#workers/deno/signals.ts";
+import { onSignal } from "#workers/deno/process/signals.ts";
 
 /** etcd reserves two files of 64 MB for its log. */
 const DISK_SIZE = "256m";

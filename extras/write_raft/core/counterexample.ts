@@ -1,8 +1,8 @@
 // Builds the verdicts for incorrect code. A counterexample holds the failing run, the call that caused the
 // violation, and the name of the mistake if it is a common one.
 
-import type { TimedAction } from "#core/cluster/actions.ts";
-import { namedMessage } from "#core/cluster/named_message.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
+import { namedMessage } from "#core/cluster/frame/named_message.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { InvariantName, RunViolation } from "#core/cluster/violation.ts";
 import { type RunFile, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";

@@ -5,7 +5,7 @@
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { pendingConvergence } from "#core/cluster/verification/convergence.ts";
-import type { TimedAction } from "#core/cluster/actions.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { InvariantName, RunViolation } from "#core/cluster/violation.ts";

@@ -2,7 +2,7 @@
 // either back to back or after later commands.
 
 import { Prng } from "#core/base/prng.ts";
-import type { ClusterAction, TimedAction } from "#core/cluster/actions.ts";
+import type { ClusterAction, TimedAction } from "#core/cluster/actions/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { putRequest } from "#core/member/kv/requests.ts";

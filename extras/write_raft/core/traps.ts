@@ -2,7 +2,7 @@
 // task write-raft-traps`, and are stored as a plan and its actions, without code.
 
 import type { BrokenRuleKey } from "#core/cluster/broken_rules.ts";
-import type { TimedAction } from "#core/cluster/actions.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";

@@ -13,9 +13,9 @@ import { codeQuery } from "../web/code_link.ts";
 import { CODE } from "#workers/browser/record_store.ts";
 import { reloadWhenStored } from "#tests/support/reload.ts";
 import { browserTest } from "#tests/support/browser.ts";
-import { violationsOf } from "#tests/web/drawer_steps.ts";
+import { violationsOf } from "#tests/support/watch_steps.ts";
 import { layoutFaults } from "#tests/support/text_boxes.ts";
-import { turnOnAllControls } from "#tests/web/drawer_steps.ts";
+import { turnOnAllControls } from "#tests/support/watch_steps.ts";
 import { assertShown, expect } from "#tests/support/shown.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -4,7 +4,7 @@
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import { expect } from "#tests/support/shown.ts";
-import { openPlayground } from "#tests/web/drawer_steps.ts";
+import { openPlayground } from "#tests/support/watch_steps.ts";
 import { accountOf } from "#tests/support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -6,7 +6,7 @@ import type { WholeCode } from "#core/cluster/student_code.ts";
 import { wholePlan } from "../core/whole_algorithm/check_whole.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
 
@@ -29,13 +29,13 @@ export class OwnCluster implements StageOwner {
   startOver({ size, profile, seed }: ClusterPlan): void {
     // The code is the whole algorithm, so there is nothing to choose in the built-in one.
     const plan = { ...wholePlan(this.#code, { size, seed }), profile };
-    const cluster = new SimCluster((listener) => new SimRun({ plan }, listener));
+    const cluster = new SimulatedCluster((listener) => new SimRun({ plan }, listener));
     this.#stage.open(cluster, this);
     cluster.resumeClock();
   }
 
   carry(run: SimRun, parent: Cluster): Cluster {
     const before = parent.archive.filter(({ atMs }) => atMs <= run.nowMs);
-    return new SimCluster((listener) => run.branch(listener), before, parent.frame.members);
+    return new SimulatedCluster((listener) => run.branch(listener), before, parent.frame.members);
   }
 }

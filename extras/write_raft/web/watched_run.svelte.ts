@@ -3,7 +3,7 @@
 // breaks.
 
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { isAlgorithm } from "#core/cluster/student_code.ts";
 import { referenceCodeFor } from "../core/host/decisions.ts";
 import type { DecidingCall } from "../core/verdict.ts";

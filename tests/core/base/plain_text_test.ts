@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { csvField } from "#core/base/plain_text.ts";
 import { Prng } from "#core/base/prng.ts";
-import { Log } from "#workers/deno/log.ts";
+import { Log } from "#workers/deno/process/log.ts";
 import { hostileText } from "#tests/support/hostile_text.ts";
 
 const random = new Prng(1);

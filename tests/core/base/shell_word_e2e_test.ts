@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
 import { bytesOfWord, splitWords } from "#core/etcd/ctl/words.ts";
-import { equivalentCommand } from "#core/cluster/action_rows.ts";
+import { equivalentCommand } from "#core/cluster/actions/action_rows.ts";
 import { Prng } from "#core/base/prng.ts";
 import { hostileText } from "#tests/support/hostile_text.ts";
 import { has } from "#tests/support/programs.ts";

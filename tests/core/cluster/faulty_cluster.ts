@@ -5,15 +5,15 @@ import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { Prng } from "#core/base/prng.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { clientUrlsOf } from "#core/cluster/identity.ts";
 import { nextMember } from "#core/cluster/member_list.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import type { ClientResponse, MemberInfo } from "#core/member/io.ts";
-import { ClusterSim, type ClusterSimState } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator, type SimulatorState } from "#core/cluster/sim/simulator.ts";
 import { settingsOf } from "#core/cluster/sim/sim_settings.ts";
-import type { SimAction } from "#core/cluster/actions.ts";
+import type { SimAction } from "#core/cluster/actions/actions.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { placesIn, SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 
@@ -21,7 +21,7 @@ const CLOCK = { virtualOriginMs: 0, realOriginMs: 0, scale: 1, paused: false, pa
 
 export class FaultyCluster {
   readonly plan: ClusterPlan;
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly #prng: Prng;
   readonly #picture: SimPicture;
   /** Members that were added and have not started. */
@@ -31,11 +31,11 @@ export class FaultyCluster {
   commitEvents: ClusterEvent[] = [];
   onAnswer: (response: ClientResponse) => void = () => {};
 
-  constructor(plan: ClusterPlan, from?: { readonly state: ClusterSimState; readonly frame: ClusterFrame }) {
+  constructor(plan: ClusterPlan, from?: { readonly state: SimulatorState; readonly frame: ClusterFrame }) {
     this.plan = plan;
     this.#prng = new Prng(plan.seed + 1);
     this.#picture = new SimPicture(from?.frame.members);
-    this.sim = new ClusterSim(settingsOf(plan), [{
+    this.sim = new Simulator(settingsOf(plan), [{
       onResponse: (_requestId, response) => this.#onResponse(response),
       onFactEvent: () => {},
       onTrace: ({ event, ...at }) => {
@@ -53,7 +53,7 @@ export class FaultyCluster {
     // This stub has only the parts of a run that are needed to build a frame. A real SimRun would check
     // Raft's invariants after every step, which is slow.
     const copy = () => {
-      const sim = new ClusterSim(settingsOf(this.plan), [], this.sim.capture());
+      const sim = new Simulator(settingsOf(this.plan), [], this.sim.capture());
       return { sim, act: (action: SimAction) => sim.act(action) };
     };
     const run = { plan: this.plan, sim: this.sim, nowMs: this.sim.nowMs, events: [], violation: null, copy };

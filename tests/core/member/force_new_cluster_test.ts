@@ -7,7 +7,7 @@ import { drawHuntPlan } from "#core/cluster/verification/hunt.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/mod.ts";
 import { forceNewCluster } from "#core/member/membership/force_new_cluster.ts";
 import type { ClientResponse, MemberInfo } from "#core/member/io.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import { WalWriter } from "#core/member/wal/wal_writer.ts";
 import { ManualMember } from "./manual_member.ts";
@@ -16,7 +16,7 @@ const KEY_COUNT = 30;
 const SEGMENT_BYTES_MAX = 1 << 20;
 
 /** Three members and a learner that have written some keys. */
-function lostCluster(snapshotCount: number): { sim: ClusterSim; learner: MemberId } {
+function lostCluster(snapshotCount: number): { sim: Simulator; learner: MemberId } {
   const responses = new Map<number, ClientResponse>();
   const plan = {
     ...drawHuntPlan(3).cluster,
@@ -25,7 +25,7 @@ function lostCluster(snapshotCount: number): { sim: ClusterSim; learner: MemberI
     snapshotCount,
     link: { delayMsMin: 1, delayMsMax: 5, lossPerMille: 0, duplicatePerMille: 0 },
   };
-  const sim = new ClusterSim(plan, [{ onResponse: (id, response) => void responses.set(id, response) }]);
+  const sim = new Simulator(plan, [{ onResponse: (id, response) => void responses.set(id, response) }]);
   assert(sim.runUntil(() => sim.leader() !== null, 5_000));
   const leader = sim.leader()!;
   sim.runFor(1_000);

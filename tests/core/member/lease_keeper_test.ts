@@ -8,7 +8,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
-import { ClusterSim, type SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import { type SimObserver, Simulator } from "#core/cluster/sim/simulator.ts";
 import { LeaseKeeper } from "#core/member/clients/lease_keeper.ts";
 import type { Lease } from "#core/member/kv/lease_store.ts";
 import { StateMachine } from "#core/member/replication/state_machine.ts";
@@ -21,11 +21,11 @@ const ELECTION_MS = TIMING.tickMs * TIMING.electionTicks;
 const LEASE = "00000000000000aa";
 
 class Cluster implements SimObserver {
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly #answers = new Map<number, ClientResponse>();
 
   constructor(size: number, seed = 3) {
-    this.sim = new ClusterSim({
+    this.sim = new Simulator({
       seed,
       size,
       timing: TIMING,

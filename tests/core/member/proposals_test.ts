@@ -8,14 +8,14 @@ import type { ClientResponse } from "#core/member/io.ts";
 import { ETCD_RULES, TEACHING_TIMING } from "#core/member/options.ts";
 import { BufferedProposals } from "#core/member/replication/buffered_proposals.ts";
 import { message } from "#core/member/raft/mod.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { A, B, C } from "./manual_member.ts";
 
 const KEY = utf8("x");
 
 class World {
   readonly answers = new Map<number, ClientResponse>();
-  readonly sim = new ClusterSim({
+  readonly sim = new Simulator({
     seed: 7,
     size: 3,
     timing: TEACHING_TIMING,

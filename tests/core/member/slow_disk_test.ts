@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 
 const SEED_COUNT = 20;
 /** The timing and the rules are those of an etcd 3.4 without flags. */
@@ -56,7 +56,7 @@ Deno.test("a leader that is blocked in a sync runs no timers, so it does not not
   assert.deepEqual([true, false].map(leadsAfterSilence), [true, false]);
 });
 
-function isLed(sim: ClusterSim): boolean {
+function isLed(sim: Simulator): boolean {
   const leader = sim.leader();
   return leader !== null && sim.ids.every((id) => sim.member(id).member?.leader === leader);
 }
@@ -65,8 +65,8 @@ function clusterWithDisk({ seed, size, syncMs }: {
   readonly seed: number;
   readonly size: number;
   readonly syncMs: number;
-}): ClusterSim {
-  return new ClusterSim({
+}): Simulator {
+  return new Simulator({
     seed,
     size,
     timing: ETCD_TIMING,

@@ -5,7 +5,7 @@ import { EventEmitter } from "node:events";
 import type net from "node:net";
 import assert from "node:assert/strict";
 import { concatBytes, fromHex, fromUtf8, utf8 } from "#core/base/bytes.ts";
-import { ETCD_METHODS } from "#core/etcd/services.ts";
+import { ETCD_METHODS } from "#core/etcd/api/services.ts";
 import { parseJsonExactly } from "#core/member/wire/json_numbers.ts";
 import { Auth, Cluster, KV, Lease, Maintenance, Watch } from "#core/member/wire/gen/rpc_pb.ts";
 import { frameOf, timeoutMs } from "#workers/deno/grpc/grpc_wire.ts";
@@ -14,7 +14,7 @@ import { FLAG, frame, numberFrame, PREFACE, settingsFrame, TYPE } from "#workers
 import { HpackDecoder, hpackEncode } from "#workers/deno/http2/hpack.ts";
 import { huffmanDecode } from "#workers/deno/http2/huffman.ts";
 import { ServerConnection } from "#workers/deno/http2/server_connection.ts";
-import { JsonValueSplitter } from "#workers/deno/client/json_values.ts";
+import { JsonValueSplitter } from "#workers/deno/api/json_values.ts";
 import { mutateBytes, type Mutator } from "../mutate_bytes.ts";
 import { mutateProto } from "../mutate_proto.ts";
 import { mutateJson } from "../mutate_text.ts";

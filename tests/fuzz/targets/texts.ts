@@ -4,12 +4,12 @@ import assert from "node:assert/strict";
 import { parse } from "acorn";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { splitWords } from "#core/etcd/ctl/words.ts";
-import { parseCommandLine, parseConfigValues } from "#core/etcd/flags.ts";
-import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
+import { parseCommandLine, parseConfigValues } from "#core/etcd/flags/flags.ts";
+import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
 import { parseScenario } from "#core/teaching/lessons/parse.ts";
 import { ScenarioError } from "#core/teaching/lessons/scenario_error.ts";
-import { isPlacement } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { isPlacement } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import {
   type SavedState,

@@ -8,7 +8,7 @@ import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder
 import type { SimEvent } from "#core/cluster/sim/event_queue.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { start } from "#web/app/start.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 
 interface Scene {
   /** Where the page starts to watch. */
@@ -80,7 +80,7 @@ globalThis.setTimeout = ((act: () => void, ms = 0) => timers.push({ atMs: nowMs 
 globalThis.clearTimeout = (id) => void (timers[Number(id) - 1] = { atMs: Infinity, act: () => {} });
 globalThis.setInterval = (() => 0) as unknown as typeof setInterval;
 
-const cluster = SimCluster.of(run);
+const cluster = SimulatedCluster.of(run);
 // At a speed of its own, the page would draw the last moments of a scene after its clock has stopped.
 cluster.speed = () => {};
 // Not awaited here: the texts of a language import this module's file, and would wait for its end.

@@ -5,8 +5,8 @@ import { type ChildProcess, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { rmSync } from "node:fs";
 import type { MemberId } from "#core/base/ids.ts";
-import { equivalentCommand } from "#core/cluster/action_rows.ts";
-import { parsePlacement } from "#core/cluster/placement_text.ts";
+import { equivalentCommand } from "#core/cluster/actions/action_rows.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cluster.ts";
 
 export const FOUNDERS = [1, 2, 3];

@@ -1,7 +1,7 @@
 // Judges the text of an account by what the clients were told, what the disks hold at the end, and the members'
 // states, as drawn and as replayed from their inputs. It reads no trace event and no code of the account.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { entryLabel } from "#core/member/view/entry_labels.ts";
 import { recover } from "#core/member/wal/wal_reader.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";

@@ -3,9 +3,9 @@
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import { accountOf } from "#web/watch/account/feed.ts";

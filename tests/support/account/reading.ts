@@ -2,8 +2,8 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { Account } from "#core/cluster/account/account.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { situationOf } from "#core/cluster/situation.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { situationOf } from "#core/cluster/frame/situation.ts";
 import { accountEn } from "#web/watch/account/en.ts";
 import { partsOf } from "#web/watch/account/words.ts";
 import { en } from "#web/text/en.ts";

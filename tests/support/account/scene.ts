@@ -1,6 +1,6 @@
 // The evidence by which the oracle judges one line of an account.
 
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { ReadLine } from "./reading.ts";
 

@@ -8,9 +8,9 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, MemberInfo, WatchCreate } from "#core/member/io.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { Journal, ScriptRun, Wait } from "#core/teaching/lessons/mod.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import type { ClusterReader, MemberReader } from "#core/cluster/sim/cluster_reader.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 

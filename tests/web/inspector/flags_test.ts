@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
-import { parseCommandLine } from "#core/etcd/flags.ts";
-import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { inspectorOf } from "../../support/page_parts.ts";
-import { openPlayground } from "../drawer_steps.ts";
+import { openPlayground } from "../../support/watch_steps.ts";
 
 async function startOf(page: Page, name: string) {
   await page.locator(`[data-member=${name}]`).click();

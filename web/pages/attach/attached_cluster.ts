@@ -1,8 +1,8 @@
 // Adapts an attached cluster to the stage. Actions work only through `cluster start` or `cluster view`.
 
 import { Failure } from "#core/base/reason.ts";
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { ShownCluster } from "#web/watch/player/shown_cluster.ts";
 import type { LocalControl } from "./local_control.svelte.ts";

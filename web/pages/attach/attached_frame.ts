@@ -3,8 +3,8 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, HostedMember, MemberReport } from "#core/cluster/frame.ts";
-import { unknownView } from "#core/cluster/unknown_view.ts";
+import type { ClusterFrame, HostedMember, MemberReport } from "#core/cluster/frame/frame.ts";
+import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { AttachStrings } from "./en.ts";
 import type { AttachedNode } from "./attached_nodes.ts";

@@ -3,8 +3,8 @@
 
 import { Failure, verbatim } from "#core/base/reason.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import {
   isMembershipChange,
   LINK_ACTIONS,

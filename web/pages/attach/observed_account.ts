@@ -3,10 +3,10 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { type Account, AccountBuilder } from "#core/cluster/account/account.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import { isCut, type LinkCut, sidesAmong } from "#core/cluster/links.ts";
-import { operatorEvent } from "#core/cluster/operator_event.ts";
+import { isCut, type LinkCut, sidesAmong } from "#core/cluster/network/links.ts";
+import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { EventEntry, ObservedEvent } from "./observed_events.ts";
 

@@ -2,7 +2,7 @@
 // members that fell silent, members that were added or removed. Times are milliseconds since the epoch, by
 // the page's own clock.
 
-import type { LinkCut } from "#core/cluster/links.ts";
+import type { LinkCut } from "#core/cluster/network/links.ts";
 import type { AttachedNode, Leadership } from "./attached_nodes.ts";
 import type { HexId } from "./responses.ts";
 

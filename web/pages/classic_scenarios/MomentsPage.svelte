@@ -1,10 +1,10 @@
 <script module lang="ts">
 import type { LoadedPage } from "#web/app/router.svelte.ts";
 import { hashOf, type Place } from "#web/app/router.ts";
-import { momentQuery } from "./open_moment.ts";
+import { classicScenarioQuery } from "./open_moment.ts";
 
 export async function load({ path: [slug] }: Place): Promise<Partial<LoadedPage>> {
-  const query = slug === undefined ? null : await momentQuery(slug);
+  const query = slug === undefined ? null : await classicScenarioQuery(slug);
   if (query === null) return { props: { unknown: slug } };
   // The Back button must lead to the cards, not stage the moment again.
   return { props: { isOpening: true }, enter: (scope) => scope.replace(hashOf("run", query)) };

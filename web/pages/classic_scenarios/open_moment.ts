@@ -9,7 +9,7 @@ import { runQuery } from "#workers/share/run_link.ts";
  * The query behind `#/run?` for this moment, including its name; null when there is no such moment.
  * @throws BuildError when the core no longer plays the moment as it was written.
  */
-export async function momentQuery(slug: string): Promise<URLSearchParams | null> {
+export async function classicScenarioQuery(slug: string): Promise<URLSearchParams | null> {
   const moment = MOMENTS.find((known) => known.slug === slug);
   if (moment === undefined) return null;
   const run = scriptedRun(moment);

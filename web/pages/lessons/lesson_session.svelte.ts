@@ -19,10 +19,10 @@ import {
 import { questionFromWords } from "#core/teaching/what_if/named_question.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { Member } from "#core/member/member.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
-import { placementIn } from "#core/cluster/site_commands.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
+import { placementIn } from "#core/cluster/sites/site_commands.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";

@@ -13,7 +13,7 @@ import {
 import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { type RunListener, type RunOrigin, SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import type { Lane, StageOwner } from "#web/watch/player/runs.svelte.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
@@ -29,7 +29,7 @@ export class LessonStage {
   readonly #settings: StageSettings;
   #handle: StageHandle | null = null;
   #runner: ScenarioRunner;
-  #cluster: SimCluster | null = null;
+  #cluster: SimulatedCluster | null = null;
   /** The run that the next cluster repeats; null for a cluster that starts from its plan. */
   #repeated: RunOrigin | null = null;
   /** Virtual time at which the experiment of this step began, for a cluster that existed before. */
@@ -49,7 +49,7 @@ export class LessonStage {
   }
 
   /** The newest cluster; null before a command has created one. */
-  get cluster(): SimCluster | null {
+  get cluster(): SimulatedCluster | null {
     return this.#cluster;
   }
 
@@ -136,7 +136,7 @@ export class LessonStage {
       carry: (plan, journal) => {
         const reporter = new RunReporter(journal, () => run);
         let run!: SimRun;
-        this.#cluster = new SimCluster((listener) =>
+        this.#cluster = new SimulatedCluster((listener) =>
           run = new SimRun(
             this.#repeated ?? { plan: planOf(plan) },
             combineListeners(listener, flushAfterRestart(reporter)),

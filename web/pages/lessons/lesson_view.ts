@@ -1,6 +1,6 @@
 // The state that a lesson shows: plain data, created anew after each change.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type {
   Goal,
   LessonPhase,

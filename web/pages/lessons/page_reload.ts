@@ -1,6 +1,6 @@
 // The step in which the reader reloads the page, and the visitor's own cluster comes back from its disks.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 
 /**

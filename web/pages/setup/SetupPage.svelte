@@ -9,7 +9,7 @@ const setup = new Setup();
 // URL.
 import { tick, untrack } from "svelte";
 import { setupSentence } from "#core/etcd/setup/mod.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { ESSAY_PATH, plainPath } from "../../addresses/plain.ts";
 import { hashOf } from "#web/app/router.ts";
 import { reportPageAction } from "#web/app/page_actions.ts";

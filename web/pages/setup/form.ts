@@ -1,8 +1,8 @@
 // The form as it is filled in: by a tutorial, by hand, or from a link. Pure functions; `planSetup` derives
 // the results.
 
-import { isPlacement, placementOf, type Site, siteLetter } from "#core/cluster/placement.ts";
-import { parsePlacement } from "#core/cluster/placement_text.ts";
+import { isPlacement, placementOf, type Site, siteLetter } from "#core/cluster/sites/placement.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import {
   MACHINE_COUNT_MAX,
   type SetupForm,

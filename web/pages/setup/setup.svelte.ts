@@ -1,7 +1,7 @@
 // The setup page's state: the form, and everything derived from it.
 
 import { createContext } from "svelte";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import {
   planSetup,
   REVIEW_PARTS,

@@ -1,7 +1,7 @@
 // The way back to Sizing: the description that the visitor came with, and what the form says now.
 
-import { type Site, voterCountOf } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement } from "#core/cluster/placement_text.ts";
+import { type Site, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 import type { SetupForm } from "#core/etcd/setup/mod.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { sitesOf } from "./form.ts";

@@ -8,13 +8,13 @@ import {
   type Site,
   SITE_COUNT_MAX,
   siteLetter,
-} from "#core/cluster/placement.ts";
+} from "#core/cluster/sites/placement.ts";
 import {
   printPlacement,
   readRoundTrips,
   statedRoundTripMs,
   type StatedRoundTrips,
-} from "#core/cluster/placement_text.ts";
+} from "#core/cluster/sites/placement_text.ts";
 import {
   FIELD_NAMES,
   type Fields,

@@ -1,7 +1,7 @@
 // The address of Set up for a description: its machines, the flags that the answers advise, and the
 // description itself, for the way back.
 
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { advisedWorkload } from "#core/teaching/sizing/model/advice.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import { tuningOf } from "#core/teaching/sizing/model/workload.ts";

@@ -2,7 +2,7 @@
 // it.
 
 import { createContext } from "svelte";
-import { printPlacement, type StatedRoundTrips } from "#core/cluster/placement_text.ts";
+import { printPlacement, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import type { Part } from "#core/teaching/sizing/answers/summary.ts";
 import { describe, type Fields, usualCluster, withSites } from "#core/teaching/sizing/model/description.ts";
 import { isAssumed, roundTripsMeant } from "#core/teaching/sizing/model/round_trips.ts";

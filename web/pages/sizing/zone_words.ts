@@ -1,6 +1,6 @@
 // Where the sites are zones of one region, the pages call them zones, as the lesson on sizing does.
 
-import { DISTANCES_MS, siteLetter } from "#core/cluster/placement.ts";
+import { DISTANCES_MS, siteLetter } from "#core/cluster/sites/placement.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 
 /** Sites with names of their own stay sites, so no text of the visitor's is ever reworded. */

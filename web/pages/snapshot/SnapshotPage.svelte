@@ -20,7 +20,7 @@ import RestorePanel from "./RestorePanel.svelte";
 import SummaryPanel from "./SummaryPanel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import FileDrop from "../../kit/FileDrop.svelte";
-import { leaderOf } from "#core/cluster/reading.ts";
+import { leaderOf } from "#core/cluster/frame/reading.ts";
 
 const page = getPage();
 const session = getSession();

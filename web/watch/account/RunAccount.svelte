@@ -1,6 +1,6 @@
 <script lang="ts">
 // The account of the run on the stage.
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { untrack } from "svelte";
 import { getSession } from "../session.svelte.ts";
 import AccountList from "./AccountList.svelte";

@@ -2,7 +2,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { Heading } from "#core/cluster/account/lines.ts";
-import { isActionVerb } from "#core/cluster/action_rows.ts";
+import { isActionVerb } from "#core/cluster/actions/action_rows.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { accountEn } from "./en.ts";
 import type { AccountWords, Names } from "./words.ts";

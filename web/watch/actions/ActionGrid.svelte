@@ -1,6 +1,6 @@
 <script lang="ts">
 // The actions for the selected member as buttons. A disabled button shows its reason below.
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { memberActions } from "./member_actions.ts";

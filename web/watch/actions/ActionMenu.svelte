@@ -2,7 +2,7 @@
 // The actions for a member or a link, each with the matching command for a real cluster. On a phone the same
 // list is a sheet at the bottom. A disabled action keeps its place, with its reason under it.
 import { tick } from "svelte";
-import { drawnRole, memberByName } from "#core/cluster/reading.ts";
+import { drawnRole, memberByName } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
@@ -15,7 +15,7 @@ import Kbd from "#web/kit/Kbd.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 import Lazy from "#web/kit/Lazy.svelte";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { choiceRows, suitsStory } from "./watch_menus.ts";
 import { startLogRepair, startPartitionStory } from "../story/start.ts";
 

@@ -2,7 +2,7 @@
 // Sets the cluster's size, one to nine members. Another size needs a new cluster, so the step asks before it
 // discards the disks. The number opens the menu that places members in sites; with sites, it is the only
 // control.
-import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
+import { bySite, ONE_SITE } from "#core/cluster/sites/sites.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";

@@ -3,15 +3,15 @@
 // carry it out. `member_actions.ts` has those on one member. Menus, keys, the palette and the member's panel
 // are made from these rows. A row that is not possible now keeps its place and shows its reason.
 
-import { ACTION_ROWS, isActionVerb } from "#core/cluster/action_rows.ts";
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { type LinkQuality, linkState, settingsOf } from "#core/cluster/links.ts";
+import { ACTION_ROWS, isActionVerb } from "#core/cluster/actions/action_rows.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { type LinkQuality, linkState, settingsOf } from "#core/cluster/network/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { IconName } from "#web/kit/icons.ts";
 import { cutsOf, PARTITION_SIZE_MIN, type PartitionName, PARTITIONS } from "./partitions.ts";
-import { faultBetween, leaderOf, workingLeader } from "#core/cluster/reading.ts";
+import { faultBetween, leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
 
 export interface ActionRow {
   /** Rows with the same slot are one button, which keeps the focus when Crash becomes Restart. */

@@ -3,14 +3,14 @@
 // (WCAG 2.1.4).
 
 import { isChord, shortcutKey } from "#web/kit/shortcuts.ts";
-import { leaderOf, memberByName } from "#core/cluster/reading.ts";
+import { leaderOf, memberByName } from "#core/cluster/frame/reading.ts";
 import type { DrawerName } from "../drawers/drawers.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import type { Session } from "../session.svelte.ts";
 import { pressTimeKey } from "../player/time_keys.ts";
 import { type ActionRow, clusterActions, groupActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { nextSpeed } from "../player/time_track.ts";
 
 /** Keys that auto-repeat: those that step through time or change the speed. */

@@ -1,12 +1,12 @@
-// The actions on one member, in the order of its menu. `core/cluster/action_rows.ts` has the part of each
+// The actions on one member, in the order of its menu. `core/cluster/actions/action_rows.ts` has the part of each
 // that the console and scenarios use too.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { ACTION_ROWS, SLOW_DISK_MS, SLOW_NETWORK_MS } from "#core/cluster/action_rows.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { linkState } from "#core/cluster/links.ts";
+import { ACTION_ROWS, SLOW_DISK_MS, SLOW_NETWORK_MS } from "#core/cluster/actions/action_rows.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { linkState } from "#core/cluster/network/links.ts";
 import { TIMING } from "#core/cluster/plan.ts";
-import { isVoter, leaderOf } from "#core/cluster/reading.ts";
+import { isVoter, leaderOf } from "#core/cluster/frame/reading.ts";
 import type { LABELS_EN } from "#core/cluster/sentences/actions_en.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { IconName } from "#web/kit/icons.ts";

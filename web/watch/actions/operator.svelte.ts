@@ -2,14 +2,14 @@
 // class, so that an action is reported, refused and undone in the same way wherever it comes from.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { MemberAction } from "#core/cluster/action_rows.ts";
-import { type ClusterCommand, type FrameFate, isHarmless } from "#core/cluster/actions.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { MemberAction } from "#core/cluster/actions/action_rows.ts";
+import { type ClusterCommand, type FrameFate, isHarmless } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { FirstDisks } from "#workers/browser/cluster.ts";
 import type { ActionRow } from "./action_table.ts";
 import type { KeyClient } from "../clients/key_client.svelte.ts";
-import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/reading.ts";
+import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/frame/reading.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "../player/runs.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";

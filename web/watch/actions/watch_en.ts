@@ -1,6 +1,6 @@
 // The texts of the playground's buttons and headline in English.
 
-import type { TwoLeaders } from "#core/cluster/situation.ts";
+import type { TwoLeaders } from "#core/cluster/frame/situation.ts";
 import { list, Word } from "../headline/situation_en.ts";
 
 const side = (names: readonly string[]) => names.length > 3 ? `${Word(names.length)} members` : list(names);

@@ -1,8 +1,8 @@
 // The choices behind the arrows of the playground's buttons.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { quorumIn } from "#core/cluster/quorum.ts";
-import { drawnRole } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { quorumIn } from "#core/cluster/frame/quorum.ts";
+import { drawnRole } from "#core/cluster/frame/reading.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { ActionRow } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";

@@ -9,7 +9,7 @@ import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import { type KeyAnswer, NotSent } from "#workers/browser/cluster.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 

@@ -2,8 +2,8 @@
 // address. The proxy has the addresses of all members, keeps using one of them, and switches to the next when
 // that one stops.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { isUp } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { isUp } from "#core/cluster/frame/reading.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 

@@ -3,7 +3,7 @@
 
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import { CANCELLED } from "#core/member/trace.ts";
 

@@ -1,14 +1,14 @@
 // Installs `window.flotilla` on the page; console_api.ts describes its functions.
 
-import { MEMBER_ACTIONS } from "#core/cluster/action_rows.ts";
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import { HEALTHY_LINK } from "#core/cluster/links.ts";
+import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import { HEALTHY_LINK } from "#core/cluster/network/links.ts";
 import { changedPlan } from "#core/cluster/plan.ts";
-import { profileFor, siteCommands, type SiteVerb } from "#core/cluster/site_commands.ts";
-import { bySite, ONE_SITE, placedPlan } from "#core/cluster/sites.ts";
+import { profileFor, siteCommands, type SiteVerb } from "#core/cluster/sites/site_commands.ts";
+import { bySite, ONE_SITE, placedPlan } from "#core/cluster/sites/sites.ts";
 import type { FlotillaConsole, MemberFunctions } from "./console_api.ts";
 import { linkCommands } from "../actions/action_table.ts";
-import { demandMember, drawnRole, leaderOf, memberNameOf } from "#core/cluster/reading.ts";
+import { demandMember, drawnRole, leaderOf, memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { Session } from "../session.svelte.ts";
 import { Failure } from "#core/base/reason.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
@@ -111,7 +111,7 @@ function actionsOf(session: Session): Actions {
 }
 
 async function planFor({ newest: frame }: Session, sites: string, rtt = "") {
-  const { parsePlacement } = await import("#core/cluster/placement_text.ts");
+  const { parsePlacement } = await import("#core/cluster/sites/placement_text.ts");
   const parsed = parsePlacement(sites, rtt);
   if (!parsed.ok) throw new Failure(parsed.error);
   return { ...placedPlan(parsed.placement), profile: profileFor(parsed.placement, frame.plan.profile) };

@@ -3,11 +3,11 @@
 
 import type { NamedQuestion } from "#core/teaching/what_if/named_question.ts";
 import type { ConsoleAnswer } from "../what_if/questions.svelte.ts";
-import type { DelayAction, MemberAction } from "#core/cluster/action_rows.ts";
+import type { DelayAction, MemberAction } from "#core/cluster/actions/action_rows.ts";
 import type { KeyAnswer } from "#workers/browser/cluster.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
-import type { LinkQuality } from "#core/cluster/links.ts";
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { LinkQuality } from "#core/cluster/network/links.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 
 /** A member as the console shows it. */
 export interface ConsoleMember {
@@ -30,7 +30,7 @@ export interface ConsoleMember {
   readonly hash: string;
 }
 
-/** One function for each action on a member; `core/cluster/action_rows.ts` describes them. */
+/** One function for each action on a member; `core/cluster/actions/action_rows.ts` describes them. */
 export type MemberFunctions =
   & { readonly [K in MemberAction]: (name: string) => Promise<void> }
   & { readonly [K in DelayAction]: (name: string, delayMs: number) => Promise<void> };

@@ -1,4 +1,4 @@
-import { MEMBER_ACTIONS } from "#core/cluster/action_rows.ts";
+import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
 
 /** What `flotilla.help()` prints. The manual's reference includes it. */
 export const CONSOLE_HELP = `Flotilla: a Raft cluster in this tab.

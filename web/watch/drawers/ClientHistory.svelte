@@ -3,7 +3,7 @@
 // produces the history.
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { abbreviate } from "#core/base/abbreviate.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { valueOf as wholeValueOf } from "#core/teaching/puzzles/own_history.ts";
 import { historyPicture, labelsOver } from "./history_lanes.ts";
 import { getSession } from "../session.svelte.ts";

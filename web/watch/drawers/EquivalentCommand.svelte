@@ -2,7 +2,7 @@
 // The last action as the command for a real cluster, and a suggestion for the next one.
 import { getSession } from "../session.svelte.ts";
 import { clientAddressOf, type Terminal } from "./terminal/terminal.svelte.ts";
-import { equivalentCommand, withoutRemark } from "#core/cluster/action_rows.ts";
+import { equivalentCommand, withoutRemark } from "#core/cluster/actions/action_rows.ts";
 import { suggestedCommands } from "./terminal/suggested_commands.ts";
 import type { PanelStrings } from "#web/text/panels_en.ts";
 import CommandText from "#web/kit/CommandText.svelte";

@@ -2,9 +2,9 @@
 // All events, newest first, each as a sentence. They can be filtered by kind and by member.
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import { equivalentCommand } from "#core/cluster/action_rows.ts";
+import { equivalentCommand } from "#core/cluster/actions/action_rows.ts";
 import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -2,7 +2,7 @@
 // Charts six metrics of the last minute. If the previous cluster had a different size, its curves are drawn
 // faintly for comparison.
 import { latest, type Meters, type Series, winsOf } from "./meters.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { getSession } from "../session.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";

@@ -2,7 +2,7 @@
 // page.
 
 import type { Cluster } from "#workers/browser/cluster.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { hasCurves, measure, type Meters } from "./meters.ts";
 import { ClientRequests } from "../clients/client_requests.svelte.ts";
 import { Recorder } from "./recorder.ts";

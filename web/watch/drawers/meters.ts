@@ -3,7 +3,7 @@
 
 import type { ClientRequestRecord } from "./history_lanes.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 
 export interface LeaderSample {
   readonly atMs: number;

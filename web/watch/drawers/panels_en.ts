@@ -2,7 +2,7 @@
 
 import { entriesText, labelFrom } from "../stage/flights_en.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { OperationOutcome } from "#core/cluster/verification/history.ts";
 import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import { plural } from "../headline/situation_en.ts";

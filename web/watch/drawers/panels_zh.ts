@@ -2,7 +2,7 @@
 
 import { entriesText, labelFrom } from "../stage/flights_en.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { drawersPanelsEn } from "./panels_en.ts";
 
 const shorts: Readonly<Partial<Record<MessageKind, (flight: Flight) => string>>> = {

@@ -2,8 +2,8 @@
 // starts with the page, because a drawer that is opened after a crash has to show the crash.
 
 import type { LeaderSample } from "./meters.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
-import { leaderOf } from "#core/cluster/reading.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
+import { leaderOf } from "#core/cluster/frame/reading.ts";
 
 const FLIGHTS_MAX = 24_000;
 

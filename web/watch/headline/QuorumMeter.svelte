@@ -2,9 +2,9 @@
 // Shows the quorum as one dot per voter, followed by a sentence. A divider separates partitions, and a
 // capsule encloses each site.
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { quorumFact } from "#core/cluster/situation.ts";
-import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
-import { isUp, isVoter, splitLeaders } from "#core/cluster/reading.ts";
+import { quorumFact } from "#core/cluster/frame/situation.ts";
+import { bySite, ONE_SITE } from "#core/cluster/sites/sites.ts";
+import { isUp, isVoter, splitLeaders } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import RichText from "#web/kit/RichText.svelte";

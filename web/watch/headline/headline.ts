@@ -1,10 +1,10 @@
 // The headline: the state of a cluster, which changes only when its situation does.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { sidesOf, situationOf, twoLeadersOf } from "#core/cluster/situation.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { sidesOf, situationOf, twoLeadersOf } from "#core/cluster/frame/situation.ts";
 import type { Strings } from "#web/text/en.ts";
 import { type Rich, splitAfterSentence } from "#web/text/rich.ts";
-import { workingLeader } from "#core/cluster/reading.ts";
+import { workingLeader } from "#core/cluster/frame/reading.ts";
 
 /** @param hidesQuorum a lesson is asking which side has the quorum. */
 export function headlineOf(

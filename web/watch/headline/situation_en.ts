@@ -2,8 +2,8 @@
 // events have theirs in `core/cluster/sentences`.
 
 import { byKind } from "#core/base/by_kind.ts";
-import type { QuorumLoss } from "#core/cluster/quorum.ts";
-import type { QuorumFact, Situation } from "#core/cluster/situation.ts";
+import type { QuorumLoss } from "#core/cluster/frame/quorum.ts";
+import type { QuorumFact, Situation } from "#core/cluster/frame/situation.ts";
 import { bold, type Rich, termChip } from "#web/text/rich.ts";
 
 const ONES = ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];

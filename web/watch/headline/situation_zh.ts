@@ -1,8 +1,8 @@
 // 集群当前情形的中文，与 `situation_en.ts` 一一对应。事件的句子在 `core/cluster/sentences` 里。
 
 import { byKind } from "#core/base/by_kind.ts";
-import type { QuorumLoss } from "#core/cluster/quorum.ts";
-import type { QuorumFact, Situation } from "#core/cluster/situation.ts";
+import type { QuorumLoss } from "#core/cluster/frame/quorum.ts";
+import type { QuorumFact, Situation } from "#core/cluster/frame/situation.ts";
 import { bold, PHRASE_BREAK as B, type Rich, termChip } from "#web/text/rich.ts";
 
 export const list = (names: readonly string[]) => names.join("、");

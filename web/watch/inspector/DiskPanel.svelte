@@ -2,7 +2,7 @@
 // The member's disk: files to scale, records as cells, the bytes of one record and their meaning. The disk of
 // a stopped member is shown in the same way: it is all that is left of the member.
 import type { DiskImage } from "#core/base/disk.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { fieldsOf, hexRows, newestRecord, pictureOf, type RecordCell } from "./disk_picture.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";

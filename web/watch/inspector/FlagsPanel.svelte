@@ -1,6 +1,6 @@
 <script lang="ts">
 // The flags that this member runs with, and the commands that start the same member on a real machine.
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { getSession } from "../session.svelte.ts";
 import { flagsOfMember, isEtcdClock, startCommand } from "./start_command.ts";
 import { panelStrings } from "#web/text/panels.ts";

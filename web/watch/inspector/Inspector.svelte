@@ -1,6 +1,6 @@
 <script lang="ts">
 // The panel with the selected member's details. It is docked beside the stage so that both are visible.
-import { discOf, drawnRole, leaderProblem } from "#core/cluster/reading.ts";
+import { discOf, drawnRole, leaderProblem } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";

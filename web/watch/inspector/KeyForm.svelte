@@ -2,7 +2,7 @@
 // A small client: put, get and delete through the leader or any member, with the answer or a plain error.
 import { byKind } from "#core/base/by_kind.ts";
 import { PROXY } from "../clients/proxy.svelte.ts";
-import { isUp } from "#core/cluster/reading.ts";
+import { isUp } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { bytesOfKeyText } from "#core/base/printed_key.ts";

@@ -2,9 +2,9 @@
 // The keys of one member: their revisions, the answer that a read would get, leases and watches; and a small
 // client.
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { KeyWatch } from "./key_watch.svelte.ts";
-import { isUp, workingLeader } from "#core/cluster/reading.ts";
+import { isUp, workingLeader } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { keyText } from "#core/base/printed_key.ts";
 import { panelStrings } from "#web/text/panels.ts";

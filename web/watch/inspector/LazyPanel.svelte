@@ -1,7 +1,7 @@
 <script lang="ts">
 // A tab of the inspector that is loaded when it is first opened.
 import type { Component } from "svelte";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import EarlyText from "#web/kit/EarlyText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Lazy from "#web/kit/Lazy.svelte";

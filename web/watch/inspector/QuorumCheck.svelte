@@ -1,8 +1,8 @@
 <script lang="ts">
 // The members that a leader counts for its quorum check: itself, and the peers that answered within an
 // election timeout. With fewer than a quorum it steps down.
-import type { HostedMember } from "#core/cluster/frame.ts";
-import { timingOf } from "#core/cluster/reading.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import { timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 

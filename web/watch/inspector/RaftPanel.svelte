@@ -1,9 +1,9 @@
 <script lang="ts">
 // A member's Raft state, in two parts: the part on its disk, which survives a crash, and the part in memory,
 // which does not.
-import type { HostedMember } from "#core/cluster/frame.ts";
-import { linkState } from "#core/cluster/links.ts";
-import { memberNameOf, timingOf } from "#core/cluster/reading.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import { linkState } from "#core/cluster/network/links.ts";
+import { memberNameOf, timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import QuorumCheck from "./QuorumCheck.svelte";
 import { getPage } from "#web/app/page.svelte.ts";

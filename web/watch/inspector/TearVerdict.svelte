@@ -1,6 +1,6 @@
 <script lang="ts">
 // The meaning of a damaged record, and how a restart would handle it.
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import type { RecordCell, SegmentPicture } from "./disk_picture.ts";
 import { getSession } from "../session.svelte.ts";
 import type { PanelStrings } from "#web/text/panels_en.ts";

@@ -4,7 +4,7 @@
 import { arcPath, round } from "#web/kit/geometry/angles.ts";
 import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { COUNTDOWN_SECONDS } from "./first_run.svelte.ts";
-import { memberByName } from "#core/cluster/reading.ts";
+import { memberByName } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import FirstRunWords from "./FirstRunWords.svelte";
 import Kbd from "#web/kit/Kbd.svelte";

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The time bar of a first visit: only the events and the speed.
-import { timingOf } from "#core/cluster/reading.ts";
+import { timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import EventTrack from "../player/EventTrack.svelte";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The headline and text of the first visit: before the crash, while there is no leader, and after the next
 // election.
-import { connectivity, workingLeader } from "#core/cluster/reading.ts";
+import { connectivity, workingLeader } from "#core/cluster/frame/reading.ts";
 import { hashOf } from "#web/app/router.ts";
 import { getSession } from "../session.svelte.ts";
 import type { Rich } from "#web/text/rich.ts";
@@ -9,7 +9,7 @@ import NextSteps from "./NextSteps.svelte";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { startPartitionStory } from "../story/start.ts";
-import { situationOf } from "#core/cluster/situation.ts";
+import { situationOf } from "#core/cluster/frame/situation.ts";
 
 const page = getPage();
 const session = getSession();

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A return visit starts with this report: what every member read from its own disk.
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import RichText from "#web/kit/RichText.svelte";

@@ -1,8 +1,8 @@
 // The first visit: one line of text and one button. If the visitor does nothing, the page performs the crash
 // itself after twenty seconds. After any input, it leaves the crash to the visitor.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { leaderOf, workingLeader } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { remember } from "#web/app/settings.svelte.ts";
 
 /** Real seconds without input after which the page performs the crash itself. */

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Below 800 px: the headline, the stage, its buttons and the account. A bar of tabs swaps the lower half.
-import { timingOf, workingLeader } from "#core/cluster/reading.ts";
+import { timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";

@@ -2,7 +2,7 @@
 // Shows when each member appended, persisted, committed and applied one entry. The entry's copies and
 // messages are highlighted elsewhere on the page.
 import { type FollowedEntry, journeysOf, type Station, STATIONS } from "./followed_entry.ts";
-import { isVoter } from "#core/cluster/reading.ts";
+import { isVoter } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";

@@ -16,7 +16,7 @@ import {
 import { round } from "#web/kit/geometry/angles.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { LogCell as LogCellView } from "#core/member/view/view.ts";
-import { discOf, entryLabel, isUp, isVoter, leaderOf, splitLeaders } from "#core/cluster/reading.ts";
+import { discOf, entryLabel, isUp, isVoter, leaderOf, splitLeaders } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";

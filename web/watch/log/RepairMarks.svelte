@@ -2,7 +2,7 @@
 // A log repair in one row: the cells that the current step compares, and the leader's next index for a
 // follower that lags or differs.
 import type { MemberId } from "#core/base/ids.ts";
-import { leaderOf } from "#core/cluster/reading.ts";
+import { leaderOf } from "#core/cluster/frame/reading.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { firstConflict } from "./log_window.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The log of a member that reports no entries: a bar up to the index that it has applied, and dots for what
 // it does not report. A member that does not answer has dots only.
-import type { MemberReport } from "#core/cluster/frame.ts";
+import type { MemberReport } from "#core/cluster/frame/frame.ts";
 import { wordWidth } from "./log_window.ts";
 
 interface Props {

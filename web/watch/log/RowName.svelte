@@ -1,6 +1,6 @@
 <script lang="ts">
 // The beginning of a member's row: its disc, name and role, so that the row can be read by itself.
-import type { Disc } from "#core/cluster/reading.ts";
+import type { Disc } from "#core/cluster/frame/reading.ts";
 import { fitLabel } from "./log_window.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";

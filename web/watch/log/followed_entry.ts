@@ -3,7 +3,7 @@
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 
 /** The term distinguishes the entry from another one that had the same index. */
 export interface FollowedEntry {

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The bar below the stage: playback controls, the event track and sharing.
-import { timingOf } from "#core/cluster/reading.ts";
+import { timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import EventTrack from "./EventTrack.svelte";
 import LanePicker from "./LanePicker.svelte";

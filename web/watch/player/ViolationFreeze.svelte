@@ -3,7 +3,7 @@
 // events that led to it. A run of the gallery adds its own explanation; a gallery run in which no rule breaks
 // ends after a set time.
 import { getSession } from "../session.svelte.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { eventName } from "./event_name.ts";
 import { isSignificant, markOf } from "./time_events.ts";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -3,10 +3,10 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { isCut, linkState } from "#core/cluster/links.ts";
-import { answersTo, quorumIn } from "#core/cluster/quorum.ts";
-import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/reading.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { isCut, linkState } from "#core/cluster/network/links.ts";
+import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
+import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
 /** Real milliseconds for a whole wait. While a leader is cut off, the visitor gets time to write to it. */

@@ -2,7 +2,7 @@
 
 import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { describeIn, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
 

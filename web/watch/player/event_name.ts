@@ -1,5 +1,5 @@
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { describeIn } from "#core/cluster/sentences/event_describer.ts";
 import type { Strings } from "#web/text/en.ts";
 

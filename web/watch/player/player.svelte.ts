@@ -5,12 +5,12 @@
 import type { DiskImage } from "#core/base/disk.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import { type ClusterCommand, type FrameFate, needsSimulator } from "#core/cluster/actions.ts";
+import { type ClusterCommand, type FrameFate, needsSimulator } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
-import type { Press } from "#core/cluster/operator_event.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
+import type { Press } from "#core/cluster/actions/operator_event.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
-import { timingOf } from "#core/cluster/reading.ts";
+import { timingOf } from "#core/cluster/frame/reading.ts";
 import { type AskedRequest, AutoPace, calmScale } from "./auto_pace.ts";
 import { Playhead } from "./playhead.svelte.ts";
 import { frameOf, type Lane, laneAt, rootOf, Runs } from "./runs.svelte.ts";

@@ -1,6 +1,6 @@
 // The player's position while it is in the past, with a clock of its own and the frame that belongs there.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { LeadingClock, RUN_SCALE_MAX } from "#workers/browser/virtual_clock.ts";
 
 export interface PlayheadHost {

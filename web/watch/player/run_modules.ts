@@ -3,6 +3,6 @@
 
 export { SimRun } from "#core/cluster/timeline/run.ts";
 export { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-export { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+export { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 export { readRunQuery } from "#workers/share/run_link.ts";
 export { inheritedEvents } from "#workers/browser/simulated/sim_events.ts";

@@ -4,7 +4,7 @@ import type { ShownInvariant } from "#core/cluster/verification/view_invariants.
 import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { type ClusterEvent, lastNumberAt } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describer.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
 import type { Lane } from "./runs.svelte.ts";

@@ -2,7 +2,7 @@
 // stage, and another may be shown beside it.
 
 import type { SimRun } from "#core/cluster/timeline/run.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
 import { abortable } from "#web/kit/abortable.ts";
@@ -99,7 +99,7 @@ export class Runs {
     const parent = laneAt(this.lane, atMs);
     const { scale } = this.lane.cluster.frame.clock;
     // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
-    const [run, { SimCluster, inheritedEvents }] = await abortable(
+    const [run, { SimulatedCluster, inheritedEvents }] = await abortable(
       abortable(
         Promise.all([parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
         this.#generation.signal,
@@ -112,7 +112,7 @@ export class Runs {
     const startMs = run.nowMs;
     const before = inheritedEvents(run, parent.cluster, Math.max(atMs, startMs));
     const cluster = parent.stageOwner?.carry(run, parent.cluster) ??
-      new SimCluster((listener) => run.branch(listener), before, members);
+      new SimulatedCluster((listener) => run.branch(listener), before, members);
     cluster.speed(scale);
     if (pauses) cluster.pauseClock();
     this.#enter(this.#add(cluster, { stageOwner: parent.stageOwner, parent, branchedAtMs: atMs, startMs }));
@@ -121,10 +121,10 @@ export class Runs {
   /** Opens a scripted continuation of the current moment as a branch, ready to play. */
   async openFuture(run: SimRun, { members, clock: { scale } }: ClusterFrame): Promise<void> {
     const parent = laneAt(this.lane, run.nowMs);
-    const { SimCluster, inheritedEvents } = await abortable(import("./run_modules.ts"), this.signal);
+    const { SimulatedCluster, inheritedEvents } = await abortable(import("./run_modules.ts"), this.signal);
     this.lane.cluster.pauseClock();
     const before = inheritedEvents(run, parent.cluster, run.nowMs);
-    const cluster = new SimCluster((listener) => run.copy(listener), before, members);
+    const cluster = new SimulatedCluster((listener) => run.copy(listener), before, members);
     cluster.speed(scale);
     this.#enter(this.#add(cluster, { parent, branchedAtMs: run.nowMs, startMs: run.nowMs }));
   }

@@ -1,7 +1,7 @@
 // The second of two runs that are compared: it is shown at the same moment as the run on the stage.
 
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { ShownCluster } from "./shown_cluster.ts";
 import type { Player } from "./player.svelte.ts";
 import { frameOf, type Lane } from "./runs.svelte.ts";

@@ -1,7 +1,7 @@
 // Base class for read-only clusters. The stage draws their frames, and every action is rejected.
 
-import type { TimedAction } from "#core/cluster/actions.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { Failure } from "#core/base/reason.ts";

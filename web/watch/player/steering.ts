@@ -1,7 +1,7 @@
 // The command that holds, drops, repeats or delivers one message.
 
-import type { ClusterCommand, FrameFate } from "#core/cluster/actions.ts";
-import type { ClusterFrame, Flight } from "#core/cluster/frame.ts";
+import type { ClusterCommand, FrameFate } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 

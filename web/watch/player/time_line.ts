@@ -3,9 +3,9 @@
 
 import type { MemberId, Term } from "#core/base/ids.ts";
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/link_changes.ts";
-import { HEALTHY_LINK, linkState } from "#core/cluster/links.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { type ClusterLinks, isLinkAction, linksAfter } from "#core/cluster/actions/link_changes.ts";
+import { HEALTHY_LINK, linkState } from "#core/cluster/network/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import type { ConfState } from "#core/member/raft/types.ts";
 import { type Lane, rootOf } from "./runs.svelte.ts";

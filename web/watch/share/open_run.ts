@@ -8,7 +8,7 @@ import {
   type RunFile,
   type RunReading,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 import type { Session } from "../session.svelte.ts";
 import type { StageHandle } from "../stage/stage.svelte.ts";
 import type { Lane } from "../player/runs.svelte.ts";
@@ -53,9 +53,9 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
 }
 
 /** Null for a recording whose digest is right, but whose content no cluster could have produced. */
-export function openedCluster(run: SimRun, { live, presses = [] }: RunFile): SimCluster | null {
+export function openedCluster(run: SimRun, { live, presses = [] }: RunFile): SimulatedCluster | null {
   try {
-    const cluster = live ? new RecordedCluster(run, { live, presses }) : SimCluster.of(run, presses);
+    const cluster = live ? new RecordedCluster(run, { live, presses }) : SimulatedCluster.of(run, presses);
     cluster.pauseClock();
     return cluster;
   } catch (error) {
@@ -65,8 +65,8 @@ export function openedCluster(run: SimRun, { live, presses = [] }: RunFile): Sim
 }
 
 /** A cluster that shows a run, with its clock paused. */
-export function paused(run: SimRun): SimCluster {
-  const cluster = SimCluster.of(run);
+export function paused(run: SimRun): SimulatedCluster {
+  const cluster = SimulatedCluster.of(run);
   cluster.pauseClock();
   return cluster;
 }

@@ -5,7 +5,7 @@ import { writeRecording } from "#core/cluster/recording/write.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { LINK_LENGTH_MAX, momentQuery, runQuery } from "#workers/share/run_link.ts";
+import { LINK_LENGTH_MAX, runQuery, stateQuery } from "#workers/share/run_link.ts";
 import type { Player } from "../player/player.svelte.ts";
 import { rootOf } from "../player/runs.svelte.ts";
 
@@ -48,7 +48,7 @@ export async function linkTo(
     query !== null && urlOf(query).length <= LINK_LENGTH_MAX ? { url: urlOf(query), holds } : null;
   return (isWhole ? fitting(await runQuery(file), "run") : null) ??
     // A single moment cannot reproduce a violation.
-    fitting((run.violation === null ? momentQuery(run) : null) ?? await runQuery(fileOf(run)), "moment");
+    fitting((run.violation === null ? stateQuery(run) : null) ?? await runQuery(fileOf(run)), "moment");
 }
 
 function pressesIn(

@@ -1,11 +1,11 @@
 <script lang="ts">
 // A form for the placement of members in sites. Changing the placement needs a new cluster; changing the
 // round trips does not.
-import { sitePairs } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { sitePairs } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { changedPlan } from "#core/cluster/plan.ts";
-import { profileFor } from "#core/cluster/site_commands.ts";
-import { placedPlan } from "#core/cluster/sites.ts";
+import { profileFor } from "#core/cluster/sites/site_commands.ts";
+import { placedPlan } from "#core/cluster/sites/sites.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import Field from "#web/kit/Field.svelte";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
 // At the left of the log: a bracket with the site's initial around the neighbouring rows of each site.
-import { siteOf } from "#core/cluster/sites.ts";
+import { siteOf } from "#core/cluster/sites/sites.ts";
 import { getSession } from "../session.svelte.ts";
 
 let { rows, height }: { rows: readonly { readonly name: string; readonly y: number }[]; height: number } =

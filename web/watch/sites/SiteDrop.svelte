@@ -1,8 +1,8 @@
 <script lang="ts">
 // While a member is dragged: the site that would take it, and what the new placement would mean.
-import { placementOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
-import { layoutAfter } from "#core/cluster/sites.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
+import { layoutAfter } from "#core/cluster/sites/sites.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import type { SitedLayout } from "./site_layout.ts";
 import { getPage } from "#web/app/page.svelte.ts";

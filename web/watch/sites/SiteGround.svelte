@@ -2,8 +2,8 @@
 // The background of a multi-site stage: a box for each site and a link between each pair. Those in the quorum
 // are shaded. Clicking a site's name or a link opens its menu.
 import { shortcutKey } from "#web/kit/shortcuts.ts";
-import { areSitesCut, siteCommands } from "#core/cluster/site_commands.ts";
-import { roundTripMs } from "#core/cluster/sites.ts";
+import { areSitesCut, siteCommands } from "#core/cluster/sites/site_commands.ts";
+import { roundTripMs } from "#core/cluster/sites/sites.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { fitLabel, wordWidth } from "../log/log_window.ts";
 import { middleOf, type SiteBox, type SitedLayout } from "./site_layout.ts";

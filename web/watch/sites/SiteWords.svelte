@@ -1,7 +1,7 @@
 <script lang="ts">
 // The text beside a multi-site stage: which sites are down or cut off, the write latency, and a link to the
 // fault tolerance table.
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import RichText from "#web/kit/RichText.svelte";
 import { hashOf } from "#web/app/router.ts";

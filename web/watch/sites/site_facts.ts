@@ -1,15 +1,15 @@
 // Computes the current status of a cluster's sites, and the top bar's sentence about it.
 
 import type { Language } from "#core/base/language.ts";
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { linkState } from "#core/cluster/links.ts";
-import { type Placement, voterCountOf } from "#core/cluster/placement.ts";
-import { answersTo, isUp, isVoter, quorumIn } from "#core/cluster/quorum.ts";
-import { splitLeaders } from "#core/cluster/reading.ts";
-import { isUp as hasProcess, placementIn } from "#core/cluster/site_commands.ts";
-import { bySite, ONE_SITE, roundTripMs, siteOf } from "#core/cluster/sites.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { linkState } from "#core/cluster/network/links.ts";
+import { type Placement, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { answersTo, isUp, isVoter, quorumIn } from "#core/cluster/frame/quorum.ts";
+import { splitLeaders } from "#core/cluster/frame/reading.ts";
+import { isUp as hasProcess, placementIn } from "#core/cluster/sites/site_commands.ts";
+import { bySite, ONE_SITE, roundTripMs, siteOf } from "#core/cluster/sites/sites.ts";
 import { isQuorum } from "#core/member/raft/quorum.ts";
-import type { QuorumFact } from "#core/cluster/situation.ts";
+import type { QuorumFact } from "#core/cluster/frame/situation.ts";
 import type { Rich } from "#web/text/rich.ts";
 import { sitesEn, type SiteStrings } from "./en.ts";
 import { sitesZh } from "./zh.ts";

@@ -1,9 +1,9 @@
 // Geometry for the multi-site stage: message paths, dropping a member on a site, and cutting links with a
 // stroke.
 
-import type { ClusterCommand } from "#core/cluster/actions.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { siteCommands } from "#core/cluster/site_commands.ts";
+import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { siteCommands } from "#core/cluster/sites/site_commands.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { crossing } from "../stage/geometry/flight.ts";
 import type { SiteBox, SitedLayout } from "./site_layout.ts";

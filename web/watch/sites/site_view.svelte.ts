@@ -1,8 +1,8 @@
 // Lazily loads the components, actions and strings for multi-site clusters, which a first visit does not
 // need.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { bySite } from "#core/cluster/sites.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { bySite } from "#core/cluster/sites/sites.ts";
 
 export type SiteView = typeof import("./mod.ts");
 type Sited = Pick<ClusterFrame, "layout"> & { readonly members: readonly { readonly name: string }[] };

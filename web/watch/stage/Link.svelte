@@ -4,7 +4,7 @@
 import { linkPath } from "./geometry/flight.ts";
 import { round } from "#web/kit/geometry/angles.ts";
 import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
-import type { LinkQuality, LinkState } from "#core/cluster/links.ts";
+import type { LinkQuality, LinkState } from "#core/cluster/network/links.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";

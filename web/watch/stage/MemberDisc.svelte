@@ -5,7 +5,7 @@ import DiscFace from "#web/kit/DiscFace.svelte";
 import { pointAt, round } from "#web/kit/geometry/angles.ts";
 import type { RingReading } from "./geometry/rings.ts";
 import type { Place, RingLayout } from "#web/kit/geometry/ring_layout.ts";
-import type { DrawnRole, VoteMark } from "#core/cluster/reading.ts";
+import type { DrawnRole, VoteMark } from "#core/cluster/frame/reading.ts";
 import ContactRing from "./ContactRing.svelte";
 import RoleBadge from "./RoleBadge.svelte";
 import TimerRing from "./TimerRing.svelte";

@@ -4,7 +4,7 @@
 import { pointAt } from "#web/kit/geometry/angles.ts";
 import type { RingReading } from "./geometry/rings.ts";
 import type { RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import {
   drawnRole,
   isStale,
@@ -14,15 +14,15 @@ import {
   raftRole,
   timingOf,
   voteMarks,
-} from "#core/cluster/reading.ts";
-import { answersTo } from "#core/cluster/quorum.ts";
+} from "#core/cluster/frame/reading.ts";
+import { answersTo } from "#core/cluster/frame/quorum.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import MemberDisc from "./MemberDisc.svelte";
 import MemberLabel from "./MemberLabel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import { siteOf } from "#core/cluster/sites.ts";
+import { siteOf } from "#core/cluster/sites/sites.ts";
 import AppliedValue from "./AppliedValue.svelte";
 
 interface Props {

@@ -5,7 +5,7 @@
 import type { Point } from "#web/kit/geometry/angles.ts";
 import { flightPose, flightProgress, pausedProgress } from "./geometry/flight.ts";
 import { isHollow, markOf, shapePath, signPath } from "#web/kit/geometry/marks.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { carries } from "../log/followed_entry.ts";
 import { writesIn } from "./write_progress.ts";

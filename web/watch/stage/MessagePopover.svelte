@@ -1,14 +1,14 @@
 <script lang="ts">
 // The content and state of a message. The popover stays after the message has landed.
 import { getSession } from "../session.svelte.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
-import type { FrameFate } from "#core/cluster/actions.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import type { FrameFate } from "#core/cluster/actions/actions.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { paperFields } from "./paper_fields.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 
 const page = getPage();
 const session = getSession();

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The badge that shows a member's role. Followers have none.
 import { CROWN } from "#web/kit/geometry/marks.ts";
-import type { DrawnRole } from "#core/cluster/reading.ts";
+import type { DrawnRole } from "#core/cluster/frame/reading.ts";
 
 let { role, x, y, scale }: { role: DrawnRole; x: number; y: number; scale: number } = $props();
 </script>

@@ -14,14 +14,14 @@ import {
   WATER_PAD,
 } from "#web/kit/geometry/ring_layout.ts";
 import { wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
-import { faultBetween } from "#core/cluster/reading.ts";
-import { linkState } from "#core/cluster/links.ts";
+import { faultBetween } from "#core/cluster/frame/reading.ts";
+import { linkState } from "#core/cluster/network/links.ts";
 import { inNextTask } from "#web/kit/next_task.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../sites/site_view.svelte.ts";
-import { bySite } from "#core/cluster/sites.ts";
+import { bySite } from "#core/cluster/sites/sites.ts";
 import ClientBox from "./ClientBox.svelte";
 import DiskGauge from "./DiskGauge.svelte";
 import { spreadOverFrames } from "./spread_over_frames.svelte.ts";

@@ -2,7 +2,7 @@
 // A candidate's votes, each at its voter's own place on the ring: granted, coming, waiting, refused, cut off.
 import { voteDotPlace } from "./geometry/rings.ts";
 import type { Place } from "#web/kit/geometry/ring_layout.ts";
-import type { VoteMark } from "#core/cluster/reading.ts";
+import type { VoteMark } from "#core/cluster/frame/reading.ts";
 
 interface Props {
   marks: readonly VoteMark[];

@@ -9,7 +9,7 @@ import { abbreviate } from "#core/base/abbreviate.ts";
 import { keyText, valueText } from "#core/base/printed_key.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { ClientRequestRecord } from "../drawers/history_lanes.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { shortText } from "#core/member/facts/request_facts.ts";
 import { requestsIn } from "../clients/recorded_requests.ts";
 

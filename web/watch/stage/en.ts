@@ -1,6 +1,6 @@
 // The texts of the stage in English.
 
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import { flightsEn, flightText } from "./flights_en.ts";
 
 export const stageEn = {

@@ -1,6 +1,6 @@
 // English summaries of Raft messages.
 
-import type { Flight, MessageSummary } from "#core/cluster/frame.ts";
+import type { Flight, MessageSummary } from "#core/cluster/frame/frame.ts";
 
 export type FlightStrings = Readonly<
   Record<Flight["kind"], (summary: MessageSummary, reject: boolean) => string>

@@ -1,6 +1,6 @@
 // What a message says on the stage. Heartbeats stay bare, and so does a message whose label would collide.
 
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import type { stageEn } from "./en.ts";
 import { entriesText } from "./flights_en.ts";

@@ -1,6 +1,6 @@
 // Decides when the stage shows a client's newest write.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import type { accountOf, RecordedRun } from "../account/feed.ts";
 import { newestWriteIn, type WriteProgress } from "./write_progress.ts";

@@ -1,6 +1,6 @@
 // A message's fields under the names that Figures 2 and 13 of the Raft paper give them.
 
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import { entriesText } from "./flights_en.ts";
 
 export function paperFields({ kind, reject, summary }: Flight): readonly (readonly [string, string])[] {

@@ -2,8 +2,8 @@
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { Account } from "#core/cluster/account/account.ts";
-import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame.ts";
-import { quorumIn, votersOf } from "#core/cluster/quorum.ts";
+import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
+import { quorumIn, votersOf } from "#core/cluster/frame/quorum.ts";
 import type { EntrySafety, LogCell } from "#core/member/view/view.ts";
 
 export interface WriteProgress {

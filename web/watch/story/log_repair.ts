@@ -3,9 +3,9 @@
 
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { RunBuilder } from "#core/cluster/timeline/classic_scenarios/run_builder.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 
-export default function stagedRepair(): SimCluster {
+export default function stagedRepair(): SimulatedCluster {
   const builder = new RunBuilder({
     size: 3,
     profile: "teaching",
@@ -32,5 +32,5 @@ export default function stagedRepair(): SimCluster {
   builder.act({ kind: "transfer", to: builder.id(rest[0]!) });
   leaderAmong(rest);
   builder.heal();
-  return SimCluster.of(builder.run);
+  return SimulatedCluster.of(builder.run);
 }

@@ -2,9 +2,9 @@
 // reached, however the elections go, and then stops the clock. Any other action ends the story, because its
 // texts might then be wrong.
 
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { quorumIn } from "#core/cluster/quorum.ts";
-import { isUp, memberByName, workingLeader } from "#core/cluster/reading.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { quorumIn } from "#core/cluster/frame/quorum.ts";
+import { isUp, memberByName, workingLeader } from "#core/cluster/frame/reading.ts";
 import { SHOWN_KEY } from "#core/member/view/view.ts";
 import { abortable } from "#web/kit/abortable.ts";
 import type { Session } from "../session.svelte.ts";

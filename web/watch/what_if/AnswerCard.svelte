@@ -4,7 +4,7 @@ import { MediaQuery } from "svelte/reactivity";
 import type { MemberId } from "#core/base/ids.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import { ANSWERS_ZH } from "#core/teaching/what_if/sentences_zh.ts";
-import { votersOf } from "#core/cluster/quorum.ts";
+import { votersOf } from "#core/cluster/frame/quorum.ts";
 import { getSession } from "../session.svelte.ts";
 import { askEn } from "./en.ts";
 import { askZh } from "./zh.ts";

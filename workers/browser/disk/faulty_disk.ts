@@ -3,7 +3,7 @@
 import type { DiskWrite } from "#core/base/disk.ts";
 import type { Disk } from "#core/member/ports.ts";
 import type { VirtualTimers } from "../live/virtual_timers.ts";
-import { type DiskFault, HEALTHY_DISK } from "#core/cluster/frame.ts";
+import { type DiskFault, HEALTHY_DISK } from "#core/cluster/frame/frame.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { SLOW_SYNC_MS } from "#core/cluster/behaviour.ts";

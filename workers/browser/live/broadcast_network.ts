@@ -15,13 +15,17 @@ import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { isPeerRequestFrame } from "#core/member/wire/peer_request_codec.ts";
 import type { MemberStart } from "./member_protocol.ts";
 import type { VirtualTimers } from "./virtual_timers.ts";
-import type { Flight } from "#core/cluster/frame.ts";
-import { isCut } from "#core/cluster/links.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
+import { isCut } from "#core/cluster/network/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
-import { siteDelayMs } from "#core/cluster/sites.ts";
+import { siteDelayMs } from "#core/cluster/sites/sites.ts";
 import { faultOf, inboxName, linkPrng, type NetworkState, peerLinksIn } from "./link_state.ts";
-import { summarize } from "#core/cluster/message_summary.ts";
-import { connectedPeers, type SilentPeers, silentPeersAfter } from "#core/cluster/peer_connections.ts";
+import { summarize } from "#core/cluster/frame/message_summary.ts";
+import {
+  connectedPeers,
+  type SilentPeers,
+  silentPeersAfter,
+} from "#core/cluster/network/peer_connections.ts";
 
 /** The format of the data on a channel. */
 interface Envelope extends Pick<Flight, "from" | "to" | "messageId" | "sentAtMs" | "deliverAtMs"> {

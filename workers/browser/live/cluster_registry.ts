@@ -9,7 +9,7 @@ import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { FirstDisks } from "../cluster.ts";
 import { type ListedMember, withMember } from "#core/cluster/member_list.ts";
-import type { SiteLayout } from "#core/cluster/sites.ts";
+import type { SiteLayout } from "#core/cluster/sites/sites.ts";
 import { ClusterStore, type StoredCluster } from "./cluster_store.ts";
 import { blankDisks, hasRoomForTwo, waitForDisksClosed } from "../disk/disk_keeping.ts";
 import { writeInitialDisks } from "../disk/initial_disks.ts";

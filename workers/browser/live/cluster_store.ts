@@ -7,7 +7,7 @@ import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from "idb";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { founders, isMemberList, type ListedMember } from "#core/cluster/member_list.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { hasValidSites, isSiteLayout, type SiteLayout, sitesOfPlan } from "#core/cluster/sites.ts";
+import { hasValidSites, isSiteLayout, type SiteLayout, sitesOfPlan } from "#core/cluster/sites/sites.ts";
 import { Failure } from "#core/base/reason.ts";
 import { openedInTime, withStorageDeadline } from "../deadline.ts";
 import { TAB_REASONS } from "../reasons.ts";

@@ -7,7 +7,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { MemberJournal } from "#core/member/journal/member_journal.ts";
 import { stateToText } from "#core/cluster/timeline/saved_runs/state_text.ts";
-import type { TimedAction } from "#core/cluster/actions.ts";
+import type { TimedAction } from "#core/cluster/actions/actions.ts";
 import type { JournalReport } from "./member_protocol.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { TAB_REASONS } from "../reasons.ts";

@@ -2,9 +2,9 @@
 // names of the channels.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { LinkCut, LinkFault } from "#core/cluster/links.ts";
-import { type PeerLinks, peerLinks } from "#core/cluster/peer_connections.ts";
-import type { SiteLayout } from "#core/cluster/sites.ts";
+import type { LinkCut, LinkFault } from "#core/cluster/network/links.ts";
+import { type PeerLinks, peerLinks } from "#core/cluster/network/peer_connections.ts";
+import type { SiteLayout } from "#core/cluster/sites/sites.ts";
 import { Prng } from "#core/base/prng.ts";
 import { seedFrom } from "#core/cluster/recording/live_options.ts";
 

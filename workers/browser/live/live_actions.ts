@@ -5,15 +5,20 @@
 
 import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterAction, ClusterCommand } from "#core/cluster/actions.ts";
-import { moveRefusal } from "#core/cluster/etcd_refusals.ts";
+import type { ClusterAction, ClusterCommand } from "#core/cluster/actions/actions.ts";
+import { moveRefusal } from "#core/cluster/actions/etcd_refusals.ts";
 import { clientUrlsOf } from "#core/cluster/identity.ts";
-import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "#core/cluster/link_changes.ts";
+import {
+  type ClusterLinks,
+  HEALTHY_LINKS,
+  isLinkAction,
+  linksAfter,
+} from "#core/cluster/actions/link_changes.ts";
 import { type ListedMember, newcomers } from "#core/cluster/member_list.ts";
-import type { ActionNotes, Press } from "#core/cluster/operator_event.ts";
+import type { ActionNotes, Press } from "#core/cluster/actions/operator_event.ts";
 import { linkDelaysOf, TIMING } from "#core/cluster/plan.ts";
-import { cutOffFrom } from "#core/cluster/site_commands.ts";
-import { layoutAfter } from "#core/cluster/sites.ts";
+import { cutOffFrom } from "#core/cluster/sites/site_commands.ts";
+import { layoutAfter } from "#core/cluster/sites/sites.ts";
 import type { ClientRequest, ClientResponse, MemberInfo } from "#core/member/io.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { NotSent } from "../cluster.ts";

@@ -4,9 +4,9 @@
 
 import type { Remote } from "comlink";
 import type { NetworkState } from "./link_state.ts";
-import type { ClusterAction, TimedAction } from "#core/cluster/actions.ts";
+import type { ClusterAction, TimedAction } from "#core/cluster/actions/actions.ts";
 import { type ClusterEvent, lastNumberAt } from "#core/cluster/events.ts";
-import type { ClusterFrame, HostedMember, HostedState } from "#core/cluster/frame.ts";
+import type { ClusterFrame, HostedMember, HostedState } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import type { MemberId } from "#core/base/ids.ts";

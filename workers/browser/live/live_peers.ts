@@ -2,8 +2,8 @@
 // does the same in core/cluster/sim/sim_peers.ts.
 
 import type { Reason } from "#core/base/reason.ts";
-import { NEVER_RAN, refusalOfEmptyDisk } from "#core/cluster/empty_disk.ts";
-import { type LinkCut, linkState } from "#core/cluster/links.ts";
+import { NEVER_RAN, refusalOfEmptyDisk } from "#core/cluster/network/empty_disk.ts";
+import { type LinkCut, linkState } from "#core/cluster/network/links.ts";
 import type { MemberHandle } from "./member_handle.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 

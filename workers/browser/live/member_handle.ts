@@ -7,7 +7,12 @@ import { assert } from "#core/base/assert.ts";
 import type { ClientRequest, ClientResponse, MemberInfo, WatchCreate } from "#core/member/io.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
-import { type DiskFault, HEALTHY_DISK, type HostedMember, type HostedState } from "#core/cluster/frame.ts";
+import {
+  type DiskFault,
+  HEALTHY_DISK,
+  type HostedMember,
+  type HostedState,
+} from "#core/cluster/frame/frame.ts";
 import type {
   DroppedCounts,
   MemberControl,

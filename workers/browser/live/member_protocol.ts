@@ -5,7 +5,7 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
-import type { DiskFault, Flight } from "#core/cluster/frame.ts";
+import type { DiskFault, Flight } from "#core/cluster/frame/frame.ts";
 import type { ViewChange } from "./view_change.ts";
 import type { NetworkState } from "./link_state.ts";
 import type { ClockNotice } from "../virtual_clock.ts";

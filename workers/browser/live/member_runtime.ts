@@ -15,7 +15,7 @@ import type { MemberView } from "#core/member/view/view.ts";
 import { diffView } from "./view_change.ts";
 import { VirtualTimers } from "./virtual_timers.ts";
 import { BroadcastNetwork } from "./broadcast_network.ts";
-import { type DiskFault, type Flight, HEALTHY_DISK } from "#core/cluster/frame.ts";
+import { type DiskFault, type Flight, HEALTHY_DISK } from "#core/cluster/frame/frame.ts";
 import { diskName } from "./cluster_store.ts";
 import { IndexedDbDisk, type OpenedDisk } from "../disk/indexeddb_disk.ts";
 import type { NetworkState } from "./link_state.ts";

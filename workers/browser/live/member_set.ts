@@ -3,7 +3,7 @@
 // request.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import { NotSent } from "../cluster.ts";
 import { MemberHandle, type MemberWatcher } from "./member_handle.ts";

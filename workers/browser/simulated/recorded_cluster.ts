@@ -2,18 +2,18 @@
 
 import { Failure } from "#core/base/reason.ts";
 import { lastNumberAt } from "#core/cluster/events.ts";
-import type { ClusterFrame, MessageListener } from "#core/cluster/frame.ts";
+import type { ClusterFrame, MessageListener } from "#core/cluster/frame/frame.ts";
 import { forkedRun } from "#core/cluster/recording/forked_run.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
 import type { Replay } from "#core/cluster/recording/replay.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { TAB_REASONS } from "../reasons.ts";
-import { SimCluster } from "./sim_cluster.ts";
+import { SimulatedCluster } from "./simulated_cluster.ts";
 import { eventsAfterFork } from "./sim_events.ts";
 import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
 
-export class RecordedCluster extends SimCluster {
+export class RecordedCluster extends SimulatedCluster {
   readonly #replay: Replay;
   readonly liveUntilMs: number;
 

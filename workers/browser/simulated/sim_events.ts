@@ -2,9 +2,9 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { RunEvent, SimRun } from "#core/cluster/timeline/run.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import { operatorEvent, type Press } from "#core/cluster/operator_event.ts";
+import { operatorEvent, type Press } from "#core/cluster/actions/operator_event.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import type { Cluster } from "../cluster.ts";
 

@@ -3,7 +3,7 @@
 import { X509Certificate } from "node:crypto";
 import type tls from "node:tls";
 import { certificateProblem, type TlsProblem, type Usage } from "#core/etcd/diagnosis/certificates.ts";
-import { visible } from "#core/etcd/stray_characters.ts";
+import { visible } from "#core/etcd/flags/stray_characters.ts";
 
 /** Object identifiers in DER. Deno does not report the extended key usage, so they are searched for. */
 const OIDS = {

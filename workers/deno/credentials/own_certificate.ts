@@ -3,7 +3,7 @@
 
 import type { Buffer } from "node:buffer";
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { writeLine } from "../log.ts";
+import { writeLine } from "../process/log.ts";
 import { readPem } from "./pem.ts";
 
 export interface CertificatePair {

@@ -3,8 +3,8 @@
 
 import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
-import type { MemberPort } from "#core/etcd/stream_services.ts";
-import type { PasswordRequest } from "#core/etcd/unary_method.ts";
+import type { MemberPort } from "#core/etcd/api/stream_services.ts";
+import type { PasswordRequest } from "#core/etcd/api/unary_method.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { Passwords } from "./passwords.ts";
 import type { SignedTokens } from "./signed_tokens.ts";

@@ -3,8 +3,8 @@
 
 import { Buffer } from "node:buffer";
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { decodeText } from "../text_file.ts";
-import { MIB, readLimited } from "../read_limited.ts";
+import { decodeText } from "../process/text_file.ts";
+import { MIB, readLimited } from "../process/read_limited.ts";
 
 export type PemKind = "certificate" | "key";
 

@@ -3,7 +3,7 @@
 
 import { explainTls, type TlsProblem } from "#core/etcd/diagnosis/certificates.ts";
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
-import type { StructuredLine } from "../log.ts";
+import type { StructuredLine } from "../process/log.ts";
 
 /** The first byte of a TLS connection. No HTTP request begins with it. */
 export const TLS_HANDSHAKE = 22;

@@ -4,7 +4,7 @@
 import { Buffer } from "node:buffer";
 import type { X509Crl } from "@peculiar/x509";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { readLimited } from "../read_limited.ts";
+import { readLimited } from "../process/read_limited.ts";
 
 const BYTES_MAX = 16 << 20;
 

@@ -2,8 +2,8 @@
 // data directory. It encrypts connections but does not authenticate the member. (transport.SelfCert)
 
 import { Buffer } from "node:buffer";
-import { type Endpoint } from "#core/etcd/urls.ts";
-import type { TlsFlags } from "#core/etcd/tls_flags.ts";
+import { type Endpoint } from "#core/etcd/flags/urls.ts";
+import type { TlsFlags } from "#core/etcd/flags/tls_flags.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { type CertificatePair, expectPair } from "./own_certificate.ts";
 import { readPem } from "./pem.ts";

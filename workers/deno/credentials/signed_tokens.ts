@@ -7,10 +7,10 @@ import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } fr
 import type jsonwebtoken from "jsonwebtoken";
 import type { EtcdError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
-import type { AuthToken, SignMethod } from "#core/etcd/auth_token_flag.ts";
+import type { AuthToken, SignMethod } from "#core/etcd/flags/auth_token_flag.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { PEM_FILE, readPem } from "./pem.ts";
-import { readLimited } from "../read_limited.ts";
+import { readLimited } from "../process/read_limited.ts";
 
 export type JwtFlag = Extract<AuthToken, { readonly kind: "jwt" }>;
 

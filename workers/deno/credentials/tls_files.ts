@@ -5,7 +5,7 @@
 import { Buffer } from "node:buffer";
 import tls from "node:tls";
 import type net from "node:net";
-import type { TlsFlags, TlsVersions } from "#core/etcd/tls_flags.ts";
+import type { TlsFlags, TlsVersions } from "#core/etcd/flags/tls_flags.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { type CertificatePair, expectPair, OwnCertificate } from "./own_certificate.ts";
 import { type PemKind, readPem } from "./pem.ts";

@@ -5,7 +5,7 @@ import { X509Certificate } from "node:crypto";
 import type net from "node:net";
 import tls from "node:tls";
 import type { TlsProblem } from "#core/etcd/diagnosis/certificates.ts";
-import { visible } from "#core/etcd/stray_characters.ts";
+import { visible } from "#core/etcd/flags/stray_characters.ts";
 import { type Chain, chainOf, problemOfChain } from "./certificate_facts.ts";
 import { rejectionLog, type Remote, type WarnOfTls } from "./rejections.ts";
 import { commonNameOf, type TlsSides } from "./tls_files.ts";

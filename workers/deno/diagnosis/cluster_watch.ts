@@ -21,7 +21,7 @@ import { inEnglish, SAY, withCommandLines } from "#core/etcd/diagnosis/sentences
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { contentsOf } from "#core/etcd/diagnosis/ways.ts";
 import type { MemberInfo } from "#core/member/io.ts";
-import type { ServedMember } from "../client/member_services.ts";
+import type { ServedMember } from "../api/member_services.ts";
 import type { HistoryGate } from "./history_gate.ts";
 import type { PeerData } from "./peer_data.ts";
 

@@ -5,7 +5,7 @@ import tls from "node:tls";
 import { type TlsProblem } from "#core/etcd/diagnosis/certificates.ts";
 import type { MemberAnswer, PeerAnswer } from "#core/etcd/diagnosis/evidence.ts";
 import { readReport, type Report } from "#core/etcd/diagnosis/holdings.ts";
-import { type Endpoint, parseUrl } from "#core/etcd/urls.ts";
+import { type Endpoint, parseUrl } from "#core/etcd/flags/urls.ts";
 import { askPeer, clusterAnswerOf, HOLDINGS_HEADER, type PeerFailure } from "../peer/ask_peer.ts";
 import type { PeerTls } from "../peer/peer_target.ts";
 import { certificatesIn, type Chain, chainOf, problemOfChain } from "../credentials/certificate_facts.ts";

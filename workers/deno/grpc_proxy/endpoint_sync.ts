@@ -3,8 +3,8 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
 import { Cluster, MemberListRequestSchema, MemberListResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
-import type { GrpcChannel } from "../grpc/grpc_channel.ts";
-import type { EndpointPool } from "../proxy/endpoint_pool.ts";
+import type { GrpcChannel } from "../client/grpc_channel.ts";
+import type { EndpointPool } from "../client/endpoint_pool.ts";
 
 const RESPONSE_MS_MAX = 5_000;
 

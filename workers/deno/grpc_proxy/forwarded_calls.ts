@@ -8,7 +8,7 @@ import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import { Election } from "#core/member/wire/gen/v3election_pb.ts";
 import { Lock } from "#core/member/wire/gen/v3lock_pb.ts";
 import { type CallSink, type OpenCall, pathOf } from "#core/member/wire/rpc.ts";
-import type { GrpcChannel } from "../grpc/grpc_channel.ts";
+import type { GrpcChannel } from "../client/grpc_channel.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 import type { Namespace } from "./namespace.ts";

@@ -11,7 +11,7 @@ import {
   LeaseKeepAliveResponseSchema,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallHandler, type CallReply, pathOf } from "#core/member/wire/rpc.ts";
-import type { GrpcCall, GrpcChannel } from "../grpc/grpc_channel.ts";
+import type { GrpcCall, GrpcChannel } from "../client/grpc_channel.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 

@@ -19,7 +19,7 @@ import {
   MemberListResponseSchema,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
-import type { GrpcChannel } from "../grpc/grpc_channel.ts";
+import type { GrpcChannel } from "../client/grpc_channel.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 import type { Namespace } from "./namespace.ts";
 import type { GrpcAnswer, UnaryMethod } from "../grpc/grpc_server.ts";

@@ -4,14 +4,14 @@
 import type { Buffer } from "node:buffer";
 import { X509Certificate } from "node:crypto";
 import type tls from "node:tls";
-import { FlagReader } from "#core/etcd/flag_reader.ts";
-import { readTlsFlags } from "#core/etcd/tls_flags.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { FlagReader } from "#core/etcd/flags/flag_reader.ts";
+import { readTlsFlags } from "#core/etcd/flags/tls_flags.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { ownTls } from "../credentials/self_certificate.ts";
-import type { SubcommandFlag, SubcommandFlags } from "../subcommand.ts";
+import type { SubcommandFlag, SubcommandFlags } from "../process/subcommand.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
-import { CLIENT_TLS_FLAGS, readClientTls, schemeOf } from "../admin/client_tls.ts";
+import { CLIENT_TLS_FLAGS, readClientTls, schemeOf } from "../client/client_tls.ts";
 
 export const TLS_FLAGS: readonly SubcommandFlag[] = [
   { name: "cert-file", default: "", help: "TLS certificate for clients." },

@@ -12,7 +12,7 @@ import {
   type WatchResponse,
   WatchResponseSchema,
 } from "#core/member/wire/gen/rpc_pb.ts";
-import type { GrpcCall, GrpcListener } from "../grpc/grpc_channel.ts";
+import type { GrpcCall, GrpcListener } from "../client/grpc_channel.ts";
 
 /** Time between two attempts to continue. */
 const REOPEN_MS = 200;

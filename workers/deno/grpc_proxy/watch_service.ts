@@ -17,7 +17,7 @@ import {
   type WatchResponseSchema,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { call, type CallHandler, type CallReply, pathOf } from "#core/member/wire/rpc.ts";
-import type { GrpcChannel } from "../grpc/grpc_channel.ts";
+import type { GrpcChannel } from "../client/grpc_channel.ts";
 import type { StreamMethod } from "../grpc/grpc_stream.ts";
 import { forwardedHeaders, type Metadata } from "./forwarded_headers.ts";
 import type { Namespace } from "./namespace.ts";

@@ -3,7 +3,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
+import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
 import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
 import {
   expanded,
@@ -16,8 +16,8 @@ import {
 } from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { closingFlags } from "#core/etcd/usage_hints.ts";
-import { ApiClient, isClusterError } from "../admin/api_client.ts";
-import { ClusterAdmin, infoOf } from "../admin/cluster_admin.ts";
+import { ApiClient, isClusterError } from "../client/api_client.ts";
+import { ClusterAdmin, infoOf } from "../client/cluster_admin.ts";
 import type { Join, Joiner } from "./join.ts";
 import { isMarked, mark, unmark, withLock } from "./leases.ts";
 import { JOINED_SUFFIX, JoinedDir, type JoinRecord } from "./joined_dir.ts";

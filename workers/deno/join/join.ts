@@ -1,7 +1,7 @@
 // What the steps of --join share. README.md in this folder explains their order.
 
 import type { Refusal } from "#core/base/refusal.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { expanded, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import type { Tell } from "../narration.ts";
 import type { JoinedDir, JoinRecord } from "./joined_dir.ts";

@@ -5,8 +5,8 @@ import { type MemberId } from "#core/base/ids.ts";
 import { parsedJson } from "#core/base/json.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { URL_FLAGS, type UrlFlags } from "#core/etcd/join/shorthand.ts";
-import { isDiskOpen } from "../file_disk.ts";
-import { exists, syncFile, syncPath } from "../files.ts";
+import { isDiskOpen } from "../disk/file_disk.ts";
+import { exists, syncFile, syncPath } from "../disk/files.ts";
 
 const FORMAT = 1;
 const RECORD_BYTES_MAX = 64 * 1024;

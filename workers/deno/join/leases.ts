@@ -8,7 +8,7 @@ import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import { memberIdFor } from "#core/member/wire/etcd_ids.ts";
 import { Lease } from "#core/member/wire/gen/rpc_pb.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
-import { type ApiClient, isClusterError } from "../admin/api_client.ts";
+import { type ApiClient, isClusterError } from "../client/api_client.ts";
 
 const LOCK = leaseOf([]);
 const LOCK_SECONDS = 3n;

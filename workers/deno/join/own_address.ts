@@ -2,7 +2,7 @@
 
 import net from "node:net";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { shareUrl } from "#core/etcd/join/shorthand.ts";
 import { isLoopback, isWildcardHost } from "#core/etcd/setup/hosts.ts";
 import { shownName } from "#core/etcd/story.ts";

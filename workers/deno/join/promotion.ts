@@ -3,11 +3,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { errorText } from "#core/base/refusal.ts";
 import { shareUrl } from "#core/etcd/join/shorthand.ts";
-import { parseUrls } from "#core/etcd/urls.ts";
+import { parseUrls } from "#core/etcd/flags/urls.ts";
 import { idToUint64 } from "#core/member/wire/integers.ts";
-import { ApiClient } from "../admin/api_client.ts";
-import { ClusterAdmin } from "../admin/cluster_admin.ts";
-import { withNotices } from "../notices.ts";
+import { ApiClient } from "../client/api_client.ts";
+import { ClusterAdmin } from "../client/cluster_admin.ts";
+import { withNotices } from "../process/notices.ts";
 import type { RunningMember } from "../running_member.ts";
 import type { Join, Joiner } from "./join.ts";
 import { unmark } from "./leases.ts";

@@ -2,7 +2,7 @@
 
 import { type MemberId, shortId } from "#core/base/ids.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
+import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
 import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
 import {
   hostIn,
@@ -15,8 +15,8 @@ import {
 } from "#core/etcd/join/shorthand.ts";
 import { shownName } from "#core/etcd/story.ts";
 import type { MemberInfo } from "#core/member/io.ts";
-import { ApiClient } from "../admin/api_client.ts";
-import { ClusterAdmin, printedId } from "../admin/cluster_admin.ts";
+import { ApiClient } from "../client/api_client.ts";
+import { ClusterAdmin, printedId } from "../client/cluster_admin.ts";
 import { askPeer } from "../peer/ask_peer.ts";
 import { membersInFolder } from "../restart/folder.ts";
 import type { Join, Joiner } from "./join.ts";

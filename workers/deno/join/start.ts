@@ -6,7 +6,7 @@ import { shellWord } from "#core/base/shell_word.ts";
 import { argumentsOf, flagsToKeep, type FlagValues } from "#core/etcd/join/remembered.ts";
 import { addressOf, hostArguments } from "#core/etcd/join/shorthand.ts";
 import { shownName } from "#core/etcd/story.ts";
-import { ClusterError } from "../admin/api_client.ts";
+import { ClusterError } from "../client/api_client.ts";
 import { memberIn, membersInFolder } from "../restart/folder.ts";
 import { resumingLine } from "../restart/hints.ts";
 import type { RunningMember } from "../running_member.ts";

@@ -9,8 +9,8 @@ import { CLIENT_PORT, hostIn, portIn, urlOf } from "#core/etcd/join/shorthand.ts
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { isClusterError } from "../admin/api_client.ts";
-import type { ClusterAdmin } from "../admin/cluster_admin.ts";
+import { isClusterError } from "../client/api_client.ts";
+import type { ClusterAdmin } from "../client/cluster_admin.ts";
 import { probe } from "../diagnosis/probe.ts";
 import { dial } from "../net/dial.ts";
 import { askPeer } from "../peer/ask_peer.ts";

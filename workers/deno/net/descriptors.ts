@@ -4,8 +4,8 @@
 
 import { closeSync, openSync } from "node:fs";
 import type net from "node:net";
-import { exists } from "../files.ts";
-import { writeLine } from "../log.ts";
+import { exists } from "../disk/files.ts";
+import { writeLine } from "../process/log.ts";
 
 /** As in etcd. Under a very low limit, the reserve is half of what there is. */
 const RESERVED_COUNT = 150;

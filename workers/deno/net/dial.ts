@@ -2,7 +2,7 @@
 
 import net from "node:net";
 import tls from "node:tls";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 
 export interface DialOptions {
   readonly timeoutMs: number;

@@ -1,7 +1,7 @@
 // Opens a TCP port or a Unix socket, and explains errors in plain words.
 
 import net from "node:net";
-import { type Endpoint, overlap } from "#core/etcd/urls.ts";
+import { type Endpoint, overlap } from "#core/etcd/flags/urls.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { probeWhenIdle } from "./keep_alive.ts";
 

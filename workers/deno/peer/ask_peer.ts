@@ -7,7 +7,7 @@ import { isIP } from "node:net";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { clusterId, type Revision } from "#core/base/ids.ts";
 import { parsedJson } from "#core/base/json.ts";
-import type { ClusterAnswer, PeerVersions } from "#core/etcd/first_start.ts";
+import type { ClusterAnswer, PeerVersions } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { readBody } from "../net/read_body.ts";
 import { membersFromJson } from "./members_json.ts";

@@ -15,7 +15,7 @@
 
 import type http from "node:http";
 import type net from "node:net";
-import type { StructuredLine } from "../log.ts";
+import type { StructuredLine } from "../process/log.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
 import { type LogIndex, type MemberId, shortId } from "#core/base/ids.ts";
 import { isInvalidFile } from "#core/etcd/snapshot/mod.ts";

@@ -3,7 +3,7 @@
 
 import net from "node:net";
 import tls from "node:tls";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { socketPathOf } from "../net/listen.ts";
 import { explainFailure, type PeerTls } from "./peer_target.ts";
 import { type ResponseListener, ResponseReader } from "./response_reader.ts";

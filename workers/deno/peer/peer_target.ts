@@ -4,7 +4,7 @@ import http, { type ClientRequest, type RequestOptions } from "node:http";
 import https from "node:https";
 import type net from "node:net";
 import { TLSSocket } from "node:tls";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { socketPathOf } from "../net/listen.ts";
 import type { TlsSides } from "../credentials/tls_files.ts";
 

@@ -2,15 +2,15 @@
 // accepts it, and a failed endpoint is not used for a while. (etcdmain/gateway.go, proxy/tcpproxy)
 
 import net from "node:net";
-import { durationMs } from "#core/etcd/duration.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { durationMs } from "#core/etcd/flags/duration.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { clientEndpoints, DISCOVERY_FLAGS } from "./client_endpoints.ts";
-import { EndpointPool } from "./endpoint_pool.ts";
+import { EndpointPool } from "../client/endpoint_pool.ts";
 import { listenOn } from "../net/listen.ts";
-import { Log } from "../log.ts";
-import { waitForSignal } from "../signals.ts";
-import { fail, runSubcommand, type SubcommandFlag, type SubcommandFlags } from "../subcommand.ts";
-import { notifySystemd } from "../systemd_notify.ts";
+import { Log } from "../process/log.ts";
+import { waitForSignal } from "../process/signals.ts";
+import { fail, runSubcommand, type SubcommandFlag, type SubcommandFlags } from "../process/subcommand.ts";
+import { notifySystemd } from "../process/systemd_notify.ts";
 import { relayConnection } from "./tcp_relay.ts";
 
 const DIAL_MS_MAX = 2_000;

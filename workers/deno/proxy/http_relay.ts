@@ -6,13 +6,13 @@ import http from "node:http";
 import https from "node:https";
 import net from "node:net";
 import type tls from "node:tls";
-import type { ProxyTiming } from "#core/etcd/start_flags.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
-import type { EndpointPool } from "./endpoint_pool.ts";
+import type { ProxyTiming } from "#core/etcd/flags/start_flags.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
+import type { EndpointPool } from "../client/endpoint_pool.ts";
 import { abortRequest } from "../net/abort_request.ts";
 import { detachedServer } from "../net/listen.ts";
 import { readBody } from "../net/read_body.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../process/log.ts";
 import { type Exchange, httpListener } from "../net/http_listener.ts";
 import { ROUTES } from "#workers/routes/routes.js";
 

@@ -4,14 +4,14 @@
 // (etcdmain.startProxy)
 
 import type tls from "node:tls";
-import type { MemberConfig } from "#core/etcd/flags.ts";
-import type { TlsFlags } from "#core/etcd/tls_flags.ts";
-import type { ClientPort } from "../client/client_port.ts";
-import { unusable } from "../data_dir.ts";
-import { EndpointPool } from "./endpoint_pool.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import type { TlsFlags } from "#core/etcd/flags/tls_flags.ts";
+import type { ClientPort } from "../api/client_port.ts";
+import { unusable } from "../disk/data_dir.ts";
+import { EndpointPool } from "../client/endpoint_pool.ts";
 import { fetchMembers } from "../peer/ask_peer.ts";
 import { createHttpRelay } from "./http_relay.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../process/log.ts";
 import { readonlyGrpc } from "./readonly_grpc.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { ownTls, saveCertificate } from "../credentials/self_certificate.ts";

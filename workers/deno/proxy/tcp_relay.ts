@@ -3,7 +3,7 @@
 
 import type net from "node:net";
 import { dial, type DialOptions } from "../net/dial.ts";
-import type { EndpointPool } from "./endpoint_pool.ts";
+import type { EndpointPool } from "../client/endpoint_pool.ts";
 
 /** @param client received bytes that are not read yet are forwarded, too. */
 export async function relayConnection(

@@ -2,8 +2,8 @@
 
 import type { Refusal } from "#core/base/refusal.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
-import { isDiskOpen } from "../file_disk.ts";
-import { exists } from "../files.ts";
+import { isDiskOpen } from "../disk/file_disk.ts";
+import { exists } from "../disk/files.ts";
 import { JOINED_SUFFIX, JoinedDir } from "../join/joined_dir.ts";
 import { readStart, type StartRecord } from "./start_file.ts";
 

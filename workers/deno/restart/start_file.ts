@@ -2,7 +2,7 @@
 
 import { parsedJson } from "#core/base/json.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
-import { exists, syncFile } from "../files.ts";
+import { exists, syncFile } from "../disk/files.ts";
 
 const FORMAT = 1;
 const RECORD_BYTES_MAX = 256 * 1024;

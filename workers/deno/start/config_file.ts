@@ -4,8 +4,8 @@
 import { isMap, parseDocument } from "yaml";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import { isRecord } from "#core/base/json.ts";
-import { FLAGS_BY_NAME } from "#core/etcd/flag_table.ts";
-import { readTextFile } from "../text_file.ts";
+import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
+import { readTextFile } from "../process/text_file.ts";
 
 export interface ConfigFile {
   readonly kind: "values";

@@ -8,7 +8,7 @@ import { shellWord } from "#core/base/shell_word.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import type { DamagedWal } from "#core/member/wal/recovery_verdict.ts";
 import { recover as recoverWal } from "#core/member/wal/wal_reader.ts";
-import { type DiskPaths, foldersOf } from "../data_dir.ts";
+import { type DiskPaths, foldersOf } from "../disk/data_dir.ts";
 
 export function refusalOfDamagedLog(
   { file, offsetBytes, why }: DamagedWal,

@@ -5,8 +5,8 @@
 
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { ClusterError } from "../admin/api_client.ts";
-import type { Log } from "../log.ts";
+import { ClusterError } from "../client/api_client.ts";
+import type { Log } from "../process/log.ts";
 
 /**
  * A token at a discovery service. Methods throw ClusterError for retryable failures, and BadToken otherwise.

@@ -7,8 +7,8 @@
 // describes. (pkg/srv/srv.go, embed.Config.GetDNSClusterNames)
 
 import { lookup } from "node:dns/promises";
-import type { MemberConfig } from "#core/etcd/flags.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 
 export interface DnsCluster {

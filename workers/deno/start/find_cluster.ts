@@ -2,12 +2,12 @@
 // has the format of --initial-cluster. (embed.Config.PeerURLsMapAndToken, etcdserver.NewServer)
 
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { shortId } from "#core/base/ids.ts";
 import { memberIdFor } from "#core/member/wire/etcd_ids.ts";
 import { joinByDiscovery, type Registry } from "./discovery.ts";
 import { findByDns } from "./dns_discovery.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../process/log.ts";
 import { v2Registry } from "./v2_registry.ts";
 import { v3Registry } from "./v3_registry.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";

@@ -1,5 +1,5 @@
 // Asks the other members what a member needs to know at its first start. The rules are in
-// core/etcd/first_start.ts.
+// core/etcd/start/first_start.ts.
 
 import type { Refusal } from "#core/base/refusal.ts";
 import {
@@ -11,9 +11,9 @@ import {
   releaseToAdopt,
   startInNewCluster,
   startInRunningCluster,
-} from "#core/etcd/first_start.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
-import type { InitialCluster } from "#core/etcd/initial_cluster.ts";
+} from "#core/etcd/start/first_start.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
+import type { InitialCluster } from "#core/etcd/start/initial_cluster.ts";
 import { DEFAULT_RELEASE, type ReleaseName } from "#core/member/release.ts";
 import { peerFinding } from "#core/etcd/diagnosis/peer_answers.ts";
 import { isLoopback } from "#core/etcd/diagnosis/own_url.ts";

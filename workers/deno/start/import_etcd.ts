@@ -12,10 +12,10 @@ import { assert } from "#core/base/assert.ts";
 import { type DiskImage, type DiskOp, filesOf, withOps } from "#core/base/disk.ts";
 import { shortId } from "#core/base/ids.ts";
 import { importedDisk, isInvalidFile, readEtcdDir } from "#core/etcd/snapshot/mod.ts";
-import { type DiskPaths, foldersOf, unusable } from "../data_dir.ts";
-import { isDiskOpen, openFileDisk } from "../file_disk.ts";
-import { exists, readLargeFile, syncDirectory } from "../files.ts";
-import type { Log } from "../log.ts";
+import { type DiskPaths, foldersOf, unusable } from "../disk/data_dir.ts";
+import { isDiskOpen, openFileDisk } from "../disk/file_disk.ts";
+import { exists, readLargeFile, syncDirectory } from "../disk/files.ts";
+import type { Log } from "../process/log.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import type { StoredMember } from "./stored_member.ts";
 

@@ -9,8 +9,8 @@ import { shortId } from "#core/base/ids.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
-import type { Log } from "../log.ts";
-import { notifySystemd } from "../systemd_notify.ts";
+import type { Log } from "../process/log.ts";
+import { notifySystemd } from "../process/systemd_notify.ts";
 
 const CHECK_MS = 10;
 

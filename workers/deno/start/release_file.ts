@@ -4,9 +4,9 @@
 
 import { parsedJson } from "#core/base/json.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { DEFAULT_RELEASE, type ReleaseName, RELEASES } from "#core/member/release.ts";
-import { exists } from "../files.ts";
+import { exists } from "../disk/files.ts";
 
 /** `forced` is optional in it: a reader that ignores the field only lacks the guard. */
 const FORMAT = 1;

@@ -8,7 +8,7 @@ import { shortId } from "#core/base/ids.ts";
 import { isNewer } from "#core/base/versions.ts";
 import { releaseFor } from "#core/member/release.ts";
 import { MEMBER_DEFAULTS } from "#core/member/options.ts";
-import type { ServedMember } from "../client/member_services.ts";
+import type { ServedMember } from "../api/member_services.ts";
 import { mustFindCluster } from "./find_cluster.ts";
 
 type StartedMember = ServedMember & { readonly isRestart: boolean };

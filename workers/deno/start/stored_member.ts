@@ -2,8 +2,8 @@
 // converts. A start that is refused before `take` leaves etcd's files unchanged.
 
 import type { DiskFiles, DiskOp } from "#core/base/disk.ts";
-import type { DiskPaths } from "../data_dir.ts";
-import { type FileDisk, openFileDisk } from "../file_disk.ts";
+import type { DiskPaths } from "../disk/data_dir.ts";
+import { type FileDisk, openFileDisk } from "../disk/file_disk.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 
 export interface StoredMember {

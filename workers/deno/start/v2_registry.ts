@@ -5,9 +5,9 @@
 //   PUT  TOKEN/<member id>?prevExist=false      name=peer-url: registers a member
 //   GET  TOKEN?wait=true&waitIndex=N            until there is another member
 
-import { ClusterError } from "../admin/api_client.ts";
+import { ClusterError } from "../client/api_client.ts";
 import { describeRefusal, V2Client, type V2Reply } from "../discovery/v2_client.ts";
-import type { Log } from "../log.ts";
+import type { Log } from "../process/log.ts";
 import { BadToken, type Registry } from "./discovery.ts";
 
 /**

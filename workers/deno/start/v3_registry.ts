@@ -7,12 +7,12 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { create, toBinary } from "@bufbuild/protobuf";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import type { V3Discovery } from "#core/etcd/v3_discovery_flags.ts";
+import type { V3Discovery } from "#core/etcd/flags/v3_discovery_flags.ts";
 import { prefixEnd } from "#core/member/kv/requests.ts";
 import { KV, Watch, WatchRequestSchema } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#core/member/wire/rpc.ts";
-import { ApiClient, ClusterError } from "../admin/api_client.ts";
-import { readClientTls } from "../admin/client_tls.ts";
+import { ApiClient, ClusterError } from "../client/api_client.ts";
+import { readClientTls } from "../client/client_tls.ts";
 import type { Registry } from "./discovery.ts";
 
 const PREFIX = "/_etcd/registry";

@@ -5,7 +5,7 @@
 import { Buffer } from "node:buffer";
 import type http from "node:http";
 import type net from "node:net";
-import { type ApiHost, toClientHeaders } from "../client/api_host.ts";
+import { type ApiHost, toClientHeaders } from "../api/api_host.ts";
 import { placeholderHash } from "../credentials/password_checker.ts";
 import type { Passwords } from "../credentials/passwords.ts";
 import { commonNameOf } from "../credentials/tls_files.ts";

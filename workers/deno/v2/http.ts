@@ -5,7 +5,7 @@ import { fromUtf8 } from "#core/base/bytes.ts";
 import { type ClusterId, shortId } from "#core/base/ids.ts";
 import type { MemberDriver } from "#core/member/driver.ts";
 import type { Member } from "#core/member/member.ts";
-import type { ApiHost } from "../client/api_host.ts";
+import type { ApiHost } from "../api/api_host.ts";
 import { readBody } from "../net/read_body.ts";
 import { Passwords } from "../credentials/passwords.ts";
 import { V2Access } from "./access.ts";

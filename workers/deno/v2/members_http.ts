@@ -3,7 +3,7 @@
 
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
-import { parseUrls } from "#core/etcd/urls.ts";
+import { parseUrls } from "#core/etcd/flags/urls.ts";
 import type { ClientRequest, MemberInfo } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
 import { V2Refusal } from "./errors.ts";

@@ -5,7 +5,7 @@ import { viteArguments } from "../../command/deno_arguments.js";
 import { isCheckout, pathOf, SITE } from "../../command/project.js";
 import { HOST, listen } from "../../command/serve.js";
 import { siteServer } from "../../command/site_server.js";
-import { withNotices } from "../../deno/notices.ts";
+import { withNotices } from "../../deno/process/notices.ts";
 import { killOnExit } from "./reaper.ts";
 
 export interface ServedPage {

@@ -3,14 +3,14 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME } from "#core/base/etcd_error.ts";
-import { resultOf } from "#core/etcd/answers.ts";
+import { resultOf } from "#core/etcd/api/answers.ts";
 import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.ts";
 import type { ClientRequest } from "#core/member/io.ts";
-import { GrpcChannel } from "../../deno/grpc/grpc_channel.ts";
+import { GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
-import { EndpointPool } from "../../deno/proxy/endpoint_pool.ts";
-import { readEndpoints } from "../../deno/subcommand.ts";
+import { EndpointPool } from "../../deno/client/endpoint_pool.ts";
+import { readEndpoints } from "../../deno/process/subcommand.ts";
 import { explainSilence, noQuorumHint } from "./hints.ts";
 import { Responses, TIMED_OUT } from "./responses.ts";
 import type { Settings } from "./settings.ts";

@@ -2,9 +2,9 @@
 
 import type tls from "node:tls";
 import { badArgs, type CtlCall } from "#core/etcd/ctl/call.ts";
-import { durationMs } from "#core/etcd/duration.ts";
-import type { Login } from "../../deno/admin/api_client.ts";
-import { CLIENT_TLS_FLAGS, readClientTls } from "../../deno/admin/client_tls.ts";
+import { durationMs } from "#core/etcd/flags/duration.ts";
+import type { Login } from "../../deno/client/api_client.ts";
+import { CLIENT_TLS_FLAGS, readClientTls } from "../../deno/client/client_tls.ts";
 import { readPassword } from "./standard_streams.ts";
 
 export interface Settings {

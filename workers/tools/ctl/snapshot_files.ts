@@ -7,7 +7,7 @@ import { CtlFailure, DEADLINE, EXIT, type KeptSnapshot, type SnapshotFigures } f
 import { startsLikeDatabase } from "#core/etcd/snapshot/bbolt_reader.ts";
 import { isInvalidFile } from "#core/etcd/snapshot/invalid_file.ts";
 import { snapshotStatus } from "#core/etcd/snapshot/snapshot_status.ts";
-import { MIB, readLimited } from "../../deno/read_limited.ts";
+import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 import { asClientError, type CtlClient } from "./client.ts";
 import type { Responses } from "./responses.ts";
 

@@ -5,7 +5,7 @@ import { terminalText } from "#core/base/plain_text.ts";
 import { errorText } from "#core/base/refusal.ts";
 import { CtlFailure, EXIT } from "#core/etcd/ctl/step.ts";
 import { bytesOfWord, wordOfBytes } from "#core/etcd/ctl/words.ts";
-import { MIB, readLimited } from "../../deno/read_limited.ts";
+import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 
 /** Far more than the 1.5 MiB that a member takes by default. */
 const INPUT_BYTES_MAX = 16 * MIB;

@@ -4,18 +4,18 @@
 //   curl http://127.0.0.1:8087/new?size=3
 
 import process from "node:process";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { createDiscoveryService } from "./discovery_service.ts";
 import { listenOn } from "../../deno/net/listen.ts";
-import { Log } from "../../deno/log.ts";
-import { waitForSignal } from "../../deno/signals.ts";
+import { Log } from "../../deno/process/log.ts";
+import { waitForSignal } from "../../deno/process/signals.ts";
 import {
   fail,
   readEndpoints,
   runSubcommand,
   type SubcommandFlag,
   type SubcommandFlags,
-} from "../../deno/subcommand.ts";
+} from "../../deno/process/subcommand.ts";
 
 const FLAGS: readonly SubcommandFlag[] = [
   {

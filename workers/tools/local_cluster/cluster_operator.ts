@@ -2,15 +2,15 @@
 // finish. It refuses what would not have the effect that the user expects.
 
 import { rmSync } from "node:fs";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import { isLinkAction } from "#core/cluster/link_changes.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import { isLinkAction } from "#core/cluster/actions/link_changes.ts";
 import {
   isMembershipChange,
   type LocalChange,
   type LocalCommand,
   type LocalStatus,
 } from "#core/cluster/local_status.ts";
-import { siteOf } from "#core/cluster/sites.ts";
+import { siteOf } from "#core/cluster/sites/sites.ts";
 import { ClusterError, notManaged } from "./cluster_error.ts";
 import type { LocalCluster, LocalMember } from "./local_cluster.ts";
 import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";

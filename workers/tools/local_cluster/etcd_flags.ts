@@ -1,6 +1,6 @@
 // Combines the flags that the runner gives its members with the user's flags and ETCD_* variables.
 
-import { envNameOf } from "#core/etcd/flag_table.ts";
+import { envNameOf } from "#core/etcd/flags/flag_table.ts";
 import { ClusterError } from "./cluster_error.ts";
 
 /** These differ from member to member, or would replace the flags that do. */

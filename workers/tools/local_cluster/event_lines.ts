@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { parsedJson } from "#core/base/json.ts";
 import { errorText } from "#core/base/refusal.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
-import { terminalRows } from "../../deno/log.ts";
+import { terminalRows } from "../../deno/process/log.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { describeChanges } from "./status_changes.ts";
 

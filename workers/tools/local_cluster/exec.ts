@@ -1,8 +1,8 @@
 // `cluster exec`: runs a command against a temporary cluster. Standard input and output are the command's
 // own.
 
-import type { Placement } from "#core/cluster/placement.ts";
-import { onSignal } from "../../deno/signals.ts";
+import type { Placement } from "#core/cluster/sites/placement.ts";
+import { onSignal } from "../../deno/process/signals.ts";
 import { killOnExit } from "../cli/reaper.ts";
 import { signalIfRunning } from "../cli/signal.ts";
 import { serveControl } from "./cluster_control.ts";
@@ -10,7 +10,7 @@ import { ClusterOperator } from "./cluster_operator.ts";
 import { HOST } from "./members.ts";
 import { END_SIGNALS, flagsOf } from "./start.ts";
 import { startTemporaryCluster, type TemporaryOptions } from "./temporary_cluster.ts";
-import { withNotices } from "../../deno/notices.ts";
+import { withNotices } from "../../deno/process/notices.ts";
 
 /** As in a shell. */
 const EXIT_CANNOT_RUN = 126;

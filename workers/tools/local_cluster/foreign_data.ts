@@ -6,7 +6,7 @@ import { listOf, urlsOf } from "#core/etcd/diagnosis/evidence.ts";
 import { isEmpty } from "#core/etcd/diagnosis/holdings.ts";
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { directoryOf } from "#core/etcd/diagnosis/ways.ts";
-import type { ClusterAnswer } from "#core/etcd/first_start.ts";
+import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import { type LocalMember, memberAt } from "./members.ts";

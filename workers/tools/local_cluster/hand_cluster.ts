@@ -3,8 +3,13 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
-import { type ClusterLinks, isLinkAction, type LinkAction, linksAfter } from "#core/cluster/link_changes.ts";
-import { HEALTHY_LINK, type LinkCut } from "#core/cluster/links.ts";
+import {
+  type ClusterLinks,
+  isLinkAction,
+  type LinkAction,
+  linksAfter,
+} from "#core/cluster/actions/link_changes.ts";
+import { HEALTHY_LINK, type LinkCut } from "#core/cluster/network/links.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
 import type { Faults } from "#core/etcd/link_faults.ts";
 import type { MemberInfo } from "#core/member/io.ts";

@@ -3,13 +3,13 @@
 
 import { rmSync } from "node:fs";
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { isLinkAction } from "#core/cluster/link_changes.ts";
+import { isLinkAction } from "#core/cluster/actions/link_changes.ts";
 import type { ProcessStatus } from "#core/cluster/local_status.ts";
-import type { SitedCluster } from "#core/cluster/site_commands.ts";
-import { type LayoutAction, layoutAfter, ONE_SITE, siteOf } from "#core/cluster/sites.ts";
-import { exists } from "../../deno/files.ts";
+import type { SitedCluster } from "#core/cluster/sites/site_commands.ts";
+import { type LayoutAction, layoutAfter, ONE_SITE, siteOf } from "#core/cluster/sites/sites.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { isFree } from "../local_members/ports.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { ClusterRunner, ProcessExit } from "./cluster_runner.ts";

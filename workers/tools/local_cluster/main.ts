@@ -2,10 +2,10 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import type { Placement } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement } from "#core/cluster/placement_text.ts";
+import type { Placement } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { pathOf } from "../../command/project.js";
-import { exists } from "../../deno/files.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { helpOf } from "../../command/flags.js";
 import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "../cli/tool.ts";
 import { askRunner, CONTROL_PORT, isListening } from "./cluster_control.ts";

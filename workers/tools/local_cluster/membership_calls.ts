@@ -1,7 +1,7 @@
 // etcd's member add, remove and promote. With --strict-reconfig-check, etcd refuses changes until its members
 // have been connected for five seconds, so refusals that may pass are retried.
 
-import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
+import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { askMember } from "./gateway.ts";

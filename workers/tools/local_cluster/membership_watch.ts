@@ -2,7 +2,7 @@
 
 import { type ClusterId, type MemberId, shortId } from "#core/base/ids.ts";
 import type { MemberInfo } from "#core/member/io.ts";
-import { exists } from "../../deno/files.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";
 import type { LocalMember } from "./members.ts";

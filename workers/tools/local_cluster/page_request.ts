@@ -2,7 +2,7 @@
 
 import { placeOfName } from "#core/cluster/identity.ts";
 import type { LocalCommand } from "#core/cluster/local_status.ts";
-import { isSiteName } from "#core/cluster/placement.ts";
+import { isSiteName } from "#core/cluster/sites/placement.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { CallOptions } from "./membership_calls.ts";
 

@@ -1,8 +1,8 @@
 // A local cluster with the members and the round trips of a placement.
 
 import { CLUSTER_TOKEN, placeOfName } from "#core/cluster/identity.ts";
-import { placedMembers, type Placement } from "#core/cluster/placement.ts";
-import { placedPlan } from "#core/cluster/sites.ts";
+import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
+import { placedPlan } from "#core/cluster/sites/sites.ts";
 import { TASK_ENV, taskArguments } from "../local_members/member_command.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { ClusterRunner, type RunnerOptions } from "./cluster_runner.ts";

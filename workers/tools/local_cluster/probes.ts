@@ -2,7 +2,7 @@
 
 import { shortId } from "#core/base/ids.ts";
 import { BLANK_REPORT, type Holdings } from "#core/etcd/diagnosis/holdings.ts";
-import type { ClusterAnswer } from "#core/etcd/first_start.ts";
+import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { probe } from "../../deno/diagnosis/probe.ts";
 import { fetchMembers, fetchPeerHash } from "../../deno/peer/ask_peer.ts";

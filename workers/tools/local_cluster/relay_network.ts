@@ -2,9 +2,14 @@
 // faults.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { type ClusterLinks, HEALTHY_LINKS, type LinkAction, linksAfter } from "#core/cluster/link_changes.ts";
-import { isCut, type LinkCut } from "#core/cluster/links.ts";
-import { roundTripMs, type SiteLayout, siteOf } from "#core/cluster/sites.ts";
+import {
+  type ClusterLinks,
+  HEALTHY_LINKS,
+  type LinkAction,
+  linksAfter,
+} from "#core/cluster/actions/link_changes.ts";
+import { isCut, type LinkCut } from "#core/cluster/network/links.ts";
+import { roundTripMs, type SiteLayout, siteOf } from "#core/cluster/sites/sites.ts";
 import { type PeerLink, PeerRelay } from "../local_members/peer_relay.ts";
 import { processesAtPort } from "../local_members/port_owner.ts";
 import { ClusterError } from "./cluster_error.ts";

@@ -4,8 +4,8 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { placeOfName } from "#core/cluster/identity.ts";
-import { isSiteLayout, type SiteLayout } from "#core/cluster/sites.ts";
-import { exists } from "../../deno/files.ts";
+import { isSiteLayout, type SiteLayout } from "#core/cluster/sites/sites.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { ClusterError } from "./cluster_error.ts";
 
 const FILE_NAME = "members.flotilla.json";

@@ -1,9 +1,9 @@
 // Parses the faults and membership changes of `cluster run`. Wherever a site is accepted, so is a member.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
-import { durationMs } from "#core/etcd/duration.ts";
+import { durationMs } from "#core/etcd/flags/duration.ts";
 import { DELAY_MS_MAX } from "#core/etcd/link_faults.ts";
 import { ClusterError, notManaged } from "./cluster_error.ts";
 

@@ -6,7 +6,7 @@ import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.
 import type { CallOptions } from "./membership_calls.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { memberLines, statusLines } from "./status_text.ts";
-import { withNotices } from "../../deno/notices.ts";
+import { withNotices } from "../../deno/process/notices.ts";
 
 export const VERBS = [
   "start",

@@ -6,7 +6,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { openBrowser } from "../../command/open_browser.js";
 import { ctlCommand } from "#core/etcd/usage_hints.ts";
-import { onSignal } from "../../deno/signals.ts";
+import { onSignal } from "../../deno/process/signals.ts";
 import { servePage } from "../cli/page_server.ts";
 import { serveControl } from "./cluster_control.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
@@ -17,7 +17,7 @@ import { PageControl } from "./page_control.ts";
 import { alarmsOf } from "./probes.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
 import { unmanagedLines } from "./status_text.ts";
-import { withNotices } from "../../deno/notices.ts";
+import { withNotices } from "../../deno/process/notices.ts";
 
 export const END_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
 

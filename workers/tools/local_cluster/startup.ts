@@ -1,6 +1,6 @@
 // Brings a local cluster up: first its founders and the members with data, then new learners one by one.
 
-import { exists } from "../../deno/files.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { describeForeign, findForeign } from "./foreign_data.ts";
 import type { LocalCluster } from "./local_cluster.ts";

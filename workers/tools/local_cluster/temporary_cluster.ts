@@ -3,7 +3,7 @@
 
 import { rmSync } from "node:fs";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import type { Placement } from "#core/cluster/placement.ts";
+import type { Placement } from "#core/cluster/sites/placement.ts";
 import { removeOnExit } from "../cli/reaper.ts";
 import { freePortRange, isFree } from "../local_members/ports.ts";
 import { ClusterError, type ClusterParts, LocalCluster } from "./local_cluster.ts";

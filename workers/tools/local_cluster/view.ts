@@ -3,7 +3,7 @@
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
 import { openBrowser } from "../../command/open_browser.js";
-import { onSignal } from "../../deno/signals.ts";
+import { onSignal } from "../../deno/process/signals.ts";
 import { servePage } from "../cli/page_server.ts";
 import { UsageError } from "../cli/tool.ts";
 import { ClusterError } from "./cluster_error.ts";

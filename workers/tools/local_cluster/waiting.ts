@@ -1,6 +1,6 @@
 // Polls until a condition holds, and meanwhile reports what is in the way.
 
-import { type NoticeOptions, withNotices } from "../../deno/notices.ts";
+import { type NoticeOptions, withNotices } from "../../deno/process/notices.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { until } from "./gateway.ts";
 

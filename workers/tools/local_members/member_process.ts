@@ -1,7 +1,7 @@
 // Runs members as child processes for benchmarks and tests, with the same command as `deno task member`.
 // Callers can wait for a line of output or for the exit.
 
-import { startFlags } from "#core/etcd/member_flags.ts";
+import { startFlags } from "#core/etcd/start/member_flags.ts";
 import assert from "node:assert/strict";
 import { pathOf } from "../../command/project.js";
 import { GrpcClient } from "./grpc_client.ts";

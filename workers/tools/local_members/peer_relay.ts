@@ -6,7 +6,7 @@
 // direction only, which no packet filter can do.
 
 import net from "node:net";
-import { SILENT_CONNECTION_MS } from "#core/cluster/peer_connections.ts";
+import { SILENT_CONNECTION_MS } from "#core/cluster/network/peer_connections.ts";
 
 /** The link between the member and one peer. "In" is the direction towards the member. */
 export interface PeerLink {

@@ -1,7 +1,7 @@
 // The flags of `flotilla observe`.
 
-import { CLIENT_TLS_FLAGS } from "../../deno/admin/client_tls.ts";
-import type { SubcommandFlag, SubcommandFlags } from "../../deno/subcommand.ts";
+import { CLIENT_TLS_FLAGS } from "../../deno/client/client_tls.ts";
+import type { SubcommandFlag, SubcommandFlags } from "../../deno/process/subcommand.ts";
 
 /** Passed on to the learner, whose peer port the cluster connects to. */
 const PEER_TLS_FLAGS: readonly SubcommandFlag[] = [

@@ -3,11 +3,11 @@
 // is removed again.
 
 import process from "node:process";
-import { ClusterError } from "../../deno/admin/api_client.ts";
-import { readClientTls, schemeOf } from "../../deno/admin/client_tls.ts";
+import { ClusterError } from "../../deno/client/api_client.ts";
+import { readClientTls, schemeOf } from "../../deno/client/client_tls.ts";
 import { OBSERVE_FLAGS } from "./flags.ts";
 import { observe } from "./observer.ts";
-import { fail, readEndpoints, runSubcommand, type SubcommandFlags } from "../../deno/subcommand.ts";
+import { fail, readEndpoints, runSubcommand, type SubcommandFlags } from "../../deno/process/subcommand.ts";
 import { guardConsole } from "../cli/guard_console.ts";
 
 async function main(flags: SubcommandFlags): Promise<number> {

@@ -1,22 +1,22 @@
 // Runs `flotilla observe`: prints the plan, joins the cluster as a learner, and cleans up on exit.
 
-import { flagArguments, startFlags } from "#core/etcd/member_flags.ts";
+import { flagArguments, startFlags } from "#core/etcd/start/member_flags.ts";
 import type tls from "node:tls";
-import { parseCommandLine } from "#core/etcd/flags.ts";
-import { initialClusterWith } from "#core/etcd/initial_cluster.ts";
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import type { Member } from "#core/member/wire/gen/rpc_pb.ts";
 import { releaseFor, type ReleaseName } from "#core/member/release.ts";
-import { ApiClient, ClusterError } from "../../deno/admin/api_client.ts";
-import { ClusterAdmin, infoOf, printedId } from "../../deno/admin/cluster_admin.ts";
-import { Log } from "../../deno/log.ts";
+import { ApiClient, ClusterError } from "../../deno/client/api_client.ts";
+import { ClusterAdmin, infoOf, printedId } from "../../deno/client/cluster_admin.ts";
+import { Log } from "../../deno/process/log.ts";
 import { startMember } from "../../deno/member_host.ts";
 import type { RunningMember } from "../../deno/running_member.ts";
-import { waitForSignal } from "../../deno/signals.ts";
-import type { SubcommandFlags } from "../../deno/subcommand.ts";
+import { waitForSignal } from "../../deno/process/signals.ts";
+import type { SubcommandFlags } from "../../deno/process/subcommand.ts";
 import { peerTlsArguments } from "./flags.ts";
 import { type FormerObserver, ObserverFolder } from "./observer_folder.ts";
-import { withNotices } from "../../deno/notices.ts";
+import { withNotices } from "../../deno/process/notices.ts";
 import { servePage } from "../cli/page_server.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 

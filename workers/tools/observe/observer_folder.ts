@@ -1,7 +1,7 @@
 // The observer's data folder. The cluster and peer URL are recorded here before the learner is added, so that
 // the next run can remove the learner if this one is killed.
 
-import { exists } from "../../deno/files.ts";
+import { exists } from "../../deno/disk/files.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 
 export interface FormerObserver {

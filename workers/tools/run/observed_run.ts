@@ -1,8 +1,8 @@
 // A simulated run that records what real members need in order to repeat it.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import { initialClusterOf } from "#core/cluster/empty_disk.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import { initialClusterOf } from "#core/cluster/network/empty_disk.ts";
 import { nameAt } from "#core/cluster/identity.ts";
 import type { WatchCreate } from "#core/member/io.ts";
 import { DirectRun } from "#core/teaching/lessons/script_runs.ts";

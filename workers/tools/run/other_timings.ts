@@ -3,7 +3,7 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { Prng } from "#core/base/prng.ts";
-import { operatorEvent } from "#core/cluster/operator_event.ts";
+import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
 import { FINAL_STATE } from "#core/teaching/lessons/evidence/mod.ts";
 import { ScenarioError, type ScenarioStep } from "#core/teaching/lessons/mod.ts";
 import { simulatedResults } from "./outcomes.ts";

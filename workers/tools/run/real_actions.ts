@@ -2,10 +2,10 @@
 
 import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { equivalentCommand } from "#core/cluster/action_rows.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import { operatorEvent } from "#core/cluster/operator_event.ts";
-import { ROUND_TRIP_MS_MAX } from "#core/cluster/placement.ts";
+import { equivalentCommand } from "#core/cluster/actions/action_rows.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
+import { ROUND_TRIP_MS_MAX } from "#core/cluster/sites/placement.ts";
 import { deleteRangeRequest } from "#core/member/kv/requests.ts";
 import type { Comparison } from "./comparison.ts";
 import { gatewayCall } from "./gateway_calls.ts";

@@ -1,7 +1,7 @@
 // Performs a simulated scenario's lines on a temporary cluster.
 
 import { setTimeout as delay } from "node:timers/promises";
-import { SILENT_CONNECTION_MS } from "#core/cluster/peer_connections.ts";
+import { SILENT_CONNECTION_MS } from "#core/cluster/network/peer_connections.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { FINAL_STATE } from "#core/teaching/lessons/evidence/mod.ts";
 import type { Comparison } from "./comparison.ts";

@@ -13,12 +13,12 @@ import {
   type RunFile,
   type RunReading,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { namedMessage } from "#core/cluster/named_message.ts";
+import { namedMessage } from "#core/cluster/frame/named_message.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { entryUrl } from "../../bundle/entry_url.ts";
 import { EXTRAS } from "../../command/extras.js";
 import { readRunQuery } from "../../share/run_link.ts";
-import { readLimited, startsLikeJson } from "../../deno/read_limited.ts";
+import { readLimited, startsLikeJson } from "../../deno/process/read_limited.ts";
 
 const RUN_FILE = { what: "a saved run", bytesMax: RUN_TEXT_MAX, mayStartWith: startsLikeJson };
 

@@ -3,12 +3,12 @@
 import { type Claim, CLAIMS, lessonName } from "#core/teaching/lessons/evidence/mod.ts";
 import { suggestion } from "#core/teaching/lessons/scenario_error.ts";
 import { type ExportedScenario, exportScenario, recordingOf } from "#core/teaching/run/mod.ts";
-import { decodeText } from "../../deno/text_file.ts";
+import { decodeText } from "../../deno/process/text_file.ts";
 import { expect, UsageError } from "../cli/tool.ts";
 import { stepScenarios } from "./lesson_steps.ts";
 import { readRun } from "./saved_run.ts";
 import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
-import { MIB, readLimited, startsLikeJson } from "../../deno/read_limited.ts";
+import { MIB, readLimited, startsLikeJson } from "../../deno/process/read_limited.ts";
 
 export interface Scenario {
   readonly name: string;

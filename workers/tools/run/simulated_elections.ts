@@ -1,8 +1,8 @@
 // Records the elections of a simulated cluster, and who could have won them.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import type { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import type { Simulator } from "#core/cluster/sim/simulator.ts";
 import { areLinked } from "#core/cluster/sim/sim_peers.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 
@@ -19,14 +19,14 @@ interface LogEnd {
 }
 
 export class SimulatedElections {
-  readonly #sim: ClusterSim;
+  readonly #sim: Simulator;
   readonly #wonTerms = new Map<MemberId, number>();
   /** Where each follower's real log may end by now, even if the simulated one is still behind. */
   readonly #caughtUp = new Map<MemberId, LogEnd>();
   #lastAction: OperatorAction | null = null;
   #held: Election | null = null;
 
-  constructor(sim: ClusterSim) {
+  constructor(sim: Simulator) {
     this.#sim = sim;
   }
 

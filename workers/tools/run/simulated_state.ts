@@ -6,7 +6,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import { nameAt } from "#core/cluster/identity.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { FROM_KEY_END, rangeRequest } from "#core/member/kv/requests.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
@@ -31,12 +31,12 @@ export function settleMsOf(plan: SimSettings): number {
 }
 
 export function settledState(
-  sim: ClusterSim,
+  sim: Simulator,
   history: readonly ClientOperation[],
   elections: SimulatedElections,
 ): SimulatedState {
   const uncertain = uncertainKeys(history, { withLeases: true });
-  const future = new ClusterSim(sim.plan, [], sim.capture());
+  const future = new Simulator(sim.plan, [], sim.capture());
   future.runFor(settleMsOf(sim.plan));
   const [now, later] = [observe(sim, uncertain), observe(future, uncertain)];
   const ifSame = <T>(a: T, b: T) => String(a) === String(b) ? a : undefined;
@@ -53,7 +53,7 @@ export function settledState(
   };
 }
 
-function observe(sim: ClusterSim, uncertain: UncertainKeys): Observation {
+function observe(sim: Simulator, uncertain: UncertainKeys): Observation {
   const views = sim.views().toSorted((a, b) => a.name.localeCompare(b.name));
   // etcd cannot turn CheckQuorum off. Where a scenario does, only leaders with a quorum count.
   const leaders = views.filter(({ id, role }) =>
@@ -82,7 +82,7 @@ function observe(sim: ClusterSim, uncertain: UncertainKeys): Observation {
   };
 }
 
-export function hasQuorum(sim: ClusterSim, id: MemberId): boolean {
+export function hasQuorum(sim: Simulator, id: MemberId): boolean {
   const { voters } = sim.view(id)!.config;
   const reached = sim.views().filter((peer) => voters.includes(peer.id) && areLinked(sim, id, peer.id));
   return reached.length >= majorityOf(voters.length);

@@ -1,7 +1,7 @@
 // Summarizes a fuzzing run in a few lines: its statistics, then its faults by second, one letter each.
 
 import type { HuntPlan, HuntResult } from "#core/cluster/verification/hunt.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 
 type ActionKind = OperatorAction["kind"];

@@ -8,7 +8,7 @@ import { type ArgumentsOf, defineCommand, expect, runTool, UsageError } from "..
 import { ANY_COUNT } from "./hunt_options.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { fileErrorSentence } from "../../command/file_error.js";
-import { MIB, readLimited, startsLikeJson } from "../../deno/read_limited.ts";
+import { MIB, readLimited, startsLikeJson } from "../../deno/process/read_limited.ts";
 
 const TRACE = defineCommand({
   name: `${FLOTILLA} trace`,

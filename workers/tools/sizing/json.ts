@@ -1,7 +1,7 @@
 // The output of `sizing --json`, a released format. docs/sizing.md defines its fields.
 
-import { sitePairs, voterCountOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { sitePairs, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";

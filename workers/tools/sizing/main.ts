@@ -2,7 +2,7 @@
 
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { Failure, phrased } from "#core/base/reason.ts";
-import { PLACEMENT_REASONS_ZH } from "#core/cluster/placement_reasons.ts";
+import { PLACEMENT_REASONS_ZH } from "#core/cluster/sites/placement_reasons.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
 import {

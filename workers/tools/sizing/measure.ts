@@ -1,6 +1,6 @@
 // `sizing --measure`: runs the workload on real etcd, and prints its sizes beside the model's.
 
-import { placementOf } from "#core/cluster/placement.ts";
+import { placementOf } from "#core/cluster/sites/placement.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { capacityOf, compactionCycle, fileBytesAfter } from "#core/teaching/sizing/model/capacity.ts";

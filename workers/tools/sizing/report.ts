@@ -1,7 +1,7 @@
 // The three answers as text for a terminal.
 
-import { voterCountOf } from "#core/cluster/placement.ts";
-import { printPlacement, printRoundTrips } from "#core/cluster/placement_text.ts";
+import { voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { type Fact, secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import type { AnswerStrings } from "#core/teaching/sizing/answers/en.ts";
 import { fitAnswer } from "#core/teaching/sizing/answers/fit.ts";

@@ -2,10 +2,10 @@
 
 import { dirname } from "node:path";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
-import type { RestoreCommand } from "#core/etcd/restore_flags.ts";
+import type { RestoreCommand } from "#core/etcd/flags/restore_flags.ts";
 import { type BackendState, restoredDisk } from "#core/etcd/snapshot/mod.ts";
-import { isDiskOpen, openFileDisk } from "../../deno/file_disk.ts";
-import { exists, syncDirectory } from "../../deno/files.ts";
+import { isDiskOpen, openFileDisk } from "../../deno/disk/file_disk.ts";
+import { exists, syncDirectory } from "../../deno/disk/files.ts";
 
 /** Suffix of an incomplete directory. */
 const UNFINISHED_SUFFIX = ".restoring";

@@ -9,12 +9,12 @@ import {
   readSnapshotFile,
   withLaterRevision,
 } from "#core/etcd/snapshot/mod.ts";
-import { readRestoreCommand, type RestoreCommand } from "#core/etcd/restore_flags.ts";
+import { readRestoreCommand, type RestoreCommand } from "#core/etcd/flags/restore_flags.ts";
 import { makeDataDir } from "./make_data_dir.ts";
-import { writeLine } from "../../deno/log.ts";
+import { writeLine } from "../../deno/process/log.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { MIB, readLimited } from "../../deno/read_limited.ts";
+import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 import { startsLikeDatabase } from "#core/etcd/snapshot/bbolt_reader.ts";
 
 const EXIT_BAD_FLAGS = 2;

@@ -5,9 +5,9 @@ import { type MemberId } from "#core/base/ids.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import type { MemberView } from "#core/member/view/view.ts";
-import type { SimMemberState } from "../../sim/cluster_sim.ts";
+import type { SimMemberState } from "../../sim/simulator.ts";
 import type { ClusterPlan } from "../../plan.ts";
-import type { ClusterAction } from "../../actions.ts";
+import type { ClusterAction } from "../../actions/actions.ts";
 import { type RunEvent, SimRun } from "../run.ts";
 
 /** A step did not have the expected result: the core now behaves differently. */

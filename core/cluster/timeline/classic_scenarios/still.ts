@@ -1,9 +1,9 @@
 // The data for a thumbnail ("still") of a cluster: the members' roles, the cut links and the tails of the
 // logs.
 
-import type { ClusterFrame, HostedMember } from "../../frame.ts";
+import type { ClusterFrame, HostedMember } from "../../frame/frame.ts";
 import type { MemberView, ShownRole } from "#core/member/view/view.ts";
-import type { SimMemberState } from "../../sim/cluster_sim.ts";
+import type { SimMemberState } from "../../sim/simulator.ts";
 import { lastViewOf } from "../last_view.ts";
 import type { SimRun } from "../run.ts";
 

@@ -8,7 +8,7 @@ import type { Recording } from "../../recording/format.ts";
 import { inKeyOrder } from "../../recording/key_order.ts";
 import { readRecording } from "../../recording/read.ts";
 import { Replay } from "../../recording/replay.ts";
-import type { ClusterSimState } from "../../sim/cluster_sim.ts";
+import type { SimulatorState } from "../../sim/simulator.ts";
 import { stateToText } from "./state_text.ts";
 
 export interface RecordedPart {
@@ -19,7 +19,7 @@ export interface RecordedPart {
 
 interface Origin {
   readonly plan: ClusterPlan;
-  readonly from: ClusterSimState | null;
+  readonly from: SimulatorState | null;
 }
 
 /** The run's first state is left out if the recording leads to it. Only the hash that it begins with stays. */
@@ -47,7 +47,7 @@ export function readRecordedFields(
   const part = { live: { recording: ordered, replay }, presses };
   if (from !== null) return { ...part, from };
   try {
-    const fork = replay.forkAt(recording.endMs), [first, second] = fromHash as ClusterSimState["hash"];
+    const fork = replay.forkAt(recording.endMs), [first, second] = fromHash as SimulatorState["hash"];
     return fork === null ? REASONS.badCluster() : { ...part, from: { ...fork, hash: [first, second] } };
   } catch {
     return REASONS.badCluster();

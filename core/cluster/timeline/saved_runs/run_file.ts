@@ -3,10 +3,10 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import { knownCode, type RuleCode, type WholeCode } from "../../student_code.ts";
-import type { ClusterSimState } from "../../sim/cluster_sim.ts";
+import type { SimulatorState } from "../../sim/simulator.ts";
 import { type ClusterPlan, invalidPlanField, isClusterPlan } from "../../plan.ts";
-import { sitesOfPlan } from "../../sites.ts";
-import { type ClusterAction, isActionKind, type TimedAction } from "../../actions.ts";
+import { sitesOfPlan } from "../../sites/sites.ts";
+import { type ClusterAction, isActionKind, type TimedAction } from "../../actions/actions.ts";
 import type { RunViolation } from "../../violation.ts";
 import { plainFromJson, plainToJson } from "./plain_json.ts";
 import { SimRun } from "../run.ts";
@@ -78,7 +78,7 @@ export interface RunFile extends RecordedPart {
   readonly plan: ClusterPlan;
   readonly actions: readonly TimedAction[];
   /** The live cluster that the run continues; null for a run that begins with its plan. */
-  readonly from: ClusterSimState | null;
+  readonly from: SimulatorState | null;
   /** Events before `from`. */
   readonly eventsBefore: number;
   /** The moment to open; null: the beginning. */
@@ -283,7 +283,7 @@ function knownPlan(
 }
 
 /** Undefined when this is not a valid state. */
-function parseLiveState(packed: unknown): ClusterSimState | null | undefined {
+function parseLiveState(packed: unknown): SimulatorState | null | undefined {
   if (packed === undefined) return null;
   try {
     return unpackState(packed);

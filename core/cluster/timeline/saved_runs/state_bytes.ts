@@ -24,7 +24,7 @@ import type { Entry, HardState } from "#core/member/raft/types.ts";
 import { clusterIdOf, initialMembers } from "../../identity.ts";
 import { type ClusterPlan, isClusterPlan } from "../../plan.ts";
 import { settingsOf } from "../../sim/sim_settings.ts";
-import type { ClusterSimState } from "../../sim/cluster_sim.ts";
+import type { SimulatorState } from "../../sim/simulator.ts";
 import type { SavedEvent } from "../../sim/event_queue.ts";
 import { SimDisk, type SimDiskState } from "../../sim/sim_disk.ts";
 import type { SimNetworkState } from "../../sim/sim_network.ts";
@@ -38,7 +38,7 @@ import { BASELINE_EVENT, baselineSlot, WORDS } from "./compression_dictionary.ts
 import { Failure } from "#core/base/reason.ts";
 import { REASONS } from "../../reasons.ts";
 
-type Slot = ClusterSimState["slots"][number];
+type Slot = SimulatorState["slots"][number];
 type Consensus = MemberState["consensus"];
 
 /** The content of a disk, without its division into writes. */
@@ -81,7 +81,7 @@ type PackedMember = Omit<MemberState, "consensus"> & {
 /** A cluster at one moment, to continue from. */
 export interface SavedState {
   readonly plan: ClusterPlan;
-  readonly state: ClusterSimState;
+  readonly state: SimulatorState;
   /** Number of the last event before it. */
   readonly eventNumber: number;
 }
@@ -145,7 +145,7 @@ export function savedStateFromBytes(bytes: Uint8Array, open: OpenPlan): SavedSta
   }
   if (!reader.isAtEnd) throw new Error("there is more than a cluster");
   const random = new Prng(momentSeed(plan, nowMs!));
-  const state: ClusterSimState = {
+  const state: SimulatorState = {
     queue: {
       planned: planned.map(({ inMs, ...event }, order) => ({
         atMs: nowMs! + inMs,

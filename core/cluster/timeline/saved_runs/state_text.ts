@@ -3,14 +3,14 @@
 
 import { KvStore } from "#core/member/kv/kv_store.ts";
 import type { KvStoreState } from "#core/member/kv/tables.ts";
-import type { ClusterSimState } from "../../sim/cluster_sim.ts";
+import type { SimulatorState } from "../../sim/simulator.ts";
 import { plainFromJson, plainToJson } from "./plain_json.ts";
 
-type Slot = ClusterSimState["slots"][number];
+type Slot = SimulatorState["slots"][number];
 type KvText = Uint8Array;
 
 /** The state with every store as bytes: plain data for `plainToJson`. */
-export function packState(state: ClusterSimState): unknown {
+export function packState(state: SimulatorState): unknown {
   return {
     ...state,
     slots: state.slots.map((slot) => withKv(slot, (kv) => KvStore.restore(kv as KvStoreState).encode())),
@@ -18,8 +18,8 @@ export function packState(state: ClusterSimState): unknown {
 }
 
 /** @throws Error when `packState` did not make this value. */
-export function unpackState(packed: unknown): ClusterSimState {
-  const state = packed as ClusterSimState;
+export function unpackState(packed: unknown): SimulatorState {
+  const state = packed as SimulatorState;
   return {
     ...state,
     slots: state.slots.map((slot) =>
@@ -32,12 +32,12 @@ export function unpackState(packed: unknown): ClusterSimState {
   };
 }
 
-export function stateToText(state: ClusterSimState): string {
+export function stateToText(state: SimulatorState): string {
   return plainToJson(packState(state));
 }
 
 /** @throws Error when this text holds no state. */
-export function stateFromText(text: string): ClusterSimState {
+export function stateFromText(text: string): SimulatorState {
   const read = plainFromJson(text);
   if (read === null) throw new Error("it is no JSON");
   return unpackState(read.value);

@@ -1,6 +1,6 @@
 // Generates certificates.sh, which issues and renews certificates on the machine that holds the two CA keys.
 
-import type { Endpoint } from "../../urls.ts";
+import type { Endpoint } from "../../flags/urls.ts";
 import type { Draft } from "./draft.ts";
 import type { Deployment } from "./deployment.ts";
 

@@ -1,7 +1,7 @@
 // Validates the setup form for generating deployment files. It requires one member per machine, and values
 // that need no quoting in a shell, a systemd unit or YAML.
 
-import { type Endpoint, parseUrl } from "../../urls.ts";
+import { type Endpoint, parseUrl } from "../../flags/urls.ts";
 import { REVIEW_PARTS, type ReviewPart, type SetupForm, type SetupMachine } from "../form.ts";
 import { hostOf } from "../hosts.ts";
 import type { SetupWarning } from "../sentences.ts";

@@ -2,7 +2,7 @@
 
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ClientRequest } from "#core/member/io.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import {
   type ClusterNow,
   haveQuorum,

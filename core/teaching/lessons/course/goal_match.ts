@@ -2,8 +2,8 @@
 
 import { fromUtf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { MEMBER_ACTIONS } from "#core/cluster/action_rows.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
+import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { ParsedCommand } from "../parse.ts";
 import { optionOf } from "./goals.ts";

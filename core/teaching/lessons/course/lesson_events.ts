@@ -5,9 +5,9 @@ import type { LogIndex, MemberId, Revision, Term } from "#core/base/ids.ts";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 import type { TraceEvent } from "#core/member/trace.ts";
 import type { MemberView } from "#core/member/view/view.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import { connectedGroups } from "#core/cluster/links.ts";
-import { hasMajorities } from "#core/cluster/quorum.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import { connectedGroups } from "#core/cluster/network/links.ts";
+import { hasMajorities } from "#core/cluster/frame/quorum.ts";
 import type { StartOutcome } from "../start_model.ts";
 
 export type LessonEvent =

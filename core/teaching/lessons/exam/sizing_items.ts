@@ -2,8 +2,8 @@
 // give the answer.
 
 import type { Prng } from "#core/base/prng.ts";
-import { placedMembers, type Placement, placementOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { placedMembers, type Placement, placementOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { shuffled } from "../../possible/exam.ts";
 import {
   commitLatencyMs,

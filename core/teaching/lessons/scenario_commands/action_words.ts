@@ -1,10 +1,10 @@
 // Parses scenario commands such as `crash leader` and `partition n1,n2 | n3` into `OperatorAction`s. The
-// commands that act on one member are listed in `core/cluster/action_rows.ts`.
+// commands that act on one member are listed in `core/cluster/actions/action_rows.ts`.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { MEMBER_ACTIONS } from "#core/cluster/action_rows.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import type { LinkSettings } from "#core/cluster/links.ts";
+import { MEMBER_ACTIONS } from "#core/cluster/actions/action_rows.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import type { LinkSettings } from "#core/cluster/network/links.ts";
 import type { Arguments } from "./arguments.ts";
 import { readSiteActions, SITE_USAGE } from "./site_words.ts";
 import type { ScriptCluster } from "../script_cluster.ts";

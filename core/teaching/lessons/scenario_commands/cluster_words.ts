@@ -1,8 +1,8 @@
 // Parses the scenario command `cluster members=3 seed=7 profile=teaching rules=etcd` into simulator settings.
 
 import { BROKEN_RULES, brokenRuleOf } from "#core/cluster/broken_rules.ts";
-import { parsePlacement } from "#core/cluster/placement_text.ts";
-import { placedPlan } from "#core/cluster/sites.ts";
+import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
+import { placedPlan } from "#core/cluster/sites/sites.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import {
   ETCD_RULES,

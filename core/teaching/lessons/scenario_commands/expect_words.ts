@@ -9,7 +9,7 @@ import { rangeRequest } from "#core/member/kv/requests.ts";
 import { readMember } from "./action_words.ts";
 import type { Arguments } from "./arguments.ts";
 import { requestText } from "./client_words.ts";
-import { spelledRole } from "#core/cluster/reading.ts";
+import { spelledRole } from "#core/cluster/frame/reading.ts";
 import { readKind } from "./show_words.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
 

@@ -1,7 +1,7 @@
 // Reads a cluster without changing it: tables and sentences for `members`, `log`, `member`, `events`,
 // `history`.
 
-import { spelledRole } from "#core/cluster/reading.ts";
+import { spelledRole } from "#core/cluster/frame/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { EntrySafety, LogCell, MemberView } from "#core/member/view/view.ts";
 import type { TraceEvent } from "#core/member/trace.ts";

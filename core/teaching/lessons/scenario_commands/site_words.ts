@@ -2,9 +2,9 @@
 // `sites`.
 
 import { Failure } from "#core/base/reason.ts";
-import type { OperatorAction } from "#core/cluster/actions.ts";
-import { siteCommands, sitedClusterOf, type SiteVerb } from "#core/cluster/site_commands.ts";
-import { bySite, ONE_SITE } from "#core/cluster/sites.ts";
+import type { OperatorAction } from "#core/cluster/actions/actions.ts";
+import { siteCommands, sitedClusterOf, type SiteVerb } from "#core/cluster/sites/site_commands.ts";
+import { bySite, ONE_SITE } from "#core/cluster/sites/sites.ts";
 import { longName } from "../member_names.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
 import type { Arguments } from "./arguments.ts";

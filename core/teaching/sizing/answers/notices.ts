@@ -1,7 +1,7 @@
 // What the user should know about the description itself: input that has no effect, that looks like a
 // mistake, or that etcd would not accept.
 
-import { DISTANCES_MS, memberCountOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
+import { DISTANCES_MS, memberCountOf, sitePairs, voterCountOf } from "#core/cluster/sites/placement.ts";
 import { advisedWorkload } from "../model/advice.ts";
 import { neededBytesOf } from "../model/capacity.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";

@@ -1,7 +1,7 @@
 // The fault tolerance table in words, for the pages and the terminal. Each verdict follows from the downtimes.
 
-import { memberCountOf, placementOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { memberCountOf, placementOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import { type Description, withSites } from "../model/description.ts";
 import { rounded } from "../model/quantities.ts";

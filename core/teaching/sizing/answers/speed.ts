@@ -1,7 +1,7 @@
 // "How fast is it?" in words. It never promises a rate of writes, but rules one out where latency forbids it.
 
-import { placementOf, sitePairs, voterCountOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { placementOf, sitePairs, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { failoverPauseMs, healthyLatenciesMs, worstLeaderSite } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";
 import { diskVerdict } from "../model/disk.ts";

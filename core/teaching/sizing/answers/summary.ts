@@ -1,7 +1,7 @@
 // Summarises each part of a cluster description, and says how much of it was assumed.
 
-import { sitePairs } from "#core/cluster/placement.ts";
-import { statedRoundTripMs } from "#core/cluster/placement_text.ts";
+import { sitePairs } from "#core/cluster/sites/placement.ts";
+import { statedRoundTripMs } from "#core/cluster/sites/placement_text.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
 import { isAssumed } from "../model/round_trips.ts";
 import type { AnswerStrings } from "./en.ts";

@@ -1,7 +1,7 @@
 // Builds the answer to "What does it survive?", and suggests a better placement with its costs.
 
-import { DISTANCES_MS, memberCountOf, voterCountOf } from "#core/cluster/placement.ts";
-import { printPlacement, statedRoundTripMs } from "#core/cluster/placement_text.ts";
+import { DISTANCES_MS, memberCountOf, voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement, statedRoundTripMs } from "#core/cluster/sites/placement_text.ts";
 import { quorumOf } from "../losses.ts";
 import {
   type ClientRow,

@@ -1,6 +1,6 @@
 // A sizing exercise: the sites that the reader has, and what the cluster must do.
 
-import { defaultRoundTripMs, DISTANCES_MS, siteLetter, sitePairs } from "#core/cluster/placement.ts";
+import { defaultRoundTripMs, DISTANCES_MS, siteLetter, sitePairs } from "#core/cluster/sites/placement.ts";
 import { describe, type Description } from "../model/description.ts";
 
 /** A loss that writes must survive, whichever site and members it hits. */

@@ -1,7 +1,7 @@
 // Tries to break a design with every failure that its brief names, and finds the cheapest design that holds.
 
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { placedMembers } from "#core/cluster/placement.ts";
+import { placedMembers } from "#core/cluster/sites/placement.ts";
 import { type Loss, lossesOf, type Outage, outagesOf, writesContinue } from "../losses.ts";
 import { type ClientRow, clientRow, NO_OUTAGE, writeLatencyMs } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";

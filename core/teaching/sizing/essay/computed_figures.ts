@@ -1,6 +1,11 @@
 // The figures of the essay that come from the model of the fault tolerance table.
 
-import { defaultRoundTripMs, type Placement, placementOf, siteLetter } from "#core/cluster/placement.ts";
+import {
+  defaultRoundTripMs,
+  type Placement,
+  placementOf,
+  siteLetter,
+} from "#core/cluster/sites/placement.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { commitLatencyMs, writesContinue } from "../losses.ts";
 import { usualCluster } from "../model/description.ts";

@@ -2,7 +2,7 @@
 // pictures.
 
 import { assert } from "#core/base/assert.ts";
-import type { Disc } from "#core/cluster/reading.ts";
+import type { Disc } from "#core/cluster/frame/reading.ts";
 
 /** A figure's words from lessons/essay, by key. `{0}` stands for the first value. */
 export type Words = Readonly<Record<string, string>>;

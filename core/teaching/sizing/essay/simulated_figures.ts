@@ -2,7 +2,7 @@
 
 import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { defaultRoundTripMs, siteLetter, sitePairs } from "#core/cluster/placement.ts";
+import { defaultRoundTripMs, siteLetter, sitePairs } from "#core/cluster/sites/placement.ts";
 import type { Link } from "../losses.ts";
 import type { Cell, Figure, Film, Group, GroupLink, Picture, Row, Translate } from "./figure.ts";
 import { STEP_MS, Trial } from "./trial.ts";

@@ -1,8 +1,8 @@
 // A simulated cluster for one figure, with clients that report what was acknowledged.
 
-import { spelledRole } from "#core/cluster/reading.ts";
+import { spelledRole } from "#core/cluster/frame/reading.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { placedMembers, placementOf } from "#core/cluster/placement.ts";
+import { placedMembers, placementOf } from "#core/cluster/sites/placement.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { OutageRun, settledRun } from "../measured/outage_run.ts";
 import type { Group, Translate } from "./figure.ts";

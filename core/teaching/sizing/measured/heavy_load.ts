@@ -4,7 +4,7 @@
 import { assert } from "#core/base/assert.ts";
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { ETCD_RULES, ETCD_TIMING } from "#core/member/options.ts";
 
@@ -23,7 +23,7 @@ export function backlogUnderLoad(
   },
 ): number[] {
   let [sentCount, acknowledgedCount] = [0, 0];
-  const sim = new ClusterSim({
+  const sim = new Simulator({
     seed,
     size,
     timing: ETCD_TIMING,

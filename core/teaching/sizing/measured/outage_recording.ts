@@ -1,7 +1,7 @@
 // A row of the fault tolerance table as a recording: a second of writes, the outage, and what follows.
 
-import { placedMembers, type Placement } from "#core/cluster/placement.ts";
-import { type Disc, spelledRole } from "#core/cluster/reading.ts";
+import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
+import { type Disc, spelledRole } from "#core/cluster/frame/reading.ts";
 import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { firstVoterIn } from "../losses.ts";
 import type { ToleranceRow } from "../tolerance_table.ts";

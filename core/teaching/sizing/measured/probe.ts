@@ -7,7 +7,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import type { ClientResponse } from "#core/member/io.ts";
-import type { ClusterSim, SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import type { SimObserver, Simulator } from "#core/cluster/sim/simulator.ts";
 import { ELECTION_MS_MAX } from "./stable_cluster.ts";
 
 /** A quarter of the longest election timeout, so that a new leader gets a request soon. */
@@ -29,7 +29,7 @@ export class Probe implements SimObserver {
   readonly #results: CommitDelay[];
   /** The group of each request, by request number. */
   readonly #asked = new Map<number, number>();
-  #sim: ClusterSim | null = null;
+  #sim: Simulator | null = null;
   #sinceMs = 0;
 
   constructor(groups: readonly (readonly MemberId[])[]) {
@@ -44,7 +44,7 @@ export class Probe implements SimObserver {
   }
 
   /** @param sim a run that this probe observes. */
-  ask(sim: ClusterSim): readonly CommitDelay[] {
+  ask(sim: Simulator): readonly CommitDelay[] {
     this.#sim = sim;
     this.#sinceMs = sim.nowMs;
     for (let round = 0; round * ASK_EVERY_MS < PATIENCE_MS && !this.#settled; round++) {
@@ -60,7 +60,7 @@ export class Probe implements SimObserver {
     return this.#groups.every((group, i) => group.length === 0 || this.#results[i] !== null);
   }
 
-  #askEach(sim: ClusterSim, round: number): void {
+  #askEach(sim: Simulator, round: number): void {
     this.#groups.forEach((group, i) => {
       if (group.length === 0 || this.#results[i] !== null) return;
       const key = utf8(`group-${i}`);

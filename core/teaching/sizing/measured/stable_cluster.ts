@@ -5,7 +5,7 @@ import { assert } from "#core/base/assert.ts";
 import { ClusterInvariants } from "#core/cluster/verification/cluster_invariants.ts";
 import { ETCD_RULES } from "#core/member/options.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
-import { ClusterSim, type ClusterSimState, type SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import { type SimObserver, Simulator, type SimulatorState } from "#core/cluster/sim/simulator.ts";
 
 /** One tenth of etcd's timing. The links are faster by the same factor, so the proportions are equal. */
 export const TICK_MS = 10;
@@ -15,7 +15,7 @@ export const ELECTION_MS_MAX = 2 * ELECTION_TICKS * TICK_MS;
 
 export interface StableCluster {
   readonly plan: SimSettings;
-  readonly state: ClusterSimState;
+  readonly state: SimulatorState;
 }
 
 /**
@@ -24,7 +24,7 @@ export interface StableCluster {
  */
 export function stableCluster(size: number, seed: number): StableCluster {
   const plan = planOf(size, seed);
-  const sim = new ClusterSim(plan);
+  const sim = new Simulator(plan);
   const elected = sim.runUntil((sim) => sim.leader() !== null, 20 * ELECTION_MS_MAX);
   assert(elected, `${size} members elected no leader from seed ${seed}`);
   // Each member publishes its name through the log, and repeats this when the proposal was lost.
@@ -36,8 +36,8 @@ export function stableCluster(size: number, seed: number): StableCluster {
  * Continues the run from there with all checkers on, because a run that breaks an invariant is not a valid
  * measurement.
  */
-export function continueFrom({ plan, state }: StableCluster, observer: SimObserver): ClusterSim {
-  return new ClusterSim(plan, [new ClusterInvariants(), observer], state);
+export function continueFrom({ plan, state }: StableCluster, observer: SimObserver): Simulator {
+  return new Simulator(plan, [new ClusterInvariants(), observer], state);
 }
 
 function planOf(size: number, seed: number): SimSettings {

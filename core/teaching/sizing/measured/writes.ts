@@ -14,7 +14,7 @@ import { putRequest } from "#core/member/kv/requests.ts";
 import type { ClientResponse } from "#core/member/io.ts";
 import { ETCD_RULES, ETCD_TIMING } from "#core/member/options.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
-import { ClusterSim, type SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import { type SimObserver, Simulator } from "#core/cluster/sim/simulator.ts";
 import type { SimFrame } from "#core/cluster/sim/frame.ts";
 import { diskSpanOf, type LinkPlan, placesOf, spanBetween, type Units } from "../links.ts";
 import type { SizingRun } from "../progress.ts";
@@ -73,7 +73,7 @@ function writeBlock(
   },
 ): BlockOfWrites {
   const meter = new WriteMeter();
-  const sim = new ClusterSim(planOf(size, links, seed), [meter]);
+  const sim = new Simulator(planOf(size, links, seed), [meter]);
   const first = sim.idOf("infra1");
   applyDelays(sim, links, size);
   electLeader(sim, first, tickUnitsOf(links));
@@ -99,11 +99,11 @@ class WriteMeter implements SimObserver {
   heartbeats = 0;
   /** The last acknowledged index of each member. A higher one is a new acknowledgement. */
   readonly #acknowledged = new Map<MemberId, number>();
-  #sim: ClusterSim | null = null;
+  #sim: Simulator | null = null;
   #askedAt: Units = 0;
   #requestId = 0;
 
-  begin(sim: ClusterSim): void {
+  begin(sim: Simulator): void {
     this.#sim = sim;
   }
 
@@ -169,7 +169,7 @@ function planOf(size: number, links: LinkPlan, seed: number): SimSettings {
 }
 
 /** Sets the delay between all pairs of members by their places, and the slow disk. */
-function applyDelays(sim: ClusterSim, links: LinkPlan, size: number): void {
+function applyDelays(sim: Simulator, links: LinkPlan, size: number): void {
   const ids = Array.from({ length: size }, (_, i) => sim.idOf(`infra${i + 1}`));
   const places = placesOf(size, links);
   ids.forEach((from, i) =>
@@ -184,7 +184,7 @@ function applyDelays(sim: ClusterSim, links: LinkPlan, size: number): void {
 }
 
 /** Waits for an election, makes `first` the leader, and waits until no messages are in flight. */
-function electLeader(sim: ClusterSim, first: MemberId, tickUnits: Units): void {
+function electLeader(sim: Simulator, first: MemberId, tickUnits: Units): void {
   const limit = ELECTED_TICKS_MAX * tickUnits;
   assert(sim.runUntil((sim) => sim.leader() !== null, limit), "no leader was elected");
   if (sim.leader() !== first) sim.act({ kind: "transfer", to: first });

@@ -2,8 +2,8 @@
 // and whatever they leave out is assumed.
 
 import { Failure, type Reason } from "#core/base/reason.ts";
-import { type Placement, placementOf, type Site, siteIndexOf } from "#core/cluster/placement.ts";
-import { parsePlacement, readRoundTrips, type StatedRoundTrips } from "#core/cluster/placement_text.ts";
+import { type Placement, placementOf, type Site, siteIndexOf } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, readRoundTrips, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { DISK_FSYNC_MS, DISK_KINDS, type DiskKind } from "./disk.ts";
 import { withDatabaseSize } from "./kubernetes.ts";

@@ -1,7 +1,7 @@
 // The assumptions that an answer's figures rest on. Each answer names them in its verdict.
 
-import { memberCountOf, sitePairs } from "#core/cluster/placement.ts";
-import { statedRoundTripMs } from "#core/cluster/placement_text.ts";
+import { memberCountOf, sitePairs } from "#core/cluster/sites/placement.ts";
+import { statedRoundTripMs } from "#core/cluster/sites/placement_text.ts";
 import { type Description, type FieldName, statedValue } from "./description.ts";
 import { isAssumed } from "./round_trips.ts";
 

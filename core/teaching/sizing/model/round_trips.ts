@@ -8,8 +8,8 @@ import {
   type Site,
   SITE_COUNT_MAX,
   sitePairs,
-} from "#core/cluster/placement.ts";
-import { statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/placement_text.ts";
+} from "#core/cluster/sites/placement.ts";
+import { statedRoundTripMs, type StatedRoundTrips } from "#core/cluster/sites/placement_text.ts";
 
 /** Site by site, so that adding a site changes no earlier assumption: A–B, A–C, B–C, A–D, … */
 export const ALL_PAIRS = sitePairs(SITE_COUNT_MAX).toSorted((one, other) => one[1] - other[1]);

@@ -1,7 +1,7 @@
 // The same cluster with more or fewer members: what each size costs, and the smallest that meets
 // requirements.
 
-import { memberCountOf, type Site, voterCountOf } from "#core/cluster/placement.ts";
+import { memberCountOf, type Site, voterCountOf } from "#core/cluster/sites/placement.ts";
 import { quorumOf, votersLeft } from "../losses.ts";
 import { compositions, namesFor } from "../nearest_better.ts";
 import {

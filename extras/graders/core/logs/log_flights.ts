@@ -2,7 +2,7 @@
 // the two lines is drawn with zero latency.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { Flight } from "#core/cluster/frame.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { MessageKind } from "#core/member/raft/message.ts";
 import type { Note, NotedMessage } from "./note.ts";
 

@@ -4,14 +4,14 @@
 import { type MemberId, memberIdOf } from "#core/base/ids.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame.ts";
+import type { ClusterFrame, Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { RunViolation } from "#core/cluster/violation.ts";
 import { LOG_CELLS_MAX, type LogCell, type MemberView } from "#core/member/view/view.ts";
 import type { LogRule } from "./contradictions.ts";
 import { flightsOf, linkMessages } from "./log_flights.ts";
 import { endOf, type Note, type NotedLog, type NotedMessage } from "./note.ts";
-import { unknownView } from "#core/cluster/unknown_view.ts";
+import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 
 /** The interval between state checkpoints, in lines. Checkpoints make seeking fast. */
 const CHECKPOINT_INTERVAL = 500;

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { readLog } from "../../core/logs/read_log.ts";
 import { browserTest } from "#tests/support/browser.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { openRun, violationsOf } from "#tests/web/drawer_steps.ts";
+import { openRun, violationsOf } from "#tests/support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 

@@ -1,7 +1,7 @@
 // Reads the files of an archive: zip, tar, and tar.gz, as learning platforms and students pack them.
 
 import { decode } from "#extras/write_raft/jobs/code_file.ts";
-import { readLimited } from "#workers/deno/read_limited.ts";
+import { readLimited } from "#workers/deno/process/read_limited.ts";
 import { Buffer } from "node:buffer";
 import { Gunzip, type UnzipFileInfo, unzipSync } from "fflate";
 

@@ -1,7 +1,7 @@
 // Lists a class's folder or archive, with every entry that could stand for a student.
 
 import { entriesInArchive, type Entry, unreadEntry } from "./archive.ts";
-import { MIB, readLimited } from "#workers/deno/read_limited.ts";
+import { MIB, readLimited } from "#workers/deno/process/read_limited.ts";
 
 const ENTRIES_MAX = 200_000;
 /** Left behind by version control, editors, package managers and file managers. */

@@ -10,7 +10,7 @@ import { type ArgumentsOf, defineCommand, expect, LANG_FLAG, runTool } from "#wo
 import { logReport, type WholeLog } from "./report.ts";
 import { WORDS } from "./words.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
-import { FileTooLarge, readLimited } from "#workers/deno/read_limited.ts";
+import { FileTooLarge, readLimited } from "#workers/deno/process/read_limited.ts";
 
 const LOGS = defineCommand({
   name: `${FLOTILLA} logs`,

@@ -2,8 +2,8 @@
 
 import type { DiskImage } from "#core/base/disk.ts";
 import { encodeSnapshotFile } from "#core/etcd/snapshot/mod.ts";
-import { parseCommandLine } from "#core/etcd/flags.ts";
-import { memberOptions } from "#core/etcd/member_options.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import { memberOptions } from "#core/etcd/start/member_options.ts";
 import { Member } from "#core/member/member.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
 

@@ -5,7 +5,7 @@ import { fromUtf8 } from "#core/base/bytes.ts";
 import { type ClusterId, type MemberId, shortId, type Term } from "#core/base/ids.ts";
 import { isNewer } from "#core/base/versions.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { raiseCorrupt } from "#core/etcd/corruption.ts";
 import { successorOf } from "#core/etcd/successor.ts";
 import { duration, quoted } from "#core/etcd/ctl/go_text.ts";

@@ -2,7 +2,7 @@
 // commands run has the unit file and the data directory, so commands need no long paths.
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
-import { type MemberConfig, parseCommandLine } from "#core/etcd/flags.ts";
+import { type MemberConfig, parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { APP_UNIT_FILE, appUnitText } from "./app_unit.ts";

@@ -3,7 +3,7 @@
 
 import { resolvePath } from "./file_tree.ts";
 import { type Certificate, certificateError, readPem } from "./certificates.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import type { EtcdProcess } from "./etcd_process.ts";
 import { HOME } from "./home.ts";
 import type { Machine } from "./machine.ts";

@@ -1,7 +1,7 @@
 // The machine under a simulated `etcd` process.
 
 import type { Prng } from "#core/base/prng.ts";
-import type { ClusterAnswer } from "#core/etcd/first_start.ts";
+import type { ClusterAnswer } from "#core/etcd/start/first_start.ts";
 import type { PeerHash } from "#core/etcd/corruption.ts";
 import type { ReleaseName } from "#core/member/release.ts";
 import type { VirtualTime } from "./virtual_time.ts";

@@ -8,13 +8,13 @@ import {
   otherPeerUrls,
   startInNewCluster,
   startInRunningCluster,
-} from "#core/etcd/first_start.ts";
-import type { MemberConfig } from "#core/etcd/flags.ts";
+} from "#core/etcd/start/first_start.ts";
+import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { differs, refusalOfData } from "#core/etcd/corruption.ts";
-import { forcedCluster } from "#core/etcd/force_cluster.ts";
+import { forcedCluster } from "#core/etcd/start/force_cluster.ts";
 import { duration } from "#core/etcd/ctl/go_text.ts";
-import { readInitialCluster } from "#core/etcd/initial_cluster.ts";
-import { memberOptions } from "#core/etcd/member_options.ts";
+import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
+import { memberOptions } from "#core/etcd/start/member_options.ts";
 import type { Output } from "#core/member/io.ts";
 import { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";

@@ -1,7 +1,7 @@
 // Finds the side effects of a drill for its report: avoidable data loss, outages caused by commands, and
 // risky leftover configuration. "Solved" only means that requests succeed again.
 
-import { parseCommandLine } from "#core/etcd/flags.ts";
+import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import type { Tally } from "../clients.ts";
 import { isReadOnly } from "../command_kinds.ts";
 import type { ClusterHealth } from "../cluster_view.ts";

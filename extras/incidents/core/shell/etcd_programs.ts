@@ -11,8 +11,8 @@ import {
 } from "#core/etcd/snapshot/mod.ts";
 import { type CtlResume, type CtlRun, type KeptSnapshot, runWords } from "#core/etcd/ctl/mod.ts";
 import { humanBytes } from "#core/etcd/ctl/go_text.ts";
-import { durationMs } from "#core/etcd/duration.ts";
-import { readRestoreCommand } from "#core/etcd/restore_flags.ts";
+import { durationMs } from "#core/etcd/flags/duration.ts";
+import { readRestoreCommand } from "#core/etcd/flags/restore_flags.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { RELEASES } from "#core/member/release.ts";
 import { isError } from "../machines/file_tree.ts";

@@ -1,6 +1,6 @@
 // Programs that check whether a machine or a member answers.
 
-import { parseUrl } from "#core/etcd/urls.ts";
+import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { RELEASES } from "#core/member/release.ts";
 import type { EtcdProcess } from "../machines/etcd_process.ts";
 import type { Machine } from "../machines/machine.ts";

@@ -12,7 +12,7 @@ import { failingRun } from "#core/cluster/timeline/failing_run.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, type RunFile, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { playTo, shrinkRun } from "#core/cluster/timeline/shrink_run.ts";
-import { namedMessage } from "#core/cluster/named_message.ts";
+import { namedMessage } from "#core/cluster/frame/named_message.ts";
 import {
   type CheckProgress,
   type ErrorVerdict,

@@ -4,7 +4,7 @@
 import { utf8 } from "#core/base/bytes.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { RunViolation } from "#core/cluster/violation.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";

@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import type { MemberId } from "#core/base/ids.ts";
 import { type Account, AccountBuilder } from "#core/cluster/account/account.ts";
 import { REQUEST_COUNT_MAX } from "#core/cluster/account/ledger.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import { peerUrlOf } from "#core/cluster/identity.ts";
-import { operatorEvent } from "#core/cluster/operator_event.ts";
+import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import type { ClientRequest } from "#core/member/io.ts";
@@ -17,7 +17,7 @@ import { read, textOf as print } from "#tests/support/account/reading.ts";
 import { AccountedRun, get, put } from "./random_run.ts";
 import { accountOf } from "#web/watch/account/feed.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
-import { SimCluster } from "#workers/browser/simulated/sim_cluster.ts";
+import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
 
 const textOf = (account: Account, one: (id: MemberId) => string) => print(read(account, one));
 
@@ -432,7 +432,7 @@ Deno.test("a run that begins from a saved state knows the leader and the faults 
   saved.advanceTo(saved.nowMs + 1_500);
   const before = Object.getOwnPropertyDescriptor(globalThis, "requestAnimationFrame");
   Object.assign(globalThis, { requestAnimationFrame: () => 0 });
-  const cluster = SimCluster.of(saved);
+  const cluster = SimulatedCluster.of(saved);
   cluster.close();
   if (before) Object.defineProperty(globalThis, "requestAnimationFrame", before);
   else Reflect.deleteProperty(globalThis, "requestAnimationFrame");

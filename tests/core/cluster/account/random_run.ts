@@ -3,7 +3,7 @@
 import { utf8 } from "#core/base/bytes.ts";
 import type { Prng } from "#core/base/prng.ts";
 import { AccountBuilder } from "#core/cluster/account/account.ts";
-import type { ClusterAction } from "#core/cluster/actions.ts";
+import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { type RunListener, SimRun } from "#core/cluster/timeline/run.ts";

@@ -5,9 +5,9 @@ import { drawHuntPlan, type HuntPlan, runHunt } from "#core/cluster/verification
 import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
-import type { OperatorAction, TimedAction } from "#core/cluster/actions.ts";
+import type { OperatorAction, TimedAction } from "#core/cluster/actions/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { drawPartition } from "#core/cluster/sim/partition_shapes.ts";
 
 const CALM = {
@@ -17,8 +17,8 @@ const CALM = {
   link: { delayMsMin: 1, delayMsMax: 5, lossPerMille: 0, duplicatePerMille: 0 },
 };
 
-function clusterWithLeader(): ClusterSim {
-  const sim = new ClusterSim(CALM);
+function clusterWithLeader(): Simulator {
+  const sim = new Simulator(CALM);
   assert(sim.runUntil(() => sim.leader() !== null, 5_000));
   sim.runFor(500);
   return sim;
@@ -118,7 +118,7 @@ Deno.test("a ring connects each member to its two neighbours, a bridge connects 
 
 Deno.test("message reordering causes a bounded number of rejections", () => {
   const ENTRIES = 400;
-  const sim = new ClusterSim({
+  const sim = new Simulator({
     ...CALM,
     link: { ...CALM.link, delayMsMin: 0, delayMsMax: 3 },
     appendBytesMax: 1,

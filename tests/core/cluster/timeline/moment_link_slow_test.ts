@@ -15,7 +15,7 @@ import { PlainReader, PlainWriter } from "#core/cluster/timeline/saved_runs/plai
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
 import { fileOf, openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { LINK_LENGTH_MAX, momentQuery, readRunQuery, SHORT_LINK_LENGTH } from "#workers/share/run_link.ts";
+import { LINK_LENGTH_MAX, readRunQuery, SHORT_LINK_LENGTH, stateQuery } from "#workers/share/run_link.ts";
 import { linkTo } from "#web/watch/share/shared_run.ts";
 
 /** Room for `https://…/flotilla/?lang=zh#/run?`. */
@@ -90,7 +90,7 @@ for (const [size, writeCount] of [[1, 30], [3, 30], [5, 100], [9, 100]] as const
     for (let step = 0; step < 12; step++) {
       if (step % 3 === 0) write(run, "x", String(step));
       run.advanceTo(run.nowMs + 7);
-      const query = momentQuery(run);
+      const query = stateQuery(run);
 
       assert.ok(query !== null);
       const length = query.toString().length + ADDRESS_LENGTH;
@@ -145,7 +145,7 @@ Deno.test("a link holds a whole run if it fits, or else its current state, and n
   }
 
   assert.deepEqual(holds, ["run", "run", "moment", null]);
-  assert.ok(lengthOf((momentQuery(large))!) > LINK_LENGTH_MAX);
+  assert.ok(lengthOf((stateQuery(large))!) > LINK_LENGTH_MAX);
 });
 
 Deno.test("a moment keeps limits, damaged disks, snapshots and added members", async () => {
@@ -160,7 +160,7 @@ Deno.test("a moment keeps limits, damaged disks, snapshots and added members", a
     run.advanceTo(run.nowMs + 100);
   }
 
-  const opened = await reopened((momentQuery(run))!);
+  const opened = await reopened((stateQuery(run))!);
 
   assert.deepEqual(opened.plan, run.plan);
   assert.deepEqual(visibleState(opened), visibleState(run));
@@ -172,7 +172,7 @@ Deno.test("a stopped member in a link shows the log on its disk", async () => {
   const id = run.sim.ids.find((one) => run.sim.member(one).state === "stopped")!;
   const before = lastViewOf(run, id)!.view;
 
-  const opened = viewOnDisk(await reopened((momentQuery(run))!), id)!.view;
+  const opened = viewOnDisk(await reopened((stateQuery(run))!), id)!.view;
 
   assert.equal(opened.term, before.term);
   assert.deepEqual(

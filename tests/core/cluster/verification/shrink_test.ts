@@ -5,7 +5,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { runPlan } from "#core/cluster/verification/gallery.ts";
 import { drawHuntPlan } from "#core/cluster/verification/hunt.ts";
 import { shrink } from "#core/cluster/verification/shrink.ts";
-import type { OperatorAction, TimedAction } from "#core/cluster/actions.ts";
+import type { OperatorAction, TimedAction } from "#core/cluster/actions/actions.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 
 Deno.test("a shrunk run fails the same assertion, with the same or other numbers in its message", () => {

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { FrameInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { drawHuntPlan } from "#core/cluster/verification/hunt.ts";
 import {
@@ -13,19 +13,19 @@ import {
 } from "#core/cluster/verification/view_invariants.ts";
 import { putRequest } from "#core/member/kv/mod.ts";
 import type { MemberView } from "#core/member/view/view.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 
 /**
  * A cluster of three, viewed every 20 ms for a second and a half, with a crash and a partition on the way.
  */
-function watchedCluster(checker: ViewInvariants): ClusterSim {
+function watchedCluster(checker: ViewInvariants): Simulator {
   const plan = {
     ...drawHuntPlan(3).cluster,
     seed: 4,
     size: 3,
     link: { delayMsMin: 1, delayMsMax: 9, lossPerMille: 20, duplicatePerMille: 20 },
   };
-  const sim = new ClusterSim(plan, [{ onTrace: ({ member, event }) => checker.takeEvent(member, event) }]);
+  const sim = new Simulator(plan, [{ onTrace: ({ member, event }) => checker.takeEvent(member, event) }]);
   const watch = (ms: number) => {
     for (let i = 0; i < ms / 20; i++) {
       sim.runFor(20);

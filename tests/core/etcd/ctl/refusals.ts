@@ -1,5 +1,5 @@
 // Lines that etcdctl refuses before it sends a request, with its message and exit code.
-// tests/tcp/etcdctl_words_e2e_test.ts compares them with the real etcdctl.
+// tests/tcp/against_etcd/etcdctl_words_e2e_test.ts compares them with the real etcdctl.
 
 export const REFUSALS: readonly (readonly [line: string, error: string, exitCode: number])[] = [
   ["get", "get command needs one argument as key and an optional argument as range_end", 128],

@@ -5,7 +5,7 @@ import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { ETCD_RULES, TEACHING_TIMING } from "#core/member/options.ts";
-import { ClusterSim } from "#core/cluster/sim/cluster_sim.ts";
+import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { type CtlAnswer, type CtlResume, type CtlStep, runLine } from "#core/etcd/ctl/mod.ts";
 import type { WatchUpdate } from "#core/etcd/ctl/step.ts";
 
@@ -21,14 +21,14 @@ export interface Transcript {
 }
 
 export class SimulatedShell {
-  readonly sim: ClusterSim;
+  readonly sim: Simulator;
   readonly files = new Map<string, Uint8Array>();
   readonly #responses = new Map<number, ClientResponse[]>();
   readonly #stopped = new Set<string>();
   #watch = 0;
 
   constructor(size = 3) {
-    this.sim = new ClusterSim({
+    this.sim = new Simulator({
       seed: 7,
       size,
       timing: TEACHING_TIMING,

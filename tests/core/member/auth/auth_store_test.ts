@@ -1,4 +1,4 @@
-// Users, roles and permissions as the log builds them. tests/tcp/auth_e2e_test.ts compares what etcdctl shows
+// Users, roles and permissions as the log builds them. tests/tcp/credentials/auth_e2e_test.ts compares what etcdctl shows
 // of them with a real etcd.
 
 import assert from "node:assert/strict";

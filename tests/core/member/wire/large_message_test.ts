@@ -4,8 +4,8 @@
 import assert from "node:assert/strict";
 import { concatBytes, equalBytes, utf8 } from "#core/base/bytes.ts";
 import { runToEnd } from "#core/base/steps.ts";
-import { ETCD_METHODS } from "#core/etcd/services.ts";
-import { WATCH } from "#core/etcd/watch_stream.ts";
+import { ETCD_METHODS } from "#core/etcd/api/services.ts";
+import { WATCH } from "#core/etcd/api/watch_stream.ts";
 import {
   deleteRangeRequest,
   FROM_KEY_END,

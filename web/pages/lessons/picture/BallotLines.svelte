@@ -1,6 +1,6 @@
 <script lang="ts">
 // Each candidate's line from "What happened", with its "Why?".
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { phrasing } from "#web/watch/account/phrasing.ts";
 import Why from "#web/watch/account/Why.svelte";
 import RichText from "#web/kit/RichText.svelte";

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The picture of a step with a cluster: a caption, the members, and under them the next action or the
 // evidence.
-import { splitLeaders } from "#core/cluster/reading.ts";
-import { roundTripMs } from "#core/cluster/sites.ts";
+import { splitLeaders } from "#core/cluster/frame/reading.ts";
+import { roundTripMs } from "#core/cluster/sites/sites.ts";
 import { type LessonStep, optionOf, targetsOf } from "#core/teaching/lessons/mod.ts";
 import { MediaQuery } from "svelte/reactivity";
 import { getPage } from "#web/app/page.svelte.ts";

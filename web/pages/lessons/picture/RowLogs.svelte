@@ -1,7 +1,7 @@
 <script lang="ts">
 // The few log entries that a step is about, in a column under each member.
 import type { MemberId } from "#core/base/ids.ts";
-import { entryLabel } from "#core/cluster/reading.ts";
+import { entryLabel } from "#core/cluster/frame/reading.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import type { ShownLogs } from "#core/teaching/lessons/mod.ts";
 import { fitLabel } from "#web/watch/log/log_window.ts";

@@ -1,9 +1,9 @@
 <script lang="ts">
 // One member in a lesson's picture. Pressing it opens the same menu as in the playground.
 import DiscFace from "#web/kit/DiscFace.svelte";
-import type { HostedMember } from "#core/cluster/frame.ts";
-import { listsOf } from "#core/cluster/quorum.ts";
-import { discOf, memberNameOf } from "#core/cluster/reading.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import { listsOf } from "#core/cluster/frame/quorum.ts";
+import { discOf, memberNameOf } from "#core/cluster/frame/reading.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { timerArc, timerRemaining } from "#web/watch/stage/geometry/rings.ts";
 import { getPage } from "#web/app/page.svelte.ts";

@@ -1,8 +1,8 @@
 // The caption of a lesson's picture. It is computed from the frame, so it is true of what is drawn.
 
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { answersTo, quorumIn } from "#core/cluster/quorum.ts";
-import { isUp, isVoter, splitLeaders, workingLeader } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
+import { isUp, isVoter, splitLeaders, workingLeader } from "#core/cluster/frame/reading.ts";
 import type { Outcome } from "#core/teaching/lessons/mod.ts";
 import type { Caption, LearnStrings } from "../en.ts";
 

@@ -1,10 +1,10 @@
 // What a lesson's picture shows of a frame: the groups of members, and the entries under each member.
 
-import type { ClusterFrame, HostedMember } from "#core/cluster/frame.ts";
-import { linkState } from "#core/cluster/links.ts";
-import { quorumIn } from "#core/cluster/quorum.ts";
-import { connectivity, drawnRole, isUp, leaderOf, splitLeaders } from "#core/cluster/reading.ts";
-import { bySite } from "#core/cluster/sites.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
+import { linkState } from "#core/cluster/network/links.ts";
+import { quorumIn } from "#core/cluster/frame/quorum.ts";
+import { connectivity, drawnRole, isUp, leaderOf, splitLeaders } from "#core/cluster/frame/reading.ts";
+import { bySite } from "#core/cluster/sites/sites.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 import { longName, type ShownLogs } from "#core/teaching/lessons/mod.ts";
 

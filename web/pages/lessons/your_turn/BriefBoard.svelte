@@ -1,6 +1,6 @@
 <script lang="ts">
 // One brief: its needs and the reader's design, beside the verdict and the failure that decides it.
-import { siteLetter } from "#core/cluster/placement.ts";
+import { siteLetter } from "#core/cluster/sites/placement.ts";
 import { type Design, leastDesign, sizeOf } from "#core/teaching/sizing/briefs/brief.ts";
 import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
 import { type Attempt, isSolved, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The brief's sites, each with its machines and buttons that add and remove a member.
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { siteLetter } from "#core/cluster/placement.ts";
+import { siteLetter } from "#core/cluster/sites/placement.ts";
 import {
   type Brief,
   type Design,

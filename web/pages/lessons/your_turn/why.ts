@@ -1,6 +1,6 @@
 // The one sentence that explains a judgement.
 
-import { placedMembers, voterCountOf } from "#core/cluster/placement.ts";
+import { placedMembers, voterCountOf } from "#core/cluster/sites/placement.ts";
 import type { Brief } from "#core/teaching/sizing/briefs/brief.ts";
 import type { Judgement } from "#core/teaching/sizing/briefs/judge.ts";
 import { quorumOf } from "#core/teaching/sizing/losses.ts";

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The description in a narrow window: a card, which opens the form.
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { summaryOf } from "#core/teaching/sizing/answers/summary.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";

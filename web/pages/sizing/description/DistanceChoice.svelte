@@ -1,6 +1,6 @@
 <script lang="ts">
 // Sets all round trips between sites at once. It stands beside each figure that depends on them.
-import { defaultRoundTripMs, DISTANCES_MS, sitePairs } from "#core/cluster/placement.ts";
+import { defaultRoundTripMs, DISTANCES_MS, sitePairs } from "#core/cluster/sites/placement.ts";
 import { assumedRoundTripsMs } from "#core/teaching/sizing/model/guesses.ts";
 import Choice from "../Choice.svelte";
 import type { SizingStrings } from "../en.ts";

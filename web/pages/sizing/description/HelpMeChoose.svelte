@@ -1,7 +1,7 @@
 <script lang="ts">
 // Three questions that lead to a placement. Using the result only fills in the description.
-import { DISTANCES_MS } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { DISTANCES_MS } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { describe, type Description } from "#core/teaching/sizing/model/description.ts";
 import { parseMs, parsePercent, rounded } from "#core/teaching/sizing/model/quantities.ts";

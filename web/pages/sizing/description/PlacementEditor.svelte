@@ -1,7 +1,12 @@
 <script lang="ts">
 // The placement, as text and as boxes whose members can be dragged.
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { memberCountOf, type PlacedMember, placedMembers, SITE_COUNT_MAX } from "#core/cluster/placement.ts";
+import {
+  memberCountOf,
+  type PlacedMember,
+  placedMembers,
+  SITE_COUNT_MAX,
+} from "#core/cluster/sites/placement.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { SizingStrings } from "../en.ts";
 import { getSizing } from "../sizing.svelte.ts";

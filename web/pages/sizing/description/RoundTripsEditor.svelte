@@ -1,6 +1,6 @@
 <script lang="ts">
 // The round trip of each pair of sites, including those that only the compared placement has.
-import { ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/placement.ts";
+import { ROUND_TRIP_MS_MAX, sitePairs } from "#core/cluster/sites/placement.ts";
 import { placementWith } from "#core/teaching/sizing/model/round_trips.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
 import type { SizingStrings } from "../en.ts";

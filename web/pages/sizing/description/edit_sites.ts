@@ -1,6 +1,6 @@
 // Changes to a placement that are made by pointing instead of typing.
 
-import { type PlacedMember, type Site, siteLetter } from "#core/cluster/placement.ts";
+import { type PlacedMember, type Site, siteLetter } from "#core/cluster/sites/placement.ts";
 import { namesFor } from "#core/teaching/sizing/nearest_better.ts";
 
 /**

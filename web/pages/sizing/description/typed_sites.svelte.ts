@@ -2,8 +2,8 @@
 // blank.
 
 import type { Reason } from "#core/base/reason.ts";
-import type { Site } from "#core/cluster/placement.ts";
-import { parsePlacement, printPlacement } from "#core/cluster/placement_text.ts";
+import type { Site } from "#core/cluster/sites/placement.ts";
+import { parsePlacement, printPlacement } from "#core/cluster/sites/placement_text.ts";
 
 export class TypedSites {
   text = $state("");

@@ -1,6 +1,6 @@
 <script lang="ts">
 // What each site's clients experience after each loss, for one cluster or for two side by side.
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { secondsRange } from "#core/teaching/sizing/answers/answer.ts";
 import { serviceText } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";

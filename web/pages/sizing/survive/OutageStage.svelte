@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws one step of a simulated outage. Sites whose clients are served are shaded.
-import type { Disc } from "#core/cluster/reading.ts";
+import type { Disc } from "#core/cluster/frame/reading.ts";
 import { type Outage, reaches } from "#core/teaching/sizing/losses.ts";
 import { writeLatencyMs } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Plays one row of the table in the simulator, once, and says what it means.
 import { reasonOf } from "#core/base/reason.ts";
-import { placedMembers } from "#core/cluster/placement.ts";
+import { placedMembers } from "#core/cluster/sites/placement.ts";
 import { remedyFor } from "#core/teaching/sizing/answers/survival.ts";
 import { quorumOf, runningVoters } from "#core/teaching/sizing/losses.ts";
 import type { OutageRecording, recordOutage } from "#core/teaching/sizing/measured/outage_recording.ts";

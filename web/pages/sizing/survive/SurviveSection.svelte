@@ -1,6 +1,6 @@
 <script lang="ts">
 // "What does it survive?": the table, the selected row at play or a second placement, and a suggestion.
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { distanceGuess } from "#core/teaching/sizing/answers/speed.ts";
 import { outageFact, suggestionFor, survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";

@@ -5,7 +5,7 @@ import { lossName } from "#core/teaching/sizing/losses.ts";
 import { type ClientRow, clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import type { Description } from "#core/teaching/sizing/model/description.ts";
 import type { LatencyRange } from "#core/teaching/sizing/tolerance_table.ts";
-import { siteLetter } from "#core/cluster/placement.ts";
+import { siteLetter } from "#core/cluster/sites/placement.ts";
 
 export interface Line extends Pick<ClientRow, "clients" | "pauseMs"> {
   /** The same for the same loss in any placement: "site:A", "site+member". */

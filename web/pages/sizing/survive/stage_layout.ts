@@ -1,6 +1,6 @@
 // Where the picture of an outage puts its sites, members and links. Sites stand in two columns.
 
-import { placedMembers, type Placement, sitePairs } from "#core/cluster/placement.ts";
+import { placedMembers, type Placement, sitePairs } from "#core/cluster/sites/placement.ts";
 
 export const STAGE_WIDTH = 416;
 export const BOX_HEIGHT = 132;

@@ -4,7 +4,7 @@
 import type { Language } from "#core/base/language.ts";
 import { sizeRows, sizeRowsNote } from "#core/teaching/sizing/answers/size_rows.ts";
 import { workingSubsets } from "#core/teaching/sizing/formulas.ts";
-import type { Site } from "#core/cluster/placement.ts";
+import type { Site } from "#core/cluster/sites/placement.ts";
 import { type Description, usualCluster } from "#core/teaching/sizing/model/description.ts";
 import { everySize } from "#core/teaching/sizing/model/sizes_compared.ts";
 import { download } from "#web/kit/download.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The rest of one size's figures, under its row.
-import { voterCountOf } from "#core/cluster/placement.ts";
-import { printPlacement } from "#core/cluster/placement_text.ts";
+import { voterCountOf } from "#core/cluster/sites/placement.ts";
+import { printPlacement } from "#core/cluster/sites/placement_text.ts";
 import { survivalAnswer } from "#core/teaching/sizing/answers/survival.ts";
 import { cleanCutCount, cutCount } from "#core/teaching/sizing/formulas.ts";
 import { healthyLatenciesMs } from "#core/teaching/sizing/model/client_view.ts";

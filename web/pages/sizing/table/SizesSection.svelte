@@ -1,6 +1,6 @@
 <script lang="ts">
 // The fault tolerance table on the Sizing page, where selecting a row fills in the description.
-import { voterCountOf } from "#core/cluster/placement.ts";
+import { voterCountOf } from "#core/cluster/sites/placement.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";

@@ -13,7 +13,7 @@ import {
 import { placeLabels } from "./space_time_labels.ts";
 import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import { carries } from "#web/watch/log/followed_entry.ts";
-import { drawnRole, timingOf } from "#core/cluster/reading.ts";
+import { drawnRole, timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import { getSelection } from "#web/watch/selection.svelte.ts";
 import { untrack } from "svelte";

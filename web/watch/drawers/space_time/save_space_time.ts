@@ -1,7 +1,7 @@
 // Exports the space-time diagram as a ShiViz log.
 
 import { EventDescriber } from "#core/cluster/sentences/event_describer.ts";
-import { memberNameOf } from "#core/cluster/reading.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { shivizOfPicture } from "#core/cluster/timeline/shiviz_text.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Session } from "#web/watch/session.svelte.ts";

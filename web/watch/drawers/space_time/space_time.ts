@@ -5,7 +5,7 @@
 import { ticks } from "d3";
 import type { Role } from "#core/member/raft/types.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
-import type { Flight, HostedMember } from "#core/cluster/frame.ts";
+import type { Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import { markOf, type MessageShape } from "#web/kit/geometry/marks.ts";
 
 export interface Fold {

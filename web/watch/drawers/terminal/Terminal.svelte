@@ -1,7 +1,7 @@
 <script lang="ts">
 // etcdctl in the browser tab: the same commands with the same output, beside the command line for a real
 // cluster.
-import { isUp } from "#core/cluster/reading.ts";
+import { isUp } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import { type TerminalLine, terminalOf } from "./terminal.svelte.ts";
 import { keysOf } from "#web/watch/clients/linearizability.ts";

@@ -2,8 +2,8 @@
 // the cluster.
 
 import type { SuggestionReason } from "../panels_en.ts";
-import type { ClusterFrame } from "#core/cluster/frame.ts";
-import { connectivity, isUp, memberByName, workingLeader } from "#core/cluster/reading.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { connectivity, isUp, memberByName, workingLeader } from "#core/cluster/frame/reading.ts";
 
 export interface CommandSuggestion {
   readonly command: string;

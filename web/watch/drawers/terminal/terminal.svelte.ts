@@ -19,9 +19,9 @@ import {
   type WatchUpdate,
   withProgram,
 } from "#core/etcd/ctl/mod.ts";
-import type { HostedMember } from "#core/cluster/frame.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { panelStrings } from "#web/text/panels.ts";
-import { memberByName } from "#core/cluster/reading.ts";
+import { memberByName } from "#core/cluster/frame/reading.ts";
 import { lessonCommandsFor } from "./lesson_commands.ts";
 import { LineInput } from "./line_input.svelte.ts";
 import { saveFile } from "#web/kit/save_file.ts";

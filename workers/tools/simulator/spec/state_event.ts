@@ -7,7 +7,7 @@ import { confChangeOf } from "#core/member/raft/conf_change_codec.ts";
 import type { Message, MessageKind } from "#core/member/raft/message.ts";
 import type { Step } from "#core/member/raft/step_trace.ts";
 import type { ConfChangeKind, ConfState, Role } from "#core/member/raft/types.ts";
-import type { SimObserver } from "#core/cluster/sim/cluster_sim.ts";
+import type { SimObserver } from "#core/cluster/sim/simulator.ts";
 import { confChangeCodec } from "#core/member/wire/conf_change_codec.ts";
 
 /** A member's id in decimal; "0" for none. */

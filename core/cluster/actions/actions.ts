@@ -1,0 +1,222 @@
+// All actions that can be done to a cluster from outside. The page, the terminal, lessons, scenarios, saved
+// runs and the fault search share this list. Live and simulated clusters carry it out in the same way.
+
+import type { MemberId } from "../../base/ids.ts";
+import type { ClientRequest, MemberInfo, WatchCreate, WatchMessage } from "../../member/io.ts";
+import type { LinkSettings } from "../network/links.ts";
+import type { LayoutAction } from "../sites/sites.ts";
+
+export type OperatorAction =
+  /** Power failure: data that was not reported durable can be lost, and the write in flight can be torn. */
+  | { readonly kind: "crash"; readonly member: MemberId }
+  | { readonly kind: "restart"; readonly member: MemberId }
+  /**
+   * Restarts the member with --force-new-cluster, as etcd does it: the member drops the entries that it does
+   * not know to be committed, and becomes a cluster of one. From then on the run has two histories, and
+   * Raft's invariants are not checked.
+   */
+  | { readonly kind: "force"; readonly member: MemberId }
+  /**
+   * Restores the member's snapshot as a new cluster of one. It keeps the same data as `force`, but also works
+   * for a learner, and the old members cannot reach the new cluster.
+   */
+  | { readonly kind: "restoreSnapshot"; readonly member: MemberId }
+  /** Stops the process (SIGSTOP): its clock stands still, and messages to it wait. */
+  | { readonly kind: "pause"; readonly member: MemberId }
+  | { readonly kind: "resume"; readonly member: MemberId }
+  /** Replaces a stopped member's disk with an empty one. With `keep`, the old disk can be restored. */
+  | { readonly kind: "wipe"; readonly member: MemberId; readonly keep?: true }
+  /** Restores the disk that a wipe kept. */
+  | { readonly kind: "restoreDisk"; readonly member: MemberId }
+  /** Sets how long each write takes. */
+  | { readonly kind: "slowDisk"; readonly member: MemberId; readonly delayMs: number }
+  /**
+   * Sets how much longer the member's messages take to every other member. Messages to it are as quick as
+   * before.
+   */
+  | { readonly kind: "slowNetwork"; readonly member: MemberId; readonly delayMs: number }
+  /** A full disk refuses all further writes. The member stops at the first one. */
+  | { readonly kind: "fillDisk"; readonly member: MemberId }
+  | { readonly kind: "freeDisk"; readonly member: MemberId }
+  /**
+   * Corrupts durable bytes: one bit flips, or a range is overwritten with bytes from elsewhere. `draw`
+   * determines where.
+   */
+  | {
+    readonly kind: "corruptDisk";
+    readonly member: MemberId;
+    readonly how: "rot" | "misdirect";
+    readonly draw: number;
+  }
+  /** Sets the interval between the clock's ticks. */
+  | { readonly kind: "clock"; readonly member: MemberId; readonly tickEveryMs: number }
+  /** The clock jumps by this many ticks at once. */
+  | { readonly kind: "leap"; readonly member: MemberId; readonly ticks: number }
+  /** Starts a member that the cluster has added, on an empty disk. `members` is its initial member list. */
+  | { readonly kind: "join"; readonly info: MemberInfo; readonly members: readonly MemberInfo[] }
+  /** The member's election timer runs out now. */
+  | { readonly kind: "elect"; readonly member: MemberId }
+  | { readonly kind: "transfer"; readonly to: MemberId }
+  /** Stops messages in this direction only. */
+  | { readonly kind: "cut"; readonly from: MemberId; readonly to: MemberId }
+  | { readonly kind: "mend"; readonly from: MemberId; readonly to: MemberId }
+  /** Both directions of a link, as one action. */
+  | { readonly kind: "cutBoth" | "mendBoth"; readonly a: MemberId; readonly b: MemberId }
+  /** Only members of the same group exchange messages. */
+  | { readonly kind: "partition"; readonly groups: readonly (readonly MemberId[])[] }
+  | LayoutAction
+  /** Resets every link. The round trips between sites stay. */
+  | { readonly kind: "heal" }
+  | {
+    readonly kind: "link";
+    readonly from: MemberId;
+    readonly to: MemberId;
+    readonly settings: Partial<LinkSettings>;
+  }
+  /**
+   * Changes one frame in flight, identified by its number in the run's queue. `from` and `to` are there for
+   * readers of the action.
+   */
+  | {
+    readonly kind: "frame";
+    readonly order: number;
+    readonly from: MemberId;
+    readonly to: MemberId;
+    readonly fate: FrameFate;
+  }
+  /** Sets the next election deadline to a fixed value. */
+  | {
+    readonly kind: "pin";
+    readonly member: MemberId;
+    readonly deadlineTicks: number;
+    /** Set when this is part of aligning or spreading all timers, which is reported as one action. */
+    readonly gesture?: "align" | "spread";
+  }
+  | { readonly kind: "request"; readonly member: MemberId; readonly request: ClientRequest };
+
+/** Membership changes: the members agree on them in their log. */
+export type MembershipChange =
+  /** Adds the next member, and starts it on an empty disk. */
+  | { readonly kind: "add"; readonly learner: boolean }
+  | { readonly kind: "remove"; readonly member: MemberId }
+  /** A learner becomes a voter. */
+  | { readonly kind: "promote"; readonly member: MemberId };
+
+/** The commands that a cluster accepts. */
+export type ClusterCommand = OperatorAction | MembershipChange;
+
+/** Workers cannot do these. A live cluster is first continued in the simulator. */
+const SIMULATOR_ONLY: ReadonlySet<ClusterCommand["kind"]> = new Set([
+  "force",
+  "restoreSnapshot",
+  "frame",
+  "clock",
+  "leap",
+  "corruptDisk",
+  "restoreDisk",
+]);
+
+export function needsSimulator({ kind }: ClusterCommand): boolean {
+  return SIMULATOR_ONLY.has(kind);
+}
+
+/** These remove nothing, so they need no undo. */
+const HARMLESS: ReadonlySet<ClusterCommand["kind"]> = new Set([
+  "restart",
+  "resume",
+  "freeDisk",
+  "restoreDisk",
+  "mend",
+  "mendBoth",
+  "link",
+  "frame",
+  "pin",
+  "promote",
+  "add",
+]);
+
+export function isHarmless(command: ClusterCommand): boolean {
+  return HARMLESS.has(command.kind) || ("delayMs" in command && command.delayMs === 0);
+}
+
+/** Client actions on a stream that one of its requests opened. */
+export type StreamAction =
+  | {
+    readonly kind: "say";
+    readonly member: MemberId;
+    readonly requestId: number;
+    readonly message: WatchMessage;
+  }
+  /** The client has read this many responses. */
+  | { readonly kind: "taken"; readonly member: MemberId; readonly requestId: number; readonly count: number }
+  /** The client disconnects and needs no further response. */
+  | { readonly kind: "cancel"; readonly member: MemberId; readonly requestId: number };
+
+/** Actions that the simulator carries out one by one. */
+export type SimAction = OperatorAction | StreamAction;
+
+/** Every action from outside. Links and saved runs store these, by their `kind`. */
+export type ClusterAction =
+  | SimAction
+  /** A client opens a stream with one watch. Its responses are read at once. */
+  | {
+    readonly kind: "watch";
+    readonly member: MemberId;
+    readonly create: WatchCreate;
+    /**
+     * Ends the stream when its member has had no leader for a long time. Without it, the stream waits for a
+     * leader.
+     */
+    readonly requireLeader?: boolean;
+  };
+
+const ACTION_KINDS: Readonly<Record<ClusterAction["kind"], true>> = {
+  crash: true,
+  restart: true,
+  pause: true,
+  resume: true,
+  wipe: true,
+  restoreDisk: true,
+  join: true,
+  frame: true,
+  slowDisk: true,
+  slowNetwork: true,
+  fillDisk: true,
+  freeDisk: true,
+  corruptDisk: true,
+  clock: true,
+  leap: true,
+  elect: true,
+  transfer: true,
+  cut: true,
+  mend: true,
+  partition: true,
+  heal: true,
+  link: true,
+  pin: true,
+  request: true,
+  cutBoth: true,
+  mendBoth: true,
+  watch: true,
+  say: true,
+  taken: true,
+  cancel: true,
+  force: true,
+  restoreSnapshot: true,
+  move: true,
+  roundTrip: true,
+};
+
+/** Validates an action's kind in an untrusted saved run. */
+export function isActionKind(kind: unknown): kind is ClusterAction["kind"] {
+  return typeof kind === "string" && Object.hasOwn(ACTION_KINDS, kind);
+}
+
+/** An action with its virtual time. A plan and a list of these reproduce a whole run. */
+export interface TimedAction<A extends ClusterAction = ClusterAction> {
+  readonly atMs: number;
+  readonly action: A;
+}
+
+/** What happens to a frame in flight: it is held, lost, duplicated, or delivered at once. */
+export type FrameFate = "hold" | "drop" | "duplicate" | "deliver";

@@ -1,0 +1,251 @@
+// Derives statements from a frame: which member leads, which members are connected, and which group has a
+// quorum. These are pure functions of one ClusterFrame, so every part of the page and every test gets the
+// same result.
+
+import type { MemberId, Term } from "../../base/ids.ts";
+import type { ClusterFrame, Flight, HostedMember } from "./frame.ts";
+import { type LinkQuality, linkState } from "../network/links.ts";
+import { ETCD_TIMING, TEACHING_TIMING, type Timing } from "../../member/options.ts";
+import { answersTo, isUp, type Quorum, quorumIn } from "./quorum.ts";
+import { Failure } from "../../base/reason.ts";
+import { REASONS } from "../reasons.ts";
+
+export { isUp, isVoter } from "./quorum.ts";
+
+/** The role in a member's element, and the mark that the page draws for it. */
+export type DrawnRole =
+  | "leader"
+  | "follower"
+  | "candidate"
+  | "pre-candidate"
+  | "learner"
+  | "stopped"
+  | "paused";
+
+export function drawnRole(member: HostedMember): DrawnRole {
+  if (member.state === "paused") return "paused";
+  if (member.state !== "running" || member.view === null) return "stopped";
+  return raftRole(member);
+}
+
+/** The role in the member's last view, even if it has stopped since. */
+export function raftRole(member: HostedMember): Exclude<DrawnRole, "stopped" | "paused"> {
+  return spelledRole(member.view?.role ?? "follower");
+}
+
+/** A role as texts, scenarios and class names spell it. */
+export function spelledRole<Role extends string>(
+  role: Role,
+): Exclude<Role, "preCandidate"> | "pre-candidate" {
+  return role === "preCandidate" ? "pre-candidate" : role as Exclude<Role, "preCandidate">;
+}
+
+/** The content of a member's disc wherever it is drawn small. */
+export interface Disc {
+  readonly role: DrawnRole;
+  /** A paused member keeps the outline of the role it had. */
+  readonly outline: DrawnRole;
+  /** Null before the member's first view. */
+  readonly term: Term | null;
+}
+
+export function discOf(member: HostedMember): Disc {
+  const role = drawnRole(member);
+  return {
+    role,
+    outline: role === "paused" ? raftRole(member) : role,
+    term: member.view?.term ?? (member.wiped ? 0 : null),
+  };
+}
+
+export function timingOf(frame: ClusterFrame): Timing {
+  return frame.plan.profile === "teaching" ? TEACHING_TIMING : ETCD_TIMING;
+}
+
+/** The link's fault in its worse direction. */
+export function faultBetween(
+  frame: Pick<ClusterFrame, "troubles">,
+  a: MemberId,
+  b: MemberId,
+): LinkQuality {
+  const own = (frame.troubles ?? []).filter(({ from, to }) =>
+    (from === a && to === b) || (from === b && to === a)
+  );
+  const worst = (what: keyof LinkQuality) => Math.max(0, ...own.map((fault) => fault[what]));
+  return {
+    delayMs: worst("delayMs"),
+    lossPerMille: worst("lossPerMille"),
+    duplicatePerMille: worst("duplicatePerMille"),
+  };
+}
+
+export interface Group {
+  /** Places in member order. */
+  readonly indexes: readonly number[];
+}
+
+export interface Connectivity extends Pick<Quorum, "voterCount" | "needed"> {
+  /**
+   * Members that are connected in both directions, directly or through one another; in member order. The page
+   * draws walls between them. A group can be large and have no quorum.
+   */
+  readonly groups: readonly Group[];
+  /** The voters that have the quorum; null when it is lost. */
+  readonly quorumGroup: Group | null;
+}
+
+export function connectivity(frame: ClusterFrame): Connectivity {
+  const { members, cuts } = frame;
+  const groupOf = members.map((_, index) => index);
+  const find = (index: number): number => {
+    let root = index;
+    while (groupOf[root] !== root) root = groupOf[root]!;
+    return root;
+  };
+  for (let a = 0; a < members.length; a++) {
+    for (let b = a + 1; b < members.length; b++) {
+      if (linkState(cuts, members[a]!.id, members[b]!.id) === "open") {
+        const [low, high] = [find(a), find(b)].sort((x, y) => x - y) as [number, number];
+        groupOf[high] = low;
+      }
+    }
+  }
+  const byRoot = new Map<number, number[]>();
+  members.forEach((_, index) => {
+    const root = find(index);
+    byRoot.set(root, [...(byRoot.get(root) ?? []), index]);
+  });
+  const { voterCount, needed, holders } = quorumIn(frame);
+  return {
+    groups: [...byRoot.values()].map((indexes) => ({ indexes })),
+    voterCount,
+    needed,
+    quorumGroup: holders.length === 0 || frame.reported?.hasLeader === false ? null : { indexes: holders },
+  };
+}
+
+/** The running leader of the highest term, whether or not it still has a quorum. */
+export function leaderOf(frame: Pick<ClusterFrame, "members">): HostedMember | null {
+  let best: HostedMember | null = null;
+  for (const member of frame.members) {
+    if (isUp(member) && member.view!.role === "leader" && member.view!.term > (best?.view?.term ?? -1)) {
+      best = member;
+    }
+  }
+  return best;
+}
+
+/** The leader that can commit; null when there is none. */
+export function workingLeader(frame: ClusterFrame): HostedMember | null {
+  const { leader } = quorumIn(frame);
+  return leader === null ? null : frame.members[leader]!;
+}
+
+/**
+ * After a forced restart: the leaders that each commit in a cluster of their own. Empty unless there are
+ * several.
+ */
+export function splitLeaders(frame: ClusterFrame): readonly HostedMember[] {
+  if (frame.forced === undefined) return [];
+  const able = frame.members.filter((one) =>
+    isUp(one) && one.view!.role === "leader" && answersTo(frame, one).enough
+  );
+  return new Set(able.map(({ view }) => view!.config.voters.join())).size > 1 ? able : [];
+}
+
+/**
+ * After a forced restart: the members that the new cluster does not list. They keep the old configuration.
+ */
+export function outsiders({ forced, members }: ClusterFrame): readonly HostedMember[] {
+  const listed = members.find(({ id }) => id === forced?.at(-1))?.view?.members;
+  return listed?.length ? members.filter(({ id }) => !listed.some((one) => one.id === id)) : [];
+}
+
+/** Whether this leader cannot commit: a later term has replaced it, or too few voters can respond to it. */
+export function isStale(frame: ClusterFrame, member: HostedMember): boolean {
+  if (!isUp(member) || member.view!.role !== "leader") return false;
+  if (splitLeaders(frame).includes(member)) return false;
+  return leaderOf(frame) !== member || !answersTo(frame, member).enough;
+}
+
+/**
+ * Why a leader cannot commit: a later term has a leader, or it reaches no majority. Null for all other
+ * members.
+ */
+export function leaderProblem(frame: ClusterFrame, { id }: HostedMember): "stale" | "noMajority" | null {
+  // The page may still hold the member of the frame before.
+  const member = frame.members.find((one) => one.id === id);
+  if (member === undefined || !isStale(frame, member)) return null;
+  if (leaderOf(frame)!.view!.term > member.view!.term) return "stale";
+  return answersTo(frame, member).enough ? null : "noMajority";
+}
+
+/**
+ * The follower with the shortest time left on its election timer. Null when a member already campaigns, or no
+ * timer runs.
+ */
+export function nextToTimeOut(frame: ClusterFrame): { member: HostedMember; ticksLeft: number } | null {
+  let best: { member: HostedMember; ticksLeft: number } | null = null;
+  for (const member of frame.members) {
+    const view = member.view;
+    if (!isUp(member) || view === null) continue;
+    if (view.role === "candidate" || view.role === "preCandidate") return null;
+    if (view.role !== "follower") continue;
+    const ticksLeft = view.timer.deadlineTicks - view.timer.elapsedTicks;
+    if (best === null || ticksLeft < best.ticksLeft) best = { member, ticksLeft };
+  }
+  return best;
+}
+
+export type VoteMark = "yes" | "coming" | "none" | "no" | "cut";
+
+/** The response of each member to a candidate, in member order. */
+export function voteMarks(
+  frame: ClusterFrame,
+  candidate: HostedMember,
+  flights: readonly Flight[],
+): VoteMark[] {
+  return frame.members.map((voter) => {
+    const vote = candidate.view?.votes.find((heard) => heard.voter === voter.id);
+    if (vote) return vote.granted ? "yes" : "no";
+    if (voter.id === candidate.id) return "coming";
+    const answers = flights.some((flight) =>
+      flight.from === voter.id && flight.to === candidate.id && !flight.dropped && !flight.reject &&
+      (flight.kind === "voteReply" || flight.kind === "preVoteReply")
+    );
+    if (answers) return "coming";
+    return isUp(voter) && linkState(frame.cuts, candidate.id, voter.id) === "open" ? "none" : "cut";
+  });
+}
+
+/**
+ * An entry's label with member names. In a log, a membership change has only the member's id; here the name
+ * replaces it.
+ */
+export function entryLabel(
+  frame: { readonly members: readonly Pick<HostedMember, "id" | "name">[] } & Pick<ClusterFrame, "former">,
+  label: string,
+): string {
+  const change = /^(\+L |[+−~])([0-9a-f]{4})$/u.exec(label);
+  const known = change === null
+    ? undefined
+    : [...frame.members, ...frame.former ?? []].find((member) => member.id.startsWith(change[2]!));
+  return known === undefined ? label : `${change![1]}${known.name}`;
+}
+
+export function memberByName(frame: ClusterFrame, name: string): HostedMember | undefined {
+  return frame.members.find((member) => member.name === name);
+}
+
+/** @throws Error with a plain sentence when there is no such member. */
+export function demandMember(frame: ClusterFrame, name: string): HostedMember {
+  const member = memberByName(frame, name);
+  if (member !== undefined) return member;
+  const names = frame.members.map((one) => one.name).join(", ");
+  throw new Failure(REASONS.noMember(String(name), names));
+}
+
+export function memberNameOf(frame: ClusterFrame, id: MemberId | null, otherwise = "?"): string {
+  const known = (member: { readonly id: MemberId }) => member.id === id;
+  return (frame.members.find(known) ?? frame.former?.find(known))?.name ?? otherwise;
+}

@@ -1,0 +1,206 @@
+// Summarizes a cluster's leader and quorum as data, which the language files turn into sentences.
+
+import type { Term } from "../../base/ids.ts";
+import { verdictOf } from "../account/votes.ts";
+import type { ClusterFrame } from "./frame.ts";
+import { answersTo, failureMarginOf, isVoter, isWhole, quorumIn, type QuorumLoss } from "./quorum.ts";
+import {
+  connectivity,
+  isStale,
+  isUp,
+  leaderOf,
+  nextToTimeOut,
+  outsiders,
+  splitLeaders,
+  workingLeader,
+} from "./reading.ts";
+import { linkState } from "../network/links.ts";
+
+/** The state of the cluster, for the headline. */
+export type Situation =
+  | {
+    readonly kind: "leads";
+    readonly name: string;
+    readonly term: Term;
+    readonly size: number;
+    /** The voters in contact with the leader, itself included; null if all are. */
+    readonly reach: { readonly count: number; readonly of: number } | null;
+  }
+  | {
+    readonly kind: "stale";
+    readonly name: string;
+    readonly term: Term;
+    /**
+     * How many voters can respond to this leader. Null if it reaches a quorum but a higher term has
+     * superseded it.
+     */
+    readonly answers: number | null;
+    readonly peers: number;
+  }
+  /** Two leaders use different configurations, and each has a majority in its own. */
+  | { readonly kind: "twoMajorities"; readonly names: readonly string[] }
+  /** The same after a forced restart. */
+  | { readonly kind: "splitBrain"; readonly names: readonly string[] }
+  | { readonly kind: "waiting"; readonly next: string }
+  | { readonly kind: "campaign" }
+  /** `absent`: the voters out of reach that have not voted in this term, and could still decide it. */
+  | {
+    readonly kind: "splitVote";
+    readonly names: readonly string[];
+    readonly term: Term;
+    readonly absent: readonly string[];
+  }
+  /** After a forced restart, while members of the old cluster are running. */
+  | { readonly kind: "outsiders"; readonly names: readonly string[] }
+  | { readonly kind: "noQuorum"; readonly needed: number; readonly size: number }
+  /** Under joint consensus. */
+  | { readonly kind: "noJointQuorum" }
+  | { readonly kind: "starting" };
+
+export function situationOf(frame: ClusterFrame): Situation {
+  const { members } = frame;
+  const { lostBecause, needed, voterCount, isJoint, holders } = quorumIn(frame);
+  if (lostBecause === "starting") return { kind: "starting" };
+  if (lostBecause !== null && isJoint) return { kind: "noJointQuorum" };
+  if (frame.plan.broken === "oneChangeAtATime" && frame.plan.literal !== undefined) {
+    const able = members.filter((one) => one.view?.role === "leader" && answersTo(frame, one).enough);
+    const lists = new Set(able.map(({ view }) => view!.config.voters.join()));
+    if (lists.size > 1) return { kind: "twoMajorities", names: able.map(({ name }) => name) };
+  }
+  const split = splitLeaders(frame);
+  if (split.length > 0) return { kind: "splitBrain", names: split.map(({ name }) => name) };
+  const outside = outsiders(frame).filter(isUp);
+  if (outside.length > 0) return { kind: "outsiders", names: outside.map(({ name }) => name) };
+  const splitVote = lostBecause === null && workingLeader(frame) === null && splitVoteIn(frame, needed);
+  if (splitVote) return splitVote;
+  // A leader is also stale once its followers have entered a higher term.
+  const stale = members.find((member) => isStale(frame, member)) ??
+    (lostBecause === null && workingLeader(frame) === null ? leaderOf(frame) : null);
+  if (stale?.view) {
+    const { count, peerCount, enough } = answersTo(frame, stale);
+    return {
+      kind: "stale",
+      name: stale.name,
+      term: stale.view.term,
+      answers: enough ? null : count,
+      peers: peerCount,
+    };
+  }
+  if (lostBecause !== null) return { kind: "noQuorum", needed, size: voterCount };
+  const leader = workingLeader(frame);
+  if (leader?.view) {
+    const reach = holders.length < voterCount ? { count: holders.length, of: voterCount } : null;
+    return { kind: "leads", name: leader.name, term: leader.view.term, size: members.length, reach };
+  }
+  const next = nextToTimeOut(frame);
+  if (next !== null) return { kind: "waiting", next: next.member.name };
+  return { kind: "campaign" };
+}
+
+/** Several candidates in the newest term, none of which can still get a quorum from the voters it reaches. */
+function splitVoteIn(frame: ClusterFrame, needed: number): Situation | null {
+  const voters = frame.members.filter((member) => isVoter(frame, member));
+  const connected = voters.filter((member) => isUp(member) && answersTo(frame, member).enough);
+  const term = Math.max(...connected.map(({ view }) => view!.term));
+  const candidates = connected.filter(({ view }) => view!.role === "candidate" && view!.term === term);
+  const cast = new Map(
+    voters.flatMap(({ id, view }) => view?.term === term && view.votedFor ? [[id, view.votedFor]] : []),
+  );
+  // A view has only the vote of its current term, so voters in later terms count as free.
+  const free = voters.filter(({ id }) => !cast.has(id));
+  const verdictWith = (some: typeof free, counting: typeof candidates) =>
+    verdictOf({ voters: idsOf(voters), needed, cast, free: idsOf(some), candidates: idsOf(counting) });
+  const isStuck = candidates.every((one) => {
+    const reached = free.filter((voter) => isUp(voter) && linkState(frame.cuts, one.id, voter.id) === "open");
+    return verdictWith(reached, [one]) === "split";
+  });
+  const isWon = frame.members.some(({ view }) => view?.role === "leader" && view.term === term);
+  if (candidates.length < 2 || !isStuck || isWon) return null;
+  const absent = verdictWith(free, candidates) === "open" ? free.map(({ name }) => name) : [];
+  return { kind: "splitVote", names: candidates.map(({ name }) => name), term, absent };
+}
+
+const idsOf = (members: ClusterFrame["members"]) => members.map(({ id }) => id);
+
+/** A leader with a quorum, and one of an older term that has not learned of it. */
+export interface TwoLeaders {
+  readonly newer: { readonly name: string; readonly term: Term };
+  readonly older: TwoLeaders["newer"];
+}
+
+export function twoLeadersOf(frame: ClusterFrame): TwoLeaders | null {
+  const newer = workingLeader(frame);
+  if (newer === null || frame.forced || frame.hasLostDisk || frame.plan.broken || frame.plan.learner) {
+    return null;
+  }
+  const { term } = newer.view!;
+  const older = frame.members.find((one) =>
+    isUp(one) && one.view!.role === "leader" && one.view!.term < term
+  );
+  return older
+    ? { newer: { name: newer.name, term }, older: { name: older.name, term: older.view!.term } }
+    : null;
+}
+
+/** The running members on the side of a partition that has a quorum, and all others. */
+export interface Sides {
+  readonly majority: readonly string[];
+  readonly others: readonly string[];
+  readonly hasLeader: boolean;
+  readonly needed: number;
+  readonly size: number;
+}
+
+/** Null without a partition, or if no side or several sides can have a quorum. */
+export function sidesOf(frame: ClusterFrame): Sides | null {
+  if (frame.cuts.length === 0 || frame.forced || frame.plan.broken || frame.plan.learner) return null;
+  const { holders, leader, needed, voterCount: size, isJoint } = quorumIn(frame);
+  const side = connectivity(frame).groups.find(({ indexes }) => indexes.includes(holders[0]!))?.indexes;
+  if (side === undefined || isJoint) return null;
+  const [inside, outside] = [true, false].map((isInside) =>
+    frame.members.filter((one, index) => isUp(one) && side.includes(index) === isInside)
+  );
+  // Over a link that works one way, a member can still forward writes to the leader.
+  const isApart = outside!.every((a) => inside!.every((b) => linkState(frame.cuts, a.id, b.id) === "cut"));
+  if (outside!.length === 0 || !isApart) return null;
+  const majority = holders.map((index) => frame.members[index]!.name);
+  return { majority, others: outside!.map(({ name }) => name), hasLeader: leader !== null, needed, size };
+}
+
+/** The state of the quorum, for the top bar. */
+export interface QuorumFact {
+  readonly needed: number;
+  readonly isJoint: boolean;
+  /** Number of voters. */
+  readonly size: number;
+  /** The voters that form the quorum, in member order; empty when it is lost. */
+  readonly holders: readonly string[];
+  readonly lostBecause: QuorumLoss | null;
+  /** All voters run, and each pair of them exchanges messages. */
+  readonly whole: boolean;
+  /** How many of the running voters can fail, whichever they are, while the others still have a quorum. */
+  readonly spare: number;
+  /** The voters that are single points of failure. Empty if all of them are. */
+  readonly vital: readonly string[];
+  /** Number of voters that run. */
+  readonly upCount: number;
+  readonly led: boolean;
+}
+
+export function quorumFact(frame: ClusterFrame): QuorumFact {
+  const { needed, isJoint, voterCount, upCount, holders, lostBecause } = quorumIn(frame);
+  const { count, vital } = failureMarginOf(frame);
+  const namesOf = (places: readonly number[]) => places.map((place) => frame.members[place]!.name);
+  return {
+    needed,
+    isJoint,
+    size: voterCount,
+    holders: namesOf(holders),
+    lostBecause,
+    whole: isWhole(frame),
+    spare: count,
+    vital: vital.length < holders.length ? namesOf(vital) : [],
+    upCount,
+    led: workingLeader(frame) !== null,
+  };
+}

@@ -1,0 +1,221 @@
+// Placements as people type them: "2+2+1", "2 2 1", "3+1L", "2,1L+2+1", "fra=2,ams=2,lon=1", and round trips
+// such as "A-B=2,A-C=30". What is printed here reads back unchanged.
+
+import type { Reason } from "../../base/reason.ts";
+import { MEMBER_COUNT_MAX } from "../identity.ts";
+import {
+  defaultRoundTripMs,
+  DISTANCES_MS,
+  isSiteName,
+  memberCountOf,
+  type Placement,
+  placementOf,
+  ROUND_TRIP_MS_MAX,
+  type Site,
+  SITE_COUNT_MAX,
+  SITE_NAME_LENGTH_MAX,
+  siteIndexOf,
+  siteLetter,
+  sitePairs,
+  voterCountOf,
+} from "./placement.ts";
+import { PLACEMENT_REASONS as REASONS } from "./placement_reasons.ts";
+
+export type ParsedPlacement =
+  | { readonly ok: true; readonly placement: Placement }
+  | { readonly ok: false; readonly error: Reason };
+
+const TEXT_LENGTH_MAX = 1_000;
+/**
+ * An optional name, the voters or learners, the learners after a comma, and the separator before the next
+ * site.
+ */
+const SITE = /^(?:([^\d=+,/; ][^=+,/;]*|\d+\p{L}[^=+,/; ]*)=)?(\d+)( ?l)?(?:,(\d+) ?l)?([-+,/; ]|$)/iu;
+const ROUND_TRIP = /^(?:([^=,; ]+)=)?(\d+(?:\.\d*)?|\.\d+)(?: ?(?:ms|毫秒|(s|秒)))?(?:[,; ]|$)/i;
+/** "3 nodes", "3个节点" */
+const MEMBERS_NOUN = /(?<=\d)[ -]?(?:(?:node|member|server|voter|master)s?|个?(?:节点|成员)|台)(?=$|[+,])/giu;
+const NUMBER_WORD = /^(one|two|three|four|five|six|seven|eight|nine|[一二两三四五六七八九][个台]?)$/i;
+/** "5 nodes in 3 zones", "5个节点3个机房" */
+const SPREAD =
+  /^([1-9]) ?(?:(?:node|member|server)s?|个?(?:节点|成员))[ ,]?(?:(?:in|across|over) )?([1-9]) ?(?:(?:zone|site|az|region|rack|dc|data ?cent(?:re|er))s?|个?(?:可用区|机房|站点|地域|数据中心))$/iu;
+
+/**
+ * Milliseconds by "0-1" for a pair of sites, "local" for the inside of every site, or "all" for other pairs.
+ */
+export type StatedRoundTrips = ReadonlyMap<string, number>;
+
+const failed = (error: Reason) => ({ ok: false, error } as const);
+
+/** Round trips that `roundTrips` leaves out keep their defaults. */
+export function parsePlacement(text: string, roundTrips = ""): ParsedPlacement {
+  if (text.length > TEXT_LENGTH_MAX) {
+    const isCounts = /^[\d+ ]+$/.test(text.slice(0, TEXT_LENGTH_MAX));
+    return failed(isCounts ? REASONS.placementTooLarge(MEMBER_COUNT_MAX) : REASONS.placementUnreadable());
+  }
+  const sites: Partial<Site>[] = [];
+  const separators = new Set<string>();
+  let rest = normalized(text).replace(SPREAD, (_, members, sites) => spread(+members, +sites)).replace(
+    MEMBERS_NOUN,
+    "",
+  );
+  rest = inUsualSpelling(rest);
+  const [, left, right] = /^([1-9]) ?[x×*] ?([1-9])$/i.exec(rest) ?? [];
+  if (left && right) {
+    const repeated = (count: string, times: string) => new Array(+times).fill(count).join("+");
+    if (+left * +right > MEMBER_COUNT_MAX) return failed(REASONS.placementTooLarge(MEMBER_COUNT_MAX));
+    if (left !== right) return failed(REASONS.placementProduct(repeated(left, right), repeated(right, left)));
+    rest = repeated(left, right);
+  }
+  for (let isLast = false; !isLast;) {
+    const [whole, name, count, onlyLearners, learners, separator] = SITE.exec(rest) ?? [];
+    if (!whole || (onlyLearners && learners)) return failed(REASONS.placementUnreadable());
+    const counts = onlyLearners ? { learners: +count! } : { voters: +count!, learners: +(learners ?? 0) };
+    sites.push(name === undefined ? counts : { name, ...counts });
+    // In an address, "+" arrives as a space.
+    if (separator) separators.add(separator === " " ? "+" : separator);
+    rest = rest.slice(whole.length);
+    isLast = !separator;
+  }
+
+  const namedCount = sites.filter((site) => site.name !== undefined).length;
+  if (namedCount > 0 && namedCount < sites.length) return failed(REASONS.placementHalfNamed());
+  // "2,2+1" could be two sites or three, and "2+2-1" could be arithmetic.
+  if (namedCount === 0 && separators.size > 1) return failed(REASONS.placementAmbiguous());
+  if (sites.length > SITE_COUNT_MAX) return failed(REASONS.placementTooWide(SITE_COUNT_MAX));
+  const placement = placementOf(sites);
+  const error = errorIn(placement);
+  return error ? failed(error) : parseRoundTrips(roundTrips, placement);
+}
+
+/**
+ * The placement with these round trips. Sites go by name or by letter. "local=1" is the round trip inside
+ * every site, and a bare number the one between all sites that have no entry of their own; with one
+ * site, it is the round trip between the members. "zones" and "regions" stand for a bare number.
+ */
+export function parseRoundTrips(text: string, placement: Placement): ParsedPlacement {
+  const read = readRoundTrips(text, placement);
+  if (!read.ok) return read;
+  const roundTripMs = (a: number, b: number) =>
+    statedRoundTripMs(read.stated, [a, b]) ?? placement.roundTripsMs[a]![b]!;
+  return { ok: true, placement: placementOf(placement.sites, roundTripMs) };
+}
+
+export function statedRoundTripMs(
+  stated: StatedRoundTrips,
+  [a, b]: readonly [number, number],
+): number | undefined {
+  return stated.get(`${a}-${b}`) ?? stated.get(a === b ? "local" : "all");
+}
+
+export function readRoundTrips(
+  text: string,
+  placement: Placement,
+): { readonly ok: true; readonly stated: StatedRoundTrips } | ReturnType<typeof failed> {
+  if (text.length > TEXT_LENGTH_MAX) return failed(REASONS.roundTripsUnreadable());
+  const given = new Map<string, number>();
+  const numeric = normalized(text).replace(
+    /^(zones|regions)(?=$|[,; ])/i,
+    (word) => `${DISTANCES_MS[word.toLowerCase() as keyof typeof DISTANCES_MS]}`,
+  );
+  for (let rest = numeric; rest !== "";) {
+    const [whole, label, number, inSeconds] = ROUND_TRIP.exec(rest) ?? [];
+    // A bare number after another entry is probably a decimal comma, as in "A-B=1,5".
+    if (!whole || (label === undefined && given.size > 0)) return failed(REASONS.roundTripsUnreadable());
+    const key = label === undefined ? "all" : /^local$/i.test(label) ? "local" : pairOf(label, placement);
+    if (key === null) {
+      return failed(
+        REASONS.roundTripSitesUnknown(label!, placement.sites.map(({ name }) => name).join(", ")),
+      );
+    }
+    const ms = Math.round(+number! * (inSeconds ? 1e6 : 1e3)) / 1e3;
+    if (ms > ROUND_TRIP_MS_MAX) return failed(REASONS.roundTripTooLong(ROUND_TRIP_MS_MAX));
+    if ((given.get(key) ?? ms) !== ms) return failed(REASONS.roundTripGivenTwice(label!));
+    given.set(key, ms);
+    rest = rest.slice(whole.length);
+  }
+  const bare = given.get("all");
+  if (placement.sites.length === 1 && bare !== undefined && !given.has("local")) given.set("local", bare);
+  return { ok: true, stated: given };
+}
+
+/** "2,1L+2+1", or "fra=2,1L,ams=2,lon=1" if the sites have names. */
+export function printPlacement({ sites }: Pick<Placement, "sites">): string {
+  const counts = ({ voters, learners }: Site) =>
+    [voters, learners && `${learners}L`].filter(Boolean).join(",");
+  return sites.every((site, index) => site.name === siteLetter(index))
+    ? sites.map(counts).join("+")
+    : sites.map((site) => `${site.name}=${counts(site)}`).join(",");
+}
+
+/**
+ * The round trips that differ from the defaults, or with "all" every one: "A-B=2,A-C=30,B-C=30,local=0.5".
+ */
+export function printRoundTrips(
+  { sites, roundTripsMs }: Placement,
+  which: "changed" | "all" = "changed",
+): string {
+  const entry = (label: string, a: number, b: number) => {
+    const ms = roundTripsMs[a]![b]!;
+    return which === "all" || ms !== defaultRoundTripMs(a, b) ? [`${label}=${ms}`] : [];
+  };
+  const pair = ([a, b]: readonly [number, number]) => entry(`${sites[a]!.name}-${sites[b]!.name}`, a, b);
+  const local = roundTripsMs.every((row, index) => row[index] === roundTripsMs[0]![0])
+    ? entry("local", 0, 0)
+    : sites.flatMap((_, index) => pair([index, index]));
+  return [...sitePairs(sites.length).flatMap(pair), ...local].join(",");
+}
+
+/** Full-width characters, typographic dashes and invisible characters become their plain forms. */
+function normalized(text: string): string {
+  return text.replace(/\p{Cf}/gu, "").normalize("NFKC").replace(/[\p{Pd}−]/gu, "-").replaceAll("、", ",")
+    .replaceAll(":", "=").replace(/\s+/g, " ").replace(/ ?([-+,/;=]) ?/g, "$1").trim();
+}
+
+/** "2:2:1", "北京2 上海2", "fra 2, ams 2" and lists of sites. Any other normalized text is returned as it is. */
+function inUsualSpelling(text: string): string {
+  if (/^\d(=\d)+$/.test(text)) return text.replaceAll("=", "+");
+  const words = text.split(/[+,; ]/);
+  const stems = new Set(words.map((word) => word.replace(/\d$/, "")));
+  // In "dc1 dc2" the digits belong to the names. In "fra2 ams2" they may or may not, so that is refused.
+  const isNumbered = stems.size === 1 && words.every((word) => /\d$/.test(word));
+  const isCloudName = (word: string) => /^[a-z]+-[a-z]/i.test(word);
+  const isPlainList = /^[^\d+; ]+$/.test(text) && !words.some((word) => NUMBER_WORD.test(word));
+  if (
+    words.length > 1 && words.every(isSiteName) && (isNumbered || isPlainList || words.every(isCloudName))
+  ) {
+    return [...new Set(words)].map((name) => `${name}=${words.filter((word) => word === name).length}`)
+      .join();
+  }
+  const counted = text.replace(/(?<=\p{sc=Han}) ?(\d)个?(?=$|[+,; ])/gu, "=$1").replace(
+    /(?<=\p{L}) (?=\d(?:$|[+,; ]))/gu,
+    "=",
+  );
+  return !text.includes("=") && /^\p{L}[^=]*=[^=]*=/u.test(counted) ? counted : text;
+}
+
+/** As evenly as possible: "2+2+1". */
+function spread(memberCount: number, siteCount: number): string {
+  return Array.from({ length: siteCount }, (_, site) => Math.ceil((memberCount - site) / siteCount)).join(
+    "+",
+  );
+}
+
+function errorIn(placement: Placement): Reason | null {
+  for (const [index, { name, voters, learners }] of placement.sites.entries()) {
+    if (!isSiteName(name)) return REASONS.siteNameInvalid(SITE_NAME_LENGTH_MAX);
+    if (siteIndexOf(placement, name) !== index) return REASONS.siteNamedTwice(name);
+    if (voters + learners === 0) return REASONS.siteEmpty(name);
+  }
+  if (memberCountOf(placement) > MEMBER_COUNT_MAX) return REASONS.placementTooLarge(MEMBER_COUNT_MAX);
+  return voterCountOf(placement) === 0 ? REASONS.placementWithoutVoter() : null;
+}
+
+/** "0-1" for "B-A". Names may contain hyphens, so exactly one hyphen must have a site on both sides. */
+function pairOf(label: string, placement: Placement): string | null {
+  const pairs = [...label.matchAll(/-/g)]
+    .map(({ index }) =>
+      [label.slice(0, index), label.slice(index + 1)].map((name) => siteIndexOf(placement, name))
+    )
+    .filter((pair) => !pair.includes(-1));
+  return pairs.length === 1 ? pairs[0]!.sort().join("-") : null;
+}

@@ -1,0 +1,110 @@
+// The Watch service: each gRPC or JSON stream is one watch stream of the member.
+
+import type { MessageInitShape } from "@bufbuild/protobuf";
+import { isEtcdError } from "../../base/etcd_error.ts";
+import { storedEventsOf } from "../../member/clients/watch_results.ts";
+import type { WatchMessage, WatchResult } from "../../member/io.ts";
+import { Event_EventType as EventType } from "../../member/wire/gen/kv_pb.ts";
+import {
+  Watch,
+  WatchCreateRequest_FilterType as FilterType,
+  type WatchRequest,
+  WatchResponseSchema,
+} from "../../member/wire/gen/rpc_pb.ts";
+import { saturate } from "../../member/wire/integers.ts";
+import { keyValueToWire } from "../../member/wire/kv_messages.ts";
+import { eventItems } from "../../member/wire/large_answers.ts";
+import { smallFields } from "../../member/wire/large_message.ts";
+import { call, type CallMethod, type CallReply } from "../../member/wire/rpc.ts";
+import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
+import type { MemberCall } from "./member_port.ts";
+
+export const WATCH: CallMethod<MemberCall> = call(
+  Watch.method.watch,
+  ({ member, requireLeader }: MemberCall, reply) => {
+    const requestId = member.request({ kind: "watch", requireLeader }, (response) => {
+      if (isEtcdError(response)) reply.end(response);
+      else sendResponse(reply, response);
+    });
+    return {
+      take: (message) => {
+        const decoded = messageOf(message);
+        if (decoded) member.streamMessage(requestId, decoded);
+      },
+      // A client that sends no more messages still gets events. The stream ends when the client cancels it.
+      halfClose: () => {},
+      cancel: () => member.cancel(requestId),
+      ackResponses: (count) => member.ackResponses(requestId, count),
+    };
+  },
+);
+
+/** Null for a message of a newer client. etcd does not answer it. */
+function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
+  switch (requestUnion.case) {
+    case "createRequest": {
+      const { key, rangeEnd, startRevision, filters, watchId, prevKv, progressNotify, fragment } =
+        requestUnion.value;
+      return {
+        kind: "create",
+        create: {
+          key,
+          rangeEnd,
+          startRevision: saturate(startRevision),
+          watchId: saturate(watchId),
+          prevKv,
+          progressNotify,
+          fragment,
+          noPut: filters.includes(FilterType.NOPUT),
+          noDelete: filters.includes(FilterType.NODELETE),
+        },
+      };
+    }
+    case "cancelRequest":
+      return { kind: "cancel", watchId: saturate(requestUnion.value.watchId) };
+    case "progressRequest":
+      return { kind: "progress" };
+    case undefined:
+      return null;
+  }
+}
+
+function sendResponse(
+  reply: CallReply<MessageInitShape<typeof WatchResponseSchema>>,
+  answer: MemberAnswer,
+): void {
+  const result = resultOf(answer, "watch");
+  const stored = storedEventsOf(result);
+  const fields = fieldsOf(answer, result);
+  const whole = {
+    ...fields,
+    get events() {
+      return result.events.map(eventToWire);
+    },
+  };
+  if (stored === null) return reply.send(whole);
+  const items = eventItems(stored, WatchResponseSchema.field.events.number);
+  reply.send(whole, [smallFields(WatchResponseSchema, fields), { kind: "items", name: "events", items }]);
+}
+
+/** All fields but the events. */
+function fieldsOf(answer: MemberAnswer, result: WatchResult) {
+  const { watchId, created, cancelled, cancelReason, compactRevision, fragment } = result;
+  return {
+    header: headerOf(answer),
+    watchId: BigInt(watchId),
+    created,
+    canceled: cancelled,
+    cancelReason,
+    compactRevision: BigInt(compactRevision),
+    fragment,
+  };
+}
+
+function eventToWire({ kind, kv, prevKv }: WatchResult["events"][number]) {
+  return {
+    type: kind === "put" ? EventType.PUT : EventType.DELETE,
+    kv: keyValueToWire(kv),
+    ...(prevKv ? { prevKv: keyValueToWire(prevKv) } : {}),
+  };
+}

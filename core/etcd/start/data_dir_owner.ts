@@ -1,0 +1,31 @@
+// Detects a data directory that belongs to another member.
+
+import { shortId } from "../../base/ids.ts";
+import type { MemberConfig } from "../flags/flags.ts";
+import type { MemberView } from "../../member/view/view.ts";
+import type { WalIdentity } from "../../member/wal/segment.ts";
+import { type Refusal, refusal } from "../../base/refusal.ts";
+
+/**
+ * A restart ignores the initial-* flags. But if the member in this directory has another name *and* other
+ * peer URLs than the given ones, the directory was written for another member, probably of another cluster.
+ * Starting it would make that member appear here.
+ */
+export function refusalOfOwner(
+  config: MemberConfig,
+  identity: WalIdentity,
+  view: MemberView,
+): Refusal | null {
+  const written = view.members.find((member) => member.id === identity.memberId);
+  // A snapshot that is restored without --name gives the name "default".
+  if (written === undefined || ["", "default", config.name].includes(written.name)) return null;
+  if (!config.initialFlagsGiven.includes("initial-advertise-peer-urls")) return null;
+  if (written.peerUrls.some((url) => config.advertisePeerUrls.includes(url))) return null;
+  return refusal(
+    `data-dir ${config.dataDir} was written by member "${written.name}" (${
+      shortId(identity.memberId)
+    }) of cluster ` +
+      `${shortId(identity.clusterId)} at ${written.peerUrls.join(",")}, not by "${config.name}"`,
+    "give this member a --data-dir of its own, or start it with that member's flags",
+  );
+}

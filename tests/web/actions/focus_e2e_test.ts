@@ -1,0 +1,158 @@
+/// <reference lib="dom" />
+// Letters act on the cluster. A letter that is meant as text must therefore reach its field, whatever was
+// pressed before.
+
+import assert from "node:assert/strict";
+import type { Locator, Page } from "playwright-core";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
+import { browserTest } from "../../support/browser.ts";
+import { openRun } from "../../support/watch_steps.ts";
+import { expect } from "../../support/shown.ts";
+
+declare const flotilla: FlotillaConsole;
+
+/** Each letter of it triggers an action on the cluster when it is pressed on the stage. */
+const LETTERS = "xcrab";
+
+browserTest("an action that opens a text field gives it the focus", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  const ways: readonly (readonly [string, () => Promise<void>])[] = [
+    ["the magnifier", () => page.locator("[data-find]").click()],
+    ["the magnifier by key", () => page.keyboard.press("/")],
+    ["the terminal's tab", () => page.locator("[data-drawer=terminal]").click()],
+    ["the terminal's key", () => page.keyboard.press("k")],
+  ];
+  for (const [name, open] of ways) {
+    await open();
+    // At once: text typed while the field is loading belongs to it, too.
+    await page.keyboard.type(LETTERS);
+    await page.waitForFunction((text) => {
+      const field = document.querySelector<HTMLInputElement>(".palette input, #terminal-line");
+      return field === document.activeElement && field?.value === text;
+    }, LETTERS).catch((cause) => {
+      throw new Error(name, { cause });
+    });
+    for (const _ of LETTERS) await page.keyboard.press("Backspace");
+    await page.keyboard.press("Escape");
+    await page.locator(".palette, #terminal-line").waitFor({ state: "detached" });
+  }
+  assert.equal(await faultCount(page), 0);
+});
+
+browserTest("text typed while a form is loading does not act on the cluster", "site", async ({ page }) => {
+  /** Opens a form, and types before its script has arrived. */
+  const typeEarly = async (script: RegExp, opener: Locator) => {
+    const { promise: typed, resolve } = Promise.withResolvers<void>();
+    await page.route(script, (route) => typed.then(() => route.continue()));
+    await opener.click();
+    await page.keyboard.type(LETTERS);
+    resolve();
+  };
+  const first = await (await page.waitForFunction(() => flotilla.leader())).jsonValue();
+  await page.getByRole("button", { name: /^Crash the leader/ }).click();
+  await page.evaluate(() => flotilla.speed(1 / 4));
+  await page.waitForFunction((first) => ![null, first].includes(flotilla.leader()), first);
+  const stopped = () =>
+    page.evaluate(() => flotilla.members().filter(({ role }) => role === "stopped").map(({ name }) => name));
+
+  await typeEarly(/KeysPanel/, page.getByRole("button", { name: /^Write a key/ }));
+  const key = page.getByLabel("Key", { exact: true });
+  await key.waitFor();
+  await page.keyboard.type("s");
+  await expect(key).toHaveValue(`${LETTERS}s`);
+  assert.deepEqual(await stopped(), [first]);
+
+  await typeEarly(/PlacementMenu/, page.locator("[data-placement]"));
+  await page.locator("[data-placement-form]").waitFor();
+  assert.deepEqual(await stopped(), [first]);
+});
+
+browserTest(
+  "a control beside a text field leaves the typing to the field",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.locator("[data-drawer=terminal]").click();
+    const prompt = page.locator("#terminal-line");
+    const controls = page.locator(".pane.terminal button");
+    await controls.first().waitFor();
+
+    for (let at = 0; at < await controls.count(); at++) {
+      await prompt.fill("");
+      await controls.nth(at).click();
+      const before = await prompt.inputValue();
+      await page.keyboard.type(LETTERS);
+      assert.equal(await prompt.inputValue(), before + LETTERS, await controls.nth(at).innerText());
+    }
+    await prompt.fill("");
+    await page.keyboard.press("Escape");
+
+    await page.keyboard.press("1");
+    await page.getByRole("tab", { name: "Keys" }).click();
+    const key = page.getByLabel("Key", { exact: true });
+    for (const control of ["Get", "Delete", "Put"]) {
+      await key.fill("");
+      await key.fill("name");
+      await page.getByRole("button", { name: control, exact: true }).click();
+      await page.keyboard.press("End");
+      await page.keyboard.type(LETTERS);
+      await expect(key, control).toHaveValue(`name${LETTERS}`);
+    }
+    assert.equal(await faultCount(page), 0);
+  },
+);
+
+browserTest(
+  "after a mouse click on a control the keys act on the stage again",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    const speed = page.getByRole("slider", { name: /speed/i });
+    const uses: readonly (readonly [string, () => Promise<void>])[] = [
+      ["a button", () => page.locator("[data-theme-choice]").first().click()],
+      ["a slider", () => speed.click()],
+      ["a tab", async () => {
+        await page.keyboard.press("1");
+        await page.getByRole("tab", { name: "Disk" }).click();
+      }],
+      ["a member", () => page.locator("[data-member=infra3]").click()],
+    ];
+    for (const [name, use] of uses) {
+      await use();
+      for (const state of ["paused", "running"]) {
+        await page.keyboard.press("Space");
+        await page.locator(`[data-clock=${state}]`).waitFor().catch((cause) => {
+          throw new Error(`${name}: ${state}`, { cause });
+        });
+      }
+    }
+    assert.equal(await faultCount(page), 0);
+  },
+);
+
+browserTest("Escape closes what was opened last", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  const opened: readonly (readonly [string, () => Promise<void>])[] = [
+    [".pane.events", () => page.locator("[data-drawer=events]").click()],
+    [".inspector", () => page.keyboard.press("2")],
+    [".help", () => page.keyboard.press("?")],
+    [".strip ul", () => page.locator("[data-invariants]").press("Enter")],
+    [".palette", () => page.keyboard.press("Control+k")],
+  ];
+  for (const [part, open] of opened) {
+    await open();
+    await page.locator(part).waitFor();
+  }
+  for (const [part] of opened.toReversed()) {
+    await expect(page.locator(part), part).toHaveCount(1);
+    await page.keyboard.press("Escape");
+    await page.locator(part).waitFor({ state: "detached" });
+  }
+});
+
+/** The number of actions whose effect the cluster shows: members that are down, links that are cut. */
+function faultCount(page: Page): Promise<number> {
+  return page.evaluate(() =>
+    flotilla.members().filter(({ role }) => role === "stopped").length + flotilla.cuts().length
+  );
+}

@@ -1,0 +1,144 @@
+// The top bar while the page below it changes.
+
+import type { Page } from "playwright-core";
+import { browserTest } from "../../support/browser.ts";
+import { expect } from "../../support/shown.ts";
+import { committed, PAGES, scriptNamed } from "./slow_pages.ts";
+
+const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
+
+/** Navigates to `to` with its script blocked. The returned function unblocks it and waits for the page. */
+async function startLoading(page: Page, url: string, from: string | null, to: string) {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.route(scriptNamed(PAGES[to]), (route) => released.then(() => route.continue()));
+  if (from !== null) await page.goto(`${url}#/${from}`).then(() => committed(page));
+  await page.goto(`${url}#/${to}`, { waitUntil: "commit" });
+  await expect(page.locator("[data-navigating]")).toBeAttached();
+  return async () => {
+    release();
+    await committed(page);
+  };
+}
+
+for (const [from, to] of [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]]) {
+  browserTest(
+    `the top bar keeps the focus that it got while ${to} loaded`,
+    "blank",
+    async ({ page, url }) => {
+      const finishLoading = await startLoading(page, url, from, to);
+      await moreOf(page).focus();
+
+      await finishLoading();
+      await page.keyboard.press("Enter");
+
+      await expect(moreOf(page)).toHaveAttribute("aria-expanded", "true");
+    },
+  );
+
+  browserTest(`a click in the top bar counts if ${to} arrives during it`, "blank", async ({ page, url }) => {
+    const finishLoading = await startLoading(page, url, from, to);
+    await moreOf(page).hover();
+    await page.mouse.down();
+
+    await finishLoading();
+    await page.mouse.up();
+
+    await expect(moreOf(page)).toHaveAttribute("aria-expanded", "true");
+  });
+}
+
+browserTest("a link in the top bar hands the focus to its page", "blank", async ({ page, url }) => {
+  await startLoading(page, url, "setup", "gallery");
+  const link = (name: string) => page.getByRole("banner").getByRole("link", { name, exact: true });
+
+  await link("Lessons").press("Enter");
+  await expect(page.locator("main h1")).toBeFocused();
+  await link("Watch").press("Enter");
+  await expect(page.locator(".app main")).toBeFocused();
+});
+
+browserTest("a page's part of the top bar leaves with the page", "blank", async ({ page, url }) => {
+  const bar = page.locator(".top-bar");
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.goto(`${url}#/learn`);
+    await page.locator("[data-lesson-row]").first().waitFor();
+    const plain = await bar.textContent();
+
+    for (const name of ["gallery", "run?n=7", "learn/two-sites/even", "setup"]) {
+      await page.goto(`${url}#/${name}`);
+      await expect(bar).not.toHaveText(plain);
+      await expect(bar).toHaveCount(1);
+      await page.goto(`${url}#/learn`);
+      await expect(bar).toHaveText(plain);
+    }
+  }
+});
+
+for (const width of [1280, 390]) {
+  for (
+    const [from, to] of [[null, "learn"], ["setup", "lab"], [null, "run?n=7"], [
+      "setup",
+      "learn/two-sites/even",
+    ]]
+  ) {
+    browserTest(
+      `"More" stays open when ${to} has loaded, ${width} px wide`,
+      "blank",
+      async ({ page, url }) => {
+        await page.setViewportSize({ width, height: 800 });
+        const finishLoading = await startLoading(page, url, from, to);
+        const more = moreOf(page);
+        await more.click();
+
+        await finishLoading();
+
+        // On a phone, a lesson's top bar has only the way back.
+        if (width < 800 && to.startsWith("learn/")) await page.goBack();
+        else {
+          await expect(more).toBeFocused();
+          await page.getByRole("link", { name: "Raft bug gallery", exact: true }).first().click();
+          await expect(page).toHaveURL(/#\/gallery$/);
+        }
+        await expect(more).toHaveAttribute("aria-expanded", "false");
+      },
+    );
+  }
+}
+
+browserTest(
+  '"More" closes when the visitor leaves it, but not when the page moves the focus',
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup`);
+    await committed(page);
+    const nav = page.getByRole("navigation", { name: "Pages" }), more = nav.getByRole("button");
+    const exits = [
+      () => nav.getByRole("link").last().press("Tab"),
+      () => page.keyboard.press("Escape"),
+      () => page.locator(".brand").click(),
+    ];
+
+    for (const leave of exits) {
+      await more.press("Enter");
+      await page.locator("main button").first().focus();
+      await expect(more).toHaveAttribute("aria-expanded", "true");
+      await leave();
+      await expect(more).toHaveAttribute("aria-expanded", "false");
+    }
+  },
+);
+
+browserTest(
+  '"All controls" keeps the focus between the top bar and a lesson',
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/two-sites/even`);
+    const toggle = (within: string) => page.locator(within).getByRole("switch", { name: "All controls" });
+
+    await toggle(".top-bar").press("Enter");
+    await expect(toggle(".lesson-column")).toBeFocused();
+    await page.keyboard.press("Enter");
+    await expect(toggle(".top-bar")).toBeFocused();
+  },
+);

@@ -1,0 +1,183 @@
+// Dispatches etcd API calls to one member, for both gRPC and the JSON gateway. Calls that can be rejected
+// without involving the member are rejected here. (v3rpc/interceptor.go)
+
+import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.ts";
+import type { Credentials } from "#core/member/auth/requests.ts";
+import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api/unary_method.ts";
+import type { Steps } from "#core/base/steps.ts";
+import { ETCD_CALLS, type EtcdCall, withCredentials } from "#core/etcd/api/stream_services.ts";
+import { refusalAtLearner } from "#core/etcd/api/services.ts";
+import type { MemberDriver } from "#core/member/driver.ts";
+import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
+import type { Member } from "#core/member/member.ts";
+import type { ReleaseName } from "#core/member/release.ts";
+import type { LargeMessage } from "#core/member/wire/large_message.ts";
+import type { Malformed } from "#core/member/wire/malformed.ts";
+import { type CallSink, type OpenCall, pathOf, type WireResponse } from "#core/member/wire/rpc.ts";
+import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
+import type { GrpcCallCounts } from "../grpc/grpc_call_counts.ts";
+import { PasswordChecker } from "../credentials/password_checker.ts";
+import type { SignedTokens } from "../credentials/signed_tokens.ts";
+import { runCooperatively } from "../turns.ts";
+import { decodeQueued } from "./long_requests.ts";
+import { snapshotCall } from "./snapshot_stream.ts";
+
+const ANONYMOUS: Credentials = { kind: "anonymous" };
+
+export class ApiHost {
+  readonly driver: MemberDriver;
+  readonly callCounts: GrpcCallCounts;
+  /** The member answers like this etcd release. */
+  readonly release: ReleaseName;
+  /** Streaming and blocking calls, by path. */
+  readonly calls: ReadonlyMap<string, EtcdCall>;
+  readonly #member: Pick<Member, "leader" | "isLearner" | "machine">;
+  readonly #passwords: PasswordChecker;
+  readonly #tokens: SignedTokens | null;
+
+  constructor(
+    parts: {
+      readonly driver: MemberDriver;
+      readonly member: Pick<Member, "leader" | "isLearner" | "machine">;
+      readonly callCounts: GrpcCallCounts;
+      readonly bcryptCost: number;
+      readonly tokens: SignedTokens | null;
+      readonly hasPeersOfEtcd34: () => boolean;
+      readonly release: ReleaseName;
+    },
+  ) {
+    this.driver = parts.driver;
+    this.release = parts.release;
+    this.#passwords = new PasswordChecker(
+      parts.driver,
+      parts.bcryptCost,
+      parts.tokens,
+      parts.hasPeersOfEtcd34,
+    );
+    this.#tokens = parts.tokens;
+    this.callCounts = parts.callCounts;
+    this.#member = parts.member;
+    const snapshot = snapshotCall(() => this.#member.machine);
+    this.calls = new Map([...ETCD_CALLS, [snapshot.path, snapshot]]);
+  }
+
+  /**
+   * Sends a request to the member.
+   * @returns a function to call when the client is gone.
+   */
+  request(
+    request: ClientRequest | PasswordRequest,
+    clientHeaders: ClientHeaders,
+    onAnswer: (answer: ClientResponse) => void,
+  ): () => void {
+    const credentials = this.#verified(clientHeaders.credentials);
+    if ("password" in request) return this.#passwords.request(request, credentials, onAnswer);
+    const requestId = this.driver.request(request, onAnswer, credentials);
+    return () => this.driver.cancel(requestId);
+  }
+
+  /**
+   * Handles a unary call.
+   *
+   * @param read the decoded request, or a generator that decodes it incrementally.
+   *
+   * @returns a function to call when the client disconnects.
+   */
+  answer(
+    method: EtcdMethod,
+    read: DecodedRequest | Steps<DecodedRequest>,
+    clientHeaders: ClientHeaders,
+    onAnswer: (answer: WireResponse | EtcdError | Malformed) => void,
+  ): () => void {
+    if (!("kind" in read)) {
+      let cancel = decodeQueued(read, (decoded) => {
+        cancel = this.answer(method, decoded, clientHeaders, onAnswer);
+      });
+      return () => cancel();
+    }
+    const refuse = (refusal: EtcdError | Malformed) => {
+      onAnswer(refusal);
+      return () => {};
+    };
+    if (read.kind === "malformed") return refuse(read);
+    if (isEtcdError(read.request)) return refuse(read.request);
+    const refusal = this.#refusalOf(read.request, clientHeaders);
+    if (refusal !== null) return refuse(refusal);
+    return this.request(read.request, clientHeaders, (answer) => {
+      if (isEtcdError(answer)) return onAnswer(answer);
+      const respond = (large: LargeMessage | null) =>
+        onAnswer({
+          toBytes: () => method.writeResponse(answer),
+          toJson: () => method.writeResponseJson(answer),
+          large,
+        });
+      const large = method.largeResponse(answer);
+      if (large === null) respond(null);
+      else void runCooperatively(large).then(respond);
+    });
+  }
+
+  /** The error for a request that is refused without asking the member, or null. */
+  #refusalOf(request: ClientRequest | PasswordRequest, headers: ClientHeaders): EtcdError | null {
+    const atLearner = this.#member.isLearner ? refusalAtLearner(request) : null;
+    return atLearner ?? this.#refusalWithoutLeader(headers.requireLeader);
+  }
+
+  /** Opens a streaming or blocking call, or returns an error. */
+  open(call: EtcdCall, sink: CallSink, headers: ClientHeaders): OpenCall | EtcdError {
+    const { requireLeader, credentials } = headers;
+    // Since 3.5, learners serve snapshots, so that backups put no load on voters.
+    const isBackup = call.path === pathOf(Maintenance.method.snapshot) && this.release !== "3.4";
+    if (this.#member.isLearner && !isBackup) return ETCD_ERRORS.notSupportedForLearner;
+    return this.#refusalWithoutLeader(requireLeader) ??
+      call.open({ member: withCredentials(this.driver, this.#verified(credentials)), requireLeader }, sink);
+  }
+
+  /** Call this when the member stops. */
+  close(): void {
+    this.#passwords.close();
+  }
+
+  #verified(credentials: Credentials = ANONYMOUS): Credentials {
+    if (this.#tokens === null || credentials.kind !== "token") return credentials;
+    return this.#tokens.credentialsOf(credentials.token);
+  }
+
+  #refusalWithoutLeader(requireLeader: boolean): EtcdError | null {
+    return requireLeader && this.#member.leader === null ? ETCD_ERRORS.noLeader : null;
+  }
+}
+
+/** What a client sends in its headers beside the request. */
+export interface ClientHeaders {
+  /** The client refuses responses from a member without a leader. (metadata "hasleader": "true") */
+  readonly requireLeader: boolean;
+  readonly credentials: Credentials | undefined;
+}
+
+/**
+ * @param token from the metadata "token", or from the header Authorization.
+ * @param commonName of the client's certificate, if the host requires one and has verified it.
+ */
+export function toClientHeaders(
+  { hasLeader, token, commonName }: {
+    readonly hasLeader: string | undefined;
+    readonly token: string | undefined;
+    readonly commonName: string | null;
+  },
+): ClientHeaders {
+  const requireLeader = hasLeader === "true";
+  if (token !== undefined) return { requireLeader, credentials: { kind: "token", token } };
+  return {
+    requireLeader,
+    credentials: commonName === null ? undefined : { kind: "commonName", name: commonName },
+  };
+}
+
+export function clientHeadersOf(
+  metadata: ReadonlyMap<string, string>,
+  commonName: string | null,
+): ClientHeaders {
+  const token = metadata.get("token") ?? metadata.get("authorization");
+  return toClientHeaders({ hasLeader: metadata.get("hasleader"), token, commonName });
+}

@@ -1,0 +1,67 @@
+// Maintenance.Snapshot: sends the member's state as an etcd database file, followed by its hash. Planning and
+// reading the file are interleaved with the process's other work, so that a backup does not delay heartbeats.
+// (v3rpc/maintenance.go)
+
+import { planSnapshotFile } from "#core/etcd/snapshot/mod.ts";
+import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
+import type { EtcdCall, MemberCall } from "#core/etcd/api/stream_services.ts";
+import type { StateMachine } from "#core/member/replication/state_machine.ts";
+import { afterIo } from "../turns.ts";
+import { storedHash } from "../credentials/stored_password.ts";
+import { Maintenance, type SnapshotResponse } from "#core/member/wire/gen/rpc_pb.ts";
+import { call, type CallReply } from "#core/member/wire/rpc.ts";
+
+/** Sending pauses at this many unacknowledged messages (512 KiB). */
+const UNACKED_COUNT_MAX = 16;
+
+type Piece = Pick<SnapshotResponse, "blob" | "remainingBytes">;
+
+/** @param machine returns the present state machine, because a snapshot from the leader replaces it. */
+export function snapshotCall(machine: () => StateMachine): EtcdCall {
+  return call(Maintenance.method.snapshot, ({ member }: MemberCall, reply: CallReply<Piece>) => {
+    let asked: number | null = null, isOver = false;
+    let unackedCount = 0, onAck = () => {};
+
+    async function send(): Promise<void> {
+      const plan = planSnapshotFile(machine(), storedHash);
+      let planned = plan.next();
+      for (; !planned.done; planned = plan.next()) {
+        await new Promise<void>(afterIo);
+        if (isOver) return;
+      }
+      let remainingBytes = planned.value.sizeBytes;
+      for (const blob of planned.value.chunks()) {
+        await new Promise<void>(afterIo);
+        if (unackedCount >= UNACKED_COUNT_MAX) await new Promise<void>((resolve) => onAck = resolve);
+        if (isOver) return;
+        remainingBytes -= blob.length;
+        unackedCount += 1;
+        reply.send({ blob, remainingBytes: BigInt(remainingBytes) });
+      }
+      reply.end(null);
+    }
+
+    return {
+      take: () => {
+        // A snapshot contains all keys, so it needs root's permissions.
+        asked ??= member.request({ kind: "mayAdminister" }, (answer) => {
+          if (isEtcdError(answer)) return reply.end(answer);
+          // An error of ours while writing a backup ends the backup, not the member.
+          send().catch((error) =>
+            reply.end(otherError(`etcdserver: snapshot failed: ${(error as Error).message}`, "internal"))
+          );
+        });
+      },
+      halfClose: () => {},
+      cancel: () => {
+        isOver = true;
+        onAck();
+        if (asked !== null) member.cancel(asked);
+      },
+      ackResponses: (count) => {
+        unackedCount -= count;
+        onAck();
+      },
+    };
+  });
+}
