@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { parseScenario } from "#core/teaching/lessons/mod.ts";
-import { toBase64 } from "#workers/tools/run/gateway_calls.ts";
 import { compareResults } from "#workers/tools/run/outcomes.ts";
 import type { RealCluster } from "#workers/tools/run/real_cluster.ts";
 import { maySteer, RealState } from "#workers/tools/run/real_state.ts";
@@ -82,13 +81,14 @@ Deno.test("timing does not explain a leader that returns to power", async () => 
 Deno.test("a write that timed out explains its own value, but neither a lost write nor another key", () => {
   const line = lastLineOf("put x 2; put xy 1; partition n1,n2 | n3; put x 3 at=n3; get x prefix");
   const isExplained = (pairs: Record<string, string>) => {
-    const encoded = (text: string) => toBase64(new TextEncoder().encode(text));
+    const encoded = (text: string) => new TextEncoder().encode(text);
     const kvs = Object.entries(pairs).map(([key, value]) => ({
       key: encoded(key),
       value: encoded(value),
-      version: "1",
+      version: 1,
     }));
-    return compareResults(line, [{ text: "other", response: { kvs } }])[0]!.dependsOnTiming === true;
+    return compareResults(line, [{ text: "other", response: { result: { kind: "range", kvs } } }])[0]!
+      .dependsOnTiming === true;
   };
 
   assert(isExplained({ x: "3", xy: "1" }));

@@ -1,21 +1,19 @@
 // The gRPC connections to one machine's etcd, for the drill's clients and for status polling. They reconnect
 // automatically, like etcd's client library.
 
-import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { otherError } from "#core/base/etcd_error.ts";
 import { clusterId, memberId } from "#core/base/ids.ts";
 import type { Server } from "../core/clients.ts";
 import type { MemberReport } from "../core/cluster_view.ts";
-import type { ClientResult, ResponseHeader } from "#core/member/io.ts";
+import type { MemberAnswer } from "#core/etcd/api/answers.ts";
+import { callOf, watchCall } from "#core/etcd/ctl/grpc_calls.ts";
+import type { ResponseHeader } from "#core/member/io.ts";
 import {
   Cluster,
   KV,
   Maintenance,
   type ResponseHeader as WireHeader,
   type StatusResponse,
-  Watch,
-  type WatchRequestSchema,
-  type WatchResponse,
 } from "#core/member/wire/gen/rpc_pb.ts";
 import { idToUint64, uint64ToId } from "#core/member/wire/integers.ts";
 import { ApiClient } from "#workers/deno/client/api_client.ts";
@@ -61,19 +59,13 @@ export class MemberLink implements Server {
   }
 
   stream(...[_request, message, onResponse]: Parameters<Server["stream"]>): () => void {
-    const { method } = Watch;
-    const call = this.#api.channel.open(`/${Watch.typeName}/${method.watch.name}`, {
-      onMessage: (bytes) =>
-        onResponse({ kind: "ok", ...watchAnswer(fromBinary(method.watch.output, bytes)) }, false),
+    if (message.kind !== "create") throw new Error(`a drill's client sends no ${message.kind}`);
+    const watch = watchCall(message.create);
+    const call = this.#api.channel.open(watch.path, {
+      onMessage: (bytes) => onResponse({ kind: "ok", ...watch.read(bytes) }, false),
       onStatus: (code, why) => onResponse(otherError(why, code), true),
     }, [["hasleader", "true"]]);
-    if (message.kind !== "create") throw new Error(`a drill's client sends no ${message.kind}`);
-    const { key, rangeEnd, startRevision } = message.create;
-    const requestUnion: MessageInitShape<typeof WatchRequestSchema>["requestUnion"] = {
-      case: "createRequest",
-      value: { key, rangeEnd, startRevision: BigInt(startRevision) },
-    };
-    call.send(toBinary(method.watch.input, create(method.watch.input, { requestUnion })));
+    call.send(watch.message);
     return () => call.cancel();
   }
 
@@ -148,25 +140,12 @@ export class MemberLink implements Server {
     }
   }
 
-  async #answerOf(
-    request: Parameters<Server["ask"]>[0],
-  ): Promise<{ readonly header: ResponseHeader; readonly result: ClientResult }> {
-    if (request.kind === "put") {
-      const { key, value } = request;
-      const header = headerOf((await this.#api.call(KV.method.put, { key, value })).header);
-      return { header, result: { kind: "put", revision: header.revision, prevKv: null } };
-    }
-    if (request.kind !== "range") throw new Error(`a drill's client sends no ${request.kind}`);
-    const { key, rangeEnd, keysOnly, limit } = request;
-    const answer = await this.#api.call(
-      KV.method.range,
-      { key, rangeEnd, keysOnly, limit: BigInt(limit) },
-      true,
-    );
-    const header = headerOf(answer.header);
-    // The clients only ask whether there is an answer.
-    const result = { kind: "range", revision: header.revision, kvs: [], more: answer.more } as const;
-    return { header, result: { ...result, count: Number(answer.count) } };
+  async #answerOf(request: Parameters<Server["ask"]>[0]): Promise<MemberAnswer> {
+    const { path, message, read } = callOf(request);
+    const options = { canRepeat: request.kind === "range", timeoutMs: ANSWER_MS_MAX };
+    const answer = await this.#api.channel.unary(path, message, options);
+    if (answer.kind === "error") throw new Error(answer.message);
+    return read(answer.bytes);
   }
 }
 
@@ -177,35 +156,5 @@ function headerOf(header: WireHeader | undefined): ResponseHeader {
     memberId: memberId(uint64ToId(header.memberId)),
     revision: Number(header.revision),
     raftTerm: Number(header.raftTerm),
-  };
-}
-
-function watchAnswer(
-  response: WatchResponse,
-): { readonly header: ResponseHeader; readonly result: ClientResult } {
-  const header = headerOf(response.header);
-  return {
-    header,
-    result: {
-      kind: "watch",
-      watchId: Number(response.watchId),
-      revision: header.revision,
-      created: response.created,
-      cancelled: response.canceled,
-      cancelReason: response.cancelReason,
-      compactRevision: Number(response.compactRevision),
-      fragment: response.fragment,
-      events: response.events.flatMap(({ kv, type }) =>
-        kv === undefined ? [] : [{
-          kind: type === 0 ? "put" as const : "delete" as const,
-          kv: {
-            ...{ key: kv.key, value: kv.value, lease: "", version: Number(kv.version) },
-            createRevision: Number(kv.createRevision),
-            modRevision: Number(kv.modRevision),
-          },
-          prevKv: null,
-        }]
-      ),
-    },
   };
 }

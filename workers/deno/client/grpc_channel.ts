@@ -5,7 +5,7 @@
 import type tls from "node:tls";
 import { GRPC_CODE_NUMBER, type GrpcCode } from "#core/base/etcd_error.ts";
 import { dial } from "../net/dial.ts";
-import type { EndpointPool } from "./endpoint_pool.ts";
+import { EndpointPool } from "./endpoint_pool.ts";
 import type { GrpcAnswer } from "../grpc/grpc_server.ts";
 import { callHeaders, COMPRESSED_FLAG, FRAME_HEADER_BYTES, frameOf, FrameReader } from "../grpc/grpc_wire.ts";
 import { ClientConnection, type ClientStream } from "../http2/client_connection.ts";
@@ -39,6 +39,11 @@ export interface UnaryOptions {
 const DIAL_MS_MAX = 2_000;
 /** Larger responses are aborted. No unary response comes near it. */
 const MESSAGE_BYTES_MAX = 512 * 1024 * 1024;
+
+/** A channel to one member, which dials again at once after a failure. */
+export function channelTo(url: string, tls?: tls.ConnectionOptions): GrpcChannel {
+  return new GrpcChannel(new EndpointPool(0, [url]), tls);
+}
 
 export class GrpcChannel {
   readonly #pool: EndpointPool;

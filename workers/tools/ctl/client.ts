@@ -7,12 +7,11 @@ import { resultOf } from "#core/etcd/api/answers.ts";
 import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.ts";
 import type { ClientRequest } from "#core/member/io.ts";
-import { GrpcChannel } from "../../deno/client/grpc_channel.ts";
+import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
-import { EndpointPool } from "../../deno/client/endpoint_pool.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
 import { explainSilence, noQuorumHint } from "./hints.ts";
-import { Responses, TIMED_OUT } from "./responses.ts";
+import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";
 
 export const RETRY_MS = 200;
@@ -127,7 +126,7 @@ export class CtlClient {
 
   #channelOf(endpoint: string): GrpcChannel {
     const channel = this.#channels.get(endpoint) ??
-      new GrpcChannel(new EndpointPool(0, [this.#urlOf(endpoint)]), this.settings.tls);
+      channelTo(this.#urlOf(endpoint), this.settings.tls);
     this.#channels.set(endpoint, channel);
     return channel;
   }

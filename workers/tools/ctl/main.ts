@@ -15,7 +15,7 @@ import {
   type WatchUpdate,
 } from "#core/etcd/ctl/step.ts";
 import { CtlClient } from "./client.ts";
-import { WAIT_MS_MAX } from "./responses.ts";
+import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
 import { readSettings } from "./settings.ts";
 import { readSnapshotFigures, saveSnapshot } from "./snapshot_files.ts";
 import { printLine, readInput, readLine } from "./standard_streams.ts";

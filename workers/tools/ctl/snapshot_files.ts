@@ -9,7 +9,7 @@ import { isInvalidFile } from "#core/etcd/snapshot/invalid_file.ts";
 import { snapshotStatus } from "#core/etcd/snapshot/snapshot_status.ts";
 import { MIB, readLimited } from "../../deno/process/read_limited.ts";
 import { asClientError, type CtlClient } from "./client.ts";
-import type { Responses } from "./responses.ts";
+import type { Responses } from "../../deno/client/responses.ts";
 
 /** An earlier file of that name is replaced only by a whole snapshot. (clientv3/snapshot: Save) */
 export async function saveSnapshot(

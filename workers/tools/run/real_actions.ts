@@ -8,7 +8,6 @@ import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
 import { ROUND_TRIP_MS_MAX } from "#core/cluster/sites/placement.ts";
 import { deleteRangeRequest } from "#core/member/kv/requests.ts";
 import type { Comparison } from "./comparison.ts";
-import { gatewayCall } from "./gateway_calls.ts";
 import { type RealCluster, realMs, waitFor } from "./real_cluster.ts";
 import { forceNewCluster, restoreSnapshot } from "./real_recovery.ts";
 import type { Attempt } from "./observed_run.ts";
@@ -124,8 +123,9 @@ async function move(
   const { name, peerUrl } = cluster.local.member(action.name);
   commands.push(cluster.etcdctl(asked.name, `member update ${cluster.hexIdOf(name)} --peer-urls=${peerUrl}`));
   const { error } = await cluster.call(asked.name, {
-    path: "cluster/member/update",
-    body: { ID: cluster.idOf(name), peerURLs: [peerUrl] },
+    kind: "memberUpdate",
+    member: cluster.idOf(name),
+    peerUrls: [peerUrl],
   });
   if (error === undefined) await cluster.local.act([action]);
   return error ?? null;
@@ -134,7 +134,7 @@ async function move(
 /** Deleting a key that does not exist adds an entry to the log, and changes neither keys nor revision. */
 async function compactLeaderLog(cluster: RealCluster, { plan }: SimulatedLine): Promise<string> {
   const leader = await cluster.local.leader();
-  const filler = gatewayCall(deleteRangeRequest({ key: utf8("\0filler") }));
+  const filler = deleteRangeRequest({ key: utf8("\0filler") });
   const wanted = CATCH_UP_ENTRIES + plan.snapshotCount + 500;
   let count = 0;
   await Promise.all(Array.from({ length: FILLER_CLIENTS }, async () => {

@@ -1,16 +1,21 @@
 // The client's view of a temporary cluster that is set up like a simulated one.
 
+import { type MemberId, shortId } from "#core/base/ids.ts";
+import type { ResultOf } from "#core/etcd/api/answers.ts";
+import { callOf } from "#core/etcd/ctl/grpc_calls.ts";
+import type { ClientRequest } from "#core/member/io.ts";
+import { channelTo } from "#workers/deno/client/grpc_channel.ts";
+import { Responses } from "#workers/deno/client/responses.ts";
 import { defaultMemberName } from "#core/cluster/identity.ts";
 import { placementOf, ROUND_TRIP_MS_MAX } from "#core/cluster/sites/placement.ts";
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { placementIn } from "#core/cluster/sites/site_commands.ts";
 import { FROM_KEY_END, rangeRequest } from "#core/member/kv/requests.ts";
-import { askMember, until } from "../local_cluster/gateway.ts";
+import { until } from "../local_cluster/gateway.ts";
 import type { LocalCluster } from "../local_cluster/local_cluster.ts";
 import { startTemporaryCluster, type TemporaryOptions } from "../local_cluster/temporary_cluster.ts";
-import { fromBase64, type GatewayCall, gatewayCall } from "./gateway_calls.ts";
-import { describeKeys, describeMembers, type Observation } from "./observation.ts";
-import type { GatewayResponse } from "./outcomes.ts";
+import { describeKeys, type Observation } from "./observation.ts";
+import { errorOutcome, pairsIn, type RealResponse, resultOutcome } from "./outcomes.ts";
 import { electionMsOf, type SimulatedState } from "./simulated_state.ts";
 
 /** etcd's default. */
@@ -25,9 +30,11 @@ const SNAPSHOT_COUNT_MIN = 100;
 
 const INSTALLED_SNAPSHOT = /applied snapshot|snapshot.*install|install.*snapshot/;
 
-const STATUS = { path: "maintenance/status", body: {} };
-const MEMBER_LIST = gatewayCall({ kind: "memberList", linearizable: false });
-const ALL_KEYS = gatewayCall(rangeRequest({ key: FROM_KEY_END, rangeEnd: FROM_KEY_END, serializable: true }));
+const ALL_KEYS = rangeRequest({ key: FROM_KEY_END, rangeEnd: FROM_KEY_END, serializable: true });
+export const QUORUM_READ = rangeRequest({ key: FROM_KEY_END });
+const REFUSED = "connection refused";
+/** The ID of a member that has never answered. No member has it. */
+const UNKNOWN_ID = "0000000000000000" as MemberId;
 
 export type RealOptions = Pick<TemporaryOptions, "etcd" | "write">;
 
@@ -49,7 +56,7 @@ export class RealCluster {
   readonly unstarted = new Set<string>();
   /** When a member last started or a link last changed. */
   connectedAtMs = performance.now();
-  readonly #ids = new Map<string, string>();
+  readonly #ids = new Map<string, MemberId>();
   /** The processes that have logged the installation of a leader's snapshot. */
   readonly #installed: Set<string>;
 
@@ -86,17 +93,17 @@ export class RealCluster {
       options.etcd ?? null,
       installed,
     );
-    for (const name of names) await cluster.call(name, STATUS);
+    for (const name of names) await cluster.call(name, { kind: "status" });
     return cluster;
   }
 
-  /** In decimal, as the gateway takes it. */
-  idOf(name: string): string {
-    return this.#ids.get(name) ?? "0";
+  idOf(name: string): MemberId {
+    return this.#ids.get(name) ?? UNKNOWN_ID;
   }
 
+  /** As etcdctl takes it. */
   hexIdOf(name: string): string {
-    return BigInt(this.idOf(name)).toString(16);
+    return shortId(this.idOf(name));
   }
 
   /** The command line for a call to this member. */
@@ -105,40 +112,37 @@ export class RealCluster {
   }
 
   /** Waits for a member that is still opening its port. A request that has been sent is never repeated. */
-  async call(
-    name: string,
-    { path, body }: Omit<GatewayCall, "words">,
-    timeoutMs = REQUEST_TIMEOUT_MS,
-  ): Promise<GatewayResponse> {
-    let response: GatewayResponse = {};
+  async call(name: string, request: ClientRequest, timeoutMs = REQUEST_TIMEOUT_MS): Promise<RealResponse> {
+    let response = {} as RealResponse;
     await waitFor(async () => {
-      response = await askMember<GatewayResponse>(this.local.member(name).clientUrl, `/v3/${path}`, body, {
-        timeoutMs,
-      });
-      return response.error !== "connection refused" || !this.local.isRunning(name);
+      response = await send(this.local.member(name).clientUrl, request, timeoutMs);
+      return response.error !== REFUSED || !this.local.isRunning(name);
     });
-    if (response.header?.member_id && path === STATUS.path) this.#ids.set(name, response.header.member_id);
-    for (const { ID, peerURLs } of response.members ?? []) this.#ids.set(this.nameAt(peerURLs), ID);
+    const { header, result } = response;
+    if (result?.kind === "status") this.#ids.set(name, header!.memberId);
+    if (result?.kind === "members") {
+      for (const { id, peerUrls } of result.members) this.#ids.set(this.#nameAt(peerUrls), id);
+    }
     return response;
   }
 
-  nameAt(peerUrls: readonly string[]): string {
+  #nameAt(peerUrls: readonly string[]): string {
     return this.local.members.find(({ peerUrl }) => peerUrls.includes(peerUrl))?.name ?? peerUrls.join();
   }
 
-  describeMembers({ members = [] }: GatewayResponse): string {
-    return describeMembers(
-      members.map(({ peerURLs, isLearner = false }) => ({ name: this.nameAt(peerURLs), isLearner })),
-    );
+  /** In the words of a simulated outcome. */
+  outcomeOf({ error, result }: RealResponse): string {
+    return result ? resultOutcome(result, (urls) => this.#nameAt(urls)) : errorOutcome(error!);
   }
 
   async leads(name: string): Promise<boolean> {
-    const { leader, header } = await this.call(name, STATUS, PROBE_TIMEOUT_MS);
-    return leader !== undefined && leader === header?.member_id;
+    return (await this.status(name)).leader === this.idOf(name);
   }
 
-  status(name: string): Promise<GatewayResponse> {
-    return this.call(name, STATUS, PROBE_TIMEOUT_MS);
+  /** Empty if the member does not answer. */
+  async status(name: string): Promise<Partial<ResultOf<"status">>> {
+    const { result } = await this.call(name, { kind: "status" }, PROBE_TIMEOUT_MS);
+    return result?.kind === "status" ? result : {};
   }
 
   hasInstalledSnapshot(name: string): boolean {
@@ -149,8 +153,8 @@ export class RealCluster {
     this.#installed.delete(this.local.member(name).process);
   }
 
-  moveLeader({ from, to }: Readonly<Record<"from" | "to", string>>): Promise<GatewayResponse> {
-    return this.call(from, { path: "maintenance/transfer-leadership", body: { targetID: this.idOf(to) } });
+  moveLeader({ from, to }: Readonly<Record<"from" | "to", string>>): Promise<RealResponse> {
+    return this.call(from, { kind: "moveLeader", target: this.idOf(to) });
   }
 
   /** Observes the fields that the simulated state has. */
@@ -161,16 +165,12 @@ export class RealCluster {
     const leaders = (await Promise.all(claims)).flat();
     const keys = await Promise.all(
       Object.keys(like.keys).map(async (name) => {
-        const { leader } = await this.call(name, STATUS, PROBE_TIMEOUT_MS);
+        const { leader } = await this.status(name);
         if (like.leaders && !leaders.some((one) => this.idOf(one) === leader)) {
           return [name, "follows no leader"];
         }
-        const { kvs = [], error } = await this.call(name, ALL_KEYS, PROBE_TIMEOUT_MS);
-        return [
-          name,
-          error ??
-            describeKeys(kvs.map(({ key, value }) => [fromBase64(key), fromBase64(value)]), like.uncertain),
-        ];
+        const { result, error } = await this.call(name, ALL_KEYS, PROBE_TIMEOUT_MS);
+        return [name, error ?? describeKeys(pairsIn(result), like.uncertain)];
       }),
     );
     const started = this.local.members.map(({ name }) => name).filter((name) => !this.unstarted.has(name));
@@ -178,8 +178,19 @@ export class RealCluster {
       leaders: like.leaders && leaders,
       down: like.down && started.filter((name) => !this.local.isRunning(name)),
       members: like.members && leaders[0] &&
-        this.describeMembers(await this.call(leaders[0], MEMBER_LIST, PROBE_TIMEOUT_MS)),
+        this.outcomeOf(
+          await this.call(leaders[0], { kind: "memberList", linearizable: false }, PROBE_TIMEOUT_MS),
+        ),
       keys: Object.fromEntries(keys),
     };
   }
+}
+
+/** Like etcdctl, it connects anew, so that a request never meets the connection to a process that was killed. */
+async function send(clientUrl: string, request: ClientRequest, timeoutMs: number): Promise<RealResponse> {
+  const channel = channelTo(clientUrl);
+  const received = await new Responses(channel, callOf(request)).only(performance.now() + timeoutMs);
+  channel.close();
+  if (received.kind === "answer") return received.answer;
+  return { error: received.message.endsWith("no endpoint accepts connections") ? REFUSED : received.message };
 }

@@ -5,7 +5,7 @@ import { SILENT_CONNECTION_MS } from "#core/cluster/network/peer_connections.ts"
 import type { SimSettings } from "#core/cluster/sim/sim_settings.ts";
 import { FINAL_STATE } from "#core/teaching/lessons/evidence/mod.ts";
 import type { Comparison } from "./comparison.ts";
-import { keyRange } from "./gateway_calls.ts";
+import { keyRangeWords } from "./etcdctl_words.ts";
 import { knownDifferences } from "./known_differences.ts";
 import { nameList } from "./observation.ts";
 import { type RealResult, simulatedResults } from "./outcomes.ts";
@@ -119,7 +119,7 @@ export class RealMembers implements Members {
       const opened = new RealWatch(this.#cluster.local.member(member).clientUrl, watch.create);
       this.#watches.set(name, opened);
       const words = `watch ${startRevision > 0 ? `--rev=${startRevision} ` : ""}${
-        keyRange(watch.create).words
+        keyRangeWords(watch.create)
       }`;
       comparison.commands.push(this.#cluster.etcdctl(member, words));
       await waitFor(() => opened.isAnswered);

@@ -98,7 +98,7 @@ async function downloadSnapshot(cluster: RealCluster, name: string): Promise<Uin
       `${name} is stopped, and a Flotilla member has no database file to restore; use --etcd`,
     );
   }
-  const { error } = await cluster.call(name, { path: "maintenance/status", body: {} });
+  const { error } = await cluster.call(name, { kind: "status" });
   if (error !== undefined) throw new ClusterError(`cannot save a snapshot of ${name}: ${error}`);
   const { content } = await request(`${cluster.local.member(name).clientUrl}/v3/maintenance/snapshot`, {}, {
     timeoutMs: TIMEOUT_MS,

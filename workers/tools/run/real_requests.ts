@@ -4,8 +4,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import { nameAt } from "#core/cluster/identity.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { Comparison } from "./comparison.ts";
-import { type GatewayCall, gatewayCall } from "./gateway_calls.ts";
-import { type GatewayResponse, realOutcome, type RealResult } from "./outcomes.ts";
+import { etcdctlWords } from "./etcdctl_words.ts";
+import type { RealResponse, RealResult } from "./outcomes.ts";
 import { type RealCluster, waitFor } from "./real_cluster.ts";
 import type { SimulatedLine } from "./simulation.ts";
 
@@ -15,7 +15,7 @@ const NOT_YET = /unhealthy cluster|in sync with leader/;
 
 export class RealRequests {
   readonly #cluster: RealCluster;
-  readonly #pending = new Map<number, Promise<GatewayResponse>>();
+  readonly #pending = new Map<number, Promise<RealResponse>>();
 
   constructor(cluster: RealCluster) {
     this.#cluster = cluster;
@@ -29,9 +29,9 @@ export class RealRequests {
       if (request.kind === "memberAdd" || request.kind === "memberRemove") {
         await delay(Math.max(0, this.#cluster.connectedAtMs + HEALTH_INTERVAL_MS - performance.now()));
       }
-      let response: GatewayResponse;
+      let response: RealResponse;
       const answered = waitFor(async () => {
-        response = await this.#cluster.call(nameOf(member), call);
+        response = await this.#cluster.call(nameOf(member), call.request);
         // As in etcd's client, a read that was interrupted by an election is repeated.
         if (request.kind === "range" && response.error?.includes("leader changed")) return false;
         return outcome !== "ok" || !NOT_YET.test(response.error ?? "");
@@ -43,29 +43,29 @@ export class RealRequests {
   /** Waits for the responses that the simulated clients have received by the end of this line. */
   async receive({ answered }: SimulatedLine, { notes }: Comparison): Promise<RealResult[]> {
     const results: RealResult[] = [];
-    for (const { requestId, request } of answered) {
+    for (const { requestId } of answered) {
       const received = await this.#pending.get(requestId)!;
       this.#pending.delete(requestId);
-      const text = received.members
-        ? this.#cluster.describeMembers(received)
-        : realOutcome(request.kind, received);
-      results.push({ text, response: received });
+      results.push({ text: this.#cluster.outcomeOf(received), response: received });
       if (received.error !== undefined) notes.push(`real error: ${received.error}`);
     }
     return results;
   }
 
-  async #callFor(request: ClientRequest, nameOf: SimulatedLine["nameOf"]): Promise<GatewayCall> {
+  /** The request with real IDs and addresses, and as the arguments of etcdctl. */
+  async #callFor(
+    request: ClientRequest,
+    nameOf: SimulatedLine["nameOf"],
+  ): Promise<{ readonly request: ClientRequest; readonly words: string }> {
     const cluster = this.#cluster;
     if (request.kind === "memberRemove" || request.kind === "memberPromote") {
       const [verb, name] = [request.kind === "memberRemove" ? "remove" : "promote", nameOf(request.member)];
       return {
-        path: `cluster/member/${verb}`,
-        body: { ID: cluster.idOf(name) },
+        request: { ...request, member: cluster.idOf(name) },
         words: `member ${verb} ${cluster.hexIdOf(name)}`,
       };
     }
-    if (request.kind !== "memberAdd") return gatewayCall(request);
+    if (request.kind !== "memberAdd") return { request, words: etcdctlWords(request) };
     const name = nameAt(request.peerUrls), { isLearner } = request;
     if (!cluster.local.members.some((member) => member.name === name)) {
       await cluster.local.reserve({ name, isLearner });
@@ -73,6 +73,6 @@ export class RealRequests {
     }
     const { peerUrl } = cluster.local.member(name);
     const words = `member add ${name}${isLearner ? " --learner" : ""} --peer-urls=${peerUrl}`;
-    return { path: "cluster/member/add", body: { peerURLs: [peerUrl], isLearner }, words };
+    return { request: { ...request, peerUrls: [peerUrl] }, words };
   }
 }

@@ -5,7 +5,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import { cutOffFrom } from "#core/cluster/sites/site_commands.ts";
 import { askMember } from "../local_cluster/gateway.ts";
 import type { Attempt } from "./observed_run.ts";
-import { type RealCluster, waitFor } from "./real_cluster.ts";
+import { QUORUM_READ, type RealCluster, waitFor } from "./real_cluster.ts";
 
 /** @returns why the member does not run, or null. */
 export async function startMember(
@@ -20,7 +20,7 @@ export async function startMember(
   const ownPeerUrl = `http://127.0.0.1:${local.member(name).relay!.innerPort}`;
   await waitFor(async () => hasExited() || !(await askMember(ownPeerUrl, "/version")).error);
   if (refusal?.endsWith("is removed")) {
-    const { error } = await cluster.call(name, { path: "kv/range", body: { key: "AA==" } });
+    const { error } = await cluster.call(name, QUORUM_READ);
     if (error !== undefined && local.isRunning(name)) {
       await local.stopMember(name, "SIGKILL");
       return "the removed member serves nothing; stopped it again";

@@ -4,14 +4,13 @@
 
 import { ClusterError } from "../local_cluster/local_cluster.ts";
 import { describeObservation, nameList } from "./observation.ts";
-import { ELECTION_MS, type RealCluster, waitFor } from "./real_cluster.ts";
+import { ELECTION_MS, QUORUM_READ, type RealCluster, waitFor } from "./real_cluster.ts";
 import type { Election } from "./simulated_elections.ts";
 import type { SimulatedState } from "./simulated_state.ts";
 import { StallWatch } from "./stall_watch.ts";
 
 /** A heartbeat interval and a little delay on top of this make an election timeout. */
 const STALL_MS_MAX = 0.7 * ELECTION_MS;
-const QUORUM_READ = { path: "kv/range", body: { key: "AA==" } };
 
 export function maySteer(
   election: Election | null,

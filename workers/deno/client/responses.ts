@@ -4,8 +4,8 @@ import { type EtcdError, otherError } from "#core/base/etcd_error.ts";
 import { errorText } from "#core/base/refusal.ts";
 import type { WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { DEADLINE } from "#core/etcd/ctl/step.ts";
-import type { GrpcCall, GrpcChannel } from "../../deno/client/grpc_channel.ts";
-import type { Header } from "../../deno/http2/hpack.ts";
+import type { GrpcCall, GrpcChannel } from "./grpc_channel.ts";
+import type { Header } from "../http2/hpack.ts";
 
 /** The end of a call is an error, whose code may be "ok". */
 export type Received<Answer> = { readonly kind: "answer"; readonly answer: Answer } | EtcdError;
