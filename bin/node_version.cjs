@@ -1,9 +1,9 @@
 // Exits with one sentence if Node is too old. It is plain CommonJS, so that any Node can parse it.
 // The limits are those of Vite, which builds the package.
 
-const parts = process.versions.node.split(".").map(Number);
-const major = parts[0];
-const minor = parts[1];
+const parts = process.versions.node.split(".");
+const major = Number(parts[0]);
+const minor = Number(parts[1]);
 
 if (!(major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19))) {
   console.error(

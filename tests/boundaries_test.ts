@@ -40,6 +40,8 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "extras/*/core": `core extras/*/core ${WIRE} @gabrielbryk/jq-ts unbash`,
   "extras/*/content": "extras/*/core workers/command/project node:",
   "extras/*/jobs": `${JOBS} workers/jobs extras/*/core extras/*/jobs acorn quickjs-emscripten-core @jitl/`,
+  // Only the type of a screen.
+  "extras/*/tools/phone/": "extras/*/web/class/phone_screen.ts",
   "extras/*/tools": `${TOOLS} extras/*/core extras/*/content extras/*/jobs fflate`,
   "extras/*/web": `${PAGE} extras/*/core extras/*/jobs @codemirror/ @lezer/ qrcode-generator`,
 };

@@ -27,9 +27,17 @@ export interface JobOptions {
   readonly isolated: boolean;
 }
 
-/** The extras' code that runs under Deno. */
-const EXTRAS_SOURCES = (existsSync("extras") ? readdirSync("extras") : [])
-  .flatMap((name) => [`extras/${name}/core`, `extras/${name}/tools`]).filter((path) => existsSync(path));
+/** All source that tsconfig.json leaves to Deno. */
+const DENO_SOURCES = [
+  ...["core", "bin", "lessons", "web/public", "vite.config.ts"],
+  ...["deno", "tools", "bundle", "command", "routes"].map((name) => `workers/${name}`),
+  ...(existsSync("extras") ? readdirSync("extras") : [])
+    .flatMap((name) => ["core", "tools", "extra.js"].map((part) => `extras/${name}/${part}`)),
+  ...["incidents/content/cases.ts", "write_raft/content/exercises.ts", "graders/content/languages/typescript"]
+    .map((path) => `extras/${path}`),
+  // The harness implements the page's interfaces, and only long browser tests run it.
+  "tests/support/harness/main.ts",
+].filter((path) => existsSync(path));
 
 const CHECKS: Readonly<Record<string, readonly Job[]>> = {
   style: [
@@ -47,12 +55,9 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
       "types of the page",
       "run -A node_modules/svelte-check/bin/svelte-check --tsconfig ./tsconfig.json --fail-on-warnings --tsgo --incremental",
     ),
-    // The harness implements the page's interfaces, and only long browser tests run it.
     check(
       "types of the server and the tools",
-      `check -q --node-modules-dir=manual core workers/deno workers/tools workers/bundle workers/command/task.js workers/command/member_script.js workers/command/preload.js workers/command/build/vite_task.ts tests/support/harness/main.ts ${
-        EXTRAS_SOURCES.join(" ")
-      }`.trim(),
+      `check -q --node-modules-dir=manual ${DENO_SOURCES.join(" ")}`,
     ),
   ],
 };

@@ -34,11 +34,6 @@ export const MORE_PAGES = {
   operators: withExtras("operators", ["attach", "snapshot"]),
 };
 
-/** The groups that have a page. */
-export const MORE_GROUPS = (["watch", "course", "operators"] as const).filter((group) =>
-  MORE_PAGES[group].length > 0
-);
-
 function withExtras(group: string, names: PageName[]): readonly PageName[] {
   for (const { page: { name, menu } } of EXTRAS) if (menu.group === group) names.splice(menu.index, 0, name);
   return names;

@@ -32,7 +32,8 @@ class FlotillaCluster extends HTMLElement {
   #root = this.attachShadow({ mode: "open" });
   /** @type {HTMLIFrameElement | null} */
   #frame = null;
-  #watch = 0;
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #watch;
   #isSeen = true;
 
   constructor() {

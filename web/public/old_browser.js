@@ -13,5 +13,5 @@
     ? "这个浏览器的版本太旧。Flotilla 需要 Safari 16.4、Firefox 115、Chrome 109 或更新的版本。"
     : "This browser is too old. Flotilla needs Safari 16.4, Firefox 115, Chrome 109 or later.";
   var app = document.getElementById("app");
-  app.insertBefore(message, app.firstChild);
+  if (app) app.insertBefore(message, app.firstChild);
 })();

@@ -1,6 +1,7 @@
 // Runs a recovered member: connects it to its disk, its peers and the client ports, and ticks it until it
 // stops.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { MemberDriver, type StopReason } from "#core/member/driver.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, Input, MemberInfo, Output } from "#core/member/io.ts";
@@ -145,7 +146,7 @@ async function saveCommit({ member }: MemberParts, driver: MemberDriver): Promis
   const { commit } = member, endMs = performance.now() + SAVE_MS_MAX;
   while (!driver.stopped && member.writtenCommit < commit && performance.now() < endMs) {
     driver.saveCommit();
-    await new Promise((resolve) => setTimeout(resolve, SAVE_CHECK_MS));
+    await sleep(SAVE_CHECK_MS);
   }
 }
 

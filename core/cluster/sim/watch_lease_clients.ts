@@ -1,6 +1,6 @@
 // Clients with long sessions. Watchers follow keys from stream to stream. Lessees keep a lease alive for a
 // while and then revoke it or let it expire. A `SessionListener` checks the responses
-// (check/watch_lease_checker.ts).
+// (verification/watch_lease_checker.ts).
 
 import { copied, describeState, type LiveOf, plain, type SavedOf } from "../../base/state.ts";
 import { EMPTY_BYTES, utf8 } from "../../base/bytes.ts";

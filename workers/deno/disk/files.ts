@@ -1,5 +1,6 @@
 // File functions that Deno does not have.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { dirname } from "node:path";
 
 /**
@@ -50,7 +51,7 @@ export async function openWithRetry(path: string, options?: Deno.OpenOptions): P
     } catch (error) {
       const { code } = error as { readonly code?: string };
       if (attempt === OPEN_ATTEMPTS || (code !== "EMFILE" && code !== "ENFILE")) throw error;
-      await new Promise((resume) => setTimeout(resume, OPEN_RETRY_MS));
+      await sleep(OPEN_RETRY_MS);
     }
   }
 }

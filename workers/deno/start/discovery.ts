@@ -3,6 +3,7 @@
 // that all members get the same cluster. A member that comes later finds the cluster full.
 // (etcdserver/api/v2discovery, v3discovery)
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { ClusterError } from "../client/api_client.ts";
@@ -176,7 +177,7 @@ class Discovery {
     const { service } = this.#registry;
     const line = `${step}: error connecting to ${service}, retrying in ${waitMs / 1000}s (${why})`;
     this.#log.warn("discovery", line);
-    await new Promise<void>((resolve) => setTimeout(resolve, waitMs));
+    await sleep(waitMs);
   }
 }
 

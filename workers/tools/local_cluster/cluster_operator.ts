@@ -1,6 +1,7 @@
 // Carries out the commands of `cluster run` and the live view: faults, and membership changes from start to
 // finish. It refuses what would not have the effect that the user expects.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { rmSync } from "node:fs";
 import type { OperatorAction } from "#core/cluster/actions/actions.ts";
 import { isLinkAction } from "#core/cluster/actions/link_changes.ts";
@@ -64,7 +65,7 @@ export class ClusterOperator {
     this.#onRemoved = onRemoved;
     while (!this.cluster.runner.isClosed) {
       await this.refresh().catch((error: Error) => log(`error: ${error.message}`));
-      await new Promise((resume) => setTimeout(resume, REFRESH_EVERY_MS));
+      await sleep(REFRESH_EVERY_MS);
     }
   }
 

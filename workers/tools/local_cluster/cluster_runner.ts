@@ -1,6 +1,7 @@
 // Runs the processes of a Procfile. Their lines go to one output, each after the process's name in its own
 // colour. Each process can be stopped and started separately. (github.com/mattn/goreman)
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { LogTail } from "./log_tail.ts";
 import { type ProcessEnd, ProcessGroup } from "./process_group.ts";
 
@@ -133,7 +134,7 @@ export class ClusterRunner {
   async outputSettled(): Promise<void> {
     const endMs = performance.now() + SETTLING_MS_MAX;
     while (performance.now() < Math.min(endMs, this.#printedAtMs + SETTLED_MS)) {
-      await new Promise((resume) => setTimeout(resume, SETTLED_MS / 4));
+      await sleep(SETTLED_MS / 4);
     }
   }
 

@@ -1,6 +1,7 @@
 // HTTP requests to a local member, whether Flotilla's or etcd. They use node:http, because fetch would send
 // them to $http_proxy.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import http from "node:http";
 import { text } from "node:stream/consumers";
 import { abortRequest } from "#workers/deno/net/abort_request.ts";
@@ -75,7 +76,7 @@ export function request(
 export async function until(isDone: () => Promise<boolean>, isOver: () => boolean): Promise<boolean> {
   while (!isOver()) {
     if (await isDone()) return true;
-    await new Promise((resume) => setTimeout(resume, 50));
+    await sleep(50);
   }
   return false;
 }

@@ -1,6 +1,7 @@
 // etcd's member add, remove and promote. With --strict-reconfig-check, etcd refuses changes until its members
 // have been connected for five seconds, so refusals that may pass are retried.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { ClusterError } from "./cluster_error.ts";
@@ -92,7 +93,7 @@ async function change(
     }
     if (FINAL_REFUSAL.test(error)) throw new ClusterError(`cannot ${what}: ${error}`);
     // Each refusal is a line in the member's log.
-    await new Promise((resume) => setTimeout(resume, 400));
+    await sleep(400);
     const isTooEarly = error.includes("unhealthy cluster") && faultNote(cluster) === "";
     return error + (isTooEarly ? " (members must have been connected for 5 s)" : faultNote(cluster));
   }, { timeoutMs: CHANGE_TIMEOUT_MS, ...options });

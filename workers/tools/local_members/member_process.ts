@@ -1,6 +1,7 @@
 // Runs members as child processes for benchmarks and tests, with the same command as `deno task member`.
 // Callers can wait for a line of output or for the exit.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { startFlags } from "#core/etcd/start/member_flags.ts";
 import assert from "node:assert/strict";
 import { pathOf } from "../../command/project.js";
@@ -156,6 +157,6 @@ export async function eventually<T>(what: string, ask: () => Promise<T | null>):
     });
     if (answer !== null) return answer;
     assert(performance.now() < deadline, `${what}: not within ${TIMEOUT_MS} ms; last error: ${error}`);
-    await new Promise<void>((resolve) => setTimeout(resolve, 20));
+    await sleep(20);
   }
 }

@@ -1,6 +1,7 @@
 // Allocates ports for tests and benchmarks. They run concurrently in separate processes, so each reserves a
 // block of ports with a file lock that lasts until it exits.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import assert from "node:assert/strict";
 import { tmpdir } from "node:os";
 
@@ -65,7 +66,7 @@ export async function fixedPorts(...ports: readonly number[]): Promise<void> {
       performance.now() < deadline,
       `taken: port ${taken}. Does an etcd run on this machine? Stop it first`,
     );
-    await new Promise<void>((resolve) => setTimeout(resolve, 500));
+    await sleep(500);
   }
 }
 

@@ -1,5 +1,6 @@
 // Runs `flotilla observe`: prints the plan, joins the cluster as a learner, and cleans up on exit.
 
+import { setTimeout as sleep } from "node:timers/promises";
 import { flagArguments, startFlags } from "#core/etcd/start/member_flags.ts";
 import type tls from "node:tls";
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
@@ -167,7 +168,7 @@ async function leave(
 async function removeWithRetries(admin: ClusterAdmin, id: bigint): Promise<boolean> {
   let isGone = false;
   for (let i = 0; i < REMOVE_TRY_COUNT && !isGone; i++) {
-    if (i > 0) await new Promise<void>((resolve) => setTimeout(resolve, REMOVE_WAIT_MS));
+    if (i > 0) await sleep(REMOVE_WAIT_MS);
     isGone = await admin.remove(id).then(() => true, (error) => /member not found/.test(String(error)));
   }
   return isGone;

@@ -1,8 +1,12 @@
 // A phone in a class: it joins, shows the screens that the projector sends, and sends yes or no. It is ES5
 // and is served as it is, for old browsers and without a secure context. `PhoneScreen` in
 // extras/game/web/class/phone_screen.ts describes a screen.
+/// <reference lib="dom" />
 // deno-fmt-ignore-file
 // deno-lint-ignore-file no-var no-inner-declarations
+
+/** @typedef {import("../../web/class/phone_screen.ts").PhoneScreen} PhoneScreen */
+/** @typedef {keyof typeof WORDS.en} Word */
 
 /** Taps are ignored for this long after a new question, so that a double tap cannot answer it. */
 var TAP_GUARD_MS = 500;
@@ -45,34 +49,45 @@ var WORDS = {
   }
 };
 
-var language = stored("language") || (/^zh/i.test(navigator.language) ? "zh" : "en");
+var language = /** @type {"en" | "zh"} */ (stored("language") || (/^zh/i.test(navigator.language) ? "zh" : "en"));
 var token = stored("token");
-/** The last screen and its version; null without a projector. */
+/** @type {PhoneScreen | null} The last screen; null without a projector. */
 var screenNow = null;
 var version = 0;
 var dueAtMs = 0;
 var askedAtMs = 0;
-/** The answer to this screen's question, once it is pressed. */
+/** @type {boolean | null} The answer to this screen's question, once it is pressed. */
 var pressed = null;
 var isLost = false;
 var isJoining = false;
-/** A key of WORDS. */
+/** @type {Word | null} */
 var error = null;
-/** The open request for the next screen. */
+/** @type {XMLHttpRequest | null} The open request for the next screen. */
 var polling = null;
 
+/** @param {string} id */
 function element(id) {
-  return document.getElementById(id);
+  return /** @type {HTMLInputElement} */ (document.getElementById(id));
 }
 
+/**
+ * @param {Element} parent
+ * @param {string} tag
+ * @param {string} className
+ * @param {string | number} text
+ */
 function add(parent, tag, className, text) {
   var child = parent.appendChild(document.createElement(tag));
   child.className = className;
-  child.textContent = text;
+  child.textContent = String(text);
   return child;
 }
 
-/** Reads a sessionStorage item, writing it first if `value` is given. Returns null if storage is disabled. */
+/**
+ * Reads a sessionStorage item, writing it first if `value` is given. Returns null if storage is disabled.
+ * @param {string} name
+ * @param {string} [value]
+ */
 function stored(name, value) {
   try {
     if (value !== undefined) sessionStorage.setItem(name, value);
@@ -82,7 +97,12 @@ function stored(name, value) {
   }
 }
 
-/** Calls `done` with the status, 0 without a connection, and the body. */
+/**
+ * Calls `done` with the status, 0 without a connection, and the body.
+ * @param {string} path
+ * @param {string} line
+ * @param {(status: number, body: string) => void} done
+ */
 function post(path, line, done) {
   var request = new XMLHttpRequest();
   request.open("POST", path);
@@ -101,6 +121,7 @@ function typedCode() {
   }).replace(/\s/g, "");
 }
 
+/** @param {"left" | "right"} side */
 function join(side) {
   error = /^\d{4}$/.test(typedCode()) ? null : "digits";
   if (error !== null || isJoining) return draw();
@@ -113,7 +134,7 @@ function join(side) {
       poll();
       keepAwake();
     } else {
-      error = status in WORDS.en ? status : 0;
+      error = status in WORDS.en ? /** @type {Word} */ (status) : 0;
     }
     draw();
   });
@@ -138,6 +159,7 @@ function poll() {
   });
 }
 
+/** @param {{ screen: PhoneScreen | null, version: number, ageMs: number }} shown */
 function show(shown) {
   var next = shown.screen;
   if (!next || !screenNow || next.ticket !== screenNow.ticket) {
@@ -162,6 +184,7 @@ function keepAwake() {
   if (navigator.wakeLock) navigator.wakeLock.request("screen").then(null, function () {});
 }
 
+/** @param {boolean} yes */
 function press(yes) {
   if (!token) return join(yes ? "left" : "right");
   if (!screenNow || pressed !== null || Date.now() - askedAtMs < TAP_GUARD_MS) return;
@@ -170,6 +193,10 @@ function press(yes) {
   sendAnswer(screenNow.ticket, yes);
 }
 
+/**
+ * @param {PhoneScreen["ticket"]} ticket
+ * @param {boolean} yes
+ */
 function sendAnswer(ticket, yes) {
   if (!screenNow || screenNow.ticket !== ticket) return;
   post("answer", token + " " + ticket + (yes ? " y" : " n"), function (status) {
@@ -180,16 +207,17 @@ function sendAnswer(ticket, yes) {
 function draw() {
   var own = WORDS[language];
   var shown = token && !isLost ? screenNow : null;
+  /** @type {Partial<PhoneScreen["words"]["en"]>} */
   var words = shown ? shown.words[language] : token
     ? { title: isLost ? own.lost : own.waiting, lines: [] }
     : { title: own.code, lines: [own.side], yes: own.left, no: own.right, foot: own.privacy };
   document.documentElement.lang = language === "zh" ? "zh-Hans" : "en";
-  ["head", "sub", "title", "yes", "no", "foot"].forEach(function (id) {
+  /** @type {const} */ (["head", "sub", "title", "yes", "no", "foot"]).forEach(function (id) {
     var text = words[id] || (id === "head" ? "Flotilla" : "");
     if (element(id).textContent !== text) element(id).textContent = text;
   });
   for (var seat = 1; seat <= 5; seat++) {
-    element("seats").children[seat - 1].className = shown && shown.seat === seat ? "own" : "";
+    /** @type {Element} */ (element("seats").children[seat - 1]).className = shown && shown.seat === seat ? "own" : "";
   }
   element("title").className = shown && shown.isHarmed ? "harmed" : "";
   element("language").textContent = own.other;
@@ -198,19 +226,23 @@ function draw() {
   element("error").textContent = error === null ? "" : own[error].replace("CODE", typedCode());
   element("answers").hidden = !words.yes;
   element("no").hidden = !words.no;
-  element("yes").setAttribute("aria-pressed", Boolean(shown) && pressed === true);
-  element("no").setAttribute("aria-pressed", Boolean(shown) && pressed === false);
+  element("yes").setAttribute("aria-pressed", String(Boolean(shown) && pressed === true));
+  element("no").setAttribute("aria-pressed", String(Boolean(shown) && pressed === false));
   element("body").textContent = "";
-  if (shown) drawMarks(shown, words.rows);
-  words.lines.forEach(function (line) {
+  if (shown) drawMarks(shown, words.rows || []);
+  (words.lines || []).forEach(function (line) {
     add(element("body"), "p", "", line);
   });
   drawTimer();
 }
 
+/**
+ * @param {PhoneScreen} shown
+ * @param {readonly string[]} names
+ */
 function drawMarks(shown, names) {
   shown.rows.forEach(function (cells, at) {
-    add(element("body"), "p", "name", names[at]);
+    add(element("body"), "p", "name", names[at] || "");
     var row = add(element("body"), "div", "row", "");
     cells.forEach(function (cell) {
       if (typeof cell === "string") return add(row, "span", cell, cell === "untold" ? "?" : "");
@@ -236,7 +268,7 @@ function drawTimer() {
   element("language").hidden = Boolean(timer);
   if (!timer) return;
   var leftMs = Math.max(0, dueAtMs - Date.now());
-  element("seconds").textContent = Math.ceil(leftMs / 1000);
+  element("seconds").textContent = String(Math.ceil(leftMs / 1000));
   element("arc").setAttribute("stroke-dasharray", 176 * leftMs / timer.totalMs + " 176");
 }
 

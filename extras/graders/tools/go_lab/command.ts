@@ -1,5 +1,6 @@
 // Parses the command line of `flotilla go test`: Go's own flag syntax, plus Flotilla's flags.
 
+import { durationMs as readDuration } from "#core/etcd/flags/duration.ts";
 import { defineCommand, expect, LANG_FLAG, UsageError } from "#workers/tools/cli/tool.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 
@@ -111,16 +112,12 @@ export function wholeNumber(least: number, most: number): (text: string, name: s
   };
 }
 
-const UNITS_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 /** JavaScript timers overflow after about 24 days. */
-const DURATION_MS_MAX = 500 * UNITS_MS.h!;
+const DURATION_MS_MAX = 500 * 3_600_000;
 
 /** Parses a Go duration such as 90s or 1m30s. A bare number means seconds. */
 function durationMs(text: string, name: string): number {
-  const whole = /^[\d.]+$/.test(text) ? `${text}s` : text;
-  const parts = [...whole.matchAll(/(\d+(?:\.\d+)?)(ms|s|m|h)/gy)];
-  const ms = Math.round(parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNITS_MS[unit!]!, 0));
-  const isRight = parts.length > 0 && parts.map(([part]) => part).join("") === whole && ms <= DURATION_MS_MAX;
-  expect(isRight, `-${name} must be a duration such as 30s or 1h30m, up to 500h, not ${text}`);
+  const ms = readDuration(/^[\d.]+$/.test(text) ? `${text}s` : text) ?? Infinity;
+  expect(ms <= DURATION_MS_MAX, `-${name} must be a duration such as 30s or 1h30m, up to 500h, not ${text}`);
   return ms;
 }
