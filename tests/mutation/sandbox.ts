@@ -5,6 +5,7 @@
 import { fileURLToPath } from "node:url";
 import { Instrumenter } from "@stryker-mutator/instrumenter";
 import { Prng } from "#core/base/prng.ts";
+import { partsOf } from "./source_parts.ts";
 
 export interface Mutant {
   readonly id: number;
@@ -82,6 +83,7 @@ export async function makeSandbox(
       "deno.lock",
       "tsconfig.json",
       "vite.config.ts",
+      "CONTRIBUTING.md",
       "README.md",
       "README.zh.md",
     ]
@@ -93,24 +95,43 @@ export async function makeSandbox(
     await Deno.symlink(`${ROOT}${name}`, `${root}/${name}`, { type: "junction" });
   }
 
-  const texts = new Map(
-    narrowed(sources, sample).map((file) => [file, Deno.readTextFileSync(`${ROOT}${file}`)]),
+  const originals = new Map(
+    narrowed(sources, sample).map((file) => [file, Deno.readTextFileSync(ROOT + file)]),
   );
+  // Each part keeps its lines, under a name of its own.
+  const parts = new Map([...originals].flatMap(([file, source]) =>
+    partsOf(file, source).map((part) => {
+      const code = source.slice(part.start, part.end),
+        above = source.slice(0, part.start).replace(/[^\n]/g, "");
+      return [`${file}.${part.start}.ts`, {
+        ...part,
+        file,
+        text: above + (part.isExpression ? `(${code})` : code),
+      }];
+    })
+  ));
   const { files, mutants } = await new Instrumenter(LOGGER).instrument(
-    [...texts].map(([name, content]) => ({ name, content, mutate: true })),
+    [...parts].map(([name, { text }]) => ({ name, content: text, mutate: true })),
     { plugins: [], excludedMutations: [], ignorers: [ASSERT_MESSAGES], noHeader: true },
   );
   const candidates = mutants.filter(({ status }) => status !== "Ignored");
   const chosen = choose(candidates.map(({ id }) => Number(id)), sample);
-  for (const { name, content } of files) {
-    await Deno.writeTextFile(`${root}/${name}`, withSwitches(content, chosen));
+  const mutated = new Set(
+    candidates.filter(({ id }) => chosen.has(Number(id))).map(({ fileName }) => fileName),
+  );
+  for (const { name, content } of files.filter(({ name }) => mutated.has(name)).reverse()) {
+    const { file, start, end, isExpression } = parts.get(name)!,
+      source = Deno.readTextFileSync(`${root}/${file}`);
+    const code = withSwitches(isExpression ? content.trim().replace(/;$/, "") : content, chosen);
+    await Deno.writeTextFile(`${root}/${file}`, source.slice(0, start) + code + source.slice(end));
   }
   const seen = new Map<string, number>();
   return {
     root,
     mutants: candidates.map(
-      ({ id, fileName: file, location: { start, end }, replacement }) => {
-        const lines = texts.get(file)!.split("\n").slice(start.line, end.line + 1);
+      ({ id, fileName, location: { start, end }, replacement }) => {
+        const { file, text } = parts.get(fileName)!;
+        const lines = text.split("\n").slice(start.line, end.line + 1);
         lines[lines.length - 1] = lines.at(-1)!.slice(0, end.column);
         lines[0] = lines[0]!.slice(start.column);
         const change = `${short(lines.join(" "))} => ${short(replacement)}`;
