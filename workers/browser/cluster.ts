@@ -2,7 +2,9 @@
 // player shows both. The page draws `ClusterFrame`s and calls `act` and `request`.
 
 import type { DiskImage, DiskOp } from "#core/base/disk.ts";
+import type { EtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClusterCommand, TimedAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, MessageListener } from "#core/cluster/frame/frame.ts";
@@ -140,6 +142,8 @@ export interface Cluster extends ClusterControls, ClusterMemory {
    * @returns whether these are all requests since the cluster was empty.
    */
   hearClients?(onCall: (call: ClientCall) => void): boolean;
+  /** Reads a running member's store without a request. Only a simulated cluster has its stores at hand. */
+  readStore?(member: MemberId, request: RangeRequest): RangeResponse | EtcdError;
   close(): void;
 }
 

@@ -140,9 +140,16 @@ export class ClientRequests {
     // A linearizable read would hold up the first request until the clock runs. A leader that has applied
     // its whole log can answer alone.
     const view = workingLeader(this.#cluster.frame)?.view;
-    if (clock.paused && (!view || view.applied < view.lastIndex)) return;
+    const isCurrent = view && view.applied === view.lastIndex;
+    const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END, serializable: clock.paused });
+    // In a simulated run, a request would become a step of the run, and of every link to it.
+    if (this.#cluster.readStore) {
+      const keys = isCurrent ? this.#cluster.readStore(view.id, all) : null;
+      if (keys?.kind === "range") this.baseline = keys;
+      return;
+    }
+    if (clock.paused && !isCurrent) return;
     try {
-      const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END, serializable: clock.paused });
       const response = await this.#cluster.request(null, all, true);
       if (!isEtcdError(response) && response.result.kind === "range") this.baseline = response.result;
     } catch {

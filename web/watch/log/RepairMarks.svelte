@@ -10,7 +10,7 @@ import { firstConflict } from "./log_window.ts";
 interface Props {
   readonly member: MemberId;
   readonly xOf: (index: number) => number;
-  /** The empty cells in view, one of which can hold a label. */
+  /** The empty cells in view, in any order, one of which can hold a label. */
   readonly freeIndexes: readonly number[];
   readonly y: number;
   readonly height: number;
@@ -44,7 +44,7 @@ const next = $derived.by(() => {
     rx="5" />
 {/if}
 {#if next !== null}
-  {@const free = freeIndexes.find((index) => index >= next)}
+  {@const free = freeIndexes.filter((index) => index >= next).sort((a, b) => a - b)[0]}
   <g class="click-through" data-next={next}>
     <path d="M{xOf(next) - 3} {y - 2}h3v{height - 1}l7 8h-17l7-8z" />
     {#if free !== undefined}<text x={xOf(free) + 4} y={y + height / 2 + 4}>

@@ -3,7 +3,9 @@
 // Every action becomes part of the run, so a link or a file can contain all of it.
 
 import type { DiskImage } from "#core/base/disk.ts";
+import type { EtcdError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
 import { type RunEvent, type RunListener, SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterAction, ClusterCommand, TimedAction } from "#core/cluster/actions/actions.ts";
@@ -325,6 +327,10 @@ export class SimulatedCluster implements Cluster {
         this.#do({ kind: "cancel", member, requestId });
       }
     };
+  }
+
+  readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError {
+    return this.#run.sim.member(member).member!.read(request);
   }
 
   async diskImage(name: string): Promise<DiskImage> {
