@@ -57,7 +57,7 @@ export interface Place {
  * playground, with all its parts as the path.
  */
 export function parseHash(hash: string): Place {
-  const text = hash.replace(/^#?\/?/, "");
+  const text = decodedOnce(hash).replace(/^#?\/?/, "");
   const queryAt = text.indexOf("?");
   const [name = "", ...path] = (queryAt < 0 ? text : text.slice(0, queryAt)).split("/").filter(Boolean);
   const query = new URLSearchParams(queryAt < 0 ? "" : text.slice(queryAt + 1));
@@ -67,6 +67,16 @@ export function parseHash(hash: string): Place {
   return pageName === undefined
     ? { pageName: "playground", path: [name, ...path], query }
     : { pageName, path, query };
+}
+
+/** Undoes what mail and chat programs do to a link: percent-encoding all of it, or escaping it as HTML. */
+function decodedOnce(hash: string): string {
+  if (hash.includes("=") || !/^#?%2F|%3[DF]/i.test(hash)) return hash.replaceAll("&amp;", "&");
+  try {
+    return decodeURIComponent(hash);
+  } catch {
+    return hash;
+  }
 }
 
 /**
@@ -83,7 +93,11 @@ export function hashOf(
   path: readonly string[] = [],
 ): string {
   const where = [...(pageName === "playground" ? [] : [pageName]), ...path].join("/");
-  const search = query.toString();
+  // Markdown leaves these out of a pasted link if they end it.
+  const search = query.toString().replace(
+    /[_*.]$/,
+    (last) => `%${last.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
   return `#/${where}${search === "" ? "" : `?${search}`}`;
 }
 

@@ -34,6 +34,7 @@ import { packBytes, unpackBytes } from "#core/cluster/timeline/saved_runs/packed
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import { deflate, inflate } from "./deflated.ts";
+import { withoutSentence } from "./link_text.ts";
 import { momentSample } from "./moment_sample.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
@@ -114,7 +115,8 @@ function planQuery({ seed, size, profile, rules, behaviour }: ClusterPlan, versi
 }
 
 /** Decodes a run from a URL query, or returns why it cannot be read. */
-export async function readRunQuery(query: URLSearchParams): Promise<RunReading> {
+export async function readRunQuery(received: URLSearchParams): Promise<RunReading> {
+  const query = withoutSentence(received, ["v", "s", "n", "p", "r", "j", "c", "at", "t", "h"]);
   const file = query.get("file");
   if (file !== null) return await readServedRun(file);
   const isNewCluster = !["j", "c", "at"].some((name) => query.has(name));

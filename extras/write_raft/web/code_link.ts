@@ -4,6 +4,7 @@
 import { utf8 } from "#core/base/bytes.ts";
 import { CODE_LENGTH_MAX } from "./code_record.ts";
 import { deflate, inflate } from "#workers/share/deflated.ts";
+import { withoutSentence } from "#workers/share/link_text.ts";
 import { plainLines } from "../jobs/code_file.ts";
 
 const LINK_VERSION = 1;
@@ -24,7 +25,8 @@ export async function codeQuery(code: string): Promise<URLSearchParams> {
 }
 
 /** Null for an address without code. */
-export async function readCodeQuery(query: URLSearchParams): Promise<LinkedCode | null> {
+export async function readCodeQuery(received: URLSearchParams): Promise<LinkedCode | null> {
+  const query = withoutSentence(received, ["v", "n", "c"]);
   const packed = query.get("c");
   if (packed === null) return null;
   if (Number(query.get("v")) > LINK_VERSION) return { kind: "newer" };
