@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// Steps that the browser tests of lessons share.
+// Steps that the page tests and browser tests of lessons share.
 
 import type { Page } from "playwright-core";
 import type { Lesson, LessonStep } from "#core/teaching/lessons/mod.ts";

@@ -8,9 +8,9 @@ import { yourTurnZh } from "#web/pages/lessons/your_turn/zh.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { reloadWhenStored } from "../support/reload.ts";
+import { expect } from "../support/shown.ts";
 import { violationsOf } from "../support/watch_steps.ts";
 import { SCREENS } from "./reader.ts";
-import { expect } from "../support/shown.ts";
 
 /** For each brief: the sites that get a member in the wrong try, what that plays, and those added to mend it. */
 const TRIES = [
@@ -39,6 +39,7 @@ const TRIES = [
     right: "AC",
   },
 ];
+
 const READERS = [
   {
     how: "by touch on a phone",
@@ -89,39 +90,6 @@ for (const { how, language, text, screen, press } of READERS) {
     await page.getByText(text.solved(3, 3)).waitFor();
   });
 }
-
-browserTest(
-  "a seed opens its brief, where waste and giving up solve nothing",
-  "blank",
-  async ({ page, url }) => {
-    const press = (name: string) => page.getByRole("button", { name }).click();
-    await page.goto(`${url}#/learn/explain/sizing?seed=abc`);
-    await page.getByText("This address names no brief").waitFor();
-    await page.getByRole("link", { name: yourTurnEn.another }).click();
-    await page.waitForURL(/your-turn\?seed=\d+$/);
-    await page.goto(`${url}#/learn/tolerance/your-turn?seed=4`);
-    await page.getByText("Seed 4.").waitFor();
-
-    await press(yourTurnEn.cannot);
-    await page.getByText(yourTurnEn.titles.possible).waitFor();
-    for (const site of "AAACCBB") await press(`Add a member to zone ${site}`);
-    await page.getByText("That zone has no more machines.").waitFor();
-    await press(yourTurnEn.breakIt);
-    await page.getByText("fewer than six members").waitFor();
-    await press("Remove a member from zone B");
-    await press(yourTurnEn.breakIt);
-
-    await page.getByText("--sites A=3,C=2").waitFor();
-  },
-);
-
-browserTest("an address that leads nowhere says so", "blank", async ({ page, url }) => {
-  for (const address of ["#/lab/cheap", "#/learn/tolerance/never", "#/sizes"]) {
-    await page.goto(url + address);
-
-    await page.getByRole("alert").getByText(`There is nothing at ${address},`).waitFor();
-  }
-});
 
 async function pressByKeys(control: Locator): Promise<void> {
   const { keyboard } = control.page();

@@ -5,14 +5,14 @@ import { utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import type { ClientResponse } from "#core/member/io.ts";
-import { type AskedRequest, AutoPace, calmScale, longWaitOf } from "#web/watch/player/auto_pace.ts";
+import { type AskedRequest, AutoPace, calmScale, longWaitOf, waitOf } from "#web/watch/player/auto_pace.ts";
 import { FaultyCluster } from "../core/cluster/faulty_cluster.ts";
 
 const FRAME_MS = 16;
 
 /** A cluster on the page: in each frame as much virtual time passes as the speed allows. */
 class PacedCluster {
-  readonly cluster = new FaultyCluster({ size: 3, profile: "teaching", rules: "etcd", seed: 4 });
+  readonly cluster: FaultyCluster;
   readonly leader: MemberId;
   readonly followers: readonly MemberId[];
   readonly requests: AskedRequest[] = [];
@@ -21,7 +21,8 @@ class PacedCluster {
   #scale = 1 / 80;
   #timeMs: number;
 
-  constructor() {
+  constructor(size = 3) {
+    this.cluster = new FaultyCluster({ size, profile: "teaching", rules: "etcd", seed: 4 });
     const { sim } = this.cluster;
     sim.runFor(1000);
     this.leader = sim.leader()!;
@@ -127,4 +128,19 @@ Deno.test("a cut-off follower's timeout takes a few seconds, although the leader
   const seconds = page.secondsUntil(() => sim.view(alone!).role === "preCandidate");
 
   assert(seconds < 6, `${seconds} s`);
+});
+
+Deno.test("a follower that is behind slows the page only while the leader can repair its log", () => {
+  const page = new PacedCluster(5), { sim } = page.cluster, [behind, alone] = page.followers;
+  const awaited = () => waitOf(page.frame, [], sim.nowMs)?.for;
+  sim.act({ kind: "crash", member: behind! });
+  page.put(page.leader);
+  sim.runFor(200);
+  sim.act({ kind: "partition", groups: [[alone!], sim.ids.filter((id) => id !== alone)] });
+  assert.equal(awaited(), "campaign");
+
+  sim.act({ kind: "restart", member: behind! });
+  sim.runFor(1);
+
+  assert.equal(awaited(), undefined);
 });

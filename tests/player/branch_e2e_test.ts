@@ -1,19 +1,14 @@
 /// <reference lib="dom" />
-// Branches and saved sessions of a live cluster: the simulator replaces the real workers, and everything that the members had
+// Branches of a live cluster: the simulator replaces the real workers, and everything that the members had
 // acknowledged still holds.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { founders } from "#core/cluster/member_list.ts";
-import { openRun, readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { additionTo } from "#workers/browser/leader_requests.ts";
 import { browserTest } from "../support/browser.ts";
 import type { Harness } from "../support/harness/main.ts";
-import { accountOf } from "../support/page_parts.ts";
-import { steadyLeader, turnOnAllControls, waitForAllMembers } from "../support/watch_steps.ts";
 
-declare const flotilla: FlotillaConsole;
 declare const harness: Harness;
 
 browserTest(
@@ -45,38 +40,6 @@ browserTest(
   },
 );
 
-browserTest("a saved session has an added member, also after a reload", "site", async ({ page }) => {
-  await page.getByRole("button", { name: "Skip the intro" }).click();
-  await turnOnAllControls(page);
-  await steadyLeader(page);
-  await waitForAllMembers(page);
-  await page.evaluate(() => flotilla.addMember(true));
-  await waitForAllMembers(page);
-  assert.deepEqual(await savedStates(page), ["running", "running", "running", "running"]);
-
-  await page.reload();
-  await page.waitForFunction(() => flotilla.leader() !== null);
-  await steadyLeader(page);
-  await waitForAllMembers(page);
-  await page.evaluate(() => flotilla.crash("infra4"));
-  assert.deepEqual(await savedStates(page), ["running", "running", "running", "stopped"]);
-});
-
-browserTest("the account of a saved session explains its writes", "site", async ({ page }) => {
-  await page.getByRole("button", { name: "Skip the intro" }).click();
-  await turnOnAllControls(page);
-  await steadyLeader(page);
-  await waitForAllMembers(page);
-  await page.evaluate(() => flotilla.put("x", "1"));
-  const path = await saveSession(page);
-
-  await page.getByRole("button", { name: "Files", exact: true }).click();
-  await page.locator("input[type=file]").setInputFiles(path);
-
-  await page.getByText("This is a recording.").waitFor();
-  await accountOf(page).getByText(/once [23] of 3 disks had it/).first().waitFor();
-});
-
 browserTest("an added member is recorded as joining only when it is started", "harness", async ({ page }) => {
   await open(page);
   const { request } = additionTo(founders(3), { learner: true, unixSeconds: 1 });
@@ -90,24 +53,6 @@ browserTest("an added member is recorded as joining only when it is started", "h
   await page.evaluate(() => harness.actOn("restart", "infra4"));
   assert.deepEqual(await recorded(), ["request", "join"]);
 });
-
-/** @returns the path of the file. */
-async function saveSession(page: Page): Promise<string> {
-  await page.getByRole("button", { name: "Share this moment" }).click();
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("button", { name: "Download this run" }).click(),
-  ]);
-  await page.getByText("The run is saved as a file.").waitFor();
-  return await download.path();
-}
-
-/** The members' states at the end of the saved session, by name. */
-async function savedStates(page: Page): Promise<string[]> {
-  const { sim } = openRun(readRunText(await Deno.readTextFile(await saveSession(page))).file).run;
-  return sim.ids.map((id) => sim.member(id)).sort((a, b) => a.info.name.localeCompare(b.info.name))
-    .map(({ state }) => state);
-}
 
 async function open(page: Page): Promise<void> {
   await page.evaluate(() => harness.openCluster({ seed: 7 }));

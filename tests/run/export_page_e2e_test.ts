@@ -1,20 +1,21 @@
 /// <reference lib="dom" />
+// A run of the page is exported, and played on real members.
 
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { browserTest } from "../support/browser.ts";
+import { pageTest } from "../support/in_process.ts";
 import { has } from "../support/programs.ts";
 import { runTask } from "../support/task.ts";
-import { openPlayground, steadyLeader } from "../support/watch_steps.ts";
+import { makeLeader, openPlayground } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
-browserTest(
+pageTest(
   "a partition of the live cluster is exported, and its printed command agrees",
   "site",
   async ({ page }) => {
     await openPlayground(page);
-    await steadyLeader(page);
+    await makeLeader(page, "infra1");
     const old = await page.evaluate(async () => {
       const old = flotilla.leader()!;
       flotilla.pauseClock();

@@ -1,5 +1,7 @@
 // Browser tests: a site built as it ships, served under a strict Content-Security-Policy, opened in a real
 // Chromium. One browser for each test file. Each test gets a new context, and leaves a trace if it fails.
+// Use one only for layout, pictures, focus, accessibility, real workers and storage, slow downloads and second
+// tabs. Wording, logic and keys belong in a page test (in_process.ts), which costs a fraction of the time.
 //
 // Any error of a page (an uncaught error, a refused script, a console error) fails its test, even if the page
 // still works. Tests always wait for something that the page shows, with a time limit.
@@ -8,7 +10,8 @@
 //   "site" and open your own URL. In the playground, `openRun` (tests/support/watch_steps.ts) opens a simulated
 //   cluster.
 // - Any member can win an election, including a restarted leader, and a vote can be split. At `speed(1)`, a busy
-//   machine also causes extra elections: use `LIVE_SPEED`, or `steadyLeader` for a fixed leader.
+//   machine also causes extra elections: use `LIVE_SPEED`. If it matters who leads, name the
+//   leader with `makeLeader`.
 // - Look for a text about the cluster within one part of the page (page_parts.ts). Names match by substring and
 //   ignore case, so short ones need `exact`.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.

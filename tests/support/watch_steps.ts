@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The first steps of tests of drawers and panels, and their axe checks.
+// The first steps of tests of the playground, in this process or in a browser, and the axe check for browsers.
 
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
@@ -54,6 +54,19 @@ export async function steadyLeader(page: Page): Promise<string> {
     flotilla.members().every(({ leader }) => leader === flotilla.leader()) && flotilla.leader()
   );
   return String(await name.jsonValue());
+}
+
+/** Transfers leadership to `name` unless it already leads, so that chance does not decide what a test does. */
+export async function makeLeader(page: Page, name: string): Promise<void> {
+  await waitForAllMembers(page);
+  if (await steadyLeader(page) !== name) await page.evaluate((name) => flotilla.transfer(name), name);
+  await page.waitForFunction(
+    (name) =>
+      flotilla.members().every(({ leader, applied }, _, all) =>
+        leader === name && all.every(({ lastIndex }) => lastIndex === applied)
+      ),
+    name,
+  );
 }
 
 /**

@@ -254,14 +254,14 @@ export class DomLocator {
   check = () => this.setChecked(true);
   uncheck = () => this.setChecked(false);
 
-  async selectOption(wanted: string | { readonly label: string }): Promise<void> {
+  async selectOption(wanted: string | { readonly label?: string; readonly index?: number }): Promise<void> {
     const select = await this.#usable() as unknown as HTMLSelectElement;
-    const name = typeof wanted === "string" ? wanted : wanted.label;
+    const { label: name, index } = typeof wanted === "string" ? { label: wanted, index: undefined } : wanted;
     const option = await this.#page.until(
-      `the option ${name} of ${this}`,
+      `the option ${name ?? index} of ${this}`,
       () =>
-        [...select.options].find(({ value, textContent }) =>
-          value === name || normalized(textContent!) === name
+        [...select.options].find(({ value, textContent }, at) =>
+          at === index || value === name || normalized(textContent!) === name
         ),
     );
     await this.#page.act((user) => user.selectOptions(select, option));

@@ -52,7 +52,7 @@ export class DomPage {
   click = (selector: string) => this.locator(selector).first().click();
 
   readonly keyboard = {
-    /** @param chord such as "x", "Enter" or "Shift+Tab". */
+    /** @param chord such as "x", "Enter", "Shift+Tab" or "Shift+Digit1". */
     press: (chord: string) => {
       const keys = chord.replace("ControlOrMeta", "Control").split(/\+(?=.)/), last = keys.pop()!;
       const key = last === "Space"
@@ -62,9 +62,8 @@ export class DomPage {
         : last;
       const held = keys.map((name) => `{${name}>}`).join(""),
         released = keys.map((name) => `{/${name}}`).join("");
-      return this.act((user) =>
-        user.keyboard(held + (key.length > 1 ? `{${key}}` : escaped(key)) + released)
-      );
+      const pressed = /^(Digit|Key).$/.test(key) ? `[${key}]` : key.length > 1 ? `{${key}}` : escaped(key);
+      return this.act((user) => user.keyboard(held + pressed + released));
     },
     type: async (text: string) => {
       for (const key of text) await this.keyboard.press(key === "\n" ? "Enter" : key);
@@ -75,8 +74,14 @@ export class DomPage {
   /** Media queries follow the size. Boxes do not. */
   setViewportSize = (size: Device["viewport"]) => this.act(() => this.tab.resize(size));
 
-  /** The next download. Time passes until it comes. */
-  async waitForEvent(kind: "download") {
+  /** The next download, or the next line of `console.log`. Time passes until it comes. */
+  async waitForEvent(kind: "download" | "console") {
+    if (kind === "console") {
+      const lines: string[] = [];
+      this.tab.onLog = (line) => lines.push(line);
+      const line = await this.until("a line in the console", () => lines[0]);
+      return { text: () => line };
+    }
     assert.equal(kind, "download", "only a browser has this event");
     const saved: [string, Promise<Response>][] = [];
     this.tab.onDownload = (name, url) => saved.push([name, fetch(url)]);

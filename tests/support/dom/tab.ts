@@ -50,6 +50,7 @@ export class Tab {
   /** Uncaught errors and console errors, of the page and its workers. */
   readonly complaints: string[] = [];
   onDownload: (name: string, url: string) => void = () => {};
+  onLog: (line: string) => void = () => {};
   clipboard = "";
   window!: DomWindow;
   /** What the page sees as `globalThis`. */
@@ -58,6 +59,7 @@ export class Tab {
   #device: Device;
   readonly #shared: Globals;
   readonly #localStorage = new Storage();
+  readonly #sessionStorage = new Storage();
   readonly #stubs: Disposable;
 
   constructor(site: Site, device: Device, seed: number) {
@@ -117,6 +119,7 @@ export class Tab {
       ...domGlobalsOf(window),
       ...history.globals(),
       localStorage: this.#localStorage,
+      sessionStorage: this.#sessionStorage,
       postMessage() {},
       // Tests poll the console API before the real one has loaded.
       flotilla: { leader: () => null, members: () => [], run: () => ({}) },
@@ -194,7 +197,10 @@ export class Tab {
       process: undefined,
       isSecureContext: true,
       reportError: complain("uncaught"),
-      console: new Proxy({}, { get: (_, name) => name === "error" ? complain("console") : ignore }),
+      console: new Proxy({
+        error: complain("console"),
+        log: (...parts: unknown[]) => this.onLog(parts.join(" ")),
+      }, { get: (methods, name) => Reflect.get(methods, name) ?? ignore }),
       fetch: () => Promise.reject(new TypeError("Failed to fetch")),
       navigator: {
         ...navigator as object,

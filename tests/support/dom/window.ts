@@ -8,6 +8,7 @@ import {
   GlobalWindow,
   HTMLAnchorElement as DomAnchorElement,
   HTMLElement as DomHtmlElement,
+  HTMLSelectElement as DomSelectElement,
 } from "happy-dom";
 import { ROOT } from "./bundle.ts";
 import { type RuleIndex, Styles } from "./styles.ts";
@@ -25,7 +26,7 @@ export type DomWindow = Window & typeof globalThis & {
 
 /** The globals that the page takes from the DOM. Blobs, streams, URLs and signals are the runtime's. */
 const DOM_GLOBALS =
-  /^(document|sessionStorage|matchMedia|customElements|inner(Width|Height)|devicePixelRatio|scroll(To|By|X|Y)|(add|remove)EventListener|dispatchEvent|getSelection|getComputedStyle|Node|NodeFilter|Text|Comment|Element|Range|Document.*|ShadowRoot|HTML.*|SVG.*|CSS.*|DOM(Rect|Point|Matrix|Parser).*|XMLSerializer|FormData|DataTransfer|.*Observer|EventTarget|Event|(Custom|Mouse|Pointer|Keyboard|Focus|Input|Wheel|Composition|HashChange|Drag|Clipboard|UI|Error)Event)$/;
+  /^(document|matchMedia|customElements|inner(Width|Height)|devicePixelRatio|scroll(To|By|X|Y)|(add|remove)EventListener|dispatchEvent|getSelection|getComputedStyle|Node|NodeFilter|Text|Comment|Element|Range|Document.*|ShadowRoot|HTML.*|SVG.*|CSS.*|DOM(Rect|Point|Matrix|Parser).*|XMLSerializer|FormData|DataTransfer|.*Observer|EventTarget|Event|(Custom|Mouse|Pointer|Keyboard|Focus|Input|Wheel|Composition|HashChange|Drag|Clipboard|UI|Error)Event)$/;
 const BOX = { width: 800, height: 500 };
 const BODY = /<body>([^]*)<\/body>/.exec(readFileSync(`${ROOT}web/index.html`, "utf8"))![1]!;
 
@@ -119,6 +120,16 @@ Object.defineProperties(DomAnchorElement.prototype, {
     value(this: HTMLAnchorElement) {
       if (this.download === "") return DomHtmlElement.prototype.click.call(this);
       windowOf(this).dispatchEvent(new (windowOf(this).CustomEvent)("download", { detail: this }));
+    },
+  },
+});
+Object.defineProperties(DomSelectElement.prototype, {
+  /** Svelte finds the chosen option with `:checked`, which the library applies only to inputs. */
+  querySelector: {
+    value(this: HTMLSelectElement, selector: string) {
+      return selector === ":checked"
+        ? this.options[this.selectedIndex] ?? null
+        : DomElement.prototype.querySelector.call(this, selector);
     },
   },
 });

@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
-import { openRun } from "../../support/watch_steps.ts";
 import { expect } from "../../support/shown.ts";
+import { openRun } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -149,6 +149,45 @@ browserTest("Escape closes what was opened last", "blank", async ({ page, url })
     await page.locator(part).waitFor({ state: "detached" });
   }
 });
+
+browserTest(
+  "the key form keeps its text and the focus while there is no leader",
+  "site",
+  async ({ page }) => {
+    await page.getByRole("button", { name: /^Crash the leader/ }).click();
+    await page.evaluate(() => flotilla.speed(1));
+    await page.getByRole("button", { name: /^Write a key/ }).click();
+    const value = page.getByRole("textbox", { name: "Value" });
+    await value.fill("4");
+    await page.waitForFunction(() => flotilla.leader() !== null);
+
+    // With two of three members down, no leader can follow.
+    await page.evaluate(() => flotilla.crash(flotilla.leader()!));
+    await page.locator("[data-member][data-role=stopped]").nth(1).waitFor();
+    await page.keyboard.type("2x");
+
+    await expect(value).toHaveValue("42x");
+  },
+);
+
+browserTest(
+  "a closed menu returns the focus to its member, and Crash keeps it when it becomes Restart",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.locator("[data-member=infra1]").press("Enter");
+    await page.getByRole("menuitem", { name: /^Crash/ }).waitFor();
+    await page.keyboard.press("Escape");
+    await expect(page.locator("[data-member=infra1]")).toBeFocused();
+
+    await page.keyboard.press("1");
+    await page.getByRole("tab", { name: "Keys" }).click();
+    await page.getByRole("textbox", { name: "Value" }).waitFor();
+    await page.locator("[data-verb=crash]").press("Enter");
+
+    await expect(page.locator("[data-verb=restart]")).toBeFocused();
+  },
+);
 
 /** The number of actions whose effect the cluster shows: members that are down, links that are cut. */
 function faultCount(page: Page): Promise<number> {

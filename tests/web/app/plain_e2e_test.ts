@@ -1,15 +1,18 @@
-/// <reference lib="dom" />
 // The plain pages: complete as HTML, linked to each other, and with figures that work once the script has
 // run.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
+import { printProcedure } from "#core/etcd/procedures/procedures.ts";
 import { readCourse } from "#lessons/course.ts";
-import { browserTest, buildSite } from "../../support/browser.ts";
-import { violationsOf } from "../../support/watch_steps.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { writeAddresses } from "#workers/command/site.js";
-import { expect } from "../../support/shown.ts";
+import { browserTest, buildSite } from "../../support/browser.ts";
+import { assertShown, expect } from "../../support/shown.ts";
+import { violationsOf } from "../../support/watch_steps.ts";
+
+declare const flotilla: FlotillaConsole;
 
 const SCRIPT_GZIP_BYTES_MAX = 60_000;
 
@@ -85,6 +88,9 @@ browserTest("a lesson's page folds its answers, and leads to the lesson", "blank
     "href",
     "../../?lang=en#/learn/two-sites",
   );
+  // The page of a merged lesson leads to its successor.
+  await page.goto(`${url}zh/lessons/odd-sizes/`);
+  await page.getByRole("heading", { name: "三个还是五个？", exact: true }).waitFor();
 });
 
 browserTest("the guide has the site's menu, theme switch and search", "blank", async ({ page, url }) => {
@@ -107,3 +113,24 @@ browserTest("the guide has the site's menu, theme switch and search", "blank", a
   await page.waitForURL(`${url}?lang=zh#/lab`);
   await page.locator("html[data-theme=dark] [data-answer=fit]").waitFor();
 });
+
+browserTest(
+  "the guide prints the tested recovery commands, and the command that replays them",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(new URL("sizing/#recover", url).href);
+    const steps = page.locator("details", { hasText: "restore from the newest surviving disk" });
+    const evidence = page.locator(".evidence", { hasText: "lesson:guide/recover" });
+
+    await steps.locator("summary").click();
+    await evidence.getByText("Checked against etcd 3.5.30").click();
+
+    await assertShown(
+      () => steps.locator("pre").allInnerTexts(),
+      printProcedure("restore", "en").steps.map(({ command }) => command),
+    );
+    await expect(evidence.locator("pre")).toHaveText(/flotilla run lesson:guide\/recover --etcd etcd$/, {
+      useInnerText: true,
+    });
+  },
+);

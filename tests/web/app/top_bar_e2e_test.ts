@@ -1,4 +1,4 @@
-// The top bar while the page below it changes.
+// The top bar keeps the focus and its open menu while the page below it loads.
 
 import type { Page } from "playwright-core";
 import { browserTest } from "../../support/browser.ts";
@@ -6,19 +6,6 @@ import { expect } from "../../support/shown.ts";
 import { committed, PAGES, scriptNamed } from "./slow_pages.ts";
 
 const moreOf = (page: Page) => page.getByRole("navigation", { name: "Pages" }).getByRole("button");
-
-/** Navigates to `to` with its script blocked. The returned function unblocks it and waits for the page. */
-async function startLoading(page: Page, url: string, from: string | null, to: string) {
-  const { promise: released, resolve: release } = Promise.withResolvers<void>();
-  await page.route(scriptNamed(PAGES[to]), (route) => released.then(() => route.continue()));
-  if (from !== null) await page.goto(`${url}#/${from}`).then(() => committed(page));
-  await page.goto(`${url}#/${to}`, { waitUntil: "commit" });
-  await expect(page.locator("[data-navigating]")).toBeAttached();
-  return async () => {
-    release();
-    await committed(page);
-  };
-}
 
 for (const [from, to] of [[null, "learn"], [null, "run?n=7"], ["setup", "lab"]]) {
   browserTest(
@@ -55,24 +42,6 @@ browserTest("a link in the top bar hands the focus to its page", "blank", async 
   await expect(page.locator("main h1")).toBeFocused();
   await link("Watch").press("Enter");
   await expect(page.locator(".app main")).toBeFocused();
-});
-
-browserTest("a page's part of the top bar leaves with the page", "blank", async ({ page, url }) => {
-  const bar = page.locator(".top-bar");
-  for (const width of [1280, 390]) {
-    await page.setViewportSize({ width, height: 800 });
-    await page.goto(`${url}#/learn`);
-    await page.locator("[data-lesson-row]").first().waitFor();
-    const plain = await bar.textContent();
-
-    for (const name of ["gallery", "run?n=7", "learn/two-sites/even", "setup"]) {
-      await page.goto(`${url}#/${name}`);
-      await expect(bar).not.toHaveText(plain);
-      await expect(bar).toHaveCount(1);
-      await page.goto(`${url}#/learn`);
-      await expect(bar).toHaveText(plain);
-    }
-  }
 });
 
 for (const width of [1280, 390]) {
@@ -142,3 +111,16 @@ browserTest(
     await expect(toggle(".top-bar")).toBeFocused();
   },
 );
+
+/** Navigates to `to` with its script blocked. The returned function unblocks it and waits for the page. */
+async function startLoading(page: Page, url: string, from: string | null, to: string) {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.route(scriptNamed(PAGES[to]), (route) => released.then(() => route.continue()));
+  if (from !== null) await page.goto(`${url}#/${from}`).then(() => committed(page));
+  await page.goto(`${url}#/${to}`, { waitUntil: "commit" });
+  await expect(page.locator("[data-navigating]")).toBeAttached();
+  return async () => {
+    release();
+    await committed(page);
+  };
+}

@@ -1,19 +1,13 @@
 /// <reference lib="dom" />
-// Actions on the stage by hand: a lasso around members, a knife through links, keys, and undo.
+// The stage in a real Chromium: a lasso around members, a knife through links, and where members stand.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
-import { expect } from "../../support/shown.ts";
-import {
-  openPlayground,
-  openRun,
-  steadyLeader,
-  violationsOf,
-  waitForAllMembers,
-} from "../../support/watch_steps.ts";
-import { accountOf } from "../../support/page_parts.ts";
+import { accountOf, quorumOf } from "../../support/page_parts.ts";
+import { assertShown, expect } from "../../support/shown.ts";
+import { openPlayground, openRun, violationsOf, waitForAllMembers } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -21,6 +15,9 @@ interface Point {
   readonly x: number;
   readonly y: number;
 }
+
+const sitesOf = (page: Page) =>
+  page.evaluate(() => Object.values(flotilla.sites()).map(({ length }) => length));
 
 browserTest(
   "a lasso separates two members, one pulled out of the ring is isolated, and the knife cuts the links it crosses",
@@ -31,6 +28,89 @@ browserTest(
     await separateByLasso(page);
     await pullOut(page);
     await cutWithKnife(page);
+  },
+);
+
+browserTest(
+  "a finger draws a lasso, and a phone has a knife and an undo button",
+  "site",
+  async ({ page, context, url }) => {
+    await openPlayground(page);
+    await page.close();
+    const phone = await context.newPage();
+    await phone.setViewportSize({ width: 390, height: 844 });
+    await phone.goto(url);
+    await phone.locator("[data-role=leader]").first().waitFor();
+    await waitForAllMembers(phone);
+
+    await draw(phone, await boxAround(phone, ["infra3"]));
+    await phone.getByRole("menuitem", { name: "Isolate" }).click();
+    await phone.waitForFunction(() => flotilla.cuts().length === 4);
+    await phone.getByRole("button", { name: /^Undo/ }).click();
+    await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
+
+    await phone.getByRole("button", { name: "Partition", exact: true }).click();
+    await phone.getByRole("menuitem", { name: "Draw your own" }).click();
+    // Measured now, since buttons that come and go move the stage.
+    const [a, b] = [await middle(phone, "infra2"), await middle(phone, "infra3")];
+    const x = (a.x + b.x) / 2;
+    await draw(phone, [{ x, y: a.y - 14 }, { x, y: a.y + 30 }]);
+    await phone.waitForFunction(() => flotilla.cuts().length === 2);
+  },
+);
+
+browserTest(
+  "a learner stands outside the ring, and nine discs stand clear of each other",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.evaluate(() => flotilla.addMember(true));
+    await page.waitForSelector("[data-member=infra4][data-role=learner]");
+    await assertShown(async () => {
+      const distances = await ringDistances(page);
+      return distances["infra4"]! > 1.2 * distances["infra1"]! || distances;
+    }, true);
+
+    await page.goto(`${url}#/run?n=9`);
+    const discs = page.locator("[data-member] .disc");
+    await expect(discs).toHaveCount(9);
+    await assertShown(() =>
+      discs.evaluateAll((discs) => {
+        const boxes = discs.map((disc) => disc.getBoundingClientRect());
+        return boxes.flatMap((a, i) =>
+          boxes.slice(i + 1).filter((b) =>
+            a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+          )
+        ).length;
+      }), 0);
+  },
+);
+
+browserTest(
+  "a click opens the menu of a site, and a member is dragged to another site",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/run?sites=2+2+1&rtt=A-B=4`);
+    await page.waitForSelector("[data-member=infra5]");
+    await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+    await page.waitForSelector("[data-role=leader]");
+    await quorumOf(page).getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
+    assert.deepEqual(await violationsOf(page, "#app"), []);
+
+    await page.locator("[data-site=A]").click({ position: { x: 20, y: 12 } });
+    await page.getByRole("menuitem", { name: "Fail site A" }).click();
+    await accountOf(page).getByText(/^You crashed infra1 and infra2/).waitFor();
+    await page.locator("[data-site=A]").focus();
+    await page.keyboard.press("x");
+    await quorumOf(page).getByText("It survives the loss of any one site.").waitFor({ state: "attached" });
+
+    await page.mouse.move(...await middleOf(page, "[data-member=infra5]"));
+    await page.mouse.down();
+    await page.mouse.move(...await middleOf(page, "[data-member=infra1]"), { steps: 3 });
+    await page.getByText("This makes 3+2.").waitFor();
+    await page.mouse.up();
+    await page.waitForSelector("[data-site=C]", { state: "detached" });
+    assert.deepEqual(await sitesOf(page), [3, 2]);
   },
 );
 
@@ -87,135 +167,6 @@ async function cutWithKnife(page: Page): Promise<void> {
   await page.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 1);
 }
 
-browserTest(
-  "a finger draws a lasso, and a phone has a knife and an undo button",
-  "site",
-  async ({ page, context, url }) => {
-    await openPlayground(page);
-    await page.close();
-    const phone = await context.newPage();
-    await phone.setViewportSize({ width: 390, height: 844 });
-    await phone.goto(url);
-    await phone.locator("[data-role=leader]").first().waitFor();
-    await waitForAllMembers(phone);
-
-    await draw(phone, await boxAround(phone, ["infra3"]));
-    await phone.getByRole("menuitem", { name: "Isolate" }).click();
-    await phone.waitForFunction(() => flotilla.cuts().length === 4);
-    await phone.getByRole("button", { name: /^Undo/ }).click();
-    await phone.waitForFunction(() => flotilla.run().kind === "run" && flotilla.cuts().length === 0);
-
-    await phone.getByRole("button", { name: "Partition", exact: true }).click();
-    await phone.getByRole("menuitem", { name: "Draw your own" }).click();
-    // Measured now, since buttons that come and go move the stage.
-    const [a, b] = [await middle(phone, "infra2"), await middle(phone, "infra3")];
-    const x = (a.x + b.x) / 2;
-    await draw(phone, [{ x, y: a.y - 14 }, { x, y: a.y + 30 }]);
-    await phone.waitForFunction(() => flotilla.cuts().length === 2);
-  },
-);
-
-browserTest(
-  "starting over can be undone: the old cluster is restored from its disks",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
-    await page.evaluate(() => flotilla.put("kept", "yes"));
-    await page.getByRole("button", { name: "More members" }).click();
-    await page.getByRole("alertdialog").getByRole("button", { name: "Start over" }).click();
-    await page.waitForFunction(() => flotilla.members().length === 4 && flotilla.leader() !== null);
-    assert.equal(await page.evaluate(() => flotilla.get("kept")), null);
-
-    await page.keyboard.press("u");
-
-    await page.waitForFunction(() => flotilla.members().length === 3 && flotilla.leader() !== null);
-    assert.equal((await page.evaluate(() => flotilla.get("kept")))?.value, "yes");
-    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
-  },
-);
-
-browserTest(
-  "every key of the list does what its entry describes, until the keys are switched off",
-  "site",
-  async ({ page }) => {
-    await openPlayground(page);
-    await steadyLeader(page);
-
-    await page.keyboard.press("c");
-    await page.locator("[data-request=ok]").getByText("put x=1").waitFor();
-    await page.keyboard.press("g");
-    await page.locator("[data-request=ok]").getByText("→ 1").waitFor();
-    await page.keyboard.press("a");
-    await accountOf(page).getByText("The election timers are aligned.").first().waitFor();
-    await page.keyboard.press("t");
-    await accountOf(page).getByText("The election timers are staggered.").first().waitFor();
-    const leader = await steadyLeader(page);
-    const oldTerm = await page.evaluate(() => flotilla.members()[0]!.term);
-    await page.keyboard.press("r");
-    await accountOf(page).getByText(`You restarted ${leader}`).waitFor();
-    // The restarted member may win again.
-    await page.waitForFunction(
-      (old) => flotilla.members().every(({ term, leader }) => term > old && leader !== null),
-      oldTerm,
-    );
-    await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
-    await page.evaluate((name) => flotilla.crash(name), leader);
-    await page.locator("[data-role=stopped]").waitFor();
-    await page.keyboard.press("b");
-    await page.locator("[data-role=stopped]").waitFor({ state: "detached" });
-    await page.keyboard.press("b");
-    await page.getByRole("alert").filter({ hasText: "Not now: all members are running." }).waitFor();
-    await page.waitForFunction(() => flotilla.leader() !== null);
-    await page.keyboard.press("Shift+Digit1");
-    await page.keyboard.press("Shift+Digit2");
-    await expect(page.locator("[data-member][aria-pressed=true]")).toHaveCount(2);
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("3");
-    await page.keyboard.press("Enter");
-    await page.getByRole("menu", { name: "infra3" }).waitFor();
-    await page.keyboard.press("Escape");
-    // A disabled action shows its reason, however it is triggered.
-    await page.evaluate(() => flotilla.heal());
-    await page.waitForFunction(() => flotilla.cuts().length === 0);
-    await page.keyboard.press("h");
-    await page.getByRole("alert").filter({ hasText: "Not now: no link is cut." }).waitFor();
-
-    await page.keyboard.press("?");
-    const sheet = page.getByRole("region", { name: "Shortcuts" });
-    assert.deepEqual(await violationsOf(page, ".help"), []);
-    await sheet.getByText("ask what can happen next").waitFor();
-    await sheet.getByRole("checkbox").uncheck();
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("x");
-    await page.keyboard.press("Space");
-    await expect(page.locator("[data-role=stopped]")).toHaveCount(0);
-    await expect(page.locator("[data-clock=paused]")).toHaveCount(0);
-    await page.reload();
-    await page.locator("[data-role=leader]").first().waitFor();
-    await page.keyboard.press("?");
-    await expect(sheet, "it is remembered").toHaveCount(0);
-  },
-);
-
-browserTest(
-  "a link opens in the language it names, and the language is stored",
-  "site",
-  async ({ page, url }) => {
-    const language = () => page.evaluate(() => document.documentElement.lang);
-    await page.goto(`${url}#/lab?lang=zh`);
-    await page.reload();
-    assert.equal(await language(), "zh-Hans");
-    await page.goto(url);
-    await page.locator("[data-role=leader]").first().waitFor();
-    assert.equal(await language(), "zh-Hans");
-
-    await page.getByRole("button", { name: "EN", exact: true }).click();
-    assert.equal(new URL(page.url()).searchParams.get("lang"), "en");
-    await page.goto(`${page.url().split("#")[0]}#/lab?lang=zh`);
-    assert.equal(await language(), "en", "what stands before the # is the newer wish");
-  },
-);
-
 async function middle(page: Page, name: string): Promise<Point> {
   const box = (await page.locator(`[data-member=${name}] .disc`).boundingBox())!;
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -241,4 +192,26 @@ async function draw(page: Page, stroke: readonly Point[]): Promise<void> {
   await page.mouse.down();
   for (const { x, y } of rest) await page.mouse.move(x, y, { steps: 6 });
   await page.mouse.up();
+}
+
+/** The distance of each member from the middle of the ring, in pixels. */
+async function ringDistances(page: Page): Promise<Readonly<Record<string, number>>> {
+  return await page.evaluate(() => {
+    const places = [...document.querySelectorAll("[data-member]")].flatMap((node) => {
+      const disc = node.querySelector("circle.disc")?.getBoundingClientRect();
+      const name = node.getAttribute("data-member");
+      return disc === undefined || name === null
+        ? []
+        : [{ name, x: disc.x + disc.width / 2, y: disc.y + disc.height / 2 }];
+    });
+    const at = (name: string) => places.find((place) => place.name === name)!;
+    // Four at right angles: opposite members are on one line through the middle.
+    const x = at("infra1").x, y = at("infra2").y;
+    return Object.fromEntries(places.map((place) => [place.name, Math.hypot(place.x - x, place.y - y)]));
+  });
+}
+
+async function middleOf(page: Page, selector: string): Promise<[number, number]> {
+  const { x, y, width, height } = (await page.locator(selector).boundingBox())!;
+  return [x + width / 2, y + height / 2];
 }

@@ -1,0 +1,107 @@
+/// <reference lib="dom" />
+// Links and files that cannot be opened, and a run that violates an invariant.
+
+import { Buffer } from "node:buffer";
+import type { ClusterPlan } from "#core/cluster/plan.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
+import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { packState } from "#core/cluster/timeline/saved_runs/state_text.ts";
+import { zh } from "#web/text/zh.ts";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
+import { pageTest } from "../support/in_process.ts";
+import { assertShown, expect } from "../support/shown.ts";
+import { openPlayground } from "../support/watch_steps.ts";
+import { runThroughFailover } from "./time_steps.ts";
+
+declare const flotilla: FlotillaConsole;
+
+pageTest(
+  "a broken link, one of a newer version and a file that is not a run each show a message",
+  "site",
+  async ({ page, url }) => {
+    await openPlayground(page);
+    const notice = page.getByRole("alert");
+    const cases: readonly (readonly [string, RegExp])[] = [
+      ["#/run?s=zz&n=3", /cannot be opened: its size, timing, rules or seed are invalid/],
+      ["#/run?s=1&n=3&j=%%%25", /cannot be opened: a part of it is missing/],
+      ["#/run?s=1&n=3&j=AAAA", /cannot be opened|is not a Flotilla run/],
+      [
+        "#/run?v=3&s=1&n=3&c=AAAA",
+        /cannot be opened: the cluster in it cannot be read|a part of it is missing/,
+      ],
+      [
+        "#/run?v=4&s=1&n=3&c=AAAA",
+        /cannot be opened: the cluster in it cannot be read|a part of it is missing/,
+      ],
+      ["#/run?v=5&s=1&n=3&c=AAAA", /newer version/],
+      ["#/run?v=99&s=1&n=3", /newer version/],
+      ["#/run?s=1&n=3&at=999999999", /never reaches event|cannot be opened/],
+    ];
+    for (const [hash, sentence] of cases) {
+      await page.goto(url + hash);
+      await notice.filter({ hasText: sentence }).waitFor();
+    }
+    await page.getByRole("button", { name: "Files", exact: true }).click();
+    await page.locator("input[type=file]").setInputFiles({
+      name: "x.json",
+      mimeType: "application/json",
+      buffer: Buffer.from("{}"),
+    });
+    await notice.filter({ hasText: /is not a Flotilla run/ }).waitFor();
+    await page.getByRole("button", { name: "中", exact: true }).click();
+    await notice.filter({ hasText: zh.runs.notOpened.notARun("") }).waitFor();
+    await page.getByRole("button", { name: "EN", exact: true }).click();
+    // The cluster is unchanged.
+    await expect(page.locator("[data-member]")).toHaveCount(3);
+  },
+);
+
+pageTest(
+  "a violation freezes the stage, and names the rule, the event and the members",
+  "site",
+  async ({ page }) => {
+    await runThroughFailover(page);
+    await page.locator("[data-invariants=held]").waitFor();
+    await assertShown(
+      async () => Number(await page.locator("[data-invariants]").getAttribute("data-checks")) > 5,
+      true,
+    );
+
+    await page.getByRole("button", { name: "Files", exact: true }).click();
+    await page.locator("input[type=file]").setInputFiles({
+      name: "broken.json",
+      mimeType: "application/json",
+      buffer: Buffer.from(brokenRun()),
+    });
+    await page.locator("[data-lane=B][aria-pressed=true]").waitFor();
+    await page.evaluate(() => flotilla.resumeClock());
+
+    await page.locator("[data-violation=logMatching]").waitFor();
+    await page.locator("[data-invariants=broken]").waitFor();
+    await page.locator("[data-clock=paused]").waitFor();
+    await expect(page.locator("[data-violation]")).toHaveText(/Violated at event \d+: infra\d and infra\d/, {
+      useInnerText: true,
+    });
+    await expect(page.locator(".violated")).toHaveCount(2);
+  },
+);
+
+/**
+ * A run whose cluster has one committed entry that differs in one member's memory: no correct run has this
+ * state.
+ */
+function brokenRun(): string {
+  const plan: ClusterPlan = { size: 3, profile: "teaching", rules: "etcd", seed: 9 };
+  const run = new SimRun({ plan });
+  run.advanceTo(1_500);
+  const state = structuredClone(packState(run.sim.capture())) as ReturnType<SimRun["sim"]["capture"]>;
+  const [first] = state.slots;
+  const text = runFileToText({ ...fileOf(run), from: null });
+  // The other members' logs may share the entry, so it is replaced and not changed.
+  const { log } = first!.member!.consensus.raft.core;
+  const entry = log.entries.at(-1)!;
+  const data = entry.data.map((byte, at) => (at === entry.data.length - 1 ? byte ^ 1 : byte));
+  Object.assign(log, { entries: log.entries.with(-1, { ...entry, data }) });
+  return plainToJson({ ...JSON.parse(text), actions: [], from: state, eventsBefore: 100, at: undefined });
+}

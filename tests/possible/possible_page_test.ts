@@ -1,0 +1,65 @@
+/// <reference lib="dom" />
+// The page "Can this happen?": logs are written with keys, and the answer follows.
+
+import assert from "node:assert/strict";
+import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
+import { pageTest } from "../support/in_process.ts";
+
+declare const flotilla: FlotillaConsole;
+
+pageTest(
+  "typing an impossible log shows the violated rule and a possible alternative",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
+    await page.waitForSelector("[data-verdict=possible]");
+
+    await page.locator("[data-cell='1 0']").click();
+    await page.keyboard.type("2");
+
+    await page.locator("[data-verdict=impossible]", { hasText: "Terms never decrease" }).waitFor();
+    assert.equal(new URLSearchParams(new URL(page.url()).hash.split("?")[1]).get("logs"), "1 1 / 2 1 / -");
+    await page.getByRole("button", { name: "Use these logs" }).click();
+    await page.waitForSelector("[data-verdict=possible]");
+    await page.locator("[data-chosen]").focus();
+    await page.keyboard.press("Control+z");
+    await page.waitForSelector("[data-verdict=impossible]");
+  },
+);
+
+pageTest(
+  "playing the steps produces the requested logs",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
+    await page.getByRole("button", { name: "Play the steps" }).click();
+    await page.waitForSelector("[data-member=infra1]");
+    await page.evaluate(() => flotilla.speed(20));
+
+    await page.getByText("There it is.").waitFor();
+
+    assert.deepEqual(await page.evaluate(() => flotilla.members().map(({ lastIndex }) => lastIndex)), [
+      2,
+      2,
+      1,
+    ]);
+  },
+);
+
+pageTest(
+  "a page without a stage shows why something failed, and the next page does not",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/possible?logs=1 1/1 1/-`);
+    await page.evaluate(() =>
+      Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error("denied")) })
+    );
+
+    await page.getByRole("button", { name: "Copy a link" }).click();
+
+    await page.getByRole("alert").filter({ hasText: "Copy the link from the address bar." }).waitFor();
+    await page.evaluate(() => (location.hash = "#/moments"));
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    await page.getByRole("alert").waitFor({ state: "detached" });
+  },
+);

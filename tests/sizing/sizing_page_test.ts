@@ -1,0 +1,58 @@
+// The Sizing page: a cluster is described, compared and shared.
+
+import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { speedAnswer } from "#core/teaching/sizing/answers/speed.ts";
+import { describeText } from "#core/teaching/sizing/model/description.ts";
+import { pageTest } from "../support/in_process.ts";
+import { assertShown, expect } from "../support/shown.ts";
+import { assertRow, open, press } from "./page_steps.ts";
+
+const STILL = { opens: "blank", reducedMotion: "reduce" } as const;
+
+pageTest("a visitor picks a size, describes a cluster, and shares it", STILL, async ({ page, url }) => {
+  await open(page, `${url}#/lab`);
+  const field = page.getByLabel(/Members per (site|zone)/);
+  await press(page, "5 members");
+  await expect(field).toHaveValue("2+2+1");
+  await assertRow(page, "two-members", "3–5 ms | 3–5 ms | 3–5 ms | 0–3 s");
+
+  await field.fill("2＋2");
+  await field.fill("<b>=2");
+  await page.getByText("A site's name starts with a letter").waitFor();
+  await assertRow(page, "link:A-B", "all writes stop");
+  await field.fill("fra=3, ams=2");
+  await field.fill("fra=2,ams=2,C=1");
+  await press(page, /^Round trips/);
+  await page.getByRole("textbox", { name: "fra–C" }).focus();
+  await page.keyboard.type("80");
+  await assertRow(page, "link:A-B", "81 ms | not served | 161 ms");
+  await press(page, /^Leader/);
+  await press(page, "C");
+  await press(page, "Compare");
+  await page.getByLabel("Compared with").fill("3+1L");
+  await page.waitForURL(/vs=3\+1L/);
+
+  await open(page, page.url());
+  await assertRow(page, "site:A", "down | 157 ms | 79 ms | all writes stop");
+  await page.getByRole("button", { name: /^Round trips partly assumed/ }).waitFor();
+});
+
+pageTest(
+  "a typed placement gets the command's figures, as a guess until a distance is chosen",
+  STILL,
+  async ({ page, url }) => {
+    const placement = "us-east-1=2, us-west-2=2, eu-west-1=1";
+    const verdict = async () => (await page.locator("[data-answer=fast] h2").innerText()).replace(/\s/g, " ");
+    await open(page, `${url}#/sizing`);
+
+    await page.getByLabel("Members per zone").fill(placement);
+    await page.waitForURL(/eu-west-1/);
+    await open(page, `${page.url()}&seed=7`);
+
+    await assertShown(verdict, speedAnswer(describeText(placement), ANSWER_EN).title);
+    await page.getByText("it is ignored: seed=7").waitFor();
+    await page.getByText("These names look like separate regions").waitFor();
+    await page.locator("[data-answer=fast]").getByRole("button", { name: "Regions" }).click();
+    await assertShown(verdict, /^If an fsync takes 1 ms, a write takes 71 ms/);
+  },
+);
