@@ -52,6 +52,8 @@ const spans = $derived(
 );
 const reachMs = $derived(session.frame && player.span ? player.span.fromMs : line.startMs);
 const pastFromMs = $derived(Math.max(reachMs, line.startMs));
+/** The span is not reactive, so it is read again at every seek. */
+const presentMs = $derived((void atMs, player.span?.toMs ?? 0));
 const others = $derived(lanes ? player.runs.lanes.filter((lane) => lane !== player.lane) : []);
 const parent = $derived(player.lane.parent);
 const playheadX = $derived(fixed === null || atMs === null ? nowX : xOf(fixed, atMs));
@@ -145,8 +147,8 @@ function wheel(event: WheelEvent): void {
     tabindex="0"
     aria-label={page.text.time.track}
     aria-valuemin={Math.floor(reachMs)}
-    aria-valuemax={Math.ceil(player.lane.cluster.span?.toMs ?? 0)}
-    aria-valuenow={Math.round(atMs ?? player.lane.cluster.span?.toMs ?? 0)}
+    aria-valuemax={Math.ceil(presentMs)}
+    aria-valuenow={Math.round(atMs ?? presentMs)}
     aria-valuetext={atMs === null ? page.text.runs.now : page.text.runs.past(seconds(atMs), headline)}
     data-at={atMs === null ? "now" : String(atMs)}
     data-event={session.caption?.event.number ?? ""}
