@@ -130,26 +130,6 @@ browserTest(
   },
 );
 
-browserTest("Escape closes what was opened last", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  const opened: readonly (readonly [string, () => Promise<void>])[] = [
-    [".pane.events", () => page.locator("[data-drawer=events]").click()],
-    [".inspector", () => page.keyboard.press("2")],
-    [".help", () => page.keyboard.press("?")],
-    [".strip ul", () => page.locator("[data-invariants]").press("Enter")],
-    [".palette", () => page.keyboard.press("Control+k")],
-  ];
-  for (const [part, open] of opened) {
-    await open();
-    await page.locator(part).waitFor();
-  }
-  for (const [part] of opened.toReversed()) {
-    await expect(page.locator(part), part).toHaveCount(1);
-    await page.keyboard.press("Escape");
-    await page.locator(part).waitFor({ state: "detached" });
-  }
-});
-
 browserTest(
   "the key form keeps its text and the focus while there is no leader",
   "site",

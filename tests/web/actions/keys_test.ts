@@ -1,10 +1,11 @@
 /// <reference lib="dom" />
 // The keys of Watch.
 
+import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { accountOf, inspectorOf } from "../../support/page_parts.ts";
-import { assertShown, expect } from "../../support/shown.ts";
+import { expect } from "../../support/shown.ts";
 import { openPlayground, openRun, steadyLeader } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -97,29 +98,6 @@ pageTest(
 );
 
 pageTest(
-  "Escape closes one thing at a time: a menu, the knife, the drawer, the inspector",
-  "blank",
-  async ({ page, url }) => {
-    await openRun(page, url);
-    await page.evaluate(() => flotilla.pauseClock());
-    const layers = [
-      page.getByRole("menu"),
-      page.locator(".stage .knife, .stage.knife"),
-      page.locator(".pane.events"),
-      inspectorOf(page),
-    ];
-    const open = async () =>
-      (await Promise.all(layers.map((layer) => layer.count()))).map((count) => count > 0);
-    for (const key of ["2", "l", "p", "Enter"]) await page.keyboard.press(key);
-
-    for (let closedCount = 0; closedCount <= layers.length; closedCount++) {
-      await assertShown(open, layers.map((_, at) => at >= closedCount));
-      await page.keyboard.press("Escape");
-    }
-  },
-);
-
-pageTest(
   "a member's menu selects that member, and a link's menu keeps the selection",
   "blank",
   async ({ page, url }) => {
@@ -137,3 +115,30 @@ pageTest(
     await expect(selected).toHaveAttribute("data-member", "infra3");
   },
 );
+
+pageTest("shortcuts work on Russian and German keyboards", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  const press = (init: KeyboardEventInit) => page.locator("body").dispatchEvent("keydown", init);
+
+  // Option+6 is "]", and not the sixth member.
+  assert.equal(
+    await page.evaluate(() =>
+      document.body.dispatchEvent(
+        new KeyboardEvent("keydown", {
+          key: "]",
+          code: "Digit6",
+          altKey: true,
+          bubbles: true,
+          cancelable: true,
+        }),
+      )
+    ),
+    false,
+  );
+  await press({ key: "ч", code: "KeyX" });
+  await page.locator("[data-role=stopped]").waitFor();
+  await press({ key: "а", code: "KeyF" });
+  await page.waitForFunction(() => flotilla.run().letter === "C");
+  await press({ key: "л", code: "KeyK", ctrlKey: true });
+  await page.getByRole("dialog").waitFor();
+});

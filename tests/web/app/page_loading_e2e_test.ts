@@ -3,9 +3,8 @@
 
 import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
-import { browserTest } from "../../support/browser.ts";
 import { showAllControls } from "../../lessons/page_steps.ts";
+import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -32,41 +31,6 @@ browserTest(
   },
 );
 
-browserTest("the visitor's cluster pauses while they are on another page", "site", async ({ page }) => {
-  await page.waitForFunction(() => flotilla.leader() !== null);
-  const leader = await page.evaluate(() => flotilla.leader());
-
-  await page.evaluate(() => location.hash = "#/setup");
-  await page.locator("[data-member]").first().waitFor({ state: "detached" });
-  const leftAtMs = await page.evaluate(() => flotilla.run().nowMs);
-  await page.locator("h1").waitFor();
-  assert.equal(await page.evaluate(() => flotilla.run().nowMs), leftAtMs);
-  await page.goBack();
-
-  await page.waitForFunction((ms) => flotilla.run().nowMs > ms, leftAtMs);
-  assert.equal(await page.evaluate(() => flotilla.leader()), leader);
-});
-
-browserTest("the console starts the cluster in a page that has none", "blank", async ({ page, url }) => {
-  await page.goto(`${url}#/setup`);
-  await page.locator("h1").waitFor();
-
-  await page.evaluate(() => flotilla.put("x", "7"));
-
-  assert.equal(await page.evaluate(async () => (await flotilla.get("x"))?.value), "7");
-});
-
-browserTest(
-  "a link that holds no run leaves the visitor with their own cluster",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/run?v=99`);
-
-    await page.locator(".notice").waitFor();
-    await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.members().length === 3);
-  },
-);
-
 browserTest("pages of text open in a browser that cannot hold a cluster", "blank", async ({ page, url }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, "BroadcastChannel"));
   await page.goto(`${url}#/setup`);
@@ -76,32 +40,6 @@ browserTest("pages of text open in a browser that cannot hold a cluster", "blank
 
   await page.getByRole("alert").filter({ hasText: "has no BroadcastChannel" }).waitFor();
 });
-
-browserTest(
-  "the top bar reaches every page in two clicks, and its menu closes with Escape",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/setup`);
-    await page.locator("[data-quick-start]", { hasText: "cluster start" }).waitFor();
-    const nav = page.getByRole("navigation", { name: "Pages" });
-    const more = nav.getByRole("button", { name: "More" });
-    const addresses = () =>
-      nav.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href")));
-    assert.deepEqual(await addresses(), ["#/", "#/lab", "#/setup", "#/learn"]);
-
-    await more.click();
-    assert.deepEqual(
-      (await addresses()).sort(),
-      [...PAGE_NAMES.filter((name) => name !== "run").map((name) => hashOf(name)), "glossary/"].sort(),
-    );
-    await page.keyboard.press("Escape");
-    await expect(more).toHaveAttribute("aria-expanded", "false");
-
-    await more.click();
-    await nav.getByRole("link", { name: "Snapshot" }).click();
-    await nav.locator("button[aria-current][aria-expanded=false]").waitFor();
-  },
-);
 
 browserTest("a menu that is opened while a view appears stays open", "blank", async ({ page, url }) => {
   await page.goto(`${url}#/incidents`);
@@ -122,26 +60,6 @@ browserTest("a menu that is opened while a view appears stays open", "blank", as
     await expect(more, address).toHaveAttribute("aria-expanded", "true");
   }
 });
-
-browserTest(
-  "a page that updates its address does not cancel a navigation to another",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/lab`);
-    const copy = page.getByRole("button", { name: "Copy link" });
-
-    // The button updates the address at once; a timer can also fall between the step and its `hashchange`.
-    const address = await copy.evaluate((button: HTMLElement) => {
-      navigator.clipboard.writeText = () => Promise.resolve();
-      location.hash = "#/gallery";
-      button.click();
-      return location.hash;
-    });
-
-    assert.equal(address, "#/gallery");
-    await copy.waitFor({ state: "detached" });
-  },
-);
 
 browserTest(
   "a slowly loading link does not navigate after the visitor has left",

@@ -1,5 +1,8 @@
+/// <reference lib="dom" />
 // The top bar while the page below it changes.
 
+import assert from "node:assert/strict";
+import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { expect } from "../../support/shown.ts";
 
@@ -20,3 +23,29 @@ pageTest("a page's part of the top bar leaves with the page", "blank", async ({ 
     }
   }
 });
+
+pageTest(
+  "the top bar reaches every page in two clicks, and its menu closes with Escape",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup`);
+    await page.locator("[data-quick-start]", { hasText: "cluster start" }).waitFor();
+    const nav = page.getByRole("navigation", { name: "Pages" });
+    const more = nav.getByRole("button", { name: "More" });
+    const addresses = () =>
+      nav.getByRole("link").evaluateAll((links) => links.map((link) => link.getAttribute("href")));
+    assert.deepEqual(await addresses(), ["#/", "#/lab", "#/setup", "#/learn"]);
+
+    await more.click();
+    assert.deepEqual(
+      (await addresses()).sort(),
+      [...PAGE_NAMES.filter((name) => name !== "run").map((name) => hashOf(name)), "glossary/"].sort(),
+    );
+    await page.keyboard.press("Escape");
+    await expect(more).toHaveAttribute("aria-expanded", "false");
+
+    await more.click();
+    await nav.getByRole("link", { name: "Snapshot" }).click();
+    await nav.locator("button[aria-current][aria-expanded=false]").waitFor();
+  },
+);

@@ -5,14 +5,131 @@
 import assert from "node:assert/strict";
 import compat from "@mdn/browser-compat-data" with { type: "json" };
 import type { Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest, buildSite, serveFolder } from "../../support/browser.ts";
-import { waitForAllMembers } from "../../support/watch_steps.ts";
 import { expect } from "../../support/shown.ts";
+import { waitForAllMembers } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
 const BASELINE = { safari: 16.4, firefox: 115, chrome: 109 };
+
+const WITHHELD: Readonly<Record<string, () => void>> = {
+  "blocks storage": () => void Object.defineProperty(globalThis, "indexedDB", { value: undefined }),
+  "not over plain http": () => {
+    Object.defineProperty(globalThis, "isSecureContext", { value: false });
+    for (const name of ["locks", "storage", "clipboard", "serviceWorker"]) {
+      Reflect.deleteProperty(Navigator.prototype, name);
+    }
+    for (const name of ["randomUUID", "subtle"]) Reflect.deleteProperty(Crypto.prototype, name);
+  },
+};
+
+browserTest(
+  "the site works with only the functions of Safari 16.4, Firefox 115 and Chrome 109",
+  "blank",
+  ({ context, complaints }) =>
+    withBaselineSite(async (url) => {
+      const page = await context.newPage();
+      page.on("pageerror", (error) => complaints.push(String(error.stack)));
+      await page.goto(url);
+      assert.deepEqual(await page.evaluate(() => [typeof new Set().union, typeof indexedDB.databases]), [
+        "undefined",
+        "undefined",
+      ]);
+
+      await write(page);
+      await waitForAllMembers(page);
+      await page.evaluate(() => flotilla.addMember(true));
+      await page.evaluate(() => flotilla.startOver());
+      await write(page);
+
+      await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
+      await page.locator("[data-verdict=possible]").waitFor();
+      await page.goto(`${url}#/incidents/quota-full`);
+      await page.locator("[data-machine=infra3][data-state=runs]").waitFor();
+      for (const pageName of "learn play moments lab gallery write logs setup attach snapshot".split(" ")) {
+        const title = await page.title();
+        await page.goto(`${url}#/${pageName}`);
+        await page.waitForFunction(
+          (before) => document.title !== before && document.title.endsWith(" · Flotilla"),
+          title,
+        ).catch(async (cause) => {
+          const shown = (await page.locator("body").innerText()).slice(0, 300);
+          throw new Error(`${pageName} does not open: ${await page.title()}: ${shown}`, { cause });
+        });
+      }
+      await page.close();
+    }),
+);
+
+browserTest("an older browser is told which versions work", "blank", async ({ context, url }) => {
+  const page = await context.newPage();
+  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "CompressionStream"));
+  // Such a browser cannot parse the page's modules.
+  await page.route("**/assets/*.js", (route) => route.abort());
+
+  await page.goto(url);
+
+  await expect(page.getByRole("alert")).toHaveText(/too old.*Safari 16\.4, Firefox 115, Chrome 109/, {
+    useInnerText: true,
+  });
+});
+
+for (const [reason, withhold] of Object.entries(WITHHELD)) {
+  browserTest(
+    `a simulated cluster takes writes, and one line says why: ${reason}`,
+    "blank",
+    async ({ page, url }) => {
+      await page.addInitScript(withhold);
+
+      await page.goto(url);
+
+      await page.getByRole("alert").filter({ hasText: reason }).waitFor();
+      await write(page);
+      await page.evaluate(() => flotilla.startOver({ size: 5 }));
+      await write(page);
+    },
+  );
+}
+
+browserTest(
+  "a live cluster runs where the browser offers no storage manager and no clipboard",
+  "blank",
+  async ({ page, url }) => {
+    await page.addInitScript(() => {
+      for (const name of ["storage", "clipboard"]) Reflect.deleteProperty(Navigator.prototype, name);
+    });
+
+    await page.goto(url);
+
+    await write(page);
+    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
+  },
+);
+
+browserTest(
+  "a page in the back/forward cache gives up its cluster, and a second tab says who has it",
+  "site",
+  async ({ page, context, url }) => {
+    await page.waitForFunction(() => flotilla.leader() !== null);
+    const second = await context.newPage();
+    await second.goto(url);
+    await second.getByText("another tab is running your saved cluster").first().waitFor();
+
+    await page.evaluate(() => dispatchEvent(new PageTransitionEvent("pagehide", { persisted: true })));
+
+    await second.reload();
+    await second.waitForFunction(() => flotilla.run?.().kind === "live" && flotilla.leader() !== null);
+    await Promise.all([
+      page.waitForEvent("load"),
+      page.evaluate(() =>
+        setTimeout(() => dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true })))
+      ),
+    ]);
+  },
+);
 
 /** By MDN's compatibility data, as "Owner.member": what at least one browser of the baseline lacks. */
 function newerFunctions(): string[] {
@@ -77,134 +194,3 @@ async function write(page: Page): Promise<void> {
   await page.evaluate(() => flotilla.put("x", "7"));
   assert.equal((await page.evaluate(() => flotilla.get("x")))?.value, "7");
 }
-
-browserTest(
-  "the site works with only the functions of Safari 16.4, Firefox 115 and Chrome 109",
-  "blank",
-  ({ context, complaints }) =>
-    withBaselineSite(async (url) => {
-      const page = await context.newPage();
-      page.on("pageerror", (error) => complaints.push(String(error.stack)));
-      await page.goto(url);
-      assert.deepEqual(await page.evaluate(() => [typeof new Set().union, typeof indexedDB.databases]), [
-        "undefined",
-        "undefined",
-      ]);
-
-      await write(page);
-      await waitForAllMembers(page);
-      await page.evaluate(() => flotilla.addMember(true));
-      await page.evaluate(() => flotilla.startOver());
-      await write(page);
-
-      await page.goto(`${url}#/possible?logs=1 2/1 3/1`);
-      await page.locator("[data-verdict=possible]").waitFor();
-      await page.goto(`${url}#/incidents/quota-full`);
-      await page.locator("[data-machine=infra3][data-state=runs]").waitFor();
-      for (const pageName of "learn play moments lab gallery write logs setup attach snapshot".split(" ")) {
-        const title = await page.title();
-        await page.goto(`${url}#/${pageName}`);
-        await page.waitForFunction(
-          (before) => document.title !== before && document.title.endsWith(" · Flotilla"),
-          title,
-        ).catch(async (cause) => {
-          const shown = (await page.locator("body").innerText()).slice(0, 300);
-          throw new Error(`${pageName} does not open: ${await page.title()}: ${shown}`, { cause });
-        });
-      }
-      await page.close();
-    }),
-);
-
-browserTest("an older browser is told which versions work", "blank", async ({ context, url }) => {
-  const page = await context.newPage();
-  await page.addInitScript(() => Reflect.deleteProperty(globalThis, "CompressionStream"));
-  // Such a browser cannot parse the page's modules.
-  await page.route("**/assets/*.js", (route) => route.abort());
-
-  await page.goto(url);
-
-  await expect(page.getByRole("alert")).toHaveText(/too old.*Safari 16\.4, Firefox 115, Chrome 109/, {
-    useInnerText: true,
-  });
-});
-
-const WITHHELD: Readonly<Record<string, () => void>> = {
-  "blocks storage": () => void Object.defineProperty(globalThis, "indexedDB", { value: undefined }),
-  "not over plain http": () => {
-    Object.defineProperty(globalThis, "isSecureContext", { value: false });
-    for (const name of ["locks", "storage", "clipboard", "serviceWorker"]) {
-      Reflect.deleteProperty(Navigator.prototype, name);
-    }
-    for (const name of ["randomUUID", "subtle"]) Reflect.deleteProperty(Crypto.prototype, name);
-  },
-};
-
-for (const [reason, withhold] of Object.entries(WITHHELD)) {
-  browserTest(
-    `a simulated cluster takes writes, and one line says why: ${reason}`,
-    "blank",
-    async ({ page, url }) => {
-      await page.addInitScript(withhold);
-
-      await page.goto(url);
-
-      await page.getByRole("alert").filter({ hasText: reason }).waitFor();
-      await write(page);
-      await page.evaluate(() => flotilla.startOver({ size: 5 }));
-      await write(page);
-    },
-  );
-}
-
-browserTest(
-  "a live cluster runs where the browser offers no storage manager and no clipboard",
-  "blank",
-  async ({ page, url }) => {
-    await page.addInitScript(() => {
-      for (const name of ["storage", "clipboard"]) Reflect.deleteProperty(Navigator.prototype, name);
-    });
-
-    await page.goto(url);
-
-    await write(page);
-    assert.equal(await page.evaluate(() => flotilla.run().kind), "live");
-  },
-);
-
-browserTest(
-  "a page in the back/forward cache gives up its cluster, and a second tab says who has it",
-  "site",
-  async ({ page, context, url }) => {
-    await page.waitForFunction(() => flotilla.leader() !== null);
-    const second = await context.newPage();
-    await second.goto(url);
-    await second.getByText("another tab is running your saved cluster").first().waitFor();
-
-    await page.evaluate(() => dispatchEvent(new PageTransitionEvent("pagehide", { persisted: true })));
-
-    await second.reload();
-    await second.waitForFunction(() => flotilla.run?.().kind === "live" && flotilla.leader() !== null);
-    await Promise.all([
-      page.waitForEvent("load"),
-      page.evaluate(() =>
-        setTimeout(() => dispatchEvent(new PageTransitionEvent("pageshow", { persisted: true })))
-      ),
-    ]);
-  },
-);
-
-browserTest("the Enter that ends a composition runs nothing", "site", async ({ page }) => {
-  await page.locator("[data-role=leader]").first().waitFor();
-  await page.keyboard.press("Control+k");
-  const field = page.locator("[aria-controls=palette-list]");
-  await field.fill("lessons");
-  await page.locator("#palette-list [role=option]").first().waitFor();
-
-  // As Safari reports it.
-  await field.dispatchEvent("keydown", { key: "Enter", keyCode: 229, isComposing: false });
-
-  await expect(field).toBeVisible();
-  await field.dispatchEvent("keydown", { key: "Enter", keyCode: 13 });
-  await field.waitFor({ state: "hidden" });
-});

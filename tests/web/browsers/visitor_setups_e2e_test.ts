@@ -11,22 +11,6 @@ import { committed, PAGES } from "../app/slow_pages.ts";
 
 declare const flotilla: FlotillaConsole;
 
-/** Replaces text nodes as translators do. The "translation" only adds «marks», so that texts can be compared. */
-function translate(page: Page, mergesFirst = false): Promise<void> {
-  return page.evaluate((mergesFirst) => {
-    if (mergesFirst) document.body.normalize();
-    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-    const nodes: Text[] = [];
-    while (walker.nextNode()) nodes.push(walker.currentNode as Text);
-    for (const node of nodes) {
-      if (node.data.trim() === "" || node.parentElement!.closest("font, svg, script, style, textarea")) {
-        continue;
-      }
-      node.replaceWith(Object.assign(document.createElement("font"), { textContent: `«${node.data}»` }));
-    }
-  }, mergesFirst);
-}
-
 const textOf = async (page: Page) => (await page.locator("main").textContent())!.replace(/[«»]/g, "");
 
 for (const mergesFirst of [false, true]) {
@@ -74,33 +58,6 @@ browserTest(
   },
 );
 
-browserTest("shortcuts work on Russian and German keyboards", "blank", async ({ page, url }) => {
-  await openRun(page, url);
-  const press = (init: KeyboardEventInit) => page.locator("body").dispatchEvent("keydown", init);
-
-  // Option+6 is "]", and not the sixth member.
-  assert.equal(
-    await page.evaluate(() =>
-      document.body.dispatchEvent(
-        new KeyboardEvent("keydown", {
-          key: "]",
-          code: "Digit6",
-          altKey: true,
-          bubbles: true,
-          cancelable: true,
-        }),
-      )
-    ),
-    false,
-  );
-  await press({ key: "ч", code: "KeyX" });
-  await page.locator("[data-role=stopped]").waitFor();
-  await press({ key: "а", code: "KeyF" });
-  await page.waitForFunction(() => flotilla.run().letter === "C");
-  await press({ key: "л", code: "KeyK", ctrlKey: true });
-  await page.getByRole("dialog").waitFor();
-});
-
 browserTest("links take a system colour when colours are forced", "blank", async ({ page, url }) => {
   await openRun(page, url);
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
@@ -113,19 +70,6 @@ browserTest("links take a system colour when colours are forced", "blank", async
   assert(strokes.length >= 3);
   for (const stroke of strokes) assert(Math.max(...stroke.match(/\d+/g)!.map(Number)) >= 128, stroke);
 });
-
-/** Waits until ten frames in a row have passed in which the page requested none. */
-async function untilStill(page: Page, where: string): Promise<void> {
-  const isStill = await page.evaluate(async () => {
-    const request = requestAnimationFrame;
-    let stillCount = 0;
-    globalThis.requestAnimationFrame = (callback) => (stillCount = 0, request(callback));
-    for (let count = 0; count < 200 && stillCount < 10; count++, stillCount++) await new Promise(request);
-    globalThis.requestAnimationFrame = request;
-    return stillCount >= 10;
-  });
-  assert(isStill, `${where} keeps requesting animation frames`);
-}
 
 browserTest("no page requests animation frames while nothing moves", "site", async ({ page }) => {
   await openPlayground(page);
@@ -147,3 +91,32 @@ browserTest("no page requests animation frames while nothing moves", "site", asy
     await untilStill(page, address);
   }
 });
+
+/** Replaces text nodes as translators do. The "translation" only adds «marks», so that texts can be compared. */
+function translate(page: Page, mergesFirst = false): Promise<void> {
+  return page.evaluate((mergesFirst) => {
+    if (mergesFirst) document.body.normalize();
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const nodes: Text[] = [];
+    while (walker.nextNode()) nodes.push(walker.currentNode as Text);
+    for (const node of nodes) {
+      if (node.data.trim() === "" || node.parentElement!.closest("font, svg, script, style, textarea")) {
+        continue;
+      }
+      node.replaceWith(Object.assign(document.createElement("font"), { textContent: `«${node.data}»` }));
+    }
+  }, mergesFirst);
+}
+
+/** Waits until ten frames in a row have passed in which the page requested none. */
+async function untilStill(page: Page, where: string): Promise<void> {
+  const isStill = await page.evaluate(async () => {
+    const request = requestAnimationFrame;
+    let stillCount = 0;
+    globalThis.requestAnimationFrame = (callback) => (stillCount = 0, request(callback));
+    for (let count = 0; count < 200 && stillCount < 10; count++, stillCount++) await new Promise(request);
+    globalThis.requestAnimationFrame = request;
+    return stillCount >= 10;
+  });
+  assert(isStill, `${where} keeps requesting animation frames`);
+}

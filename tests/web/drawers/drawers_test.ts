@@ -3,7 +3,7 @@
 
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
-import { expect } from "../../support/shown.ts";
+import { assertShown, expect } from "../../support/shown.ts";
 import { openPlayground, openRun } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -70,4 +70,26 @@ pageTest("a cluster of another size is compared with the previous one", "site", 
 
   await page.getByRole("button", { name: "Hide it" }).click();
   await expect(page.locator("[data-overlay], .pane.meters .ghost")).toHaveCount(0);
+});
+
+pageTest("the load's menus show the load that runs, and change it", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  await page.locator("[data-drawer=meters]").click();
+  const menus = page.locator(".pane.meters .load select");
+  const chosen = () =>
+    menus.evaluateAll((all: HTMLSelectElement[]) =>
+      all.map((menu) => menu.options[menu.selectedIndex]?.textContent.trim())
+    );
+
+  await page.getByRole("button", { name: "Stress" }).click();
+  await assertShown(chosen, ["16", "0", "at full speed", "10", "linearizable", "the leader"]);
+
+  await page.locator("[data-answered]:not([data-answered='0'])").waitFor();
+  await page.evaluate(() => flotilla.pauseClock());
+  await menus.first().selectOption("0");
+  await page.locator("[data-answered='0']").waitFor();
+
+  await page.locator("[data-drawer=events]").click();
+  await page.locator("[data-drawer=meters]").click();
+  await assertShown(chosen, ["0", "0", "at full speed", "10", "linearizable", "the leader"]);
 });

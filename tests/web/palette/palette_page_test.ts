@@ -1,3 +1,4 @@
+/// <reference lib="dom" />
 // The command palette: entries are found by a few letters of either language, on every page, with the
 // keyboard alone.
 
@@ -83,3 +84,18 @@ pageTest(
     }
   },
 );
+
+pageTest("the Enter that ends a composition runs nothing", "site", async ({ page }) => {
+  await page.locator("[data-role=leader]").first().waitFor();
+  await page.keyboard.press("Control+k");
+  const field = page.locator("[aria-controls=palette-list]");
+  await field.fill("lessons");
+  await page.locator("#palette-list [role=option]").first().waitFor();
+
+  // As Safari reports it.
+  await field.dispatchEvent("keydown", { key: "Enter", keyCode: 229, isComposing: false });
+
+  await expect(field).toBeVisible();
+  await field.dispatchEvent("keydown", { key: "Enter", keyCode: 13 });
+  await field.waitFor({ state: "hidden" });
+});
