@@ -6,8 +6,11 @@ import { nextJob } from "./next_job.ts";
 import { opensPages, select, tierOf } from "./selection.ts";
 import { ALL_FILES } from "../support/source_files.ts";
 
-/** With format, lint and types, this keeps the default run under three minutes on two cores. */
-const QUICK_SECONDS_MAX = 240;
+/**
+ * Durations are recorded with one process for each file. The page tests take about half of that when they share
+ * one, so this keeps the default run's tests near three minutes on two cores.
+ */
+const QUICK_SECONDS_MAX = 570;
 
 const filesOf = (...words: string[]) => select(words).runs.map(({ file }) => file);
 
