@@ -10,8 +10,8 @@
 //   "site" and open your own URL. In the playground, `openRun` (tests/support/watch_steps.ts) opens a simulated
 //   cluster.
 // - Any member can win an election, including a restarted leader, and a vote can be split. At `speed(1)`, a busy
-//   machine also causes extra elections: use `LIVE_SPEED`. If it matters who leads, name the
-//   leader with `makeLeader`.
+//   machine also causes extra elections: use `LIVE_SPEED`. If it matters who leads, name the leader with
+//   `makeLeader`.
 // - Look for a text about the cluster within one part of the page (page_parts.ts). Names match by substring and
 //   ignore case, so short ones need `exact`.
 // - `flotilla.speed(20)` plays lessons and other runs at twenty times real time.

@@ -56,7 +56,10 @@ export async function steadyLeader(page: Page): Promise<string> {
   return String(await name.jsonValue());
 }
 
-/** Transfers leadership to `name` unless it already leads, so that chance does not decide what a test does. */
+/**
+ * Transfers leadership to `name` unless it already leads, so that chance does not decide what a test does. It
+ * slows the clock, as `steadyLeader` does.
+ */
 export async function makeLeader(page: Page, name: string): Promise<void> {
   await waitForAllMembers(page);
   if (await steadyLeader(page) !== name) await page.evaluate((name) => flotilla.transfer(name), name);

@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
 // Letters act on the cluster. A letter that is meant as text must therefore reach its field, whatever was
-// pressed before.
+// pressed before, and a control must keep the focus while the cluster changes.
 
 import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";

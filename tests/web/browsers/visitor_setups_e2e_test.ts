@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// What visitors bring along: a browser that translates, another keyboard, forced colours, a battery.
+// What visitors bring along: a browser that translates, forced colours, a battery.
 
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
