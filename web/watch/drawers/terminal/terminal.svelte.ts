@@ -53,6 +53,8 @@ class Job {
   watchUpdates: WatchUpdate[] = [];
   onUpdate: ((update: WatchUpdate) => void) | null = null;
   stopWatch: (() => void) | null = null;
+  /** Called when a command that runs until it is interrupted has been accepted. */
+  onAccepted: (() => void) | null = null;
 }
 
 export class Terminal extends LineInput {
@@ -179,24 +181,30 @@ export class Terminal extends LineInput {
       this.busy = false;
       return this.#runPending();
     }
-    this.lastCommand = { line: withProgram(line), atMs: this.#session.now() };
+    const previous = this.lastCommand, command = { line: withProgram(line), atMs: this.#session.now() };
     const job = new Job();
+    job.onAccepted = () => this.lastCommand = command;
     this.#foreground ??= job;
     this.busy = true;
     const { members } = this.#session.newest;
-    const run = runLine(line, {
+    const world = {
       endpoints: [clientAddressOf(this.#session, this.endpoint)],
       processes: members.map(({ state }, at) => ({ name: `etcd${at + 1}`, isRunning: state === "running" })),
       unixSeconds: Math.floor(Date.now() / 1000),
-    });
+    };
+    let run: CtlRun | null = null;
     try {
-      await this.#drive(run, job);
+      // etcd's flags are downloaded only for a line that needs them.
+      const isEtcd = /^\s*(?:[$%]\s+)?(?:\S*\/)?etcd(?:\s|$)/.test(line);
+      run = (isEtcd ? (await import("#core/etcd/ctl/etcd_line.ts")).runEtcdLine : runLine)(line, world);
+      // A line that failed is no command to take to a real cluster.
+      this.lastCommand = await this.#drive(run, job) === EXIT.success ? command : previous;
     } catch (error) {
       // Whatever went wrong, the terminal takes the next line.
       if (error instanceof Interrupted) this.#print("note", "^C");
       else this.#note(reasonOf(error));
     } finally {
-      run.return(EXIT.interrupted);
+      run?.return(EXIT.interrupted);
       job.isOver = true;
       job.stopWatch?.();
     }
@@ -207,11 +215,12 @@ export class Terminal extends LineInput {
     this.#runPending();
   }
 
-  async #drive(run: CtlRun, job: Job): Promise<void> {
+  async #drive(run: CtlRun, job: Job): Promise<number> {
     let resume: CtlResume = undefined;
     for (;;) {
       const next = run.next(resume);
-      if (next.done === true) return;
+      if (next.done === true) return next.value;
+      if (next.value.kind === "watchNext" || next.value.kind === "wait") job.onAccepted?.();
       const { promise: interrupted, reject } = Promise.withResolvers<never>();
       job.interrupt = () => reject(new Interrupted());
       resume = await Promise.race([this.#executeStep(next.value, job), interrupted]);
