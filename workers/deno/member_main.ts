@@ -9,6 +9,7 @@ import {
   parseConfigValues,
 } from "#core/etcd/flags/flags.ts";
 import { LostLog } from "#core/base/assert.ts";
+import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
 import { flagsOf, flagsToRemember, type FlagValues, hasClusterFlags } from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
@@ -151,6 +152,10 @@ async function startAndRemember(
     },
   });
   if (started.kind !== "running") return isStatic || joins ? started : withHints(started, config);
+  // A token is shared between members, so the list was probably forgotten.
+  if (isFirst && !config.namesMembers && config.initialFlagsGiven.includes("initial-cluster-token")) {
+    log.warn("etcdmain", SAY_AT_START.foundsAlone(name).text);
+  }
   // A script or a service that lists the members also restarts them, and a file is its own record.
   const isRemembered = !("config-file" in flags) && (!isStatic || isTerminal || readStart(dataDir) !== null);
   if (started.local === undefined || !isRemembered) return started;

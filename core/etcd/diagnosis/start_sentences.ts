@@ -6,8 +6,12 @@ import { reasonsOf } from "../../base/reason.ts";
 export const START_SENTENCES = {
   nameNotListed: (name: string, url: string) =>
     `couldn't find local name "${name}" in the initial cluster configuration; add ${name}=${url} to --initial-cluster, or set --name to a name that is in it`,
+  listedAsOther: (name: string, listed: string) =>
+    `couldn't find local name "${name}" in the initial cluster configuration, which calls this member's URL ${listed}; set --name to ${listed}, or correct the list`,
   urlNotAdvertised: (listed: string, advertised: string) =>
     `--initial-cluster has ${listed} but missing from --initial-advertise-peer-urls=${advertised}; make the two agree`,
+  foundsAlone: (name: string) =>
+    `${name} has a token but no --initial-cluster, so it founded a cluster of its own; to form one with others, list them all in --initial-cluster, and start each with a new --data-dir`,
   flagsIgnored: (flags: string) =>
     `the data-dir already holds this member: ${flags} ignored, they only have an effect at the first start`,
 

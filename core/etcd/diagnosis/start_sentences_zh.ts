@@ -5,8 +5,12 @@ import type { START_SENTENCES } from "./start_sentences.ts";
 export const START_SENTENCES_ZH: typeof START_SENTENCES = {
   nameNotListed: (name, url) =>
     `成员列表里没有 ${name}（couldn't find local name）。请把 ${name}=${url} 加入 --initial-cluster，或把 --name 改成列表里的名字。`,
+  listedAsOther: (name, listed) =>
+    `成员列表里没有 ${name}（couldn't find local name），它的地址在列表里属于 ${listed}。请把 --name 改成 ${listed}，或修改列表。`,
   urlNotAdvertised: (listed, advertised) =>
     `--initial-cluster 里写的是 ${listed}，--initial-advertise-peer-urls 却是 ${advertised}。请改成一致。`,
+  foundsAlone: (name) =>
+    `${name} 有令牌却没有 --initial-cluster，所以自己单独组成了集群。要与其他成员组成集群，请在 --initial-cluster 里列出全部成员，并各用一个新的 --data-dir 启动。`,
   flagsIgnored: (flags) => `数据目录里已有这个成员，所以忽略 ${flags}：它们只在首次启动时生效。`,
 
   awaitsPeers: (found, missing) => `已有 ${found} 个成员登记，还要等 ${missing} 个。`,

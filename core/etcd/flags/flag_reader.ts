@@ -81,6 +81,7 @@ function strayWordAdvice(word: string, before: string): string {
   }
   if (before.endsWith(",") || word.startsWith(",")) return "remove the space next to the comma";
   if (before.endsWith("=")) return 'remove the space next to "="';
+  if (/^[A-Z][a-z]\w*=/.test(word)) return "in a unit file, remove the backslash after the last flag";
   if (word === " ") return "remove the space after the backslash that ends a line";
   return strayCharacterAdvice(word) ?? 'flags begin with "--", see --help';
 }

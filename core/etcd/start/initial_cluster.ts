@@ -122,6 +122,18 @@ function localMemberErrors(
           (strayCharacterAdvice(name + near) ?? "remove the space, which counts as part of the name"),
       )];
     }
+    const owner = [...urlsByName].find(([, urls]) => urls.some((url) => includesUrl(advertisePeerUrls, url)))
+      ?.[0];
+    if (owner !== undefined) {
+      const why = name.includes("#")
+        ? "; systemd keeps a comment after a value as part of it"
+        : /^\$?\{\w+\}$/.test(name)
+        ? "; the variable was not expanded"
+        : "";
+      return [
+        why ? SAY_AT_START.listedAsOther(name, owner).text + why : SAY_AT_START.listedAsOther(name, owner),
+      ];
+    }
     return [SAY_AT_START.nameNotListed(name, advertisePeerUrls[0]!)];
   }
   // A joining member's URLs are in the cluster's member list already.

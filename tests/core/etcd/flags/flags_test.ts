@@ -402,6 +402,11 @@ Deno.test("an initial cluster that contradicts the member is refused with etcd's
   const cases: [string[], RegExp][] = [
     [
       ["--name", "infra9"],
+      /^couldn't find local name "infra9" in the initial cluster configuration, .*; set --name to infra2,/,
+    ],
+    [["--name", "infra2 # second"], /systemd keeps a comment after a value/],
+    [
+      ["--name", "infra9", "--initial-advertise-peer-urls", "http://127.0.0.1:4"],
       /^couldn't find local name "infra9" in the initial cluster configuration; add infra9=/,
     ],
     [
