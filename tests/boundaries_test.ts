@@ -20,6 +20,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "core/member": `core/base ${WIRE}`,
   "core/etcd": `core/base core/member ${WIRE}`,
   "core/cluster": "core/base core/member",
+  "core/teaching/setup/paste": "core unbash yaml",
   "core/teaching": `core ${WIRE}`,
   "lessons": "core node: vite",
   "workers/browser": "core comlink idb",

@@ -13,6 +13,7 @@ await runSections({
   recording: import.meta.resolve("./recording_bench.ts"),
   tcp,
   cold,
+  paste: import.meta.resolve("./paste_bench.ts"),
   growth: import.meta.resolve("./growth_bench.ts"),
   large: import.meta.resolve("./large_bench.ts"),
   steps: import.meta.resolve("./steps_bench.ts"),

@@ -13,7 +13,7 @@ browserTest(
   "the tutorial's machines become its commands; localhost causes a warning, is underlined and can be corrected",
   "blank",
   async ({ page, url }) => {
-    await page.goto(`${url}#/setup`);
+    await page.goto(`${url}#/setup/machines`);
     await page.getByRole("heading", { name: "Run a real cluster" }).waitFor();
     const ids = await page.locator("[data-id]").allInnerTexts();
     assert.deepEqual(ids.slice(0, 2), ["c7c6b5d4a7ab669c", "98389d05774d579c"]);
@@ -57,7 +57,7 @@ browserTest(
   "a link restores the whole form, and the rehearsal starts as many members",
   "site",
   async ({ page, url }) => {
-    await page.goto(`${url}#/setup`);
+    await page.goto(`${url}#/setup/machines`);
     await page.getByRole("combobox").selectOption("local");
     await page.getByRole("button", { name: "5 members, 2 can fail" }).click();
     await page.getByRole("button", { name: "discovery service" }).click();
@@ -88,7 +88,7 @@ browserTest(
   "the files for production follow the release and the chosen parts, and are saved as one archive",
   "blank",
   async ({ page, url }) => {
-    await page.goto(`${url}#/setup`);
+    await page.goto(`${url}#/setup/machines`);
     await page.getByRole("button", { name: "DNS", exact: true }).click();
     await page.getByRole("button", { name: "For production" }).click();
     await page.getByRole("button", { name: "Use a static list" }).click();
@@ -145,7 +145,7 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     const found: string[] = [];
-    await page.goto(`${url}#/setup`);
+    await page.goto(`${url}#/setup/machines`);
     await page.getByLabel("Peer URL, machine 3").fill("http://localhost:2380");
     for (const [scheme, width] of [["light", 1440], ["dark", 390]] as const) {
       // Otherwise the buttons' old background fades out while their contrast is measured.

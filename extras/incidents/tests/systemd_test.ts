@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { Drill } from "../core/drill.ts";
 import { readIncident } from "../core/incident.ts";
-import { readUnit } from "../core/machines/unit_file.ts";
+import { readUnit } from "#core/etcd/services/unit_file.ts";
 import { run } from "./typing.ts";
 
 const drillOfOne = () => new Drill(readIncident("machines infra1"), "2026-01-31");

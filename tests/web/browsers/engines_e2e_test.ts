@@ -197,7 +197,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
   },
 
   async "the setup page computes the members' ids"(visitor) {
-    await visitor.go("#/setup");
+    await visitor.go("#/setup/machines");
     await visitor.see("[data-id]", "c7c6b5d4a7ab669c");
   },
 

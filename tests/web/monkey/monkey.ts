@@ -13,7 +13,7 @@ import { nextStep, SCREENS } from "./steps.ts";
 const LESSONS = Array.from({ length: 24 }, (_, at) => `learn/${at + 1}`);
 const OTHER_PAGES = [
   "incidents/quota-full",
-  "setup",
+  "setup/machines",
   "moments",
   "snapshot",
   "possible",

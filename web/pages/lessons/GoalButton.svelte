@@ -2,6 +2,7 @@
 // The button for the step's next action. If finding that action is the exercise, a hint button comes first.
 import { pageToVisit } from "#core/teaching/lessons/mod.ts";
 import InlineText from "../../kit/prose/InlineText.svelte";
+import { setupHash } from "../setup/sections.ts";
 import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
@@ -37,7 +38,11 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
         {text.hint}
       </button>
     {:else if targetPage === "attach" || targetPage === "setup"}
-      <a class="btn primary big" data-goal={goal.id} href={hashOf(targetPage)} {@attach takesFocus}>
+      <a
+        class="btn primary big"
+        data-goal={goal.id}
+        href={targetPage === "setup" ? setupHash("machines") : hashOf(targetPage)}
+        {@attach takesFocus}>
         {goals[goal.id]}
       </a>
     {:else}

@@ -3,6 +3,7 @@
 import { type Lesson } from "#core/teaching/lessons/mod.ts";
 import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
+import { setupHash } from "../setup/sections.ts";
 
 const CHALLENGES = ["committed-gone", "longest-outage", "no-leader"] as const;
 
@@ -14,7 +15,7 @@ const SUGGESTIONS: Readonly<Record<number, readonly string[]>> = {
   4: ["no-leader", "playground"],
   8: ["play", "longest-outage", "gallery", "write"],
   9: ["committed-gone", "gallery"],
-  10: ["setup", "attach"],
+  10: ["setup", "check", "attach"],
   11: ["setup", "attach"],
   12: ["incidents", "playground", "setup"],
   13: ["attach", "playground"],
@@ -41,6 +42,9 @@ export function nextPages(
   lessons: readonly Lesson[],
 ): readonly NextPage[] {
   return (SUGGESTIONS[lesson.number ?? 0] ?? ["no-leader", "lab", "playground"]).flatMap((name) => {
+    if (name === "setup" || name === "check") {
+      return [{ name, hash: setupHash(name === "setup" ? "machines" : name) }];
+    }
     const challenge = lessons.find(({ slug }) => slug === `challenges/${name}`);
     if (challenge === lesson) return [];
     if (challenge !== undefined) return [{ name, hash: lessonHash(challenge) }];

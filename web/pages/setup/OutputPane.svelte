@@ -8,7 +8,9 @@ import { saveFile } from "#web/kit/save_file.ts";
 import type { SetupStrings } from "./en.ts";
 import Icon from "../../kit/Icon.svelte";
 import ReviewFiles from "./ReviewFiles.svelte";
-import { copiedText, savedText, splitAtMatches } from "./output.ts";
+import { checkedText, copiedText, savedText, splitAtMatches, startsMembers } from "./output.ts";
+import { pasted } from "./check/pasted.svelte.ts";
+import { setupHash } from "./sections.ts";
 import { getSetup } from "./setup.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { copyText } from "../../kit/clipboard.ts";
@@ -39,6 +41,10 @@ function save(): void {
   const count = setup.shown.length;
   statusMessage = () => text.saved(count);
   onsaved();
+}
+
+function check(): void {
+  pasted.open(checkedText(setup.plan, setup.kind, setup.form), setup.form.release);
 }
 
 function saveFolder(): void {
@@ -105,6 +111,9 @@ function saveFolder(): void {
     {#if review === null}
       <button type="button" class="btn" onclick={() => copy(whole)}><Icon name="copy" />{text.copy}</button>
       <button type="button" class="btn ghost" onclick={save}>{text.save(setup.shown.length)}</button>
+      {#if startsMembers(setup.kind)}
+        <a class="btn ghost" href={setupHash("check")} onclick={check}>{text.checkFiles}</a>
+      {/if}
     {:else if open}
       <button type="button" class="btn" onclick={saveFolder}>{text.review.save(folder.length)}</button>
       <button type="button" class="btn ghost" onclick={() => copy(whole)}>{text.review.copy}</button>
@@ -126,6 +135,10 @@ function saveFolder(): void {
 .bar,
 .foot {
   padding: var(--s-12) var(--s-20);
+}
+.foot {
+  position: sticky;
+  bottom: 0;
 }
 .bar {
   border-bottom: 1px solid var(--line-strong);
@@ -151,6 +164,9 @@ u {
     border-left: 0;
     border-top: 1px solid var(--line-strong);
     grid-template-rows: auto auto auto;
+  }
+  .foot {
+    position: static;
   }
   .scroll {
     overflow: visible;

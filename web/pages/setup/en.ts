@@ -13,6 +13,12 @@ const count = (number: number) => COUNTS[number] ?? String(number);
 
 export const setupEn = {
   title: "Run a real cluster",
+  sections: {
+    quick: { title: "On this machine", note: "Four commands to get started" },
+    machines: { title: "On your own machines", note: "Generate each machine’s files" },
+    check: { title: "Will it start?", note: "Check the files that you have" },
+  },
+  checkFiles: "Will it start?",
   quick: {
     get: "Run these in a clone of Flotilla’s repository. They need only Node 20.19, 22.12 or newer.",
     one: {

@@ -1,6 +1,7 @@
 // The files generated from the form, and the parts of them that a warning refers to.
 
 import type { SetupForm, SetupPlan, SetupWarning } from "#core/etcd/setup/mod.ts";
+import { shellWord } from "#core/base/shell_word.ts";
 import { fileNameOf } from "#core/etcd/setup/file_name.ts";
 
 export const OUTPUT_KINDS = [
@@ -63,6 +64,23 @@ export function copiedText({ name, host, text }: OutputFile, onHost: (host: stri
   if (!name.endsWith(".sh")) return host === "" ? text : `${onHost(host)}\n${text}`;
   const commands = text.replace(/^# .*\n/, "");
   return commands.startsWith("set -e") ? `(\n${commands.trimEnd()}\n)\n` : commands;
+}
+
+export function startsMembers(kind: OutputKind): boolean {
+  return kind === "commands" || kind === "units" || kind === "procfile";
+}
+
+/** All files of a kind as one text for "Will it start?", with what discovery or DNS would answer. */
+export function checkedText(plan: SetupPlan, kind: OutputKind, form: SetupForm): string {
+  const size = `curl -X PUT ${
+    shellWord(`${form.discoveryUrl}/_config/size`)
+  } -d value=${form.machines.length}\n`;
+  const before = form.method === "discovery"
+    ? [size]
+    : form.method === "dns"
+    ? [filesOf(plan, "records")[0]!.text]
+    : [];
+  return [...before, ...filesOf(plan, kind).map(({ text }) => text)].join("\n");
 }
 
 /** A saved shell script needs a first line that names its shell; on the page it does not. */

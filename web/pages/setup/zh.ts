@@ -6,6 +6,12 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 
 export const setupZh: SetupStrings = {
   title: "运行真实集群",
+  sections: {
+    quick: { title: "在本机运行", note: "四条命令即可上手" },
+    machines: { title: "在自己的机器上", note: "生成每台机器的文件" },
+    check: { title: "能启动吗？", note: "检查你现有的配置" },
+  },
+  checkFiles: "能启动吗？",
   quick: {
     get: "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node 20.19、22.12 或更新版本。",
     one: {

@@ -4,6 +4,7 @@
 
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { shellWord } from "#core/base/shell_word.ts";
+import { procfileProcess } from "#core/etcd/services/procfile_line.ts";
 import { taskArguments } from "../local_members/member_command.ts";
 
 export interface ProcfileEntry {
@@ -26,13 +27,14 @@ export function parseProcfile(path: string, text: string): Procfile | Refusal {
   for (const [at, raw] of text.split(/\r?\n/).entries()) {
     const line = at + 1, content = raw.trim();
     if (content === "" || content.startsWith("#")) continue;
-    const [, name, command] = /^([A-Za-z0-9_.-]+):\s*(.*)$/.exec(content) ?? [];
-    if (name === undefined || command === undefined) {
+    const process = procfileProcess(content);
+    if (process === null) {
       return refusal(
         `${path}:${line}: ${JSON.stringify(content.slice(0, 60))} is not "name: command"`,
         'correct the line, or begin it with "#"',
       );
     }
+    const { name, command } = process;
     const first = entries.find((entry) => entry.name === name);
     if (first !== undefined) {
       return refusal(`${path}:${line}: ${name} is on line ${first.line} already`, "give it another name");

@@ -7,7 +7,7 @@ import {
   type UnitSettings,
   type UnitText,
   withVariables,
-} from "./unit_file.ts";
+} from "#core/etcd/services/unit_file.ts";
 
 export interface UnitFiles {
   /** Null when there is no such file. */

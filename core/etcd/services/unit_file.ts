@@ -1,7 +1,7 @@
 // Reads the settings of a service from its unit file and its drop-ins. (systemd.syntax, systemd.service,
 // systemd.exec)
 
-import { splitWords } from "#core/etcd/ctl/mod.ts";
+import { splitWords } from "../ctl/words.ts";
 
 export interface UnitText {
   readonly path: string;
@@ -54,17 +54,26 @@ export function readUnit(files: readonly UnitText[]): UnitSettings {
   };
 }
 
+export interface LogicalLine {
+  /** Of its last line, counted from 1. */
+  readonly number: number;
+  readonly line: string;
+  /** The offsets of its lines in the text, each without its backslash. */
+  readonly spans: readonly (readonly [from: number, to: number])[];
+}
+
 /** A backslash at the end joins two lines. A comment line between them is left out, and ends nothing. */
-function logicalLines(text: string): readonly { readonly number: number; readonly line: string }[] {
-  const lines: { number: number; line: string }[] = [];
-  let begun = "";
-  for (const [at, line] of [...text.replace(/^\ufeff/, "").split(/\r\n?|\n/), ""].entries()) {
+export function logicalLines(text: string): readonly LogicalLine[] {
+  const lines: LogicalLine[] = [];
+  let spans: [number, number][] = [], number = 0;
+  for (const { 1: line = "", index } of `${text}\n\n`.matchAll(/([^\r\n]*)(?:\r\n?|\n)/g)) {
+    number += 1;
     if (/^\s*[#;]/.test(line)) continue;
-    if (line.endsWith("\\")) begun += `${line.slice(0, -1)} `;
-    else {
-      lines.push({ number: at + 1, line: (begun + line).trim() });
-      begun = "";
-    }
+    const continues = line.endsWith("\\");
+    spans.push([index, index + line.length - Number(continues)]);
+    if (continues) continue;
+    lines.push({ number, line: spans.map((span) => text.slice(...span)).join(" ").trim(), spans });
+    spans = [];
   }
   return lines.filter(({ line }) => line !== "");
 }

@@ -1,0 +1,56 @@
+// A mistake in one member's settings, as data. The page phrases it.
+
+/** In the order in which they stop a start. */
+export const FAULT_KINDS = [
+  "cut",
+  "container",
+  "unknownFlag",
+  "noValue",
+  "strayWord",
+  "badValue",
+  "fileType",
+  "setTwice",
+  "bindName",
+  "twoMethods",
+  "timeouts",
+  "noClientUrl",
+  "noCertificate",
+  "bareVariable",
+  "foreignAddress",
+  "sameName",
+  "portInUse",
+  "badList",
+  "nameNotListed",
+  "urlNotListed",
+  "urlTwice",
+  "sharedData",
+  "noCluster",
+  "joinList",
+  "noList",
+  "notExisting",
+  "token",
+  "list",
+  "loopbackUrl",
+  "notListening",
+  "notPublished",
+  "noRoute",
+] as const;
+export type FaultKind = (typeof FAULT_KINDS)[number];
+
+export interface Fault {
+  readonly kind: FaultKind;
+  /** Without hyphens; empty if the fault is in no flag. */
+  readonly flag: string;
+  /** What is wrong. */
+  readonly value: string;
+  /** What it conflicts with, or what was expected. */
+  readonly other: string;
+  /** Offsets in the paste. The first is where the fault is shown. */
+  readonly places: readonly number[];
+  /** A part of the line with which etcd exits; empty if it does not. */
+  readonly log: string;
+}
+
+export function fault(kind: FaultKind, details: Partial<Fault>): Fault {
+  return { kind, flag: "", value: "", other: "", places: [], log: "", ...details };
+}

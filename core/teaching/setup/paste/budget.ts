@@ -1,0 +1,11 @@
+// Counts the characters that the expansions of one paste produce.
+
+import { checkLimit } from "../cannot_tell.ts";
+
+export class Budget {
+  #spent = 0;
+
+  spend(count: number): void {
+    checkLimit("expansion", this.#spent += count);
+  }
+}

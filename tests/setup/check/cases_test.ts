@@ -1,0 +1,62 @@
+// Tests "Will it start?" on pastes whose outcome was measured on etcd.
+
+import assert from "node:assert/strict";
+import { checkPaste, markedLines, serves } from "#core/teaching/setup/check.ts";
+import { correctionOf } from "#core/teaching/setup/corrections.ts";
+import { EXAMPLE_NAMES, exampleText } from "#web/pages/setup/check/examples.ts";
+import { CASES, summaryOf } from "./cases.ts";
+
+Deno.test("each paste gets etcd's outcome, errors and a line at fault, unless only its prose shows the fault", () => {
+  const untold: string[] = [];
+  for (const { file, text, outcome, members, lines, missing } of CASES) {
+    const check = checkPaste(text);
+
+    if (check.outcome !== outcome) untold.push(`${file} ${summaryOf(text)}`);
+    if (check.outcome === "unknown") continue;
+    assert.deepEqual(
+      check.members.map((one) => one.pasted.exit ? "exits" : serves(one) ? "serves" : "waits"),
+      members.map(({ result }) => result),
+      file,
+    );
+    check.members.forEach(({ pasted }, at) =>
+      assert.ok((members[at]!.says ?? "").includes(pasted.exit?.log ?? ""), file)
+    );
+    assert.ok(
+      outcome === "forms" || missing || markedLines(text, check).some((line) => lines.includes(line)),
+      file,
+    );
+  }
+  assert.deepEqual(untold, ["42-three-servers-zh.txt unknown address"]);
+});
+
+Deno.test("a correction makes the cluster form, and is not offered where the text supports no value", () => {
+  const failing = [...CASES, ...EXAMPLE_NAMES.map((file) => ({ file, text: exampleText(file) }))]
+    .map((one) => ({ ...one, check: checkPaste(one.text) })).filter(({ check }) =>
+      !/forms|unknown/.test(check.outcome)
+    );
+
+  const uncorrected = failing.filter(({ file, text, check }) => {
+    const correction = correctionOf(text, check);
+    if (correction !== null) assert.equal(summaryOf(correction.text), "forms", file);
+    return correction === null;
+  });
+
+  assert.deepEqual(uncorrected.map(({ file }) => file), [
+    "12-build-server.txt",
+    "13-wiki-servers.txt",
+    "31-dev-box.txt",
+  ]);
+  assert.equal(failing.length, 23);
+});
+
+Deno.test("Windows line endings and a byte order mark change neither the verdict nor the lines", () => {
+  for (const { file, text } of CASES) {
+    const other = `\ufeff${text.replaceAll("\n", "\r\n")}`;
+    const [plain, marked] = [text, other].map((one) => checkPaste(one));
+
+    assert.deepEqual([marked!.outcome, markedLines(other, marked!)], [
+      plain!.outcome,
+      markedLines(text, plain!),
+    ], file);
+  }
+});

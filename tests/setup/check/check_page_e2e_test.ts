@@ -1,0 +1,60 @@
+/// <reference lib="dom" />
+// Tests the focus, layout and accessibility of "Will it start?" in Chromium.
+
+import assert from "node:assert/strict";
+import { browserTest } from "../../support/browser.ts";
+import { expect } from "../../support/shown.ts";
+import { violationsOf } from "../../support/watch_steps.ts";
+import { correctMembers, WRITERS } from "./generated.ts";
+
+const CORRECT = WRITERS.unit(correctMembers("unit", 9));
+const FAULTY = CORRECT.replace(/trial(?![^]*trial)/, "s3cret");
+
+browserTest(
+  "a paste is corrected and copied by keyboard, and nothing of it is sent",
+  "blank",
+  async ({ page, url }) => {
+    const sent: string[] = [];
+    page.on("request", (request) => sent.push(request.url() + request.postData()));
+    await page.goto(`${url}#/setup/check`);
+    await page.locator("[data-config-box]").focus();
+    await page.evaluate(() =>
+      navigator.clipboard.writeText = (text) => Promise.resolve(void Reflect.set(globalThis, "copied", text))
+    );
+
+    await page.keyboard.insertText(FAULTY);
+    await expect(page.locator(".line.marked")).toBeInViewport();
+    for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+    await expect(page.getByRole("button", { name: "Undo" })).toBeFocused();
+    for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+
+    assert.equal(
+      await page.evaluate(() => Reflect.get(globalThis, "copied")),
+      CORRECT.split("# machine 8\n")[1],
+    );
+    assert.doesNotMatch(sent.join(), /s3cret/);
+  },
+);
+
+browserTest(
+  "nine members fit a laptop and a phone, and axe finds nothing",
+  "blank",
+  async ({ page, url }) => {
+    for (const [language, colorScheme, width] of [["en", "light", 1366], ["zh", "dark", 390]] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
+      await page.setViewportSize({ width, height: 800 });
+      await page.goto(`${url}?lang=${language}#/setup/check`);
+      const box = page.locator("[data-config-box]");
+
+      await box.fill(FAULTY);
+
+      await expect(page.locator("[data-machine]")).toHaveCount(9);
+      assert.deepEqual(await violationsOf(page, "body"), []);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false);
+      assert.ok(
+        await box.evaluate((one) => one.scrollHeight <= one.clientHeight + 1),
+        "the marks wrap as the text does",
+      );
+    }
+  },
+);

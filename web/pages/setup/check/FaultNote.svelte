@@ -1,0 +1,115 @@
+<script lang="ts">
+// The line at fault, why, and the correction with what it would change.
+import { changesIdentity, correctionOf } from "#core/teaching/setup/corrections.ts";
+import type { Check } from "#core/teaching/setup/check.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import CodeText from "#web/kit/CodeText.svelte";
+import CopyButton from "#web/kit/CopyButton.svelte";
+import { panelStrings } from "#web/text/panels.ts";
+import { tick } from "svelte";
+import type { CheckStrings } from "./en.ts";
+import { pasted } from "./pasted.svelte.ts";
+import { changedFile } from "./scene.ts";
+import { reasonOf } from "./verdict.ts";
+
+interface Props {
+  readonly check: Check;
+  readonly lines: readonly number[];
+  readonly text: CheckStrings;
+  readonly onreveal: (line: number) => void;
+}
+let { check, lines, text, onreveal }: Props = $props();
+const page = getPage();
+let undoButton: HTMLElement | undefined = $state(),
+  correctButton: HTMLElement | undefined = $state();
+
+const PREVIEW_LINES_MAX = 3;
+const reason = $derived(reasonOf(check, text));
+const correction = $derived(correctionOf(pasted.text, check, pasted.release));
+const newLines = $derived.by(() => {
+  const old = Map.groupBy(pasted.text.split("\n"), (line) => line);
+  const added = (correction?.text.split("\n") ?? []).filter((line) => old.get(line)?.pop() === undefined);
+  return [...new Set(added.map((line) => line.trim()))];
+});
+const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
+const isWarning = $derived(check.outcome === "forms" || check.outcome === "unknown");
+
+// Each of the two buttons removes itself, so it hands the focus to the other.
+async function correct(): Promise<void> {
+  pasted.correct(correction!);
+  await tick();
+  undoButton?.focus();
+  if (lines[0]) onreveal(lines[0]);
+}
+
+async function undo(): Promise<void> {
+  pasted.edit(pasted.corrected!.before);
+  await tick();
+  correctButton?.focus();
+  if (lines[0]) onreveal(lines[0]);
+}
+</script>
+
+{#if pasted.corrected}
+  <div class="note vstack gap-8">
+    <p>
+      <b>{text.corrected}</b>
+      {#if pasted.corrected.needsEmptyData}{text.emptyData}{/if}
+    </p>
+    <div class="hstack wrap gap-8">
+      <button type="button" class="btn sm" bind:this={undoButton} onclick={undo}>{text.undo}</button>
+      <CopyButton
+        copied={file ?? pasted.text}
+        text={{ ...panelStrings(page.language).copy, copy: file ? text.copyFile : text.copyAll }} />
+    </div>
+  </div>
+{/if}
+{#if reason !== "" && lines[0]}
+  <div class="note fault vstack gap-6 items-left break-anywhere" data-fault>
+    <p>
+      <button type="button" class="accent-text bold" onclick={() => onreveal(lines[0]!)}>
+        {(isWarning ? text.warning : text.line)(lines[0])}
+      </button>
+      {#if lines.length > 1}<span class="sub">
+          {text.alsoLines(
+            lines
+              .slice(1)
+              .toSorted((a, b) => a - b)
+              .join(", "),
+          )}
+        </span>{/if}
+    </p>
+    <p class="bold text-md"><CodeText text={reason} /></p>
+    {#if changesIdentity(check)}<p class="sub">{text.emptyData}</p>{/if}
+    {#if correction}
+      <button type="button" class="btn primary" bind:this={correctButton} onclick={correct}>
+        {text.correct}
+      </button>
+      {#each newLines.slice(0, PREVIEW_LINES_MAX) as line (line)}<ins class="mono text-code">
+          {line}
+        </ins>{/each}
+    {/if}
+  </div>
+{/if}
+
+<style>
+.note {
+  padding: var(--s-12) var(--s-16);
+  border-radius: var(--r-md);
+  background: var(--page);
+}
+.fault {
+  box-shadow: inset 3px 0 var(--accent);
+}
+.accent-text {
+  margin-right: var(--s-8);
+  text-decoration: underline;
+}
+ins {
+  text-decoration: none;
+}
+ins::before {
+  content: "+ ";
+  color: var(--ink-3);
+}
+</style>

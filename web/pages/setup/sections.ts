@@ -1,0 +1,10 @@
+// The setup page's sections, and their addresses.
+
+import { hashOf } from "#web/app/router.ts";
+
+export const SECTIONS = ["quick", "machines", "check"] as const;
+export type Section = (typeof SECTIONS)[number];
+
+export function setupHash(section: Section): string {
+  return hashOf("setup", undefined, section === "quick" ? [] : [section]);
+}
