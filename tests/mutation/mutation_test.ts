@@ -71,3 +71,16 @@ Deno.test("a mutant that a test detects is killed, and an untested one survives"
     await Deno.remove(root, { recursive: true });
   }
 });
+
+Deno.test("a test that fails without any mutant is named", async () => {
+  const root = await Deno.makeTempDir({ prefix: "flotilla-mutation-" });
+  try {
+    const sandbox = await makeSandbox(root, [POSITION]);
+    const file = "tests/mutation/broken_test.ts";
+    await Deno.writeTextFile(`${root}/${file}`, `Deno.test("reads", () => { throw new Error("no file"); });`);
+
+    await assert.rejects(testMutants(sandbox, [file]), /without a mutant: "reads": Error: no file$/);
+  } finally {
+    await Deno.remove(root, { recursive: true });
+  }
+});

@@ -33,7 +33,11 @@ export async function testMutants(
 ): Promise<MutantResult[]> {
   const first = new WorkerProcess(sandbox, testFiles);
   const survey = await first.ask({ kind: "survey" }, 30 * HANG_MS);
-  if (survey?.kind !== "survey") throw new Error("the tests do not pass without a mutant, or do not end");
+  if (survey?.kind !== "survey") {
+    await first.stop();
+    const cause = survey?.kind === "failure" ? `: "${survey.test}": ${survey.error}` : ", or do not end";
+    throw new Error(`the tests do not pass without a mutant${cause}`);
+  }
   const quickFirst = survey.tests.map((record, test) => ({ ...record, test, hits: new Map(record.hits) }))
     .filter(({ ms }) => ms <= testMsMax)
     .sort((a, b) => a.ms - b.ms);

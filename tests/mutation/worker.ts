@@ -32,6 +32,8 @@ export type Order =
 export type Answer =
   /** `onLoad`: mutants that are reached while modules are loaded. */
   | { readonly kind: "survey"; readonly tests: readonly TestRecord[]; readonly onLoad: readonly number[] }
+  /** A test of the survey has failed, without any mutant. */
+  | { readonly kind: "failure"; readonly test: string; readonly error: string }
   | { readonly kind: "result" } & TestResult;
 
 interface TestResult {
@@ -58,7 +60,7 @@ if (import.meta.main) {
     const order = JSON.parse(line) as Order;
     const answer: Answer = order.kind === "test"
       ? { kind: "result", ...await test(order.mutant, order.trials, tests) }
-      : { kind: "survey", tests: await survey(tests), onLoad };
+      : await survey(tests, onLoad);
     Deno.stdout.writeSync(new TextEncoder().encode(`${JSON.stringify(answer)}\n`));
   }
 }
@@ -74,15 +76,19 @@ async function collect(files: readonly string[]): Promise<TestCase[]> {
   return tests;
 }
 
-async function survey(tests: readonly TestCase[]): Promise<TestRecord[]> {
+async function survey(tests: readonly TestCase[], onLoad: readonly number[]): Promise<Answer> {
   const records: TestRecord[] = [];
   for (const { name, run } of tests) {
     hits.fill(0);
     const startedMs = cpuTimeMs();
-    await run();
+    try {
+      await run();
+    } catch (error) {
+      return { kind: "failure", test: name, error: String(error) };
+    }
     records.push({ name, ms: cpuTimeMs() - startedMs, hits: hitMutants() });
   }
-  return records;
+  return { kind: "survey", tests: records, onLoad };
 }
 
 async function test(
