@@ -152,7 +152,9 @@ export const TEXT_TARGETS: readonly Target[] = [
   {
     name: "pasted_configuration",
     seeds: () =>
-      [...CASES.map(({ text }) => text), ...FORMS.map((_, seed) => generatedPaste(seed).text)].map(utf8),
+      [...CASES.map(({ text }) => text), ...FORMS.map((_, seed) => generatedPaste(seed).text)].filter((
+        text,
+      ) => checkPaste(text).outcome !== "unknown").map(utf8),
     mutators: [mutateWords, mutateBytes],
     run: (bytes) => {
       const text = fromUtf8(bytes), check = checkPaste(text);

@@ -49,7 +49,8 @@ const logs = $derived(logsOf(check));
 <div class="picture {size}" tabindex={width > room ? 0 : undefined} bind:clientWidth={room}>
   {#if room > 0}
     <div class="flex-column" style:width="{width}px">
-      <MachineRow groups={fitted} {layout} text={{ ...words, states }} />
+      <!-- Chromium does not draw a label that is added to a box which it has drawn before. -->
+      {#key groups.length}<MachineRow groups={fitted} {layout} text={{ ...words, states }} />{/key}
     </div>
   {/if}
 </div>
