@@ -1,6 +1,8 @@
 // Tests the mutation runner itself: a mutant is killed exactly when a test notices it.
 
 import assert from "node:assert/strict";
+import { compile, compileModule } from "svelte/compiler";
+import { transformWithOxc } from "vite";
 import { readExplained } from "./explained.ts";
 import { testMutants } from "./runner.ts";
 import { reportOn } from "./report.ts";
@@ -80,6 +82,21 @@ Deno.test("a test that fails without any mutant is named", async () => {
     await Deno.writeTextFile(`${root}/${file}`, `Deno.test("reads", () => { throw new Error("no file"); });`);
 
     await assert.rejects(testMutants(sandbox, [file]), /without a mutant: "reads": Error: no file$/);
+  } finally {
+    await Deno.remove(root, { recursive: true });
+  }
+});
+
+Deno.test("components and classes with state still compile with their mutants", async () => {
+  const root = await Deno.makeTempDir({ prefix: "flotilla-mutation-" });
+  try {
+    const component = "web/watch/player/EventTrack.svelte", module = "web/app/router.svelte.ts";
+    const { mutants } = await makeSandbox(root, [component, module]);
+    const read = (file: string) => Deno.readTextFileSync(`${root}/${file}`);
+
+    assert.deepEqual(new Set(mutants.map(({ file }) => file)), new Set([component, module]));
+    compile(read(component), { filename: component });
+    compileModule((await transformWithOxc(read(module), module)).code, { filename: module });
   } finally {
     await Deno.remove(root, { recursive: true });
   }

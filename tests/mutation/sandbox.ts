@@ -46,6 +46,15 @@ const ASSERT_MESSAGES = {
   },
 };
 
+/** Stryker puts a block inside an `if`, and Svelte takes `this.x = $state(…)` only at the top of a constructor. */
+const STATE_CONSTRUCTORS = {
+  shouldIgnore(path: object): string | undefined {
+    const { node } = path as { node: { kind?: string } };
+    const declaresState = node.kind === "constructor" && /= \$(state|derived)\b/.test(String(path));
+    return declaresState ? "a constructor that declares state" : undefined;
+  },
+};
+
 const quiet = () => {};
 const LOGGER = {
   isTraceEnabled: () => false,
@@ -112,7 +121,7 @@ export async function makeSandbox(
   ));
   const { files, mutants } = await new Instrumenter(LOGGER).instrument(
     [...parts].map(([name, { text }]) => ({ name, content: text, mutate: true })),
-    { plugins: [], excludedMutations: [], ignorers: [ASSERT_MESSAGES], noHeader: true },
+    { plugins: [], excludedMutations: [], ignorers: [ASSERT_MESSAGES, STATE_CONSTRUCTORS], noHeader: true },
   );
   const candidates = mutants.filter(({ status }) => status !== "Ignored");
   const chosen = choose(candidates.map(({ id }) => Number(id)), sample);

@@ -50,6 +50,9 @@ interface TestCase {
   readonly run: () => unknown;
 }
 
+/** What tests use of Deno's test context. A step that fails ends its test. */
+const CONTEXT = { step: async (_name: string, run: (t: unknown) => unknown) => void await run(CONTEXT) };
+
 if (import.meta.main) {
   for (const name of ["log", "info", "warn", "error"] as const) console[name] = () => {};
   const active = Deno.env.get("ACTIVE_MUTANT");
@@ -68,9 +71,9 @@ if (import.meta.main) {
 /** Loads test files without running them. */
 async function collect(files: readonly string[]): Promise<TestCase[]> {
   const tests: TestCase[] = [];
-  (Deno as { test: unknown }).test = (test: string | Deno.TestDefinition, run: () => unknown) => {
-    if (typeof test === "string") tests.push({ name: test, run });
-    else if (!test.ignore) tests.push({ name: test.name, run: () => test.fn(null as never) });
+  (Deno as { test: unknown }).test = (test: string | Deno.TestDefinition, run: (t: unknown) => unknown) => {
+    if (typeof test === "string") tests.push({ name: test, run: () => run(CONTEXT) });
+    else if (!test.ignore) tests.push({ name: test.name, run: () => test.fn(CONTEXT as never) });
   };
   for (const file of files) await import(`file://${resolve(file)}`);
   return tests;
