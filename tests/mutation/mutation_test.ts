@@ -87,14 +87,16 @@ Deno.test("a test that fails without any mutant is named", async () => {
   }
 });
 
-Deno.test("components and classes with state still compile with their mutants", async () => {
+Deno.test("components, classes with state and workers' paths still build with their mutants", async () => {
   const root = await Deno.makeTempDir({ prefix: "flotilla-mutation-" });
   try {
     const component = "web/watch/player/EventTrack.svelte", module = "web/app/router.svelte.ts";
-    const { mutants } = await makeSandbox(root, [component, module]);
+    const starter = "web/pages/possible/drawing.svelte.ts";
+    const { mutants } = await makeSandbox(root, [component, module, starter]);
     const read = (file: string) => Deno.readTextFileSync(`${root}/${file}`);
 
-    assert.deepEqual(new Set(mutants.map(({ file }) => file)), new Set([component, module]));
+    assert.deepEqual(new Set(mutants.map(({ file }) => file)), new Set([component, module, starter]));
+    assert.match(read(starter), /new Worker\(\s*new URL\("[^"]+", import\.meta\.url\)/);
     compile(read(component), { filename: component });
     compileModule((await transformWithOxc(read(module), module)).code, { filename: module });
   } finally {

@@ -55,6 +55,16 @@ const STATE_CONSTRUCTORS = {
   },
 };
 
+/** Vite finds workers by these literals, before anything runs. */
+const BUILD_TIME_PATHS = {
+  shouldIgnore(path: object): string | undefined {
+    const { node } = path as { node: { type: string } };
+    const isPath = node.type === "NewExpression" &&
+      /^new URL\("[^"]*", import\.meta\.url\)$/.test(String(path));
+    return isPath ? "a path that the build resolves" : undefined;
+  },
+};
+
 const quiet = () => {};
 const LOGGER = {
   isTraceEnabled: () => false,
@@ -121,7 +131,12 @@ export async function makeSandbox(
   ));
   const { files, mutants } = await new Instrumenter(LOGGER).instrument(
     [...parts].map(([name, { text }]) => ({ name, content: text, mutate: true })),
-    { plugins: [], excludedMutations: [], ignorers: [ASSERT_MESSAGES, STATE_CONSTRUCTORS], noHeader: true },
+    {
+      plugins: [],
+      excludedMutations: [],
+      ignorers: [ASSERT_MESSAGES, STATE_CONSTRUCTORS, BUILD_TIME_PATHS],
+      noHeader: true,
+    },
   );
   const candidates = mutants.filter(({ status }) => status !== "Ignored");
   const chosen = choose(candidates.map(({ id }) => Number(id)), sample);
