@@ -18,7 +18,8 @@ const HANG_MS = 60_000;
 const SLOWDOWN_MAX = 20;
 /** Slower tests are not used, because a thousand mutants would wait for them. */
 const TEST_MS_MAX = 300;
-const MEMORY_MB_MAX = 1_500;
+/** The page tests need up to half of this. */
+const MEMORY_MB_MAX = 3_000;
 
 /**
  * Tests every mutant of a sandbox.
