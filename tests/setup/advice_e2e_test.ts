@@ -36,7 +36,7 @@ async function describeCluster(page: Page): Promise<string[]> {
 }
 
 async function assertTabsHave(page: Page, flags: readonly string[]): Promise<void> {
-  for (const tab of ["Commands", "systemd units", "Procfile"]) {
+  for (const tab of ["Commands", "systemd units"]) {
     await press(page, tab);
     const text = (await filesOn(page)).join("\n");
     for (const flag of flags) {

@@ -54,7 +54,7 @@ Deno.test("etcd's own flag reader accepts the flags from every tutorial's form",
 });
 
 Deno.test("the commands for three machines are those of the tutorial, with compaction and a quota", () => {
-  const { machines, procfile } = planSetup(TUTORIALS.tenNet);
+  const { machines } = planSetup(TUTORIALS.tenNet), { procfile } = planSetup(TUTORIALS.local);
 
   assert.equal(
     machines[1]!.command,

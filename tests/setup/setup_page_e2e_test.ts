@@ -45,6 +45,7 @@ browserTest(
     assert.match(unit, /Type=notify\nExecStart=\/usr\/local\/bin\/etcd \\\n {2}--name etcd1 /);
     await page.getByText("Saved.").waitFor();
 
+    await page.locator("select:has(option[value=tenNet])").selectOption("local");
     // goreman looks for a file of exactly this name.
     await page.getByRole("button", { name: "Procfile", exact: true }).click();
     const another = page.waitForEvent("download");

@@ -11,7 +11,7 @@ import { certificatesScript, clientCertificateFlags } from "./certificates.ts";
 import { commandText, flagText, programOf, recordsOf, unitText } from "./files.ts";
 import { flagsOf, type FlagValues } from "./flags.ts";
 import type { SetupForm } from "./form.ts";
-import { hostOf } from "./hosts.ts";
+import { hostOf, isLoopback } from "./hosts.ts";
 import type { SetupWarning } from "./sentences.ts";
 import { type KubernetesFiles, kubernetesFiles } from "./kubernetes.ts";
 import { warningsOf } from "./warnings.ts";
@@ -36,8 +36,8 @@ export interface SetupPlan {
   readonly clusterId: string | null;
   readonly quorum: number;
   readonly tolerates: number;
-  /** All members on one machine, for goreman or foreman. */
-  readonly procfile: string;
+  /** For goreman or foreman, which run it on one machine. Null if the members are on several. */
+  readonly procfile: string | null;
   /** SRV records to add to the zone; empty without DNS. */
   readonly records: readonly string[];
   /** A script that makes the certificates; null when no URL needs any. */
@@ -78,14 +78,17 @@ export function planSetup(asked: SetupForm): SetupPlan {
   });
   const endpoints = shellWord(machines.map(({ clientUrl }) => clientUrl).join(","));
   const trust = clientCertificateFlags(form);
+  const hosts = new Set(machines.map(hostOf).map((host) => isLoopback(host) ? "localhost" : host));
   return {
     machines: setups.map(({ setup }) => setup),
     clusterId: setups.find(({ identity }) => identity !== null)?.identity?.clusterId ?? null,
     quorum: machines.length === 0 ? 0 : majorityOf(machines.length),
     tolerates: machines.length === 0 ? 0 : toleratedFailures(machines.length),
-    procfile: setups.map(({ setup }, i) =>
-      `etcd${i + 1}: ${programOf(form.program)} ${setup.flags.map(flagText).join(" ")}\n`
-    ).join(""),
+    procfile: hosts.size > 1
+      ? null
+      : setups.map(({ setup }, i) =>
+        `etcd${i + 1}: ${programOf(form.program)} ${setup.flags.map(flagText).join(" ")}\n`
+      ).join(""),
     records: method === "dns" ? recordsOf(form) : [],
     certificates: certificatesScript(form, peerAutoTls),
     checks: [

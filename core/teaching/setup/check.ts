@@ -111,6 +111,7 @@ function judge(
   discover(pasted, surroundings, release);
   const network = new Network(pasted, surroundings);
   refuseRepeats(pasted, network);
+  refuseSpreadProcfile(pasted, network);
   openPorts(pasted, network);
   if (pasted.some(({ exit }) => exit === null)) network.requireOwnAddresses();
 
@@ -151,6 +152,13 @@ function refuseRepeats(members: readonly PastedMember[], network: Network): void
   if (repeated && members.length > size) {
     throw new CannotTell("twice", repeated.name, repeated.launch.span.from);
   }
+}
+
+/** A Procfile runs on one machine. With several addresses, it may be one file or one for each machine. */
+function refuseSpreadProcfile(members: readonly PastedMember[], network: Network): void {
+  const processes = members.filter(({ launch }) => launch.form === "procfile" && !launch.host);
+  const apart = processes.find((one) => !network.shareMachine(one, processes[0]!));
+  if (apart) throw new CannotTell("machines", apart.name, apart.launch.span.from);
 }
 
 /** Starts the members in order, up to the point where they look for each other. */

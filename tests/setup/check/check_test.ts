@@ -7,7 +7,7 @@ import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { checkPaste } from "#core/teaching/setup/check.ts";
 import { correctionOf } from "#core/teaching/setup/corrections.ts";
 import { encrypted, resized } from "#web/pages/setup/form.ts";
-import { checkedText } from "#web/pages/setup/output.ts";
+import { checkedText, kindsOf, startsMembers } from "#web/pages/setup/output.ts";
 import { summaryOf } from "./cases.ts";
 import { correctMembers, type Form, FORMS, WRITERS } from "./generated.ts";
 
@@ -43,7 +43,7 @@ Deno.test("everything that the generator writes is judged to start", () => {
     const production = files.filter(({ path }) => /\/etcd\.(env|service)$/.test(path)).map(({ path, text }) =>
       `# ${path}\n${text}`
     );
-    const texts = (["commands", "units", "procfile"] as const).map((kind) =>
+    const texts = kindsOf(planSetup(form)).filter(startsMembers).map((kind) =>
       checkedText(planSetup(form), kind, form)
     );
 
@@ -56,6 +56,16 @@ Deno.test("everything that the generator writes is judged to start", () => {
       );
     }
   }
+});
+
+Deno.test("a Procfile with the addresses of several machines is neither written nor said to start", () => {
+  const plan = planSetup(TUTORIALS.tenNet);
+  const text = plan.machines.map(({ name, command }) => `${name}: ${command.replaceAll("\\\n", "")}\n`).join(
+    "",
+  );
+
+  assert.ok(!kindsOf(plan).includes("procfile"));
+  assert.equal(summaryOf(text), "unknown machines");
 });
 
 Deno.test("nine correct members form a cluster in every form", () => {

@@ -29,6 +29,7 @@ export interface OutputFile {
 /** The kinds of files that this form produces. */
 export function kindsOf(plan: SetupPlan): readonly OutputKind[] {
   return OUTPUT_KINDS.filter((kind) => {
+    if (kind === "procfile") return plan.procfile !== null;
     if (kind === "records") return plan.records.length > 0;
     return kind !== "certificates" || plan.certificates !== null;
   });
@@ -44,7 +45,7 @@ export function filesOf(plan: SetupPlan, kind: OutputKind): readonly OutputFile[
     commands: () =>
       forMachines(({ name, command }) => ({ name: `start-${fileNameOf(name)}.sh`, text: `${command}\n` })),
     units: () => forMachines(({ name, unit }) => ({ name: `etcd-${fileNameOf(name)}.service`, text: unit })),
-    procfile: () => whole("Procfile", plan.procfile),
+    procfile: () => whole("Procfile", plan.procfile ?? ""),
     records: () => whole("etcd.zone", `${plan.records.join("\n")}\n`),
     kubernetes: () => [
       ...whole("kubeadm.yaml", plan.kubernetes.kubeadm),
