@@ -4,8 +4,8 @@
 
 import { type ChangeNumber, firstIndex } from "./record_page.ts";
 
-/** The most changes that are read again: a fraction of a millisecond. */
-const CHECKPOINT_CHANGES = 1_024;
+/** The most changes that are read again, in one step. Other requests wait meanwhile. */
+const CHECKPOINT_CHANGES = 128;
 
 /** The garbage that one change makes, or the total of the changes before `end`. */
 export interface Garbage {
@@ -27,13 +27,13 @@ export interface GarbageTotalsState extends Garbage {
 export class GarbageTotals {
   #supersededBytes: number;
   #deletionBytes: number;
-  #checkpoints: readonly Total[];
+  #checkpoints: Total[];
   #compactedBytes: number;
 
   constructor(state?: GarbageTotalsState) {
     this.#supersededBytes = state?.supersededBytes ?? 0;
     this.#deletionBytes = state?.deletionBytes ?? 0;
-    this.#checkpoints = state?.checkpoints ?? [{ end: 0, supersededBytes: 0, deletionBytes: 0 }];
+    this.#checkpoints = state?.checkpoints.slice() ?? [{ end: 0, supersededBytes: 0, deletionBytes: 0 }];
     this.#compactedBytes = state?.compactedBytes ?? 0;
   }
 
@@ -41,7 +41,7 @@ export class GarbageTotals {
     return {
       supersededBytes: this.#supersededBytes,
       deletionBytes: this.#deletionBytes,
-      checkpoints: this.#checkpoints,
+      checkpoints: this.#checkpoints.slice(),
       compactedBytes: this.#compactedBytes,
     };
   }
@@ -57,7 +57,7 @@ export class GarbageTotals {
     this.#deletionBytes += deletionBytes;
     if (number % CHECKPOINT_CHANGES !== 0) return;
     const total = { supersededBytes: this.#supersededBytes, deletionBytes: this.#deletionBytes };
-    this.#checkpoints = [...this.#checkpoints, { end: Math.abs(number) + 1, ...total }];
+    this.#checkpoints.push({ end: Math.abs(number) + 1, ...total });
   }
 
   /**
