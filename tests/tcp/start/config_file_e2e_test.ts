@@ -224,7 +224,7 @@ etcdctlTest("members connect over Unix sockets, even if a stale socket file exis
     // The name of such a socket is "host:port", in the directory of the process; that is the project's, here.
     const urls = ports.map(([, peer]) => `unix://flotilla.test.unix:${peer}`);
     const cluster = urls.map((url, i) => `u${i}=${url}`).join(",");
-    const files = ports.map(([, peer]) => new URL(`../../flotilla.test.unix:${peer}`, import.meta.url));
+    const files = ports.map(([, peer]) => new URL(`../../../flotilla.test.unix:${peer}`, import.meta.url));
     Deno.listen({ transport: "unix", path: fileURLToPath(files[0]!) }).close();
     try {
       const members = ports.map(([client], i) =>
