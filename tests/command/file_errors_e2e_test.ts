@@ -75,7 +75,9 @@ toolTest([LINUX], "no subcommand reads a wrong file of 3 GB", (t) =>
         // Linux adds what a child has read to its parent's count.
         const script = `cd "$0"; "$@"; echo "exit $?"; grep rchar /proc/$$/io`;
         const words = [bench.root, "node", pathOf("bin/flotilla.cjs"), ...command.split(" ")];
-        const { output } = await bench.run("sh", ["-c", script, ...words]).ended;
+        // Deno's lookups in a well-used code cache alone can read hundreds of megabytes.
+        const { output } = await bench.run("sh", ["-c", script, ...words], { DENO_DIR: `${bench.root}/deno` })
+          .ended;
 
         assert.match(output, /too large for|not a snapshot|not supported|not a trace/);
         assert.doesNotMatch(output, /Uncaught/);
