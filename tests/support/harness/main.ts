@@ -139,10 +139,7 @@ export const harness = {
     });
   },
 
-  /**
-   * Uses up the storage that the browser still grants, to the last few bytes, until the database `ballast` is
-   * deleted.
-   */
+  /** Uses up the storage that the browser still grants, to the last few bytes. */
   async fillStorage(): Promise<void> {
     const database = await openDB("ballast", 1, {
       upgrade: (fresh) => void fresh.createObjectStore("noise", { autoIncrement: true }),

@@ -4,15 +4,9 @@
 import assert from "node:assert/strict";
 import { rangeRequest } from "#core/member/kv/requests.ts";
 import { browserTest } from "../../support/browser.ts";
-import {
-  databases,
-  frameOf,
-  memberOf,
-  openFast,
-  waitForAgreement,
-  waitForLeader,
-  waitForState,
-} from "./cluster_page.ts";
+import { expect } from "../../support/shown.ts";
+import { LIVE_SPEED } from "../../support/watch_steps.ts";
+import { databases, frameOf, memberOf, openFast, waitForLeader, waitForState } from "./cluster_page.ts";
 import type { Harness } from "../../support/harness/main.ts";
 
 declare const harness: Harness;
@@ -174,12 +168,14 @@ browserTest(
   async ({ page, context, url }) => {
     const devtools = await context.newCDPSession(page);
     const origin = new URL(url).origin;
-    await devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 5_000_000 });
+    const setQuota = (quotaSize: number) =>
+      devtools.send("Storage.overrideQuotaForOrigin", { origin, quotaSize });
+    await setQuota(5_000_000);
     const startOver = (seed: number) =>
-      page.evaluate(
-        (seed) => harness.cluster!.startOver({ size: 3, profile: "teaching", rules: "etcd", seed }),
-        seed,
-      );
+      page.evaluate(async ({ seed, speed }) => {
+        await harness.cluster!.startOver({ size: 3, profile: "teaching", rules: "etcd", seed });
+        harness.cluster!.speed(speed);
+      }, { seed, speed: LIVE_SPEED });
     const canTakeBack = () => page.evaluate(() => harness.cluster!.canTakeBack);
     /** Crashes and wipes a member while the storage has no free space. */
     const wipe = (name: string) =>
@@ -192,8 +188,15 @@ browserTest(
     const settle = async () => {
       await waitForLeader(page);
       const noise = Array.from({ length: 10_000 }, () => Math.random().toString(36)).join("");
-      const { revision } = await page.evaluate((noise) => harness.put("noise", noise), noise);
-      await waitForAgreement(page, { members: 3, revision });
+      // On a slow disk the write can outlast its timeout, and an election can drop it. Any client sends it again.
+      await expect(() => page.evaluate((noise) => harness.put("noise", noise), noise)).toPass({
+        timeout: 60_000,
+      });
+      await page.waitForFunction(() =>
+        harness.cluster!.frame.members.every(({ view }) =>
+          view!.keyCount === 1 && view!.durableIndex === view!.lastIndex
+        )
+      );
     };
     await openFast(page);
     await settle();
@@ -203,7 +206,8 @@ browserTest(
     await waitForLeader(page);
     assert.equal(await canTakeBack(), false, "its disks went to make room");
 
-    await page.evaluate(() => void indexedDB.deleteDatabase("ballast"));
+    // The browser frees the space of a deleted database at a time of its own choosing.
+    await setQuota(10_000_000);
     await startOver(9);
     await settle();
     assert.equal(await canTakeBack(), true);
