@@ -142,8 +142,8 @@ export interface Cluster extends ClusterControls, ClusterMemory {
    * @returns whether these are all requests since the cluster was empty.
    */
   hearClients?(onCall: (call: ClientCall) => void): boolean;
-  /** Reads a running member's store without a request. Only a simulated cluster has its stores at hand. */
-  readStore?(member: MemberId, request: RangeRequest): RangeResponse | EtcdError;
+  /** Reads a running member's store without a request, which would become a step of the run. */
+  readStore?(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError>;
   close(): void;
 }
 

@@ -5,6 +5,8 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { DiskImage } from "#core/base/disk.ts";
+import type { EtcdError } from "#core/base/etcd_error.ts";
+import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterCommand, TimedAction } from "#core/cluster/actions/actions.ts";
@@ -223,6 +225,10 @@ export class ClusterHost implements Cluster {
     const handle = at === null ? this.#memberSet.anyone : this.#localMember(at);
     requireRunning(handle);
     return handle.watch(create, onResponse, onEnd);
+  }
+
+  async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {
+    return await this.#memory.readStore(member, request);
   }
 
   async diskImage(name: string): Promise<DiskImage> {

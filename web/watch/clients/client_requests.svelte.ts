@@ -3,7 +3,7 @@
 
 import type { ClientRequestRecord } from "../drawers/history_lanes.ts";
 import { utf8 } from "#core/base/bytes.ts";
-import { isEtcdError, otherError } from "#core/base/etcd_error.ts";
+import { otherError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { ClientHistory } from "#core/cluster/verification/history.ts";
 import { learnerRefusal } from "#core/cluster/actions/etcd_refusals.ts";
@@ -40,7 +40,7 @@ export class ClientRequests {
   #nextId = 1;
   /** The history has every request since the cluster was empty. */
   readonly #isComplete: boolean;
-  #readiness: Promise<void> | null = null;
+  #hasAsked = false;
   #isStale = false;
 
   constructor(cluster: Cluster) {
@@ -53,7 +53,7 @@ export class ClientRequests {
     this.#history = new ClientHistory();
     this.#heldBytes = 0;
     this.#clients = new Map();
-    this.#readiness = null;
+    this.#hasAsked = false;
     this.baseline = "empty";
     this.droppedUntilMs = null;
     this.operations = [];
@@ -70,7 +70,8 @@ export class ClientRequests {
     request: ClientRequest,
     quiet = false,
   ): Promise<ClientResponse> {
-    await (this.#readiness ??= this.#findBaseline());
+    if (!this.#hasAsked) void this.#findBaseline();
+    this.#hasAsked = true;
     const requestId = this.#nextId++;
     const member = this.#memberFor(at);
     this.#recordRequest(requestId, client, { member: member.id, request, atMs: this.#cluster.now() });
@@ -131,30 +132,22 @@ export class ClientRequests {
 
   /** A cluster that existed before this page was opened has keys that the page did not write. */
   async #findBaseline(): Promise<void> {
-    const { returned, members, clock } = this.#cluster.frame;
+    const { frame } = this.#cluster, { returned, members } = frame;
     const isFresh = returned === null && members.every(({ view }) => (view?.revision ?? 1) <= 1);
     if (isFresh || this.#isComplete) return;
+    // While it stays unknown, the checker reports that the history begins in the middle.
     this.baseline = null;
     // The keys as they are now already contain what the clients of the run have written.
     if (this.#history.operations.length > 0) return;
-    // A linearizable read would hold up the first request until the clock runs. A leader that has applied
-    // its whole log can answer alone.
-    const view = workingLeader(this.#cluster.frame)?.view;
-    const isCurrent = view && view.applied === view.lastIndex;
-    const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END, serializable: clock.paused });
-    // In a simulated run, a request would become a step of the run, and of every link to it.
-    if (this.#cluster.readStore) {
-      const keys = isCurrent ? this.#cluster.readStore(view.id, all) : null;
-      if (keys?.kind === "range") this.baseline = keys;
-      return;
-    }
-    if (clock.paused && !isCurrent) return;
-    try {
-      const response = await this.#cluster.request(null, all, true);
-      if (!isEtcdError(response) && response.result.kind === "range") this.baseline = response.result;
-    } catch {
-      // No leader: the baseline stays unknown, and the checker reports that the history begins in the middle.
-    }
+    const view = workingLeader(frame)?.view;
+    // A write that the leader has not applied yet may or may not take effect.
+    if (!view || view.log.some(({ index, internal }) => index > view.applied && !internal)) return;
+    const all = rangeRequest({ key: utf8("\0"), rangeEnd: FROM_KEY_END, revision: view.revision });
+    const history = this.#history;
+    const keys = await this.#cluster.readStore?.(view.id, all).catch(() => null);
+    if (keys?.kind !== "range" || history !== this.#history) return;
+    this.baseline = keys;
+    this.#refresh();
   }
 
   /** Of two leaders, requests go to the one of the later term. */
@@ -193,9 +186,7 @@ export class ClientRequests {
   }
 }
 
-/**
- * Matches KV and lease requests, except a read of all keys, which the page itself sends to get the baseline.
- */
+/** Matches KV and lease requests, except a read of all keys: older recordings hold one that no user sent. */
 function isAboutKeys(request: ClientRequest): boolean {
   if (request.kind === "range") return !(isZero(request.key) && isZero(request.rangeEnd));
   return ["put", "deleteRange", "txn", "compact", "leaseGrant", "leaseRevoke"].includes(request.kind);

@@ -3,6 +3,9 @@
 // journals, and can rebuild any moment. It is separate from the members' workers for two reasons: a crashed
 // member's worker loses all its data, and rebuilding the past must not slow down the running members.
 
+import type { EtcdError } from "#core/base/etcd_error.ts";
+import { withOwnBytes } from "#core/base/own_bytes.ts";
+import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest } from "#core/member/io.ts";
 import type { MemberJournal } from "#core/member/journal/member_journal.ts";
@@ -44,6 +47,8 @@ export interface HistorianControl {
    */
   forkAt(ms: number, how: ForkOptions): string | Reason | null;
   inputsUntil(ms: number): MemberInputs | null;
+  /** Reads the store of a member's newest start; null if there was none. */
+  readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError | null;
 }
 
 /** A start of a member, and the calls that wait until it has reported everything, in order. */
@@ -130,6 +135,10 @@ export class Historian implements HistorianControl {
 
   inputsUntil(ms: number): MemberInputs | null {
     return this.#history.inputsUntil(ms);
+  }
+
+  readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError | null {
+    return withOwnBytes(this.#history.journal.lifeAt(member, Infinity)?.head.read(request) ?? null);
   }
 }
 

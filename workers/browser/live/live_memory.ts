@@ -10,6 +10,8 @@ import type { ClusterFrame, HostedMember, HostedState } from "#core/cluster/fram
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import type { EtcdError } from "#core/base/etcd_error.ts";
+import type { RangeRequest, RangeResponse } from "#core/member/kv/requests.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { HistorianControl } from "./historian.ts";
 import { HistorianClient } from "./historian_client.ts";
@@ -120,6 +122,14 @@ export class LiveMemory {
     }
     if (typeof text !== "string") throw new Failure(text);
     return forkedRun({ from: stateFromText(text), eventsBefore: lastNumberAt(archive, ms) }, options);
+  }
+
+  async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {
+    const answer = await this.#ask<RangeResponse | EtcdError | null>((control) =>
+      control.readStore(member, request)
+    );
+    if (answer === null) throw new Failure(TAB_REASONS.tooEarly());
+    return answer;
   }
 
   async recordedUntil(ms: number): Promise<Omit<LivePast, "roster"> | null> {

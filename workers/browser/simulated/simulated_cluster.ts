@@ -329,7 +329,7 @@ export class SimulatedCluster implements Cluster {
     };
   }
 
-  readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError {
+  async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {
     return this.#run.sim.member(member).member!.read(request);
   }
 
