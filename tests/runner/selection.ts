@@ -44,6 +44,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "tests/web/account/account_slow_test.ts", args: ["--all"] },
   { file: "tests/player/branching_slow_test.ts", args: ["--all"] },
   { file: "tests/web/live/lifecycle_slow_test.ts", args: ["--all"] },
+  { file: "tests/web/live/possible_frames_slow_test.ts", args: ["--all"] },
   { file: "tests/web/monkey/monkey_e2e_test.ts", args: ["--all"] },
   { file: "tests/web/actions/presses_e2e_test.ts", args: ["--all"] },
   { file: "extras/write_raft/tests/whole_algorithm/check_whole_slow_test.ts", args: ["--all"] },

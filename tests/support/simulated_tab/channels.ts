@@ -33,13 +33,17 @@ export class Port {
   }
 
   postMessage(data: unknown, ports: readonly unknown[] = []): void {
-    if (this.#loop.realm.isAlive) this.peer?.receive(ports.length > 0 ? data : structuredClone(data));
+    const { isAlive, portDelayMs } = this.#loop.realm;
+    if (isAlive) this.peer?.receive(ports.length > 0 ? data : structuredClone(data), portDelayMs);
   }
 
-  receive(data: unknown): void {
+  receive(data: unknown, delayMs = 0): void {
     if (this.#realm === null) return void this.#waiting.push(data);
     if (!this.#realm.isAlive) return;
-    this.#lastDeliveryMs = Math.max(this.#lastDeliveryMs, this.#loop.nowMs + this.#loop.latencyMs());
+    this.#lastDeliveryMs = Math.max(
+      this.#lastDeliveryMs,
+      this.#loop.nowMs + delayMs + this.#loop.latencyMs(),
+    );
     this.#loop.at(
       this.#lastDeliveryMs,
       () => this.#listeners.forEach((listener) => listener({ data })),

@@ -9,6 +9,10 @@ import { Prng } from "#core/base/prng.ts";
 /** A page or a worker. Once it has ended, none of its tasks runs. */
 export class Realm {
   isAlive = true;
+  /** Its tasks wait until then. */
+  stalledUntilMs = 0;
+  /** How much longer its messages take on a port, but not on a broadcast channel. */
+  portDelayMs = 0;
   readonly onEnd: (() => void)[] = [];
 
   end(): void {
@@ -18,8 +22,8 @@ export class Realm {
 }
 
 export interface Task {
-  readonly atMs: number;
-  readonly order: number;
+  atMs: number;
+  order: number;
   readonly realm: Realm;
   run: (() => void) | null;
 }
@@ -69,7 +73,9 @@ export class EventLoop {
       const task = this.#tasks.pop();
       assert(task !== undefined && task.atMs < limitMs, `waited in vain for ${what}`);
       this.nowMs = task.atMs;
-      if (task.run !== null && task.realm.isAlive) this.within(task.realm, task.run);
+      if (task.realm.stalledUntilMs > task.atMs) {
+        this.#tasks.push(Object.assign(task, { atMs: task.realm.stalledUntilMs, order: this.#order++ }));
+      } else if (task.run !== null && task.realm.isAlive) this.within(task.realm, task.run);
     }
   }
 

@@ -72,6 +72,18 @@ export class SimulatedTab {
     return this.loop.within(this.loop.page, work);
   }
 
+  /** From now on, the page and the historian hear from this worker late. Its peers do not. */
+  delayReports(name: string, delayMs: number): void {
+    for (const realm of this.#realmsOf(name)) realm.portDelayMs = delayMs;
+  }
+
+  /** Keeps a worker from running, as a busy machine does. */
+  stall(name: string, forMs: number): void {
+    for (const realm of this.#realmsOf(name)) {
+      realm.stalledUntilMs = Math.max(realm.stalledUntilMs, this.loop.nowMs + forMs);
+    }
+  }
+
   async untilStarted(): Promise<void> {
     this.host.speed(1);
     await this.loop.until(
@@ -99,6 +111,10 @@ export class SimulatedTab {
     return response?.kind === "ok" && response.result.kind === "range"
       ? response.result.kvs.length > 0
       : null;
+  }
+
+  #realmsOf(worker: string): Realm[] {
+    return [...this.#workers].filter(([, name]) => name === worker).map(([realm]) => realm);
   }
 
   #startWorker(name: string): Port {

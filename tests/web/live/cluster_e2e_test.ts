@@ -76,7 +76,7 @@ browserTest("a member that is stopped before its worker starts gets none", "harn
 });
 
 browserTest(
-  "a page that was busy receives one report of each member, not all that it missed",
+  "a page that was busy receives one report of a quiet member, not all that it missed",
   "harness",
   async ({ page }) => {
     await page.addInitScript(() => {
@@ -92,7 +92,7 @@ browserTest(
       });
     });
     await page.reload();
-    await openFast(page, {}, 1);
+    await openFast(page, { size: 1 }, 1);
     await waitForLeader(page);
 
     const missed = await page.evaluate(async () => {
@@ -104,8 +104,8 @@ browserTest(
       return document.body.dataset["reports"]!.trim().split(" ").filter((atMs) => Number(atMs) < backMs)
         .length;
     });
-    // Each of the three members has fifty reports in this time.
-    assert.ok(missed < 10, `${missed} reports`);
+    // The member ticks sixteen times before the clock's lease ends.
+    assert.ok(missed < 4, `${missed} reports`);
   },
 );
 

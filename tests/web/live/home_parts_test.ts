@@ -163,6 +163,7 @@ class TwoNetworks {
         now: () => this.nowMs,
         isClockPaused: () => false,
         sentAtMs: () => this.nowMs,
+        report: () => 0,
         onFrame: (frame) => this.received.push(frame),
         onFlight: (flight) => this.flights.push(flight),
         onLost: (messageId) => this.lost.push(messageId),

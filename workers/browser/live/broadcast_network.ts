@@ -13,7 +13,7 @@ import type { MemberAddress } from "#core/member/io.ts";
 import type { Network } from "#core/member/ports.ts";
 import { decodeMessage } from "#core/member/wire/peer_codec.ts";
 import { isPeerRequestFrame } from "#core/member/wire/peer_request_codec.ts";
-import type { MemberStart } from "./member_protocol.ts";
+import { type MemberStart, startKey } from "./member_protocol.ts";
 import type { VirtualTimers } from "./virtual_timers.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 import { isCut } from "#core/cluster/network/links.ts";
@@ -32,6 +32,14 @@ interface Envelope extends Pick<Flight, "from" | "to" | "messageId" | "sentAtMs"
   readonly cluster: ClusterId;
   readonly incarnation: string;
   readonly frame: Uint8Array;
+  /** The sender's report of the state in which it sent the frame. */
+  readonly cause?: Cause;
+}
+
+export interface Cause {
+  /** As `startKey` names it. */
+  readonly start: string;
+  readonly batchCount: number;
 }
 
 /**
@@ -56,7 +64,9 @@ export interface BroadcastNetworkOptions
   /** The time of the step whose messages are being sent. */
   readonly sentAtMs: () => number;
   readonly isClockPaused: () => boolean;
-  readonly onFrame: (frame: Uint8Array) => void;
+  /** Reports the member's state before messages leave. Returns the number of batches reported so far. */
+  readonly report: () => number;
+  readonly onFrame: (frame: Uint8Array, cause: Cause | undefined) => void;
   /** A message was sent, or was stopped at the sender. */
   readonly onFlight: (flight: Flight) => void;
   /** A message in flight was lost. */
@@ -80,6 +90,8 @@ export class BroadcastNetwork implements Network {
   readonly #inbox: BroadcastChannel;
   readonly #toSelf: BroadcastChannel;
   readonly #outbound = new Map<MemberId, OutboundLink>();
+  /** The messages of the current step. */
+  readonly #outbox: [OutboundLink, Envelope][] = [];
   #links: NetworkState;
   #nextMessageNumber = 1;
   #held = { count: 0, bytes: 0 };
@@ -137,6 +149,8 @@ export class BroadcastNetwork implements Network {
 
   setPeers(members: readonly MemberAddress[]): void {
     const wanted = new Set(members.map(({ id }) => id));
+    // A removed peer still gets what was sent to it before.
+    this.#flush();
     for (const [peer, link] of this.#outbound) {
       if (wanted.has(peer)) continue;
       link.channel.close();
@@ -163,10 +177,16 @@ export class BroadcastNetwork implements Network {
       if (dropped || lost) return;
       link.lastLandingMs = deliverAtMs;
       const messageId = `${self}/${startId}/talk`;
-      link.channel.postMessage(
-        { cluster, incarnation, from: self, to, messageId, sentAtMs, deliverAtMs, frame } satisfies Envelope,
-      );
-      return;
+      return this.#post(link, {
+        cluster,
+        incarnation,
+        from: self,
+        to,
+        messageId,
+        sentAtMs,
+        deliverAtMs,
+        frame,
+      });
     }
     const message = decodeMessage(frame);
     if (message.kind === "malformed") return;
@@ -189,13 +209,13 @@ export class BroadcastNetwork implements Network {
       deliverAtMs,
       frame,
     };
-    link.channel.postMessage(envelope);
+    this.#post(link, envelope);
     if (fault !== null && link.prng.chance(fault.duplicatePerMille)) {
       // The copy has the id of the original with a suffix, because the member numbers only the messages that
       // it sends.
       const again = `${messageId}/again`;
       this.#options.onFlight({ messageId: again, ...flight, dropped: false });
-      link.channel.postMessage({ ...envelope, messageId: again });
+      this.#post(link, { ...envelope, messageId: again });
     }
     if (kind !== "snapshot") return;
     this.#options.agenda.at(deliverAtMs, () => {
@@ -204,11 +224,26 @@ export class BroadcastNetwork implements Network {
   }
 
   close(): void {
+    this.#flush();
     this.#closed = true;
     this.#inbox.close();
     this.#toSelf.close();
     for (const { channel } of this.#outbound.values()) channel.close();
     this.#outbound.clear();
+  }
+
+  /** The messages of a step leave together, after one report. */
+  #post(link: OutboundLink, envelope: Envelope): void {
+    if (this.#outbox.push([link, envelope]) === 1) queueMicrotask(() => this.#flush());
+  }
+
+  #flush(): void {
+    if (this.#outbox.length === 0) return;
+    const { self, startId, report } = this.#options, outbox = this.#outbox.splice(0);
+    const cause = { start: startKey(self, startId), batchCount: report() };
+    for (const [{ channel }, envelope] of outbox) {
+      channel.postMessage({ ...envelope, cause } satisfies Envelope);
+    }
   }
 
   #linkTo(to: MemberId): OutboundLink {
@@ -245,7 +280,7 @@ export class BroadcastNetwork implements Network {
       this.#strangerCount += 1;
       return;
     }
-    const { messageId, from, frame, sentAtMs, deliverAtMs } = envelope;
+    const { messageId, from, frame, sentAtMs, deliverAtMs, cause } = envelope;
     if (this.#held.count >= HELD_FRAME_COUNT_MAX || this.#held.bytes + frame.length > HELD_BYTES_MAX) {
       this.#overflowCount += 1;
       this.#options.onLost(messageId);
@@ -260,21 +295,24 @@ export class BroadcastNetwork implements Network {
       this.#held.bytes -= frame.length;
       if (this.#closed) return;
       if (isCut(this.#links.cuts, from, this.#options.self)) this.#options.onLost(messageId);
-      else this.#options.onFrame(frame);
+      else this.#options.onFrame(frame, cause);
     });
   }
 
   /** Null for data that no member of this cluster would send to this one. */
   #asEnvelope(data: unknown): Envelope | null {
     if (typeof data !== "object" || data === null) return null;
-    const { cluster, incarnation, from, to, messageId, sentAtMs, deliverAtMs, frame } = data as Partial<
-      Envelope
-    >;
+    const { cluster, incarnation, from, to, messageId, sentAtMs, deliverAtMs, frame, cause } =
+      data as Partial<
+        Envelope
+      >;
     const { self, now } = this.#options;
     const isOurs = cluster === this.#options.cluster && incarnation === this.#options.incarnation &&
       to === self && typeof from === "string" && /^[0-9a-f]{16}$/.test(from) && from !== self;
     const isWhole = typeof messageId === "string" && frame instanceof Uint8Array &&
       Number.isFinite(sentAtMs) && Number.isFinite(deliverAtMs) && deliverAtMs! <= now() + FLIGHT_MS_MAX;
-    return isOurs && isWhole ? data as Envelope : null;
+    const hasValidCause = cause === undefined ||
+      (typeof cause?.start === "string" && Number.isSafeInteger(cause.batchCount));
+    return isOurs && isWhole && hasValidCause ? data as Envelope : null;
   }
 }

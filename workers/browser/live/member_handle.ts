@@ -13,13 +13,15 @@ import {
   type HostedMember,
   type HostedState,
 } from "#core/cluster/frame/frame.ts";
-import type {
-  DroppedCounts,
-  MemberControl,
-  MemberReport,
-  MemberStart,
-  Reply,
-  TimedEvent,
+import type { CausalOrder, ReportStream } from "./causal_order.ts";
+import {
+  type DroppedCounts,
+  type MemberControl,
+  type MemberReport,
+  type MemberStart,
+  type Reply,
+  startKey,
+  type TimedEvent,
 } from "./member_protocol.ts";
 import { CANCELLED } from "#core/member/trace.ts";
 import { startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
@@ -56,8 +58,11 @@ interface LiveWorker {
   readonly worker: Worker;
   readonly control: Remote<MemberControl>;
   readonly reports: MessagePort;
+  readonly stream: ReportStream;
   /** Ends the wait for the worker's first report. */
   readonly endDeadline: () => void;
+  /** The last report has arrived. It can still be waiting for those of other members. */
+  readonly finished: PromiseWithResolvers<void>;
   readonly ended: PromiseWithResolvers<void>;
   /** The calls of `drain` that wait for an answer. */
   readonly draining: ((nextMs: number) => void)[];
@@ -71,6 +76,7 @@ interface LiveWorker {
 export class MemberHandle {
   /** The member's entry in the member list. */
   member: ListedMember;
+  readonly #order: CausalOrder;
   readonly #watcher: MemberWatcher;
   readonly #clients = new Map<number, Client>();
   #live: LiveWorker | null = null;
@@ -84,8 +90,9 @@ export class MemberHandle {
   #hadData = false;
   #nextAskId = 1;
 
-  constructor(member: ListedMember, watcher: MemberWatcher) {
+  constructor(member: ListedMember, order: CausalOrder, watcher: MemberWatcher) {
     this.member = member;
+    this.#order = order;
     this.#watcher = watcher;
   }
 
@@ -181,11 +188,14 @@ export class MemberHandle {
     const endDeadline = startDeadline(WORK_SECONDS_MAX, () => {
       this.halt("stopped", TAB_REASONS.workerFailed(TAB_REASONS.workerSilent(WORK_SECONDS_MAX)));
     });
+    const startId = Date.now();
     const live: LiveWorker = {
       worker,
       control: wrap<MemberControl>(worker),
       reports,
+      stream: this.#order.open(startKey(this.info.id, startId), (report) => this.#handleReport(report, live)),
       endDeadline,
+      finished: Promise.withResolvers(),
       ended: Promise.withResolvers(),
       draining: [],
       reportedUntilMs: 0,
@@ -196,7 +206,8 @@ export class MemberHandle {
     reports.onmessage = (event: MessageEvent<MemberReport>) => {
       if (this.#live !== live) return;
       if (!["events", "drained"].includes(event.data.kind)) endDeadline();
-      this.#handleReport(event.data, live);
+      if (event.data.kind === "stopped") live.finished.resolve();
+      live.stream.push(event.data);
     };
     // The worker's script could not be loaded, or an error was not caught in it.
     worker.onerror = (event) => {
@@ -207,7 +218,7 @@ export class MemberHandle {
     this.#set("starting", null);
     const own = {
       member: this.member,
-      startId: Date.now(),
+      startId,
       startCount: this.#startCount++,
       hadData: this.#hadData,
       disk: this.#disk,
@@ -247,7 +258,8 @@ export class MemberHandle {
     const live = this.#live;
     if (live === null) return this.halt("stopped", null);
     this.send((control) => control.stop("crash"));
-    await live.ended.promise.finally(startDeadline(STOP_SECONDS_MAX, () => this.halt("stopped", null)));
+    await live.finished.promise.finally(startDeadline(STOP_SECONDS_MAX, () => this.halt("stopped", null)));
+    await live.ended.promise;
   }
 
   /** Ends the worker at once, if there is one. Reports that are still on their way are lost. */
@@ -257,7 +269,9 @@ export class MemberHandle {
     if (live !== null) {
       live.worker.terminate();
       live.reports.close();
+      live.stream.close();
       live.endDeadline();
+      live.finished.resolve();
       live.ended.resolve();
       for (const resolve of live.draining) resolve(Infinity);
       if (why !== null && !live.hasToldStop) {

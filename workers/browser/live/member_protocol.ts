@@ -1,6 +1,7 @@
 // The protocol between a page and a member's worker. Control calls use Comlink, and return nothing. Everything
 // that the page learns comes back in order on one port: events, responses, views and the worker's end.
 
+import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io.ts";
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import type { JournalStep } from "#core/member/journal/member_recorder.ts";
@@ -73,7 +74,17 @@ export interface TimedEvent {
   readonly event: TraceEvent;
 }
 
-export type MemberReport =
+/** By `startKey`: how many batches of another member the page must handle before this report. */
+export type Causes = Readonly<Record<string, number>>;
+
+/** Names one start of a member. */
+export function startKey(member: MemberId, startId: number): string {
+  return `${member}/${startId}`;
+}
+
+export type MemberReport = ReportContent & { readonly causes?: Causes };
+
+type ReportContent =
   /** Another worker holds this member's lock. This one waits for it. */
   | { readonly kind: "elsewhere" }
   | { readonly kind: "refused"; readonly why: Reason }
@@ -90,7 +101,10 @@ export type MemberReport =
     readonly unanswered?: readonly Pick<Reply, "askId" | "requestId">[];
     readonly untilMs: number;
   }
-  /** What the page draws. It confirms each batch, and gets no other until then. */
+  /**
+   * What the page draws. One precedes every message that the member sends. The page confirms each batch, and
+   * gets no others than those until then.
+   */
   | {
     readonly kind: "batch";
     readonly view: ViewChange;

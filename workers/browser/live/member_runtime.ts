@@ -37,7 +37,7 @@ import { WAL_REASONS } from "#core/member/wal/reasons.ts";
 import { CANCELLED } from "#core/member/trace.ts";
 import { liveOptions, seedFrom } from "#core/cluster/recording/live_options.ts";
 
-/** Shortest time between two batches, because the page draws no more often. */
+/** Shortest time between two batches that precede no message, because the page draws no more often. */
 const REPORT_MS = 16;
 /** A worker that was just terminated can hold the lock for this long. */
 const LOCK_GRACE_MS = 1_000;
@@ -72,7 +72,10 @@ export class MemberRuntime implements MemberControl {
   /** From the driver's request number to the page's. */
   readonly #askIds = new Map<number, number>();
   #reportTimer: ReturnType<typeof setTimeout> | null = null;
-  /** Batches that the page has not confirmed yet. While there are any, the next one waits. */
+  #batchCount = 0;
+  /** The causes of the messages that were delivered since the last report. */
+  #causes: Record<string, number> | undefined;
+  /** Batches that the page has not confirmed yet. While there are any, only a message causes another. */
   #unackedReportCount = 0;
   #isReportDue = false;
   #reported: MemberView | null = null;
@@ -228,7 +231,14 @@ export class MemberRuntime implements MemberControl {
       now: () => this.#nowMs,
       isClockPaused: () => this.#clock!.isPaused,
       sentAtMs: () => this.#stepMs,
-      onFrame: (frame) => this.#running?.driver.deliver(frame),
+      report: () => {
+        this.#report();
+        return this.#batchCount;
+      },
+      onFrame: (frame, cause) => {
+        if (cause) (this.#causes ??= {})[cause.start] = cause.batchCount;
+        this.#running?.driver.deliver(frame);
+      },
       onFlight: (flight) => this.#note(this.#flights, flight),
       onLost: (messageId) => this.#note(this.#lost, messageId),
       onUnreachable: (peer) => this.#running?.driver.unreachable(peer),
@@ -337,7 +347,9 @@ export class MemberRuntime implements MemberControl {
     const before = this.#reported;
     this.#reported = member.view();
     const view = diffView(before, this.#reported);
+    this.#batchCount += 1;
     this.#unackedReportCount += 1;
+    this.#isReportDue = false;
     this.#post({ kind: "batch", view, viewAtMs, flights, lost, dropped });
   }
 
@@ -367,7 +379,8 @@ export class MemberRuntime implements MemberControl {
   }
 
   #post(report: MemberReport): void {
-    this.#reports?.postMessage(report);
+    this.#reports?.postMessage(this.#causes ? { ...report, causes: this.#causes } : report);
+    this.#causes = undefined;
   }
 }
 

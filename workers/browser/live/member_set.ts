@@ -6,6 +6,7 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import { NotSent } from "../cluster.ts";
+import { CausalOrder } from "./causal_order.ts";
 import { MemberHandle, type MemberWatcher } from "./member_handle.ts";
 import type { DroppedCounts } from "./member_protocol.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
@@ -17,6 +18,7 @@ const START_MS_MAX = 5_000;
 
 export class MemberSet {
   readonly #watcher: MemberWatcher;
+  readonly #order = new CausalOrder();
   #handles: readonly MemberHandle[] = [];
   /** Called whenever a member's state changes, while `started` waits. */
   readonly #onStarts = new Set<() => void>();
@@ -142,7 +144,7 @@ export class MemberSet {
   }
 
   #handleFor(member: ListedMember): MemberHandle {
-    return new MemberHandle(member, {
+    return new MemberHandle(member, this.#order, {
       onNews: (handle, batch) => {
         if (!this.#handles.includes(handle)) return;
         if (batch === null) this.dropRemoved();
