@@ -78,7 +78,7 @@ const CONTEXTS: readonly Context[] = [
     values: { FILE: "backup.db" },
     after: "ls infra1.etcd/member",
   },
-  { has: "etcdctl user add", before: [CLUSTER], input: "PASSWORD" },
+  { has: "ctl user add", before: [CLUSTER], input: "PASSWORD" },
   {
     has: HTTPS,
     before: [`flotilla member --auto-tls --listen-client-urls ${HTTPS} --advertise-client-urls ${HTTPS}`],

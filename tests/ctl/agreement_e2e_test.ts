@@ -46,6 +46,65 @@ const TUTORIAL = [
   "member remove 72a6d8ad06c5d803",
 ];
 
+const ACCESS = [
+  "auth enable",
+  "user add root:se:cret",
+  "user add :nameless",
+  "user add ann --interactive=false < first second\n",
+  "user add a:b --new-user-password=c -w json",
+  "user add cn --no-password -w fields",
+  "user add ann:again",
+  "user list",
+  "user list -w json",
+  "user list -w fields",
+  "role add app",
+  "role grant-permission app readwrite /app/ --prefix",
+  "role grant-permission app READ /one",
+  "role grant-permission app write a z",
+  "role grant-permission app read zz --from-key",
+  "role grant-permission app all /one",
+  "role grant-permission app read a b --prefix",
+  "role grant-permission app read a --prefix --from-key",
+  "role grant-permission app read",
+  "role add any",
+  "role grant-permission any read '' --prefix",
+  "role get app",
+  "role get any",
+  "role get app -w json",
+  "role get app -w fields",
+  "role get app -w table",
+  "role list -w fields",
+  "user grant-role ann app",
+  "user grant-role ann missing",
+  "user get ann",
+  "user get ann --detail",
+  "auth enable",
+  "user list",
+  "--user ann:first put /app/k 1",
+  "--user ann:first put zzz 1",
+  "--user ann:first lock /app/lock printenv ETCD_LOCK_REV",
+  "--user root:se:cret user passwd ann --interactive=false < other\n",
+  "--user ann:first get /one",
+  "--user ann:other get /one",
+  "--user root:se:cret user get root -w json",
+  "--user root:se:cret auth disable",
+  "role revoke-permission app /one",
+  "role revoke-permission app /app/ --prefix",
+  "role revoke-permission app zz --from-key",
+  "role revoke-permission app /one",
+  "user revoke-role ann app",
+  "role delete app",
+  "user delete ann",
+  "user get ann",
+  "lock",
+  "lock job echo held",
+  "lock job -- sh -c 'exit 3'",
+  "lock job no-such-program",
+  "get job --prefix",
+  "elect one",
+  "elect -l one p1",
+];
+
 const PROTECTED = [
   "--user root:se:cret put a 1",
   "--user root --password se:cret get a",
@@ -110,6 +169,25 @@ for (const server of ["Flotilla", "etcd"]) {
           assert.deepEqual([restored.code, restored.out], [0, ""], restored.error);
           assert(Deno.statSync(`${cwd}/restored/member/wal`).isDirectory);
           assert.equal((await run(program, restore.split(" "), { cwd })).code, 1, "it overwrites nothing");
+        });
+      }
+
+      assert.deepEqual(transcripts[0], transcripts[1]);
+    },
+  );
+
+  toolTest(
+    ["etcd", "etcdctl"],
+    `ctl agrees with etcdctl on users, roles and locks, against ${server}`,
+    async () => {
+      const ports = freePorts(1)[0]!, transcripts: unknown[] = [];
+      const env = { ...PATIENCE, ETCDCTL_ENDPOINTS: `127.0.0.1:${ports[0]}` };
+
+      for (const program of [CTL, ["etcdctl"]]) {
+        await withBench(async (bench) => {
+          const flags = [...singleMemberFlags(bench, "solo", ports), "--bcrypt-cost=4", ...SHORT_TIMER_FLAGS];
+          await (server === "etcd" ? bench.run("etcd", flags) : bench.member(flags)).ready();
+          transcripts.push(await transcript(program, ACCESS, { env }));
         });
       }
 

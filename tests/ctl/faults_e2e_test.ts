@@ -51,7 +51,7 @@ Deno.test("a timeout says whether nothing listens or the quorum is lost", () =>
 Deno.test("what only the real etcdctl has is refused by name", async () => {
   for (
     const [line, name] of [
-      ["user add root", "user"],
+      ["make-mirror localhost:1", "make-mirror"],
       ["watch k -- echo", "watch -- COMMAND"],
       ["--discovery-srv example.invalid get k", "--discovery-srv"],
       ["get k -w protobuf", "--write-out=protobuf"],

@@ -73,8 +73,8 @@ const OWN_COMMANDS = {
     about: "read and write keys and manage members, with etcdctl's commands",
     section: "operate",
     entry: "workers/tools/ctl/main.ts",
-    // The user names the endpoints, certificates and snapshot files.
-    permissions: [READ, WRITE, "--allow-net"],
+    // The user names the endpoints, certificates and snapshot files. Only `lock NAME COMMAND` keeps RUN.
+    permissions: [READ, WRITE, RUN, "--allow-net"],
     readsEnv: ["ETCDCTL_*"],
   },
   "grpc-proxy": {

@@ -18,7 +18,7 @@ import { type MemberAnswer, resultOf } from "./answers.ts";
 import { ask, nextEvents, type RecipePart } from "./recipe.ts";
 
 /** Time to live, in seconds, for an owner without its own lease. (concurrency's defaultSessionTTL) */
-const SESSION_TTL = 60;
+export const SESSION_TTL = 60;
 
 /** etcd's error when the watch of a waiting owner ends. */
 export const LOST_WATCH = otherError("lost watcher waiting for delete");

@@ -46,7 +46,7 @@ interface Leadership {
 }
 
 type HeaderFields = { readonly header: WireHeader };
-type LeaderFields = MessageInitShape<typeof Election.method.leader.output>;
+type LeaderFields = HeaderFields & { readonly kv: ReturnType<typeof keyValueToWire> };
 type CampaignFields = MessageInitShape<typeof Election.method.campaign.output>;
 
 export const ELECTION_CALLS: readonly CallMethod<MemberCall>[] = [
@@ -60,7 +60,7 @@ export const ELECTION_CALLS: readonly CallMethod<MemberCall>[] = [
   recipeCall(Election.method.resign, ({ leader }) => resign(leader)),
 ];
 
-function* campaign(name: Uint8Array, givenLease: LeaseId, value: Uint8Array): Recipe<CampaignFields> {
+export function* campaign(name: Uint8Array, givenLease: LeaseId, value: Uint8Array): Recipe<CampaignFields> {
   const lease = givenLease === "" ? yield* grantSession() : givenLease;
   const prefix = prefixOf(name);
   const key = keyOf(prefix, lease);
@@ -120,7 +120,7 @@ function* resign(leader: LeaderKey | undefined): Recipe<HeaderFields> {
  * Every value that leaders proclaim, from the present one on. Leaderships that end between two reads are
  * skipped.
  */
-function* observe(name: Uint8Array): Recipe<LeaderFields> {
+export function* observe(name: Uint8Array): Recipe<LeaderFields> {
   const prefix = prefixOf(name);
   for (;;) {
     const answer = yield* ask(firstCreated(prefix));

@@ -30,7 +30,7 @@ export const LOCK_CALLS: readonly CallMethod<MemberCall>[] = [
   recipeCall(Lock.method.unlock, ({ key }) => unlock(key)),
 ];
 
-function* lock(
+export function* lock(
   name: Uint8Array,
   givenLease: LeaseId,
 ): Recipe<MessageInitShape<typeof Lock.method.lock.output>> {

@@ -6,20 +6,14 @@ import type { MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult } from "../../member/io.ts";
 import { saturate, uint64ToId } from "../../member/wire/integers.ts";
 import { type MemberAnswer, type ResultOf, resultOf } from "../api/answers.ts";
-import type { FlagSpec } from "./flag_words.ts";
+import type { CommandSpec, FlagSpec } from "./flag_words.ts";
 import { parseInteger } from "./go_text.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, DEADLINE, EXIT, print, requestFrom } from "./step.ts";
 
 export const FORMATS = ["simple", "table", "json", "fields"] as const;
 export type Format = (typeof FORMATS)[number];
 
-export interface CtlCommand {
-  /** The command's words: ["member", "add"]. */
-  readonly path: readonly string[];
-  readonly about: string;
-  /** The arguments after the command's words. */
-  readonly usage: string;
-  readonly flags: readonly FlagSpec[];
+export interface CtlCommand extends CommandSpec {
   /** @returns the exit code; nothing for a success. */
   run(call: CtlCall): CtlRun<number | void>;
 }

@@ -3,11 +3,11 @@
 import { bool, type CtlCommand, text, time } from "./call.ts";
 import { CLUSTER_COMMANDS } from "./cluster_commands.ts";
 import { ENDPOINT_COMMANDS } from "./endpoint_commands.ts";
-import type { FlagSpec } from "./flag_words.ts";
+import type { CommandSpec, FlagSpec } from "./flag_words.ts";
 import { KV_COMMANDS } from "./kv_commands.ts";
 import { LEASE_COMMANDS } from "./lease_commands.ts";
 import { SNAPSHOT_COMMANDS } from "./snapshot_commands.ts";
-import { print } from "./step.ts";
+import { type CtlWorld, print } from "./step.ts";
 import { TXN_COMMAND } from "./txn_command.ts";
 import { UNSUPPORTED_COMMANDS } from "./unsupported.ts";
 import { WATCH_COMMAND } from "./watch_command.ts";
@@ -65,18 +65,34 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   bool("help", "print the command's usage", "h"),
 ];
 
+export function commandsOf({ program }: CtlWorld): readonly CommandSpec[] {
+  return [...COMMANDS, ...program?.commands ?? []];
+}
+
+/** The first words of the real etcdctl's other commands. */
+export function missingCommands(world: CtlWorld): readonly string[] {
+  const known = topWords(commandsOf(world));
+  return UNSUPPORTED_COMMANDS.filter((name) => !known.includes(name));
+}
+
 /** The command at the beginning of these words; the longest one counts. */
-export function findCommand(words: readonly string[]): CtlCommand | null {
-  const found = COMMANDS.filter(({ path }) => path.every((word, at) => words[at] === word));
-  return found.reduce<CtlCommand | null>(
+export function findCommand<Command extends CommandSpec>(
+  words: readonly string[],
+  commands: readonly Command[],
+): Command | null {
+  const found = commands.filter(({ path }) => path.every((word, at) => words[at] === word));
+  return found.reduce<Command | null>(
     (best, command) => (best === null || command.path.length > best.path.length ? command : best),
     null,
   );
 }
 
 /** Expands unambiguous prefixes of command names, as the real etcdctl does. */
-export function withFullNames(words: readonly string[]): readonly string[] {
-  const paths = [...COMMANDS.map(({ path }) => path), ...UNSUPPORTED_COMMANDS.map((name) => [name])];
+export function withFullNames(words: readonly string[], world: CtlWorld): readonly string[] {
+  const paths = [
+    ...commandsOf(world).map(({ path }) => path),
+    ...missingCommands(world).map((name) => [name]),
+  ];
   const full = [...words];
   for (const [at, word] of words.entries()) {
     const names = new Set(
@@ -92,6 +108,6 @@ export function withFullNames(words: readonly string[]): readonly string[] {
 }
 
 /** First words of commands, each once: "get", "member", … */
-export function topWords(): readonly string[] {
-  return [...new Set(COMMANDS.map(({ path }) => path[0]!))];
+export function topWords(commands: readonly CommandSpec[] = COMMANDS): readonly string[] {
+  return [...new Set(commands.map(({ path }) => path[0]!))];
 }

@@ -67,7 +67,7 @@ function candidates(before: readonly string[], typed: string, world: CompletionW
   if (program === "goreman") return goremanWords(rest, world);
   const words = program === "etcdctl" || program === "help" ? rest : before;
   const plain = words.filter((word) => !word.startsWith("-"));
-  const command = findCommand(plain);
+  const command = findCommand(plain, COMMANDS);
   const flags = [...(command?.flags ?? []), ...GLOBAL_FLAGS];
   const value = flagValues(words, typed, flags, world);
   if (value !== null) return value;

@@ -13,6 +13,15 @@ export interface FlagSpec {
   readonly about: string;
 }
 
+export interface CommandSpec {
+  /** The command's words: ["member", "add"]. */
+  readonly path: readonly string[];
+  readonly about: string;
+  /** The arguments after the command's words. */
+  readonly usage: string;
+  readonly flags: readonly FlagSpec[];
+}
+
 export interface ParsedWords {
   readonly flags: ReadonlyMap<string, string>;
   readonly rest: readonly string[];

@@ -10,7 +10,6 @@ import {
   toBinary,
 } from "@bufbuild/protobuf";
 import { violated } from "../../base/assert.ts";
-import type { ClusterId, MemberId } from "../../base/ids.ts";
 import type { ClientRequest, ClientResult, WatchCreate } from "../../member/io.ts";
 import type { RequestOp } from "../../member/kv/requests.ts";
 import {
@@ -24,7 +23,7 @@ import {
   type ResponseHeader,
   Watch,
 } from "../../member/wire/gen/rpc_pb.ts";
-import { idToUint64, leaseToWire, uint64ToId } from "../../member/wire/integers.ts";
+import { idToUint64, leaseToWire } from "../../member/wire/integers.ts";
 import { pathOf } from "../../member/wire/rpc.ts";
 import { encodeRequest } from "../../member/wire/write_codec.ts";
 import type { MemberAnswer } from "../api/answers.ts";
@@ -58,39 +57,43 @@ export function callOf(request: ClientRequest): WireCall {
     case "txn":
       return kvCall(KV.method.txn, request, read.txn);
     case "compact":
-      return call(KV.method.compact, { ...request, revision: BigInt(request.revision) }, read.compact);
+      return wireCall(KV.method.compact, { ...request, revision: BigInt(request.revision) }, read.compact);
     case "leaseGrant":
-      return call(lease.leaseGrant, { ID: leaseToWire(request.id), TTL: BigInt(request.ttl) }, read.granted);
+      return wireCall(
+        lease.leaseGrant,
+        { ID: leaseToWire(request.id), TTL: BigInt(request.ttl) },
+        read.granted,
+      );
     case "leaseRevoke":
-      return call(lease.leaseRevoke, { ID: leaseToWire(request.id) }, read.revoked);
+      return wireCall(lease.leaseRevoke, { ID: leaseToWire(request.id) }, read.revoked);
     case "leaseKeepAlive":
-      return call(lease.leaseKeepAlive, { ID: leaseToWire(request.id) }, read.renewed);
+      return wireCall(lease.leaseKeepAlive, { ID: leaseToWire(request.id) }, read.renewed);
     case "leaseTimeToLive":
-      return call(lease.leaseTimeToLive, { ...request, ID: leaseToWire(request.id) }, read.timeToLive);
+      return wireCall(lease.leaseTimeToLive, { ...request, ID: leaseToWire(request.id) }, read.timeToLive);
     case "leaseLeases":
-      return call(lease.leaseLeases, {}, read.leases);
+      return wireCall(lease.leaseLeases, {}, read.leases);
     case "memberList":
-      return call(cluster.memberList, {}, read.members);
+      return wireCall(cluster.memberList, {}, read.members);
     case "memberAdd":
-      return call(cluster.memberAdd, { ...request, peerURLs: [...request.peerUrls] }, read.members);
+      return wireCall(cluster.memberAdd, { ...request, peerURLs: [...request.peerUrls] }, read.members);
     case "memberRemove":
-      return call(cluster.memberRemove, { ID: idToUint64(request.member) }, read.members);
+      return wireCall(cluster.memberRemove, { ID: idToUint64(request.member) }, read.members);
     case "memberPromote":
-      return call(cluster.memberPromote, { ID: idToUint64(request.member) }, read.members);
+      return wireCall(cluster.memberPromote, { ID: idToUint64(request.member) }, read.members);
     case "memberUpdate": {
       const fields = { ID: idToUint64(request.member), peerURLs: [...request.peerUrls] };
-      return call(cluster.memberUpdate, fields, read.members);
+      return wireCall(cluster.memberUpdate, fields, read.members);
     }
     case "status":
-      return call(maintenance.status, {}, read.status);
+      return wireCall(maintenance.status, {}, read.status);
     case "hashKv":
-      return call(maintenance.hashKV, { revision: BigInt(request.revision) }, read.hashKv);
+      return wireCall(maintenance.hashKV, { revision: BigInt(request.revision) }, read.hashKv);
     case "moveLeader":
-      return call(maintenance.moveLeader, { targetID: idToUint64(request.target) }, read.done);
+      return wireCall(maintenance.moveLeader, { targetID: idToUint64(request.target) }, read.done);
     case "defragment":
-      return call(maintenance.defragment, {}, read.done);
+      return wireCall(maintenance.defragment, {}, read.done);
     case "alarm":
-      return call(maintenance.alarm, {
+      return wireCall(maintenance.alarm, {
         action: ALARM_ACTIONS[request.action],
         memberID: request.member === null ? 0n : idToUint64(request.member),
         alarm: ALARM_TYPES[request.alarm],
@@ -102,7 +105,7 @@ export function callOf(request: ClientRequest): WireCall {
 
 export function watchCall({ key, rangeEnd, prevKv, startRevision }: WatchCreate): WireCall {
   const value = { key, rangeEnd, prevKv, startRevision: BigInt(startRevision) };
-  return call(Watch.method.watch, { requestUnion: { case: "createRequest", value } }, read.watch);
+  return wireCall(Watch.method.watch, { requestUnion: { case: "createRequest", value } }, read.watch);
 }
 
 /** Its response is the token. */
@@ -122,25 +125,17 @@ function kvCall<Out extends DescMessage>(
   request: RequestOp,
   resultOf: (response: MessageShape<Out>) => ClientResult,
 ): WireCall {
-  return { ...call(method, {}, resultOf), message: encodeRequest(request) };
+  return { ...wireCall(method, {}, resultOf), message: encodeRequest(request) };
 }
 
-function call<In extends DescMessage, Out extends DescMessage>(
+export function wireCall<In extends DescMessage, Out extends DescMessage>(
   method: Method<In, Out>,
   fields: MessageInitShape<In>,
   resultOf: (response: MessageShape<Out>) => ClientResult,
 ): WireCall {
   return plainCall(method, fields, (response) => {
     const { header } = response as { header?: ResponseHeader };
-    return {
-      header: {
-        clusterId: uint64ToId(header?.clusterId ?? 0n) as ClusterId,
-        memberId: uint64ToId(header?.memberId ?? 0n) as MemberId,
-        revision: Number(header?.revision ?? 0n),
-        raftTerm: Number(header?.raftTerm ?? 0n),
-      },
-      result: resultOf(response),
-    };
+    return { header: read.responseHeader(header), result: resultOf(response) };
   });
 }
 

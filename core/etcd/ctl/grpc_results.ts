@@ -1,11 +1,22 @@
 // The responses of etcd's API as the results that etcdctl's commands print.
 
-import type { MemberId, Revision } from "../../base/ids.ts";
+import type { ClusterId, MemberId, Revision } from "../../base/ids.ts";
 import type { ClientResult, MemberInfo } from "../../member/io.ts";
 import type { KeyValue, ResponseOp } from "../../member/kv/requests.ts";
+import type { WireHeader } from "../../member/wire/kv_messages.ts";
+import type { MemberAnswer } from "../api/answers.ts";
 import { Event_EventType, type KeyValue as WireKeyValue } from "../../member/wire/gen/kv_pb.ts";
 import * as rpc from "../../member/wire/gen/rpc_pb.ts";
 import { int64ToId, leaseFromWire, uint64ToId } from "../../member/wire/integers.ts";
+
+export function responseHeader(header: WireHeader | undefined): MemberAnswer["header"] {
+  return {
+    clusterId: uint64ToId(header?.clusterId ?? 0n) as ClusterId,
+    memberId: memberId(header?.memberId ?? 0n),
+    revision: Number(header?.revision ?? 0n),
+    raftTerm: Number(header?.raftTerm ?? 0n),
+  };
+}
 
 export function range({ header, kvs, more, count }: rpc.RangeResponse): ResponseOp {
   return { kind: "range", revision: revisionOf(header), kvs: kvs.map(keyValue), more, count: Number(count) };
@@ -131,7 +142,9 @@ function operation({ response }: rpc.ResponseOp): ResponseOp {
   }
 }
 
-function keyValue({ key, value, createRevision, modRevision, version, lease }: WireKeyValue): KeyValue {
+export function keyValue(
+  { key, value, createRevision, modRevision, version, lease }: WireKeyValue,
+): KeyValue {
   return {
     key,
     value,

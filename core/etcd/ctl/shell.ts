@@ -2,8 +2,16 @@
 // commands.
 
 import { editDistance } from "../../base/nearest_word.ts";
-import { type CtlCall, type CtlCommand, FORMATS } from "./call.ts";
-import { COMMANDS, findCommand, GLOBAL_FLAGS, topWords, withFullNames } from "./commands.ts";
+import { type CtlCall, FORMATS } from "./call.ts";
+import {
+  COMMANDS,
+  commandsOf,
+  findCommand,
+  GLOBAL_FLAGS,
+  missingCommands,
+  topWords,
+  withFullNames,
+} from "./commands.ts";
 import { parseFlags } from "./flag_words.ts";
 import { runGoreman } from "./procfile.ts";
 import { CtlFailure, type CtlRun, type CtlWorld, EXIT, print, printError } from "./step.ts";
@@ -62,7 +70,8 @@ export function pastedLines(text: string): readonly string[] {
 
 function* runEtcdctl(words: readonly string[], world: CtlWorld): CtlRun {
   const parsed = yield* parseEtcdctl(words, world);
-  return typeof parsed === "number" ? parsed : (yield* parsed.command.run(parsed.call)) ?? EXIT.success;
+  if (typeof parsed === "number") return parsed;
+  return (yield* findCommand(parsed.path, COMMANDS)!.run(parsed.call)) ?? EXIT.success;
 }
 
 /**
@@ -72,16 +81,17 @@ function* runEtcdctl(words: readonly string[], world: CtlWorld): CtlRun {
 export function* parseEtcdctl(
   words: readonly string[],
   world: CtlWorld,
-): CtlRun<number | { readonly command: CtlCommand; readonly call: CtlCall }> {
-  const commandWords = withFullNames(plainWords(words));
+): CtlRun<number | { readonly path: readonly string[]; readonly call: CtlCall }> {
+  const commandWords = withFullNames(plainWords(words), world);
   const [first = ""] = commandWords;
   if (first === "" || first === "help") {
     return words.includes("help") || words.length === 0 || words.includes("-h") || words.includes("--help")
       ? yield* runHelp(commandWords.slice(1), world)
       : yield* flagsAlone(words, world);
   }
+  if (missingCommands(world).includes(first)) throw unsupported(first, world);
   refuseUnsupported(first, words, world);
-  const command = findCommand(commandWords);
+  const command = findCommand(commandWords, commandsOf(world));
   if (command === null) return yield* unknownCommand(commandWords, world);
 
   const parsed = parseFlags(words, [...command.flags, ...GLOBAL_FLAGS]);
@@ -106,7 +116,7 @@ export function* parseEtcdctl(
     args: parsed.rest.slice(command.path.length),
     flags,
   };
-  return { command, call };
+  return { path: command.path, call };
 }
 
 /** ETCDCTL_DIAL_TIMEOUT stands for --dial-timeout. A flag overrides its variable, where etcdctl refuses both. */
@@ -123,11 +133,11 @@ function flagsOfVariables(world: CtlWorld): (readonly [string, string])[] {
 }
 
 function* runHelp(typed: readonly string[], world: CtlWorld): CtlRun {
-  const words = withFullNames(typed);
-  const command = findCommand(words);
+  const words = withFullNames(typed, world), commands = commandsOf(world);
+  const command = findCommand(words, commands);
   if (command !== null) return yield* printed(commandUsage(command, world));
   const [group = ""] = words;
-  return yield* printed(topWords().includes(group) ? groupUsage(group, world) : rootUsage(world));
+  return yield* printed(topWords(commands).includes(group) ? groupUsage(group, world) : rootUsage(world));
 }
 
 function* printed(text: string): CtlRun {
@@ -145,13 +155,14 @@ function* flagsAlone(words: readonly string[], world: CtlWorld): CtlRun {
 function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
   const [first = ""] = words;
   // A word that only groups commands prints the list of them.
-  if (topWords().includes(first)) return yield* printed(groupUsage(first, world));
-  const near = [...topWords(), "auth"].filter((known) =>
+  const commands = commandsOf(world), tops = topWords(commands);
+  if (tops.includes(first)) return yield* printed(groupUsage(first, world));
+  const near = [...new Set([...tops, "auth"])].filter((known) =>
     editDistance(first.toLowerCase(), known) <= 2 || known.startsWith(first.toLowerCase())
   );
   // Unlike etcdctl, a process also suggests "endpoint status" for "status".
   if (world.program) {
-    near.push(...COMMANDS.filter(({ path }) => path[1] === first).map(({ path }) => path.join(" ")));
+    near.push(...commands.filter(({ path }) => path[1] === first).map(({ path }) => path.join(" ")));
   }
   const hint = near.length === 0
     ? ""

@@ -4,6 +4,7 @@
 // tested without either.
 
 import type { ClientRequest, ClientResponse, WatchCreate } from "../../member/io.ts";
+import type { CommandSpec } from "./flag_words.ts";
 import { withoutRawBytes } from "./words.ts";
 
 /** One action of a command. The generator is resumed with the type in brackets. */
@@ -102,6 +103,8 @@ export interface CtlWorld {
   readonly program?: {
     /** What the user types for "etcdctl". */
     readonly name: string;
+    /** Commands that the process carries out itself. */
+    readonly commands: readonly CommandSpec[];
     variable(name: string): string | undefined;
     /** All of the standard input. */
     readInput(): Uint8Array;

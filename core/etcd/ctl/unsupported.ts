@@ -2,6 +2,7 @@
 
 import { CtlFailure, type CtlWorld, EXIT } from "./step.ts";
 
+/** A process adds some of them as its own commands. */
 export const UNSUPPORTED_COMMANDS: readonly string[] = [
   ...["make-mirror", "migrate", "lock", "elect"],
   ...["auth", "user", "role", "check", "downgrade"],
@@ -14,13 +15,12 @@ const COMMAND_FLAGS: Readonly<Record<string, readonly string[]>> = {
   defrag: ["--data-dir"],
 };
 
-/** @throws CtlFailure if the words ask for something that only the real etcdctl has. */
+/** @throws CtlFailure if the words use a flag or a form that only the real etcdctl has. */
 export function refuseUnsupported(command: string, words: readonly string[], world: CtlWorld): void {
   const end = words.indexOf("--");
   const flags = [...GLOBAL_FLAGS, ...Object.hasOwn(COMMAND_FLAGS, command) ? COMMAND_FLAGS[command]! : []];
   const flag = (end < 0 ? words : words.slice(0, end)).map((word) => word.split("=")[0]!)
     .find((name) => flags.includes(name));
-  if (UNSUPPORTED_COMMANDS.includes(command)) throw unsupported(command, world);
   if (flag !== undefined) throw unsupported(flag, world);
   if (command === "watch" && end >= 0) throw unsupported("watch -- COMMAND", world);
 }

@@ -1,18 +1,17 @@
 // The texts of `help` and `--help`.
 
-import type { CtlCommand } from "./call.ts";
-import { COMMANDS, CTL_API_VERSION, CTL_VERSION, GLOBAL_FLAGS } from "./commands.ts";
-import type { FlagSpec } from "./flag_words.ts";
+import { commandsOf, CTL_API_VERSION, CTL_VERSION, GLOBAL_FLAGS, missingCommands } from "./commands.ts";
+import type { CommandSpec, FlagSpec } from "./flag_words.ts";
 import type { CtlWorld } from "./step.ts";
-import { UNSUPPORTED_COMMANDS } from "./unsupported.ts";
 
-export function rootUsage({ program }: CtlWorld): string {
+export function rootUsage(world: CtlWorld): string {
+  const { program } = world;
   return [
     "NAME:",
     "\tetcdctl - A simple command line client for etcd3.",
     "",
     "USAGE:",
-    ...program ? examplesOf(program.name) : ["\tetcdctl [flags]"],
+    ...program ? examplesOf(program.name, missingCommands(world)) : ["\tetcdctl [flags]"],
     "",
     "VERSION:",
     `\t${CTL_VERSION}`,
@@ -21,40 +20,40 @@ export function rootUsage({ program }: CtlWorld): string {
     `\t${CTL_API_VERSION}`,
     "",
     "COMMANDS:",
-    ...commandLines([...COMMANDS].sort((a, b) => (a.path.join(" ") < b.path.join(" ") ? -1 : 1))),
+    ...commandLines([...commandsOf(world)].sort((a, b) => (a.path.join(" ") < b.path.join(" ") ? -1 : 1))),
     "",
     "OPTIONS:",
     ...flagLines(GLOBAL_FLAGS),
   ].join("\n");
 }
 
-function examplesOf(program: string): string[] {
+function examplesOf(program: string, missing: readonly string[]): string[] {
   return [
     ...["put hello world", "get hello", "endpoint status --cluster -w table"].map((words) =>
       `\t${program} ${words}`
     ),
     "",
     "\tThis is Flotilla's own etcdctl. Each option is also a variable, such as ETCDCTL_ENDPOINTS.",
-    `\tOnly the real one has ${UNSUPPORTED_COMMANDS.join(", ")}.`,
+    `\tOnly the real one has ${missing.join(", ")}.`,
   ];
 }
 
 /** For a word that only groups commands: "member", "lease", "endpoint", "alarm". */
-export function groupUsage(group: string, { program }: CtlWorld): string {
-  const commands = COMMANDS.filter(({ path }) => path[0] === group && path.length > 1);
+export function groupUsage(group: string, world: CtlWorld): string {
+  const commands = commandsOf(world).filter(({ path }) => path[0] === group && path.length > 1);
   return [
     "NAME:",
     `\t${group}`,
     "",
     "USAGE:",
-    `\t${program?.name ?? "etcdctl"} ${group} <subcommand> [flags]`,
+    `\t${world.program?.name ?? "etcdctl"} ${group} <subcommand> [flags]`,
     "",
     "COMMANDS:",
     ...commandLines(commands.map((command) => ({ ...command, path: command.path.slice(1) }))),
   ].join("\n");
 }
 
-export function commandUsage(command: CtlCommand, { program }: CtlWorld): string {
+export function commandUsage(command: CommandSpec, { program }: CtlWorld): string {
   const name = command.path.join(" ");
   return [
     "NAME:",
@@ -68,7 +67,7 @@ export function commandUsage(command: CtlCommand, { program }: CtlWorld): string
   ].join("\n");
 }
 
-function commandLines(commands: readonly Pick<CtlCommand, "path" | "about">[]): string[] {
+function commandLines(commands: readonly Pick<CommandSpec, "path" | "about">[]): string[] {
   const width = Math.max(...commands.map(({ path }) => path.join(" ").length));
   return commands.map(({ path, about }) => `\t${path.join(" ").padEnd(width + 2)}${about}`);
 }

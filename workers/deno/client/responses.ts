@@ -39,7 +39,7 @@ export class Responses<Answer> {
     if (!isStream) this.#call.end();
   }
 
-  /** @param deadlineMs on the clock of `performance.now()`. */
+  /** @param deadlineMs on the clock of `performance.now()`, which a change of the system's time does not move. */
   async next(deadlineMs: number): Promise<Received<Answer>> {
     while (this.#queue.length === 0 && performance.now() < deadlineMs) {
       const { promise, resolve } = Promise.withResolvers<void>();
@@ -54,8 +54,12 @@ export class Responses<Answer> {
   /** The first response, after which the call ends. */
   async only(deadlineMs: number): Promise<Received<Answer>> {
     const received = await this.next(deadlineMs);
-    this.#call.cancel();
+    this.cancel();
     return received;
+  }
+
+  cancel(): void {
+    this.#call.cancel();
   }
 
   #push(received: Received<Answer>): void {

@@ -6,7 +6,7 @@ import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME } from "#core/base/etcd_err
 import { resultOf } from "#core/etcd/api/answers.ts";
 import { callOf, loginCall, type WireCall } from "#core/etcd/ctl/grpc_calls.ts";
 import { type CtlAnswer, CtlFailure, DEADLINE, EXIT } from "#core/etcd/ctl/step.ts";
-import type { ClientRequest } from "#core/member/io.ts";
+import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
@@ -21,6 +21,8 @@ const REPEATABLE: readonly ClientRequest["kind"][] = [
   ...["range", "status", "hashKv", "memberList"] as const,
   ...["leaseKeepAlive", "leaseTimeToLive", "leaseLeases"] as const,
 ];
+
+type Answered = Extract<CtlAnswer, { kind: "answered" }>;
 
 /** An endpoint that has just answered. */
 interface Connection {
@@ -41,25 +43,28 @@ export class CtlClient {
     this.#onHint = onHint;
   }
 
-  async request(endpoints: readonly string[], request: ClientRequest): Promise<CtlAnswer> {
-    const startMs = performance.now(), call = callOf(request);
-    const deadlineMs = startMs + Math.max(this.settings.timeoutMs, this.#leaseMs);
-    const answered = (response: Extract<CtlAnswer, { kind: "answered" }>["response"]) =>
-      ({ kind: "answered", response, tookMs: performance.now() - startMs }) as const;
+  async request(endpoints: readonly string[], request: ClientRequest): Promise<Answered> {
+    const startMs = performance.now();
+    const response = await this.send(endpoints, callOf(request), REPEATABLE.includes(request.kind));
+    return { kind: "answered", response, tookMs: performance.now() - startMs };
+  }
+
+  async send(endpoints: readonly string[], call: WireCall, isRepeatable = false): Promise<ClientResponse> {
+    const deadlineMs = performance.now() + Math.max(this.settings.timeoutMs, this.#leaseMs);
     for (;; await sleep(RETRY_MS)) {
       const connection = await this.connect(endpoints, deadlineMs);
-      if (connection === null) return answered(TIMED_OUT);
+      if (connection === null) return TIMED_OUT;
       const received = await connection.open(call).only(deadlineMs);
       if (received.kind === "answer") {
         const { result } = received.answer;
         if (result.kind === "leaseKeepAlive") this.#leaseMs = 1000 * result.ttl;
-        return answered({ kind: "ok", ...received.answer });
+        return { kind: "ok", ...received.answer };
       }
-      const isRepeated = received.code === "unavailable" && REPEATABLE.includes(request.kind) &&
+      const isRepeated = received.code === "unavailable" && isRepeatable &&
         !/for learner/.test(received.message) && performance.now() + 2 * RETRY_MS < deadlineMs;
       if (isRepeated) continue;
       if (received === TIMED_OUT || received.code === "unavailable") await this.#checkLeader(connection);
-      return answered(asClientError(received));
+      return asClientError(received);
     }
   }
 

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { violated } from "#core/base/assert.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { type CtlCall, isSet } from "#core/etcd/ctl/call.ts";
+import { COMMANDS, findCommand } from "#core/etcd/ctl/commands.ts";
 import { parseEtcdctl } from "#core/etcd/ctl/shell.ts";
 import {
   CtlFailure,
@@ -16,20 +17,38 @@ import {
 } from "#core/etcd/ctl/step.ts";
 import { CtlClient } from "./client.ts";
 import { WAIT_MS_MAX } from "../../deno/client/responses.ts";
+import { ELECT_COMMAND, LOCK_COMMAND } from "./lock_commands.ts";
+import { ROLE_COMMANDS } from "./role_commands.ts";
 import { readSettings } from "./settings.ts";
 import { readSnapshotFigures, saveSnapshot } from "./snapshot_files.ts";
 import { printLine, readInput, readLine } from "./standard_streams.ts";
+import { USER_COMMANDS } from "./user_commands.ts";
 import { watchUpdates } from "./watch.ts";
+
+const OWN_COMMANDS = [LOCK_COMMAND, ELECT_COMMAND, ...USER_COMMANDS, ...ROLE_COMMANDS];
 
 async function main(): Promise<number> {
   const parsed = await drive(parseEtcdctl(Deno.args, {
     endpoints: ["127.0.0.1:2379"],
     processes: [],
     unixSeconds: Math.floor(Date.now() / 1000),
-    program: { name: `${FLOTILLA} ctl`, variable: (name) => Deno.env.get(name), readInput },
+    program: {
+      name: `${FLOTILLA} ctl`,
+      variable: (name) => Deno.env.get(name),
+      readInput,
+      commands: OWN_COMMANDS,
+    },
   }));
   if (typeof parsed === "number") return parsed;
-  return await drive(parsed.command.run(parsed.call), executorOf(parsed.call)) ?? EXIT.success;
+  const { path, call } = parsed, own = findCommand(path, OWN_COMMANDS);
+  // Only `lock NAME COMMAND` starts another program.
+  if (own !== LOCK_COMMAND || call.args.length < 2) Deno.permissions.revokeSync({ name: "run" });
+  let opened: CtlClient | undefined;
+  // A command that sends nothing asks for no password.
+  const client = () => opened ??= new CtlClient(readSettings(call), (hint) => printLine("error", hint));
+  const work = own?.execute(call, client) ??
+    drive(findCommand(path, COMMANDS)!.run(call), executorOf(call, client));
+  return await work ?? EXIT.success;
 }
 
 type Executor = (step: CtlStep) => Promise<CtlResume>;
@@ -43,10 +62,8 @@ async function drive<Result>(run: CtlRun<Result>, execute?: Executor): Promise<R
   }
 }
 
-function executorOf(call: CtlCall): Executor {
-  let opened: CtlClient | undefined, updates: AsyncGenerator<WatchUpdate, WatchUpdate>;
-  // A command that sends nothing asks for no password.
-  const client = () => opened ??= new CtlClient(readSettings(call), (hint) => printLine("error", hint));
+function executorOf(call: CtlCall, client: () => CtlClient): Executor {
+  let updates: AsyncGenerator<WatchUpdate, WatchUpdate>;
   return async (step) => {
     switch (step.kind) {
       case "request":

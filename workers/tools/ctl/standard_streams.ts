@@ -51,11 +51,11 @@ export function readLine(): string {
 }
 
 /** A terminal does not show what is typed. */
-export function readPassword(): string {
+export function readPassword(prompt = "Password: "): string {
   const isTerminal = Deno.stdin.isTerminal(), bytes: number[] = [];
   const ends = isTerminal ? [KEY.newline, KEY.enter, KEY.interrupt, KEY.end] : [KEY.newline];
   if (isTerminal) Deno.stdin.setRaw(true);
-  Deno.stderr.writeSync(utf8("Password: "));
+  Deno.stderr.writeSync(utf8(terminalText(prompt)));
   let byte = readByte();
   for (; byte !== null && !ends.includes(byte); byte = readByte()) {
     if (byte === KEY.backspace || byte === KEY.delete) {
@@ -64,7 +64,7 @@ export function readPassword(): string {
     if (bytes.length > PASSWORD_BYTES_MAX) break;
   }
   if (isTerminal) Deno.stdin.setRaw(false);
-  printLine("error", "");
+  if (prompt !== "") printLine("error", "");
   if (byte === KEY.interrupt) Deno.exit(EXIT_INTERRUPTED);
   if (bytes.length > PASSWORD_BYTES_MAX) {
     throw new CtlFailure(`a password has at most ${PASSWORD_BYTES_MAX / 1024} KiB`, EXIT.invalidInput);

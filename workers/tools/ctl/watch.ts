@@ -17,11 +17,15 @@ export async function* watchUpdates(
     if (connection === null) continue;
     const responses = connection.open(watchCall({ ...create, startRevision }));
     let received = await responses.next(Infinity);
-    for (; received.kind === "answer"; received = await responses.next(Infinity)) {
-      const { events, revision } = resultOf(received.answer, "watch"), last = events.at(-1);
-      if (last !== undefined) startRevision = last.kv.modRevision + 1;
-      else startRevision ||= revision + 1;
-      yield { kind: "response", response: { kind: "ok", ...received.answer } };
+    try {
+      for (; received.kind === "answer"; received = await responses.next(Infinity)) {
+        const { events, revision } = resultOf(received.answer, "watch"), last = events.at(-1);
+        if (last !== undefined) startRevision = last.kv.modRevision + 1;
+        else startRevision ||= revision + 1;
+        yield { kind: "response", response: { kind: "ok", ...received.answer } };
+      }
+    } finally {
+      responses.cancel();
     }
     if (!["unavailable", "cancelled", "ok"].includes(received.code) || /for learner/.test(received.message)) {
       return { kind: "response", response: asClientError(received) };
