@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-// The wait after the README's commands: from `deno task play` to a leader on screen, in a browser that is
-// already open, and from `deno task cluster start` to the first put.
+// The waits after the README's commands: from `deno task play` to a leader on screen, in a browser that is
+// already open, and from there to the lessons; from `deno task cluster start` to the first put; and a `ctl get`.
 //
 //   deno task bench start [--with-clone DIR] [--with-etcd [PATH]]
 
@@ -10,9 +10,10 @@ import { KV } from "#core/member/wire/gen/rpc_pb.ts";
 import { pathOf } from "#workers/command/project.js";
 import { CLONE, inTurns, print } from "#workers/tools/bench/comparison.ts";
 import { ETCD_PROGRAM, etcdName } from "#workers/tools/bench/peer_etcd.ts";
-import { MemberProcess, withClient } from "#workers/tools/local_members/member_process.ts";
+import { freePorts, MemberProcess, withClient } from "#workers/tools/local_members/member_process.ts";
 import { freePortRange } from "#workers/tools/local_members/ports.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "../support/chromium.ts";
+import { has, singleMemberFlags, withBench } from "../support/tools.ts";
 
 const ROUND_COUNT = 7;
 const RETRY_MS = 10;
@@ -42,7 +43,10 @@ async function play(root: string): Promise<number[]> {
     await page.goto(address.exec(task.output)![1]!);
     // A locator would look only twice a second.
     await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
-    return [performance.now() - startedMs, printedMs];
+    const ledMs = performance.now();
+    await page.evaluate(() => location.hash = "#/learn");
+    await page.waitForFunction(() => document.querySelector('main a[href^="#/learn/"]') !== null);
+    return [ledMs - startedMs, printedMs, performance.now() - ledMs];
   }).finally(() => page.close());
 }
 
@@ -70,7 +74,8 @@ for (const { root } of clones) await play(root), await clusterStart(root, []);
 
 const visits = await inTurns(clones, ROUND_COUNT, ({ root }) => play(root));
 await browser.close();
-print(visits([{ what: "ms from play to a leader on screen" }, { what: "  to its address" }]), clones);
+const VISIT_ROWS = ["ms from play to a leader on screen", "  to its address", "ms to open Lessons"];
+print(visits(VISIT_ROWS.map((what) => ({ what }))), clones);
 
 const starters = [
   ...clones.map((clone) => ({ ...clone, flags: [] })),
@@ -80,4 +85,24 @@ const starters = [
 ];
 const starts = await inTurns(starters, ROUND_COUNT, ({ root, flags }) => clusterStart(root, flags));
 print(starts([{ what: "ms from cluster start to the first put" }]), starters);
+
+await withBench(async (bench) => {
+  const ports = freePorts(1)[0]!, get = ["--endpoints", `127.0.0.1:${ports[0]}`, "get", "a"];
+  const empty = `${bench.root}/empty.js`;
+  Deno.writeTextFileSync(empty, "");
+  await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+  const clients = [
+    ...clones.map(({ name, root }) => ({ name, command: [`${root}/flotilla`, "ctl", ...get] })),
+    ...has("etcdctl") ? [{ name: "etcdctl", command: ["etcdctl", ...get] }] : [],
+    { name: "empty Node", command: ["node", empty] },
+    { name: "empty Deno", command: [Deno.execPath(), "run", "--no-config", empty] },
+  ];
+  const time = async ({ command: [program, ...args] }: typeof clients[number]) => {
+    const startedMs = performance.now(), { success } = await new Deno.Command(program!, { args }).output();
+    if (!success) throw new Error(`${program} failed`);
+    return [performance.now() - startedMs];
+  };
+  for (const client of clients) await time(client);
+  print((await inTurns(clients, 2 * ROUND_COUNT + 1, time))([{ what: "ms for ctl get" }]), clients);
+});
 Deno.exit(0);
