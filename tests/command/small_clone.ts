@@ -20,7 +20,7 @@ export class SmallClone {
   constructor(root: string, registry: MockRegistry) {
     this.root = root;
     this.#registry = registry;
-    for (const path of ["flotilla", "bin", "workers/command", "workers/routes"]) {
+    for (const path of ["flotilla", "bin", "workers/bundle", "workers/command", "workers/routes"]) {
       cpSync(pathOf(path), `${root}/clone/${path}`, { recursive: true });
     }
     this.write("clone/workers/command/extras.js", "export const EXTRAS = [];");

@@ -1,27 +1,23 @@
-// Prints the file that starts a member in a clone: a bundle of the sources, or the source file if bundling
-// fails. The bundle takes 20 MB less memory and starts sooner. It is rebuilt whenever a source has changed.
+// Bundles a command in a clone, and prints the file that starts it: the bundle, or the source file if bundling
+// fails. A bundle takes 20 MB less memory and starts much sooner. It is rebuilt whenever a source has changed.
 
-import { bundleUpToDate } from "./stamps.ts";
-
-/** Imported through a variable, because Deno eagerly loads any module whose specifier is a literal. */
+/** Imported through a variable, so that a missing bundler is an error that can be caught. */
 const BUNDLER_URL = import.meta.resolve("./make_bundle.ts");
 /** A progress message appears after this long, which only happens on a slow or busy machine. */
 const SILENT_MS_MAX = 3000;
 
-/** @param source the member's file, within the project. */
-async function resolveEntry(source: string): Promise<string> {
-  const bundle = bundleUpToDate();
-  if (bundle !== null) return bundle;
+/** @param source the command's file, within the project. */
+async function resolveEntry(name: string, source: string): Promise<string> {
   const timer = setTimeout(
-    () => console.error("bundling the member, once for its present version"),
+    () => console.error(`bundling ${name}, once for its present version`),
     SILENT_MS_MAX,
   );
   try {
     const { makeBundle } = await import(BUNDLER_URL);
-    return await makeBundle(source);
+    return await makeBundle(name, source);
   } catch (error) {
     console.error(
-      `running the member from its sources, because bundling failed: ${String(error).split("\n")[0]}`,
+      `running ${name} from its sources, because bundling failed: ${String(error).split("\n")[0]}`,
     );
     return source;
   } finally {
@@ -29,4 +25,4 @@ async function resolveEntry(source: string): Promise<string> {
   }
 }
 
-console.log(await resolveEntry(Deno.args[0]!));
+console.log(await resolveEntry(Deno.args[0]!, Deno.args[1]!));

@@ -1,46 +1,47 @@
-// Bundles the member, preserving function names and source line numbers in stack traces.
+// Bundles a command, preserving function names and source line numbers in stack traces.
 
 import { type Plugin, rolldown } from "rolldown";
 import { LIGHT_SCHEMAS } from "./light_schemas.ts";
 import { keepOneMappingPerLine } from "./source_map.ts";
-import { bundleUpToDate, FOLDER, ROOT, saveManifest, stampOf, type Stamps } from "./stamps.ts";
+import { bundleUpToDate, folderOf, ROOT, saveManifest, stampOf, type Stamps } from "./stamps.js";
 
-/** A separate entry point: the member starts this worker by file name. */
-const WORKER = `${ROOT}workers/deno/credentials/password_worker.ts`;
+/** Separate entry points: the member starts this worker by file name. */
+const MEMBER_WORKERS = { password_worker: `${ROOT}workers/deno/credentials/password_worker.ts` };
 /** What the bundle depends on besides its sources: the versions of the packages, and how it is made. */
 const BUILD_INPUTS = [
   "deno.lock",
   ...["make_bundle.ts", "light_schemas.ts", "source_map.ts"].map((name) => `workers/bundle/${name}`),
 ];
-/** A member that is starting may still need the parts of the last bundle. */
+/** A process that is starting may still need the parts of the last bundle. */
 const RETENTION_MS = 24 * 60 * 60 * 1000;
 
 /**
  * Builds the bundle, unless another process has just done so.
  *
- * @param source the member's entry file, relative to the project.
+ * @param source the command's entry file, relative to the project.
  *
  * @returns the bundle's entry file.
  */
-export async function makeBundle(source: string): Promise<string> {
-  Deno.mkdirSync(ROOT + FOLDER, { recursive: true });
-  using lock = Deno.openSync(`${ROOT}${FOLDER}lock`, { create: true, write: true });
+export async function makeBundle(name: string, source: string): Promise<string> {
+  const folder = ROOT + folderOf(name);
+  Deno.mkdirSync(folder, { recursive: true });
+  using lock = Deno.openSync(`${folder}lock`, { create: true, write: true });
   await lock.lock(true);
-  const made = bundleUpToDate();
+  const made = bundleUpToDate(name);
   if (made !== null) return made;
 
   const stamps: Stamps = Object.fromEntries(BUILD_INPUTS.map((path) => [path, stampOf(path)]));
   await using bundle = await rolldown({
     cwd: ROOT,
-    input: { member: ROOT + source, password_worker: WORKER },
+    input: { [name]: ROOT + source, ...name === "member" && MEMBER_WORKERS },
     platform: "node",
     logLevel: "silent",
     plugins: [recordStamps(stamps), LIGHT_SCHEMAS],
   });
   const { output } = await bundle.generate({
-    dir: ROOT + FOLDER,
+    dir: folder,
     // The worker keeps its name, because a member may start it much later.
-    entryFileNames: ({ name }) => name === "member" ? "[name]-[hash].mjs" : "[name].mjs",
+    entryFileNames: (chunk) => chunk.name === name ? "[name]-[hash].mjs" : "[name].mjs",
     chunkFileNames: "[name]-[hash].mjs",
     // One character beyond Latin-1 would double the memory for a file's text.
     charset: "ascii",
@@ -49,11 +50,12 @@ export async function makeBundle(source: string): Promise<string> {
     sourcemapExcludeSources: true,
   });
   for (const file of output) {
-    writeFile(file.fileName, file.type === "chunk" ? file.code : smallerMap(file.source as string));
+    writeFile(folder + file.fileName, file.type === "chunk" ? file.code : smallerMap(file.source as string));
   }
-  removeStaleFiles(new Set(output.map(({ fileName }) => fileName)));
-  const entry = FOLDER + output.find((file) => file.type === "chunk" && file.name === "member")!.fileName;
-  saveManifest({ entry, stamps: { ...stamps, [entry]: stampOf(entry) } });
+  removeStaleFiles(folder, new Set(output.map(({ fileName }) => fileName)));
+  const entry = folderOf(name) +
+    output.find((file) => file.type === "chunk" && file.isEntry && file.name === name)!.fileName;
+  saveManifest(name, { entry, stamps: { ...stamps, [entry]: stampOf(entry) } });
   return entry;
 }
 
@@ -75,8 +77,7 @@ function smallerMap(json: string): string {
 }
 
 /** Only updates the timestamps if the file already has this content. */
-function writeFile(name: string, text: string): void {
-  const path = `${ROOT}${FOLDER}${name}`;
+function writeFile(path: string, text: string): void {
   if (tryReadText(path) === text) return Deno.utimeSync(path, new Date(), new Date());
   Deno.writeTextFileSync(`${path}.new`, text);
   Deno.renameSync(`${path}.new`, path);
@@ -90,9 +91,9 @@ function tryReadText(path: string): string | null {
   }
 }
 
-function removeStaleFiles(present: ReadonlySet<string>): void {
-  for (const { name } of Deno.readDirSync(ROOT + FOLDER)) {
-    const path = `${ROOT}${FOLDER}${name}`;
+function removeStaleFiles(folder: string, present: ReadonlySet<string>): void {
+  for (const { name } of Deno.readDirSync(folder)) {
+    const path = folder + name;
     const isOld = Date.now() - Number(Deno.statSync(path).mtime) > RETENTION_MS;
     if (/\.mjs(\.map)?$/.test(name) && !present.has(name) && isOld) Deno.removeSync(path);
   }

@@ -2,17 +2,43 @@
 // Turns a row of the command table into the arguments of `deno run`. They work from any folder.
 
 import { execFileSync, spawnSync } from "node:child_process";
+import { bundleUpToDate } from "../bundle/stamps.js";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
 import { hasPackages } from "./packages.js";
 import { isCheckout, pathOf } from "./project.js";
 
-/** Bundles the member in a clone, and prints what to run. Paths are relative to the clone. */
-// deno-fmt-ignore
-export const BUNDLE_MEMBER = [
-  "run", "--no-prompt", "--no-config", "--node-modules-dir=manual", "--allow-read", "--allow-env",
-  "--allow-write=node_modules/.cache", "--allow-ffi=node_modules",
-  "workers/bundle/entry.ts", commandNamed("member").entry,
-];
+/** The bundles that a clone makes too: users wait for these commands again and again. */
+const CLONE_BUNDLES = ["member", "ctl"];
+
+/**
+ * The arguments of `deno` that bundle a command in a clone, and print what to run. Paths are relative to the
+ * clone.
+ *
+ * @param {string} name
+ */
+export function bundlerArguments(name) {
+  // deno-fmt-ignore
+  return [
+    "run", "--no-prompt", "--no-config", "--node-modules-dir=manual", "--allow-read", "--allow-env",
+    "--allow-write=node_modules/.cache", "--allow-ffi=node_modules",
+    "workers/bundle/entry.ts", name, commandNamed(name).entry,
+  ];
+}
+
+/** @type {Map<string, string | null>} */
+const cloneBundles = new Map();
+
+/**
+ * The file of the command's bundle in a clone, if that is up to date. It needs none of the clone's packages.
+ *
+ * @param {string} name
+ */
+export function cloneBundleOf(name) {
+  const bundle = bundleName(name);
+  if (!isCheckout || !CLONE_BUNDLES.includes(bundle)) return null;
+  if (!cloneBundles.get(bundle)) cloneBundles.set(bundle, bundleUpToDate(bundle));
+  return cloneBundles.get(bundle) ?? null;
+}
 
 /**
  * Everything between `deno run` and the user's arguments.
@@ -77,12 +103,14 @@ export function bundleName(name) {
  */
 function entryArguments(name, deno) {
   if (!isCheckout) return ["--no-config", pathOf(`lib/members/${bundleName(name)}.js`)];
-  const source = commandNamed(name).entry;
-  const file = bundleName(name) !== "member" ? source : execFileSync(deno, BUNDLE_MEMBER, {
-    cwd: pathOf(""),
-    encoding: "utf8",
-    stdio: ["ignore", "pipe", "inherit"],
-  }).trim();
+  const source = commandNamed(name).entry, bundle = bundleName(name);
+  const file = !CLONE_BUNDLES.includes(bundle)
+    ? source
+    : cloneBundleOf(name) ?? execFileSync(deno, bundlerArguments(bundle), {
+      cwd: pathOf(""),
+      encoding: "utf8",
+      stdio: ["ignore", "pipe", "inherit"],
+    }).trim();
   if (file === source) return sourceArguments(source);
   // Deno's cache of compiled code saves little, and once it is large, members that start together wait for it.
   return ["--no-config", "--no-code-cache", pathOf(file)];

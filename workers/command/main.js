@@ -4,10 +4,8 @@
 
 import { cloneTasks, runTask } from "./clone_tasks.js";
 import { completionScript, SHELLS } from "./completion.js";
-import { PLAY, play } from "./play.js";
 import { version } from "./project.js";
 import { asksForHelp, helpOf, UsageError } from "./flags.js";
-import { WRITE_SITE, writeSite } from "./site.js";
 import { closest } from "./suggest.js";
 import { COMMANDS } from "./commands.js";
 import { EXTRAS } from "./extras.js";
@@ -34,7 +32,7 @@ const SECTIONS = {
 
 /** @type {Record<string, Subcommand>} */
 const SUBCOMMANDS = {
-  play: { about: "open the web UI (the default subcommand)", section: "use", run: withHelp(PLAY, play) },
+  play: { about: "open the web UI (the default subcommand)", section: "use", run: runPlay },
 };
 for (const [name, command] of Object.entries(COMMANDS)) {
   SUBCOMMANDS[name] = { ...command, run: (args) => launch(name, args) };
@@ -51,7 +49,10 @@ for (const [name, command] of EXTRAS.flatMap((extra) => Object.entries(extra.lau
 SUBCOMMANDS.site = {
   about: "export the web UI as a static website",
   section: "teach",
-  run: withHelp(WRITE_SITE, writeSite),
+  async run(args) {
+    const { WRITE_SITE, writeSite } = await import("./site.js");
+    return await withHelp(WRITE_SITE, writeSite)(args);
+  },
 };
 SUBCOMMANDS.completion = {
   about: `print a shell completion script: ${SHELLS.join(", ")}`,
@@ -73,7 +74,7 @@ export async function run(args) {
   const isPlay = word.startsWith("-");
   const subcommand = Object.hasOwn(SUBCOMMANDS, word) ? SUBCOMMANDS[word] : undefined;
   try {
-    if (isPlay) return await withHelp(PLAY, play)(args);
+    if (isPlay) return await runPlay(args);
     if (subcommand !== undefined) return await subcommand.run(rest);
     if (TASKS.includes(word)) return await runTask(word, rest);
     const near = closest(word, [...Object.keys(SUBCOMMANDS), ...TASKS]);
@@ -82,6 +83,16 @@ export async function run(args) {
   } catch (error) {
     return report(error);
   }
+}
+
+/**
+ * The web server is loaded only here, because every other subcommand would wait for it.
+ *
+ * @param {readonly string[]} args
+ */
+async function runPlay(args) {
+  const { PLAY, play } = await import("./play.js");
+  return await withHelp(PLAY, play)(args);
 }
 
 /**

@@ -4,13 +4,13 @@ import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
 import { SourceMap } from "node:module";
 import { rolldown } from "rolldown";
-import { BUNDLE_MEMBER } from "#workers/command/deno_arguments.js";
+import { bundlerArguments } from "#workers/command/deno_arguments.js";
 import { keepOneMappingPerLine } from "#workers/bundle/source_map.ts";
 import { taskArguments } from "#workers/tools/local_members/member_process.ts";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 /** The task's command that prints what to start. Here the bundler is outside of the project. */
-const COMMAND = BUNDLE_MEMBER
+const COMMAND = bundlerArguments("member")
   .map((word) => word === "--allow-ffi=node_modules" ? `--allow-ffi=${ROOT}node_modules` : word);
 const SOURCE = COMMAND.at(-1)!;
 const STEP = "workers/deno/step.ts";
@@ -53,7 +53,7 @@ class Project {
 
   /** When the last bundle was made. */
   get made(): number {
-    return Number(Deno.statSync(`${this.root}/node_modules/.cache/flotilla/last.json`).mtime);
+    return Number(Deno.statSync(`${this.root}/node_modules/.cache/flotilla/member/last.json`).mtime);
   }
 
   [Symbol.dispose](): void {
