@@ -33,3 +33,11 @@ toolTest(["go"], "the Go is formatted", async () => {
   assert.ok(GO_FILES.length > 20);
   await assertSilent("gofmt", ["-d", ...GO_FILES]);
 });
+
+// The other Go files compile only inside a student's lab, or with etcd's client. Their tests build them.
+toolTest(["go"], "go vet has no remark on the starter that students get", async () => {
+  await assertSilent("go", ["vet", "./..."], {
+    cwd: "extras/graders/content/languages/go",
+    env: { GOPROXY: "off" },
+  });
+});
