@@ -91,7 +91,8 @@ async function openStep(session: Session, name: string, step: string | null): Pr
   if (lesson === null) throw new Failure(TAB_REASONS.noLesson(name));
   const lessonSession = new LessonSession(lesson, session, new CourseProgress());
   lessonSession.enter(session.page.router.scope.signal);
-  lessonSession.begin(stepNamed(lesson, [name, step ?? undefined]));
+  // Step 1 is the lesson's first as released, so an embed keeps its cluster when a step is put before it.
+  lessonSession.begin(stepNamed(lesson, [name, step ?? "1"]));
   const { language } = session.page;
   const { question } = lesson.texts[language];
   const words = lessonSession.view.step?.texts[language];

@@ -62,7 +62,7 @@ function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
         return new RecordedRun(run, reporter);
       },
     });
-    for (const { setUp } of lesson.steps) {
+    for (const { setUp } of lesson.steps.filter(({ isInserted }) => !isInserted)) {
       if (run === null) { for (const { command } of parseScenario(setUp)) runner.run(command); }
     }
     const names = lesson.number === null ? [] : [lesson.number, lessonNameOf(lesson)];
