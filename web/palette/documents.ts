@@ -7,6 +7,7 @@ import { EXAM_HASH, EXAM_SLUG } from "../addresses/exam.ts";
 import { lessonHash, lessonNameOf } from "../addresses/lessons.ts";
 import { ESSAY_PATH, GLOSSARY_PATH, plainPath } from "../addresses/plain.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../addresses/revise.ts";
+import { YOUR_TURN, yourTurnHash } from "../addresses/your_turn.ts";
 import { hashOf, type LanguageCode } from "../app/router.ts";
 import { learnEn } from "../pages/lessons/en.ts";
 import { reviseEn } from "../pages/lessons/revise/en.ts";
@@ -89,7 +90,7 @@ function glossaryDocuments({ glossary, lessons }: Sources, language: LanguageCod
 }
 
 function lessonDocuments({ lessons }: Sources, language: LanguageCode): SearchDocument[] {
-  const { learn: { exam }, revise, palette } = TEXTS[language];
+  const { learn: { exam, yourTurn }, revise, palette } = TEXTS[language];
   const kind = "lesson";
   return [
     ...lessons.map((lesson): SearchDocument => ({
@@ -101,6 +102,13 @@ function lessonDocuments({ lessons }: Sources, language: LanguageCode): SearchDo
       hint: lesson.texts[language].title,
       address: lessonHash(lesson),
     })),
+    {
+      kind,
+      id: YOUR_TURN,
+      title: yourTurn.invitation,
+      keywords: palette.keywords[YOUR_TURN] ?? "",
+      address: yourTurnHash(),
+    },
     { kind, id: EXAM_SLUG, title: exam.question, keywords: exam.topic, hint: exam.topic, address: EXAM_HASH },
     { kind, id: SHEET_SLUG, title: revise.sheet.title, address: hashOf("learn", undefined, [SHEET_SLUG]) },
     {

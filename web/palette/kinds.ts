@@ -12,7 +12,8 @@ export type EntryKind =
   | "essay"
   | "incident"
   | "moment"
-  | "word";
+  | "word"
+  | "flag";
 
 export interface Entry extends Findable {
   readonly id: string;

@@ -4,12 +4,16 @@ import type { LanguageCode } from "../app/router.ts";
 import { find } from "./find.ts";
 import type { Entry, EntryKind } from "./kinds.ts";
 import { pageEntries } from "./pages.ts";
+import { searchTerms } from "./search_terms.ts";
 import type { TextSearch } from "./text_search.ts";
+import { paletteZh } from "./zh.ts";
 
 /** Limit of entries of each kind, so that no kind hides the others. */
 const SHOWN_MAX = 7;
 /** A page that ranks this high is listed first. It would otherwise follow the whole group of guide sections. */
 const PAGE_RANK_MAX = 3;
+/** As in "what does the --name flag do?". */
+const FLAG_QUESTION_WORDS_MAX = 6;
 const KINDS: readonly EntryKind[] = ["verb", "view", "page", "word", "lesson", "essay", "moment", "setting"];
 
 interface Searched {
@@ -23,15 +27,23 @@ interface Searched {
 export function resultsFor(question: string, { language, entries, texts }: Searched): readonly Entry[] {
   const isSearch = question.trim() !== "";
   // Actions, pages and terms are found by their names. Other texts are ranked by what they say, unless
-  // the question is their whole title.
+  // the question is their whole title, or its part before a colon.
   const own = [...entries, ...pageEntries(language)];
   const named = find([...own, ...texts?.entries[language] ?? []], question);
   const ranked = texts?.search(question, language) ?? [];
+  const flags = texts?.flags(question, language) ?? [];
+  // A pasted command or error may name a flag too, but is about something else.
+  const isAboutFlag = question.trim().split(/\s+/).length <= FLAG_QUESTION_WORDS_MAX;
   const ordered = [
-    ...named.filter(({ title }) => lettersOf(title) === lettersOf(question)),
+    ...isAboutFlag ? flags : [],
+    ...named.filter(({ title }) =>
+      [title, title.split(/[:：]/)[0]!].map(lettersOf).includes(lettersOf(question))
+    ),
+    ...ranked.filter((entry) => isTutorialWord(question, entry)),
     ...named.filter((entry) => entry.kind === "word" || own.includes(entry)),
     ...ranked.slice(0, PAGE_RANK_MAX).filter(({ kind }) => kind === "page"),
     ...ranked,
+    ...flags,
     ...named,
   ];
   const answers = [...new Map(ordered.map((entry) => [`${entry.kind} ${entry.id}`, entry])).values()];
@@ -44,6 +56,14 @@ export function resultsFor(question: string, { language, entries, texts }: Searc
       : group;
     return sorted.slice(0, SHOWN_MAX);
   });
+}
+
+/** Chinese tutorials have fixed words for their topics, such as 扩容, which the guide also uses in other senses. */
+function isTutorialWord(question: string, { kind, id }: Entry): boolean {
+  const [asked, ...words] = [question, ...paletteZh.keywords[id]?.split(" ") ?? []].map((one) =>
+    `${searchTerms(one)}`
+  );
+  return kind === "lesson" && words.includes(asked!);
 }
 
 function lettersOf(text: string): string {

@@ -4,6 +4,7 @@ import MiniSearch from "minisearch";
 import type { LanguageCode } from "../app/router.ts";
 import { type SearchDocument, searchDocuments, type Sources } from "./documents.ts";
 import { ERROR_MESSAGES } from "./error_messages.ts";
+import { flagEntries } from "./flags.ts";
 import type { Entry } from "./kinds.ts";
 import { CHINESE, searchTerms } from "./search_terms.ts";
 
@@ -25,12 +26,14 @@ const keyOf = ({ kind, id }: Pick<Entry, "kind" | "id">) => `${kind} ${id}`;
 
 export class TextSearch {
   readonly entries: Readonly<Record<LanguageCode, readonly Entry[]>>;
+  readonly #sources: Sources;
   readonly #documents: Readonly<Record<LanguageCode, readonly SearchDocument[]>>;
   /** Each is built at the first question in its language. */
   readonly #indexes: Partial<Record<LanguageCode, MiniSearch>> = {};
   readonly errorMessages: typeof ERROR_MESSAGES;
 
   constructor(sources: Sources) {
+    this.#sources = sources;
     this.errorMessages = Object.assign({}, ERROR_MESSAGES, ...sources.extras.map((one) => one.errorMessages));
     const { en, zh } = this.#documents = {
       en: searchDocuments(sources, "en"),
@@ -50,6 +53,11 @@ export class TextSearch {
     );
     return [...new Set([...explaining, ...this.#rank(question)])].slice(0, RESULT_COUNT_MAX)
       .flatMap((key) => this.entries[language].find((entry) => keyOf(entry) === key) ?? []);
+  }
+
+  /** The flags that the question names. */
+  flags(question: string, language: LanguageCode): readonly Entry[] {
+    return flagEntries(question.slice(0, QUESTION_LENGTH_MAX), this.#sources, language);
   }
 
   #rank(question: string): readonly string[] {

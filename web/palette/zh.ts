@@ -18,6 +18,7 @@ export const paletteZh: PaletteStrings = {
     incident: "故障演练",
     moment: "经典场景",
     word: "名词",
+    flag: "启动参数",
   },
   pages: {
     playground: "实验台",
@@ -38,6 +39,14 @@ export const paletteZh: PaletteStrings = {
     election: "选主",
     lab: "几个节点 容量规划 估算 内存 磁盘大小 容错表 时延 延迟 机房 可用区",
     setup: "安装 部署",
+    "your-turn": "练习 习题 动手设计",
+    "meet-the-crew": "入门 简介",
+    "real-thing": "伪集群 伪分布式 单机集群 单机部署 本地集群",
+    "static-start": "静态配置 静态发现 静态启动 参数说明",
+    discovery: "动态发现 服务发现 自发现 DNS发现",
+    membership: "扩容 缩容 扩缩容 添加节点 新增节点 删除节点 移除节点 运行时重配置",
+    "moving-members": "节点迁移",
+    proxy: "网关 反向代理",
     "exactly-once": "重试 幂等",
   },
   contents: {

@@ -1,6 +1,7 @@
 // Questions and error messages, as people type them, find the text that answers them.
 
 import assert from "node:assert/strict";
+import { FLAGS } from "#core/etcd/flags/flag_table.ts";
 import { essayQuestions, readCourse } from "#lessons/course.ts";
 import { readCases } from "#extras/incidents/content/cases.ts";
 import { incidentSearch } from "#extras/incidents/web/incident_search.ts";
@@ -128,5 +129,53 @@ Deno.test("the whole title of a lesson, or the name of a static page, finds it f
     }
     for (const query of ["glossary", "术语表"]) assert.match(first(query).address!, /^(zh\/)?glossary\/$/);
     for (const query of ["fault tolerance table", "容错表"]) assert.match(first(query).id, /^(table|lab)$/);
+  }
+});
+
+Deno.test("the exercise, and the words of the tutorials, find their lessons", () => {
+  const wanted = {
+    "your turn": "your-turn",
+    "轮到你了": "your-turn",
+    "design a cluster": "your-turn",
+    "伪集群": "real-thing",
+    "扩容": "membership",
+    "etcd 怎么扩容": "membership",
+    "缩容": "membership",
+    "scale out": "membership",
+    "静态发现": "static-start",
+    "动态发现": "discovery",
+  };
+  for (const language of ["en", "zh"] as const) {
+    const missed = Object.entries(wanted).flatMap(([query, id]) => {
+      const first = resultsFor(query, { language, entries: [], texts }).slice(0, 3).map(({ id }) => id);
+      return first.includes(id) ? [] : `${query}: ${first}`;
+    });
+
+    assert.deepEqual(missed, []);
+  }
+});
+
+Deno.test("a flag finds its meaning first, however it is written", () => {
+  const first = (query: string, language: "en" | "zh") =>
+    resultsFor(query, { language, entries: [], texts })[0]!;
+
+  for (
+    const query of [
+      "--listen-peer-urls",
+      "listen-peer-urls",
+      "ETCD_LISTEN_PEER_URLS",
+      "what is --listen-peer-urls?",
+    ]
+  ) {
+    const { note, address } = first(query, "en");
+    assert.deepEqual([note, address], ["where it listens for other members", "#/learn/static-start/flags"]);
+  }
+  for (
+    const flag of ["--initial-cluster", "--election-timeout", "--quota-backend-bytes", "--force-new-cluster"]
+  ) {
+    assert.match(first(flag, "zh").note!, /\p{Script=Han}/u, flag);
+  }
+  for (const { name, support } of FLAGS) {
+    if (support.kind === "served") assert.equal(first(`--${name}`, "en").title, `--${name}`);
   }
 });
