@@ -8,6 +8,7 @@ import { adoptMerged, asRecord } from "#web/pages/lessons/progress.svelte.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { learnZh } from "#web/pages/lessons/zh.ts";
+import RELEASED_PROGRESS from "./released_progress.json" with { type: "json" };
 
 const { lessons } = readCourse();
 const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
@@ -119,7 +120,12 @@ Deno.test("a released step keeps its name, its number and its stored progress", 
     for (const [at, id] of ids.split(" ").entries()) {
       const stored = { slug: lesson.slug, step: at, revealed: false, said: {}, decidedAt: {} };
 
-      assert.deepEqual([id, `${at + 1}`].map((word) => stepNamed(lesson, [name, word])), [id, id]);
+      for (const word of [id, `${at + 1}`]) {
+        const found = lessonNamed(lessons, name, word)!;
+        assert.equal(stepNamed(found, [name, word]), id);
+        assert.ok(found.steps.some((step) => step.id === id), `${name}/${word}`);
+      }
+      if (lessonNamed(lessons, name, id) !== lesson) continue;
       assert.equal(new LessonRun(lesson, { ...stored, stepId: id }).step?.id, id);
       if (lesson.was.length === 0) assert.equal(new LessonRun(lesson, stored).step?.id, id);
     }
@@ -143,6 +149,23 @@ Deno.test("the addresses of a moved step lead to it, and progress at it continue
   for (const progress of [stored, { ...stored, stepId: "revive" }]) {
     const run = new LessonRun(tolerance, progress);
     assert.deepEqual([run.step?.id, run.phase], ["half", "asking"]);
+  }
+});
+
+Deno.test("progress that a release stored opens its step, or follows it to its new lesson", () => {
+  const continuesAt: Record<string, string> = { "03-commit": "lose", "20-two-sites": "three" };
+  for (const progress of RELEASED_PROGRESS) {
+    const { slug, stepId } = progress;
+    const records = new Map([[slug, asRecord({ progress, done: false }, slug)!]]);
+
+    adoptMerged(records);
+
+    const [own, moved] = [...records].map(([slug, { progress }]) =>
+      new LessonRun(lessons.find((one) => one.slug === slug)!, progress)
+    );
+    const resumed = (moved ?? own)!;
+    assert.deepEqual([resumed.step?.id ?? "", resumed.phase], [stepId, stepId === "" ? "done" : "revealed"]);
+    if (moved) assert.deepEqual([own!.step!.id, own!.progress().said], [continuesAt[slug], {}]);
   }
 });
 

@@ -12,6 +12,7 @@ const NO_QUORUM = "Only 2 of the 3 votes needed";
 
 const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectation>>>> = {
   "meet-the-crew": {
+    problem: ["Neither of these", "The write timed out", ...each([1, 2], ", running, x=1")],
     crash: ["They hold an election", "infra1, stopped", "infra3 won term 3 with 2 of 3 votes"],
     back: ["infra3", "infra3, leader", "infra1, follower"],
     write: [
@@ -30,7 +31,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       "There is no leader",
       /infra1, follower, (term \d).*infra5, 1 vote, \1/,
     ],
-    trial: ["Term 2", "All 5 voters are connected", "infra1, leader, term 2", "infra5, follower, term 2"],
+    trial: ["Term 2", "All 5 members are connected", "infra1, leader, term 2", "infra5, follower, term 2"],
   },
   commit: {
     quorum: [
@@ -40,6 +41,11 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       ...each([4, 5], ": x=1 (term 2, not on disk yet)"),
     ],
     ends: ["It is committed", "infra2, leader", ...each([2, 3, 4, 5], ": y=2 (term 2, committed)")],
+    lose: ["", "y=2 is gone from every disk", "infra4 won with 3 votes, without y=2"],
+    keep: ["", "infra3 refused: infra4’s log is older, and lacks y=2"],
+  },
+  "your-cluster": { run: ["", "All 5 members are connected", /infra1: x=1[^;]*x=2/] },
+  "log-repair": {
     paused: ["None", ...each([2, 3, 4, 5], ": empty (term 4, committed)")],
     repair: ["Three", "infra1: x=1 (term 1, committed), x=2 (term 2, committed), x=3 (term 2, committed);"],
   },
@@ -92,10 +98,13 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
   },
   "two-sites": {
     larger: ["Site A fails", "The write timed out", ...each([1, 2, 3], ", Site A, stopped")],
+    three: ["The last value, 2", "The read returned x=2", ...each([1, 2], ", Site A, stopped")],
+    distance: ["2 ms", /succeeded in \d ms/, "infra3, Site B, stopped"],
+  },
+  "forced-recovery": {
     force: ["The first value, 1", "The read returned x=1", /infra1: [^;]*x=3/],
     even: ["x=1", "The read returned x=1", "infra3: x=1 (term 2, committed);"],
     split: ["Only site B", "infra4, Site B, leader", ...each([1, 2, 3], ", Site A, removed")],
-    three: ["The last value, 2", "The read returned x=2", ...each([1, 2], ", Site A, stopped")],
   },
   "tie-breaker": {
     third: ["They go on, more slowly", /succeeded in 3\d ms/, ...each([3, 4], ", Site B, stopped")],
@@ -169,7 +178,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
   membership: {
     two: ["They time out", "The write timed out", "infra2, not started"],
     learner: ["Only the write", "The change was rejected", "x=2 (term 2, committed)", "infra2, not started"],
-    promote: ["", "All 2 voters are connected"],
+    promote: ["", "Both members are connected"],
     replace: ["remove add start", "succeeded", "infra4, follower", /^(?!.*infra3)/],
     silent: ["It accepts, and writes stop", "infra4, not started", "The write timed out", NO_QUORUM],
   },

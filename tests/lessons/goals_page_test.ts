@@ -19,7 +19,7 @@ const { lessons } = readCourse();
 const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
 
 pageTest("actions from the menus count as the step's goals", "blank", async ({ page, url }) => {
-  await startStep(page, url, lessonCalled("two-sites"), "force");
+  await startStep(page, url, lessonCalled("forced-recovery"), "force");
   await page.getByRole("button", { name: /^infra4, Site B/ }).waitFor();
 
   await chooseFromMenu(page, "[data-member=infra4]", /^Force/);
@@ -63,12 +63,12 @@ pageTest(
       await page.locator("[data-evidence]").waitFor();
       return await page.evaluate(() => flotilla.run().hash);
     };
-    await startStep(page, url, lessonCalled("1"));
+    await startStep(page, url, lessonCalled("1"), "crash");
     await page.locator("[data-goal]").click();
     const watched = await end();
 
     await page.locator("[data-act=again]").click();
-    await answer(page, lessonCalled("1").steps[0]!);
+    await answer(page, lessonCalled("1").steps[1]!);
     await page.evaluate(() => flotilla.speed(1 / 200));
     await page.locator("[data-goal]").click();
     await page.locator("[data-act=hurry]").click();

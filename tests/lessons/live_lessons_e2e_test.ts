@@ -120,7 +120,7 @@ const LIVE_OVERRIDES: Readonly<
       "run until=applied=21",
     ],
   },
-  "03-commit paused": {
+  "25-log-repair paused": {
     on: "run for=60ms",
     commands: [
       "cluster members=5 seed=2",
@@ -180,7 +180,7 @@ const LIVE_OVERRIDES: Readonly<
       "run for=100ms",
     ],
   },
-  "03-commit repair": {
+  "25-log-repair repair": {
     on: "rules=paper",
     commands: [
       ...THREE_MEMBERS,

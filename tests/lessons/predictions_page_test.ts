@@ -31,7 +31,8 @@ pageTest(
       numbered.map((_, at) => `${at + 1}`),
     );
     await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
-    await waitForPhase(page, "asking");
+    await page.getByRole("link", { name: "Three members, one leader" }).click();
+    await page.waitForSelector("[data-step=crash][data-phase=asking]");
     await expect(page.locator("[data-act=show]"), "nothing runs before a guess").toHaveCount(0);
 
     await page.locator("[data-prediction=next] input[value=A]").check();

@@ -9,6 +9,8 @@ import { readCourse } from "#lessons/course.ts";
 import { caseWords } from "#web/pages/lessons/exam/case_words.ts";
 import { lessonNamed, stepNamed } from "#web/addresses/lessons.ts";
 import { POINT_RUNS, SHEET_RUNS, SHEET_SLUG } from "#web/addresses/revise.ts";
+import { yourTurnHash } from "#web/addresses/your_turn.ts";
+import { SECTIONS } from "#web/pages/setup/sections.ts";
 import { examEn } from "#web/pages/lessons/exam/en.ts";
 import { examZh } from "#web/pages/lessons/exam/zh.ts";
 import { reviseEn } from "#web/pages/lessons/revise/en.ts";
@@ -23,11 +25,12 @@ Deno.test("each link of a lesson, of the sheet and of a full answer leads somewh
     if (pageName === "moments") return MOMENTS.some(({ slug }) => slug === name);
     if (pageName === "possible" || pageName!.startsWith("lab?sites=")) return true;
     if (pageName === "lab") return name === "fit" || name === "fast";
+    if (pageName === "setup") return name === undefined || SECTIONS.some((section) => section === name);
     if (pageName === "incidents") return incidents.some((folder) => folder.name === name);
     if (pageName === "gallery") return brokenRuleOf(name!) !== null;
     if (pageName === "write") return exercises.some((folder) => folder.name.slice(3) === name);
     const lesson = lessonNamed(lessons, name!);
-    return name === SHEET_SLUG ||
+    return name === SHEET_SLUG || `#/learn/${name}/${step}` === yourTurnHash() ||
       (lesson !== null && (step === undefined || stepNamed(lesson, [name, step]) !== null));
   };
 

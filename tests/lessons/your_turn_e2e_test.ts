@@ -8,7 +8,6 @@ import { yourTurnZh } from "#web/pages/lessons/your_turn/zh.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../support/browser.ts";
 import { reloadWhenStored } from "../support/reload.ts";
-import { expect } from "../support/shown.ts";
 import { violationsOf } from "../support/watch_steps.ts";
 import { SCREENS } from "./reader.ts";
 import { TRIES } from "./your_turn_tries.ts";
@@ -37,25 +36,22 @@ for (const { how, language, text, screen, press } of READERS) {
     await page.goto(`${url}?lang=${language}#/lessons`);
     await press(page.getByRole("link", { name: text.invitation }));
 
-    for (const [at, { wrong, verdict, stoppedCount, right, ...why }] of TRIES.entries()) {
+    for (const [at, { wrong, verdict, right, ...why }] of TRIES.entries()) {
       await page.locator(`[data-brief="brief ${at + 1}"]`).waitFor();
       await tryWith(wrong);
-      await page.locator(
-        `[data-judgement=${verdict}] [data-outcome=${verdict === "stops" ? "stop" : "continue"}]`,
-      ).waitFor();
-      await expect(page.locator("[data-role=stopped]")).toHaveCount(stoppedCount);
-      for (const shown of [page.getByText(why[language]), page.locator("[data-outcome]")]) {
+      await page.getByRole("heading", { name: text.titles[verdict] }).waitFor();
+      await page.getByText(why[language]).waitFor();
+      for (const shown of [page.locator("#why"), page.locator("[data-outcome]")]) {
         const { y, height } = (await shown.boundingBox())!;
         assert.ok(y >= 0 && y + height <= screen.viewport.height, `${shown} is out of view`);
       }
-      await press(button(text.change));
       await (right === null ? press(button(text.cannot)) : tryWith(right));
       await page.getByRole("link", { name: text.brief(at + 1, true) }).waitFor();
       if (at < 2) await press(page.getByRole("link", { name: text.next }));
     }
 
     await reloadWhenStored(page, PROGRESS);
-    await page.getByText("cluster start --open --sites 2+1+2 --rtt A-B=30,A-C=2,B-C=30").waitFor();
+    await page.getByText("etcdctl move-leader").waitFor();
     assert.deepEqual(await violationsOf(page, "#app"), []);
     await press(page.getByRole("link", { name: text.sizing }));
     await page.locator("[data-loss=none]").getByText(/^33/).waitFor();

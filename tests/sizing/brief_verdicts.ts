@@ -19,13 +19,18 @@ export function assertVerdicts(brief: Brief): void {
   assert.equal(judge(brief, "impossible").kind, leastSize === Infinity ? "impossible" : "possible");
   for (const { design, found } of cases) {
     const judgement = judge(brief, design), label = JSON.stringify({ brief, design });
-    assert.ok("trial" in judgement);
-    const played = judgement.trial.outage.down.toSorted();
+    assert.ok("trials" in judgement);
+    const played = judgement.trials.at(-1)!.outage.down.toSorted();
+    for (const { requirement, result } of judgement.trials) {
+      const alone = requirement === "latency"
+        ? { ...brief, needs: [] }
+        : { ...brief, latency: null, needs: brief.needs.filter((need) => need === requirement) };
+      assert.equal(result === "holds", breaches(alone, design).length === 0, `${requirement}: ${label}`);
+    }
     if (found.length === 0) {
       assert.equal(judgement.kind, total(design) > leastSize ? "wasteful" : "cheapest", label);
     } else {
       assert.equal(judgement.kind, found.find(({ down }) => `${down}` === `${played}`)?.kind, label);
-      assert.ok(found.every(({ down }) => down.length >= played.length), label);
     }
   }
 }

@@ -4,5 +4,5 @@ import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
 import { assertVerdicts } from "./brief_verdicts.ts";
 
 Deno.test("the first briefs get the verdicts of brute force", () => {
-  [...FIXED_BRIEFS, ...[201, 202, 203].map((seed) => drawBrief(seed))].forEach(assertVerdicts);
+  [...FIXED_BRIEFS, ...[201, 202, 20_000].map((seed) => drawBrief(seed))].forEach(assertVerdicts);
 });

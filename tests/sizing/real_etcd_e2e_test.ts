@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 import { shellWord } from "#core/base/shell_word.ts";
 import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
-import { cheapestDesign, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";
+import { cheapestDesigns, judge } from "#core/teaching/sizing/briefs/judge.ts";
 import { lossName } from "#core/teaching/sizing/losses.ts";
-import { clientTable } from "#core/teaching/sizing/model/client_view.ts";
+import { clientRow, clientTable } from "#core/teaching/sizing/model/client_view.ts";
 import { describeText } from "#core/teaching/sizing/model/description.ts";
 import { realCommands } from "#core/teaching/sizing/real_commands.ts";
 import { toolTest } from "../support/programs.ts";
@@ -52,7 +52,7 @@ for (const placement of IS_LONG ? ["2+2+1", "2,1L+1"] : ["1+1+1"]) {
 /** Each cheapest design survives its failure, and with one member fewer, the failure that is played stops it. */
 const BRIEFS = IS_LONG ? [FIXED_BRIEFS[0]!, ...[2, 4, 6, 12].map(drawBrief)] : [];
 for (const [at, brief] of BRIEFS.entries()) {
-  const cheapest = cheapestDesign(brief)!;
+  const cheapest = cheapestDesigns(brief)[0]!;
   const site = cheapest.findLastIndex((count, site) => count > 0 && site !== brief.latency?.home);
   for (const design of [cheapest, cheapest.with(site, cheapest[site]! - 1)]) {
     toolTest(
@@ -61,7 +61,9 @@ for (const [at, brief] of BRIEFS.entries()) {
       async () => {
         const judgement = judge(brief, design);
         assert.ok(judgement.kind === "stops" || judgement.kind === "cheapest");
-        const commands = realCommands(judgement.description, rowOf(judgement.description, judgement.trial));
+        const { description, trials } = judgement;
+        const { loss, outage } = trials.at(-1)!;
+        const commands = realCommands(description, { ...clientRow(description, loss), outage });
 
         const output = await pasted(commands.row.replace(" -- ", " --etcd etcd -- "));
 

@@ -1,4 +1,4 @@
-// The addresses of "Your turn", the last step of "Three or five?".
+// The addresses of "Your turn", which are under those of "Three or five?".
 
 import { hashOf } from "#web/app/router.ts";
 

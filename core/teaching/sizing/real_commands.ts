@@ -73,12 +73,8 @@ export function realCommands(
   };
 }
 
-/** Starts this placement on the user's machine, with its round trips emulated. */
-export function startCommand(placement: Placement): string {
-  return `${FLOTILLA} cluster start --open --sites ${placementWords(placement)}`;
-}
-
-function placementWords(placement: Placement): string {
+/** The placement and its round trips, as they follow `--sites`. */
+export function placementWords(placement: Placement): string {
   const trips = printRoundTrips(placement, "changed") === ""
     ? ""
     : ` --rtt ${shellWord(printRoundTrips(placement, "all"))}`;

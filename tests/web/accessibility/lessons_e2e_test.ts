@@ -28,11 +28,17 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
   await page.getByRole("link", { name: lessonCalled("1").texts.en.question }).click();
   await waitForPhase(page, "asking");
   await checkAxe(page);
+  await page.getByRole("link", { name: "Three members, one leader" }).click();
   await page.locator("[data-prediction=next] input[value=A]").check();
   await page.locator("[data-guess=next]").click();
   await waitForPhase(page, "running");
   await page.evaluate(() => (flotilla.speed(1), flotilla.crash(flotilla.leader()!)));
   await page.locator("[data-verdict=next][data-right=false]").waitFor();
+  await checkAxe(page);
+
+  await page.goto(`${url}#/learn/commit/keep`);
+  await page.getByRole("button", { name: "infra5: Campaign" }).press("Enter");
+  await page.locator("[data-vote=olderLog]").first().waitFor();
   await checkAxe(page);
 
   await startStep(page, url, lessonCalled("tolerance"));

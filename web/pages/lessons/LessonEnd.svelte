@@ -1,12 +1,12 @@
 <script lang="ts">
 // The end of a lesson: the answer to its question, its takeaways, the next lesson, and other ways to go on.
 import { course } from "virtual:lessons";
-import { EXAM_HASH } from "../../addresses/exam.ts";
 import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import { nextPages } from "./next_pages.ts";
+import NextOnPath from "./NextOnPath.svelte";
 import RealCommands from "./start/RealCommands.svelte";
 import { takesFocus } from "./takes_focus.ts";
 
@@ -37,14 +37,7 @@ const recalled = $derived(
     </li>
   {/each}
 </ul>
-{#if place !== null}
-  <p class="hstack wrap gap-12 mt-16">
-    <a class="btn primary big" href={following ? lessonHash(following) : EXAM_HASH}>
-      {following ? text.nextLesson : text.exam.topic}
-    </a>
-    <span class="text-md sub">{following?.texts[language].question ?? text.exam.question}</span>
-  </p>
-{/if}
+{#if place !== null}<div class="mt-16"><NextOnPath {lesson} {text} /></div>{/if}
 <RealCommands slug={lesson.slug} text={text.machines.real} />
 {#if recalled.length > 0}
   <h2 class="text-md mt-24">{text.recap(text.parts[lesson.part]!)}</h2>

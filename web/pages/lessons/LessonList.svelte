@@ -1,7 +1,7 @@
 <script lang="ts">
-// A list of lessons. "Your turn" has a row of its own, under the lesson that it ends.
+// A list of lessons. "Your turn" has a row of its own, under the lesson that it follows.
 import { course } from "virtual:lessons";
-import type { Lesson } from "#core/teaching/lessons/mod.ts";
+import { BEFORE_YOUR_TURN, type Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonPosition } from "../../addresses/lessons.ts";
 import { yourTurnHash } from "../../addresses/your_turn.ts";
 import type { LearnStrings } from "./en.ts";
@@ -27,7 +27,7 @@ let { lessons, current, progress, text }: Props = $props();
       here={lesson === current}
       {progress}
       {text} />
-    {#if lesson.sizes.length > 0}
+    {#if lesson.slug === BEFORE_YOUR_TURN}
       <li class="catalog-row">
         <a class="cover-link text-md grow" href={yourTurnHash()}>{text.yourTurn.invitation}</a>
         <span class="sub nowrap">{text.yourTurn.solved(solvedCount(progress), FIXED_IDS.length)}</span>

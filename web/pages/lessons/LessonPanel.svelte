@@ -1,5 +1,6 @@
 <script lang="ts">
 // A lesson's text panel, shown beside its picture or beside the full playground.
+import { OWN_CLUSTER } from "#core/teaching/lessons/mod.ts";
 import { shortcutKey } from "../../kit/shortcuts.ts";
 import { course } from "virtual:lessons";
 import { lessonPosition } from "../../addresses/lessons.ts";
@@ -12,6 +13,7 @@ import type { LearnStrings } from "./en.ts";
 import GoalButton from "./GoalButton.svelte";
 import LessonEnd from "./LessonEnd.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
+import PathEnd from "./PathEnd.svelte";
 import StepColumn from "./StepColumn.svelte";
 import StepDots from "./StepDots.svelte";
 import WhatIfCard from "./WhatIfCard.svelte";
@@ -85,9 +87,8 @@ function onkeydown(event: KeyboardEvent): void {
   {#if isDocked && view.isNewCluster}<p class="accent-text bold text-sm" data-new-cluster>
       {text.newCluster}
     </p>{/if}
-  {#if step === null && lesson.sizes.length > 0}<SizeChoice
-      text={text.sizes}
-      yourTurn={text.yourTurn.invitation} />
+  {#if step === null && lesson.sizes.length > 0}<SizeChoice {lesson} {text} />
+  {:else if step === null && lesson.slug === OWN_CLUSTER}<PathEnd {text} />
   {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}
   {#if isDocked}

@@ -84,7 +84,7 @@ const hasTimeline = $derived(
                     crowd={lessonSession.figures.crowd}
                     words={text.crowd} />{/if}
                 <WhatIfCard />
-                {#if view.phase === "revealed"}
+                {#if view.phase === "revealed" && !step!.showsServers}
                   <details class="mt-8" bind:open={showsAccount}>
                     <summary class="accent-text size-md">{page.text.watch.account}</summary>
                     {#if showsAccount}<div class="happened flex-column"><WhatHappened /></div>{/if}
@@ -94,7 +94,7 @@ const hasTimeline = $derived(
                 <Lazy load={() => import("../sizing/table/FaultToleranceTable.svelte")}>
                   {#snippet children(Table)}<Table language={page.language} opened={5} />{/snippet}
                 </Lazy>
-              {:else if table === "board"}<BoardTable {lessonSession} />
+              {:else if table === "board"}<BoardTable {lessonSession} {text} />
               {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
             </div>
           {/if}

@@ -2,7 +2,6 @@
 // The reader's place in a lesson, with a link to each step.
 import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
-import { YOUR_TURN, yourTurnHash } from "../../addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 
@@ -12,7 +11,7 @@ let {
   text,
 }: {
   readonly lesson: Lesson;
-  readonly current: number | typeof YOUR_TURN;
+  readonly current: number;
   readonly text: LearnStrings;
 } = $props();
 const page = getPage();
@@ -23,20 +22,12 @@ const page = getPage();
     {#each lesson.steps as { id, texts }, at (id)}
       <a
         class="centered"
-        class:reached={current === YOUR_TURN || at <= current}
+        class:reached={at <= current}
         href={lessonHash(lesson, id)}
         aria-current={at === current ? "step" : undefined}
         aria-label={page.text.about(text.stepOf(at + 1, lesson.steps.length), texts[page.language].title)}
       ></a>
     {/each}
-    {#if lesson.sizes.length > 0}
-      <a
-        class="centered"
-        class:reached={current === YOUR_TURN}
-        href={yourTurnHash()}
-        aria-current={current === YOUR_TURN ? "step" : undefined}
-        aria-label={text.yourTurn.title}></a>
-    {/if}
   </nav>
 {/if}
 

@@ -29,7 +29,7 @@ const { rigged } = $derived(lesson.texts[language]);
 const guide = $derived(guideAddress(lesson, language));
 /** What the last action did, or how to use a board. */
 const now = $derived.by(() => {
-  if (step.board !== null && step.board.kind !== "history") return text.tasks[step.board.kind];
+  if (step.board?.kind === "points" || step.board?.kind === "lists") return text.tasks[step.board.kind];
   if (view.hasStrayed) return text.strayed;
   return words.meanwhile[step.goals[view.reachedCount - 1]?.id ?? ""] ?? "";
 });

@@ -2,6 +2,7 @@
 // each lesson is in the lesson's folder.
 
 import { extraLabels } from "#web/app/extras.ts";
+import { loseWriteEn } from "./lose_write/en.ts";
 import { yourTurnEn } from "./your_turn/en.ts";
 import { sizesEn } from "./sizes/en.ts";
 import { startEn } from "./start/en.ts";
@@ -99,6 +100,7 @@ export const learnEn = {
   next: "Next step",
   finish: "Finish",
   finished: "What you have learned",
+  pathFinished: "What you now know",
   recap: (part: string) => `Earlier in “${part}”`,
   again: "Start the lesson again",
   nextLesson: "Next lesson",
@@ -109,6 +111,7 @@ export const learnEn = {
     down: "down",
     empty: "empty",
     distance: (ms: number, site: string) => `${ms} ms from ${site}`,
+    running: "running",
     refused: "won't start",
     wiped: "empty disk",
     removed: "removed",
@@ -131,7 +134,7 @@ export const learnEn = {
     alarm: "NOSPACE alarm",
     file: (kib: number) => `file ${kib} KiB`,
     inUse: (kib: number) => `in use ${kib} KiB`,
-    logKey: "Logs. t2 means term 2. Solid: known to be committed.",
+    logKey: "Log entries. t2: from term 2. Solid: known to be committed.",
     snapshot: "snapshot",
     entry: (label: string, term: number, state: "writing" | "stored" | "committed") =>
       `${label} (term ${term}${
@@ -140,12 +143,17 @@ export const learnEn = {
   },
   state: {
     leads: (name: string) => `${name} is the leader.`,
-    reaches: (count: number, all: number) =>
-      count === all ? `All ${all} voters are connected.` : `It has a quorum, with ${count} of ${all} voters.`,
+    reaches: (count: number, { all, hasLearners }: { all: number; hasLearners: boolean }) =>
+      `${count < all ? `${count} of ${all}` : all === 2 ? "Both" : `All ${all}`} ${
+        hasLearners ? "voters" : "members"
+      } are connected.`,
     alone: "It is the only voter.",
-    stale: (name: string) => `${name} still thinks that it leads.`,
+    servers: (count: number): string =>
+      ["No server is running.", "One server is running.", "Two servers are running."][count] ??
+        `${count} servers are running.`,
+    stale: (name: string) => `${name} still thinks it is the leader.`,
     stopped: "Writes have stopped.",
-    votes: (count: number, needed: number) => `Only ${count} of the ${needed} votes needed can be reached.`,
+    votes: (count: number, needed: number) => `Only ${count} of the ${needed} votes needed are available.`,
     joint: "They need a majority of both configurations.",
     cutOff: (name: string) => `${name} is a leader without a quorum.`,
     cannotCommit: "It cannot commit.",
@@ -215,6 +223,7 @@ export const learnEn = {
   },
   machines: startEn,
   sizes: sizesEn,
+  loseWrite: loseWriteEn,
   yourTurn: yourTurnEn,
   /** Clients that watch a key, with and without a proxy. */
   crowd: {

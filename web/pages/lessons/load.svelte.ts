@@ -1,7 +1,8 @@
 // Loads the pages under `#/learn`, and opens the lesson that an address names.
 
 import { course } from "virtual:lessons";
-import type { Lesson } from "#core/teaching/lessons/mod.ts";
+import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
+import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/mod.ts";
 import { EXAM_SLUG } from "../../addresses/exam.ts";
 import { lessonNamed, stepNamed } from "../../addresses/lessons.ts";
 import { EXPLAIN_SLUG, SHEET_SLUG } from "../../addresses/revise.ts";
@@ -12,6 +13,7 @@ import type { Place } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";
 import { CourseProgress } from "./progress.svelte.ts";
+import { ownPlacement } from "./your_turn/attempts.ts";
 
 const progress = new CourseProgress();
 /** The open lesson outlives a visit to another page, where some of its tasks are done. */
@@ -23,7 +25,10 @@ const SUBPAGES = new Map<string, () => Promise<{ readonly default: Part["compone
   [EXPLAIN_SLUG, () => import("./revise/ExplainPage.svelte")],
 ]);
 
-export async function load({ path: [name, step] }: Place, session: Session): Promise<Partial<LoadedPage>> {
+export async function load(
+  { path: [name, step], query }: Place,
+  session: Session,
+): Promise<Partial<LoadedPage>> {
   await progress.ready;
   const lesson = name === undefined ? null : lessonNamed(course.lessons, name, step);
   // "Your turn" also has the released address of the free-text question on sizing.
@@ -38,8 +43,18 @@ export async function load({ path: [name, step] }: Place, session: Session): Pro
         return current;
       },
     },
-    enter: (scope) => open(lesson, session, scope),
+    enter: (scope) =>
+      open(lesson.slug === OWN_CLUSTER ? forOwnDesign(lesson, query) : lesson, session, scope),
   };
+}
+
+/** The open lesson stays while its design is the same. */
+function forOwnDesign(lesson: Lesson, query: URLSearchParams): Lesson {
+  const placement = ownPlacement(progress, query);
+  const own = placement === null ? lesson : withDesign(lesson, placement);
+  const isOpen = current?.lesson.slug === lesson.slug &&
+    current.lesson.steps[0]!.setUp === own.steps[0]!.setUp;
+  return isOpen ? current!.lesson : own;
 }
 
 function open(lesson: Lesson, session: Session, { place: { path }, signal }: Scope): void {

@@ -3,7 +3,7 @@
 import type { LessonProgress } from "#core/teaching/lessons/mod.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";
 import { StoredRecords } from "#web/kit/stored_records.svelte.ts";
-import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
+import { MERGED_LESSONS, MOVED_STEPS } from "#core/teaching/lessons/course/merged_lessons.ts";
 
 /** The stored record of one lesson. */
 export interface LessonRecord {
@@ -29,9 +29,12 @@ export class CourseProgress extends StoredRecords<LessonRecord> {
   }
 }
 
-/** Fills in a missing record from a merged lesson's, at its step. The old records stay as they are. */
+/** Fills in a missing record from that of a merged lesson or a moved step. The old records stay as they are. */
 export function adoptMerged(records: Map<string, LessonRecord>): void {
-  for (const { slug, into } of MERGED_LESSONS) {
+  const moved = MOVED_STEPS.filter(({ from, into }) => records.get(from)?.progress.stepId === into.step);
+  for (
+    const { slug, into } of [...MERGED_LESSONS, ...moved.map(({ from, into }) => ({ slug: from, into }))]
+  ) {
     const old = records.get(slug);
     if (old === undefined || records.has(into.slug)) continue;
     records.set(into.slug, {

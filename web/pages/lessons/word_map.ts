@@ -20,7 +20,7 @@ const PLACES: Readonly<Record<Exclude<MapPlace, "operation">, readonly string[]>
     idempotent`,
   ),
   member: ids(
-    `member node raft log entry index no-op commit-index applied-index state-machine wal fsync snapshot
+    `member node raft etcd log entry index no-op commit-index applied-index state-machine wal fsync snapshot
     revision compaction`,
   ),
   roles: ids("leader follower candidate pre-candidate voter learner"),

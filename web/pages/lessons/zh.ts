@@ -3,12 +3,13 @@
 import { extraLabels } from "#web/app/extras.ts";
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
+import { loseWriteZh } from "./lose_write/zh.ts";
 import { yourTurnZh } from "./your_turn/zh.ts";
 import { sizesZh } from "./sizes/zh.ts";
 
 export const learnZh: LearnStrings = {
   title: "观察、规划、运行集群",
-  lede: "每一课先提问，再运行。集群达到目标就算完成，方法不限。",
+  lede: "每一课都先请你预测集群会怎么做，再动手验证。",
   progress: (done, all) => `${done} / ${all}`,
   kept: "保存在这个浏览器里。Safari 会在一周未访问后清除它。",
   notKept: () => "浏览器不让保存进度（可能是隐私模式，或空间已满）。其余功能照常。",
@@ -93,6 +94,7 @@ export const learnZh: LearnStrings = {
   next: "下一步",
   finish: "完成这一课",
   finished: "这一课的要点",
+  pathFinished: "现在你已经知道",
   recap: (part) => `回顾：${part}`,
   again: "从头再来一遍",
   nextLesson: "下一课",
@@ -103,6 +105,7 @@ export const learnZh: LearnStrings = {
     down: "已宕机",
     empty: "还没有成员",
     distance: (ms, site) => `距 ${site} ${ms} ms`,
+    running: "运行中",
     refused: "拒绝启动",
     wiped: "磁盘已清空",
     removed: "已移除",
@@ -124,15 +127,16 @@ export const learnZh: LearnStrings = {
     alarm: "NOSPACE 告警",
     file: (kib) => `文件 ${kib} KiB`,
     inUse: (kib) => `已用 ${kib} KiB`,
-    logKey: "日志。t2 表示任期 2，实线表示已知提交。",
+    logKey: "日志条目。t2 表示写于任期 2，实线表示已知提交。",
     snapshot: "快照",
     entry: (label, term, state) =>
       `${label}（任期 ${term}${{ writing: "，尚未落盘", stored: "", committed: "，已提交" }[state]}）`,
   },
   state: {
     leads: (name) => `${name} 是领导者。`,
-    reaches: (count, all) =>
-      count === all ? `${all} 个投票成员都连得通。` : `${all} 票中有 ${count} 票，可以写入。`,
+    reaches: (count, { all, hasLearners }) =>
+      `${all} 个${hasLearners ? "投票" : ""}成员${count === all ? "全部" : `中有 ${count} 个`}连通。`,
+    servers: (count) => count === 0 ? "没有服务器在运行。" : `有 ${count} 台服务器在运行。`,
     alone: "它是唯一的投票成员。",
     stale: (name) => `${name} 仍以为自己是领导者。`,
     stopped: "写入已停止。",
@@ -193,6 +197,7 @@ export const learnZh: LearnStrings = {
   },
   machines: startZh,
   sizes: sizesZh,
+  loseWrite: loseWriteZh,
   yourTurn: yourTurnZh,
   crowd: {
     proxy: "代理",

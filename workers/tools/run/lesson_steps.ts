@@ -8,7 +8,7 @@ import { parseScenario, readPlan, resized } from "#core/teaching/lessons/mod.ts"
 const FOLDER = `${pathOf("lessons")}/`;
 
 /**
- * Each step's set-up and solution, under a name such as `two-sites/force`. A step that starts no cluster of
+ * Each step's set-up and solution, under a name such as `two-sites/larger`. A step that starts no cluster of
  * its own includes the steps that lead up to it.
  */
 export function stepScenarios(): ReadonlyMap<string, string> {

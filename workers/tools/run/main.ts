@@ -35,7 +35,7 @@ if (import.meta.main) await runTool(RUN, main);
 async function main({ flags, operands: [what] }: ArgumentsOf<typeof RUN>): Promise<number> {
   const question = flags.ask === null ? null : questionFromWords(flags.ask);
   expect(flags.ask === null || question !== null, `--ask takes ${QUESTION_FORMS}, not ${flags.ask}`);
-  expect(what !== undefined, "run needs a link or a file, or a step such as lesson:two-sites/force");
+  expect(what !== undefined, "run needs a link or a file, or a step such as lesson:two-sites/larger");
   const isReal = flags.real || flags.etcd !== null;
   const scenario = loadScenario(what) ?? (isReal ? await printedScenarioOf(what) : null);
   if (scenario !== null) {

@@ -63,12 +63,12 @@ export interface LessonCondition {
 }
 
 /**
- * An interactive exercise. `points` and `lists` replace the cluster view with the named puzzle from
+ * An interactive exercise. `points`, `lists` and `write` replace the cluster view with the named puzzle from
  * core/teaching/puzzles. `history` appears after the answer, and shows the reader's own requests for the key
  * `name`.
  */
 export interface Board {
-  readonly kind: "points" | "lists" | "history";
+  readonly kind: "points" | "lists" | "write" | "history";
   readonly name: string;
 }
 
@@ -98,6 +98,8 @@ export interface LessonStep {
   readonly showsBallot: boolean;
   /** The caption of a read says how often the key has been written. */
   readonly showsVersion: boolean;
+  /** The picture shows plain servers and their data, for a reader who knows no roles or terms yet. */
+  readonly showsServers: boolean;
   /** Added to a released lesson. Addresses and progress that name a step by its position skip it. */
   readonly isInserted: boolean;
   /** Scenario text that sets the stage for this step; empty to continue from the end of the step before. */
@@ -177,6 +179,11 @@ export function inCourseOrder<T extends Pick<Lesson, "slug" | "number" | "after"
   );
 }
 
+/** "Your turn" comes after this lesson, the last that it builds on. */
+export const BEFORE_YOUR_TURN = "20-two-sites";
+/** The lesson that runs the reader's design from "Your turn". */
+export const OWN_CLUSTER = "27-your-cluster";
+
 /** The lessons that come first: failover, elections, replication, partitions, size, sites, a real cluster. */
 export const COURSE_PATH: readonly string[] = [
   "01-meet-the-crew",
@@ -184,8 +191,8 @@ export const COURSE_PATH: readonly string[] = [
   "03-commit",
   "08-stale-leader",
   "04-tolerance",
-  "20-two-sites",
-  "real-thing",
+  BEFORE_YOUR_TURN,
+  OWN_CLUSTER,
 ];
 
 export interface LessonText {

@@ -1,6 +1,7 @@
 // Parses `lesson.txt`, the language-independent structure of a lesson.
 
 import { LIST_CHANGES } from "../../puzzles/lists.ts";
+import { WRITES } from "../../puzzles/lose_write.ts";
 import { HISTORIES } from "../../puzzles/points.ts";
 import { suggestion } from "../scenario_error.ts";
 import { conditionError } from "./condition_table.ts";
@@ -50,6 +51,7 @@ export interface PlannedStep {
   optional: boolean;
   showsBallot: boolean;
   showsVersion: boolean;
+  showsServers: boolean;
   isInserted: boolean;
 }
 
@@ -143,6 +145,7 @@ function emptyStep(id: string): PlannedStep {
     optional: false,
     showsBallot: false,
     showsVersion: false,
+    showsServers: false,
     isInserted: false,
   };
 }
@@ -158,6 +161,7 @@ function readStepSetting(
   else if (word !== "show") fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
   else if (rest.join() === "ballot") step.showsBallot = true;
   else if (rest.join() === "version") step.showsVersion = true;
+  else if (rest.join() === "servers") step.showsServers = true;
   else step.shows = readShown(rest.join(" "), fail);
 }
 
@@ -207,9 +211,10 @@ function readPrediction(words: readonly string[], fail: (message: string) => voi
 
 function readBoard([kind, name = ""]: readonly string[], fail: (message: string) => void): Board | null {
   if (kind === "history" && name !== "") return { kind, name };
-  const names = Object.keys(kind === "points" ? HISTORIES : LIST_CHANGES);
-  if ((kind === "points" || kind === "lists") && names.includes(name)) return { kind, name };
-  fail(`expected board points|lists <name> or board history <key>${suggestion(name, names)}`);
+  const names = Object.keys(kind === "points" ? HISTORIES : kind === "write" ? WRITES : LIST_CHANGES);
+  const isPuzzle = kind === "points" || kind === "lists" || kind === "write";
+  if (isPuzzle && names.includes(name)) return { kind, name };
+  fail(`expected board points|lists|write <name> or board history <key>${suggestion(name, names)}`);
   return null;
 }
 
@@ -218,7 +223,7 @@ function readShown(text: string, fail: (message: string) => void): LessonStep["s
   const [, from = 0, to = 0] = /^logs (\d+)-(\d+)$/.exec(text)?.map(Number) ?? [];
   if (from >= 1 && from <= to && to - from < SHOWN_ENTRIES_MAX) return { kind: "logs", from, to };
   fail(
-    `expected show ballot, show version, show writes, show database, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
+    `expected show ballot, show version, show servers, show writes, show database, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
   );
   return null;
 }

@@ -18,7 +18,7 @@ import {
 } from "./lesson.ts";
 import { parseScenario } from "../parse.ts";
 import { matchGoal } from "./goal_match.ts";
-import { MOVED_STEP } from "./merged_lessons.ts";
+import { MOVED_STEPS } from "./merged_lessons.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 
 export type LessonPhase = "asking" | "running" | "revealed" | "done";
@@ -79,7 +79,10 @@ export class LessonRun {
   constructor(lesson: Lesson, from?: LessonProgress) {
     this.lesson = lesson;
     const index = from?.slug === lesson.slug ? savedStepIndex(lesson, from) : null;
-    const kept = index === null ? null : from;
+    // The answers to a step that has moved away do not belong to the one that follows it.
+    const kept = index !== null && savedStepId(lesson, from!) === (lesson.steps[index]?.id ?? "")
+      ? from
+      : null;
     this.#step = index ?? 0;
     const step = lesson.steps[this.#step];
     const knows = (id: string) => step?.conditions.some((condition) => condition.id === id) ?? false;
@@ -305,16 +308,16 @@ export class LessonRun {
 }
 
 /** The index of the step at which the reader left; null if the lesson no longer has that step. */
-export function savedStepIndex(
-  { slug, steps, was }: Lesson,
-  { step, stepId }: LessonProgress,
-): number | null {
-  const ids = [...steps.map(({ id }) => id), ""];
-  const positions = was.length > 0 ? was : steps.filter(({ isInserted }) => !isInserted).map(({ id }) => id);
-  const id = stepId ?? [...positions, ""][step] ?? "?";
-  const { from, into } = MOVED_STEP;
-  const index = ids.indexOf(slug === from.slug && id === into.step ? from.next : id);
+export function savedStepIndex(lesson: Lesson, progress: LessonProgress): number | null {
+  const id = savedStepId(lesson, progress);
+  const moved = MOVED_STEPS.find(({ from, into }) => from === lesson.slug && into.step === id);
+  const index = [...lesson.steps.map(({ id }) => id), ""].indexOf(moved?.next ?? id);
   return index < 0 ? null : index;
+}
+
+function savedStepId({ steps, was }: Lesson, { step, stepId }: LessonProgress): string {
+  const positions = was.length > 0 ? was : steps.filter(({ isInserted }) => !isInserted).map(({ id }) => id);
+  return stepId ?? [...positions, ""][step] ?? "?";
 }
 
 /**

@@ -1,4 +1,4 @@
-// Released lessons that are now steps of another. Their addresses and stored progress lead to those steps.
+// Released lessons and steps that are now part of another lesson. Their addresses and stored progress lead there.
 
 export interface MergedLesson {
   readonly slug: string;
@@ -21,16 +21,44 @@ export const MERGED_LESSONS: readonly MergedLesson[] = [
   intoTolerance(7, "cost-of-size", "messages"),
 ];
 
-/** A released step that is now in another lesson. A reader who had stopped at it continues with `next`. */
-export const MOVED_STEP = {
-  from: { slug: "04-tolerance", names: ["tolerance", "4"], steps: ["revive", "2"], next: "half" },
-  into: { slug: "09-crash", name: "crash", step: "revive" },
-};
+export interface MovedStep {
+  /** The folder of the lesson that had it. */
+  readonly from: string;
+  /** Its number in released addresses; null for a step that had none. */
+  readonly number: number | null;
+  /** The step of that lesson with which a reader who had stopped at it continues. */
+  readonly next: string;
+  readonly into: MergedLesson["into"];
+}
+
+const nameOf = (slug: string) => slug.replace(/^\d+-/, "");
+
+function moved(
+  { from, into, next }: Readonly<Record<"from" | "into" | "next", string>>,
+  numbers: Readonly<Record<string, number | null>>,
+): readonly MovedStep[] {
+  return Object.entries(numbers).map(([step, number]) => (
+    { from, number, next, into: { slug: into, name: nameOf(into), step } }
+  ));
+}
+
+export const MOVED_STEPS: readonly MovedStep[] = [
+  ...moved({ from: "04-tolerance", into: "09-crash", next: "half" }, { revive: 2 }),
+  ...moved({ from: "03-commit", into: "25-log-repair", next: "lose" }, { paused: null, repair: 3 }),
+  ...moved({ from: "20-two-sites", into: "26-forced-recovery", next: "three" }, {
+    force: 2,
+    even: 3,
+    split: 4,
+  }),
+];
 
 /** Where a lesson or a step is now; null if it has not moved. Each word is a name or a number in an address. */
 export function mergedInto(
   [lesson = "", step = ""]: readonly (string | undefined)[],
 ): MergedLesson["into"] | null {
-  if (MOVED_STEP.from.names.includes(lesson) && MOVED_STEP.from.steps.includes(step)) return MOVED_STEP.into;
-  return MERGED_LESSONS.find(({ name, number }) => lesson === name || lesson === `${number}`)?.into ?? null;
+  const found =
+    MOVED_STEPS.find(({ from, number, into }) =>
+      [nameOf(from), `${parseInt(from)}`].includes(lesson) && [into.step, number?.toString()].includes(step)
+    ) ?? MERGED_LESSONS.find(({ name, number }) => lesson === name || lesson === `${number}`);
+  return found?.into ?? null;
 }

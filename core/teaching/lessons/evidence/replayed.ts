@@ -201,17 +201,17 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
     zh: "3+2 部署中，失去较小的机房还能写入，失去较大的就不行。",
     observations: [succeeds("put x 2 at=n1"), timesOut("put x 3 at=n4")],
   },
-  "two-sites/force": {
+  "forced-recovery/force": {
     en: "x=3 is acknowledged, but the forced cluster returns x=1.",
     zh: "x=3 已得到确认，强制建立的新集群却返回 x=1。",
     observations: [succeeds("put x 3"), ["get x at=n4", "x=1", "x=3"]],
   },
-  "two-sites/even": {
+  "forced-recovery/even": {
     en: "x=2 is acknowledged, but the forced cluster returns x=1.",
     zh: "x=2 已得到确认，强制建立的新集群却返回 x=1。",
     observations: [succeeds("put x 2"), ["get x at=n3", "x=1", "x=2"]],
   },
-  "two-sites/split": {
+  "forced-recovery/split": {
     en: "The old cluster and the forced one both accept a write to the same key.",
     zh: "旧集群和强制建立的新集群都接受了对同一个键的写入。",
     observations: [succeeds("put x 2 at=n1"), succeeds("put x 3 at=n4")],
@@ -321,7 +321,7 @@ export const GUIDE_STEPS: Readonly<Record<string, string>> = {
   "tolerance": "tolerance/stairs",
   "split-brain": "tolerance/half",
   "two-sites": "two-sites/larger",
-  "three-plus-two": "two-sites/force",
+  "three-plus-two": "forced-recovery/force",
   "third-site": "tie-breaker/third",
   "replace": "membership/replace",
 };

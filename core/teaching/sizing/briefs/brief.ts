@@ -15,7 +15,7 @@ export interface Brief {
 }
 
 export interface LatencyLimit {
-  /** The site of the clients and of the leader. */
+  /** The site of the clients. The limit applies while the leader is there too. */
   readonly home: number;
   /** The other sites in its city. Every other pair of sites is `farMs` apart. */
   readonly near: readonly number[];
@@ -30,7 +30,7 @@ export type Design = readonly number[];
 
 export const sizeOf = (design: Design): number => design.reduce((sum, count) => sum + count, 0);
 
-/** No members, except for a leader whose site the brief prescribes. */
+/** No members, except for one beside the clients of a brief with a limit. */
 export function leastDesign({ machines, latency }: Brief): Design {
   return machines.map((_, site) => Number(site === latency?.home));
 }

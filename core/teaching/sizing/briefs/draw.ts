@@ -2,7 +2,8 @@
 
 import { Prng } from "#core/base/prng.ts";
 import type { Brief, LatencyLimit, Need } from "./brief.ts";
-import { cheapestDesign } from "./judge.ts";
+import { cheapestDesigns } from "./judge.ts";
+import { drawPuzzle } from "./puzzles.ts";
 
 export const FIXED_BRIEFS: readonly Brief[] = [
   { machines: [4, 4, 4], needs: ["site", "two-members"], latency: null },
@@ -29,8 +30,12 @@ const NEEDS: readonly (readonly Need[])[] = [
 /** Many draws cannot be met, so most of those are drawn again. */
 const IMPOSSIBLE_KEPT_PER_MILLE = 330;
 
+/** "Another" draws from these seeds. The lower ones give easier briefs, and stay for those who have shared one. */
+export const PUZZLE_SEEDS = { min: 10_000, max: 99_999 };
+
 export function drawBrief(seed: number): Brief {
   const prng = new Prng(seed);
+  if (seed >= PUZZLE_SEEDS.min) return drawPuzzle(prng);
   for (;;) {
     const machines = Array.from({ length: prng.pick([2, 3, 3, 3, 4, 4]) }, () => prng.pick([1, 2, 3, 3, 4]));
     const needs = prng.pick(NEEDS);
@@ -39,7 +44,7 @@ export function drawBrief(seed: number): Brief {
       needs,
       latency: prng.chance(600) ? drawLimit(prng, { machines, needs }) : null,
     };
-    if (cheapestDesign(brief) !== null || prng.chance(IMPOSSIBLE_KEPT_PER_MILLE)) return brief;
+    if (cheapestDesigns(brief).length > 0 || prng.chance(IMPOSSIBLE_KEPT_PER_MILLE)) return brief;
   }
 }
 

@@ -47,5 +47,5 @@ export const ALERTS_EN = {
   } as ByKind<AlertOutcome, [(atMs: number) => string], string>,
   legend: "Dashed: the threshold. Dot: the threshold is crossed. Vertical line: the outage begins.",
   note:
-    "This is one of the production alert rules from the Set up page. Here it is evaluated once a second; Prometheus lags by its scrape interval, plus that of any timer that reports the value.",
+    "This is one of the production alert rules from the Real cluster page. Here it is evaluated once a second; Prometheus lags by its scrape interval, plus that of any timer that reports the value.",
 };

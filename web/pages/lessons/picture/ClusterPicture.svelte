@@ -11,7 +11,7 @@ import { getPanels } from "#web/watch/panels.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import GoalButton from "../GoalButton.svelte";
 import type { LessonSession } from "../lesson_session.svelte.ts";
-import { outcomeWords, stateCaption } from "./caption.ts";
+import { outcomeWords, serversCaption, stateCaption } from "./caption.ts";
 import { groupsOf, memberCalled, type MemberGroup } from "./groups.ts";
 import Pointer from "./Pointer.svelte";
 import RowDatabases from "./RowDatabases.svelte";
@@ -72,7 +72,9 @@ const isBusy = $derived(lessonSession.playing || (isPresent && !hasStrayed && is
 
 const [fact, meaning] = $derived.by(() => {
   const isFull = isPresent && frame.members.some(({ id }) => lessonSession.databaseOf(id)?.hasAlarm);
-  const [state, consequence] = isFull ? text.state.alarm : stateCaption(frame, text.state);
+  const [state, consequence] = isFull
+    ? text.state.alarm
+    : (step.showsServers ? serversCaption : stateCaption)(frame, text.state);
   const outcome = isBusy || !isPresent ? null : lessonSession.view.latest;
   if (outcome === null) return [state, hidesQuorum ? "" : consequence];
   const [result, detail] = outcomeWords(outcome, text.outcome);
@@ -150,6 +152,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         <RowLinks {groups} {xs} {layout} text={text.picture} />
         {#each placed as { member, site, x } (member.id)}<RowMember
             vote={isPresent ? voteOf(ballot, member.id) : null}
+            isPlain={step.showsServers}
             {member}
             {site}
             {x}

@@ -21,10 +21,12 @@ interface Props {
   readonly x: number;
   /** Its answer in the election that the step shows. */
   readonly vote: Vote | null;
+  /** Drawn as a server with its data, without a role or a term. */
+  readonly isPlain: boolean;
   readonly layout: RowLayout;
   readonly text: LearnStrings["picture"];
 }
-let { member, site, x, vote, layout, text }: Props = $props();
+let { member, site, x, vote, isPlain, layout, text }: Props = $props();
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
@@ -34,7 +36,13 @@ const REASON_WIDTH_MIN = 138;
 
 const { radius, lineHeight, isCompact } = $derived(layout);
 const { view, name } = $derived(member);
-const { role, outline } = $derived(discOf(member));
+const { role, outline } = $derived.by(() => {
+  const disc = discOf(member);
+  return isPlain && disc.role !== "stopped" ? ({ role: "follower", outline: "follower" } as const) : disc;
+});
+const data = $derived(
+  view?.log.findLast(({ label, safety }) => label.includes("=") && safety === "applied")?.label ?? "",
+);
 const isStopped = $derived(role === "stopped");
 const term = $derived(view?.term ?? 0);
 const ring = $derived(radius * 1.22);
@@ -43,6 +51,7 @@ const status = $derived.by(() => {
   if (member.wiped) return text.wiped;
   if (member.why?.text === REASONS.removed().text) return text.removed;
   if (member.why?.text === REASONS.notStarted().text) return text.notStarted;
+  if (isPlain && !isStopped) return text.running;
   if (role === "candidate") return text.votes(view!.votes.filter(({ granted }) => granted).length);
   return role === "pre-candidate" ? text.timedOut : page.text.roles[role];
 });
@@ -67,7 +76,15 @@ const ballot = $derived.by(() => {
   return text.vote[layout.slotWidth < REASON_WIDTH_MIN ? "refused" : vote.kind];
 });
 const label = $derived(
-  [name, site && text.site(site), status, !isStopped && `${text.term} ${term}`, voters, ballot, disk]
+  [
+    name,
+    site && text.site(site),
+    status,
+    !isStopped && (isPlain ? data : `${text.term} ${term}`),
+    voters,
+    ballot,
+    disk,
+  ]
     .filter(Boolean)
     .join(", "),
 );
@@ -82,7 +99,7 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
 </script>
 
 <g
-  class="place t{term % 6} text-middle"
+  class="place t{isPlain ? 2 : term % 6} text-middle"
   class:compact={isCompact}
   style:transform="translate({x}px, {layout.y}px)">
   <g
@@ -98,7 +115,7 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
     oncontextmenu={openMenu}
     onkeydown={openMenu}>
     <circle class={selection.name === name ? "selected-halo" : "hit"} r={Math.max(radius * 1.35, 22)} />
-    {#if view && !isStopped && outline !== "leader" && outline !== "learner"}
+    {#if view && !isPlain && !isStopped && outline !== "leader" && outline !== "learner"}
       <circle class="timer-track" r={ring} stroke-width={radius / 9} />
       <path
         class="timer-arc"
@@ -108,7 +125,8 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
     <DiscFace {radius} {outline} {isStopped} />
   </g>
   <g aria-hidden="true">
-    {#if !isStopped}
+    {#if isPlain && !isStopped}<text class="disc-number" y={isCompact ? 5 : 9}>{data}</text>
+    {:else if !isStopped}
       <text class="word" y={isCompact ? -3 : -9}>{text.term}</text>
       <text class="disc-number" y={isCompact ? 12 : 21}>{term}</text>
     {/if}

@@ -19,7 +19,7 @@ export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): 
       ? text.stale(stale.name)
       : voterCount === 1
       ? text.alone
-      : text.reaches(reached, voterCount);
+      : text.reaches(reached, { all: voterCount, hasLearners: voterCount < frame.members.length });
     return [text.leads(leader.name), meaning];
   }
   if (lostBecause === "stopped" || lostBecause === "links") {
@@ -30,6 +30,11 @@ export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): 
   const candidates = running.filter(({ view }) => view!.role === "candidate").map(({ name }) => name);
   if (candidates.length > 0) return [text.noLeader, text.campaign(candidates)];
   return [text.noLeader, lostBecause === null ? text.timers : text.stopped];
+}
+
+/** For a reader who knows no leaders or votes yet. */
+export function serversCaption({ members }: ClusterFrame, text: LearnStrings["state"]): Caption {
+  return [text.servers(members.filter(isUp).length), ""];
 }
 
 /** The caption for what a client saw, and a word or two for the timeline. */

@@ -1,28 +1,29 @@
 <script lang="ts">
-// The end of "Three or five?": the recommendation, each choice in Sizing, and the way to "Your turn".
-import { yourTurnHash } from "#web/addresses/your_turn.ts";
+// The end of "Three or five?": the recommendation, each choice in Sizing, and the next lesson.
+import type { Lesson } from "#core/teaching/lessons/mod.ts";
 import { hashOf } from "#web/app/router.ts";
 import type { LearnStrings } from "../en.ts";
+import NextOnPath from "../NextOnPath.svelte";
 import { takesFocus } from "../takes_focus.ts";
 
-let { text, yourTurn }: { readonly text: LearnStrings["sizes"]; readonly yourTurn: string } = $props();
+let { lesson, text }: { readonly lesson: Lesson; readonly text: LearnStrings } = $props();
 const CHOICES = [
   { size: 3, sites: "1+1+1" },
   { size: 5, sites: "2+2+1" },
 ] as const;
 </script>
 
-<h1 class="balanced" tabindex="-1" {@attach takesFocus}>{text.verdict}</h1>
+<h1 class="balanced" tabindex="-1" {@attach takesFocus}>{text.sizes.verdict}</h1>
 <div class="choices vstack gap-12 mt-12">
   {#each CHOICES as { size, sites } (size)}
-    {@const { when, why, open } = text.choices[size]}
+    {@const { when, why, open } = text.sizes.choices[size]}
     <div class="card vstack gap-8">
       <p><b>{when}</b> {why}</p>
       <a class="btn" href="{hashOf('lab')}?sites={sites}&rtt=zones">{open}</a>
     </div>
   {/each}
-  <p class="sub">{text.zones}</p>
-  <a class="btn primary big" href={yourTurnHash()}>{yourTurn}</a>
+  <p class="sub">{text.sizes.zones}</p>
+  <NextOnPath {lesson} {text} />
 </div>
 
 <style>

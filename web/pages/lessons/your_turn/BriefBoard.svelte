@@ -1,163 +1,209 @@
 <script lang="ts">
-// One brief: its needs and the reader's design, beside the verdict and the failure that decides it.
-import { siteLetter } from "#core/cluster/sites/placement.ts";
-import { type Design, leastDesign, sizeOf } from "#core/teaching/sizing/briefs/brief.ts";
-import { drawBrief, FIXED_BRIEFS } from "#core/teaching/sizing/briefs/draw.ts";
-import { type Attempt, isSolved, judge, rowOf } from "#core/teaching/sizing/briefs/judge.ts";
-import { startCommand } from "#core/teaching/sizing/real_commands.ts";
+// One brief on one board: its needs with their marks, the sites on which the design is built and played, and the
+// verdict.
+import { type Attempt, isSolved, type Judgement, survives } from "#core/teaching/sizing/briefs/judge.ts";
 import type { BriefId } from "#web/addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { hashOf } from "#web/app/router.ts";
-import CopyBlock from "#web/kit/CopyBlock.svelte";
-import { sizingEn } from "#web/pages/sizing/en.ts";
+import CodeText from "#web/kit/CodeText.svelte";
+import Icon from "#web/kit/Icon.svelte";
 import { queryOf } from "#web/pages/sizing/link.ts";
-import RowPlayer from "#web/pages/sizing/survive/RowPlayer.svelte";
-import { sizingZh } from "#web/pages/sizing/zh.ts";
 import { inZones } from "#web/pages/sizing/zone_words.ts";
-import { panelStrings } from "#web/text/panels.ts";
 import { type Snippet, tick, untrack } from "svelte";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { takesFocus } from "../takes_focus.ts";
-import { lastAttempt, saveAttempt } from "./attempts.ts";
-import DesignEditor from "./DesignEditor.svelte";
+import { briefOf, lastAttempt, saveAttempt } from "./attempts.ts";
+import { BriefPlay, type Scene } from "./brief_play.svelte.ts";
 import type { YourTurnStrings } from "./en.ts";
-import { whyText } from "./why.ts";
+import NeedList from "./NeedList.svelte";
+import SiteBox from "./SiteBox.svelte";
+import { sceneCaption, whyText } from "./why.ts";
+import WriteStrip from "./WriteStrip.svelte";
 
 interface Props {
   /** Read once. Use `{#key}` to open another brief. */
   readonly id: BriefId;
   readonly progress: CourseProgress;
   readonly strings: YourTurnStrings;
-  /** The ways to go on from a solved brief. */
-  readonly onward: Snippet;
+  /** The ways to go on from a solved brief. The last lesson can run only a design that survives a site. */
+  readonly onward: Snippet<[canRun: boolean]>;
 }
 let { id, progress, strings, onward }: Props = $props();
 const page = getPage();
-const brief = untrack(() => (id[0] === "seed" ? drawBrief(id[1]) : FIXED_BRIEFS[id[1] - 1]!));
-const saved = untrack(() => lastAttempt(progress, { id, brief }));
-const { latency } = brief;
-const [text, sizingText] = $derived.by(() => {
-  const both = [strings, page.language === "zh" ? sizingZh : sizingEn] as const;
-  return latency === null ? inZones(both) : both;
+const brief = untrack(() => briefOf(id));
+const text = $derived(brief.latency === null ? inZones(strings) : strings);
+const play = new BriefPlay({
+  brief,
+  saved: untrack(() => lastAttempt(progress, { id, brief })),
+  isStill: () => page.reducedMotion,
+  onverdict,
 });
+$effect(() => () => play.stop());
+const { scene, verdict, refusal } = $derived(play);
+let stage: HTMLElement | undefined = $state();
+let end: HTMLElement | undefined = $state();
 
-let design: Design = $state.raw(saved === null || saved === "impossible" ? leastDesign(brief) : saved);
-let judgement = $state.raw(saved && judge(brief, saved));
-let refusal: keyof YourTurnStrings["refusals"] | null = $state(null);
-let task: HTMLElement | undefined = $state();
-let verdict: HTMLElement | undefined = $state();
-
-async function submit(attempt: Attempt): Promise<void> {
-  refusal = attempt !== "impossible" && sizeOf(attempt) === 0 ? "empty" : null;
-  if (refusal !== null) return;
-  judgement = judge(brief, attempt);
+async function onverdict(attempt: Attempt, judgement: Judgement): Promise<void> {
   saveAttempt(progress, { id, attempt, isSolved: isSolved(judgement) });
   await tick();
-  moveTo(verdict);
+  end?.querySelector("h2")?.focus({ preventScroll: true });
+  reveal(end);
 }
 
-function moveTo(heading: HTMLElement | undefined): void {
-  heading?.focus({ preventScroll: true });
-  if (page.phone) heading?.scrollIntoView({ behavior: page.reducedMotion ? "auto" : "smooth" });
+function tryToBreak(): void {
+  play.tryToBreak();
+  if (play.verdict === null) reveal(stage);
+}
+
+function reveal(part: HTMLElement | undefined): void {
+  if (page.phone)
+    part?.scrollIntoView({ behavior: page.reducedMotion ? "auto" : "smooth", block: "nearest" });
+}
+
+async function openInWatch({ recording }: Scene): Promise<void> {
+  const { scope } = page.router;
+  const { runQuery } = await import("#workers/share/run_link.ts");
+  scope.go(hashOf("run", await runQuery(recording.file)));
 }
 </script>
 
-<div class="board text-md" data-brief={id.join(" ")} data-judgement={judgement?.kind}>
-  <section class="region gap-12">
-    <h2 class="text-xl balanced" tabindex="-1" bind:this={task} {@attach takesFocus}>
-      {text.task(brief.machines.length)}
-    </h2>
-    <ul class="text-lg">
-      {#each brief.needs as need (need)}<li>{text.needs[need]}</li>{:else}<li>{text.noNeeds}</li>{/each}
-      {#if latency}<li>
-          {text.limit(siteLetter(latency.home), latency.writeMsMax, latency.coversUpgrades)}
-        </li>{/if}
-    </ul>
-    <DesignEditor
-      {brief}
-      {design}
-      change={(next) => ([design, judgement] = [next, null])}
-      bind:refusal
-      {text} />
-    <div class="hstack wrap gap-8">
-      <button type="button" class="btn big" class:primary={judgement === null} onclick={() => submit(design)}>
-        {text.breakIt}
-      </button>
-      <button type="button" class="btn big" onclick={() => submit("impossible")}>{text.cannot}</button>
+<div class="board" data-brief={id.join(" ")} data-judgement={verdict?.kind}>
+  <h2 class="task" tabindex="-1" {@attach takesFocus}>
+    {text.sites(brief.machines.length)}<br />{text.task}
+  </h2>
+  <NeedList {brief} {play} {text} />
+  <div
+    class="player"
+    data-outcome={play.isPlaying ? "playing" : (scene?.trial.result ?? "")}
+    bind:this={stage}>
+    <div class="caption hstack baseline gap-16">
+      <p class="bold grow" role="status">
+        {refusal ? text.refusals[refusal] : scene ? sceneCaption(scene, text) : text.howTo}
+      </p>
+      {#if scene}
+        <button
+          type="button"
+          class="quiet-link accent-text nowrap size-md not-on-phone"
+          onclick={() => page.act(openInWatch(scene))}>
+          {text.watch}
+        </button>
+      {/if}
     </div>
-  </section>
-  {#if judgement === null}
-    <p class="waiting centered text-center sub not-on-phone">{text.waiting}</p>
-  {:else}
-    <section class="region gap-12">
-      <h2 class="text-xl" tabindex="-1" aria-describedby="why" bind:this={verdict}>
-        <span aria-hidden="true">{isSolved(judgement) ? "✓" : "✕"}</span>
-        {text.titles[judgement.kind]}
-      </h2>
-      <p id="why" class="text-lg">{whyText(judgement, { brief, text })}</p>
-      <div class="hstack wrap gap-8">
-        {#if isSolved(judgement)}{@render onward()}
-        {:else}<button type="button" class="btn primary big" onclick={() => moveTo(task)}>
-            {text.change}
-          </button>{/if}
-        {#if judgement.kind === "cheapest"}
-          <a class="btn big" href={hashOf("lab", queryOf(judgement.description.stated, null))}>
+    <div class="sites" style:--site-count={brief.machines.length}>
+      {#each brief.machines.keys() as site (site)}<SiteBox {brief} {site} {play} {text} />{/each}
+    </div>
+    <div class="strip">
+      {#if scene}<WriteStrip {scene} showsMs={brief.latency !== null} text={text.strip} />{/if}
+    </div>
+  </div>
+  <section class="end" bind:this={end}>
+    {#if verdict}
+      <h2 class="balanced" tabindex="-1" aria-describedby="why">{text.titles[verdict.kind]}</h2>
+      <p id="why" class="sub"><CodeText text={whyText(verdict, { brief, text })} /></p>
+    {/if}
+    <div class="actions hstack wrap gap-8">
+      {#if verdict && isSolved(verdict)}
+        {@render onward(verdict.kind === "cheapest" && survives(play.design, "site"))}
+        {#if verdict.kind === "cheapest"}
+          <a
+            class="hstack size-md touch-target"
+            href={hashOf("lab", queryOf(verdict.description.stated, null))}>
             {text.sizing}
           </a>
         {/if}
-      </div>
-      {#if "trial" in judgement}
-        {@const { description, trial } = judgement}
-        {@const isUpgrade = trial.writeMs !== null && trial.loss.kind === "member"}
-        {#key judgement}
-          <div class="played">
-            <RowPlayer
-              {description}
-              row={rowOf(description, trial)}
-              title={isUpgrade ? text.upgrade : null}
-              hasAdvice={false}
-              text={sizingText} />
-          </div>
-        {/key}
-        {#if judgement.kind === "cheapest"}
-          <div>
-            <h3 class="text-md mb-4">{text.run}</h3>
-            <CopyBlock
-              command={startCommand(description.placement)}
-              text={panelStrings(page.language).copy} />
-          </div>
+      {:else}
+        <!-- One element, so that it keeps the focus when the play begins. -->
+        <button
+          type="button"
+          class="btn big"
+          class:primary={scene === null}
+          onclick={() => (play.isPlaying ? play.skip() : tryToBreak())}>
+          {#if play.isPlaying}{text.skip}{:else if scene}<Icon
+              name="undo" />{text.replay}{:else}{text.breakIt}{/if}
+        </button>
+        {#if !play.isPlaying}
+          <button type="button" class="btn big" onclick={() => play.giveUp()}>{text.cannot}</button>
         {/if}
       {/if}
-    </section>
-  {/if}
+    </div>
+  </section>
 </div>
 
 <style>
 .board {
   display: grid;
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  align-items: start;
-  gap: var(--s-32) var(--s-48);
+  grid-template: "task player" auto "needs player" auto "end player" 1fr / minmax(0, 424fr) minmax(0, 734fr);
+  column-gap: var(--s-48);
 }
-h2 {
-  scroll-margin-top: var(--s-12);
+.task,
+.caption {
+  font-size: var(--t-xl);
+  line-height: var(--lh-xl);
 }
-ul {
-  margin: 0;
-  padding-left: var(--s-20);
+.player {
+  grid-area: player;
 }
-.played {
-  max-width: 460px;
+.caption {
+  margin-bottom: var(--s-12);
 }
-.waiting {
-  align-self: stretch;
-  padding: var(--s-48);
-  border-radius: var(--r-lg);
-  background: var(--page);
+.sites {
+  display: grid;
+  grid-template-columns: repeat(var(--site-count), minmax(0, 1fr));
+  gap: var(--s-16);
+}
+.strip {
+  min-height: 48px;
+  margin-top: var(--s-16);
+}
+.end {
+  grid-area: end;
+  margin-top: var(--s-16);
+  padding-top: var(--s-20);
+  border-top: 1px solid var(--line);
+  font-size: var(--t-lg);
+  scroll-margin-bottom: var(--s-12);
+}
+.end h2 {
+  font-size: var(--t-2xl);
+  line-height: var(--lh-2xl);
+}
+#why {
+  margin: var(--s-2) 0 var(--s-12);
 }
 @media (max-width: 799.9px) {
   .board {
+    grid-template: "task" "needs" "player" "end" / minmax(0, 1fr);
+  }
+  .task {
+    font-size: var(--t-lg);
+    line-height: 22px;
+  }
+  .caption {
+    margin-bottom: var(--s-4);
+    font-size: var(--t-md);
+    line-height: 20px;
+  }
+  .sites {
     grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-6);
+  }
+  .strip {
+    min-height: 40px;
+    margin-top: var(--s-4);
+  }
+  .end {
+    margin-top: var(--s-4);
+    padding-top: var(--s-8);
+    font-size: var(--t-md);
+  }
+  .end h2 {
+    font-size: var(--t-xl);
+    line-height: var(--lh-xl);
+  }
+  .actions :global(.btn) {
+    flex: 1;
+    justify-content: center;
+    padding-inline: var(--s-12);
   }
 }
 </style>

@@ -1,18 +1,17 @@
 <script lang="ts">
-// The step that ends "Three or five?": three briefs, then as many drawn ones as the reader likes.
-import { EXAM_SEED_MAX } from "#core/teaching/lessons/exam/closing_exam.ts";
-import type { Lesson } from "#core/teaching/lessons/mod.ts";
-import { lessonHash, lessonPosition, numberedOf } from "#web/addresses/lessons.ts";
+// The exercise between the lessons on sizing and the reader's own cluster: three briefs, then any number of drawn
+// ones.
+import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/mod.ts";
+import { PUZZLE_SEEDS } from "#core/teaching/sizing/briefs/draw.ts";
+import { lessonHash } from "#web/addresses/lessons.ts";
 import { type BriefId, yourTurnHash } from "#web/addresses/your_turn.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { untrack } from "svelte";
 import { learnEn } from "../en.ts";
-import { otherSeed, seedIn } from "../exam/exam.svelte.ts";
 import type { CourseProgress } from "../progress.svelte.ts";
 import { explanationOf } from "../revise/explanations.ts";
-import StepDots from "../StepDots.svelte";
 import { learnZh } from "../zh.ts";
-import { FIXED_IDS, hasSolved } from "./attempts.ts";
+import { briefIn, FIXED_IDS, hasSolved } from "./attempts.ts";
 import BriefBoard from "./BriefBoard.svelte";
 
 let { lessons, progress }: { readonly lessons: readonly Lesson[]; readonly progress: CourseProgress } =
@@ -21,40 +20,40 @@ const page = getPage();
 const { router } = page;
 const text = $derived(page.language === "zh" ? learnZh : learnEn);
 const words = $derived(text.yourTurn);
-const lesson = $derived(lessons.find(({ sizes }) => sizes.length > 0)!);
-const place = $derived(lessonPosition(lessons, lesson)!);
 
 const { query } = $derived(router.place);
-const asked = $derived.by((): BriefId | undefined => {
-  const seed = seedIn(query);
-  return seed === null ? FIXED_IDS[Number(query.get("brief")) - 1] : ["seed", seed];
-});
-const firstUnsolved = (): BriefId =>
-  FIXED_IDS.find((one) => !hasSolved(progress, one)) ?? ["seed", otherSeed(0)];
+const asked = $derived(briefIn(query));
+const firstUnsolved = () => FIXED_IDS.find((one) => !hasSolved(progress, one)) ?? otherBrief(0);
 const id = $derived(asked ?? untrack(firstUnsolved));
 const following = $derived(id[0] === "brief" ? FIXED_IDS[id[1]] : undefined);
-const another = $derived(yourTurnHash(["seed", otherSeed(id[1])]));
+const another = $derived(yourTurnHash(otherBrief(id[1])));
+const ownCluster = $derived(
+  `${lessonHash(lessons.find(({ slug }) => slug === OWN_CLUSTER)!)}?${id.join("=")}`,
+);
 const earlier = $derived(explanationOf(progress, "sizing").text);
 
 // The address always names the brief, so that it can be shared.
 $effect(() => router.scope.keepQuery(new URLSearchParams(id.join("="))));
+
+function otherBrief(present: number): BriefId {
+  const { min, max } = PUZZLE_SEEDS;
+  const seed = min + (crypto.getRandomValues(new Uint32Array(1))[0]! % (max - min));
+  return ["seed", seed === present ? max : seed];
+}
 </script>
 
-{#snippet onward()}
+{#snippet onward(canRun: boolean)}
   {#if following}<a class="btn primary big" href={yourTurnHash(following)}>{words.next}</a>
   {:else}
-    <a class="btn primary big" href={another}>{words.another}</a>
-    <a class="btn big" href={lessonHash(numberedOf(lessons)[place]!)}>{text.nextLesson}</a>
+    {#if canRun}<a class="btn primary big" href={ownCluster}>{words.run}</a>{/if}
+    <a class="btn big" class:primary={!canRun} href={another}>{words.another}</a>
   {/if}
 {/snippet}
 
 <div class="page-layout">
   {#key id.join()}
     <main class="page-main">
-      <div class="hstack gap-12 text-md muted">
-        {text.lesson(place)}<StepDots {lesson} current="your-turn" {text} />
-      </div>
-      <div class="hstack wrap gap-12 mb-16">
+      <div class="title hstack wrap gap-12">
         <h1 class="column-title">{words.title}</h1>
         <nav class="hstack gap-4" aria-label={words.briefs}>
           {#each FIXED_IDS as one (one)}
@@ -71,9 +70,10 @@ $effect(() => router.scope.keepQuery(new URLSearchParams(id.join("="))));
             {words.another}
           </a>
         </nav>
+        <p class="text-md sub not-on-phone">{words.lede}</p>
       </div>
       {#if !asked && (query.has("seed") || query.has("brief"))}<p class="warn mb-12" role="alert">
-          {words.unknown(EXAM_SEED_MAX)}
+          {words.unknown(PUZZLE_SEEDS.max)}
         </p>{/if}
       {#if progress.error}<p class="warn mb-12">{text.notKept(progress.error.text)}</p>{/if}
       <BriefBoard {id} {progress} strings={words} {onward} />
@@ -90,8 +90,11 @@ $effect(() => router.scope.keepQuery(new URLSearchParams(id.join("="))));
 
 <style>
 main {
-  padding-top: var(--s-16);
-  padding-inline: max(var(--s-16), 50% - 540px);
+  padding-top: clamp(8px, 10dvh - 48px, 48px);
+  padding-inline: max(var(--s-16), 50% - 604px);
+}
+.title {
+  margin-bottom: var(--s-24);
 }
 nav a {
   justify-content: center;
@@ -101,5 +104,13 @@ nav a {
 [aria-current] {
   border-color: var(--accent);
   background: var(--accent-wash);
+}
+@media (max-width: 799.9px) {
+  main {
+    padding-top: var(--s-8);
+  }
+  .title {
+    margin-bottom: var(--s-6);
+  }
 }
 </style>

@@ -20,13 +20,9 @@ import Recovery from "./Recovery.svelte";
 interface Props {
   readonly description: Description;
   readonly row: ClientRow;
-  /** Replaces the name of the row's loss. */
-  readonly title?: string | null;
-  /** The advice needs the Sizing page around it. */
-  readonly hasAdvice?: boolean;
   readonly text: SizingStrings;
 }
-let { description, row, title = null, hasAdvice = true, text }: Props = $props();
+let { description, row, text }: Props = $props();
 const page = getPage();
 const words = $derived(text.player);
 const placement = $derived(description.placement);
@@ -118,7 +114,7 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
 
 <div class="player region gap-12 text-md" role="group" aria-label={words.label} data-outcome={outcome}>
   <div class="hstack gap-16 text-sm accent-text">
-    <h3 class="grow size-lg ink-text break-anywhere">{title ?? words.title(row.loss, names)}</h3>
+    <h3 class="grow size-lg ink-text break-anywhere">{words.title(row.loss, names)}</h3>
     <button type="button" class="hstack gap-4 quiet-link touch-target" onclick={() => (at = 0)}>
       <Icon name="undo" size={14} />{words.replay}
     </button>
@@ -148,16 +144,14 @@ async function openInWatch({ file }: OutageRecording): Promise<void> {
       {/each}
     </div>
   {/if}
-  {#if hasAdvice}
-    <p class="sub"><b class="ink-text">{verdict}</b> {advice}</p>
-    {#if row.writes && row.loss.kind === "member"}<div class="can-shrink">
-        <SizingProcedure name="replace" />
-      </div>{/if}
-    {#if row.forcedRestart}<Recovery
-        risk={row.forcedRestart}
-        force={() => ([isForced, at] = [true, 0])}
-        {text} />{/if}
-  {/if}
+  <p class="sub"><b class="ink-text">{verdict}</b> {advice}</p>
+  {#if row.writes && row.loss.kind === "member"}<div class="can-shrink">
+      <SizingProcedure name="replace" />
+    </div>{/if}
+  {#if row.forcedRestart}<Recovery
+      risk={row.forcedRestart}
+      force={() => ([isForced, at] = [true, 0])}
+      {text} />{/if}
 </div>
 
 <style>

@@ -1,0 +1,42 @@
+// The last lesson of the path is written for 2+2+1, whose site A fails. This rewrites it for the reader's design.
+
+import type { Placement } from "#core/cluster/sites/placement.ts";
+import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
+import { profileFor } from "#core/cluster/sites/site_commands.ts";
+import { placementWords } from "../../sizing/real_commands.ts";
+import { readGoals } from "./goals.ts";
+import type { Lesson } from "./lesson.ts";
+
+/** @param placement must survive the loss of its first site. */
+export function withDesign(lesson: Lesson, placement: Placement): Lesson {
+  const { name: site, voters } = placement.sites[0]!;
+  const replacements: Readonly<Record<string, string>> = {
+    "--sites 2+2+1": `--sites ${placementWords(placement)}`,
+    "sites=2+2+1": `sites=${printPlacement(placement)} rtt=${printRoundTrips(placement, "all")} profile=${
+      profileFor(placement, "teaching")
+    }`,
+    "2+2+1": placement.sites.map(({ voters }) => voters).join("+"),
+    // The client port of the first member outside the failed site, in the tutorials' numbering.
+    "32379": `${voters + 1}2379`,
+    "A": site,
+  };
+  const rewrite = (text: string) =>
+    text.replace(
+      /(?:--sites |sites=)?2\+2\+1|32379|(?<=site |站点 |fail |recover )A\b/g,
+      (found) => replacements[found]!,
+    );
+  return {
+    ...lesson,
+    steps: lesson.steps.map((step) => ({
+      ...step,
+      setUp: rewrite(step.setUp),
+      solution: rewrite(step.solution),
+      goals: readGoals(rewrite(step.solution)),
+      conditions: step.conditions.map((one) => ({
+        ...one,
+        words: one.words.map((word) => word === "A" ? site : word),
+      })),
+      texts: JSON.parse(rewrite(JSON.stringify(step.texts))),
+    })),
+  };
+}
