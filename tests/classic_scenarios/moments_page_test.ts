@@ -19,10 +19,11 @@ pageTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/moments`);
-    await page.waitForFunction(
-      (count) => document.querySelectorAll("[data-drawn=true]").length === count,
-      slugs.length,
+    await page.locator("[data-moment] img").first().waitFor();
+    const pictures = await page.locator("[data-moment] img").evaluateAll((all) =>
+      all.map((one) => one.getAttribute("src"))
     );
+    assert.deepEqual(pictures.sort(), slugs.map((slug) => `pictures/${slug}.svg`).sort());
 
     await page.getByRole("link", { name: momentsEn.moments["figure-7"]!.title }).click();
     await page.waitForSelector("[data-words='figure-7']");

@@ -28,9 +28,9 @@ export function serviceWorker(): Plugin {
         for (const path of await filesIn(config.publicDir)) {
           contents.set(normalizePath(relative(config.publicDir, path)), await readFile(path));
         }
-        // Only other pages show the pictures, and no page the licences or the sitemap.
+        // Only embeds and link previews show these pictures, and no page shows the licences or the sitemap.
         const names = [...contents.keys()].filter((name) =>
-          !/^(pictures\/|previews\/|licenses\.md$|sitemap\.xml$)/.test(name)
+          !/^(pictures\/(cluster|lesson|rule)-|previews\/|licenses\.md$|sitemap\.xml$)/.test(name)
         ).sort();
         const hash = createHash("sha256");
         const source = await readFile(SOURCE, "utf8");

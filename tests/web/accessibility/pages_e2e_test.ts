@@ -38,7 +38,10 @@ browserTest("the pages break no rule of axe", "blank", async ({ page, url }) => 
   await checkAxe(page);
 
   await page.goto(`${url}#/moments`);
-  await expect(page.locator("[data-drawn=true]")).toHaveCount(MOMENTS.length);
+  await page.waitForFunction(
+    (count) => [...document.images].filter(({ naturalWidth }) => naturalWidth > 0).length === count,
+    MOMENTS.length,
+  );
   await checkAxe(page);
   await page.getByRole("link", { name: momentsEn.moments["figure-7"]!.title }).click();
   await page.waitForSelector("[data-member='infra1'][data-role='candidate'][data-term='9']");

@@ -1,24 +1,23 @@
 <script lang="ts">
 // The card of a classic scenario ("moment"): a picture, a title and one sentence. The whole card is a link.
-import type { Moment, Still } from "#core/cluster/timeline/classic_scenarios/mod.ts";
+import type { Moment } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import { hashOf } from "#web/app/router.ts";
 import type { MomentsStrings, MomentWords } from "./en.ts";
-import MomentStill from "../../kit/MomentStill.svelte";
+import { getPage } from "#web/app/page.svelte.ts";
 
 interface Props {
   readonly moment: Moment;
   readonly words: MomentWords;
-  /** Null until the worker has produced it. */
-  readonly still: Still | null;
   readonly text: MomentsStrings;
 }
-let { moment, words, still, text }: Props = $props();
+let { moment, words, text }: Props = $props();
+const { settings } = getPage();
+/** The picture follows the system's theme, unless its address names one. */
+const theme = $derived(settings.theme === "auto" ? "" : `#${settings.theme}`);
 </script>
 
-<article class="vstack relative gap-6 on-panel" data-moment={moment.slug} data-drawn={still !== null}>
-  <div class="still">
-    {#if still}<MomentStill {still} label={text.still(words.title)} />{/if}
-  </div>
+<article class="vstack relative gap-6 on-panel" data-moment={moment.slug}>
+  <img src="pictures/{moment.slug}.svg{theme}" alt={text.still(words.title)} />
   <h3><a class="cover-link" href={hashOf("moments", undefined, [moment.slug])}>{words.title}</a></h3>
   <p class="text-sm sub">{words.sentence}</p>
   <p class="text-sm sub size-xs muted">{text.facts(moment.plan)}</p>
@@ -36,8 +35,9 @@ article:hover {
   box-shadow: var(--shadow-1);
 }
 /* The height is reserved before the picture is loaded. */
-.still {
-  aspect-ratio: 292 / 128;
+img {
+  width: 100%;
+  aspect-ratio: 304 / 164;
   margin-bottom: var(--s-6);
 }
 a:hover {

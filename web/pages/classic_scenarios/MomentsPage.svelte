@@ -19,13 +19,11 @@ import { momentsEn, type MomentsStrings } from "./en.ts";
 import { momentsZh } from "./zh.ts";
 import MomentCard from "./MomentCard.svelte";
 import { MOMENT_GROUPS } from "./groups.ts";
-import { stillsSoFar } from "./stills.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { unknown, isOpening = false }: { readonly unknown?: string; readonly isOpening?: boolean } = $props();
 const page = getPage();
 const text: MomentsStrings = $derived(page.language === "zh" ? momentsZh : momentsEn);
-const stills = stillsSoFar();
 </script>
 
 <div class="page-layout">
@@ -41,11 +39,7 @@ const stills = stillsSoFar();
         <ul class="plain-list columns gap-16">
           {#each MOMENTS.filter((moment) => slugs.includes(moment.slug)) as moment (moment.slug)}
             <li class="vstack">
-              <MomentCard
-                {moment}
-                words={text.moments[moment.slug]!}
-                still={stills.get(moment.slug) ?? null}
-                {text} />
+              <MomentCard {moment} words={text.moments[moment.slug]!} {text} />
             </li>
           {/each}
         </ul>
