@@ -25,7 +25,7 @@ import { drawTable } from "./table.ts";
 export const CLUSTER_COMMANDS: readonly CtlCommand[] = [
   {
     path: ["member", "list"],
-    about: "The cluster's members",
+    about: "Lists the cluster's members",
     usage: "",
     flags: [],
     *run(call) {
@@ -59,7 +59,7 @@ export const CLUSTER_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["member", "add"],
-    about: "Makes room for a new member",
+    about: "Adds a member to the list; start it afterwards",
     usage: "<memberName> [options]",
     flags: [
       bool("learner", "without a vote, until it is promoted"),
@@ -91,15 +91,15 @@ export const CLUSTER_COMMANDS: readonly CtlCommand[] = [
     },
   },
   memberVerb({
-    ...{ verb: "remove", about: "Takes a member out of the cluster", done: "removed from" },
+    ...{ verb: "remove", about: "Removes a member from the cluster", done: "removed from" },
     request: (member) => ({ kind: "memberRemove", member }),
   }),
   memberVerb({
-    ...{ verb: "promote", about: "Gives a learner its vote", done: "promoted in" },
+    ...{ verb: "promote", about: "Promotes a learner to a voter", done: "promoted in" },
     request: (member) => ({ kind: "memberPromote", member }),
   }),
   memberVerb({
-    ...{ verb: "update", about: "Changes where a member is reached", done: "updated in" },
+    ...{ verb: "update", about: "Changes a member's peer URLs", done: "updated in" },
     flags: [text("peer-urls", "", "where its peers reach it from now on")],
     request: (member, call) => ({ kind: "memberUpdate", member, peerUrls: peerUrlsFlag(call) }),
   }),
@@ -126,7 +126,7 @@ export const CLUSTER_COMMANDS: readonly CtlCommand[] = [
   alarmVerb("disarm", "Clears all alarms"),
   {
     path: ["defrag"],
-    about: "Gives disk space back, member by member",
+    about: "Defragments each endpoint's database, to free disk space",
     usage: "",
     flags: [bool("cluster", "at every member")],
     *run(call) {

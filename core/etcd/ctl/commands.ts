@@ -18,7 +18,7 @@ export const CTL_API_VERSION = "3.4";
 
 const VERSION_COMMAND: CtlCommand = {
   path: ["version"],
-  about: "Which etcdctl this is",
+  about: "Prints etcdctl's version",
   usage: "",
   flags: [],
   *run() {

@@ -43,7 +43,7 @@ export const ENDPOINT_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["endpoint", "health"],
-    about: "Whether each endpoint can commit",
+    about: "Checks whether each endpoint is healthy",
     usage: "",
     flags: [CLUSTER_FLAG],
     *run(call) {
@@ -81,7 +81,7 @@ export const ENDPOINT_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["endpoint", "hashkv"],
-    about: "One number for all keys and their history, to compare members by",
+    about: "Prints a hash of each endpoint's keys and their history",
     usage: "",
     flags: [CLUSTER_FLAG, int("rev", "up to this revision (default: all)")],
     *run(call) {

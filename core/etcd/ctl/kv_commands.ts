@@ -107,7 +107,7 @@ export const KV_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["compaction"],
-    about: "Forgets history before a revision",
+    about: "Discards the history before a revision",
     usage: "[options] <revision>",
     flags: [bool("physical", "answer once the space is given back")],
     *run(call) {

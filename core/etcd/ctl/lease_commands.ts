@@ -15,7 +15,7 @@ const RENEWALS_PER_LIFE = 3;
 export const LEASE_COMMANDS: readonly CtlCommand[] = [
   {
     path: ["lease", "grant"],
-    about: "Makes a lease",
+    about: "Grants a lease",
     usage: "<ttl>",
     flags: [],
     *run(call) {
@@ -36,7 +36,7 @@ export const LEASE_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["lease", "revoke"],
-    about: "Ends a lease and its keys",
+    about: "Revokes a lease, and deletes its keys",
     usage: "<leaseID>",
     flags: [],
     *run(call) {
@@ -53,7 +53,7 @@ export const LEASE_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["lease", "timetolive"],
-    about: "How long a lease still lives",
+    about: "Prints a lease's remaining time",
     usage: "<leaseID> [options]",
     flags: [bool("keys", "list the keys attached to it")],
     *run(call) {
@@ -87,7 +87,7 @@ export const LEASE_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["lease", "list"],
-    about: "All leases that live",
+    about: "Lists all leases",
     usage: "",
     flags: [],
     *run(call) {

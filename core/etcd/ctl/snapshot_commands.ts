@@ -9,7 +9,7 @@ import { drawTable } from "./table.ts";
 export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
   {
     path: ["snapshot", "save"],
-    about: "Keeps a member's keys as a file",
+    about: "Saves a member's database to a file",
     usage: "<filename>",
     flags: [],
     *run({ args, endpoints }) {
@@ -28,7 +28,7 @@ export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["snapshot", "status"],
-    about: "What a saved file holds",
+    about: "Prints a snapshot's hash, revision and size",
     usage: "<filename>",
     flags: [],
     *run(call) {
@@ -55,7 +55,7 @@ export const SNAPSHOT_COMMANDS: readonly CtlCommand[] = [
   },
   {
     path: ["snapshot", "restore"],
-    about: "Makes a data directory from a saved file",
+    about: "Creates a data directory from a snapshot",
     usage: "<filename> [options]",
     flags: [
       ...[

@@ -27,7 +27,7 @@ import { bytesOfWord, splitWords, unescapeGo } from "./words.ts";
 
 export const TXN_COMMAND: CtlCommand = {
   path: ["txn"],
-  about: "Does one thing or another, in one step, by comparing",
+  about: "Runs a transaction: compares keys, then applies one of two lists of requests",
   usage: "[options]",
   flags: [bool("interactive", "name the three parts before each", "i")],
   *run(call) {

@@ -13,7 +13,7 @@ import { CtlFailure, type CtlRun, EXIT, printError, type WatchUpdate } from "./s
 
 export const WATCH_COMMAND: CtlCommand = {
   path: ["watch"],
-  about: "Follows every change of a key or a range",
+  about: "Watches a key or a range for changes",
   usage: "[options] [key or prefix] [range_end]",
   flags: [
     bool("prefix", "all keys that begin so"),

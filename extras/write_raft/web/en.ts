@@ -22,7 +22,7 @@ export const writeEn = {
   whole: "The whole algorithm",
   wholeNote: "All of Raft in one file, in four stages.",
   teachers: "For teachers",
-  teachersNote: "The same answers in a terminal, for the files that your students hand in:",
+  teachersNote: "To grade your students’ files with the same tests, run this in a terminal:",
   trust:
     "Your code runs in a sandbox, with no access to this page or the network. Code from a link or a file is shown first, and runs only when you press Run.",
   kept: "Your code is kept in this browser.",

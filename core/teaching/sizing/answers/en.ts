@@ -77,7 +77,7 @@ export const ANSWER_EN = {
     members: (range: string) => `the members are ${range} apart`,
     otherTrips: (range: string) => `the round trips that you left out are ${range}`,
     fsync: (ms: number) => `an fsync takes ${ms} ms`,
-    short: (range: string) => `perhaps ${range}`,
+    short: (range: string) => `est. ${range}`,
     latencies: (condition: string) => `The latencies below assume that ${condition}.`,
     load: (sentence: string) => `With the assumed workload, ${continued(sentence)}`,
   },
