@@ -1,5 +1,6 @@
 // The page's entry point. It starts either the full site or an embedded cluster.
 import "#workers/browser/polyfills.ts";
+import "./app/program.ts";
 import { keepTranslationsCurrent } from "./kit/translated_text.ts";
 import { keepImeKeys } from "./kit/typing.ts";
 import { start } from "./app/start.ts";

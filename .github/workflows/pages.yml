@@ -49,7 +49,7 @@ jobs:
           node-version: 22
       - id: pages
         uses: actions/configure-pages@v6
-      - run: ./flotilla site _site --base "${{ steps.pages.outputs.base_url }}/"
+      - run: ./flotilla site _site --base "${{ steps.pages.outputs.base_url }}/" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - uses: actions/upload-pages-artifact@v5
         with:
           path: _site

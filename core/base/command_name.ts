@@ -1,4 +1,4 @@
-/** Defined by the launcher (workers/command/preload.js) and by the development server (vite.config.ts). */
+/** Defined by the launcher (workers/command/preload.js), the development server, and web/app/program.ts. */
 declare const FLOTILLA_COMMAND: string | undefined;
 
 /**

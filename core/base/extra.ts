@@ -35,6 +35,8 @@ export interface ExtraPage {
 export interface PageLabels {
   /** In the menu. */
   readonly title: string;
+  /** Under the title there. */
+  readonly about: string;
   /** In the search. */
   readonly result: string;
   /** At the end of a lesson that suggests the page. */

@@ -17,10 +17,12 @@ export default {
     menu: { group: "course", index: 1 },
     en: {
       title: "Log analysis",
+      about: "See your own Raft’s log as a cluster",
       result: "Log analysis: see your program's log as a cluster",
     },
     zh: {
       title: "日志分析",
+      about: "把自己程序的日志画成集群",
       result: "日志分析：把程序的日志看作集群",
     },
   },

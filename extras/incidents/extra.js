@@ -8,11 +8,13 @@ export default {
     menu: { group: "operators", index: 0 },
     en: {
       title: "Incidents",
+      about: "Practise repairing a broken cluster",
       result: "Incidents: quota full, lost majority, other outages",
       invitation: "Incidents: repair a broken cluster with etcdctl",
     },
     zh: {
       title: "故障演练",
+      about: "练习修复出了故障的集群",
       result: "故障演练：配额写满、失去多数成员等故障",
       invitation: "故障演练：集群坏了，你有 etcdctl",
     },

@@ -8,11 +8,13 @@ export default {
     menu: { group: "course", index: 0 },
     en: {
       title: "Write Raft",
+      about: "Implement its rules, with tests that explain",
       result: "Write Raft yourself",
       invitation: "Write Raft: implement its rules yourself",
     },
     zh: {
       title: "自己写 Raft",
+      about: "实现它的规则，测试会解释错在哪里",
       result: "自己写 Raft",
       invitation: "自己写 Raft 的规则",
     },

@@ -153,7 +153,7 @@ const RELEASED_FLAGS: Readonly<Record<string, string>> = {
   "write-raft": "--exercise --format --seed --seeds --json",
   play: "--port --host --no-open",
   class: "--lan --host --port --no-open",
-  site: "--base",
+  site: "--base --source",
 };
 
 Deno.test("each tool's help explains every released flag", async () => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { isOwnHost } from "#workers/routes/own_host.js";
 import { routes } from "#workers/routes/admit.js";
+import { publicGitUrl } from "#workers/command/page_head.js";
 import { HOST, listen } from "#workers/command/serve.js";
 import { siteServer } from "#workers/command/site_server.js";
 import { assertServesOnlyTheSite, rawRequest } from "./site_requests.ts";
@@ -14,12 +15,13 @@ function siteTest(name: string, body: (url: string) => Promise<void>) {
     for (
       const file of ["site/index.html", "site/embed.js", "site/术语/index.html", "site-old/a.txt", "a.txt"]
     ) {
-      Deno.writeTextFileSync(`${top}/${file}`, file);
+      Deno.writeTextFileSync(`${top}/${file}`, `</head>${file}`);
     }
     // Windows lets any user create a junction, but not a link to a file.
     if (Deno.build.os !== "windows") Deno.symlinkSync(`${top}/a.txt`, `${top}/site/link.txt`);
     Deno.symlinkSync(top, `${top}/site/up`, { type: "junction" });
     const server = siteServer(`${top}/site`, {
+      command: "'/a \"b\"/$&/flotilla'",
       routes: routes([["extra", "/extra", "POST", "own", "cors"]]),
       handle: (name, _, response) => response.end(name),
     });
@@ -43,6 +45,40 @@ siteTest("a folder redirects to its page, which is found whatever the query", as
   assert.match((await rawRequest(url, `/${folder}/?lang=zh`)).text, /site\/术语\/index\.html$/);
   assert.equal((await rawRequest(url, "/%E6")).status, 400);
   assert.equal((await rawRequest(url, "/", { method: "PUT" })).status, 405);
+});
+
+siteTest("the page is told the command that runs Flotilla here, as text", async (url) => {
+  const tag = `<meta name="flotilla-command" content="'/a &#34;b&#34;/$&#38;/flotilla'"></head>`;
+
+  for (const path of ["", "index.html"]) {
+    assert.equal(await (await fetch(url + path)).text(), `${tag}site/index.html`);
+  }
+});
+
+Deno.test("a published Git URL has no credentials, and is one that Git can clone", () => {
+  for (
+    const typed of [
+      "https://ann:token@example.org/a.git",
+      "HTTPS://token@Example.org/a.git/?private_token=x#y",
+    ]
+  ) {
+    assert.equal(publicGitUrl(typed), "https://example.org/a.git");
+  }
+  assert.equal(publicGitUrl("file:///srv/my repo"), "file:///srv/my%20repo");
+  for (
+    const typed of [
+      "javascript:alert(1)",
+      "git@example.org:a.git",
+      "ssh://ann:token@example.org/a",
+      "https://example.org",
+      "",
+    ]
+  ) {
+    assert.throws(
+      () => publicGitUrl(typed),
+      ({ message }) => /^--source takes/.test(message) && !/token/.test(message),
+    );
+  }
 });
 
 siteTest("a command's own route takes only its method, and only our Host", async (url) => {

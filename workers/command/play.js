@@ -8,6 +8,7 @@ import { defineCommand, parseCommand } from "./flags.js";
 import { HOST, listen, PORTS } from "./serve.js";
 import { siteServer } from "./site_server.js";
 import { requireSite } from "./require_site.js";
+import { typedCommand } from "./typed_command.js";
 
 /** The port is fixed because browser storage, which holds the saved cluster, is per origin. */
 const PORT = 5380;
@@ -34,7 +35,7 @@ export const PLAY = defineCommand({
 export async function play(args) {
   const { flags } = parseCommand(PLAY, args);
   await requireSite();
-  const server = siteServer(SITE, { host: flags.host, offlineCopy: true });
+  const server = siteServer(SITE, { host: flags.host, command: typedCommand(), offlineCopy: true });
   const url = await listen(server, flags.port, flags.host);
   console.log(`Flotilla: ${url}`);
   if (!flags["no-open"]) openBrowser(url);

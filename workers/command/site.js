@@ -1,16 +1,18 @@
 // @ts-check
 // `flotilla site DIR`: the built site as a folder for any static host.
 
+import { createHash } from "node:crypto";
 import { appendFile, cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import { SITE } from "./project.js";
 import { defineCommand, expect, parseCommand } from "./flags.js";
+import { publicGitUrl, withProgram } from "./page_head.js";
 import { headersFile } from "./site_headers.js";
 import { requireSite } from "./require_site.js";
 
 export const WRITE_SITE = defineCommand({
   name: "flotilla site",
-  usage: ["DIR [--base PATH]"],
+  usage: ["DIR [--base PATH] [--source URL]"],
   about:
     "Writes the playground into DIR, a new or empty folder. Any static host can serve it, under any path.",
   operandsMax: 1,
@@ -22,6 +24,10 @@ export const WRITE_SITE = defineCommand({
         "the site's path on the host, for the rules in DIR/_headers, which Cloudflare Pages and Netlify read; " +
         "or its whole address, https://HOST/PATH/, which the sitemap and link previews need too",
     },
+    source: {
+      value: "URL",
+      help: "the Git URL from which visitors get Flotilla; the site links to it, and shows how to clone it",
+    },
   },
 });
 
@@ -30,13 +36,14 @@ export const WRITE_SITE = defineCommand({
  * @returns {Promise<number>} the exit code
  */
 export async function writeSite(args) {
-  const { flags: { base }, operands: [dir] } = parseCommand(WRITE_SITE, args);
+  const { flags: { base, source }, operands: [dir] } = parseCommand(WRITE_SITE, args);
   expect(dir !== undefined, "site needs a folder: flotilla site DIR");
   const [, origin, path = ""] = /^(https?:\/\/[\w.-]+(?::\d{1,5})?)?(\/(?:[\w.~-]+\/)*)$/.exec(base) ?? [];
   expect(
     path !== "",
     `--base ${base} is not a path; write it as /flotilla/ or https://example.org/flotilla/`,
   );
+  const gitUrl = source === null ? null : publicGitUrl(source);
   const target = resolve(dir);
   const inside = await readdir(target).catch((error) => {
     if (error.code === "ENOENT") return [];
@@ -48,10 +55,26 @@ export async function writeSite(args) {
   await cp(SITE, target, { recursive: true });
   await writeFile(join(target, "_headers"), headersFile(path));
   if (origin) await writeAddresses(target, base);
+  if (gitUrl !== null) await writeSource(target, gitUrl);
   // GitHub Pages would leave out files whose names begin with "_".
   await writeFile(join(target, ".nojekyll"), "");
   console.log(`the site is in ${relative(".", target) || "."}; any static host can serve it`);
+  if (gitUrl === null) {
+    console.log("it does not tell its visitors where to get Flotilla; --source URL does that");
+  }
   return 0;
+}
+
+/**
+ * @param {string} folder
+ * @param {string} source
+ */
+export async function writeSource(folder, source) {
+  const page = join(folder, "index.html"), worker = join(folder, "sw.js");
+  await writeFile(page, withProgram(await readFile(page, "utf8"), { command: "./flotilla", source }));
+  // Browsers keep their offline copy of the page until the version changes.
+  const suffix = createHash("sha256").update(source).digest("hex").slice(0, 8);
+  await writeFile(worker, (await readFile(worker, "utf8")).replace(/(?<=SITE_VERSION = "\w+)(?=")/, suffix));
 }
 
 /**

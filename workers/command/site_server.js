@@ -3,12 +3,13 @@
 // that list, so no request is ever turned into a file path.
 
 import { createReadStream, readdirSync } from "node:fs";
-import { stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { admit, refused, sendRefusal } from "../routes/admit.js";
 import { ROUTES } from "../routes/routes.js";
+import { withProgram } from "./page_head.js";
 import { HOST } from "./serve.js";
 import { headersOf } from "./site_headers.js";
 
@@ -37,12 +38,13 @@ const MEDIA_TYPES = {
  * @param {string} folder
  * @param {object} [options]
  * @param {string} [options.host] where the server will listen
+ * @param {string} [options.command] what runs Flotilla on this machine, for the commands that the page prints
  * @param {boolean} [options.offlineCopy] whether browsers may store the site; only worth it on a fixed port
  * @param {readonly import("../routes/admit.js").Route<string>[]} [options.routes] a command's own routes
  * @param {(name: string, request: Request, response: Response) => void} [options.handle] answers those
  * @returns {import("node:http").Server} not listening yet
  */
-export function siteServer(folder, { host = HOST, offlineCopy = false, routes = [], handle } = {}) {
+export function siteServer(folder, { host = HOST, command, offlineCopy = false, routes = [], handle } = {}) {
   const files = new Map(filesIn(folder, "/"));
   return createServer((request, response) => {
     const admitted = admit([...routes, ...ROUTES.site], request, { listenHost: host });
@@ -55,7 +57,12 @@ export function siteServer(folder, { host = HOST, offlineCopy = false, routes = 
       return void response.writeHead(301, { Location: `./${last}/` }).end();
     }
     const file = files.get(path.endsWith("/") ? `${path}index.html` : path);
-    sendFile(request, response, { path, file }).catch(() => response.destroy());
+    // The command may hold a path, which is of no use on another machine.
+    const isOwnPage = command !== undefined && host === HOST && file === files.get("/index.html");
+    const sent = isOwnPage && file
+      ? sendPage(response, { path, file, command })
+      : sendFile(request, response, { path, file });
+    sent.catch(() => response.destroy());
   });
 }
 
@@ -72,6 +79,15 @@ function filesIn(folder, path) {
     if (entry.isDirectory()) return filesIn(file, `${path}${entry.name}/`);
     return entry.isFile() ? [[path + entry.name, file]] : [];
   });
+}
+
+/**
+ * @param {Response} response
+ * @param {{ path: string, file: string, command: string }} page
+ */
+async function sendPage(response, { path, file, command }) {
+  const html = withProgram(await readFile(file, "utf8"), { command });
+  response.writeHead(200, { ...headersOf(path), "Content-Type": MEDIA_TYPES[".html"] }).end(html);
 }
 
 /**

@@ -1,7 +1,9 @@
 <script lang="ts">
 // The site navigation, with the router's page as the current one.
 import { GLOSSARY_PATH, plainPath } from "#web/addresses/plain.ts";
+import { sourceLinks } from "#web/addresses/source.ts";
 import { getPage } from "../page.svelte.ts";
+import { SOURCE } from "../program.ts";
 import SiteNav from "./SiteNav.svelte";
 
 const page = getPage();
@@ -11,5 +13,6 @@ const { pageName } = $derived(page.router.place);
 <SiteNav
   bind:isOpen={page.moreOpen}
   text={page.text.nav}
-  current={pageName === "run" ? "playground" : pageName}
+  current={pageName}
+  links={sourceLinks(SOURCE)}
   glossary={plainPath(GLOSSARY_PATH, page.language)} />

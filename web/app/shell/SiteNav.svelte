@@ -3,6 +3,7 @@
 // in another tab.
 import { onMount } from "svelte";
 import { hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../router.ts";
+import type { SourceLinks } from "#web/addresses/source.ts";
 import Icon from "#web/kit/Icon.svelte";
 import type { Strings } from "#web/text/en.ts";
 
@@ -13,10 +14,15 @@ interface Props {
   readonly app?: string;
   /** The glossary's address: it is a static page. */
   readonly glossary: string;
+  /** The repository that the site's publisher named. */
+  readonly links?: SourceLinks | null;
   isOpen?: boolean;
 }
-let { text, current, app = "", glossary, isOpen = $bindable(false) }: Props = $props();
-const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(current));
+let { text, current, app = "", glossary, links = null, isOpen = $bindable(false) }: Props = $props();
+/** A recording is part of Watch, and the live view is part of "Real cluster". */
+const section = $derived(current === "run" ? "playground" : current === "attach" ? "setup" : current);
+const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(section));
+const id = $props.id();
 let nav: HTMLElement;
 let more: HTMLElement;
 onMount(() => {
@@ -44,7 +50,7 @@ function closeAtEscape(event: KeyboardEvent): void {
     <a
       class="entry hstack inline sub relative"
       href={app + hashOf(pageName)}
-      aria-current={pageName === current ? "page" : undefined}>
+      aria-current={pageName === section ? "page" : undefined}>
       {#if pageName === "setup"}<span class="long">{text.runReal}</span><span class="short">
           {text.main.setup}
         </span>{:else}{text.main[pageName]}{/if}
@@ -65,20 +71,34 @@ function closeAtEscape(event: KeyboardEvent): void {
         <div class="vstack" role="group" aria-label={text.groups[group]}>
           <span class="small-label" aria-hidden="true">{text.groups[group]}</span>
           {#each MORE_PAGES[group] as pageName (pageName)}
-            <a
-              class="hstack sub relative"
-              href={app + hashOf(pageName)}
-              aria-current={pageName === current ? "page" : undefined}
-              onclick={() => (isOpen = false)}>
-              {text.pages[pageName]}
-            </a>
+            {@render entry(pageName, app + hashOf(pageName))}
           {/each}
-          {#if group === "course"}<a class="hstack sub" href={glossary}>{text.pages["glossary"]}</a>{/if}
+          {#if group === "watch"}{@render entry("glossary", glossary)}{/if}
         </div>
       {/each}
+      {#if links}
+        <p class="program hstack gap-20 ruled">
+          <a class="hstack sub" href={links.source}>{text.source}</a>
+          <a class="hstack sub" href={links.manual}>{text.manual}</a>
+        </p>
+      {/if}
     </div>
   {/if}
 </nav>
+
+{#snippet entry(name: string, href: string)}
+  <div class="item vstack relative">
+    <a
+      class="cover-link"
+      {href}
+      aria-describedby="{id}-{name}"
+      aria-current={name === section ? "page" : undefined}
+      onclick={() => (isOpen = false)}>
+      {text.pages[name]}
+    </a>
+    <span class="size-xs sub" id="{id}-{name}">{text.about[name]}</span>
+  </div>
+{/snippet}
 
 <style>
 .pages {
@@ -113,9 +133,27 @@ a:hover,
   top: 100%;
   left: 0;
   width: max-content;
+  max-width: min(860px, 100vw - 160px);
+  max-height: calc(100dvh - 110px);
+  overflow-y: auto;
   align-items: start;
   gap: var(--s-8) var(--s-40);
   padding: var(--s-12) var(--s-20);
+}
+.item {
+  gap: 0;
+  padding: var(--s-6) 0;
+  min-height: 44px;
+}
+.item a {
+  min-height: 0;
+  color: var(--ink);
+}
+.item a:hover {
+  color: var(--accent);
+}
+.program {
+  flex-basis: 100%;
 }
 .short {
   display: none;
@@ -152,6 +190,7 @@ a:hover,
   .more {
     position: static;
     flex-basis: 100%;
+    max-width: none;
     margin-bottom: var(--s-8);
     box-shadow: none;
   }

@@ -1,5 +1,7 @@
 <script lang="ts">
-// The first steps on the visitor's own machine. They are for a clone, which needs no installed command.
+// The first steps on the visitor's own machine.
+import GetFlotilla from "#web/app/shell/GetFlotilla.svelte";
+import { COMMAND } from "#web/app/program.ts";
 import CodeText from "../../kit/CodeText.svelte";
 import CopyBlock from "../../kit/CopyBlock.svelte";
 import { hashOf } from "#web/app/router.ts";
@@ -8,10 +10,10 @@ import { panelStrings } from "../../text/panels.ts";
 import type { SetupStrings } from "./en.ts";
 
 const STEPS = [
-  ["one", "./flotilla member"],
-  ["three", "./flotilla member --join localhost:2379"],
-  ["write", "./flotilla ctl put hello world"],
-  ["view", "./flotilla cluster view"],
+  ["one", "member"],
+  ["three", "member --join localhost:2379"],
+  ["write", "ctl put hello world"],
+  ["view", "cluster view"],
 ] as const;
 
 let { text }: { text: SetupStrings["quick"] } = $props();
@@ -19,19 +21,17 @@ const page = getPage();
 </script>
 
 <div class="vstack gap-16 mt-4 text-md" data-quick-start>
-  <p class="sub">
-    <CodeText text={text.get} />
-  </p>
+  <GetFlotilla />
   <ol class="plain-list columns">
-    {#each STEPS as [step, command], at (step)}
+    {#each STEPS as [step, words], at (step)}
       <li class="flex-column">
         <h2 class="size-lg">{at + 1}. {text[step].title}</h2>
         <p class="sub grow mt-2 mb-8"><CodeText text={text[step].text} /></p>
-        <CopyBlock {command} text={panelStrings(page.language).copy} />
+        <CopyBlock command={`${COMMAND} ${words}`} text={panelStrings(page.language).copy} />
       </li>
     {/each}
   </ol>
-  <p class="sub"><CodeText text={text.otherwise} /> <a href={hashOf("attach")}>{text.attach}</a></p>
+  <p class="sub"><CodeText text={text.otherwise(COMMAND)} /> <a href={hashOf("attach")}>{text.attach}</a></p>
 </div>
 
 <style>

@@ -20,7 +20,6 @@ export const setupEn = {
   },
   checkFiles: "Will it start?",
   quick: {
-    get: "Run these in a clone of Flotilla’s repository. They need only Node 20.19, 22.12 or newer.",
     one: {
       title: "Start one member",
       text: "It serves etcd’s API on port 2379, and prints the commands to try next.",
@@ -35,10 +34,10 @@ export const setupEn = {
     },
     view: {
       title: "Watch them in the live view",
-      text: "Then stop the leader with Ctrl+C, and see the others elect a new one.",
+      text: "Then isolate the leader there, or stop it with Ctrl+C, and see the others elect a new one.",
     },
-    otherwise:
-      "To try partitions, run `./flotilla cluster start` instead. If you have installed Flotilla, type `flotilla` in place of `./flotilla`. Already running etcd?",
+    otherwise: (flotilla: string) =>
+      `\`${flotilla} cluster start\` runs a whole cluster from one terminal. Already running etcd?`,
     attach: "Attach to a running cluster",
   },
   deploy: "On your own machines",

@@ -13,7 +13,6 @@ export const setupZh: SetupStrings = {
   },
   checkFiles: "能启动吗？",
   quick: {
-    get: "克隆 Flotilla 的代码仓库，在它的目录里运行以下命令，只需要 Node 20.19、22.12 或更新版本。",
     one: {
       title: "启动一个成员",
       text: "它在 2379 端口提供 etcd 的 API，并给出接下来可以尝试的命令。",
@@ -28,10 +27,9 @@ export const setupZh: SetupStrings = {
     },
     view: {
       title: "在实时视图里观察",
-      text: "然后按 Ctrl+C 停掉领导者，看其他成员选出新的领导者。",
+      text: "然后在那里隔离领导者，或按 Ctrl+C 停掉它，看其他成员选出新的领导者。",
     },
-    otherwise:
-      "想试验网络分区，请改用 `./flotilla cluster start`。如果已经安装了 Flotilla，把 `./flotilla` 换成 `flotilla` 即可。已经有 etcd 了？",
+    otherwise: (flotilla) => `\`${flotilla} cluster start\` 可以在一个终端里运行整个集群。已经有 etcd 了？`,
     attach: "连接已在运行的集群",
   },
   deploy: "部署到自己的机器上",

@@ -1,6 +1,7 @@
 // Serves the page for a command that shows something on it: the built site of the package, or the
 // development server in a checkout.
 
+import { FLOTILLA } from "#core/base/command_name.ts";
 import { viteArguments } from "../../command/deno_arguments.js";
 import { isCheckout, pathOf, SITE } from "../../command/project.js";
 import { HOST, listen } from "../../command/serve.js";
@@ -18,7 +19,7 @@ export interface ServedPage {
 export async function servePage(served: string): Promise<ServedPage> {
   if (served !== "") return { url: served.endsWith("/") ? served : `${served}/`, close: () => {} };
   if (isCheckout) return await withNotices(serveSources(), () => "the page's server to start");
-  const server = siteServer(SITE);
+  const server = siteServer(SITE, { command: FLOTILLA });
   return { url: await listen(server, 0, HOST), close: () => server.close().closeAllConnections() };
 }
 
