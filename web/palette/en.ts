@@ -24,7 +24,7 @@ export const paletteEn = {
     playground: "Watch: the playground",
     learn: "Learn: all lessons",
     lab: "Sizing calculator: fault tolerance, speed and capacity",
-    attach: "Attach a running cluster",
+    attach: "Live view: attach to a running cluster",
     gallery: "Raft bug gallery: what breaks without each rule",
     moments: "Classic scenarios",
     possible: "Can this happen? Questions for an exam",

@@ -24,7 +24,7 @@ export const paletteZh: PaletteStrings = {
     playground: "实验台",
     learn: "课程：全部课程",
     lab: "集群规模计算器：容错、速度和容量",
-    attach: "连接正在运行的集群",
+    attach: "实时视图：连接正在运行的集群",
     gallery: "Raft 错误实现：拿掉一条规则",
     moments: "经典场景",
     possible: "这可能发生吗？考试题",
