@@ -34,10 +34,8 @@ export function flagEntries(question: string, sources: Sources, language: Langua
     const row = passages.find((one) => one.flag === flag);
     const sentence = passages.find(({ text }) => text.match(FLAG)?.includes(flag));
     // `--help` is in English only.
-    const [first, second] = language === "en"
-      ? [HELP.get(flag), sentence?.text]
-      : [sentence?.text, HELP.get(flag)];
-    const note = row?.text ?? first ?? second;
+    const [help, taught] = [HELP.get(flag), (row ?? sentence)?.text];
+    const note = language === "en" ? help ?? taught : taught ?? help;
     const address = (row ?? sentence)?.address ?? setupHash("machines");
     return note === undefined ? [] : [{ kind: "flag", id: flag, title: flag, also: "", note, address }];
   });

@@ -168,7 +168,10 @@ Deno.test("a flag finds its meaning first, however it is written", () => {
     ]
   ) {
     const { note, address } = first(query, "en");
-    assert.deepEqual([note, address], ["where it listens for other members", "#/learn/static-start/flags"]);
+    assert.deepEqual([note, address], [
+      "URLs to listen on for other members; comma-separated.",
+      "#/learn/static-start/flags",
+    ]);
   }
   for (
     const flag of ["--initial-cluster", "--election-timeout", "--quota-backend-bytes", "--force-new-cluster"]

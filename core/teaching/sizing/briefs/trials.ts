@@ -45,7 +45,12 @@ export function trialOf(brief: Brief, description: Description, requirement: Req
     : [leader];
   const hasUpgrade = requirement === "two-members" || requirement === "site+member";
   const spared = members.filter(({ index }) => hasUpgrade && !failed.includes(index));
-  const upgraded = (spared.findLast(({ index }) => index !== leader) ?? spared[0])?.index ?? null;
+  // If possible, the upgrade leaves its site a running member.
+  const followers = spared.filter(({ index }) => index !== leader);
+  const paired = followers.findLast((one) =>
+    spared.some((other) => other !== one && other.site === one.site)
+  );
+  const upgraded = (paired ?? followers.at(-1) ?? spared[0])?.index ?? null;
   const outage = { down: upgraded === null ? failed : [upgraded, ...failed], cut: null };
   return {
     requirement,

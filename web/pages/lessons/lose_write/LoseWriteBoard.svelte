@@ -60,7 +60,7 @@ function startOver(): void {
   <p class="caption" role="status" data-caption>
     <b>{fact}</b> <span class="sub">{isSaved ? text.saved : meaning}</span>
   </p>
-  <div class="members text-center">
+  <div class="members text-center" style:--row-count={isShown ? 5 : 8}>
     {#each shown.members as { name, role, term, isIsolated, hasWrite }, member (name)}
       {@const vote = shown.election?.votes[member]}
       {@const status = role === "stopped" || !isIsolated ? page.text.roles[role] : text.isolated}
@@ -109,18 +109,18 @@ function startOver(): void {
   line-height: var(--lh-xl);
 }
 .members {
-  --face: 80px;
+  --face: min(80px, 100%);
   display: grid;
   grid-template-columns: repeat(5, minmax(0, 1fr));
-  gap: var(--s-8);
+  gap: var(--s-4) var(--s-8);
   font-size: var(--t-md);
   line-height: 1.3;
 }
 .member {
   display: grid;
+  grid-row: span var(--row-count);
+  grid-template-rows: subgrid;
   grid-template-columns: minmax(0, 1fr);
-  align-content: start;
-  gap: var(--s-4);
   padding: var(--s-12) var(--s-8) var(--s-8);
   border: 1px solid transparent;
   border-radius: var(--r-lg);
@@ -167,13 +167,14 @@ function startOver(): void {
     font-size: var(--t-md);
     line-height: 18px;
   }
+}
+@media (max-width: 1099.9px) {
   .members {
     --face: 46px;
     gap: var(--s-2);
-    font-size: var(--t-xs);
+    font-size: min(var(--t-xs), 3.3vw);
   }
   .member {
-    gap: var(--s-2);
     padding: var(--s-4) var(--s-2) var(--s-2);
   }
   .member .btn {

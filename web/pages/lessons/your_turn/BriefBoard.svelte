@@ -56,8 +56,7 @@ function tryToBreak(): void {
 }
 
 function reveal(part: HTMLElement | undefined): void {
-  if (page.phone)
-    part?.scrollIntoView({ behavior: page.reducedMotion ? "auto" : "smooth", block: "nearest" });
+  part?.scrollIntoView({ behavior: page.reducedMotion ? "auto" : "smooth", block: "nearest" });
 }
 
 async function openInWatch({ recording }: Scene): Promise<void> {
@@ -170,6 +169,16 @@ async function openInWatch({ recording }: Scene): Promise<void> {
 #why {
   margin: var(--s-2) 0 var(--s-12);
 }
+@media (max-width: 1099.9px) {
+  .board {
+    grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
+    column-gap: var(--s-32);
+  }
+  .sites {
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-6);
+  }
+}
 @media (max-width: 799.9px) {
   .board {
     grid-template: "task" "needs" "player" "end" / minmax(0, 1fr);
@@ -182,10 +191,6 @@ async function openInWatch({ recording }: Scene): Promise<void> {
     margin-bottom: var(--s-4);
     font-size: var(--t-md);
     line-height: 20px;
-  }
-  .sites {
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s-6);
   }
   .strip {
     min-height: 40px;

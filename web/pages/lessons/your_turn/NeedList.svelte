@@ -90,7 +90,7 @@ small {
 path {
   stroke-width: 2.2;
 }
-@media (max-width: 799.9px) {
+@media (max-width: 1099.9px) {
   ul {
     margin: var(--s-4) calc(-1 * var(--s-8));
   }

@@ -175,7 +175,7 @@ button:hover .free {
   line-height: 1.25;
   text-align: center;
 }
-@media (max-width: 799.9px) {
+@media (max-width: 1099.9px) {
   .site {
     --face: 48px;
     display: grid;

@@ -59,7 +59,7 @@ export const yourTurnEn = {
   states: {
     upgraded: "down for an upgrade",
     failed: "failed",
-    stranded: "running, no quorum",
+    stranded: "no quorum",
     electing: "no leader",
   },
   strip: {
