@@ -95,7 +95,7 @@ export const LESSON_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "linearizable": [GUARANTEES],
   "two-majorities": [thesis("4.1, §4.3")],
   "exactly-once": [thesis("6.3"), API],
-  "two-sites": [FAILURES],
+  "two-sites": [FAILURES, PERFORMANCE],
   "forced-recovery": [RECOVERY],
   "your-cluster": [FAILURES],
   "tie-breaker": [TUNING, LEARNER, thesis("11.7")],
