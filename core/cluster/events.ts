@@ -24,6 +24,8 @@ export interface ClusterEvent {
     | OperatorEvent;
   /** In a simulated run: the action whose first effect this is. Its own event comes after its effects. */
   readonly cause?: OperatorEvent;
+  /** An action or request of a script or a recording, and so not of this visitor. */
+  readonly isScripted?: true;
   /** In a simulated run: what was reported since the event before, without a number of its own. */
   readonly unnumbered?: readonly UnnumberedEvent[];
 }

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { closingExam } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { examEn } from "#web/pages/lessons/exam/en.ts";
 import { pageTest } from "../support/in_process.ts";
+import { turnOnAllControls } from "../support/watch_steps.ts";
 
 const SEED = 1;
 
@@ -41,6 +42,8 @@ pageTest(
     );
     await page.locator(`[data-show="${lost}"]`).click();
     await page.locator(".answer li[aria-current=step]").first().waitFor();
+    await turnOnAllControls(page);
+    await page.locator("[data-lane]").first().waitFor();
     const laneCount = () => page.locator("[data-lane]").count();
     const before = await laneCount();
     await page.getByRole("link", { name: examEn.toExam }).click();

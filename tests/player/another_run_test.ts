@@ -20,11 +20,11 @@ pageTest(
     await undoCrash(page);
     for (let count = 0; count < 20; count++) await page.evaluate(() => flotilla.put("x", "long"));
     await page.evaluate((name) => flotilla.crash(name), "infra1");
-    await page.locator(".track .cross").first().waitFor();
+    await page.locator(".track [data-segment='20']").waitFor();
 
     await page.evaluate(() => flotilla.startOver());
     await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.leader() !== null);
-    await expect(page.locator(".track .cross")).toHaveCount(0);
+    await expect(page.locator(".track [data-segment]")).toHaveCount(1);
 
     await undoCrash(page);
     await page.evaluate(() => flotilla.put("x", "short"));

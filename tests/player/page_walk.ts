@@ -19,7 +19,11 @@ const press = (page: Page, tool: string) => page.locator(`[data-tool=${tool}]`).
 
 const storyOf = (page: Page) =>
   page.evaluate(() => [
-    ...[...document.querySelectorAll("[data-section] p")].map((row) => row.textContent),
+    // Only the sender's headings say "You".
+    ...[...document.querySelectorAll<HTMLElement>("[data-section]")].flatMap((chapter) => [
+      chapter.dataset["section"] + (chapter.querySelector("[aria-current]") ? " (current)" : ""),
+      ...[...chapter.querySelectorAll("li p")].map((row) => row.textContent),
+    ]),
     ...flotilla.members().map(({ name, role, term, lastIndex, commit }) =>
       `${name} ${role} ${term} ${commit}/${lastIndex}`
     ),
@@ -78,6 +82,15 @@ const MOVES: Record<string, (page: Page, prng: Prng, withReader: WithReader) => 
       }, "the same story");
     });
   },
+  async chapter(page, prng) {
+    await pressChapter(page, prng);
+    await goLive(page);
+  },
+  async shareThePast(page, prng, withReader) {
+    await step(page, "ArrowLeft");
+    await MOVES.share(page, prng, withReader);
+    await goLive(page);
+  },
   async reload(page) {
     await page.reload();
     await begin(page);
@@ -90,7 +103,7 @@ export async function walkPage(page: Page, seed: number, withReader: WithReader)
   await begin(page);
 
   const moves = Array.from({ length: 10 }, () => prng.pick(names));
-  for (const [at, name] of [...moves, "share"].entries()) {
+  for (const [at, name] of [...moves, "chapter", "shareThePast", "share"].entries()) {
     await MOVES[name](page, prng, withReader).catch((cause) => {
       throw new Error(`${name}, after ${moves.slice(0, at).join(", ")}`, { cause });
     });
@@ -99,6 +112,13 @@ export async function walkPage(page: Page, seed: number, withReader: WithReader)
 
 async function pause(page: Page): Promise<void> {
   if (await page.locator("[data-clock=running]").count() > 0) await page.locator("[data-clock]").click();
+  await page.locator("[data-clock=paused]").waitFor();
+}
+
+async function pressChapter(page: Page, prng: Prng): Promise<void> {
+  const number = await prng.pick(await page.locator("[data-chapter]").all()).getAttribute("data-chapter");
+  await page.locator(`[data-chapter="${number}"]`).click();
+  await page.locator(`[data-chapter="${number}"][aria-current]`).waitFor();
   await page.locator("[data-clock=paused]").waitFor();
 }
 

@@ -88,7 +88,7 @@ pageTest(
     await page.goto(`${url}${LINK}`);
 
     await page.waitForFunction(() => flotilla.run().kind === "run");
-    await page.locator(".words .caption").waitFor();
+    await page.locator("[data-headline] .caption").waitFor();
     await page.locator(".stage .key svg").first().waitFor();
   },
 );

@@ -7,7 +7,8 @@ import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { compare, putRequest, txnRequest } from "#core/member/kv/requests.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
-import { linkTo, sharedRun } from "#web/watch/share/shared_run.ts";
+import { offerOf } from "#web/watch/share/offer.ts";
+import { sharedRun } from "#web/watch/share/shared_run.ts";
 import { playShared, readRun } from "#workers/tools/run/saved_run.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { opened, pictureOf, storyOf, throughLink } from "./seen.ts";
@@ -119,13 +120,9 @@ Deno.test("a run whose beginning has been dropped is not passed off as whole", a
     await tab.untilStarted();
   }
 
-  const shared = await tab.loop.settle(sharedRun(player));
+  const { link, limit } = await tab.loop.settle(offerOf(player, { endsAtPlayhead: false, urlOf: String }));
 
-  assert.deepEqual([shared.isWhole, (await linkTo(shared, String))?.holds, player.state], [
-    false,
-    "moment",
-    "playing",
-  ]);
+  assert.deepEqual([limit, link?.holds, player.state], ["dropped", "moment", "playing"]);
 });
 
 Deno.test("a branch is shared as it was, even after its live cluster has gone on from the same instant", async () => {

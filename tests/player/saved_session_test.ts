@@ -39,7 +39,7 @@ pageTest("the account of a saved session explains its writes", "site", async ({ 
   await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("input[type=file]").setInputFiles(path);
 
-  await page.getByText("This is a recording.").waitFor();
+  await page.getByText("in this recording").waitFor();
   await accountOf(page).getByText(/once [23] of 3 disks had it/).first().waitFor();
 });
 

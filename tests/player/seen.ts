@@ -26,11 +26,11 @@ export function pictureOf({ members, cuts }: ClusterFrame): string[] {
 }
 
 export function storyOf({ lane }: Player) {
-  const account = accountOf(lane), { events, spans } = timeLineOf(lane);
+  const account = accountOf(lane), { stepsMs, spans } = timeLineOf(lane);
   const sections = read(account, (id) => memberNameOf(lane.cluster.frame, id, account.names.get(id)));
   return {
     account: textOf(sections).split("\n"),
-    marks: events.map(({ atMs, mark }) => `${atMs} ${mark}`),
+    stepsMs,
     spans,
   };
 }
@@ -39,11 +39,15 @@ export function opened(reading: RunReading): Player {
   assert(reading.kind === "run", reading.why?.text);
   const opening = openRun(reading.file);
   assert(opening.kind === "open" && opening.agrees, opening.why?.text);
-  return new Player(openedCluster(opening.run, reading.file)!);
+  const player = new Player(openedCluster(opening.run, reading.file)!), { playheadMs } = reading.file;
+  if (playheadMs !== undefined) void player.seek(playheadMs);
+  return player;
 }
 
 export async function throughLink(player: Player, { loop }: SimulatedTab): Promise<Player> {
   const { file, isWhole } = await loop.settle(sharedRun(player));
   assert(isWhole, "the link lacks the run's beginning");
-  return opened(await readRunQuery(await runQuery(file)));
+  const reader = opened(await readRunQuery(await runQuery(file)));
+  await loop.until("the playhead's frame", () => reader.pastMs === (reader.frame.past?.atMs ?? null));
+  return reader;
 }

@@ -21,11 +21,7 @@ pageTest("keys step through the past, and Now returns to the present", "site", a
   const from = await at();
   await page.keyboard.press(",");
   await waitForAt(page, "<", from);
-  await page.waitForFunction(() =>
-    Number(document.querySelector<HTMLElement>(".track")!.dataset["event"]) > 0
-  );
-  await expect(track).toHaveAttribute("aria-valuetext", /.{11}/);
-  await assertShown(() => playheadMatchesCaption(page), true);
+  await expect(track).toHaveAttribute("aria-valuetext", / s · Chapter \d+: You /);
   const back = await at();
   await page.keyboard.press("Shift+ArrowLeft");
   await waitForAt(page, "<", back);
@@ -43,7 +39,7 @@ pageTest("keys step through the past, and Now returns to the present", "site", a
   await page.getByRole("button", { name: "Now", exact: true }).click();
   await page.locator(".track[data-at=now]").waitFor();
   await page.locator("[data-role=leader]").first().waitFor();
-  await page.locator(".words .caption", { hasText: /is the leader|committed/ }).waitFor();
+  await headlineOf(page).locator(".caption", { hasText: /is the leader|committed/ }).waitFor();
 });
 
 pageTest(
@@ -62,16 +58,6 @@ pageTest(
     await assertShown(values, [0, endMs - 10, endMs]);
   },
 );
-
-/** Whether the words at the playhead are the beginning of the caption. */
-function playheadMatchesCaption(page: Page): Promise<boolean> {
-  return page.evaluate(() => {
-    const [short, long] = [".track .now", "[data-step]"].map((part) =>
-      document.querySelector(part)?.textContent.trim().replace(/…$/, "") ?? ""
-    );
-    return short !== "" && long!.startsWith(short!);
-  });
-}
 
 /** Waits until the moment on the stage is before (or after) another. */
 async function waitForAt(page: Page, side: "<" | ">", ms: number): Promise<void> {

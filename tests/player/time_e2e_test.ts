@@ -100,14 +100,25 @@ browserTest(
   },
 );
 
-/** Clicks on a moment in the past. */
+/** Presses a chapter's segment, and drags to a moment in it. */
 async function lookBack(page: Page): Promise<void> {
   const track = page.getByRole("slider", { name: "Timeline" });
-  const box = (await track.boundingBox())!;
+  const box = (await track.boundingBox())!, crash = page.locator("[data-section=crash] [data-chapter]");
+  const segment = page.locator(`[data-segment="${await crash.getAttribute("data-chapter")}"] .hit`);
+  const atMs = async () => Number(await track.getAttribute("data-at"));
+  const { x, y, width } = (await segment.boundingBox())!;
 
-  await page.mouse.click(box.x + box.width * 0.75, box.y + 40);
-  await page.locator(".track:not([data-at=now])").waitFor();
+  await page.mouse.click(x + width / 2, y + 30);
+
+  await expect(crash).toHaveAttribute("aria-current", "step");
   await headlineOf(page).locator("[data-step]").waitFor();
-  await assertShown(async () => Number(await track.getAttribute("data-at")) > 0, true);
+  await assertShown(async () => await atMs() > 0, true);
   assert.deepEqual(await track.boundingBox(), box, "the track keeps its place under the pointer");
+  const startMs = await atMs();
+
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2 + 8, y + 30);
+  await page.mouse.up();
+
+  await assertShown(async () => await atMs() > startMs, true);
 }

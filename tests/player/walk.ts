@@ -3,7 +3,9 @@
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
+import { chapterAt, chaptersOf } from "#core/cluster/account/chapters.ts";
 import { isClockEvent } from "#core/cluster/events.ts";
+import { accountOf } from "#web/watch/account/feed.ts";
 import { clusterActions } from "#web/watch/actions/action_table.ts";
 import { Operator } from "#web/watch/actions/operator.svelte.ts";
 import { KeyClient } from "#web/watch/clients/key_client.svelte.ts";
@@ -16,7 +18,9 @@ import { pictureOf, storyOf, throughLink } from "./seen.ts";
 
 /** A simulated run lags its clock by up to one animation frame, at the speed that it had before. */
 const FRAME_MS = 16;
-const PRESSES = [
+const PRESS_COUNT = 30;
+/** The seeds of regression tests draw from this list, so it stays as it is. */
+export const BASIC_PRESSES = [
   "pause",
   "pause",
   "step",
@@ -41,14 +45,22 @@ const PRESSES = [
   "share",
   "reload",
 ] as const;
+const PRESSES = [...BASIC_PRESSES, "chapter", "sharePast"] as const;
 
-export async function walk(seed: number, pressCount = 30): Promise<void> {
+export async function walk(
+  seed: number,
+  presses: readonly typeof PRESSES[number][] = PRESSES,
+): Promise<void> {
   using tab = new SimulatedTab(seed);
   const visitor = new Visitor(tab, seed), pressed: string[] = [];
   try {
     await visitor.reload();
     for (
-      const press of [...Array.from({ length: pressCount }, () => visitor.prng.pick(PRESSES)), "now", "share"]
+      const press of [
+        ...Array.from({ length: PRESS_COUNT }, () => visitor.prng.pick(presses)),
+        "now",
+        "share",
+      ]
     ) {
       pressed.push(`${press}(${visitor.player.kind} ${visitor.player.state} ${visitor.ms})`);
       await visitor[press]();
@@ -145,6 +157,22 @@ class Visitor {
     );
   }
 
+  /** A chapter pauses at its start, and is then the current one. */
+  async chapter(): Promise<void> {
+    await this.#hold();
+    const { player } = this, chapters = chaptersOf(accountOf(player.lane).sections);
+    const chapter = this.prng.pick(chapters), { fromMs, toMs } = player.span!;
+    await this.#looking(() => player.pauseAt(Math.ceil(chapter.atMs)));
+    assert(["paused", "rewound"].includes(player.state));
+    assert.equal(this.ms, Math.floor(Math.min(Math.max(Math.ceil(chapter.atMs), fromMs), toMs)));
+    assert.equal(chapters[chapterAt(chapters, player.pastMs ?? toMs, chapter.id)], chapter);
+  }
+
+  async sharePast(): Promise<void> {
+    await this.chapter();
+    await this.share();
+  }
+
   now(): void {
     this.player.goLive();
   }
@@ -183,9 +211,9 @@ class Visitor {
   async share(): Promise<void> {
     await this.#hold();
     const { player, ms } = this, reader = await throughLink(player, this.#tab);
-    assert.deepEqual([reader.state, Math.floor(reader.now())], ["paused", ms]);
+    assert.deepEqual([reader.state, Math.floor(reader.now())], [reader.isPast ? "rewound" : "paused", ms]);
     assert.deepEqual(pictureOf(reader.frame), pictureOf(player.frame));
-    if (!player.isPast) assert.deepEqual(storyOf(reader), storyOf(player));
+    assert.deepEqual(storyOf(reader), storyOf(player));
     for (const [atMs, picture] of [...this.#seen].filter(([atMs]) => atMs < ms)) {
       for (const one of [player, reader]) {
         await this.#tab.loop.settle(one.seek(atMs));

@@ -8,7 +8,7 @@ import { planOfSeed, visit } from "../support/account/random_visit.ts";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 import { pictureOf, storyOf, throughLink } from "./seen.ts";
-import { walk } from "./walk.ts";
+import { BASIC_PRESSES, walk } from "./walk.ts";
 
 Deno.test("the player keeps its rules on many random walks", async () => {
   for (let seed = 10; seed < (IS_LONG_FORM ? 2_010 : 40); seed++) await walk(seed);
@@ -39,8 +39,8 @@ Deno.test("a link tells the same story after wiped and full disks, handovers, ba
 });
 
 Deno.test("a branch and its link agree on a member that was still starting at the fork", async () => {
-  for (const seed of [911, 1_975]) await walk(seed);
+  for (const seed of [911, 1_975]) await walk(seed, BASIC_PRESSES);
 });
 
 Deno.test("a link shows the last term of a member that changed and crashed in one millisecond", () =>
-  walk(1_114));
+  walk(1_114, BASIC_PRESSES));

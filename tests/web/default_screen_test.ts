@@ -36,7 +36,8 @@ pageTest(
   "site",
   async ({ page }) => {
     await openWatch(page);
-    await expect(page.locator("[data-drawer], [data-seed], select, .match-mark")).toHaveCount(0);
+    await expect(page.locator("[data-drawer], [data-seed], .stop select, [data-lane], .count, .match-mark"))
+      .toHaveCount(0);
 
     await page.getByRole("switch", { name: "All controls" }).click();
     await page.reload();

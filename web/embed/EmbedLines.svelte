@@ -20,6 +20,7 @@ const text = $derived(page.language === "zh" ? embedZh : embedEn);
 const copy = $derived(panelStrings(page.language).copy);
 /** Captured once, when the popover opens. */
 const link = untrack(() => session.sharing.offer());
+const hasLater = untrack(() => session.sharing.hasLater);
 const picture = untrack(() => stillSvg(stillOfFrame(session.frame)));
 </script>
 
@@ -37,6 +38,7 @@ const picture = untrack(() => stillSvg(stillOfFrame(session.frame)));
       <p class={limit ? "warn" : "sub"}>
         {limit && page.text.runs.limits[limit]}
         {page.text.runs.linkHolds[found.holds]}
+        {hasLater && found.holds === "run" ? page.text.runs.later.included : ""}
       </p>
       <h3 class="text-sm sub">{text.element}</h3>
       <div data-embed-lines="element"><CopyBlock command={lines.element} text={copy} /></div>

@@ -1,7 +1,13 @@
 <script lang="ts">
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
-import { memberNameOf, timingOf } from "#core/cluster/frame/reading.ts";
+// Where there is room, it adds the chapters, the log and the speed.
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
+import { innerHeight, innerWidth } from "svelte/reactivity/window";
+import { stepHeadline } from "../watch/headline/headline.ts";
+import LogMatrix from "../watch/log/LogMatrix.svelte";
+import SpeedControl from "../watch/player/SpeedControl.svelte";
+import { embedRoom } from "./room.ts";
 import { isPaletteKey, pressKey } from "../watch/actions/keyboard.ts";
 import { setPage } from "../app/page.svelte.ts";
 import { type Session, setSession } from "../watch/session.svelte.ts";
@@ -55,7 +61,10 @@ $effect(() => {
 });
 
 const broken = $derived(session.monitor.invariants.broken);
-const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
+const room = $derived(
+  embedRoom({ width: innerWidth.current!, height: innerHeight.current! }, session.members.length),
+);
+const log = $derived(error === null && subject?.hasCluster && !session.questions.asked ? room.log : null);
 
 /** Keys that are always forwarded to the host page, so that it can scroll or change slides. */
 const PAGING_KEYS = ["PageUp", "PageDown"];
@@ -90,6 +99,7 @@ $effect(() => {
   class="columns clips on-panel"
   class:alone={!subject?.hasCluster}
   class:asked={session.questions.asked !== null}
+  class:listed={room.hasChapters && begun && !broken && !session.questions.asked}
   data-embed={error === null ? (begun ? "begun" : "still") : "error"}>
   <section class="words scrolls flex-column size-md align-top gap-8">
     {#if error !== null}
@@ -117,7 +127,7 @@ $effect(() => {
       {#if subject.hasCluster}<button
           type="button"
           class="btn primary mt-4 no-shrink"
-          onclick={() => session.player.resume()}>
+          onclick={() => page.act(session.player.play())}>
           <Icon name="play" size={14} />{text.run}
         </button>{/if}
       {#if session.sharing.opened}<button
@@ -127,24 +137,33 @@ $effect(() => {
           {page.text.runs.fromStart}
         </button>{/if}
     {:else}
-      <p class="caption phrases size-md">
-        <RichText rich={page.text.situation(situationOf(session.frame))} />
-      </p>
-      <div class="second">
-        {#if session.caption}<p class="sub" data-step>
-            {page.text.sentence(session.caption.description)}
-          </p>{:else}<WhatHappened isBrief />{/if}
+      <div class="state no-shrink" aria-live={session.step ? "polite" : "off"}>
+        <p class="caption phrases size-md" data-step={session.step ? "" : undefined}>
+          <RichText
+            rich={session.step
+              ? stepHeadline(session.step.description, page.text)
+              : page.text.situation(situationOf(session.frame))} />
+        </p>
       </div>
+      {#if room.hasChapters}<WhatHappened />{:else}<div class="second"><WhatHappened isBrief /></div>{/if}
     {/if}
   </section>
   {#if error === null && subject?.hasCluster}
-    <Stage form="embed" />
+    <div class="picture columns" class:side-by-side={log === "beside"}>
+      <Stage form="embed" />
+      {#if log}<LogMatrix
+          form={log === "beside" ? "beside" : "brief"}
+          showsCounts={false}
+          hasCard={false} />{/if}
+    </div>
     <Notice />
   {/if}
   <footer class="columns middle gap-6 bottom-bar" aria-label={page.text.time.label}>
     {#if error === null && subject?.hasCluster}
       <Transport />
-      <EventTrack height={60} {spanMs} lanes={false} />
+      <div class="time columns middle gap-6">
+        {#if room.hasSpeed}<SpeedControl isBrief />{/if}<EventTrack />
+      </div>
     {:else}<span class="grow"></span>{/if}
     {#if session.frame.cuts.length > 0}
       <IconButton
@@ -219,10 +238,35 @@ footer {
   grid-template-columns: auto minmax(0, 1fr);
   padding: 0 var(--s-8);
 }
-/* Wider, it would have a row of words below the events. */
-footer > :global(.events) {
-  width: 100%;
-  max-width: 499px;
+.time {
+  grid-template-columns: minmax(0, 1fr);
+}
+.time:has(> :global(.speed)) {
+  grid-template-columns: auto minmax(0, 1fr);
+}
+.picture {
+  grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  min-height: 0;
+}
+.side-by-side {
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(270px, 44%, 420px);
+}
+.caption[data-step] {
+  font-weight: var(--w-bold);
+}
+/* The list keeps its place while the caption changes. */
+.listed .state {
+  min-height: 76px;
+}
+.listed .words {
+  justify-content: flex-start;
+  padding: var(--s-8) var(--s-4) 0 var(--s-8);
+}
+.listed .caption {
+  padding-left: var(--s-6);
+}
+.listed .words > :global(.account) {
+  min-height: 0;
 }
 .open {
   justify-content: center;
@@ -260,6 +304,12 @@ footer > :global(.events) {
     height: auto;
     min-height: 108px;
     max-height: 42dvh;
+  }
+  .listed .words {
+    height: 220px;
+  }
+  .listed .state {
+    min-height: 42px;
   }
   .alone .words {
     grid-row: 1;

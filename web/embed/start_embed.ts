@@ -36,7 +36,7 @@ export async function startEmbed(): Promise<void> {
   }
   session.player.runs.compare(null);
   const starts = address.searchParams.get("play") === "1";
-  if (starts) session.player.resume();
+  if (starts) session.page.act(session.player.play());
   else session.player.pause();
   const target = document.getElementById("app")!;
   target.replaceChildren();

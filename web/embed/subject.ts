@@ -31,7 +31,7 @@ export async function openSubject(session: Session, place: Place, text: EmbedStr
   if (place.pageName !== "run") throw new Failure(TAB_REASONS.nothingToEmbed());
   await openQuery(session, place.query, text);
   const moment = place.query.get("m");
-  if (moment !== null) return await wordsOfMoment(session, moment);
+  if (moment !== null) return await describeMoment(session, moment);
   const isFresh = !["c", "j", "at"].some((part) => place.query.has(part));
   return isFresh
     ? { title: text.cluster(session.members.length), message: text.clusterSays, hasCluster: true }
@@ -53,10 +53,12 @@ async function openMoment(session: Session, slug: string, text: EmbedStrings): P
   const query = await classicScenarioQuery(slug);
   if (query === null) throw new Failure(TAB_REASONS.noMoment(slug));
   await openQuery(session, query, text);
-  return await wordsOfMoment(session, slug);
+  return await describeMoment(session, slug);
 }
 
-async function wordsOfMoment({ page }: Session, slug: string): Promise<Subject> {
+async function describeMoment({ page, player, stage }: Session, slug: string): Promise<Subject> {
+  const { default: loadActs } = await import("../pages/classic_scenarios/acts.ts");
+  stage.handle.overlay = { acts: (await loadActs(slug, page))(player.lane) };
   const { moments } = page.language === "zh"
     ? (await import("../pages/classic_scenarios/zh.ts")).momentsZh
     : (await import("../pages/classic_scenarios/en.ts")).momentsEn;

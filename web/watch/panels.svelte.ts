@@ -44,6 +44,8 @@ export class Panels {
   tool: "select" | "knife" = $state("select");
   /** Whether the stage shows the recovery report of a returning visitor. */
   reportOpen = $state(false);
+  /** The chapter that was pressed last. Several can begin at one moment. */
+  chapterId: number | null = $state(null);
 
   readonly #host: PanelsHost;
 

@@ -135,6 +135,8 @@ export class Session {
     if (frame.past === undefined && !(frame.clock.paused && player.lastStep === "change")) return null;
     return captionOf(latestChanges(player.lane.cluster, frame.past?.atMs ?? Infinity), frame);
   });
+  /** That step while the clock stands still. It is the headline then. */
+  readonly step: Caption | null = $derived.by(() => this.clock.paused ? this.caption : null);
   /** The number of the newest event before the moment on the stage. */
   readonly eventNumber: number = $derived.by(() =>
     this.frame.run?.eventNumber ?? (this.frame.past && this.caption?.event.number) ??

@@ -118,6 +118,8 @@ export interface ClusterMemory {
   readonly unnumbered?: ClusterEvent["unnumbered"];
   /** Whether recorded actions are still ahead. A new action or request discards them. Default: false. */
   readonly hasFuture?: boolean;
+  /** The events that those actions will lead to. Each call plays them anew. */
+  eventsAhead?(): readonly ClusterEvent[];
 }
 
 export interface Cluster extends ClusterControls, ClusterMemory {

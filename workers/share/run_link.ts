@@ -7,6 +7,7 @@
 //   #/run?v=3&…&c=…                                             the same, deflated, as older releases wrote it
 //   #/run?v=10&…                                                a run or a moment with behaviour 2
 //   #/run?v=12&j=…                                              a recording: `j` holds its whole file, deflated
+//   #/run?v=13&j=…                                              the same, for a run that opens before its end
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
@@ -22,8 +23,10 @@ import {
   NETWORK_RUN_VERSION,
   PAPER_RUN_VERSION,
   planOfVersion,
+  PLAYHEAD_RUN_VERSION,
   readRunText,
   RECORDED_RUN_VERSION,
+  recordedVersionOf,
   RUN_FILE_VERSION,
   type RunFile,
   runFileToText,
@@ -31,6 +34,7 @@ import {
   versionOf,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { packBytes, unpackBytes } from "#core/cluster/timeline/saved_runs/packed_bytes.ts";
+import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
 import { fromBase64Url, toBase64Url } from "./base64url.ts";
 import { deflate, inflate } from "./deflated.ts";
@@ -62,7 +66,7 @@ const PART_MISSING = REASONS.partMissing();
 export async function runQuery(file: RunFile): Promise<URLSearchParams> {
   if (isRecorded(file)) {
     return new URLSearchParams({
-      v: String(RECORDED_RUN_VERSION),
+      v: String(recordedVersionOf(file)),
       j: await deflate(utf8(runFileToText(file))),
     });
   }
@@ -81,6 +85,11 @@ export async function runQuery(file: RunFile): Promise<URLSearchParams> {
     query.set("h", at.hash);
   }
   return query;
+}
+
+/** Whether this part of a run's file leaves room in a link. It costs far less than encoding the whole run. */
+export async function fitsInLink(part: unknown): Promise<boolean> {
+  return (await deflate(utf8(plainToJson(part)))).length <= LINK_LENGTH_MAX;
 }
 
 /**
@@ -121,7 +130,9 @@ export async function readRunQuery(received: URLSearchParams): Promise<RunReadin
   if (file !== null) return await readServedRun(file);
   const isNewCluster = !["j", "c", "at"].some((name) => query.has(name));
   const version = Number(query.get("v") ?? (isNewCluster ? BEHAVIOUR_RUN_VERSION : RUN_FILE_VERSION));
-  if (version === RECORDED_RUN_VERSION) return await readDeflatedRun(query.get("j") ?? "");
+  if (version === RECORDED_RUN_VERSION || version === PLAYHEAD_RUN_VERSION) {
+    return await readDeflatedRun(query.get("j") ?? "");
+  }
   const hasBehaviour = version === BEHAVIOUR_RUN_VERSION;
   const moment = query.get("c");
   const newest = moment === null ? RUN_FILE_VERSION : MOMENT_VERSION;

@@ -49,9 +49,10 @@ export class AccountBuilder {
     return { sections, newest, droppedCount, campaigns, names: this.#cluster.names };
   }
 
-  take({ number, atMs, member, event, cause, unnumbered = [] }: ClusterEvent): void {
+  take({ number, atMs, member, event, cause, isScripted, unnumbered = [] }: ClusterEvent): void {
     if (event.kind === "operator" && event.verb.endsWith("Clock")) return;
     this.#ledger.nowMs = atMs;
+    this.#ledger.isScripted = isScripted ?? false;
     if (this.#ledger.current === 0) this.#start(event, number);
     this.#faults.advance();
     this.#requests.advance();

@@ -14,6 +14,8 @@ export type LineRef = Pick<Line, "id" | "fromMs" | "request">;
 export class Ledger {
   /** The time of the event that is being read. */
   nowMs = 0;
+  /** Whether that event is an action of a script or a recording. */
+  isScripted = false;
   /** The latest section. */
   current = 0;
   /** The line that was added or finished last. */
@@ -42,7 +44,7 @@ export class Ledger {
 
   begin(heading: Heading): number {
     const id = this.current = this.#nextId++;
-    this.#store({ id, atMs: this.nowMs, heading, lines: [] });
+    this.#store({ id, atMs: this.nowMs, heading, lines: [], ...(this.isScripted && { isScripted: true }) });
     const isRequest = heading.kind === "request";
     const ids = isRequest ? this.#requestIds : this.#actionIds;
     if (ids.push(id) > (isRequest ? REQUEST_COUNT_MAX : ACTION_COUNT_MAX)) this.#drop(ids.shift()!);

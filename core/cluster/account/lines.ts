@@ -12,6 +12,8 @@ export interface Section {
   readonly atMs: number;
   readonly heading: Heading;
   readonly lines: readonly Line[];
+  /** Its action comes from a script or a recording, and not from this visitor. */
+  readonly isScripted?: true;
   /** Under a write's heading: its entry, once a leader has appended it. */
   readonly appended?: Pick<Commit, "leader" | "entry"> & { readonly atMs: number };
 }

@@ -29,14 +29,25 @@ export interface RecordingSource extends LivePast {
   readonly endMs: number;
 }
 
-/** Null if the events do not reach back to the start, or a reader would refuse the recording as too large. */
-export function writeRecording(
+/** The entries between two reports of progress: about a tenth of a second of work. */
+const SLICE_ENTRY_COUNT = 2_000;
+
+/**
+ * Yields what it has written so far after each slice, so that a caller can give up early.
+ * @returns null if the events do not reach back to the start, or a reader would refuse the recording as too large.
+ */
+export function* writeRecording(
   source: RecordingSource,
-): { readonly recording: Recording; readonly replay: Replay } | null {
+): Generator<
+  Pick<Recording, "entries" | "delays">,
+  { readonly recording: Recording; readonly replay: Replay } | null
+> {
   const { plan, roster, events, endMs } = source;
   const writer = new Writer(source), { entries, delays, replay } = writer;
   try {
-    while (writer.writeNext());
+    for (let count = 1; writer.writeNext(); count++) {
+      if (count % SLICE_ENTRY_COUNT === 0) yield { entries, delays };
+    }
   } catch (error) {
     if (error instanceof Failure) return null;
     throw error;

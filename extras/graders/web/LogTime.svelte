@@ -16,7 +16,6 @@ const runs = $derived(page.text.runs);
 const SPEEDS = [1, 1 / 4, 1 / 20] as const;
 let speed: number = $state(1 / 4);
 let playing: number | null = $state(null);
-const spanMs = $derived(Math.max(20, (played.endMs - (played.events[0]?.atMs ?? 0)) * 1.25));
 
 function play(): void {
   if (playing !== null) return stop();
@@ -64,7 +63,7 @@ function step(direction: 1 | -1, event: MouseEvent): void {
   </div>
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div class="track can-shrink" onpointerdowncapture={stop}>
-    <EventTrack height={page.phone ? 76 : 79} {spanMs} lanes={false} />
+    <EventTrack hasChapters={false} />
   </div>
 </footer>
 

@@ -9,14 +9,11 @@ import ComparedStages from "#web/watch/stage/ComparedStages.svelte";
 import EventTrack from "#web/watch/player/EventTrack.svelte";
 import SpeedControl from "#web/watch/player/SpeedControl.svelte";
 import Transport from "#web/watch/player/Transport.svelte";
-import type { WatchedRun } from "./watched_run.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import StageLayers from "#web/watch/layout/StageLayers.svelte";
 
-let { run, text }: { readonly run: WatchedRun; readonly text: WriteStrings } = $props();
+let { text }: { readonly text: WriteStrings } = $props();
 const page = getPage();
-/** A shorter span would spread two or three events over the whole width. */
-const MIN_SPAN_MS = 60;
 </script>
 
 <div class="run region" data-run-side>
@@ -29,9 +26,7 @@ const MIN_SPAN_MS = 60;
     <div class="controls vstack gap-4 items-left">
       <Transport large={page.phone} />{#if !page.phone}<SpeedControl />{/if}
     </div>
-    <EventTrack
-      height={page.phone ? 76 : 79}
-      spanMs={Math.max(MIN_SPAN_MS, (run.endMs - run.startMs) * 1.15)} />
+    <EventTrack hasChapters={false} />
   </footer>
 </div>
 <StageLayers />

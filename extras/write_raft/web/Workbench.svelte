@@ -171,7 +171,7 @@ function press(event: KeyboardEvent): void {
 
 <svelte:window onkeydown={press} />
 
-{#snippet stage()}{#if watched}<RunSide run={watched} {text} />{/if}{/snippet}
+{#snippet stage()}{#if watched}<RunSide {text} />{/if}{/snippet}
 
 <main class="region relative" class:wide>
   <section class="draft region" aria-labelledby="task">

@@ -12,7 +12,7 @@ import type { RunEvent } from "#core/cluster/timeline/run.ts";
 import type { RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import { markOf } from "#web/watch/player/time_events.ts";
+import { isDecisive } from "#web/watch/player/time_events.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
 import { installCodeHost } from "../jobs/code_host.ts";
@@ -46,8 +46,6 @@ export interface ShownRun {
 }
 
 export class WatchedRun {
-  readonly startMs: number;
-  readonly endMs: number;
   /** Up to the violation. */
   readonly #events: readonly ClusterEvent[];
   /** The number of the first event that the correct run does not have. */
@@ -91,21 +89,17 @@ export class WatchedRun {
     return new WatchedRun({
       events,
       differsFrom: differs?.number ?? Infinity,
-      startMs,
-      endMs,
     });
   }
 
   private constructor(
-    { events, differsFrom, startMs, endMs }: Pick<WatchedRun, "startMs" | "endMs"> & {
+    { events, differsFrom }: {
       readonly events: readonly ClusterEvent[];
       readonly differsFrom: number;
     },
   ) {
     this.#events = events;
     this.#differsFrom = differsFrom;
-    this.startMs = startMs;
-    this.endMs = endMs;
   }
 
   /** What followed from the wrong decision, up to the violation. */
@@ -115,7 +109,7 @@ export class WatchedRun {
     for (const event of this.#events) {
       const sentence = describer.describe(event, frame);
       if (event.number < this.#differsFrom) continue;
-      if (markOf(event) === null && event.event.kind !== "overwritten") continue;
+      if (!isDecisive(event) && event.event.kind !== "overwritten") continue;
       consequences.push({ atMs: event.atMs, message: text.headline(sentence) });
     }
     return consequences.slice(-CONSEQUENCE_COUNT_MAX);

@@ -27,9 +27,8 @@ pageTest(
     await expect(page.locator(".member .selected-halo")).toHaveCount(2);
 
     await press(page, "Replay");
-    await expect(page.locator("[data-headline] h2")).toHaveText(/No leader|split vote/, {
-      useInnerText: true,
-    });
+    await page.locator(".track:not([data-at=now])").waitFor();
+    await expect(page.locator("[data-role=leader]")).toHaveCount(0);
     const next = won.getByRole("button", { name: /^Next step/ });
     const stepCount = Number(/\/(\d+)/.exec(await next.innerText())![1]);
     for (let step = 1; step < stepCount; step++) await next.filter({ hasText: `(${step}/` }).click();
@@ -103,7 +102,7 @@ pageTest(
     await page.locator("[data-placement]").click();
     await page.locator("[data-placement-form]").getByRole("button", { name: "Start over" }).click();
 
-    await expect(accountOf(page)).toHaveText(/^The cluster started(?![^]*You wrote)[^]* won\s/, {
+    await expect(accountOf(page)).toHaveText(/^1\s+The cluster started(?![^]*You wrote)[^]* won\s/, {
       useInnerText: true,
     });
     await expect(page.locator("[data-copy]")).toHaveCount(0);

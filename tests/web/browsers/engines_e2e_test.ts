@@ -137,7 +137,7 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
 
   async "a recording from another engine tells its story"(visitor) {
     await visitor.go(Deno.readTextFileSync("tests/player/format_12/link_undo.txt").trim());
-    await visitor.see("[data-section]", "You wrote x=5");
+    await visitor.see("[data-section]", "A client wrote x=5");
     await visitor.see("[data-outcome=discard]", "discarded x=3");
   },
 

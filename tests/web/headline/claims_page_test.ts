@@ -7,7 +7,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { drawingOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
-import { steadyLeader, waitForAllMembers } from "../../support/watch_steps.ts";
+import { steadyLeader, turnOnAllControls, waitForAllMembers } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -45,6 +45,7 @@ pageTest(
 pageTest("a disk that was wiped is empty wherever it is shown", "site", async ({ page }) => {
   const leader = await openPlayground(page);
   const name = ["infra1", "infra2", "infra3"].find((name) => name !== leader)!;
+  await turnOnAllControls(page);
   // The entries of the cluster's start are folded. Any that follow the write could push it out of view.
   await steadyLeader(page);
   await waitForAllMembers(page);

@@ -41,7 +41,7 @@ import {
   timerDrawn,
   timerRemaining,
 } from "#web/watch/stage/geometry/rings.ts";
-import { nextSpeed, speedToTravel, thinTrack, travelToSpeed } from "#web/watch/player/time_track.ts";
+import { nextSpeed, speedToTravel, travelToSpeed } from "#web/watch/player/speeds.ts";
 import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
 
 const BOXES: readonly { readonly width: number; readonly height: number; readonly form: StageForm }[] = [
@@ -328,20 +328,6 @@ Deno.test("the speed slider has simple fractions, and its stops convert in both 
   assert.equal(nextSpeed(1 / 80, 1), 1 / 40);
   assert.equal(nextSpeed(1 / 80, -1), 1 / 160);
   assert.equal(nextSpeed(1, 1), 1);
-});
-
-Deno.test("of marks that would touch on the time bar, the more important one is shown", () => {
-  const at = (number: number, atMs: number, mark: Parameters<typeof thinTrack>[0][number]["mark"]) => ({
-    number,
-    atMs,
-    mark,
-  });
-
-  const thin = thinTrack(
-    [at(1, 0, "preVote"), at(2, 3, "leader"), at(3, 4, "request"), at(4, 30, "request")],
-    10,
-  );
-  assert.deepEqual(thin.map(({ number }) => number), [2, 4]);
 });
 
 Deno.test("a point on a circle is found clockwise from the east", () => {

@@ -42,7 +42,7 @@ for (const look of LOOKS) {
       await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
       const book = new Book(page, look);
       await book.open(url, "wall", DESK);
-      await page.locator("[data-line]").first().waitFor();
+      await page.locator("[data-line]:not([hidden])").first().waitFor();
       await book.take("watch");
       await page.getByRole("switch").click();
       await page.locator("[data-member]").first().click();
@@ -59,7 +59,7 @@ for (const look of LOOKS) {
     await page.addInitScript(() => localStorage.setItem("flotilla.seen", "yes"));
     const book = new Book(page, look);
     await book.open(url, "wall", PHONE);
-    await page.locator("[data-line]").first().waitFor();
+    await page.locator("[data-newest]").waitFor();
     await book.take("phone-stage");
     await page.locator(".views button").first().click();
     await book.take("phone-log");

@@ -31,9 +31,9 @@ browserTest(
     );
 
     const matrix = (await page.locator(".matrix .drawing").boundingBox())!;
-    await page.mouse.move(matrix.x + 400, matrix.y + 60);
+    await page.mouse.move(matrix.x + 200, matrix.y + 60);
     // Half a column further each time: the cells move with the wheel, without jumps.
-    const before = await page.locator("[data-column]").nth(5).boundingBox();
+    const before = await page.locator("[data-column]").nth(1).boundingBox();
     await page.mouse.wheel(0, -30);
     await page.waitForFunction((x) => {
       const heads = [...document.querySelectorAll("[data-column]")];

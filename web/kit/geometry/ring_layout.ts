@@ -29,10 +29,11 @@ export interface RingLayout {
 }
 
 /**
- * `desktop`: words at the left. `tablet`: words elsewhere. `hero`: the large stage of a first visit. `phone`: a
+ * `desktop`: words at the left. `tablet`: words elsewhere. `large`: the whole height, beside the log. `hero`: the
+ * stage of a first visit. `phone`: a
  * square. `strip`: half of it. `embed`: on another page.
  */
-export type StageForm = "desktop" | "tablet" | "hero" | "phone" | "strip" | "embed";
+export type StageForm = "desktop" | "tablet" | "large" | "hero" | "phone" | "strip" | "embed";
 
 export interface StageBox {
   readonly width: number;
@@ -55,6 +56,7 @@ const DISC_RADIUS_MIN = 18;
 export const LABEL_REACH: Readonly<Record<StageForm, number>> = {
   desktop: 70,
   tablet: 70,
+  large: 62,
   hero: 80,
   phone: 60,
   strip: 68,
@@ -64,6 +66,8 @@ export const LABEL_REACH: Readonly<Record<StageForm, number>> = {
 const LABEL_WIDTH = 116;
 const LABEL_WIDTH_MIN = 96;
 const NAME_WIDTH = 52;
+/** A name above a usual role. A longer role is left out where it does not fit: the disc's badge shows it too. */
+const STACKED_LABEL_WIDTH = 72;
 
 /** The words at the left of a wide stage: their place and width in CSS pixels. */
 export const WORDS_LEFT = 28;
@@ -117,6 +121,15 @@ const FORMS: Readonly<Record<StageForm, FormRules>> = {
     topRoom: 92,
     bottomRoom: 84,
   },
+  large: {
+    ringRadiusMax: 260,
+    ringPerHeight: 0.44,
+    ringPerWidth: 0.3,
+    discRadiusMax: 42,
+    centreShare: 0.5,
+    topRoom: 61,
+    bottomRoom: 61,
+  },
   hero: {
     ringRadiusMax: 206,
     ringPerHeight: 0.275,
@@ -160,9 +173,12 @@ const FORMS: Readonly<Record<StageForm, FormRules>> = {
 const CROWD = 5;
 /** On a shorter stage, a phone is crowded from four members on. */
 const PHONE_HEIGHT_MIN = 350;
+/** On a shorter stage, an embed has the small discs of a crowd. */
+const EMBED_HEIGHT_MIN = 240;
 const CROWDED: Partial<Record<StageForm, FormRules>> = {
   phone: { ...FORMS.phone, ringPerWidth: 0.27, discRadiusMax: 22, topRoom: 86, bottomRoom: 92 },
   // The discs shrink but the names do not, so they need relatively more room.
+  large: { ...FORMS.large, discRadiusMax: 34, topRoom: 92, bottomRoom: 88 },
   embed: { ...FORMS.embed, discRadiusMax: 22, topRoom: 104, bottomRoom: 108 },
 };
 
@@ -201,7 +217,8 @@ export function ringLayout(
   );
   const discOf = (ringRadius: number) => discRadiusOf(ringRadius, memberCount, form);
   // The water around a member at the very bottom needs more room than a strip has below the others.
-  const bottomRoom = lowest > 0.99 ? Math.max(form.bottomRoom, WATER_PAD + 2) : form.bottomRoom;
+  const belowLowest = box.form === "large" ? FORMS.tablet.bottomRoom : WATER_PAD + 2;
+  const bottomRoom = lowest > 0.99 ? Math.max(form.bottomRoom, belowLowest) : form.bottomRoom;
   const room = (disc: number) => (form.topRoom + bottomRoom) * (disc / 34);
   const fitting = memberCount === 1 ? 0 : (box.height - room(discOf(wanted))) / (1 + lowest);
   const sides = angles.map((angle, index) =>
@@ -217,7 +234,7 @@ export function ringLayout(
   );
   const reach = LABEL_REACH[box.form];
   const hasNamesOnly = box.form === "strip" || box.form === "embed" || (box.form === "phone" && isCrowded);
-  const labelMin = hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH_MIN;
+  const labelMin = hasNamesOnly ? NAME_WIDTH : box.form === "large" ? STACKED_LABEL_WIDTH : LABEL_WIDTH_MIN;
   const free = taken ? box.width - taken.left - taken.right : hasNamesOnly ? box.width : Infinity;
   const between = (free / 2 - labelMin - reach * (discOf(wanted) / 34)) / across;
   const oneRing = memberCount === 1 ? 0 : Math.max(Math.min(wanted, fitting, between), 40);
@@ -282,6 +299,10 @@ function rulesFor({ form, height }: StageBox, isCrowded: boolean): FormRules {
   // Names do not shrink with the discs, so they need relatively more room.
   const roomy = { ...rules, topRoom: rules.topRoom + 14, bottomRoom: rules.bottomRoom + 14 };
   if (form === "desktop") return isCrowded ? roomy : rules;
+  if (form === "embed" && !isCrowded && height < EMBED_HEIGHT_MIN) {
+    return { ...CROWDED.embed!, bottomRoom: rules.bottomRoom };
+  }
+  if (form === "large") return { ...rules, discRadiusMax: Math.min(rules.discRadiusMax, height / 11) };
   if (form !== "tablet" && (form !== "phone" || height >= rules.discRadiusMax * 10 && !isCrowded)) {
     return rules;
   }
@@ -312,16 +333,21 @@ const ABOVE_HALF = 125;
 const BELOW_HALF = 56;
 const LABEL_HEIGHT = 24;
 
+/** Beside the uppermost disc of a large stage, the label is raised to clear the water's edge. At scale 1. */
+export const labelLift = (form: StageForm, angle: number): number =>
+  form === "large" && angle === TWELVE_O_CLOCK ? 26 : 0;
+
 /** The areas of discs and labels, independent of the labels' current text. */
 export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] {
   const pad = WATER_PAD * scale;
   const reach = LABEL_REACH[form] * scale;
-  return places.flatMap(({ x, y, labelSide, labelRoom }): Area[] => {
+  return places.flatMap(({ x, y, angle, labelSide, labelRoom }): Area[] => {
     const disc = { left: x - pad, right: x + pad, top: y - pad, bottom: y + pad };
     const hasNamesOnly = form === "phone" && places[0]!.labelSide === "above";
     const width = Math.min(labelRoom, hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH);
     const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : ABOVE_HALF;
-    const beside = { top: y - LABEL_HEIGHT, bottom: y + LABEL_HEIGHT * 1.5 };
+    const labelY = y - labelLift(form, angle) * scale;
+    const beside = { top: labelY - LABEL_HEIGHT, bottom: labelY + LABEL_HEIGHT * 1.5 };
     switch (labelSide) {
       case "left":
         return [disc, { ...beside, left: x - reach - width, right: x - reach }];
@@ -375,7 +401,9 @@ function labelSideOf(
   const across = Math.cos((place.angle * Math.PI) / 180);
   if (place.form === "hero") return place.index === 0 ? "left" : "below";
   if (place.form === "phone" && !place.isCrowded) return place.index === 0 ? "right" : "below";
-  if (place.index === 0) return place.form === "strip" ? "right" : "above";
+  if (place.index === 0) {
+    return place.form === "strip" || (place.form === "large" && !place.isCrowded) ? "right" : "above";
+  }
   // A strip has no room for a name below the lowest member.
   const isLowest = Math.abs(across) < 0.45 && place.memberCount > 3;
   if (isLowest && !(place.form === "strip" && place.memberCount <= 6)) return "below";

@@ -8,12 +8,6 @@ const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text);
 const from = $derived(attachment.attachedAtMs);
-/**
- * The track shows the whole time since attaching. Its span doubles in steps, so that the marks rarely move.
- */
-const spanMs = $derived(
-  10_000 * 2 ** Math.ceil(Math.log2(Math.max((attachment.nowMs - (from ?? attachment.nowMs)) / 9_000, 1))),
-);
 const newest = $derived(attachment.events.slice(-40).reverse());
 </script>
 
@@ -26,7 +20,7 @@ const newest = $derived(attachment.events.slice(-40).reverse());
   </div>
   <!-- The past of an attached cluster is not recorded, so the track cannot be dragged. -->
   <div class="track can-shrink" inert>
-    <EventTrack height={70} {spanMs} lanes={false} />
+    <EventTrack hasChapters={false} />
   </div>
   <div class="events can-shrink">
     <p class="h3">{text.time.events}</p>

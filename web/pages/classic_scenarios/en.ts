@@ -9,6 +9,8 @@ export interface MomentWords {
   readonly sentence: string;
   /** What to look at, and what happens next when time runs on. */
   readonly watch: string;
+  /** The title of each act that its script begins. */
+  readonly acts?: readonly string[];
 }
 
 export const momentsEn = {
@@ -97,7 +99,13 @@ export const momentsEn = {
       sentence:
         "Three of five members had the entry of term 2 on disk. infra5 replaces it: it was never committed.",
       watch:
-        "This is why a leader counts replicas only for entries from its current term. Rewind to see all four acts.",
+        "This is why a leader counts replicas only for entries from its current term. Its four acts are chapters: press one to go there.",
+      acts: [
+        "(a) infra1 replicates its entry to infra2 only.",
+        "(b) infra5 is elected, and appends another entry.",
+        "(c) infra1 returns, and its entry reaches a majority.",
+        "(d) infra5 returns, and overwrites that entry.",
+      ],
     },
     "stale-read": {
       title: "A stale read",

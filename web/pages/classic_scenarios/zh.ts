@@ -76,7 +76,13 @@ export const momentsZh: MomentsStrings = {
     "figure-8": {
       title: "图 8：多数都有，仍然丢了",
       sentence: "五个成员中有三个把任期 2 的条目写进了磁盘，infra5 却把它替换掉：它从未提交。",
-      watch: "所以领导者只能靠统计副本数，提交当前任期的条目。往回拖动，可以看完四幕。",
+      watch: "所以领导者只能靠统计副本数，提交当前任期的条目。四幕各是一章，点击即可跳转。",
+      acts: [
+        "(a) infra1 只把条目复制给了 infra2。",
+        "(b) infra5 当选，追加了另一个条目。",
+        "(c) infra1 再次当选，它的条目复制到了多数成员。",
+        "(d) infra5 再次当选，覆盖了那个条目。",
+      ],
     },
     "stale-read": {
       title: "陈旧的读",

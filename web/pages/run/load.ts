@@ -14,12 +14,18 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
       if (!isKnown) scope.replace(hashOf("gallery", undefined, [name]));
     };
   }
-  const [{ loadRun }, { readRunQuery }, words] = await Promise.all([
+  const slug = query.get("m");
+  const [{ loadRun }, { readRunQuery }, words, actsOf] = await Promise.all([
     import("#web/watch/share/open_run.ts"),
     import("#web/watch/player/run_modules.ts"),
     query.has("m") || query.has("exam")
       ? download(() => import("../classic_scenarios/RunWords.svelte"))
       : null,
+    slug === null
+      ? null
+      : download(() => import("../classic_scenarios/acts.ts")).then(({ default: loadActs }) =>
+        loadActs(slug, session.page)
+      ),
   ]);
   const stageRun = await loadRun(await readRunQuery(query));
   return ({ signal }) => {
@@ -32,6 +38,8 @@ export async function loadRunLink(query: URLSearchParams, session: Session): Pro
     if (lane === null) return session.stage.wake();
     // A link without a seed or a recording only describes a cluster, so it has no moment to wait at.
     if (!["c", "j", "at", "file", "s"].some((part) => query.has(part))) session.player.resume();
-    if (words !== null) stage.overlay = { banner: { component: words.default, props: { lane, query } } };
+    if (words !== null) {
+      stage.overlay = { banner: { component: words.default, props: { lane, query } }, acts: actsOf?.(lane) };
+    }
   };
 }

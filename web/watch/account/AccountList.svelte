@@ -1,42 +1,63 @@
 <script lang="ts">
-// "What happened": the sections and lines of an account. It follows the playhead, unless the reader has
+// "What happened": the chapters of an account, with their lines. It follows the playhead, unless the reader has
 // scrolled away from it or opened one.
 import type { Account } from "#core/cluster/account/account.ts";
+import { chaptersOf } from "#core/cluster/account/chapters.ts";
+import type { Line } from "#core/cluster/account/lines.ts";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import Spoken from "#web/kit/Spoken.svelte";
 import { plain } from "#web/text/rich.ts";
 import { phrasing } from "./phrasing.ts";
-import { foldRequests } from "./rows.ts";
+import { foldRequests, mainLines } from "./rows.ts";
+import type { TitledChapter } from "./run_chapters.svelte.ts";
 import Why from "./Why.svelte";
 import type { Names } from "./words.ts";
 
 interface Props {
   readonly account: Account;
   readonly nameOf: Names["one"];
-  readonly timeOf: (atMs: number) => string;
+  readonly timeOf: ((atMs: number) => string) | undefined;
+  /** Default: one for each section of the account. */
+  readonly chapters?: readonly TitledChapter[];
+  /** The index of the chapter at the playhead. Default: the last. */
+  readonly current?: number;
+  /** Lines after this moment are dimmed. */
+  readonly shownMs?: number;
+  /** Left out where the past cannot be shown. */
+  readonly onchapter?: (chapter: TitledChapter) => void;
   /** Shows the newest line alone. */
   readonly isBrief?: boolean;
 }
-let { account, nameOf, timeOf, isBrief = false }: Props = $props();
+let { account, nameOf, timeOf, shownMs = Infinity, onchapter, isBrief = false, ...given }: Props = $props();
+
+/** In a longer list, earlier chapters show only their main lines, so that more of the list is in view. */
+const UNFOLDED_COUNT_MAX = 4;
+/** The chapters before the newest that stay whole, so that the outcomes of quick presses can be compared. */
+const RECENT_COUNT = 2;
 
 const uid = $props.id();
 const page = getPage();
 const session = getSession();
 const { words, names, title } = $derived(phrasing(page, nameOf));
 const { sections, newest, droppedCount } = $derived(account);
-/** Lines after the moment on the stage are dimmed. */
-const shownMs = $derived(session.player.pastMs ?? Infinity);
+const chapters = $derived(
+  (given.chapters ?? chaptersOf(sections).map((one) => ({ ...one, title: title(one.sections[0]!) }))).map(
+    (chapter, at) => ({ ...chapter, at }),
+  ),
+);
+const current = $derived(given.current ?? chapters.length - 1);
 
 let isUnfolded = $state(false);
+let unfoldedIds: readonly number[] = $state([]);
 let openedId: number | null = $state(null);
 let hasScrolledAway = $state(false);
 let list = $state<HTMLElement | null>(null);
 let height = $state(0);
 let followedTop = 0;
 
-const rows = $derived(isUnfolded ? sections : foldRequests(sections));
+const rows = $derived(isUnfolded ? chapters : foldRequests(chapters, chapters[current]?.id));
 const isOpened = $derived(sections.some(({ lines }) => lines.some(({ id }) => id === openedId)));
 const last = $derived(sections.at(-1));
 /** A link to a moment has a cluster that has held elections, and no events that lead to it. */
@@ -44,14 +65,26 @@ const lacksPast = $derived(session.frame.run && session.members.some(({ view }) 
 /** An action that has had no outcome yet is the newest thing to read. */
 const endsInHeading = $derived(last?.lines.length === 0 && last.atMs >= (newest?.atMs ?? 0));
 const newestText = $derived.by(() => {
-  if (endsInHeading) return [title(last!.heading)];
+  if (endsInHeading) return [title(titled(last!.id)!)];
   if (!newest) return [];
   // Alone, a request's outcome would not say what was requested.
-  const heading = newest.isApart
-    ? undefined
-    : sections.find(({ id }) => id === newest.request?.section)?.heading;
-  return [...(heading ? [`${title(heading)} `] : []), ...words.line(newest, names)];
+  const asked = newest.isApart ? undefined : titled(newest.request?.section);
+  return [...(asked ? [`${title(asked)} `] : []), ...words.line(newest, names)];
 });
+
+const titled = (id: number | undefined) =>
+  chapters.flatMap((one) => one.sections).find((one) => one.id === id);
+
+/** Null for all of its lines. A later chapter shows none, so that it gives nothing away. */
+function shownLines(chapter: (typeof chapters)[number]): readonly Line[] | null {
+  const { id, at, sections } = chapter;
+  if (at === current || sections.some(({ lines }) => lines.some((line) => line.id === openedId))) return null;
+  if (at > current) return [];
+  const isRecent = current === chapters.length - 1 && at >= current - RECENT_COUNT;
+  const isFolded =
+    onchapter && !isRecent && chapters.length > UNFOLDED_COUNT_MAX && !unfoldedIds.includes(id);
+  return isFolded ? mainLines(chapter) : null;
+}
 
 /** How many headings and lines come before the playhead; null in the present. */
 const passedCount = $derived(
@@ -61,12 +94,19 @@ const passedCount = $derived(
 );
 
 $effect(() => {
-  void [rows, height, passedCount];
+  void [rows, height, passedCount, current];
   if (!list || isOpened || hasScrolledAway) return;
-  const line = endsInHeading ? null : list.querySelector<HTMLElement>(`[data-line="${newest?.id}"]`);
+  const chapter = list.querySelector<HTMLElement>(".current");
+  const line = endsInHeading
+    ? null
+    : list.querySelector<HTMLElement>(`[data-line="${newest?.id}"]:not([hidden])`);
   list.scrollTop = Math.min(list.scrollHeight, (line?.offsetTop ?? Infinity) - 32);
-  const ahead = passedCount === null ? null : list.querySelector(".later");
-  if (ahead) list.scrollTop += ahead.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom;
+  if (chapter && (passedCount !== null || current < chapters.length - 1)) {
+    // The current chapter is in the middle. If it is too long for that, the playhead's line is at the bottom.
+    list.scrollTop = chapter.offsetTop - Math.max(0, (height - chapter.offsetHeight) / 2);
+    const ahead = chapter.querySelector(".later") ?? chapter;
+    list.scrollTop += Math.max(0, ahead.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom);
+  }
   followedTop = list.scrollTop;
 });
 
@@ -80,6 +120,26 @@ function noteScroll({
   }
 }
 </script>
+
+{#snippet item(line: Line, isHidden: boolean)}
+  {@const isShown = line.id === openedId}
+  <li data-line={line.id} data-outcome={line.outcome.kind} data-open={line.isOpen} hidden={isHidden}>
+    <p class="row relative" class:later={line.atMs > shownMs}>
+      <span id="{uid}-{line.id}">
+        <RichText rich={words.line(line, names)} />
+      </span>
+      <button
+        type="button"
+        class="why quiet-link accent-text size-sm nowrap"
+        aria-expanded={isShown}
+        aria-describedby="{uid}-{line.id}"
+        onclick={() => (openedId = isShown ? null : line.id)}>
+        {isShown ? words.labels.hide : words.labels.why}
+      </button>
+    </p>
+    {#if isShown}<Why {line} {words} {names} />{/if}
+  </li>
+{/snippet}
 
 {#if isBrief}
   {#if shownMs === Infinity}<p class="sub phrases" data-newest>
@@ -101,29 +161,54 @@ function noteScroll({
           {words.labels.moreRequests(row.foldedCount)}
         </button>
       {:else}
-        <div class="mb-8" data-section={row.heading.kind}>
-          <p class="row" class:later={row.atMs > shownMs}>
-            <b>{title(row.heading)}</b> <span class="small-label nowrap">{timeOf(row.atMs)}</span>
+        {@const shown = shownLines(row)}
+        {@const hiddenCount = shown ? row.sections.flatMap(({ lines }) => lines).length - shown.length : 0}
+        <div
+          class="chapter"
+          class:current={row.at === current}
+          class:marked={row.at === current && onchapter && chapters.length > 1}
+          class:ahead={row.at > current}
+          data-section={row.act === null ? row.sections[0]!.heading.kind : "act"}>
+          <p class="row heading">
+            {#snippet heading()}<span class="number">{row.at + 1}</span> <b>{row.title}</b>{/snippet}
+            {#if onchapter}
+              <button
+                type="button"
+                class="title"
+                aria-current={row.at === current ? "step" : undefined}
+                data-chapter={row.at + 1}
+                onclick={() => {
+                  hasScrolledAway = false;
+                  openedId = null;
+                  onchapter(row);
+                }}>
+                {@render heading()}
+              </button>
+            {:else}<span class="title">{@render heading()}</span>{/if}
+            {#if timeOf}<span class="small-label nowrap">{timeOf(row.atMs)}</span>{/if}
+            {#if hiddenCount > 0 && row.at < current}<button
+                type="button"
+                class="more accent-text size-sm"
+                aria-label={words.labels.moreLines(hiddenCount)}
+                title={words.labels.moreLines(hiddenCount)}
+                onclick={() => (unfoldedIds = [...unfoldedIds, row.id])}>
+                +{hiddenCount}
+              </button>{/if}
           </p>
           <ul class="plain-list">
-            {#each row.lines as line (line.id)}
-              {@const isShown = line.id === openedId}
-              <li data-line={line.id} data-outcome={line.outcome.kind} data-open={line.isOpen}>
-                <p class="row relative" class:later={line.atMs > shownMs}>
-                  <span id="{uid}-{line.id}">
-                    <RichText rich={words.line(line, names)} />
-                  </span>
-                  <button
-                    type="button"
-                    class="why quiet-link accent-text size-sm nowrap"
-                    aria-expanded={isShown}
-                    aria-describedby="{uid}-{line.id}"
-                    onclick={() => (openedId = isShown ? null : line.id)}>
-                    {isShown ? words.labels.hide : words.labels.why}
-                  </button>
-                </p>
-                {#if isShown}<Why {line} {words} {names} />{/if}
-              </li>
+            {#each row.sections as section (section.id)}
+              {#if row.act !== null || section.id !== row.id}
+                <li
+                  class="row muted"
+                  class:later={section.atMs > shownMs || section.id > last!.id}
+                  hidden={shown !== null}>
+                  {title(section)}
+                </li>
+              {/if}
+              {#each section.lines as line (line.id)}{@render item(
+                  line,
+                  shown?.includes(line) === false,
+                )}{/each}
             {/each}
           </ul>
         </div>
@@ -151,21 +236,67 @@ function noteScroll({
   overflow-anchor: none;
   scrollbar-width: thin;
 }
+.chapter {
+  --number-width: 22px;
+  margin-bottom: var(--s-2);
+  padding: var(--s-2) var(--s-4) var(--s-2) var(--s-6);
+  border: 1px solid transparent;
+  border-radius: var(--r-md);
+}
+.marked {
+  border-color: var(--accent);
+  background: var(--accent-wash);
+}
 .row {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto;
+  display: flex;
   align-items: baseline;
-  gap: var(--s-8);
-  padding: var(--s-2) var(--s-4) var(--s-2) 0;
+  gap: var(--s-6);
+  padding: var(--s-2) 0;
+}
+.row > :first-child {
+  flex: 1;
+  min-width: 0;
+}
+[hidden] {
+  display: none;
+}
+.title {
+  display: flex;
+  min-height: 24px;
+  line-height: inherit;
+  text-align: left;
+}
+button.title:hover b {
+  text-decoration: underline;
+}
+.number {
+  flex: none;
+  min-width: var(--number-width);
+  padding-right: var(--s-4);
+  color: var(--accent);
+  font-weight: var(--w-bold);
+}
+.ahead :is(b, .number) {
+  color: var(--ink-3);
+  font-weight: var(--w-regular);
 }
 .later {
   color: var(--ink-3);
   font-style: italic;
 }
 ul {
-  margin-left: var(--s-4);
-  padding-left: var(--s-12);
-  border-left: 2px solid var(--line);
+  padding-left: var(--number-width);
+}
+/* An explanation needs the whole width. */
+li :global([data-why]) {
+  margin-left: calc(-1 * var(--number-width));
+}
+.marked :global([data-why]) {
+  background: var(--panel);
+}
+.more {
+  min-width: 24px;
+  min-height: 24px;
 }
 .why {
   min-height: 24px;
@@ -176,6 +307,13 @@ ul {
     content: "";
     position: absolute;
     inset: 0;
+  }
+  .title,
+  .more {
+    min-height: 32px;
+  }
+  .more {
+    min-width: var(--hit);
   }
 }
 .resume {

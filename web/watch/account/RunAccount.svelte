@@ -1,25 +1,33 @@
 <script lang="ts">
 // The account of the run on the stage.
-import { memberNameOf } from "#core/cluster/frame/reading.ts";
-import { untrack } from "svelte";
+import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import AccountList from "./AccountList.svelte";
-import { accountOf } from "./feed.ts";
+import { RunChapters } from "./run_chapters.svelte.ts";
 
-let { isBrief = false }: { readonly isBrief?: boolean } = $props();
+interface Props {
+  readonly isBrief?: boolean;
+  /** Called after a chapter was pressed. */
+  readonly onchapter?: () => void;
+}
+let { isBrief = false, onchapter }: Props = $props();
 
+const { settings } = getPage();
 const session = getSession();
-const lane = $derived(session.player.lane);
-const account = $derived((void session.logFrame, accountOf(lane)));
+const chapters = new RunChapters(session);
 </script>
 
-{#key lane}
+{#key session.player.lane}
   <AccountList
-    {account}
+    account={chapters.account}
+    chapters={chapters.all}
+    current={chapters.current}
+    shownMs={session.player.pastMs ?? Infinity}
     {isBrief}
-    nameOf={(id) => (
-      void session.topology,
-      untrack(() => memberNameOf(lane.cluster.frame, id, account.names.get(id)))
-    )}
-    timeOf={(ms) => `${(ms / 1000).toFixed(2)} s`} />
+    nameOf={chapters.nameOf}
+    timeOf={settings.allControls ? (ms) => `${(ms / 1000).toFixed(2)} s` : undefined}
+    onchapter={(chapter) => {
+      chapters.open(chapter);
+      onchapter?.();
+    }} />
 {/key}

@@ -1,6 +1,7 @@
 // The account of a run in English: its headings and lines. Past tense, except for lines that are still open.
 
 import { byKind } from "#core/base/by_kind.ts";
+import type { MemberId } from "#core/base/ids.ts";
 import type {
   Election,
   Heading,
@@ -43,6 +44,7 @@ export const accountEn: AccountWords = {
     newest: "Show the newest",
     dropped: (count) => `${plural(count, "earlier line is", "earlier lines are")} not kept.`,
     moreRequests: (count) => `Show ${count} more requests`,
+    moreLines: (count) => `Show ${plural(count, "more line", "more lines")}`,
   },
 };
 
@@ -87,14 +89,17 @@ const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   join: (name) => `${name} started on an empty disk.`,
 };
 
-function heading(heading: Heading, n: Names): string | null {
+function heading(heading: Heading, n: Names, isScripted = false): string | null {
+  const by = (you: string, script: string) => isScripted ? script : you;
   switch (heading.kind) {
     case "start":
       return STARTS[heading.from];
     case "request":
-      return request(heading.request, n.one(heading.member), n);
+      return request(heading.request, { at: n.one(heading.member), who: by("You", "A client") }, n);
     case "partition":
-      return `You split the network: ${heading.sides.map(n.all).sort().join(" | ")}.`;
+      return `${by("You split the network", "The network was split")}: ${
+        heading.sides.map(n.all).sort().join(" | ")
+      }.`;
     case "cut":
     case "mend": {
       const { kind, links } = heading, named = linkNames(heading, n);
@@ -102,16 +107,23 @@ function heading(heading: Heading, n: Names): string | null {
         const [from, to] = (["from", "to"] as const).map((end) =>
           n.all([...new Set(links.map((link) => link[end]))])
         );
-        return `You ${kind === "cut" ? "blocked" : "unblocked"} messages from ${from} to ${to}.`;
+        const done = kind === "cut" ? "blocked" : "unblocked";
+        return by(
+          `You ${done} messages from ${from} to ${to}.`,
+          `Messages from ${from} to ${to} were ${done}.`,
+        );
       }
-      return `You ${kind === "cut" ? "cut" : "healed"} ${
-        named ? `the links ${list(named)}` : `${links.length} links`
-      }.`;
+      const done = kind === "cut" ? "cut" : "healed";
+      const which = (the: string) => named ? `${the} links ${list(named)}` : `${links.length} links`;
+      return by(`You ${done} ${which("the")}.`, `${which("The")} were ${done}.`);
     }
     case "elect":
-      return `You made ${n.all(heading.members)} campaign.`;
+      return by(
+        `You made ${n.all(heading.members)} campaign.`,
+        `${were(heading.members, n)} told to campaign.`,
+      );
     case "heal":
-      return "You healed the network.";
+      return by("You healed the network.", "The network was healed.");
     case "other":
       return OBSERVED[heading.verb]?.(heading.names[0]) ?? null;
     default: {
@@ -121,22 +133,28 @@ function heading(heading: Heading, n: Names): string | null {
         : members.length > 1
         ? ", including the leader"
         : ", the leader";
-      return `You ${VERBS[kind]} ${n.all(members)}${note}.`;
+      if (!isScripted) return `You ${VERBS[kind]} ${n.all(members)}${note}.`;
+      const subject = `${n.all(members)}${note && `${note},`}`;
+      const needsBe = kind === "pause" || kind === "isolate";
+      return `${subject} ${needsBe ? `${be(members)} ` : ""}${VERBS[kind]}.`;
     }
   }
 }
 
-function request(summary: RequestSummary, at: string, n: Names): string {
+const be = ({ length }: readonly MemberId[]) => length === 1 ? "was" : "were";
+const were = (members: readonly MemberId[], n: Names) => `${n.all(members)} ${be(members)}`;
+
+function request(summary: RequestSummary, { at, who }: { at: string; who: string }, n: Names): string {
   return byKind({
-    put: ({ key, value }) => `You wrote ${key}=${value} through ${at}.`,
-    delete: ({ key }) => `You deleted ${key} through ${at}.`,
-    command: ({ name }) => `You sent “${name}” to ${at}.`,
+    put: ({ key, value }) => `${who} wrote ${key}=${value} through ${at}.`,
+    delete: ({ key }) => `${who} deleted ${key} through ${at}.`,
+    command: ({ name }) => `${who} sent “${name}” to ${at}.`,
     read: ({ key, isSerializable }) =>
-      `You read ${key ?? "keys"} from ${at}${isSerializable ? " (serializable)" : ""}.`,
-    add: ({ isLearner }) => `You asked ${at} to add a ${isLearner ? "learner" : "member"}.`,
-    remove: ({ member }) => `You asked ${at} to remove ${n.one(member)}.`,
-    promote: ({ member }) => `You asked ${at} to promote ${n.one(member)}.`,
-    transfer: ({ member }) => `You asked ${at} to hand over to ${n.one(member)}.`,
+      `${who} read ${key ?? "keys"} from ${at}${isSerializable ? " (serializable)" : ""}.`,
+    add: ({ isLearner }) => `${who} asked ${at} to add a ${isLearner ? "learner" : "member"}.`,
+    remove: ({ member }) => `${who} asked ${at} to remove ${n.one(member)}.`,
+    promote: ({ member }) => `${who} asked ${at} to promote ${n.one(member)}.`,
+    transfer: ({ member }) => `${who} asked ${at} to hand over to ${n.one(member)}.`,
   }, summary);
 }
 

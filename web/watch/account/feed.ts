@@ -2,11 +2,12 @@
 
 import { type Account, AccountBuilder } from "#core/cluster/account/account.ts";
 import type { Origin } from "#core/cluster/account/known_cluster.ts";
+import type { Section } from "#core/cluster/account/lines.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 
 export interface RecordedRun {
-  readonly cluster: Pick<Cluster, "frame" | "archive" | "settledMs" | "origin">;
+  readonly cluster: Pick<Cluster, "frame" | "archive" | "settledMs" | "origin" | "hasFuture" | "eventsAhead">;
   readonly parent: RecordedRun | null;
 }
 
@@ -26,6 +27,21 @@ export function accountOf(run: RecordedRun): Account {
     feed.builder.take(feed.last = event);
   }
   return feed.builder.account;
+}
+
+const sectionsToCome = new WeakMap<RecordedRun, readonly Section[]>();
+
+/** The headings of the recorded actions that a run has not reached yet. */
+export function sectionsAhead(run: RecordedRun): readonly Section[] {
+  const { cluster } = run;
+  if (!cluster.hasFuture) return [];
+  if (!sectionsToCome.has(run)) {
+    const builder = new AccountBuilder(cluster.frame.plan, feedOf(run).origin);
+    for (const event of [...cluster.archive, ...cluster.eventsAhead?.() ?? []]) builder.take(event);
+    sectionsToCome.set(run, builder.account.sections.map((section) => ({ ...section, lines: [] })));
+  }
+  const lastId = accountOf(run).sections.at(-1)?.id ?? 0;
+  return sectionsToCome.get(run)!.filter(({ id }) => id > lastId);
 }
 
 function feedOf(run: RecordedRun): Feed {

@@ -1,7 +1,7 @@
 // Phrases an account in the page's language.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { Heading } from "#core/cluster/account/lines.ts";
+import type { Heading, Section } from "#core/cluster/account/lines.ts";
 import { isActionVerb } from "#core/cluster/actions/action_rows.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { accountEn } from "./en.ts";
@@ -11,7 +11,7 @@ import { accountZh } from "./zh.ts";
 export interface Phrasing {
   readonly words: AccountWords;
   readonly names: Names;
-  title(heading: Heading): string;
+  title(section: Pick<Section, "heading" | "isScripted">): string;
 }
 
 export function phrasing({ language, text }: Page, one: Names["one"]): Phrasing {
@@ -25,5 +25,9 @@ export function phrasing({ language, text }: Page, one: Names["one"]): Phrasing 
     heading.kind === "other" && isActionVerb(heading.verb)
       ? text.sentence({ key: "action", values: { verb: heading.verb, names: heading.names } })
       : "";
-  return { words, names, title: (heading) => words.heading(heading, names) ?? asEvent(heading) };
+  return {
+    words,
+    names,
+    title: ({ heading, isScripted }) => words.heading(heading, names, isScripted) ?? asEvent(heading),
+  };
 }

@@ -1,22 +1,38 @@
-// Folds a long series of requests, such as a load generator's, into one row.
+// What a long list of chapters leaves out at first: a series of requests, such as a load generator's, and the
+// lesser lines of earlier chapters.
 
-import type { Section } from "#core/cluster/account/lines.ts";
+import type { Chapter } from "#core/cluster/account/chapters.ts";
+import type { Line } from "#core/cluster/account/lines.ts";
 
-export type Row = Section | { readonly id: string; readonly foldedCount: number };
+export type Row<C> = C | { readonly id: string; readonly foldedCount: number };
 
 /** The newest requests of a series that stay visible. */
 const SHOWN_COUNT = 8;
 
-export function foldRequests(sections: readonly Section[]): readonly Row[] {
-  const groups: Section[][] = [];
-  for (const section of sections) {
-    const isRoutine = section.heading.kind === "request" && section.lines.every(({ request }) => request);
+/** @param keptId a chapter that is never folded away. */
+export function foldRequests<C extends Chapter>(chapters: readonly C[], keptId?: number): readonly Row<C>[] {
+  const groups: C[][] = [];
+  for (const chapter of chapters) {
+    const isRoutine = chapter.sections.every(({ heading, lines }) =>
+      heading.kind === "request" && lines.every(({ request }) => request)
+    );
     if (!isRoutine || groups.length === 0) groups.push([]);
-    groups.at(-1)!.push(section);
+    groups.at(-1)!.push(chapter);
   }
-  return groups.flatMap((group): readonly Row[] => {
-    const foldedCount = group.length - 1 - SHOWN_COUNT;
-    if (foldedCount < 2) return group;
-    return [group[0]!, { id: `after ${group[0]!.id}`, foldedCount }, ...group.slice(-SHOWN_COUNT)];
+  return groups.flatMap((group): readonly Row<C>[] => {
+    const folded = group.slice(1, -SHOWN_COUNT);
+    if (folded.length < 2) return group;
+    const kept = folded.filter(({ id }) => id === keptId);
+    const more = { id: `after ${group[0]!.id}`, foldedCount: folded.length - kept.length };
+    return [group[0]!, more, ...kept, ...group.slice(-SHOWN_COUNT)];
   });
+}
+
+/** The lines that stand for an earlier chapter: its last won election, and those that are still open. */
+export function mainLines({ sections }: Chapter): readonly Line[] {
+  const lines = sections.flatMap((one) => one.lines);
+  const won = lines.findLast(({ outcome }) =>
+    outcome.kind === "leads" || (outcome.kind === "election" && outcome.result.kind === "won")
+  );
+  return lines.filter((line) => line === won || line.isOpen);
 }

@@ -15,8 +15,11 @@ export interface Names {
 }
 
 export interface AccountWords {
-  /** Null for an action that is phrased like its event. */
-  heading(heading: Heading, names: Names): string | null;
+  /**
+   * Null for an action that is phrased like its event.
+   * @param isScripted the action is not this visitor's, so its heading does not say "You".
+   */
+  heading(heading: Heading, names: Names, isScripted?: boolean): string | null;
   line(line: Line, names: Names): Rich;
   /** The paragraph under "Why?". */
   why(outcome: Outcome, names: Names): string;
@@ -34,6 +37,7 @@ export interface AccountWords {
     readonly newest: string;
     dropped(count: number): string;
     moreRequests(count: number): string;
+    moreLines(count: number): string;
   };
 }
 

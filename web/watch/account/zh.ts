@@ -44,10 +44,19 @@ export const accountZh: AccountWords = {
     newest: "查看最新",
     dropped: (count) => `更早的 ${count} 条记录未保留。`,
     moreRequests: (count) => `显示另外 ${count} 个请求`,
+    moreLines: (count) => `显示另外 ${count} 条记录`,
   },
 };
 
 const VERBS = { restart: "重启", pause: "暂停", resume: "恢复", isolate: "隔离" };
+
+const SCRIPTED_VERBS = {
+  crash: "崩溃了",
+  restart: "重启了",
+  pause: "被暂停",
+  resume: "恢复了运行",
+  isolate: "被隔离",
+};
 
 const STARTS = {
   nothing: "集群启动了。",
@@ -82,53 +91,56 @@ const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
   join: (name) => `${name} 以空磁盘启动了。`,
 };
 
-function heading(heading: Heading, n: Names): string | null {
+function heading(heading: Heading, n: Names, isScripted = false): string | null {
+  const by = (you: string, script: string) => isScripted ? script : you;
   switch (heading.kind) {
     case "start":
       return STARTS[heading.from];
     case "request":
-      return request(heading.request, n.one(heading.member), n);
+      return by("你", "客户端") + request(heading.request, n.one(heading.member), n);
     case "partition":
-      return `你制造了网络分区：${heading.sides.map(n.all).sort().join(" | ")}。`;
+      return `${by("你制造了网络分区", "网络发生分区")}：${heading.sides.map(n.all).sort().join(" | ")}。`;
     case "cut":
     case "mend": {
-      const { kind, links } = heading, named = linkNames(heading, n);
+      const { kind, links } = heading, named = linkNames(heading, n), isCut = kind === "cut";
       if (commonEnd(heading, "from") || commonEnd(heading, "to")) {
         const [from, to] = (["from", "to"] as const).map((end) =>
           n.all([...new Set(links.map((link) => link[end]))])
         );
-        return `你${kind === "cut" ? "拦截" : "放行"}了 ${from} 发往 ${to} 的消息。`;
+        const messages = `${from} 发往 ${to} 的消息`, done = isCut ? "拦截" : "放行";
+        return by(`你${done}了 ${messages}。`, `${messages}被${done}。`);
       }
-      return `你${kind === "cut" ? "切断" : "恢复"}了 ${
-        named ? `${list(named)} 的` : `${links.length} 条`
-      }连接。`;
+      const which = `${named ? `${list(named)} 的` : `${links.length} 条`}连接`;
+      return by(`你${isCut ? "切断" : "恢复"}了 ${which}。`, `${which}${isCut ? "被切断" : "恢复了"}。`);
     }
     case "elect":
-      return `你让 ${n.all(heading.members)} 发起了选举。`;
+      return by(`你让 ${n.all(heading.members)} 发起了选举。`, `${n.all(heading.members)} 被要求发起选举。`);
     case "heal":
-      return "你恢复了网络。";
+      return by("你恢复了网络。", "网络恢复了。");
     case "other":
       return OBSERVED[heading.verb]?.(heading.names[0]) ?? null;
     default: {
       const { kind, members, leader } = heading;
       const note = !members.includes(leader!) ? "" : members.length > 1 ? "包括领导者在内的" : "领导者";
       const whom = `${note} ${n.all(members)}`;
+      if (isScripted) return `${whom.trim()} ${SCRIPTED_VERBS[kind]}。`;
       return kind === "crash" ? `你让${whom} 崩溃了。` : `你${VERBS[kind]}了${whom}。`;
     }
   }
 }
 
+/** What follows the one that sent the request. */
 function request(summary: RequestSummary, at: string, n: Names): string {
   return byKind({
-    put: ({ key, value }) => `你通过 ${at} 写入 ${key}=${value}。`,
-    delete: ({ key }) => `你通过 ${at} 删除 ${key}。`,
-    command: ({ name }) => `你向 ${at} 发送了“${name}”。`,
+    put: ({ key, value }) => `通过 ${at} 写入 ${key}=${value}。`,
+    delete: ({ key }) => `通过 ${at} 删除 ${key}。`,
+    command: ({ name }) => `向 ${at} 发送了“${name}”。`,
     read: ({ key, isSerializable }) =>
-      `你从 ${at} 读取${key === null ? "数据" : ` ${key}`}${isSerializable ? "（串行读）" : ""}。`,
-    add: ({ isLearner }) => `你请求 ${at} 添加一个${isLearner ? "学习者" : "成员"}。`,
-    remove: ({ member }) => `你请求 ${at} 移除 ${n.one(member)}。`,
-    promote: ({ member }) => `你请求 ${at} 提升 ${n.one(member)}。`,
-    transfer: ({ member }) => `你请求 ${at} 把领导权移交给 ${n.one(member)}。`,
+      `从 ${at} 读取${key === null ? "数据" : ` ${key}`}${isSerializable ? "（串行读）" : ""}。`,
+    add: ({ isLearner }) => `请求 ${at} 添加一个${isLearner ? "学习者" : "成员"}。`,
+    remove: ({ member }) => `请求 ${at} 移除 ${n.one(member)}。`,
+    promote: ({ member }) => `请求 ${at} 提升 ${n.one(member)}。`,
+    transfer: ({ member }) => `请求 ${at} 把领导权移交给 ${n.one(member)}。`,
   }, summary);
 }
 

@@ -11,7 +11,7 @@ import { pressTimeKey } from "../player/time_keys.ts";
 import { type ActionRow, clusterActions, groupActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
-import { nextSpeed } from "../player/time_track.ts";
+import { nextSpeed } from "../player/speeds.ts";
 
 /** Keys that auto-repeat: those that step through time or change the speed. */
 const REPEATING_KEYS: ReadonlySet<string> = new Set([

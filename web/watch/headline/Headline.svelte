@@ -1,12 +1,16 @@
 <script lang="ts">
-// The state of the cluster in a sentence, or one for each side of a partition. The past is in "What happened".
+// The state of the cluster in a sentence, or one for each side of a partition. While the visitor steps, the
+// step's caption takes its place. The past is in "What happened".
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { longWaitOf } from "../player/auto_pace.ts";
-import { headlineOf } from "./headline.ts";
+import { headlineOf, stepHeadline } from "./headline.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
+
+/** `isWide`: the sentences of both sides share a line. */
+let { isWide = false }: { readonly isWide?: boolean } = $props();
 
 const page = getPage();
 const session = getSession();
@@ -24,7 +28,6 @@ const wait = $derived(
 const broken = $derived(session.members.find((member) => member.why !== null));
 /** Takes the place of the detail, so that nothing moves to make room for it. */
 const note = $derived.by(() => {
-  if (session.caption) return page.text.sentence(session.caption.description);
   if (pausedBecause) return page.text.stage.pausedBecause[pausedBecause];
   return paused && session.player.lastStep === "nothing" && !session.player.isPast
     ? page.text.runs.noChange
@@ -32,21 +35,28 @@ const note = $derived.by(() => {
 });
 </script>
 
-<div class="headline no-shrink" data-headline>
-  <h2 class="caption phrases break-anywhere">
-    {#each lines as line, at (at)}<span><RichText rich={line} />{" "}</span>{/each}
-  </h2>
-  <div class="detail text-md sub">
-    <p class="second phrases" class:covered={note !== null} class:not-on-phone={lines.length > 1}>
-      <RichText rich={detail} />
-    </p>
-    <div aria-live={paused ? "polite" : "off"}>
-      {#if note !== null}<p data-step>{note}</p>{/if}
-    </div>
+<div class="headline no-shrink" class:wide={isWide} data-headline>
+  <div aria-live="polite">
+    {#if session.step}<h2 class="caption phrases break-anywhere" data-step>
+        <RichText rich={stepHeadline(session.step.description, page.text)} />
+      </h2>{/if}
   </div>
-  {#if sites}<p class="second text-md sub mt-4" class:not-on-phone={lines.length > 1}>
-      <sites.SiteWords />
-    </p>{/if}
+  {#if !session.step}
+    <h2 class="caption phrases break-anywhere">
+      {#each lines as line, at (at)}<span><RichText rich={line} />{" "}</span>{/each}
+    </h2>
+    <div class="detail text-md sub">
+      <p class="second phrases" class:covered={note !== null} class:not-on-phone={lines.length > 1}>
+        <RichText rich={detail} />
+      </p>
+      <div aria-live={paused ? "polite" : "off"}>
+        {#if note !== null}<p data-step>{note}</p>{/if}
+      </div>
+    </div>
+    {#if sites}<p class="second text-md sub mt-4" class:not-on-phone={lines.length > 1}>
+        <sites.SiteWords />
+      </p>{/if}
+  {/if}
   {#if session.frame.past?.agrees === false}<p class="warn mt-4">{page.text.runs.disagreesHere}</p>{/if}
   {#if wait}
     <p class="wait small-label hstack wrap gap-8 mt-4">
@@ -65,7 +75,7 @@ const note = $derived.by(() => {
 h2 {
   margin-bottom: var(--s-2);
   font-size: var(--headline-size, var(--t-xl));
-  line-height: 1.3;
+  line-height: 1.25;
   letter-spacing: -0.01em;
 }
 .detail {
@@ -81,7 +91,10 @@ h2 {
 [data-step] {
   color: var(--ink);
 }
-h2 span {
+.headline:not(.wide) h2:not([data-step]) > span {
   display: block;
+}
+.wide .detail {
+  min-height: 0;
 }
 </style>

@@ -49,7 +49,9 @@ $effect(() => {
     seconds -= 1;
     if (seconds > 0) return;
     clearInterval(timer);
-    if (leader !== null) page.act(session.operator.actOnLeader("crash"));
+    if (leader === null) return;
+    run.selfCrashedIn = session.player.lane;
+    page.act(session.operator.actOnLeader("crash"));
   }, 1000);
   return () => clearInterval(timer);
 });

@@ -1,18 +1,17 @@
 <script lang="ts">
-// The time bar of a first visit: only the events and the speed.
-import { timingOf } from "#core/cluster/frame/reading.ts";
+// The time bar of a first visit: only the timeline and the speed.
 import { getSession } from "../session.svelte.ts";
-import EventTrack from "../player/EventTrack.svelte";
+import { afterIntro } from "../layout/after_intro.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
-const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 7);
+const { EventTrack } = $derived(afterIntro.parts);
 const scale = $derived(session.frame.clock.scale);
 </script>
 
 <footer class="foot bottom-bar relative" aria-label={page.text.time.label}>
-  <EventTrack {spanMs} height={80} />
+  <EventTrack />
   <p class="small-label">{page.text.firstRun.now(Math.max(1, Math.round(1 / scale)))}</p>
 </footer>
 

@@ -4,6 +4,7 @@
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { remember } from "#web/app/settings.svelte.ts";
+import type { Lane } from "../player/runs.svelte.ts";
 
 /** Real seconds without input after which the page performs the crash itself. */
 export const COUNTDOWN_SECONDS = 20;
@@ -27,6 +28,8 @@ export class FirstRun {
   crashed: string | null = $state(null);
   /** False after the first input: then the page performs no crash by itself. */
   alone = $state(true);
+  /** The run in which the page performed the crash itself. */
+  selfCrashedIn: Lane | null = null;
 
   constructor(active: boolean) {
     this.phase = active ? "before" : "done";

@@ -2,6 +2,7 @@
 // The page from 800 px on: top bar, the account beside the stage and the logs, inspector, time bar. A first
 // visit shows the stage alone.
 import type { Snippet } from "svelte";
+import { innerWidth } from "svelte/reactivity/window";
 import { areasOf, roomAtLeft, wordsWidth } from "#web/kit/geometry/ring_layout.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
@@ -11,6 +12,7 @@ import FirstRunFoot from "../intro/FirstRunFoot.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
+import { siteViewFor } from "../sites/site_view.svelte.ts";
 import WhatHappened from "../account/WhatHappened.svelte";
 import ClusterBar from "./ClusterBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -20,6 +22,11 @@ import { afterIntro } from "./after_intro.svelte.ts";
 
 /** The column beside the stage, where a lesson is open. */
 let { lesson }: { readonly lesson?: Snippet } = $props();
+
+/** In CSS pixels: what the column, the stage and the log need side by side, and what a side panel takes. */
+const WIDE_WIDTH_MIN = 1200;
+const PANEL_WIDTH = 320;
+
 const page = getPage();
 const session = getSession();
 const { ActionBar, Drawer, DrawerTabs, Headline, Inspector, LogMatrix, TimeBar, WatchColumn } = $derived(
@@ -31,7 +38,19 @@ const drawer = $derived(!first && session.drawers.open.length > 0);
 const { allControls } = $derived(page.settings);
 /** A lesson takes the column, so the headline and the account move onto the stage. A drawer leaves no room for them. */
 const hasColumn = $derived(!first && !drawer && lesson === undefined);
-const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narrow ? "tablet" : "desktop");
+/** A lesson that leaves out a rule explains what breaks. */
+const isFrozen = $derived(
+  (session.monitor.invariants.broken ?? session.stage.overlay.outcome) != null &&
+    !(lesson && session.frame.plan.broken),
+);
+/** The headline stands above the stage, and the log beside it. */
+const isWide = $derived(
+  hasColumn &&
+    innerWidth.current! - (Number(panels.inspectorOpen) + Number(isFrozen)) * PANEL_WIDTH >= WIDE_WIDTH_MIN,
+);
+const form = $derived(
+  first ? "hero" : drawer ? "strip" : isWide ? "large" : hasColumn || page.narrow ? "tablet" : "desktop",
+);
 </script>
 
 <ClusterBar hasSwitch={lesson === undefined} />
@@ -49,8 +68,11 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
     {#if session.player.runs.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
         {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
       </Lazy>{:else}
-      {#if hasColumn}<Boundary><WatchColumn /></Boundary>{/if}
-      <div class="centre region" class:first>
+      {#if hasColumn}<Boundary><WatchColumn hasHeadline={!isWide} /></Boundary>{/if}
+      <div class="centre region" class:first class:wide={isWide}>
+        {#if isWide && !session.story}<div class="state" class:sited={siteViewFor(session.topology) !== null}>
+            <Boundary><Headline isWide /></Boundary>
+          </div>{/if}
         <Boundary>
           <Stage {form} reserve={form === "tablet" && !hasColumn ? 104 : 0}>
             {#snippet children(layout, box)}
@@ -73,15 +95,15 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
           </Stage>
         </Boundary>
         {#if !first && !drawer && !session.story}<Boundary><ActionBar /></Boundary>{/if}
-        {#if !first}<Boundary><LogMatrix hasCard={!hasColumn} /></Boundary>{/if}
+        {#if !first}<Boundary>
+            <LogMatrix hasCard={!hasColumn} form={isWide ? "beside" : undefined} showsCounts={allControls} />
+          </Boundary>{/if}
       </div>
     {/if}
     {#if !first && panels.inspectorOpen}<div class="dock region no-shrink">
         <Boundary><Inspector /></Boundary>
       </div>{/if}
-    <!-- A lesson that leaves out a rule explains what breaks. -->
-    {#if (session.monitor.invariants.broken || session.stage.overlay.outcome) && !(lesson && session.frame.plan.broken)}<Lazy
-        load={() => import("../player/ViolationFreeze.svelte")}>
+    {#if isFrozen}<Lazy load={() => import("../player/ViolationFreeze.svelte")}>
         {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}
       </Lazy>{/if}
   </main>
@@ -126,8 +148,42 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
   flex: 1;
   grid-template: minmax(0, 1fr) auto var(--log-height) / minmax(0, 1fr);
 }
-.app:not(.drawer) .centre > :global(.matrix) {
+.app:not(.drawer) .centre:not(.wide) > :global(.matrix) {
   grid-row: -2;
+}
+.centre.wide {
+  grid-template:
+    "state state" auto "stage log" minmax(0, 1fr) "actions actions" auto /
+    minmax(0, 1fr) clamp(340px, 38.5%, 720px);
+}
+/* It has room for two lines. What is longer reaches over the stage, which therefore never moves. */
+.state {
+  --headline-size: var(--t-2xl);
+  position: relative;
+  z-index: 1;
+  grid-area: state;
+  height: 92px;
+  padding: var(--s-12) var(--s-24) 0;
+  pointer-events: none;
+}
+.state.sited {
+  height: 136px;
+}
+.state :global(:is(h2, p)) {
+  width: fit-content;
+  pointer-events: auto;
+}
+.state :global(h2[data-step]) {
+  font-size: var(--t-3xl);
+}
+.wide > :global(.stage) {
+  grid-area: stage;
+}
+.wide > :global(.matrix) {
+  grid-area: log;
+}
+.wide > :global(.actions) {
+  grid-area: actions;
 }
 .centre.first {
   grid-template-rows: minmax(0, 1fr);
@@ -221,9 +277,16 @@ const form = $derived(first ? "hero" : drawer ? "strip" : hasColumn || page.narr
 }
 /* In a short window, the stage and its buttons get the whole height. The logs and a drawer are below them. */
 @media (max-height: 619.9px) {
-  .app:not(.drawer) .centre:not(.first) {
+  .app:not(.drawer) .centre:not(.first, .wide) {
     grid-template-rows: calc(100% - 50px) auto max(180px, var(--matrix-rows));
     overflow-y: auto;
+  }
+  .state {
+    height: 60px;
+    padding-top: var(--s-6);
+  }
+  .state :global(h2.caption) {
+    font-size: var(--t-xl);
   }
   .app.drawer {
     grid-template-rows: auto minmax(170px, 1fr) repeat(3, max-content);

@@ -7,7 +7,7 @@ import LoadFailure from "#web/kit/LoadFailure.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 
 const session = getSession();
-const { OpenedRun, StartOverAsk, UnsavedRun } = $derived(afterIntro.parts);
+const { StartOverAsk, UnsavedRun } = $derived(afterIntro.parts);
 const { banner } = $derived(session.stage.overlay);
 const failure = $derived(siteViewFailure(session.topology));
 </script>
@@ -29,5 +29,5 @@ const failure = $derived(siteViewFailure(session.topology));
     {#snippet children(VoterLists)}<VoterLists />{/snippet}
   </Lazy>
 {/if}
-<UnsavedRun /><OpenedRun />
+<UnsavedRun />
 <StartOverAsk />

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Below 800 px: the headline, the stage, its buttons and the account. A bar of tabs swaps the lower half.
-import { timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
+// Below 800 px: the chapter, the headline, the stage, its buttons and the log. A bar of tabs swaps the lower half.
+import { workingLeader } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
@@ -9,7 +9,6 @@ import { type Snippet, untrack } from "svelte";
 import Boundary from "#web/kit/Boundary.svelte";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import BrandMark from "#web/kit/BrandMark.svelte";
-import EventTrack from "../player/EventTrack.svelte";
 import FindButton from "#web/app/shell/FindButton.svelte";
 import FirstRunWords from "../intro/FirstRunWords.svelte";
 import Icon from "#web/kit/Icon.svelte";
@@ -37,10 +36,13 @@ const {
   ActionGrid,
   AllControls,
   BottomTabs,
+  ChapterBar,
+  EventTrack,
   Headline,
   LazyPanel,
   LogMatrix,
   MemberStepper,
+  OpenedRun,
   PhoneTime,
   RulesPicker,
   ShareBox,
@@ -56,7 +58,6 @@ const first = $derived(session.firstRun.active && lesson === undefined);
 const leader = $derived(workingLeader(session.frame));
 const stopped = $derived(session.members.find((member) => member.state === "stopped") ?? null);
 const member = $derived(selection.inspected);
-const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 5);
 const { card } = $derived(session.stage.overlay);
 let menuOpen = $state(false);
 $effect(() => {
@@ -67,6 +68,7 @@ $effect(() => {
 let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
+const hasChapters = $derived(isWatching && !session.story && !session.stage.overlay.hidesQuorum);
 const hasTabs = $derived(tab !== "stage" || (page.settings.allControls && !first));
 
 /** The button of the intro. */
@@ -106,7 +108,9 @@ const primary = $derived.by(() => {
   <div class="under">
     <Boundary><Banners /></Boundary>
   </div>
-  {#if isWatching && !session.story && !panels.reportOpen}<div class="state">
+  {#if hasChapters}<div class="chapter"><Boundary><ChapterBar /></Boundary></div>{/if}
+  {#if (isWatching && !session.story && !panels.reportOpen) || (tab === "log" && session.step)}<div
+      class="state">
       <Boundary><Headline /></Boundary>
     </div>{/if}
   <Later>
@@ -132,8 +136,14 @@ const primary = $derived.by(() => {
         </Lazy>
       {:else}<Boundary><ActionBar /></Boundary>{/if}
       {#if card}<div class="no-shrink mb-8"><card.component {...card.props} /></div>{/if}
+      {#if session.story}<WhatHappened />
+      {:else}<div class="log no-shrink">
+          <Boundary>
+            <LogMatrix form="brief" hasCard={!card} showsCounts={page.settings.allControls} />
+          </Boundary>
+        </div>{/if}
+      {#if hasChapters}<div class="no-shrink"><WhatHappened isBrief /></div>{/if}
       <div class="views hstack gap-16 no-shrink">
-        <h2 class="size-md muted">{page.text.watch.account}</h2>
         {#if !hasTabs}<button
             type="button"
             class="accent-text bold size-md"
@@ -142,7 +152,6 @@ const primary = $derived.by(() => {
           </button>{/if}
         <AllControls />
       </div>
-      {#if !session.stage.overlay.hidesQuorum}<WhatHappened />{/if}
     {:else if tab === "stage"}
       <div class="words"><FirstRunWords /></div>
       {#if session.firstRun.phase !== "after"}
@@ -165,9 +174,6 @@ const primary = $derived.by(() => {
       {/if}
     {:else if tab === "log"}
       <Boundary><LogMatrix compact /></Boundary>
-      {#if session.caption}<p class="step text-md" data-step>
-          {page.text.sentence(session.caption.description)}
-        </p>{/if}
     {:else if tab === "member" && member}
       <h2 class="title">{member.name}</h2>
       <div class="verbs">
@@ -196,12 +202,12 @@ const primary = $derived.by(() => {
       <LazyPanel name="keys" {member} />
     {/if}
   </main>
-  <footer class="columns middle bottom-bar" aria-label={page.text.time.label}>
+  <footer class="columns middle bottom-bar" class:two-rows={isWatching} aria-label={page.text.time.label}>
     <Transport large hasSteps={(isWatching || tab === "log") && !session.story} />
     <Later>
-      <Boundary><EventTrack height={56} {spanMs} /></Boundary>
+      <Boundary><EventTrack /></Boundary>
     </Later>
-    {#if isWatching}<ShareBox isBrief />{/if}
+    {#if isWatching}<div class="ways hstack gap-6"><OpenedRun isBrief /><ShareBox isBrief /></div>{/if}
   </footer>
   <Later>
     {#if hasTabs}<BottomTabs lesson={lesson !== undefined} />{/if}
@@ -226,7 +232,10 @@ const primary = $derived.by(() => {
 .phone {
   --stage-height: min(250px, 32dvh);
   grid-template:
-    "bar" 52px "under" auto "state" auto "stage" var(--stage-height) "half" minmax(0, 1fr) "time"
+    "bar" 52px "under" auto "chapter" auto "state" auto "stage" var(--stage-height) "half" minmax(
+      0,
+      1fr
+    ) "time"
     auto "tabs" auto / minmax(0, 1fr);
   height: 100dvh;
 }
@@ -245,10 +254,13 @@ const primary = $derived.by(() => {
 .under {
   grid-area: under;
 }
+.chapter {
+  grid-area: chapter;
+}
 .state {
   --headline-size: var(--t-lead);
   grid-area: state;
-  min-height: 58px;
+  min-height: 70px;
   padding: var(--s-8) var(--s-12) 0;
 }
 .state :global(.headline .detail) {
@@ -319,6 +331,9 @@ header :global(.ibtn) {
 .half :global(.account:has([data-why])) {
   flex-basis: 100%;
 }
+.log {
+  margin-left: calc(-1 * var(--s-8));
+}
 .views :global(button) {
   min-width: 44px;
   min-height: 44px;
@@ -355,11 +370,17 @@ footer {
 footer > :global(.transport) {
   margin-left: var(--s-8);
 }
-.step {
-  position: sticky;
-  bottom: 0;
-  padding: var(--s-8) var(--s-12);
-  background: var(--panel);
+/* The chapters get the whole width. */
+.two-rows {
+  grid-template-columns: auto minmax(0, 1fr);
+  padding-bottom: var(--s-4);
+}
+.two-rows > :global(.events) {
+  grid-area: 1 / 1 / 2 / 3;
+  padding-left: var(--s-8);
+}
+.ways {
+  justify-content: flex-end;
 }
 .menu {
   gap: var(--s-12) var(--s-16);
@@ -403,11 +424,15 @@ footer > :global(.transport) {
 @media (max-height: 619.9px) and (min-width: 560px) {
   .phone {
     grid-template:
-      "bar bar" 44px "under under" auto "stage state" auto "stage half" minmax(0, 1fr)
+      "bar bar" 44px "under under" auto "stage chapter" auto "stage state" auto "stage half" minmax(0, 1fr)
       "time half" auto "time tabs" auto / minmax(0, 1fr) 350px;
   }
   .phone .half {
     overflow: auto;
+  }
+  /* The first chapter leads to the start, too. */
+  .ways > :global(p) {
+    display: none;
   }
 }
 </style>

@@ -4,8 +4,10 @@ import ActionBar from "../actions/ActionBar.svelte";
 import ActionGrid from "../actions/ActionGrid.svelte";
 import AllControls from "./AllControls.svelte";
 import BottomTabs from "./BottomTabs.svelte";
+import ChapterBar from "../account/ChapterBar.svelte";
 import Drawer from "../drawers/Drawer.svelte";
 import DrawerTabs from "../drawers/DrawerTabs.svelte";
+import EventTrack from "../player/EventTrack.svelte";
 import Headline from "../headline/Headline.svelte";
 import Inspector from "../inspector/Inspector.svelte";
 import LazyPanel from "../inspector/LazyPanel.svelte";
@@ -26,8 +28,10 @@ export default {
   ActionGrid,
   AllControls,
   BottomTabs,
+  ChapterBar,
   Drawer,
   DrawerTabs,
+  EventTrack,
   Headline,
   Inspector,
   LazyPanel,

@@ -10,6 +10,8 @@ interface Props {
   isAtLeast: boolean;
   /** False after a forced restart, when entries with the same index and term can differ. */
   isCounted: boolean;
+  /** False for the index alone. */
+  showsCount: boolean;
   x: number;
   y: number;
   width: number;
@@ -20,7 +22,8 @@ interface Props {
   /** Undefined where no entry can be followed. */
   onfollow: (() => void) | undefined;
 }
-let { head, memberCount, isAtLeast, isCounted, x, y, width, followed, label, onfollow }: Props = $props();
+let { head, memberCount, isAtLeast, isCounted, showsCount, x, y, width, followed, label, onfollow }: Props =
+  $props();
 
 const everywhere = $derived(head.diskCount === memberCount);
 const middle = $derived(x + width / 2 - 2);
@@ -33,27 +36,36 @@ function press(event: KeyboardEvent): void {
 }
 </script>
 
-<text class="axis" class:ahead={head.diskCount === null} x={middle} y={y - 23} text-anchor="middle">
+<text
+  class="axis"
+  class:ahead={head.diskCount === null}
+  x={middle}
+  y={y - (showsCount ? 23 : 12)}
+  text-anchor="middle"
+  aria-hidden="true">
   {head.index}
 </text>
 {#if isCounted && head.diskCount !== null}
-  <text
-    class="axis count"
-    class:live={!everywhere}
-    class:quorum={head.quorum && !everywhere}
-    x={middle}
-    y={y - 8}
-    text-anchor="middle">
-    {isAtLeast && !everywhere ? "≥" : ""}{head.diskCount}/{memberCount}
-  </text>
-  <path class="rule" class:quorum={head.quorum} class:everywhere d="M{x + 8} {y - 2.5}h{width - 20}" />
+  {#if showsCount}
+    <text
+      aria-hidden="true"
+      class="axis count"
+      class:live={!everywhere}
+      class:quorum={head.quorum && !everywhere}
+      x={middle}
+      y={y - 8}
+      text-anchor="middle">
+      {isAtLeast && !everywhere ? "≥" : ""}{head.diskCount}/{memberCount}
+    </text>
+    <path class="rule" class:quorum={head.quorum} class:everywhere d="M{x + 8} {y - 2.5}h{width - 20}" />
+  {/if}
   {#if onfollow}<rect
       class="head clickable"
       class:followed
       x={x + 1}
-      y={y - 37}
+      y={y - (showsCount ? 37 : 28)}
       width={width - 6}
-      height="35"
+      height={showsCount ? 35 : 26}
       rx="4"
       role="button"
       tabindex="0"

@@ -38,15 +38,15 @@ let legendOpen = $state(false);
           size={14} />{/if}
     </button>
   {/if}
-  <button
-    type="button"
-    class={look}
-    aria-label={text.earlier}
-    title={text.earlier}
-    disabled={!onearlier}
-    onclick={onearlier}>
-    {#if compact}{text.earlier}{:else}<span class="flip vstack"><Icon name="next" /></span>{/if}
-  </button>
+  {#if onearlier || onnewest}<button
+      type="button"
+      class={look}
+      aria-label={text.earlier}
+      title={text.earlier}
+      disabled={!onearlier}
+      onclick={onearlier}>
+      {#if compact}{text.earlier}{:else}<span class="flip vstack"><Icon name="next" /></span>{/if}
+    </button>{/if}
   {#if onnewest}
     <button type="button" class={look} aria-label={text.newest} title={text.newest} onclick={onnewest}>
       {#if compact}{text.newest}{:else}<Icon name="next" />{/if}

@@ -9,6 +9,7 @@ import {
   lastBootstrapIndex,
   onDiskOnly,
   progressPlaces,
+  repairIndex,
   rowSlots,
   scrolledWindow,
   withCommitted,
@@ -27,24 +28,33 @@ import LogButtons from "./LogButtons.svelte";
 import LogCard from "./LogCard.svelte";
 import LogLegend from "./LogLegend.svelte";
 import LogSlot from "./LogSlot.svelte";
+import LogTable from "./LogTable.svelte";
 import ReplacedCells from "./ReplacedCells.svelte";
 import ReportedRow from "./ReportedRow.svelte";
 import RowName from "./RowName.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import RepairMarks from "./RepairMarks.svelte";
 
-let {
-  compact = false,
-  run,
-  hasCard = run === undefined,
-}: {
+interface Props {
+  /** For a narrow page that scrolls. */
   compact?: boolean;
+  /** "beside": few, large cells in a column beside the stage. "brief": the rows alone, under a small stage. */
+  form?: "beside" | "brief" | undefined;
+  /** Whether each column counts the disks that hold its entry. */
+  showsCounts?: boolean;
   run?: string;
   hasCard?: boolean;
-} = $props();
+}
+let { compact = false, form, showsCounts = true, run, hasCard = run === undefined }: Props = $props();
 const uid = $props.id();
 
 const FADING_MAX = 3;
+/** Beside the stage, the drawing is enlarged from this width, which has room for four columns. */
+const BESIDE_WIDTH = 330;
+const ZOOM_MAX = 1.5;
+const NARROW_CELL_WIDTH_MIN = 60;
+/** Beside the stage, in pixels: the buttons under the rows, and the legend under those. */
+const [BUTTONS_HEIGHT, LEGEND_HEIGHT] = [36, 76];
 
 const page = getPage();
 const session = getSession();
@@ -55,8 +65,10 @@ const words = ({ label, internal }: LogCellView) =>
   entryWords({ label: entryLabel(session.topology, label), internal }, page.language);
 /** The name of this run, where two are shown. */
 const label = $derived(run === undefined ? text.label : page.text.about(text.label, run));
-let width = $state(0);
-let height = $state(0);
+let box = $state({ width: 0, height: 0 });
+const zoom = $derived(form === "beside" ? Math.min(Math.max(box.width / BESIDE_WIDTH, 1), ZOOM_MAX) : 1);
+const width = $derived(box.width / zoom);
+const isNarrow = $derived(compact || form !== undefined);
 /**
  * The index at the left edge, with a fraction, while the reader has scrolled back; null follows the newest
  * entry.
@@ -102,18 +114,24 @@ const oldestIndex = $derived(
     : Math.min(lastIndex, ...views.flatMap((view) => (view?.log[0] ? [view.log[0].index] : []))),
 );
 
-const legendBeside = $derived(!compact && width >= 900 && hasEntries);
-const nameWidth = $derived(compact ? 84 : 166);
-const room = $derived(Math.max(width - nameWidth - (legendBeside ? 232 : 16), 100));
-const blockWidth = $derived(compact ? 0 : 60);
-const columnMax = $derived(compact ? 6 : width < 700 ? 8 : 14);
+const legendBeside = $derived(!isNarrow && width >= 900 && hasEntries);
+const legendBelow = $derived(form === "beside" && page.settings.allControls && members.length <= 5);
+const hasBrackets = $derived(sites !== null && (!isNarrow || form === "beside"));
+/** Narrow rows begin at the edge, unless the brackets of sites are there. */
+const indent = $derived(isNarrow && hasBrackets ? 10 : 0);
+const nameWidth = $derived(isNarrow ? 84 + indent : 166);
+const room = $derived(Math.max(width - nameWidth - (legendBeside ? 232 : form ? 4 : 16), 100));
+const blockWidth = $derived(isNarrow ? 0 : 60);
+const columnMax = $derived(
+  form ? Math.max(Math.floor(room / NARROW_CELL_WIDTH_MIN), 3) : compact ? 6 : width < 700 ? 8 : 14,
+);
 const cellWidth = $derived(
-  compact
-    ? room / 6
+  isNarrow
+    ? room / columnMax
     : Math.max(72, Math.min(84, (room - blockWidth - 8) / Math.min(Math.max(lastIndex + 1, 8), columnMax))),
 );
 const columnCount = $derived(
-  Math.max(Math.min(Math.floor((room - (compact ? 0 : blockWidth + 8)) / cellWidth + 0.01), columnMax), 3),
+  Math.max(Math.min(Math.floor((room - (isNarrow ? 0 : blockWidth + 8)) / cellWidth + 0.01), columnMax), 3),
 );
 /** In a split brain, the window starts where the two logs diverge. */
 const forkIndex = $derived(firstConflict(splitLeaders(session.logFrame).map(({ view }) => view!.log)));
@@ -133,13 +151,17 @@ const back = $derived(shownWindow.back);
 /** Rows are grouped by partition, so that one divider separates two sides. */
 const { groups } = $derived(session.connectivity);
 const wallCount = $derived(Math.max(groups.length - 1, 0));
-const top = $derived(!hasEntries ? 12 : compact ? 50 : 44);
-const pitch = $derived(
-  compact
-    ? 42
-    : Math.max(24, Math.min(36, (Math.max(height, 180) - top - 10 - wallCount * 8) / members.length)),
+const top = $derived(!hasEntries ? 12 : !showsCounts ? (isNarrow ? 28 : 36) : compact ? 50 : 44);
+const indexY = $derived(top - (showsCounts ? 23 : 12));
+const pitch = $derived.by(() => {
+  if (compact || form === "brief") return compact ? 42 : 30;
+  const below = form ? BUTTONS_HEIGHT + (legendBelow ? LEGEND_HEIGHT : 0) : 0;
+  const fitting = ((Math.max(box.height, 180) - below) / zoom - top - 10 - wallCount * 8) / members.length;
+  return Math.max(24, Math.min(form ? 54 : 36, fitting));
+});
+const cellHeight = $derived(
+  compact ? 32 : form === "beside" ? Math.min(36, pitch * 0.7) : Math.min(26, pitch - 7),
 );
-const cellHeight = $derived(compact ? 32 : Math.min(26, pitch - 7));
 const svgHeight = $derived(top + 10 + members.length * pitch + wallCount * 8);
 const quorum = $derived(session.connectivity.needed);
 const heads = $derived.by(
@@ -215,6 +237,8 @@ const rows = $derived.by(
               isComing: slot.kind !== "entry" && coming.has(`${member.id} ${slot.index}`),
               canFollow: !isReported,
             })),
+        next: leader?.view && member.view && !frame.reported ? repairIndex(leader.view, member.view) : null,
+        summary: member.report?.log?.words[0],
         matchX: mark?.matchColumn == null ? null : columnX(mark.matchColumn) + cellWidth - 5,
         nextX: mark?.nextColumn == null ? null : columnX(mark.nextColumn) + cellWidth / 2 - 2,
       };
@@ -230,22 +254,24 @@ const hurried = $derived(
   lastIndex - Math.min(lastIndex, ...members.filter(isUp).map(({ view }) => view!.applied)) > FADING_MAX,
 );
 
-/** The newest entry that is not on every disk yet, in words. A phone shows them above the matrix. */
-const newest = $derived(heads.findLast((head) => head.diskCount !== null) ?? null);
-
 // The browser scrolls an empty track that is as wide as the whole log, with its own momentum; the cells are
 // drawn for the scroll position. The track scrolls from the right: a reader at the newest entry stays at 0
 // while the log grows. The position is kept in `scrolled`, because reading it from the browser would force a
 // layout of the page.
 let scrolled = 0;
 $effect(() => {
-  const left = (back.at - back.max) * cellWidth;
+  const left = (back.at - back.max) * cellWidth * zoom;
   if (scroller && Math.abs(scrolled - left) > 1) scroller.scrollLeft = scrolled = left;
+});
+
+// On a short screen, the rows that a step compares may be out of view.
+$effect(() => {
+  if (form === "brief" && session.step?.cells) scroller?.scrollIntoView({ block: "nearest" });
 });
 
 function scroll(event: Event & { currentTarget: HTMLElement }): void {
   scrolled = event.currentTarget.scrollLeft;
-  anchor = scrolled >= -1 ? null : Math.max(oldestIndex, 1) + back.max + scrolled / cellWidth;
+  anchor = scrolled >= -1 ? null : Math.max(oldestIndex, 1) + back.max + scrolled / cellWidth / zoom;
 }
 
 /** A wheel that turns only up and down scrolls along the log, unless the rows themselves need it. */
@@ -259,7 +285,7 @@ function wheel(event: WheelEvent & { currentTarget: HTMLElement }): void {
 }
 
 function scrollByColumns(columns: number): void {
-  scroller?.scrollBy({ left: columns * cellWidth, behavior: page.reducedMotion ? "auto" : "smooth" });
+  scroller?.scrollBy({ left: columns * cellWidth * zoom, behavior: page.reducedMotion ? "auto" : "smooth" });
 }
 
 function follow(index: number, cell: LogCellView | undefined): void {
@@ -291,23 +317,24 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
 }
 </script>
 
-<section class="matrix can-shrink relative ruled on-panel" class:compact class:hurried aria-label={label}>
-  {#if compact && !hasGaps && newest?.diskCount != null}
-    <h2>{text.entryLine(newest.index, newest.diskCount, members.length)}</h2>
-    <p class="sub">{newest.quorum ? text.entryWhy.safe : text.entryWhy.open}</p>
-  {/if}
+<section
+  class="matrix can-shrink relative on-panel {form ?? 'ruled'}"
+  class:compact
+  class:hurried
+  aria-label={label}
+  bind:clientHeight={box.height}>
+  {#if hasEntries}<LogTable {label} window={shownWindow} {rows} labelOf={(cell) => words(cell).long} />{/if}
   <div
     class="drawing overflows"
-    bind:clientWidth={width}
-    bind:clientHeight={height}
+    bind:clientWidth={box.width}
     bind:this={scroller}
     onscroll={scroll}
     onwheel={wheel}>
-    <div class="length" style:width="{width + back.max * cellWidth}px">
+    <div class="length" style:width="{(width + back.max * cellWidth) * zoom}px">
       <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
       <svg
-        {width}
-        height={svgHeight}
+        width={box.width}
+        height={svgHeight * zoom}
         viewBox="0 0 {Math.max(width, 1)} {svgHeight}"
         role="group"
         aria-label={label}
@@ -316,72 +343,81 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
         <clipPath id="log-cells-{uid}">
           <rect x={cellsX - 1} y="0" width={columnCount * cellWidth + 1} height={svgHeight} />
         </clipPath>
-        {#if hasEntries}
-          <text class="axis" x={nameWidth - (compact ? 8 : 12)} y={top - 23} text-anchor="end">
-            {text.index}
-          </text>
-          <text class="axis" x={nameWidth - (compact ? 8 : 12)} y={top - 8} text-anchor="end">
-            {text.onDisk}
-          </text>
-        {/if}
-        {#if isStartBlock && blockWidth > 0}<text
-            class="axis"
-            x={nameWidth + blockWidth / 2}
-            y={top - 23}
-            text-anchor="middle">
-            1–{startIndex}
-          </text>{/if}
-        {#if sites && !compact}<sites.SiteBrackets {rows} height={cellHeight} />{/if}
-        {#each rows as row (row.id)}
-          {#if row.wallBefore}
-            <path class="wall-row-bed" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
-            <path class="wall-row-tick" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
+        <!-- The table tells screen readers what is drawn here. -->
+        <g aria-hidden={hasEntries}>
+          {#if hasEntries}
+            <text class="axis" x={nameWidth - (isNarrow ? 8 : 12)} y={indexY} text-anchor="end">
+              {text.index}
+            </text>
+            {#if showsCounts}<text
+                class="axis"
+                x={nameWidth - (isNarrow ? 8 : 12)}
+                y={top - 8}
+                text-anchor="end">
+                {text.onDisk}
+              </text>{/if}
           {/if}
-          <RowName
-            name={row.name}
-            disc={row.disc}
-            role={row.report?.role}
-            y={row.y}
-            width={nameWidth}
-            height={cellHeight}
-            {compact} />
-          {#if row.report?.log}
-            <ReportedRow
-              log={row.report.log}
-              x={nameWidth}
-              y={row.y}
-              width={rowWidth}
-              height={cellHeight}
-              barWidth={row.barWidth} />
-          {:else if blockWidth > 0 && row.hiddenCount > 0}
-            {@const isShort = row.hiddenCount < shownWindow.first - 1}
-            <g>
-              <title>
-                {isShort
-                  ? text.endsAt(row.hiddenCount)
-                  : isStartBlock
-                    ? text.unfold(startIndex)
-                    : text.snapshotTitle(row.hiddenCount)}
-              </title>
-              <rect
-                class="cell snapshot"
-                stroke-dasharray={isShort ? "3 2" : undefined}
-                x={nameWidth}
-                y={row.y + 1}
-                width={blockWidth}
-                height={cellHeight - 2}
-                rx="3" />
-              <text
-                class={isStartBlock && !isShort ? "axis" : "mono"}
-                x={nameWidth + blockWidth / 2}
-                y={row.y + cellHeight / 2 + 4}
-                text-anchor="middle"
-                font-size="11.5">
-                {isStartBlock && !isShort ? text.start : text.snapshot(row.hiddenCount)}
-              </text>
+          {#if isStartBlock && blockWidth > 0}<text
+              class="axis"
+              x={nameWidth + blockWidth / 2}
+              y={indexY}
+              text-anchor="middle">
+              1–{startIndex}
+            </text>{/if}
+          {#if sites && hasBrackets}<sites.SiteBrackets {rows} height={cellHeight} />{/if}
+          {#each rows as row (row.id)}
+            {#if row.wallBefore}
+              <path class="wall-row-bed" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
+              <path class="wall-row-tick" d="M14 {row.y - 5.5}H{cellsX + columnCount * cellWidth}" />
+            {/if}
+            <g transform="translate({indent} 0)">
+              <RowName
+                name={row.name}
+                disc={row.disc}
+                role={row.report?.role}
+                y={row.y}
+                width={nameWidth - indent}
+                height={cellHeight}
+                compact={isNarrow} />
             </g>
-          {/if}
-        {/each}
+            {#if row.report?.log}
+              <ReportedRow
+                log={row.report.log}
+                x={nameWidth}
+                y={row.y}
+                width={rowWidth}
+                height={cellHeight}
+                barWidth={row.barWidth} />
+            {:else if blockWidth > 0 && row.hiddenCount > 0}
+              {@const isShort = row.hiddenCount < shownWindow.first - 1}
+              <g>
+                <title>
+                  {isShort
+                    ? text.endsAt(row.hiddenCount)
+                    : isStartBlock
+                      ? text.unfold(startIndex)
+                      : text.snapshotTitle(row.hiddenCount)}
+                </title>
+                <rect
+                  class="cell snapshot"
+                  stroke-dasharray={isShort ? "3 2" : undefined}
+                  x={nameWidth}
+                  y={row.y + 1}
+                  width={blockWidth}
+                  height={cellHeight - 2}
+                  rx="3" />
+                <text
+                  class={isStartBlock && !isShort ? "axis" : "mono"}
+                  x={nameWidth + blockWidth / 2}
+                  y={row.y + cellHeight / 2 + 4}
+                  text-anchor="middle"
+                  font-size="11.5">
+                  {isStartBlock && !isShort ? text.start : text.snapshot(row.hiddenCount)}
+                </text>
+              </g>
+            {/if}
+          {/each}
+        </g>
         <g clip-path="url(#log-cells-{uid})">
           <g transform="translate({stripX} 0)">
             {#each heads as head (head.index)}
@@ -390,6 +426,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 memberCount={members.length}
                 isAtLeast={hasGaps}
                 isCounted={session.logFrame.forced === undefined && !session.logFrame.hasLostDisk}
+                showsCount={showsCounts}
                 x={(head.index - origin) * cellWidth}
                 y={top}
                 width={cellWidth}
@@ -397,44 +434,48 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 label={text.follow(head.index)}
                 onfollow={isReported ? undefined : () => followColumn(head.index)} />
             {/each}
-            {#each rows as row (row.id)}
-              {#each row.slots as slot (slot.place)}
-                <LogSlot {slot} {words} onfollow={follow} />
+            <g aria-hidden="true">
+              {#each rows as row (row.id)}
+                {#each row.slots as slot (slot.place)}
+                  <LogSlot {slot} {words} onfollow={follow} />
+                {/each}
+                <ReplacedCells
+                  log={members.find(({ name }) => name === row.name)?.view?.log ?? []}
+                  xOf={(index) => (index - origin) * cellWidth}
+                  y={row.y}
+                  width={cellWidth - 4}
+                  height={cellHeight}
+                  labelOf={(entry) => words(entry).short}
+                  title={text.replaced} />
+                <!-- The leader's progress: the last entry that matches, and the next one to send. -->
+                {#if row.matchX !== null}<circle
+                    class="match-mark"
+                    cx={round(row.matchX)}
+                    cy={row.y + cellHeight + 1.2}
+                    r="3.2" />{/if}
+                {#if row.nextX !== null}<path
+                    class="next-mark"
+                    d="M{round(row.nextX - 4)} {row.y + cellHeight + 5.2}l4-5l4 5Z" />{/if}
               {/each}
-              <ReplacedCells
-                log={members.find(({ name }) => name === row.name)?.view?.log ?? []}
-                xOf={(index) => (index - origin) * cellWidth}
-                y={row.y}
-                width={cellWidth - 4}
-                height={cellHeight}
-                labelOf={(entry) => words(entry).short}
-                title={text.replaced} />
-              <!-- The leader's progress: the last entry that matches, and the next one to send. -->
-              {#if row.matchX !== null}<circle
-                  class="match-mark"
-                  cx={round(row.matchX)}
-                  cy={row.y + cellHeight + 1.2}
-                  r="3.2" />{/if}
-              {#if row.nextX !== null}<path
-                  class="next-mark"
-                  d="M{round(row.nextX - 4)} {row.y + cellHeight + 5.2}l4-5l4 5Z" />{/if}
-            {/each}
-            {#each rows as { id, y, slots } (id)}<RepairMarks
-                member={id}
-                freeIndexes={slots
-                  .filter(({ kind, isComing }) => kind === "empty" && !isComing)
-                  .map(({ index }) => index)}
-                xOf={(index) => (index - origin) * cellWidth}
-                {y}
-                height={cellHeight} />{/each}
+              {#each rows as { id, y, slots, next } (id)}<RepairMarks
+                  member={id}
+                  {next}
+                  gap={showsCounts && y < top + pitch ? 0 : pitch - cellHeight}
+                  isOccupied={slots.some(
+                    ({ index, kind, isComing }) => index === next && (kind !== "empty" || isComing),
+                  )}
+                  xOf={(index) => (index - origin) * cellWidth}
+                  {y}
+                  height={cellHeight} />{/each}
+            </g>
           </g>
         </g>
       </svg>
     </div>
   </div>
-  {#if legendBeside}<div class="beside"><LogLegend /></div>{/if}
-  {#if hasCard}<LogCard {compact} />{/if}
-  {#if hasEntries && (compact || back.max > 0 || startIndex > 0)}
+  {#if legendBeside}<div class="legend"><LogLegend /></div>{/if}
+  {#if hasCard}<LogCard compact={isNarrow} />{/if}
+  {#if hasEntries && form !== "brief" && (compact || back.max > 0 || startIndex > 0)}
     <LogButtons
       {compact}
       {startIndex}
@@ -446,6 +487,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
       onearlier={back.at > 0 ? () => scrollByColumns(1 - columnCount) : null}
       onnewest={anchor === null ? null : () => (anchor = null)} />
   {/if}
+  {#if legendBelow}<div class="below"><LogLegend row /></div>{/if}
 </section>
 
 <style>
@@ -467,7 +509,7 @@ svg {
   position: sticky;
   left: 0;
 }
-.beside {
+.legend {
   position: absolute;
   right: 20px;
   top: 20px;
@@ -478,19 +520,23 @@ svg {
 }
 .compact {
   border-top: 0;
-  padding: var(--s-12) 0 var(--s-16);
+  padding-bottom: var(--s-16);
 }
-.compact h2 {
-  margin: 0 var(--s-20);
-  font-size: var(--t-lg);
-  line-height: 24px;
-}
-.compact > p {
-  margin: 1px var(--s-20) 0;
-  font-size: var(--t-md);
-}
-.compact .drawing {
+:is(.compact, .beside, .brief) .drawing {
   position: static;
-  margin-top: var(--s-6);
+}
+.beside {
+  display: flex;
+  flex-direction: column;
+  justify-content: center;
+}
+.beside > :global(.acts) {
+  position: static;
+  flex: none;
+  justify-content: flex-end;
+  padding-right: var(--s-8);
+}
+.below {
+  padding: 0 var(--s-12);
 }
 </style>

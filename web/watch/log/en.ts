@@ -29,8 +29,9 @@ export const logEn = {
     follow: (index: number) => `Follow entry ${index}`,
     cellLabel: (c: { name: string; index: number; term: number; label: string; safety: string }) =>
       `${c.name}, entry ${c.index}, term ${c.term}, ${c.label}, ${c.safety}`,
-    entryLine: (index: number, disks: number, size: number): string =>
-      `Entry ${index} is on ${disks} of ${size} disks.`,
-    entryWhy: { safe: "A quorum has stored it.", open: "It can still be lost." },
+    member: "member",
+    inSnapshot: "in its snapshot",
+    noEntry: "no entry",
+    spokenCell: (term: number, label: string, safety: string) => `term ${term}, ${label}, ${safety}`,
   },
 };

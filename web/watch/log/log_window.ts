@@ -203,6 +203,16 @@ export function progressPlaces(view: MemberView, window: LogWindow): ProgressPla
     .map(({ peer, match, next }) => ({ peer, matchColumn: column(match), nextColumn: column(next) }));
 }
 
+/** The leader's next index for a follower that lags or differs; null for any other member. */
+export function repairIndex(leader: MemberView, own: MemberView): LogIndex | null {
+  const progress = leader.progress.find(({ peer }) => peer === own.id);
+  // In the state "replicate", a follower is at most one message behind.
+  if (progress === undefined || progress.state === "replicate") return null;
+  return own.lastIndex < leader.commit || firstConflict([own.log, leader.log]) !== null
+    ? progress.next
+    : null;
+}
+
 /** A label cut to what a cell can hold, with an ellipsis when something is missing. */
 export function fitLabel(label: string, unitsMax: number): string {
   const chars = [...label];

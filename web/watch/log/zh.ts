@@ -29,7 +29,9 @@ export const logZh: typeof logEn = {
     edges: "边框的含义",
     follow: (index) => `跟踪第 ${index} 条`,
     cellLabel: (c) => `${c.name}，第 ${c.index} 条，任期 ${c.term}，${c.label}，${c.safety}`,
-    entryLine: (index, disks, size) => `第 ${index} 条已写入 ${disks} 块磁盘（共 ${size} 块）。`,
-    entryWhy: { safe: "已达到多数。", open: "它可能留下，也可能消失。" },
+    member: "成员",
+    inSnapshot: "已并入快照",
+    noEntry: "没有条目",
+    spokenCell: (term, label, safety) => `任期 ${term}，${label}，${safety}`,
   },
 };

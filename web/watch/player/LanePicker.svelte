@@ -1,8 +1,12 @@
 <script lang="ts">
 // The list of runs, with the one on the stage and the one beside it.
 import { openParentOf } from "./runs.svelte.ts";
+import { NoCluster } from "./shown_cluster.ts";
 import { getPlayer } from "../session.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+
+/** `isBrief`: only the way out of a comparison. */
+let { isBrief = false }: { readonly isBrief?: boolean } = $props();
 
 const page = getPage();
 const player = getPlayer();
@@ -15,9 +19,9 @@ const other = $derived(
 );
 </script>
 
-{#if player.runs.lanes.length > 1}
+{#if isBrief ? player.runs.beside : player.runs.lanes.length > 1}
   <div class="lanes hstack gap-2" role="group" aria-label={text.lanes}>
-    {#each player.runs.lanes as lane (lane.id)}
+    {#each isBrief ? [] : player.runs.lanes as lane (lane.id)}
       {@const origin =
         lane.parent === null
           ? text.lane(lane.id + 1)
@@ -30,7 +34,8 @@ const other = $derived(
         title={origin}
         data-lane={lane.letter}
         onclick={() => player.show(lane)}>
-        {lane.id + 1}
+        {#if lane.cluster instanceof NoCluster}<span class="own">{text.ownCluster}</span>{:else}{lane.id +
+            1}{/if}
       </button>
     {/each}
     {#if player.runs.beside}
@@ -53,5 +58,9 @@ const other = $derived(
   min-width: 24px;
   padding-inline: 0;
   justify-content: center;
+}
+.own {
+  padding-inline: var(--s-6);
+  white-space: nowrap;
 }
 </style>

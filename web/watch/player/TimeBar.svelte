@@ -1,6 +1,5 @@
 <script lang="ts">
-// The bar below the stage: playback controls, the event track and sharing.
-import { timingOf } from "#core/cluster/frame/reading.ts";
+// The bar below the stage: playback controls, the timeline and sharing.
 import { getSession } from "../session.svelte.ts";
 import EventTrack from "./EventTrack.svelte";
 import LanePicker from "./LanePicker.svelte";
@@ -13,8 +12,6 @@ import { getPage } from "#web/app/page.svelte.ts";
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.time);
-/** About ten election timeouts of the past are in sight. */
-const spanMs = $derived(timingOf(session.frame).electionTicks * timingOf(session.frame).tickMs * 10);
 /** Read from the present even while the past is shown, so that the track keeps its width. */
 const returned = $derived(session.frame && session.player.lane.cluster.frame.returned);
 const number = $derived(session.eventNumber);
@@ -33,7 +30,7 @@ const clock = (_node: HTMLElement) =>
   <div class="bar columns middle gap-20">
     <div class="left">
       <div class="controls hstack gap-8">
-        <Transport /><SpeedControl />{#if !allControls}<LanePicker />{/if}
+        <Transport /><SpeedControl isBrief={!allControls} />{#if !allControls}<LanePicker isBrief />{/if}
       </div>
       {#if allControls}
         <div class="small-label line hstack gap-8" {@attach clock}>
@@ -46,7 +43,7 @@ const clock = (_node: HTMLElement) =>
         </div>
       {/if}
     </div>
-    <EventTrack {spanMs} height={allControls ? 80 : 56} lanes={allControls} />
+    <EventTrack />
     {#if !allControls}<ShareBox isBrief />{:else}<div class="right vstack gap-2 nowrap">
         <div class="line hstack gap-8">
           <StopAt />{#if returned}<span class="small-label" data-replayed={returned.entryCount}>

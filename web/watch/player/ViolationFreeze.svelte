@@ -5,7 +5,7 @@
 import { getSession } from "../session.svelte.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { eventName } from "./event_name.ts";
-import { isSignificant, markOf } from "./time_events.ts";
+import { isDecisive, isSignificant } from "./time_events.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -27,7 +27,7 @@ const leadingEvents = $derived(
         .filter(
           (event) =>
             event.number <= broken.eventNumber &&
-            (event.number === broken.eventNumber ? isSignificant(event) : markOf(event) !== null),
+            (event.number === broken.eventNumber ? isSignificant(event) : isDecisive(event)),
         )
         .slice(-8),
 );

@@ -14,9 +14,11 @@ import { timingOf } from "#core/cluster/frame/reading.ts";
 import { type AskedRequest, AutoPace, calmScale } from "./auto_pace.ts";
 import { Playhead } from "./playhead.svelte.ts";
 import { frameOf, type Lane, laneAt, rootOf, Runs } from "./runs.svelte.ts";
+import { silenceEndMs } from "./silences.ts";
 import { steering } from "./steering.ts";
 import { changesSince } from "./steps.ts";
 import { isInteresting } from "./time_events.ts";
+import { timeLineOf } from "./time_line.ts";
 
 /** The last two are in the past. "settling": paused, but the workers are still stopping or taking a step. */
 export type PlayerState = "playing" | "settling" | "paused" | "rewound" | "replaying";
@@ -112,11 +114,20 @@ export class Player {
 
   // --- Controls
 
-  /** Plays on from the playhead, and carries on live at the end of the recording. */
+  /** Plays on from the playhead, and carries on live at the end of the recording. "auto" skips silences. */
   async play(): Promise<void> {
     this.#takeControl();
     this.#playsOn = true;
-    if (!this.isPast || await this.#playhead.playTo(this.span!.toMs)) this.resume();
+    if (!this.isPast) return this.resume();
+    const endMs = this.span!.toMs;
+    const skipTo = (ms: number) =>
+      this.isAutoSpeed
+        ? silenceEndMs(
+          { stepsMs: timeLineOf(this.lane).stepsMs, endMs, calmScale: calmScale(this.frame) },
+          ms,
+        )
+        : null;
+    if (await this.#playhead.playTo(endMs, skipTo)) this.resume();
   }
 
   /** Plays the past up to a moment, and pauses there. */
@@ -136,12 +147,28 @@ export class Player {
     this.#stop().catch(() => {});
   }
 
+  /** Pauses at a moment, and describes its step. A recorded run is played up to a moment that is still ahead. */
+  async pauseAt(ms: number): Promise<void> {
+    this.#takeControl();
+    const steps = this.#steps, { cluster } = this.lane;
+    await this.#stop();
+    if (this.#steps !== steps || this.span === null) return;
+    this.lastStep = "change";
+    if (ms < Math.floor(this.span.toMs)) return await this.#seek(ms);
+    this.#leavePast();
+    for (let beforeMs = -1; cluster.hasFuture && beforeMs < cluster.now() && cluster.now() < ms;) {
+      beforeMs = cluster.now();
+      await cluster.advance?.(ms);
+    }
+    this.#notify();
+  }
+
   async toggle(): Promise<void> {
     if (this.state === "playing" || this.state === "replaying") this.pause();
     else await this.play();
   }
 
-  /** Moves to the next or the previous visible change. With `isMajor`, to one that has a mark on the time bar. */
+  /** Moves to the next or the previous visible change. With `isMajor`, to a notable one. */
   step(direction: 1 | -1, isMajor = false): Promise<void> {
     const steps = this.#steps;
     if (steps.count >= WAITING_STEPS_MAX) return steps.done;

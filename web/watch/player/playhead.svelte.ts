@@ -10,6 +10,16 @@ export interface PlayheadHost {
   onChange(): void;
 }
 
+interface Replay {
+  clock: LeadingClock;
+  readonly untilMs: number;
+  /** The end of the silence that is being skipped. */
+  skipUntilMs: number | null;
+}
+
+/** Real milliseconds for a silence of any length. Timers spin meanwhile, which shows that time passes. */
+const SKIP_REAL_MS = 400;
+
 export class Playhead {
   /** Null at the end of the recording, where the cluster's own clock counts. */
   atMs: number | null = $state(null);
@@ -17,7 +27,7 @@ export class Playhead {
   frame: ClusterFrame | null = null;
 
   readonly #host: PlayheadHost;
-  #replay: { readonly clock: LeadingClock; readonly untilMs: number } | null = null;
+  #replay: Replay | null = null;
   /** Frames can be rebuilt out of order: only the newest is shown. */
   #loadNumber = 0;
 
@@ -30,7 +40,10 @@ export class Playhead {
   }
 
   now(): number | null {
-    return this.#replay === null ? this.atMs : Math.min(this.#replay.clock.now(), this.#replay.untilMs);
+    const replay = this.#replay;
+    return replay === null
+      ? this.atMs
+      : Math.min(replay.clock.now(), replay.untilMs, replay.skipUntilMs ?? Infinity);
   }
 
   /** Rejects when the moment cannot be rebuilt, and stays at the one that is shown. */
@@ -39,15 +52,20 @@ export class Playhead {
     return this.#load(ms);
   }
 
-  /** Resolves with whether it got there without being stopped or moved. */
-  async playTo(untilMs: number): Promise<boolean> {
+  /**
+   * Resolves with whether it got there without being stopped or moved.
+   * @param silenceEndMs the moment to skip to from a given one, or null.
+   */
+  async playTo(untilMs: number, silenceEndMs?: (ms: number) => number | null): Promise<boolean> {
     const clock = new LeadingClock(this.#host.scale(), undefined, this.now()!);
-    const replay = this.#replay = { clock, untilMs };
+    const replay: Replay = this.#replay = { clock, untilMs, skipUntilMs: null };
     this.refresh();
     while (this.#replay === replay) {
-      clock.frame();
+      replay.clock.frame();
       const ms = this.now()!;
       if (ms >= untilMs) return true;
+      if (replay.skipUntilMs === null) this.#skip(replay, silenceEndMs?.(ms) ?? null);
+      else if (ms >= replay.skipUntilMs) this.#skip(replay, null);
       // Between two milliseconds only messages and timers move, and they need no frame for that.
       if (Math.floor(ms) > Math.floor(this.atMs!)) await this.#load(Math.floor(ms));
       await new Promise((resolve) => requestAnimationFrame(resolve));
@@ -58,7 +76,7 @@ export class Playhead {
   /** Shows the same moment with the current speed. */
   refresh(): void {
     const scale = this.#host.scale();
-    this.#replay?.clock.setScale(scale, RUN_SCALE_MAX);
+    if (this.#replay?.skipUntilMs === null) this.#replay.clock.setScale(scale, RUN_SCALE_MAX);
     if (this.frame === null) return;
     this.frame = {
       ...this.frame,
@@ -70,6 +88,15 @@ export class Playhead {
   clear(): void {
     this.#loadNumber += 1;
     this.atMs = this.frame = this.#replay = null;
+  }
+
+  /** Begins a skip, or with null ends it. */
+  #skip(replay: Replay, untilMs: number | null): void {
+    if (replay.skipUntilMs === untilMs) return;
+    const ms = this.now()!, scale = Math.max(this.#host.scale(), ((untilMs ?? ms) - ms) / SKIP_REAL_MS);
+    replay.clock = new LeadingClock(scale, undefined, ms);
+    replay.skipUntilMs = untilMs;
+    this.refresh();
   }
 
   async #load(ms: number): Promise<void> {

@@ -14,10 +14,10 @@ export const runsEn = {
   past: (seconds: string, event: string) => `${seconds} s · ${event}`,
   noChange: "Time passed, and nothing changed.",
   fromStart: "Play from the start",
-  recording: "This is a recording.",
-  takeOver: "Step through it, or take over at any moment.",
+  inRecording: "in this recording",
+  ownCluster: "Your cluster",
+  backToOwn: "Back to your cluster",
   disagreesHere: "The replay of this moment differs from what was recorded.",
-  reach: (seconds: string) => `t = ${seconds} s`,
   branch: "Branch here",
   lanes: "Runs",
   watched: (seconds: string) => `no progress in ${seconds} s of cluster time`,
@@ -64,6 +64,15 @@ export const runsEn = {
     run: "It opens at this moment, with everything that led to it.",
     moment: "The link opens the cluster in its current state, without what led to it.",
   },
+  later: {
+    included: "The run goes on after this moment. Its later chapters, and their values, are included.",
+    leftOut: "The shared run ends at this moment.",
+  },
+  leaveOutLater: "Leave out what comes later",
+  longLink: (length: number) =>
+    `This link has ${
+      length.toLocaleString("en")
+    } characters, and some chat programs take only 2,000. If it does not arrive whole, send the run as a file.`,
   limits: {
     tooLong: "This run is too long for a link. Download it to share all of it.",
     dropped:
@@ -73,10 +82,12 @@ export const runsEn = {
   saved: "The run is saved as a file.",
   disagrees:
     "This run was replayed, but differs at that event from what its sender saw. It may come from another version.",
+  partlyOpened: (why: string) =>
+    `This run cannot be replayed to its end: ${why}. Its earlier chapters still play.`,
   notOpened: {
     notARun: (_why: string) => "This is not a Flotilla run. Your cluster is unchanged.",
     newer: (_why: string) =>
-      "This run was made by a newer version of Flotilla. Reload the page to get it, then open the run again.",
+      "This run was made by a newer version of Flotilla. Reload the page, and press “Load it” if a new version is offered. Then open the run again.",
     broken: (why: string) =>
       `This run cannot be opened: ${why}. Ask the sender to share it again. Your cluster is unchanged.`,
   },

@@ -10,10 +10,10 @@ export const runsZh: typeof runsEn = {
   past: (seconds, event) => `${seconds} 秒 · ${event}`,
   noChange: "时间过去了，但没有任何变化。",
   fromStart: "从头播放",
-  recording: "这是一段录制的运行。",
-  takeOver: "可以单步查看，也可以随时接手操作。",
+  inRecording: "（录制的运行）",
+  ownCluster: "你的集群",
+  backToOwn: "回到你的集群",
   disagreesHere: "此刻的重放与当时的记录不同。",
-  reach: (seconds) => `从 ${seconds} 秒起`,
   branch: "从这里分支",
   lanes: "运行",
   watched: (seconds) => `集群时间 ${seconds} 秒，没有进展`,
@@ -59,6 +59,13 @@ export const runsZh: typeof runsEn = {
     run: "链接打开后停在此刻，并包含此前的全部过程。",
     moment: "链接只包含集群此刻的状态，不含此前的过程。",
   },
+  later: {
+    included: "这次运行在此刻之后还有内容。后面的章节及其中写入的值也会一并分享。",
+    leftOut: "分享的运行到此刻为止。",
+  },
+  leaveOutLater: "不包含此刻之后的内容",
+  longLink: (length) =>
+    `这个链接有 ${length} 个字符，而有些聊天软件最多只能发送 2000 个。如果链接被截断，请改发文件。`,
   limits: {
     tooLong: "这次运行太长，链接放不下。要分享完整过程，请下载文件。",
     dropped: "这次运行太大，已无法从头分享。文件会从集群近期的一个状态开始。",
@@ -66,9 +73,11 @@ export const runsZh: typeof runsEn = {
   earlierValues: "链接和文件包含以前写入的值，已删除的键也不例外。",
   saved: "这次运行已存成文件。",
   disagrees: "这次运行已重演，但到那个事件时与分享者所见不同：它可能来自另一个版本。",
+  partlyOpened: (why) => `这次运行无法重放到结尾：${why}。此前的章节仍可播放。`,
   notOpened: {
     notARun: () => "这不是 Flotilla 的运行。这里什么都没有变。",
-    newer: () => "这次运行来自更新版本的 Flotilla。请刷新页面取得新版，再打开它。",
+    newer: () =>
+      "这次运行来自更新版本的 Flotilla。请刷新页面；如果提示有新版本，点击“载入新版本”，再打开它。",
     broken: (why) => `这次运行打不开：${why}。请向分享者再要一次。这里什么都没有变。`,
   },
   held: (count) => `${count} 条不变式成立`,

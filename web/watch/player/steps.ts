@@ -46,7 +46,7 @@ export function latestChanges(run: SteppedRun, ms: number): readonly ClusterEven
   return changes.reverse();
 }
 
-function isVisible(one: ClusterEvent): boolean {
+export function isVisible(one: ClusterEvent): boolean {
   const { event } = one;
   return event.kind === "operator"
     ? !isClockEvent(one) && !HIDDEN_VERBS.has(event.verb)

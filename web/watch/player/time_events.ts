@@ -1,9 +1,7 @@
-// Classifies events: which ones get a mark on the time bar,
-// and where two runs differ.
+// Classifies events: which ones are notable, and where two runs differ.
 
 import type { Role } from "#core/member/raft/types.ts";
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
-import type { TrackMark } from "./time_track.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { eventKey } from "#core/member/trace.ts";
 
@@ -25,53 +23,44 @@ export function isSignificant(one: ClusterEvent): boolean {
   return !SKIPPED_KINDS.has(one.event.kind) && !isClockEvent(one);
 }
 
-export function isInteresting(event: ClusterEvent): boolean {
-  const mark = markOf(event);
-  return mark !== null && mark !== "commit" && mark !== "voteYes";
-}
-
-/**
- * The mark of an event on the time bar; null for none. Only the leader's commit gets one, because followers
- * commit the same entries later.
- */
-export function markOf({ event }: ClusterEvent, byLeader = true): TrackMark | null {
+/** Where a step with Shift stops. */
+export function isInteresting({ event }: ClusterEvent): boolean {
   switch (event.kind) {
     case "role":
-      return ROLE_MARKS[event.role] ?? null;
-    case "voteCast":
-      return event.granted && !event.pre ? "voteYes" : null;
-    case "committed":
-      return byLeader ? "commit" : null;
+      return CAMPAIGN_ROLES.includes(event.role);
     case "requested":
-      return "request";
+      return true;
     case "snapshot":
-      return event.what === "sent" ? null : "snapshot";
+      return event.what !== "sent";
     case "operator":
-      return VERB_MARKS[event.verb] ?? null;
+      return FAULT_VERBS.includes(event.verb);
     default:
-      return null;
+      return false;
   }
 }
 
-const ROLE_MARKS: Readonly<Partial<Record<Role, TrackMark>>> = {
-  leader: "leader",
-  candidate: "candidate",
-  preCandidate: "preVote",
-};
+/** What is listed among the causes of a violation. */
+export function isDecisive(one: ClusterEvent): boolean {
+  const { event } = one;
+  return isInteresting(one) || event.kind === "committed" ||
+    (event.kind === "voteCast" && event.granted && !event.pre);
+}
 
-const VERB_MARKS: Readonly<Record<string, TrackMark>> = {
-  crash: "crash",
-  restart: "back",
-  cut: "cut",
-  "cut one way": "cut",
-  partition: "cut",
-  heal: "back",
-  // These occur only in attached clusters.
-  silent: "silent",
-  back: "back",
-  added: "added",
-  removed: "removed",
-};
+const CAMPAIGN_ROLES: readonly Role[] = ["preCandidate", "candidate", "leader"];
+
+/** The last four occur only in attached clusters. */
+const FAULT_VERBS = [
+  "crash",
+  "restart",
+  "cut",
+  "cut one way",
+  "partition",
+  "heal",
+  "silent",
+  "back",
+  "added",
+  "removed",
+];
 
 /** The point from which two runs with a common past differ. */
 export interface Divergence {

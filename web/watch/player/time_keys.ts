@@ -1,4 +1,4 @@
-// The keys for time: one step back or forward, with Shift to the next event that has a mark; to the present;
+// The keys for time: one step back or forward, with Shift to the next event that is notable; to the present;
 // a new branch.
 
 import { shortcutKey } from "#web/kit/shortcuts.ts";

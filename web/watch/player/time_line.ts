@@ -1,4 +1,4 @@
-// The marks of the time bar, and its ribbon of leaders. Both are a fold over a run's events, so they are the
+// The steps of the timeline, and its ribbon of leaders. Both are a fold over a run's events, so they are the
 // same however the run was reached.
 
 import type { MemberId, Term } from "#core/base/ids.ts";
@@ -9,17 +9,24 @@ import { HEALTHY_LINK, linkState } from "#core/cluster/network/links.ts";
 import { linkDelaysOf } from "#core/cluster/plan.ts";
 import type { ConfState } from "#core/member/raft/types.ts";
 import { type Lane, rootOf } from "./runs.svelte.ts";
-import { markOf } from "./time_events.ts";
-import type { LeaderSpan, TrackEvent } from "./time_track.ts";
+import { isVisible } from "./steps.ts";
 
-const EVENTS_MAX = 2_000;
+const STEPS_MAX = 20_000;
 const SPANS_MAX = 400;
 
 export interface TimeLine {
-  readonly events: readonly TrackEvent[];
+  /** The times of the visible changes, in order. A hopeless campaign counts only the first time. */
+  readonly stepsMs: readonly number[];
   /** The periods in which a leader could reach a quorum. */
   readonly spans: readonly LeaderSpan[];
   readonly startMs: number;
+}
+
+/** `toMs` is null while it lasts. */
+export interface LeaderSpan {
+  readonly fromMs: number;
+  readonly toMs: number | null;
+  readonly term: Term;
 }
 
 const folds = new WeakMap<Lane, Fold>();
@@ -46,9 +53,11 @@ class Fold {
   readonly #configs = new Map<MemberId, ConfState>();
   readonly #down = new Set<MemberId>();
   #links: ClusterLinks;
+  /** The members that have campaigned in vain since the last fault or repair, and whether they are at it again. */
+  readonly #hopeless = new Map<MemberId, boolean>();
 
   constructor(startMs: number, origin: ClusterFrame | null) {
-    this.line = { events: [], spans: [], startMs };
+    this.line = { stepsMs: [], spans: [], startMs };
     this.#links = { cuts: origin?.cuts ?? [], troubles: [] };
     for (const { id, state, view } of origin?.members ?? []) {
       if (state !== "running") this.#down.add(id);
@@ -59,16 +68,36 @@ class Fold {
   }
 
   take(events: readonly ClusterEvent[], frame: ClusterFrame): void {
-    const marks: TrackEvent[] = [];
+    const added: number[] = [];
     for (const event of events) {
-      const { number, atMs, member } = this.last = event;
-      const mark = markOf(event, this.#leaders.has(member!));
-      if (mark !== null) marks.push({ number, atMs, mark });
-      if (this.#note(event, frame)) this.#updateRibbon(atMs);
+      this.last = event;
+      if (this.#note(event, frame)) this.#updateRibbon(event.atMs);
+      this.#noteCampaign(event);
+      for (const one of [...event.unnumbered?.map((fact) => ({ ...fact, number: 0 })) ?? [], event]) {
+        const isNew = one.atMs > (added.at(-1) ?? this.line.stepsMs.at(-1) ?? -Infinity);
+        if (isNew && isVisible(one) && !this.#isRepetition(one)) added.push(one.atMs);
+      }
     }
-    if (marks.length > 0) {
-      this.line = { ...this.line, events: [...this.line.events, ...marks].slice(-EVENTS_MAX) };
+    if (added.length > 0) {
+      this.line = { ...this.line, stepsMs: [...this.line.stepsMs, ...added].slice(-STEPS_MAX) };
     }
+  }
+
+  /** A member that is cut off campaigns again and again, for as long as the partition lasts. */
+  #noteCampaign({ member, event }: ClusterEvent): void {
+    const isFault = event.kind === "operator" && event.facts !== undefined;
+    if (isFault || (event.kind === "role" && event.role === "leader")) this.#hopeless.clear();
+    if (event.kind !== "role" || (event.role !== "preCandidate" && event.role !== "candidate")) return;
+    const isLed = this.line.spans.at(-1)?.toMs === null;
+    if (this.#hasQuorum(member!) && !(isLed && event.role === "preCandidate")) this.#hopeless.delete(member!);
+    else this.#hopeless.set(member!, this.#hopeless.has(member!));
+  }
+
+  #isRepetition({ member, event }: ClusterEvent): boolean {
+    if (event.kind === "voteCast") return this.#hopeless.get(event.for) ?? false;
+    if (event.kind === "role" || event.kind === "voteCounted") return this.#hopeless.get(member!) ?? false;
+    // A member that still hears its leader ignores each of those campaigns.
+    return event.kind === "refused" && [...this.#hopeless.values()].includes(true);
   }
 
   /** Returns whether the event can change the ribbon. */
@@ -99,11 +128,11 @@ class Fold {
     this.line = { ...this.line, spans: spans.slice(-SPANS_MAX) };
   }
 
-  #hasQuorum(leader: MemberId): boolean {
-    const { voters = [], votersOutgoing = [] } = this.#configs.get(leader) ?? {};
+  #hasQuorum(member: MemberId): boolean {
+    const { voters = [], votersOutgoing = [] } = this.#configs.get(member) ?? {};
     const answers = (id: MemberId) =>
-      !this.#down.has(id) && linkState(this.#links.cuts, leader, id) === "open";
-    return answers(leader) &&
+      !this.#down.has(id) && linkState(this.#links.cuts, member, id) === "open";
+    return answers(member) &&
       [voters, votersOutgoing].every((all) =>
         all.length === 0 || 2 * all.filter(answers).length > all.length
       );

@@ -1,26 +1,31 @@
 <script lang="ts">
-// Tells the reader of a link or a file that it has a past, and offers to play that.
+// For a run from a link, a file or a scenario: play its past, or leave it.
 import { getPage } from "#web/app/page.svelte.ts";
 import { rootOf } from "../player/runs.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 
+/** `isBrief`: without the way back. */
+let { isBrief = false }: { readonly isBrief?: boolean } = $props();
+
 const page = getPage();
-const { player, sharing, stage, drawers, panels } = getSession();
+const { player, sharing } = getSession();
 const text = $derived(page.text.runs);
-const hasRoom = $derived(page.phone ? panels.phoneTab !== "time" : drawers.open.length === 0);
+/** A run that was opened in place has no address to go back from. */
+const canLeave = $derived(!isBrief && page.router.place.pageName === "playground");
+
+function leave(): void {
+  player.show(player.runs.lanes[0]!);
+  player.resume();
+}
 </script>
 
-{#if hasRoom && sharing.opened === rootOf(player.lane) && !stage.overlay.banner}
-  <div class="banner hstack gap-12">
-    <p><b>{text.recording}</b> <span class="not-on-phone">{text.takeOver}</span></p>
-    <button type="button" class="btn sm no-shrink" onclick={() => page.act(player.playFromStart())}>
+{#if sharing.opened === rootOf(player.lane)}
+  <p class="hstack wrap gap-8 no-shrink">
+    <button type="button" class="btn sm touch-target" onclick={() => page.act(player.playFromStart())}>
       {text.fromStart}
     </button>
-  </div>
+    {#if canLeave}<button type="button" class="btn sm touch-target" onclick={leave}>
+        {text.backToOwn}
+      </button>{/if}
+  </p>
 {/if}
-
-<style>
-.banner {
-  padding-block: var(--s-4);
-}
-</style>

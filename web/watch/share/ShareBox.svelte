@@ -101,7 +101,21 @@ async function openFile(file: File): Promise<void> {
             onfocus={(event) => event.currentTarget.select()}
             {@attach shared.done ? null : takesFocus} />
           <p class="sub" data-link-holds={shared.link.holds}>{text.linkHolds[shared.link.holds]}</p>
-        {/if}{/if}
+          {#if shared.link.isLong}<p class="warn" data-link-long>
+              {text.longLink(shared.link.url.length)}
+            </p>{/if}
+        {/if}
+        {#if shared.later}
+          <p data-later={shared.later}>{text.later[shared.later]}</p>
+          <label class="hstack gap-8 touch-target">
+            <input
+              type="checkbox"
+              checked={shared.later === "leftOut"}
+              onchange={({ currentTarget }) => page.act(session.sharing.share(currentTarget.checked))} />
+            {text.leaveOutLater}
+          </label>
+        {/if}
+      {/if}
       {#if !triesOnEtcd}<p class="sub">{text.earlierValues}</p>{/if}
       <p class="acts hstack wrap gap-8">
         <button type="button" class="btn sm" onclick={() => page.act(session.sharing.download())}>

@@ -2,8 +2,10 @@
 
 import { verbatim } from "#core/base/reason.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
+import { playablePart } from "#core/cluster/timeline/saved_runs/playable_part.ts";
 import {
   codeIn,
+  type Opening,
   openRun,
   type RunFile,
   type RunReading,
@@ -36,8 +38,8 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
     await installCodeHost(codeIn(file) !== null);
   }
   const opening = openRun(file);
-  if (opening.kind === "broken") return refuse(opening);
-  const { run, agrees } = opening;
+  const run = opening.kind === "open" ? opening.run : file.plan.learner ? null : playablePart(file);
+  if (run === null) return refuse(opening as Extract<Opening, { kind: "broken" }>);
   const cluster = openedCluster(run, file);
   if (cluster === null) return refuse({ kind: "broken", why: REASONS.badCluster() });
   return ({ page, player, sharing }, stage) => {
@@ -47,7 +49,9 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
     player.runs.compare(correct, true);
     // A run that opens just before its violation stays paused.
     if (correct !== null && run.nowMs === 0) player.resume();
-    page.notice = agrees ? null : () => page.text.runs.disagrees;
+    if (opening.kind === "open") page.notice = opening.agrees ? null : () => page.text.runs.disagrees;
+    else page.notice = () => page.text.runs.partlyOpened(page.text.reason(opening.why));
+    if (file.playheadMs !== undefined) page.act(player.seek(file.playheadMs));
     return lane;
   };
 }

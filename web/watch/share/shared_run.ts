@@ -1,54 +1,65 @@
-// The run on the stage, up to the playhead, as a file and as a link.
+// The run on the stage as a file: all of it, to be opened at the playhead.
 
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
-import { writeRecording } from "#core/cluster/recording/write.ts";
+import { type RecordingSource, writeRecording } from "#core/cluster/recording/write.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { LINK_LENGTH_MAX, runQuery, stateQuery } from "#workers/share/run_link.ts";
 import type { Player } from "../player/player.svelte.ts";
 import { rootOf } from "../player/runs.svelte.ts";
 
-export { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-
 export interface SharedRun {
+  /** The run at the end of the file. */
   readonly run: SimRun;
   readonly file: RunFile;
   /** False if the live cluster's recording is missing, so that the file begins with a state of that cluster. */
   readonly isWhole: boolean;
 }
 
-export interface RunLink {
-  readonly url: string;
-  readonly holds: "run" | "moment";
+export interface ShareOptions {
+  /** Leaves out all that comes after the playhead. */
+  readonly endsAtPlayhead?: boolean;
+  /** Is shown parts of the recording while it is written. When it returns false, the recording is left out. */
+  readonly fits?: (part: unknown) => Promise<boolean>;
 }
 
-export async function sharedRun(player: Player): Promise<SharedRun> {
-  const { lane } = player, root = rootOf(lane).cluster;
+export async function sharedRun(
+  player: Player,
+  { endsAtPlayhead = false, fits }: ShareOptions = {},
+): Promise<SharedRun> {
+  const { lane } = player, { cluster } = lane, root = rootOf(lane).cluster;
+  const playheadMs = player.isPast && !endsAtPlayhead ? Math.floor(player.now()) : null;
   return await player.whileStill(async () => {
-    const run = await player.branchAt(player.now());
-    const file = { ...fileOf(run), ...pressesIn(run, lane.cluster.archive) };
+    const run = await player.branchAt(endsAtPlayhead ? player.now() : cluster.now());
+    const file = {
+      ...fileOf(run),
+      ...pressesIn(run, cluster.archive),
+      ...(cluster.hasFuture && !endsAtPlayhead && { actions: await cluster.actionsSince(0) }),
+      ...(playheadMs !== null && playheadMs < run.nowMs && { playheadMs }),
+    };
     if (run.from === null || root.recordedUntil === undefined) return { run, file, isWhole: true };
     const endMs = run.from.queue.nowMs;
     const events = root.archive.filter((one) =>
       one.atMs <= endMs && one.number <= run.eventsBefore && !isClockEvent(one)
     );
     const past = await root.recordedUntil(endMs);
-    const live = past && writeRecording({ ...past, plan: run.plan, events, endMs });
+    const live = past && await recordingOf({ ...past, plan: run.plan, events, endMs }, fits);
     return { run, file: { ...file, ...(live && { live }) }, isWhole: live !== null };
   });
 }
 
-/** A link to the whole run if that fits, or else to its last moment alone. Null if neither does. */
-export async function linkTo(
-  { run, file, isWhole }: SharedRun,
-  urlOf: (query: URLSearchParams) => string,
-): Promise<RunLink | null> {
-  const fitting = (query: URLSearchParams | null, holds: RunLink["holds"]) =>
-    query !== null && urlOf(query).length <= LINK_LENGTH_MAX ? { url: urlOf(query), holds } : null;
-  return (isWhole ? fitting(await runQuery(file), "run") : null) ??
-    // A single moment cannot reproduce a violation.
-    fitting((run.violation === null ? stateQuery(run) : null) ?? await runQuery(fileOf(run)), "moment");
+async function recordingOf(
+  source: RecordingSource,
+  fits: ShareOptions["fits"],
+): Promise<Required<RecordedPart>["live"] | null> {
+  // The messages' delays cannot be computed, so they take much of a recording, and are known without a replay.
+  const delays = source.flights.map(({ sentAtMs, deliverAtMs }) => Math.ceil(deliverAtMs - sentAtMs));
+  if (await fits?.(delays) === false) return null;
+  const writing = writeRecording(source);
+  for (let slice = writing.next();; slice = writing.next()) {
+    if (slice.done) return slice.value;
+    if (await fits?.(slice.value) === false) return null;
+  }
 }
 
 function pressesIn(

@@ -7,16 +7,16 @@ import { copyText } from "#web/kit/clipboard.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "../player/runs.svelte.ts";
-import type { RunLink } from "./shared_run.ts";
+import type { Offer } from "./offer.ts";
 
-export interface Offer {
-  readonly link: RunLink | null;
-  /** Why a link cannot hold the whole run. With "dropped", a file cannot either. */
-  readonly limit: "tooLong" | "dropped" | null;
+interface Shown extends Offer {
+  /** What became of the part after the playhead; null if there is none. */
+  readonly later: "included" | "leftOut" | null;
+  readonly done: "copied" | "saved" | null;
 }
 
 export class Sharing {
-  shown: (Offer & { readonly done: "copied" | "saved" | null }) | null = $state.raw(null);
+  shown: Shown | null = $state.raw(null);
   isBusy = $state(false);
   /** A run from a link or a file that holds code. It plays only after the visitor has allowed it. */
   awaitsConsent: RunFile | null = $state.raw(null);
@@ -31,32 +31,46 @@ export class Sharing {
     this.#page = page;
   }
 
-  async share(): Promise<void> {
+  /** Whether the run goes on after the playhead. */
+  get hasLater(): boolean {
+    return this.#player.isPast || (this.#player.lane.cluster.hasFuture ?? false);
+  }
+
+  /** @param endsAtPlayhead leaves out the later chapters, and their values. */
+  async share(endsAtPlayhead = false): Promise<void> {
+    const { hasLater } = this;
     this.isBusy = true;
-    const offer = await this.offer().finally(() => this.isBusy = false);
+    const offer = await this.offer(endsAtPlayhead).finally(() => this.isBusy = false);
     this.shown = {
       ...offer,
+      later: !hasLater ? null : endsAtPlayhead ? "leftOut" : "included",
       done: offer.limit === null && await copyText(offer.link!.url) ? "copied" : null,
     };
   }
 
-  async offer(): Promise<Offer> {
-    const { linkTo, sharedRun } = await import("./shared_run.ts");
-    const shared = await sharedRun(this.#player);
-    const link = await linkTo(shared, (query) => {
+  async offer(endsAtPlayhead = false): Promise<Offer> {
+    const { offerOf } = await import("./offer.ts");
+    const urlOf = (query: URLSearchParams) => {
       const url = new URL(location.pathname, location.href);
       url.hash = hashOf("run", query);
       return inLanguage(url, this.#page.language);
-    });
-    return { link, limit: !shared.isWhole ? "dropped" : link?.holds === "run" ? null : "tooLong" };
+    };
+    return await offerOf(this.#player, { endsAtPlayhead, urlOf });
   }
 
+  /** Leaves out the later chapters if the open box does. */
   async download(): Promise<void> {
-    const { runFileToText, sharedRun } = await import("./shared_run.ts");
-    const { file, isWhole } = await sharedRun(this.#player);
+    const endsAtPlayhead = this.shown?.later === "leftOut", { hasLater } = this;
+    const { runFileToText, sharedRun } = await import("./offer.ts");
+    const { file, isWhole } = await sharedRun(this.#player, { endsAtPlayhead });
     const saves = isWhole || this.shown?.limit === "dropped";
     const name = `flotilla-${file.plan.seed.toString(16)}-${file.at?.eventNumber ?? 0}.json`;
     if (saves) saveFile(name, "application/json", runFileToText(file));
-    this.shown = { link: null, limit: isWhole ? null : "dropped", done: saves ? "saved" : null };
+    this.shown = {
+      link: null,
+      limit: isWhole ? null : "dropped",
+      later: !hasLater ? null : endsAtPlayhead ? "leftOut" : "included",
+      done: saves ? "saved" : null,
+    };
   }
 }

@@ -65,6 +65,7 @@ const FLAT: Spacing = { ...NARROW, headHeight: 20, labelHeight: 17, edge: 5, gap
 const SPACINGS: Readonly<Record<StageForm, Spacing>> = {
   desktop: WIDE,
   tablet: WIDE,
+  large: WIDE,
   hero: WIDE,
   phone: NARROW,
   strip: FLAT,

@@ -20,6 +20,8 @@ interface Props {
     readonly quality: LinkQuality;
     /** One end cannot send or receive at all. */
     readonly dead: boolean;
+    /** A partition's wall is between its ends. */
+    readonly isPartitioned: boolean;
   };
   /** Messages are on the link now. */
   active: boolean;
@@ -56,6 +58,7 @@ function open(event: MouseEvent): void {
   <path
     class="link"
     class:cut={state === "cut" || dead}
+    class:walled={state === "cut" && !link.isPartitioned}
     class:active={active && !session.tooFast}
     class:busy={active && session.tooFast}
     class:faulty={faultLabel !== ""}
@@ -81,6 +84,11 @@ function open(event: MouseEvent): void {
 {/if}
 
 <style>
+.link.walled {
+  stroke: var(--wall);
+  stroke-width: 1.75;
+  stroke-dasharray: 6 5;
+}
 .faulty {
   stroke-dasharray: 7 3;
   stroke: var(--ink-4);

@@ -2,7 +2,7 @@
 // A member's name, its role in a word, and a note. The label does not move.
 import { round, TWELVE_O_CLOCK } from "#web/kit/geometry/angles.ts";
 import { axisWordWidth, wordWidth } from "../log/log_window.ts";
-import { LABEL_REACH, type Place, type StageForm } from "#web/kit/geometry/ring_layout.ts";
+import { LABEL_REACH, labelLift, type Place, type StageForm } from "#web/kit/geometry/ring_layout.ts";
 
 interface Props {
   place: Place;
@@ -22,6 +22,7 @@ let { place, discRadius, scale, form, name, role, note, secondNote, crowded, cen
 
 const SIZES = {
   desktop: { name: 15, role: 14, note: 13 },
+  large: { name: 19, role: 15, note: 13 },
   hero: { name: 18, role: 16, note: 14 },
   tablet: { name: 15, role: 14, note: 13 },
   phone: { name: 14, role: 13, note: 12 },
@@ -84,11 +85,12 @@ const y = $derived(
     ? place.y - reach - 6
     : place.labelSide === "below"
       ? place.y + reach + size.name * 0.8
-      : place.y + (tall && twoLines ? -14 : tall || twoLines ? -4 : 5),
+      : place.y - labelLift(form, place.angle) * scale + (tall && twoLines ? -14 : tall || twoLines ? -4 : 5),
 );
-/** On the smallest phones a long role would leave the stage. The disc's badge shows it too. */
+/** On a narrow stage a long role would leave the stage. The disc's badge shows it too. */
 const roleFits = $derived(
-  form !== "phone" || wordWidth(role, size.role) <= (place.labelSide === "left" ? x : 2 * centreX - x),
+  (form !== "phone" && form !== "large") ||
+    wordWidth(role, size.role) <= (place.labelSide === "left" ? x : 2 * centreX - x),
 );
 const anchor = $derived(
   place.labelSide === "left" ? "end" : place.labelSide === "right" ? "start" : "middle",

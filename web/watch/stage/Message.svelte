@@ -27,10 +27,12 @@ interface Props {
   stopAt: number;
   /** Size of the mark: 1 on a wide stage. */
   markScale: number;
+  /** Drawn as its shape alone, without an entry or a count. */
+  isBare?: boolean;
 }
-let { discRadius, scale, markScale, ...bundle }: Props = $props();
+let { discRadius, scale, ...bundle }: Props = $props();
 // Each frame creates new bundles. Deriving the fields propagates only those that changed.
-const { flight, count, label, from, to, stopAt } = $derived(bundle);
+const { flight, count, label, from, to, stopAt, markScale, isBare = false } = $derived(bundle);
 
 const TAIL = 26;
 const page = getPage();
@@ -49,7 +51,7 @@ const followed = $derived(selection.followed !== null && carries(flight, selecti
 /** The newest write in it, and whether there are more. A follower forwards a write before it has a term. */
 const carried = $derived.by(
   withStableIdentity(() => {
-    if (session.write.isHidden) return null;
+    if (session.write.isHidden || isBare) return null;
     const asked = session.write.shown;
     if (
       flight.kind === "propose" &&
@@ -122,11 +124,12 @@ const fly = (node: SVGGElement) =>
       class="message {mark.reply ? 'reply' : solid ? 'solid' : 'hollow'}"
       d={shapePath(mark.shape, mark.reply, size)} />{/if}
   {#if mark.reply}<path class="message-sign" d={signPath(mark.shape, flight.reject, size)} />{/if}
-  {#if count > 1}<text class="message-label halo" x={carried ? 30 : 11} y="4">
+  {#if count > 1 && !isBare}<text class="message-label halo" x={carried ? 30 : 11} y="4">
       {page.text.stage.count(count)}
     </text>{:else if label && !carried}<text
       class="label halo"
       class:small={markScale < 0.9}
+      class:large={markScale > 1.3}
       data-label
       x={side.x * 14 * size}
       y={side.y * 16 * size}
@@ -147,6 +150,9 @@ const fly = (node: SVGGElement) =>
   font-size: var(--t-lg);
   font-weight: 700;
   fill: var(--ink);
+}
+.label.large {
+  font-size: var(--t-xl);
 }
 .label.small {
   font-size: var(--t-sm);

@@ -14,6 +14,7 @@ import {
   WATER_PAD,
 } from "#web/kit/geometry/ring_layout.ts";
 import { wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
+import type { Flight } from "#core/cluster/frame/frame.ts";
 import { faultBetween } from "#core/cluster/frame/reading.ts";
 import { linkState } from "#core/cluster/network/links.ts";
 import { inNextTask } from "#web/kit/next_task.ts";
@@ -23,6 +24,7 @@ import { getSelection } from "../selection.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../sites/site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites/sites.ts";
 import ClientBox from "./ClientBox.svelte";
+import CutWall from "./CutWall.svelte";
 import DiskGauge from "./DiskGauge.svelte";
 import { spreadOverFrames } from "./spread_over_frames.svelte.ts";
 import KnifeHint from "./KnifeHint.svelte";
@@ -35,7 +37,7 @@ import StageStroke from "./StageStroke.svelte";
 import WriteCopies from "./WriteCopies.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import HatchPattern from "#web/kit/HatchPattern.svelte";
-import { labelOf, withoutOverlaps } from "./message_labels.ts";
+import { belongsTo, labelOf, withoutOverlaps } from "./message_labels.ts";
 
 interface Props {
   form: StageForm;
@@ -49,6 +51,7 @@ interface Props {
 let { form, reserve = 0, run, children }: Props = $props();
 
 const NEW_MARKS_PER_FRAME = 4;
+const LABELLED_CUTS_MAX = 4;
 
 const page = getPage();
 const session = getSession();
@@ -57,7 +60,7 @@ const selection = getSelection();
 let width = $state(0);
 let height = $state(0);
 
-const wideForm = $derived(form === "desktop" || form === "tablet");
+const wideForm = $derived(form === "desktop" || form === "tablet" || form === "large");
 const { members, cuts, troubles } = $derived(session.topology);
 const outside = $derived(members.flatMap(({ isVoter }, index) => (isVoter ? [] : [index])));
 const hasCard = $derived(
@@ -91,7 +94,9 @@ const wordsArea = $derived({ left: 0, right: box.taken?.left ?? 0, top: 0, botto
 const isReady = $derived(width > 0 && !awaitsSiteView(session.topology));
 const indexOf = $derived(new Map(members.map((member, index) => [member.id, index])));
 const pad = $derived((form === "phone" ? 52 : WATER_PAD) * layout.scale);
-const markScale = $derived(form === "hero" ? 1.5 : wideForm ? 1 : form === "phone" ? 0.9 : 0.7);
+const markScale = $derived(
+  form === "hero" ? 1.5 : form === "large" ? 1.15 : wideForm ? 1 : form === "phone" ? 0.9 : 0.7,
+);
 
 const groups = $derived(session.connectivity.groups);
 const quorumGroup = $derived(session.connectivity.quorumGroup);
@@ -155,10 +160,14 @@ const links = $derived.by(
         state: linkState(cuts, a.id, b.id),
         quality: faultBetween({ troubles }, a.id, b.id),
         dead: [a, b].some(({ isUp, isPaused }) => !isUp && !isPaused),
+        isPartitioned: !groups.some(({ indexes }) =>
+          [aIndex, aIndex + 1 + offset].every((at) => indexes.includes(at)),
+        ),
       })),
     ),
   ),
 );
+const singleCuts = $derived(links.filter(({ state, isPartitioned }) => state === "cut" && !isPartitioned));
 /** For each link, whether messages are on it now. */
 const active = $derived.by(
   withStableIdentity(() => {
@@ -188,11 +197,14 @@ const bundles = $derived(
       }),
 );
 
+/** While the visitor steps, only the step's own messages are large and labelled. */
+const isAside = (flight: Flight) => session.step !== null && !belongsTo(flight, session.step.event);
+
 const labels = $derived.by(() => {
   const nowMs = session.now();
   const wanted = bundles.flatMap(({ key, lead, from, to, stopAt }) => {
     const text = labelOf(lead, page.text.stage.labels);
-    if (text === null || form === "strip") return [];
+    if (text === null || form === "strip" || isAside(lead)) return [];
     const progress = Math.min(stopAt, pausedProgress(flightProgress(lead, nowMs)));
     return {
       key,
@@ -253,6 +265,13 @@ $effect(() => {
           {waterLabel.text}
         </text>{/if}
       {#each links as link, at (link.key)}<Link {link} active={active[at] ?? false} {layout} />{/each}
+      {#each singleCuts as { key, from, to } (key)}
+        <CutWall
+          {from}
+          {to}
+          {layout}
+          label={singleCuts.length <= LABELLED_CUTS_MAX && form !== "strip" ? page.text.stage.cut : null} />
+      {/each}
       {#each walls as { path } (path)}
         <g class="wall" aria-hidden="true">
           <path class="wall-knock" d={path} stroke-width={20 * wallScale} />
@@ -282,7 +301,8 @@ $effect(() => {
           discRadius={sited ? 0 : layout.discRadius}
           scale={sited ? 0 : layout.scale}
           stopAt={bundle.stopAt}
-          {markScale} />
+          isBare={isAside(bundle.lead)}
+          markScale={markScale * (session.step === null ? 1 : isAside(bundle.lead) ? 0.7 : 1.2)} />
       {/each}
       {#each session.members as member, index (member.id)}{#if index < drawnCount}<MemberGlyph
             {member}

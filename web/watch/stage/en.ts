@@ -45,6 +45,7 @@ export const stageEn = {
       committed: "committed",
     },
     waterLabel: (count: number, size: number) => `quorum, ${count} of ${size}`,
+    cut: "cut",
     paused: "Paused",
     resume: "Resume",
     pausedBecause: {

@@ -1,5 +1,6 @@
 // What a message says on the stage. Heartbeats stay bare, and so does a message whose label would collide.
 
+import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import type { stageEn } from "./en.ts";
@@ -28,6 +29,15 @@ export function labelOf({ kind, reject, summary }: Flight, text: typeof stageEn.
     default:
       return null;
   }
+}
+
+/** Whether a step's member has sent this message because of that step. */
+export function belongsTo(
+  { kind, from, to, sentAtMs }: Flight,
+  { member, atMs, event }: ClusterEvent,
+): boolean {
+  const peer = event.kind === "probe" ? event.peer : event.kind === "voteCast" ? event.for : to;
+  return from === member && to === peer && sentAtMs >= Math.floor(atMs) && !kind.startsWith("heartbeat");
 }
 
 /** Of the labels that would overlap, keeps that of the newest message, which belongs to the current step. */

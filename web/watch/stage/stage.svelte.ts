@@ -17,8 +17,16 @@ export interface Overlay {
   readonly outcome?: (Part & { readonly name: string; readonly endedMs: number | null }) | null;
   /** A question is open that the text about the quorum would give away. */
   readonly hidesQuorum?: boolean;
+  /** A scenario's acts, which are the chapters of its run. */
+  readonly acts?: Acts | undefined;
   /** The label of a run that is compared with another. */
   laneName?(lane: Lane): string | undefined;
+}
+
+export interface Acts {
+  readonly lane: Lane;
+  readonly startsMs: readonly number[];
+  readonly titles: readonly string[];
 }
 
 export class StageHandle {

@@ -44,6 +44,7 @@ export const stageZh: typeof stageEn = {
       committed: "已提交",
     },
     waterLabel: (count, size) => `法定人数，${count} / ${size}`,
+    cut: "断开",
     paused: "已暂停",
     resume: "继续",
     pausedBecause: { hidden: "标签页被隐藏，时钟已暂停", late: "电脑休眠或太忙，时钟已暂停" },

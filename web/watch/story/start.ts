@@ -32,5 +32,5 @@ export async function startLogRepair(session: Session): Promise<void> {
   player.setSpeed("auto");
   player.lastStep = "change";
   panels.inspectorOpen = false;
-  panels.phoneTab = "log";
+  panels.phoneTab = "stage";
 }

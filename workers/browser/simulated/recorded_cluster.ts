@@ -10,7 +10,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import { SimulatedCluster } from "./simulated_cluster.ts";
-import { eventsAfterFork } from "./sim_events.ts";
+import { asScripted, eventsAfterFork } from "./sim_events.ts";
 import { type ListedMember, nextMember } from "#core/cluster/member_list.ts";
 
 export class RecordedCluster extends SimulatedCluster {
@@ -20,7 +20,7 @@ export class RecordedCluster extends SimulatedCluster {
   constructor(run: SimRun, { live: { replay, recording: { endMs } }, presses }: Required<RecordedPart>) {
     const last = recordedFrame(replay, endMs);
     const startingCount = last.members.filter(({ state }) => state === "starting").length;
-    const events = [...replay.events, ...eventsAfterFork(run, startingCount, presses)];
+    const events = [...replay.events.map(asScripted), ...eventsAfterFork(run, startingCount, presses)];
     super((listener) => run.copy(listener), events, last.members);
     this.#replay = replay;
     this.liveUntilMs = endMs;

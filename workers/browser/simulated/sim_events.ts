@@ -18,7 +18,14 @@ export function nameIn(run: SimRun | undefined, id: MemberId): string {
 
 export function eventsOf(run: SimRun, presses: RecordedPart["presses"] = []): ClusterEvent[] {
   const byNumber = new Map(presses.map(([event, id, isLast]) => [run.eventsBefore + event, { id, isLast }]));
-  return run.events.map((event) => eventOf(event, (id) => nameIn(run, id), byNumber.get(event.number)));
+  return run.events.map((event) =>
+    asScripted(eventOf(event, (id) => nameIn(run, id), byNumber.get(event.number)))
+  );
+}
+
+/** Marks an action or a request as one that this visitor did not make. */
+export function asScripted(one: ClusterEvent): ClusterEvent {
+  return one.cause || ["operator", "requested"].includes(one.event.kind) ? { ...one, isScripted: true } : one;
 }
 
 /**
@@ -38,6 +45,22 @@ export function eventsAfterFork(
       ? { ...one, event: { ...one.event, isAnnounced: true } }
       : one;
   });
+}
+
+/** How far a run is played ahead to list its chapters, in virtual milliseconds. */
+const AHEAD_MS_MAX = 60_000;
+
+/** The events up to a run's last action, from a copy. If that replay fails midway, those until then. */
+export function eventsAhead(run: SimRun): readonly ClusterEvent[] {
+  // A student's code may be slow, or never end.
+  if (run.aheadCount === 0 || run.plan.learner !== undefined) return [];
+  const events: RunEvent[] = [], copy = run.copy({ onEvent: (event) => events.push(event) });
+  try {
+    copy.advanceTo(Math.min(run.actions.at(-1)!.atMs, run.nowMs + AHEAD_MS_MAX));
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+  }
+  return events.map((event) => asScripted(eventOf(event, (id) => nameIn(copy, id))));
 }
 
 /** The events that a branch inherits. One that arrived after the fork has a number that the branch will use. */

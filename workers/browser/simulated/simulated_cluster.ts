@@ -20,7 +20,7 @@ import { type ClientCall, type Cluster, type FirstDisks, NotSent, type PastSpan 
 import { keepByTime } from "../event_log.ts";
 import { newcomersIn, placesIn, SimPicture } from "./sim_picture.ts";
 import { earlierCalls } from "./earlier_calls.ts";
-import { eventOf, eventsOf, nameIn } from "./sim_events.ts";
+import { asScripted, eventOf, eventsAhead, eventsOf, nameIn } from "./sim_events.ts";
 import { LeadingClock, RUN_SCALE_MAX } from "../virtual_clock.ts";
 import { Failure, type Reason, reasonOf } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
@@ -84,7 +84,8 @@ export class SimulatedCluster implements Cluster {
     onEvent: (event) => {
       this.#noteRequest(event);
       this.#noteDrop(event);
-      this.#recordEvent(eventOf(event, (id) => nameIn(this.#run, id), this.#press));
+      const shown = eventOf(event, (id) => nameIn(this.#run, id), this.#press);
+      this.#recordEvent(this.#isPageActing ? shown : asScripted(shown));
     },
     onSend: (from, to, frame, atMs, isLost) => {
       const lost = this.#picture.sent(frame, { from, to, atMs, isLost });
@@ -218,6 +219,10 @@ export class SimulatedCluster implements Cluster {
 
   get hasFuture(): boolean {
     return this.#run.aheadCount > 0;
+  }
+
+  eventsAhead(): readonly ClusterEvent[] {
+    return eventsAhead(this.#run);
   }
 
   frameAt(ms: number): Promise<ClusterFrame> {

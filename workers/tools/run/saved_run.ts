@@ -111,6 +111,7 @@ export async function playShared(
         } earlier actions`,
       ]
       : []),
+    ...(file.playheadMs === undefined ? [] : [`the page opens it at ${file.playheadMs} ms`]),
     `event ${run.eventNumber} at ${run.nowMs} ms, hash ${run.hash}`,
     ...rows,
     ...(run.violation === null

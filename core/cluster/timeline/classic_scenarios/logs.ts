@@ -37,11 +37,13 @@ export const figure8 = moment("figure-8", {
   builder.settle(1);
   const [base, term] = [lastIndex(builder, 1), builder.view(1).term];
   // (a) S1 leads and replicates its entry to S2 only.
+  builder.beginAct();
   builder.mute(1, [3, 4, 5]);
   builder.put(1, "x", "old");
   builder.until("S2 has the entry", () => builder.view(2).durableIndex === base + 1);
   builder.leave(1);
   // (b) S5 is elected with the votes of S3 and S4, and writes another entry at the same index.
+  builder.beginAct();
   builder.hold(builder.others(5));
   builder.elect(5);
   builder.until("S5's request is out", () => [2, 3, 4].every((number) => builder.view(number).term > term));
@@ -50,6 +52,7 @@ export const figure8 = moment("figure-8", {
   builder.until("its entry is on its disk", () => builder.view(5).durableIndex === base + 1);
   builder.leave(5);
   // (c) S1 restarts, is elected, and replicates its old entry to S3: three of five members have it now.
+  builder.beginAct();
   builder.hold([2, 3, 4, 5]);
   builder.restart(1);
   builder.hold(builder.others(1));
@@ -60,6 +63,7 @@ export const figure8 = moment("figure-8", {
   builder.mute(1, [3]);
   builder.leave(1);
   // (d) S5 restarts and can be elected, because its last entry has a later term than theirs.
+  builder.beginAct();
   builder.hold(builder.others(5));
   builder.restart(5);
   builder.elect(5);

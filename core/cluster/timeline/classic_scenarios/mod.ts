@@ -8,7 +8,7 @@ import type { Moment } from "./moment.ts";
 import { PAPER_MOMENTS } from "./paper.ts";
 
 export { BuildError } from "./run_builder.ts";
-export { type Moment, scriptedRun } from "./moment.ts";
+export { actStartsOf, type Moment, scriptedRun } from "./moment.ts";
 export { type Still, STILL_CELLS_MAX, stillOf, stillOfFrame } from "./still.ts";
 
 /** In the order of the page. */

@@ -29,3 +29,9 @@ export function scriptedRun({ plan, script }: Moment): SimRun {
   script(builder);
   return builder.build();
 }
+
+export function actStartsOf({ plan, script }: Moment): readonly number[] {
+  const builder = new RunBuilder(plan);
+  script(builder);
+  return builder.actStartsMs;
+}

@@ -24,6 +24,8 @@ const HELD_TICKS = 50_000;
 
 export class RunBuilder {
   readonly run: SimRun;
+  /** The times at which the acts of a scenario begin. */
+  readonly actStartsMs: number[] = [];
   #momentMs: number | null = null;
   /** Members with held timers. The run's actions list each held timer as a `pin`. */
   #held: ReadonlySet<number> = new Set();
@@ -192,6 +194,11 @@ export class RunBuilder {
       return lasts.size === 1 && leader !== undefined && leader.members.every(({ name }) => name !== "") &&
         views.every(({ applied, lastIndex }) => applied === lastIndex);
     });
+  }
+
+  /** Begins an act: the actions from here to the next act are one chapter. */
+  beginAct(): void {
+    this.actStartsMs.push(this.run.nowMs);
   }
 
   /** Marks the moment at which the page opens the run. Later steps are still ahead then. */

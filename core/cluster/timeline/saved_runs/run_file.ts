@@ -45,6 +45,8 @@ export const BEHAVIOUR_RUN_VERSION = 10;
 const SERVER_RUN_VERSION = 11;
 /** The version of runs with a `RecordedPart`. Runs of older versions need no conversion. */
 export const RECORDED_RUN_VERSION = 12;
+/** The version of runs that open before their end. Runs of older versions open at `at`, and need no conversion. */
+export const PLAYHEAD_RUN_VERSION = 13;
 const VERSIONS: readonly number[] = [
   1,
   RUN_FILE_VERSION,
@@ -57,6 +59,7 @@ const VERSIONS: readonly number[] = [
   BEHAVIOUR_RUN_VERSION,
   SERVER_RUN_VERSION,
   RECORDED_RUN_VERSION,
+  PLAYHEAD_RUN_VERSION,
 ];
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds
@@ -83,6 +86,8 @@ export interface RunFile extends RecordedPart {
   readonly eventsBefore: number;
   /** The moment to open; null: the beginning. */
   readonly at: RunPlace | null;
+  /** The page replays the run up to `at`, and then rewinds to this time. */
+  readonly playheadMs?: number;
   /** The violation that the fault search found, when a replay alone does not detect it. */
   readonly verdict?: RunViolation | null;
 }
@@ -131,12 +136,17 @@ export function runFileToText(file: RunFile): string {
     ...(from === null ? {} : { from: packState(from), eventsBefore }),
     ...(at === null ? {} : { at: [at.eventNumber, at.hash, at.atMs] }),
     ...(verdict === null ? {} : { verdict }),
-    ...(isRecorded(file) && { flotillaRun: RECORDED_RUN_VERSION, ...recordedFields(file) }),
+    ...(isRecorded(file) && { flotillaRun: recordedVersionOf(file), ...recordedFields(file) }),
+    ...(file.playheadMs !== undefined && { playheadMs: file.playheadMs }),
   });
 }
 
-export function isRecorded({ live, presses }: RunFile): boolean {
-  return (live ?? presses) !== undefined;
+export function isRecorded({ live, presses, playheadMs }: RunFile): boolean {
+  return (live ?? presses ?? playheadMs) !== undefined;
+}
+
+export function recordedVersionOf({ playheadMs }: RunFile): number {
+  return playheadMs === undefined ? RECORDED_RUN_VERSION : PLAYHEAD_RUN_VERSION;
 }
 
 /** The lowest version that can describe such a run, apart from its behaviour. */
@@ -204,9 +214,12 @@ export function readRunText(text: string): RunReading {
     at: place,
     verdict: found,
   };
-  return flotillaRun === RECORDED_RUN_VERSION
-    ? withRecordedPart(file, read.value as Record<string, unknown>)
-    : { kind: "run", file };
+  const fields = read.value as Record<string, unknown>, { playheadMs } = fields;
+  if (flotillaRun === RECORDED_RUN_VERSION) return withRecordedPart(file, fields);
+  if (flotillaRun !== PLAYHEAD_RUN_VERSION) return { kind: "run", file };
+  return isCount(playheadMs)
+    ? withRecordedPart({ ...file, playheadMs }, fields)
+    : { kind: "broken", why: REASONS.badRunField("playheadMs") };
 }
 
 function withRecordedPart(file: RunFile, fields: Record<string, unknown>): RunReading {

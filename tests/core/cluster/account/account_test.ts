@@ -10,6 +10,7 @@ import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/mod.ts";
 import type { ClientRequest } from "#core/member/io.ts";
+import { chaptersOf } from "#core/cluster/account/chapters.ts";
 import { foldRequests } from "#web/watch/account/rows.ts";
 import { observedAccount } from "#web/pages/attach/observed_account.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
@@ -177,7 +178,7 @@ Deno.test("a flood of requests is limited and folded, and pushes out no election
 
   assert.equal(builder.account.sections.length, 1 + REQUEST_COUNT_MAX);
   assert(builder.account.droppedCount > 0);
-  assert.equal(foldRequests(builder.account.sections).length, 10);
+  assert.equal(foldRequests(chaptersOf(builder.account.sections)).length, 10);
   says(/A won term/);
 });
 

@@ -16,7 +16,7 @@ import { SimRun } from "#core/cluster/timeline/run.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
 import { fileOf, openRun } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { LINK_LENGTH_MAX, readRunQuery, SHORT_LINK_LENGTH, stateQuery } from "#workers/share/run_link.ts";
-import { linkTo } from "#web/watch/share/shared_run.ts";
+import { linkToMoment, linkToRun } from "#web/watch/share/offer.ts";
 
 /** Room for `https://…/flotilla/?lang=zh#/run?`. */
 const ADDRESS_LENGTH = 100;
@@ -141,7 +141,8 @@ Deno.test("a link holds a whole run if it fits, or else its current state, and n
 
   const holds = [];
   for (const run of [short, long, read, large]) {
-    holds.push((await linkTo({ run, file: fileOf(run), isWhole: true }, String))?.holds ?? null);
+    const whole = await linkToRun({ run, file: fileOf(run), isWhole: true }, String);
+    holds.push((whole ?? await linkToMoment(run, String))?.holds ?? null);
   }
 
   assert.deepEqual(holds, ["run", "run", "moment", null]);

@@ -1,0 +1,122 @@
+/// <reference lib="dom" />
+// What Share holds when the playhead is not at the end, and how it treats large runs.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { utf8 } from "#core/base/bytes.ts";
+import { readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { putRequest } from "#core/member/kv/requests.ts";
+import { Player } from "#web/watch/player/player.svelte.ts";
+import { offerOf } from "#web/watch/share/offer.ts";
+import { sharedRun } from "#web/watch/share/shared_run.ts";
+import { playShared, readRun } from "#workers/tools/run/saved_run.ts";
+import { pageTest } from "../support/in_process.ts";
+import { assertShown, expect } from "../support/shown.ts";
+import { SimulatedTab } from "../support/simulated_tab/tab.ts";
+import { opened, storyOf } from "./seen.ts";
+
+const linkIn = (path: string) => Deno.readTextFileSync(`tests/player/${path}`).trim();
+const RELEASED = linkIn("format_12/link_lecture.txt"), REWOUND = linkIn("format_13/link_lecture.txt");
+
+async function share(page: Page): Promise<string> {
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  return await page.locator("[data-run-link]").inputValue();
+}
+
+pageTest(
+  "a link from the past holds the later chapters, unless they are left out",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(url + RELEASED);
+    await page.locator('[data-chapter="2"]').click();
+    await page.locator(".track:not([data-at=now])").waitFor();
+    const playheadMs = await page.evaluate(() => flotilla.run().nowMs);
+
+    const whole = await share(page);
+    await page.getByText("Its later chapters, and their values, are included.").waitFor();
+    await page.getByRole("checkbox", { name: "Leave out what comes later" }).check();
+    await page.getByText("The shared run ends at this moment.").waitFor();
+    const cut = await page.locator("[data-run-link]").inputValue();
+
+    using _tab = new SimulatedTab(1);
+    const stories = [];
+    for (const link of [whole, cut]) {
+      const reader = opened({ kind: "run", file: await readRun(link) });
+      stories.push([Math.floor(reader.now()), /crashed/.test(storyOf(reader).account.join())]);
+    }
+    assert.deepEqual(stories, [[playheadMs, true], [playheadMs, false]]);
+    assert.deepEqual([whole, cut].map((link) => /v=(\d+)/.exec(link)![1]), ["13", "12"]);
+  },
+);
+
+pageTest("a scenario is shared with the actions that it has not reached", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/moments/clean-cut-of-four`);
+
+  const { actions, at } = await readRun(await share(page));
+
+  assert(actions.some(({ atMs, action }) => action.kind === "heal" && atMs > at.atMs));
+});
+
+pageTest("Share warns of a link that chat programs may cut short", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/run?s=1&at=150`);
+  await share(page);
+  await expect(page.locator("[data-link-long]")).toHaveCount(0);
+
+  await page.goto(url + REWOUND);
+  await assertShown(() => page.evaluate(() => flotilla.members().length), 5);
+  const { length } = await share(page);
+
+  await page.getByText(`This link has ${length.toLocaleString("en")} characters`).waitFor();
+});
+
+Deno.test("a run of format 13 plays to its end with its hash, and names its playhead", async () => {
+  const { code, lines } = await playShared(REWOUND);
+
+  assert.deepEqual([code, lines.at(-1)], [0, "the same as when it was saved"]);
+  assert(lines.includes("the page opens it at 2085 ms"), lines.join("\n"));
+});
+
+Deno.test("a released link has no playhead of its own, and is saved in its own format", async () => {
+  const file = await readRun(RELEASED);
+
+  assert.deepEqual([file.playheadMs, JSON.parse(runFileToText(file)).flotillaRun], [undefined, 12]);
+});
+
+Deno.test("a playhead that is not a time is refused", async () => {
+  const file = JSON.parse(runFileToText(await readRun(RELEASED)));
+
+  for (const playheadMs of [-1, 1.5, "7", null]) {
+    assert.equal(
+      readRunText(JSON.stringify({ ...file, flotillaRun: 13, playheadMs })).why?.kind,
+      "badRunField",
+    );
+  }
+});
+
+Deno.test("Share does not copy a cluster whose values are too large for a link", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load({ size: 1 });
+  await tab.untilLed();
+  const player = new Player(tab.host), value = new Uint8Array(600_000);
+  for (const key of ["a", "b"]) {
+    await tab.loop.settle(player.request(null, putRequest({ key: utf8(key), value })));
+  }
+  await tab.loop.pass(100);
+  player.branchAt = () => assert.fail("the cluster was copied");
+
+  const offer = await tab.loop.settle(offerOf(player, { endsAtPlayhead: false, urlOf: String }));
+
+  assert.deepEqual(offer, { link: null, limit: "tooLong" });
+});
+
+Deno.test("a recording is given up at the first part that does not fit", async () => {
+  using _tab = new SimulatedTab(1);
+  const player = opened({ kind: "run", file: { ...await readRun(REWOUND), playheadMs: undefined } });
+
+  for (const fittingCount of [0, 1]) {
+    let askedCount = 0;
+    const { isWhole } = await sharedRun(player, { fits: async () => askedCount++ < fittingCount });
+
+    assert.deepEqual([isWhole, askedCount], [false, fittingCount + 1]);
+  }
+});

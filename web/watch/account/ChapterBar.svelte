@@ -1,0 +1,51 @@
+<script lang="ts">
+// On a phone: the current chapter, in a bar that opens the list of all chapters.
+import { getPage } from "#web/app/page.svelte.ts";
+import BottomSheet from "#web/kit/BottomSheet.svelte";
+import Icon from "#web/kit/Icon.svelte";
+import { getSession } from "../session.svelte.ts";
+import RunAccount from "./RunAccount.svelte";
+import { RunChapters } from "./run_chapters.svelte.ts";
+
+const page = getPage();
+const chapters = new RunChapters(getSession());
+const chapter = $derived(chapters.all[chapters.current]);
+let isOpen = $state(false);
+</script>
+
+<button
+  type="button"
+  class="bar hstack gap-12 full-width size-md"
+  aria-haspopup="dialog"
+  aria-expanded={isOpen}
+  data-chapter-bar
+  onclick={() => (isOpen = true)}>
+  {#if chapter}
+    <span class="visually-hidden">{page.text.watch.account}</span>
+    <span class="accent-text nowrap">
+      {page.text.time.chapterOf(chapters.current + 1, chapters.all.length)}
+    </span>
+  {/if}
+  <b class="grow break-anywhere">{chapter?.title ?? page.text.watch.account}</b>
+  <Icon name="down" />
+</button>
+{#if isOpen}
+  <BottomSheet title={page.text.watch.account} onclose={() => (isOpen = false)}>
+    <div class="list flex-column"><RunAccount onchapter={() => (isOpen = false)} /></div>
+  </BottomSheet>
+{/if}
+
+<style>
+.bar {
+  position: relative;
+  min-height: 44px;
+  padding: var(--s-2) var(--s-12);
+  background: var(--accent-wash);
+  line-height: 20px;
+  text-align: left;
+}
+/* The stage stays in sight above the list, for the replays that "Why?" offers. */
+.list {
+  max-height: 42dvh;
+}
+</style>

@@ -1,0 +1,78 @@
+// The chapters of the run on the stage, as plain data for the list, the timeline and a phone's bar.
+
+import { untrack } from "svelte";
+import type { MemberId } from "#core/base/ids.ts";
+import type { Account } from "#core/cluster/account/account.ts";
+import { type Chapter, chapterAt, chaptersOf } from "#core/cluster/account/chapters.ts";
+import type { Section } from "#core/cluster/account/lines.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import { rootOf } from "../player/runs.svelte.ts";
+import type { Session } from "../session.svelte.ts";
+import { accountOf, sectionsAhead } from "./feed.ts";
+import { phrasing } from "./phrasing.ts";
+
+export interface TitledChapter extends Chapter {
+  readonly title: string;
+}
+
+export class RunChapters {
+  readonly #session: Session;
+
+  readonly account: Account = $derived.by(() => {
+    const { logFrame: _redrawn, player } = this.#session;
+    return accountOf(player.lane);
+  });
+
+  /** The account keeps this list until a section changes. */
+  readonly #sections: readonly Section[] = $derived.by(() => this.account.sections);
+
+  readonly all: readonly TitledChapter[] = $derived.by(() => {
+    const { page, player: { lane }, sharing, stage: { overlay: { acts } } } = this.#session;
+    const { title } = phrasing(page, this.nameOf);
+    const sections = [
+      ...this.#withIntro(this.#sections),
+      ...lane === sharing.opened ? sectionsAhead(lane) : [],
+    ];
+    return chaptersOf(sections, acts?.lane === rootOf(lane) ? acts.startsMs : []).map((chapter) => ({
+      ...chapter,
+      title: chapter.act === null ? title(chapter.sections[0]!) : acts!.titles[chapter.act]!,
+    }));
+  });
+
+  /** The index of the chapter at the playhead. */
+  readonly current: number = $derived.by(() => {
+    const { logFrame: _redrawn, player, panels } = this.#session;
+    const { hasFuture, frame: { clock } } = player.lane.cluster;
+    // A live member can report an action ahead of the page's clock.
+    const ms = player.pastMs ?? (hasFuture || clock.paused ? this.#presentMs : Infinity);
+    return chapterAt(this.all, ms, panels.chapterId);
+  });
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  readonly nameOf = (id: MemberId): string => {
+    const { topology: _changed, player: { lane } } = this.#session;
+    return untrack(() => memberNameOf(lane.cluster.frame, id, this.account.names.get(id)));
+  };
+
+  /** Pauses at a chapter's start. */
+  readonly open = ({ id, atMs }: Pick<Chapter, "id" | "atMs">): void => {
+    const { page, player, panels } = this.#session;
+    panels.chapterId = id;
+    page.act(player.pauseAt(Math.ceil(atMs)));
+  };
+
+  get #presentMs(): number {
+    return Math.max(this.#session.player.span?.toMs ?? 0, this.#sections.at(-1)?.atMs ?? 0);
+  }
+
+  /** The intro crashes the first leader by itself if the visitor does not. */
+  #withIntro(sections: readonly Section[]): readonly Section[] {
+    const { firstRun, player } = this.#session;
+    if (firstRun.selfCrashedIn !== rootOf(player.lane)) return sections;
+    const first = sections.find(({ heading }) => heading.kind === "crash");
+    return sections.map((one) => one === first ? { ...one, isScripted: true } : one);
+  }
+}
