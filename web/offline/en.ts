@@ -2,7 +2,7 @@
 
 export const offlineEn = {
   newer: "A new version of Flotilla is available.",
-  kept: "The page will reload. Members keep their disks.",
+  kept: "Only this tab will reload. Members keep their disks.",
   take: "Load it",
   later: "Later",
 };

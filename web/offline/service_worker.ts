@@ -1,6 +1,6 @@
 // Keeps one complete version of the site in this browser, so that it opens without a network. A new version
-// is fetched beside the old one and waits until the visitor asks for it, so an open page never loses the
-// files it was built with. Plain pages, such as the guide, come from the network when there is one, so
+// is fetched beside the old one and waits until the visitor asks for it. The old files stay while other tabs
+// are open, so a page never loses the files it was built with. Plain pages, such as the guide, come from the network when there is one, so
 // corrections arrive at once. A plugin in `web/build` builds this script separately and defines the two constants
 // below.
 
@@ -12,7 +12,7 @@ declare const SITE_VERSION: string;
 /** The part of the service worker API that is used here. The page's type settings cover only windows. */
 interface WorkerScope {
   readonly registration: { readonly scope: string };
-  readonly clients: { claim(): Promise<void> };
+  readonly clients: { claim(): Promise<void>; matchAll(): Promise<readonly unknown[]> };
   skipWaiting(): Promise<void>;
   addEventListener<Name extends keyof WorkerEvents>(
     name: Name,
@@ -25,7 +25,7 @@ interface Extendable {
 interface WorkerEvents {
   install: Extendable;
   activate: Extendable;
-  message: { readonly data: unknown };
+  message: Extendable & { readonly data: unknown };
   fetch: { readonly request: Request; respondWith(response: Promise<Response>): void };
 }
 
@@ -37,8 +37,9 @@ const cacheName = prefix + SITE_VERSION;
 
 worker.addEventListener("install", (event) => event.waitUntil(fetchAll()));
 worker.addEventListener("activate", (event) => event.waitUntil(takeOver()));
-worker.addEventListener("message", ({ data }) => {
-  if (data === "takeOver") void worker.skipWaiting();
+worker.addEventListener("message", (event) => {
+  if (event.data === "takeOver") void worker.skipWaiting();
+  if (event.data === "opened") event.waitUntil(dropUnused());
 });
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
@@ -73,11 +74,24 @@ async function keep(file: string, cache: Cache): Promise<void> {
   await cache.put(url, copy);
 }
 
+/** Older versions that stay for the tabs that were opened with them. */
+const OLDER_COUNT_MAX = 3;
+
 async function takeOver(): Promise<void> {
-  const names = await caches.keys();
-  const older = names.filter((name) => name.startsWith(prefix) && name !== cacheName);
-  await Promise.all(older.map((name) => caches.delete(name)));
+  await dropOlder(OLDER_COUNT_MAX);
   await worker.clients.claim();
+}
+
+/** A page of this version has opened. If it is the only one, nothing needs an older version. */
+async function dropUnused(): Promise<void> {
+  if ((await worker.clients.matchAll()).length === 1) await dropOlder(0);
+}
+
+/** Caches are listed in the order of their creation. Those after this version's belong to a waiting one. */
+async function dropOlder(keptCount: number): Promise<void> {
+  const names = (await caches.keys()).filter((name) => name.startsWith(prefix));
+  const older = names.slice(0, Math.max(names.indexOf(cacheName), 0));
+  await Promise.all(older.reverse().slice(keptCount).map((name) => caches.delete(name)));
 }
 
 /** How long a plain page waits for the network before the stored copy is shown. */
@@ -87,7 +101,9 @@ async function answer(request: Request): Promise<Response> {
   const { origin, pathname } = new URL(request.url);
   const url = request.mode === "navigate" ? origin + pathname.replace(/\/index\.html$/, "/") : request.url;
   const cache = await caches.open(cacheName);
-  const stored = await cache.match(url);
+  // A tab of an older version asks for that version's assets, which the server may not have any more.
+  const stored = await cache.match(url) ??
+    (url.startsWith(`${worker.registration.scope}assets/`) ? await caches.match(url) : undefined);
   if (stored === undefined) return await fetch(request);
   if (request.mode !== "navigate" || url === worker.registration.scope) return stored;
   const fresh = await Promise.race([

@@ -1,6 +1,6 @@
 // The page's part of working offline. After the page has loaded and settled, it registers the service worker,
-// which keeps a copy of the site. It also reports when a newer version is ready. That version is used only
-// after the visitor agrees, and then in every tab at once.
+// which keeps a copy of the site. It also reports when a newer version is ready. A tab loads that version
+// only when the visitor agrees in that tab, because a reload ends its run.
 
 /** Real milliseconds between two checks for a newer version, in a page that stays open. */
 const UPDATE_CHECK_MS = 3_600_000;
@@ -13,14 +13,17 @@ export class SiteCopy {
   #waiting: ServiceWorker | null = null;
   /** The page was loaded from a copy, so a change of the service worker means another version. */
   #isFromCopy = false;
+  #hasAgreed = false;
 
   /** Only a built site has a copy. Without service workers, the page works as usual but needs the network. */
   keep(): void {
     if (!import.meta.env.PROD || !("serviceWorker" in navigator)) return;
     this.#isFromCopy = navigator.serviceWorker.controller !== null;
+    navigator.serviceWorker.controller?.postMessage("opened");
     navigator.serviceWorker.addEventListener("controllerchange", () => {
-      // Parts of the old version that were not loaded yet are no longer in the cache.
-      if (this.#isFromCopy) location.reload();
+      if (this.#hasAgreed) location.reload();
+      else if (this.#isFromCopy) this.newer = true;
+      this.#waiting = null;
       this.#isFromCopy = true;
     });
     whenSettled(() => void this.#register().catch(() => {}));
@@ -28,7 +31,10 @@ export class SiteCopy {
 
   /** Puts the newer version in place; the page then reloads by itself. */
   activateUpdate(): void {
-    this.#waiting?.postMessage("takeOver");
+    this.#hasAgreed = true;
+    // Another tab may have put it in place already.
+    if (this.#waiting === null) location.reload();
+    else this.#waiting.postMessage("takeOver");
   }
 
   later(): void {

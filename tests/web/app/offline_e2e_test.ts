@@ -15,7 +15,7 @@ import { CHROMIUM, CHROMIUM_FLAGS } from "../../support/chromium.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
 import { HOST, listen } from "#workers/command/serve.js";
 import { siteServer } from "#workers/command/site_server.js";
-import { expect } from "../../support/shown.ts";
+import { assertShown, expect } from "../../support/shown.ts";
 
 browserTest("the site opens from its copy without its server, below any folder", "harness", async () => {
   const folder = await buildSite("site");
@@ -76,13 +76,53 @@ browserTest("a newer version replaces the page once the visitor accepts it", "ha
     await page.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
     await page.locator("[data-role=leader]").first().waitFor();
     await expect(page.locator("[data-newer-version]")).toHaveCount(0);
-    assert.equal(await page.evaluate(async () => (await caches.keys()).length), 1, "the older copy is gone");
+    await assertShown(() => copyCountIn(page), 1, "the older copy is gone");
   } finally {
     await visitor.close();
     await server.close();
     await Deno.remove(folder, { recursive: true });
   }
 });
+
+browserTest(
+  "loading a newer version in one tab leaves another its run and its files",
+  "harness",
+  async () => {
+    const folder = await buildSite("site");
+    const server = serveFolder(folder);
+    const visitor = await newVisitor({ serviceWorkers: "allow" });
+    try {
+      const [lecture, other] = [await visitor.newPage(), await visitor.newPage()];
+      await lecture.goto(`${server.url}#/run?s=7c1f&n=5&at=300`);
+      await lecture.waitForFunction(() => navigator.serviceWorker.controller !== null);
+      await publishNewer(folder);
+      // The newer version has none of the chunk that Share downloads, and neither has the server.
+      const worker = await Deno.readTextFile(`${folder}/sw.js`);
+      const [asset] = /assets\/offer-[\w-]+\.js/.exec(worker)!;
+      await Deno.writeTextFile(`${folder}/sw.js`, worker.replace(asset, "sw.js"));
+      await Deno.remove(`${folder}/${asset}`);
+      await (await visitor.newCDPSession(lecture)).send("Network.clearBrowserCache");
+      await other.goto(`${server.url}#/setup`);
+
+      await other.getByRole("button", { name: "Load it" }).click();
+
+      await other.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
+      await lecture.getByRole("button", { name: "Share", exact: true }).click();
+      await lecture.locator("[data-run-link]").waitFor();
+      assert.equal(await editionOf(lecture), null);
+
+      await other.close();
+      await lecture.keyboard.press("Escape");
+      await lecture.getByRole("button", { name: "Load it" }).click();
+
+      await lecture.waitForFunction(() => document.documentElement.dataset["edition"] === "second");
+    } finally {
+      await visitor.close();
+      await server.close();
+      await Deno.remove(folder, { recursive: true });
+    }
+  },
+);
 
 browserTest("a page that a command serves on a random port stores no copy", "harness", async () => {
   const folder = await buildSite("site");
@@ -127,6 +167,10 @@ browserTest("Chromium finds no obstacle to installing the site", "harness", asyn
     await Deno.remove(folder, { recursive: true });
   }
 });
+
+function copyCountIn(page: Page): Promise<number> {
+  return page.evaluate(async () => (await caches.keys()).length);
+}
 
 function editionOf(page: Page): Promise<string | null> {
   return page.evaluate(() => document.documentElement.dataset["edition"] ?? null);
