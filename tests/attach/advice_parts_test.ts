@@ -8,7 +8,7 @@ import { type DataHash, hashCacheKey } from "#web/pages/attach/advice/data_hashe
 import { collectAdvice } from "#web/pages/attach/advice/duties.ts";
 import { mayStop, riskOfAdding, riskOfRemoving } from "#web/pages/attach/advice/may_stop.ts";
 import { type Reading, type Situation, situationOf } from "#web/pages/attach/advice/situation.ts";
-import type { ListedMember, Status } from "#web/pages/attach/responses.ts";
+import type { ListedMember, Status } from "#web/pages/attach/connection/responses.ts";
 
 interface Changes {
   readonly status?: (place: number) => Partial<Status>;

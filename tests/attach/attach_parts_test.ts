@@ -9,17 +9,17 @@ import {
   isNamedHost,
   readEndpoint,
   readEndpoints,
-} from "#web/pages/attach/endpoints.ts";
-import { encodeKey, prefixEnd, prefixStart, shownKey, shownValue } from "#web/pages/attach/key_bytes.ts";
+} from "#web/pages/attach/connection/endpoints.ts";
+import { encodeKey, prefixEnd, prefixStart, shownKey, shownValue } from "#web/pages/attach/panels/key_bytes.ts";
 import { bytesOfKeyText, keyText } from "#core/base/printed_key.ts";
-import type { Json, RequestResult } from "#web/pages/attach/answer.ts";
-import { TokenSource } from "#web/pages/attach/login.ts";
-import { parseMetrics } from "#web/pages/attach/member_figures.ts";
-import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/pages/attach/attached_nodes.ts";
-import { mergedRates, ratesOn } from "#web/pages/attach/link_rates.ts";
-import { boxesOf, placeRateLabels } from "#web/pages/attach/link_figures.ts";
+import type { Json, RequestResult } from "#web/pages/attach/connection/answer.ts";
+import { TokenSource } from "#web/pages/attach/connection/login.ts";
+import { parseMetrics } from "#web/pages/attach/connection/member_figures.ts";
+import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/pages/attach/connection/attached_nodes.ts";
+import { mergedRates, ratesOn } from "#web/pages/attach/stage/link_rates.ts";
+import { boxesOf, placeRateLabels } from "#web/pages/attach/stage/link_figures.ts";
 import { overlap, ringLayout } from "#web/kit/geometry/ring_layout.ts";
-import { EventObserver, type ObservedEvent } from "#web/pages/attach/observed_events.ts";
+import { EventObserver, type ObservedEvent } from "#web/pages/attach/stage/observed_events.ts";
 import {
   decimalOf,
   type ListedMember,
@@ -27,10 +27,10 @@ import {
   readMembers,
   readStatus,
   type Status,
-} from "#web/pages/attach/responses.ts";
+} from "#web/pages/attach/connection/responses.ts";
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
-import { attachedFrame } from "#web/pages/attach/attached_frame.ts";
+import { attachedFrame } from "#web/pages/attach/stage/attached_frame.ts";
 import { columnHeads, withCommitted } from "#web/watch/log/log_window.ts";
 import { connectivity } from "#core/cluster/frame/reading.ts";
 

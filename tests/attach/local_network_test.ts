@@ -1,7 +1,7 @@
 // Tests how the Attach form detects the browser's local network permission.
 
 import assert from "node:assert/strict";
-import { networkPermission } from "#web/pages/attach/local_network.ts";
+import { networkPermission } from "#web/pages/attach/connection/local_network.ts";
 
 const [LOOPBACK, LAN] = ["http://127.0.0.1:2379", "http://192.168.1.5:2379"];
 

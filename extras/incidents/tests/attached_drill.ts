@@ -10,7 +10,7 @@ import { fetchHashes } from "#web/pages/attach/advice/data_hashes.ts";
 import { collectAdvice } from "#web/pages/attach/advice/duties.ts";
 import { type Reading, type Situation, situationOf } from "#web/pages/attach/advice/situation.ts";
 import type { Advice, Step } from "#web/pages/attach/advice/steps.ts";
-import { decimalOf, type Status } from "#web/pages/attach/responses.ts";
+import { decimalOf, type Status } from "#web/pages/attach/connection/responses.ts";
 
 /** Steps that the page offers in place of another one. */
 const ALTERNATIVES: readonly Step["kind"][] = ["removeUnstarted"];

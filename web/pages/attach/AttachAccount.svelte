@@ -3,8 +3,8 @@
 import AccountList from "#web/watch/account/AccountList.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
-import { getAttachment } from "./attachment.svelte.ts";
-import { observedAccount } from "./observed_account.ts";
+import { getAttachment } from "./connection/attachment.svelte.ts";
+import { observedAccount } from "./stage/observed_archive.ts";
 import { getWords } from "./words.svelte.ts";
 
 const page = getPage();

@@ -1,6 +1,6 @@
 <script module lang="ts">
 // The attachment outlives a visit to another page: the page keeps polling, and keeps what it has received.
-import { Attachment, setAttachment } from "./attachment.svelte.ts";
+import { Attachment, setAttachment } from "./connection/attachment.svelte.ts";
 import { AttachActions } from "./attach_actions.ts";
 const attachment = new Attachment();
 let actions = new AttachActions();
@@ -28,12 +28,12 @@ $effect.root(() => {
 // keys, and the events since the page attached.
 import { untrack } from "svelte";
 import TopBarContent from "#web/app/shell/TopBarContent.svelte";
-import AttachBar from "./AttachBar.svelte";
-import AttachStage from "./AttachStage.svelte";
-import ConnectForm from "./ConnectForm.svelte";
-import { type Endpoint, hostOf } from "./endpoints.ts";
-import { LocalControl } from "./local_control.svelte.ts";
-import type { Login } from "./login.ts";
+import AttachBar from "./stage/AttachBar.svelte";
+import AttachStage from "./stage/LiveView.svelte";
+import ConnectForm from "./connection/ConnectForm.svelte";
+import { type Endpoint, hostOf } from "./connection/endpoints.ts";
+import { LocalControl } from "./connection/local_control.svelte.ts";
+import type { Login } from "./connection/login.ts";
 import { setWords, Words } from "./words.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 

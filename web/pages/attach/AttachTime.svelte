@@ -1,6 +1,6 @@
 <script lang="ts">
 // The time since the page attached: the leaders as a ribbon of terms, and the events, newest first.
-import { getAttachment } from "./attachment.svelte.ts";
+import { getAttachment } from "./connection/attachment.svelte.ts";
 import { getWords } from "./words.svelte.ts";
 import EventTrack from "#web/watch/player/EventTrack.svelte";
 

@@ -2,7 +2,7 @@
 // because a step of the lesson may begin after the cluster has reached the state.
 
 import { reportPageAction } from "#web/app/page_actions.ts";
-import type { AttachedNode } from "./attached_nodes.ts";
+import type { AttachedNode } from "./connection/attached_nodes.ts";
 
 /** The input, read a few times a second. */
 export interface AttachSummary {

@@ -2,9 +2,9 @@
 // same shape. Messages from etcd itself keep etcd's wording.
 
 import { byKind } from "#core/base/by_kind.ts";
-import type { EndpointError } from "./endpoints.ts";
-import type { NoResponse } from "./gateway.ts";
-import type { ObservedEvent } from "./observed_events.ts";
+import type { EndpointError } from "./connection/endpoints.ts";
+import type { NoResponse } from "./connection/gateway.ts";
+import type { ObservedEvent } from "./stage/observed_events.ts";
 import { adviceEn } from "./advice/en.ts";
 
 const figure = (value: number) => value.toLocaleString("en");

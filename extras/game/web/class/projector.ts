@@ -3,7 +3,7 @@
 
 import { Classroom } from "../../core/class/classroom.ts";
 import type { Side } from "../../core/class/seating.ts";
-import { readLines } from "#web/pages/attach/json_lines.ts";
+import { readLines } from "#web/pages/attach/connection/json_lines.ts";
 import { type PhoneScreen, phoneScreen, RESUME_TICKET } from "./phone_screen.ts";
 
 /** How phones join. `isLocal`: only browsers on this computer can. */

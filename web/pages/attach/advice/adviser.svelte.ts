@@ -1,7 +1,7 @@
 // Keeps the advice for an attached cluster up to date, and fetches the members' hashes during a CORRUPT
 // alarm.
 
-import { pause } from "../pause.ts";
+import { pause } from "../connection/pause.ts";
 import { appliedHistory } from "./availability.ts";
 import { findDamagedMembers, type Findings, NO_FINDINGS } from "./corruption.ts";
 import { type AskMember, fetchHashes, hashCacheKey } from "./data_hashes.ts";

@@ -3,8 +3,8 @@
 import type { Reason } from "#core/base/reason.ts";
 import { countVoters, hasMajority, type Voter } from "#core/etcd/diagnosis/majority.ts";
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
-import { isHealthUnknown } from "../attached_nodes.ts";
-import type { HexId } from "../responses.ts";
+import { isHealthUnknown } from "../connection/attached_nodes.ts";
+import type { HexId } from "../connection/responses.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
 import { type Advice, stepsToReach } from "./steps.ts";
 

@@ -2,7 +2,7 @@
 // majority agrees on a hash and that member's hash differs.
 
 import { LONG_TIMEOUT } from "#core/etcd/procedures/steps.ts";
-import type { ListedMember } from "../responses.ts";
+import type { ListedMember } from "../connection/responses.ts";
 import type { AppliedHistory } from "./availability.ts";
 import { comparable, compare, type Comparison, type Hashes } from "./data_hashes.ts";
 import { stepCommand } from "./procedures.ts";

@@ -5,9 +5,9 @@
 // The alarm refuses all writes. So members that have applied it hold the same revision, unless one is
 // damaged.
 
-import type { Json, RequestResult } from "../answer.ts";
-import type { Endpoint } from "../endpoints.ts";
-import { type HexId, readHeader } from "../responses.ts";
+import type { Json, RequestResult } from "../connection/answer.ts";
+import type { Endpoint } from "../connection/endpoints.ts";
+import { type HexId, readHeader } from "../connection/responses.ts";
 import {
   alarmsOf,
   type AnsweringMember,

@@ -2,8 +2,8 @@
 // cluster.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { isHealthUnknown } from "../attached_nodes.ts";
-import type { HexId } from "../responses.ts";
+import { isHealthUnknown } from "../connection/attached_nodes.ts";
+import type { HexId } from "../connection/responses.ts";
 import type { Findings } from "./corruption.ts";
 import { compare } from "./data_hashes.ts";
 import { labelsOf, type Situation } from "./situation.ts";

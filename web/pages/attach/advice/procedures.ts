@@ -8,7 +8,7 @@ import {
   raisedQuotaBytes,
 } from "#core/etcd/procedures/procedures.ts";
 import { type StepName, STEPS } from "#core/etcd/procedures/steps.ts";
-import type { ListedMember } from "../responses.ts";
+import type { ListedMember } from "../connection/responses.ts";
 import { isAnswering, type KnownMember, type Situation } from "./situation.ts";
 import { type Advice, etcdctlAt } from "./steps.ts";
 

@@ -1,10 +1,10 @@
 // Summarizes an attached cluster as plain data, from which all advice is computed.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
-import { type EndpointReading, leadershipOf, nodesOf, type NodeState } from "../attached_nodes.ts";
-import { type Endpoint, readEndpoint } from "../endpoints.ts";
-import type { MemberMetrics } from "../member_figures.ts";
-import type { HexId, ListedMember, Status } from "../responses.ts";
+import { type EndpointReading, leadershipOf, nodesOf, type NodeState } from "../connection/attached_nodes.ts";
+import { type Endpoint, readEndpoint } from "../connection/endpoints.ts";
+import type { MemberMetrics } from "../connection/member_figures.ts";
+import type { HexId, ListedMember, Status } from "../connection/responses.ts";
 
 export interface Reading extends EndpointReading {
   readonly figures: MemberMetrics | null;

@@ -4,7 +4,7 @@
 import { clusterList, startFlags } from "#core/etcd/start/member_flags.ts";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { shellWord } from "#core/base/shell_word.ts";
-import type { ListedMember } from "../responses.ts";
+import type { ListedMember } from "../connection/responses.ts";
 import type { KnownMember, Situation } from "./situation.ts";
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;

@@ -1,8 +1,8 @@
 <script lang="ts">
 // Leases and the time left of each, counted down from the last answer.
 import LeaseRing from "#web/watch/inspector/LeaseRing.svelte";
-import { getAttachment } from "./attachment.svelte.ts";
-import { getWords } from "./words.svelte.ts";
+import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getWords } from "../words.svelte.ts";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();

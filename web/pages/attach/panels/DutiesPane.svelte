@@ -2,13 +2,13 @@
 // Shows the repair advice step by step. Each command has its own block, because it must finish before the
 // next one runs.
 import { getPage } from "#web/app/page.svelte.ts";
-import { panelStrings } from "../../text/panels.ts";
-import CopyBlock from "../../kit/CopyBlock.svelte";
-import Procedure from "../../kit/Procedure.svelte";
-import { type Fallback, fallbacksFor } from "./advice/procedures.ts";
-import { getAttachment } from "./attachment.svelte.ts";
-import { getWords } from "./words.svelte.ts";
-import CodeText from "../../kit/CodeText.svelte";
+import { panelStrings } from "#web/text/panels.ts";
+import CopyBlock from "#web/kit/CopyBlock.svelte";
+import Procedure from "#web/kit/Procedure.svelte";
+import { type Fallback, fallbacksFor } from "../advice/procedures.ts";
+import { getAttachment } from "../connection/attachment.svelte.ts";
+import { getWords } from "../words.svelte.ts";
+import CodeText from "#web/kit/CodeText.svelte";
 
 const page = getPage();
 const { adviser } = getAttachment();

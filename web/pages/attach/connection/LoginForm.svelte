@@ -2,7 +2,7 @@
 // Asks for a login when the attached cluster turns out to need one.
 import { getAttachment } from "./attachment.svelte.ts";
 import type { LoginProblem } from "./login.ts";
-import { getWords } from "./words.svelte.ts";
+import { getWords } from "../words.svelte.ts";
 
 let { problem }: { problem: LoginProblem } = $props();
 const attachment = getAttachment();

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The faults that are active in a cluster of `cluster start`, each with the button that ends it.
 import { getPage } from "#web/app/page.svelte.ts";
-import type { LocalControl } from "./local_control.svelte.ts";
-import { getWords } from "./words.svelte.ts";
+import type { LocalControl } from "../connection/local_control.svelte.ts";
+import { getWords } from "../words.svelte.ts";
 
 let { control }: { control: LocalControl } = $props();
 const page = getPage();

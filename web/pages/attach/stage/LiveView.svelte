@@ -1,9 +1,9 @@
 <script lang="ts">
 // An attached cluster on a stage of its own: the ring, the log as far as the members report it, and the time
 // since the page attached. The pane and the account are beside them.
-import { shortcutKey } from "../../kit/shortcuts.ts";
+import { shortcutKey } from "#web/kit/shortcuts.ts";
 import { untrack } from "svelte";
-import CodeText from "../../kit/CodeText.svelte";
+import CodeText from "#web/kit/CodeText.svelte";
 import { isSingleKey } from "#web/watch/actions/keyboard.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { Session, setSession } from "#web/watch/session.svelte.ts";
@@ -13,13 +13,13 @@ import ActionMenu from "#web/watch/actions/ActionMenu.svelte";
 import ActionBar from "#web/watch/actions/ActionBar.svelte";
 import { AttachedCluster } from "./attached_cluster.ts";
 import { attachedFrame } from "./attached_frame.ts";
-import { getAttachment } from "./attachment.svelte.ts";
-import AttachPane from "./AttachPane.svelte";
-import AttachTime from "./AttachTime.svelte";
-import AttachWords from "./AttachWords.svelte";
+import { getAttachment } from "../connection/attachment.svelte.ts";
+import AttachPane from "../panels/AttachPane.svelte";
+import AttachTime from "../AttachTime.svelte";
+import AttachWords from "./LiveNotes.svelte";
 import LinkRates from "./LinkRates.svelte";
-import { getWords } from "./words.svelte.ts";
-import AttachAccount from "./AttachAccount.svelte";
+import { getWords } from "../words.svelte.ts";
+import AttachAccount from "../AttachAccount.svelte";
 
 const page = getPage();
 const attachment = getAttachment();

@@ -5,7 +5,7 @@ import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { ShownCluster } from "#web/watch/player/shown_cluster.ts";
-import type { LocalControl } from "./local_control.svelte.ts";
+import type { LocalControl } from "../connection/local_control.svelte.ts";
 
 export class AttachedCluster extends ShownCluster {
   frame: ClusterFrame;

@@ -4,7 +4,7 @@
 
 import { isPlainText } from "#core/base/printed_key.ts";
 import { bytesOf, encodeKey, shownKey, shownValue } from "./key_bytes.ts";
-import type { KeyRow } from "./responses.ts";
+import type { KeyRow } from "../connection/responses.ts";
 import { base64Of } from "#workers/share/base64url.ts";
 
 /** Longest value, in characters, that a form field receives. */

@@ -1,14 +1,14 @@
 <script lang="ts">
 // Keys with their revisions, the history of one key since the page attached, and the form that reads and
 // writes keys.
-import Field from "../../kit/Field.svelte";
+import Field from "#web/kit/Field.svelte";
 import { fitLabel } from "#web/watch/log/log_window.ts";
-import { getAttachment } from "./attachment.svelte.ts";
+import { getAttachment } from "../connection/attachment.svelte.ts";
 import { shownKey, shownValue } from "./key_bytes.ts";
 import { KeyForm, VALUE_LENGTH_MAX } from "./key_form.svelte.ts";
 import { failureSentence } from "./notice.ts";
-import { type KeyRow, readHeader, readKeyPage } from "./responses.ts";
-import { getWords } from "./words.svelte.ts";
+import { type KeyRow, readHeader, readKeyPage } from "../connection/responses.ts";
+import { getWords } from "../words.svelte.ts";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();

@@ -2,16 +2,16 @@
 // Shows each member's status and metrics, and the buttons that change the membership.
 import type { MemberId } from "#core/base/ids.ts";
 import AddLocalMember from "./AddLocalMember.svelte";
-import { readEndpoint } from "./endpoints.ts";
-import { getAttachment } from "./attachment.svelte.ts";
-import type { Json, RequestResult } from "./gateway.ts";
-import { mayStop, riskOfAdding, riskOfRemoving } from "./advice/may_stop.ts";
-import { roleOf } from "./member_reading.ts";
+import { readEndpoint } from "../connection/endpoints.ts";
+import { getAttachment } from "../connection/attachment.svelte.ts";
+import type { Json, RequestResult } from "../connection/gateway.ts";
+import { mayStop, riskOfAdding, riskOfRemoving } from "../advice/may_stop.ts";
+import { roleOf } from "../connection/member_reading.ts";
 import { failureSentence } from "./notice.ts";
-import type { AttachedNode } from "./attached_nodes.ts";
-import { readAddedId } from "./responses.ts";
-import { getWords } from "./words.svelte.ts";
-import CodeText from "../../kit/CodeText.svelte";
+import type { AttachedNode } from "../connection/attached_nodes.ts";
+import { readAddedId } from "../connection/responses.ts";
+import { getWords } from "../words.svelte.ts";
+import CodeText from "#web/kit/CodeText.svelte";
 
 let { name }: { name: string } = $props();
 const attachment = getAttachment();

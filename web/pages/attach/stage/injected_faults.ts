@@ -3,7 +3,7 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
-import type { Advice } from "./advice/steps.ts";
+import type { Advice } from "../advice/steps.ts";
 
 export interface InjectedFault {
   readonly kind: "paused" | "stopped" | "wiped" | "isolated" | "cut" | "delayed";

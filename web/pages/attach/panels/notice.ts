@@ -1,9 +1,9 @@
 // The result of a request as the sentence that the page shows.
 
-import type { AttachStrings } from "./en.ts";
-import { hostOf } from "./endpoints.ts";
-import type { NoResponse, Refused } from "./gateway.ts";
-import { needsLogin } from "./login.ts";
+import type { AttachStrings } from "../en.ts";
+import { hostOf } from "../connection/endpoints.ts";
+import type { NoResponse, Refused } from "../connection/gateway.ts";
+import { needsLogin } from "../connection/login.ts";
 
 /** @param endpoint the endpoint that received the request; null when none was available. */
 export function failureSentence(

@@ -2,7 +2,7 @@
 // report the same message: the sender's report is used where there is one.
 
 import type { MessageKind } from "#core/member/raft/message.ts";
-import type { HexId } from "./responses.ts";
+import type { HexId } from "../connection/responses.ts";
 
 export interface Rate {
   readonly from: HexId;

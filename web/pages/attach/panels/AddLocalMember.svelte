@@ -1,8 +1,8 @@
 <script lang="ts">
 // Adds a member to a cluster of `cluster start`, which chooses its name and ports and starts it.
 import { getPage } from "#web/app/page.svelte.ts";
-import type { LocalControl } from "./local_control.svelte.ts";
-import { getWords } from "./words.svelte.ts";
+import type { LocalControl } from "../connection/local_control.svelte.ts";
+import { getWords } from "../words.svelte.ts";
 
 let { control }: { control: LocalControl } = $props();
 const page = getPage();

@@ -1,9 +1,9 @@
 // The leases of an attached cluster and the time left of each. etcd does not stream them, so they are polled
 // while a pane shows them.
 
-import type { Gateway } from "./gateway.ts";
-import { pause } from "./pause.ts";
-import { decimalOf, type LeaseLeft, readLeaseIds, readLeaseLeft } from "./responses.ts";
+import type { Gateway } from "../connection/gateway.ts";
+import { pause } from "../connection/pause.ts";
+import { decimalOf, type LeaseLeft, readLeaseIds, readLeaseLeft } from "../connection/responses.ts";
 
 const POLL_INTERVAL_MS = 1_000;
 /** Each lease needs a request of its own. */

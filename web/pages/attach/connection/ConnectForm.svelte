@@ -2,13 +2,13 @@
 // The form for the cluster's address. The page sends no request before Connect is pressed.
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { cells, CLUSTER, KEYS } from "#web/kit/geometry/signs.ts";
-import Preview from "../../kit/Preview.svelte";
+import Preview from "#web/kit/Preview.svelte";
 import { hashOf } from "#web/app/router.ts";
-import type { AttachStrings } from "./en.ts";
+import type { AttachStrings } from "../en.ts";
 import { type Endpoint, type EndpointError, ENDPOINTS_LENGTH_MAX, readEndpoints } from "./endpoints.ts";
 import { type NetworkPermission, networkPermission } from "./local_network.ts";
 import type { Login } from "./login.ts";
-import CodeText from "../../kit/CodeText.svelte";
+import CodeText from "#web/kit/CodeText.svelte";
 import { abortable } from "#web/kit/abortable.ts";
 import { getAbortSignal } from "svelte";
 

@@ -3,8 +3,8 @@
 // the page's own clock.
 
 import type { LinkCut } from "#core/cluster/network/links.ts";
-import type { AttachedNode, Leadership } from "./attached_nodes.ts";
-import type { HexId } from "./responses.ts";
+import type { AttachedNode, Leadership } from "../connection/attached_nodes.ts";
+import type { HexId } from "../connection/responses.ts";
 
 export type ObservedEvent =
   | { readonly kind: "attached"; readonly members: number }

@@ -14,7 +14,7 @@ import {
   PROCESS_ACTIONS,
   RELAY_ACTIONS,
 } from "#core/cluster/local_status.ts";
-import { type InjectedFault, injectedFaults } from "./injected_faults.ts";
+import { type InjectedFault, injectedFaults } from "../stage/injected_faults.ts";
 import { isLocalCommand } from "./local_command.ts";
 import type { Login } from "./login.ts";
 import { pause } from "./pause.ts";

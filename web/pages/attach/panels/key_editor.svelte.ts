@@ -2,17 +2,17 @@
 // them. The watch delivers each value with its time. The page itself is read again after a change, since only
 // etcd can decide which keys belong on it.
 
-import type { Gateway, Json, NoResponse, Refused, RequestResult } from "./gateway.ts";
+import type { Gateway, Json, NoResponse, Refused, RequestResult } from "../connection/gateway.ts";
 import { prefixEnd, prefixStart } from "./key_bytes.ts";
-import { readLines } from "./json_lines.ts";
-import { Backoff, pause } from "./pause.ts";
+import { readLines } from "../connection/json_lines.ts";
+import { Backoff, pause } from "../connection/pause.ts";
 import {
   type KeyPage,
   type KeyRow,
   readKeyPage,
   readWatchResponse,
   type WatchResponse,
-} from "./responses.ts";
+} from "../connection/responses.ts";
 
 /** Rows of the page. */
 export const KEY_COUNT_MAX = 100;

@@ -2,20 +2,20 @@
 // and `detach`. Failures are stored as values for the page to show.
 
 import { createContext } from "svelte";
-import { Adviser } from "./advice/adviser.svelte.ts";
-import { situationOf } from "./advice/situation.ts";
+import { Adviser } from "../advice/adviser.svelte.ts";
+import { situationOf } from "../advice/situation.ts";
 import { EndpointWatch } from "./endpoint_watch.svelte.ts";
 import { type Endpoint, ENDPOINT_COUNT_MAX, isNamedHost, readEndpoints } from "./endpoints.ts";
 import type { Json, RequestResult } from "./gateway.ts";
-import { isExplained } from "./injected_faults.ts";
-import { KeyEditor } from "./key_editor.svelte.ts";
-import { LeaseEditor } from "./lease_editor.svelte.ts";
-import { mergedRates, type Rate } from "./link_rates.ts";
+import { isExplained } from "../stage/injected_faults.ts";
+import { KeyEditor } from "../panels/key_editor.svelte.ts";
+import { LeaseEditor } from "../panels/lease_editor.svelte.ts";
+import { mergedRates, type Rate } from "../stage/link_rates.ts";
 import type { LocalControl } from "./local_control.svelte.ts";
 import { pause } from "./pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./login.ts";
 import { type AttachedNode, countVoters, type Leadership, leadershipOf, nodesOf } from "./attached_nodes.ts";
-import { type EventEntry, EventObserver, nodeNameOf } from "./observed_events.ts";
+import { type EventEntry, EventObserver, nodeNameOf } from "../stage/observed_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./responses.ts";
 import type { Ballot } from "./trace_watch.svelte.ts";
 

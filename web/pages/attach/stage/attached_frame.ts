@@ -6,12 +6,12 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, HostedMember, MemberReport } from "#core/cluster/frame/frame.ts";
 import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 import type { MemberView } from "#core/member/view/view.ts";
-import type { AttachStrings } from "./en.ts";
-import type { AttachedNode } from "./attached_nodes.ts";
-import type { Attachment } from "./attachment.svelte.ts";
-import type { EndpointWatch } from "./endpoint_watch.svelte.ts";
-import { hostOf } from "./endpoints.ts";
-import { roleOf } from "./member_reading.ts";
+import type { AttachStrings } from "../en.ts";
+import type { AttachedNode } from "../connection/attached_nodes.ts";
+import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
+import { hostOf } from "../connection/endpoints.ts";
+import { roleOf } from "../connection/member_reading.ts";
 import type { EventEntry } from "./observed_events.ts";
 
 /** Its times are milliseconds since 1970, by the page's clock. */
