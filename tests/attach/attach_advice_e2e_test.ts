@@ -8,6 +8,7 @@ import { eventually, freePorts } from "#workers/tools/local_members/member_proce
 import { outputOf } from "../support/newer_etcd.ts";
 import { baseMemberFlags, type Bench, has, singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest } from "../support/browser.ts";
+import { untilWhole } from "./attach_steps.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 
 const ETCD = Deno.args.find((arg) => arg.startsWith("--etcd="))?.slice("--etcd=".length) ?? "etcd";
@@ -84,7 +85,7 @@ if (!has("etcd") || !has("etcdctl")) {
           READY,
         );
 
-        await page.getByText("All 3 members respond.").waitFor();
+        await untilWhole(page, 3);
         await page.locator("[data-duty]").waitFor({ state: "detached" });
         await ctl("put", "order", "paid");
         for (const endpoint of endpoints) {

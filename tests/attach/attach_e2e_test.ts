@@ -19,6 +19,7 @@ import {
   quoted,
   row,
 } from "./attach_steps.ts";
+import { accountOf } from "../support/page_parts.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 import { expect } from "../support/shown.ts";
@@ -63,8 +64,8 @@ async function checkFailover(
     [old, oldTerm] as const,
   );
   const next = (await leaderNode(page).getAttribute("data-member"))!;
-  await page.getByRole("log").getByText(`${old} stopped responding.`).first().waitFor();
-  await page.getByRole("log").getByText(new RegExp(`^\\S+ ${next} is the leader in term \\d+\\.$`)).first()
+  await accountOf(page).getByText(`${old} stopped responding.`).first().waitFor();
+  await accountOf(page).getByText(`${next} was elected in`).first()
     .waitFor();
   await page.locator("header").getByText("Quorum is 2 of 3.").waitFor();
 
@@ -73,7 +74,7 @@ async function checkFailover(
 
   await fleet.launch(fleet.names.indexOf(old));
   await page.locator(`[data-member=${old}][data-state=answers]`).waitFor();
-  await page.getByRole("log").getByText(`${old} is responding again.`).first().waitFor();
+  await accountOf(page).getByText(`${old} responded again.`).first().waitFor();
 
   await detach(page);
   ignoreNetworkErrors(complaints);
@@ -102,11 +103,11 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
     { polling: 500 },
   );
   const newcomer = (await page.locator("[data-member][data-state=unstarted]").getAttribute("data-member"))!;
-  await page.getByRole("log").getByText(`${newcomer} was added as a learner.`).waitFor();
+  await accountOf(page).getByText(`${newcomer} was added as a learner.`).waitFor();
   await pane.getByRole("button", { name: `Remove ${newcomer}` }).click();
   await pane.getByRole("button", { name: "Remove it" }).click();
   await page.locator("[data-member][data-state=unstarted]").waitFor({ state: "detached" });
-  await page.getByRole("log").getByText(`${newcomer} was removed.`).waitFor();
+  await accountOf(page).getByText(`${newcomer} was removed.`).waitFor();
 
   const granted = await fetch(`http://${fleet.endpoints[0]}/v3/lease/grant`, {
     method: "POST",
@@ -250,8 +251,8 @@ browserTest(
 
       await cluster.processes[cluster.specs.findIndex(({ name }) => name === leader)]!.kill();
       await page.locator("[data-votes='2']").first().waitFor();
-      await page.getByRole("log").getByText(/votes for itself in term \d+\./).first().waitFor();
-      await page.getByRole("log").getByText(/votes for infra\d in term \d+\./).first().waitFor();
+      await accountOf(page).getByRole("button", { name: "Why?" }).last().click();
+      await accountOf(page).getByText(/voted for itself/).first().waitFor();
       await page.locator(`[data-role=leader]:not([data-member=${leader}])`).waitFor();
 
       // It restarts without the flag: from now on the page must poll it.
@@ -260,7 +261,7 @@ browserTest(
       await cluster.launch(at).ready();
       await page.locator(`[data-member=${leader}][data-state=answers]:has(.no-timer)`).waitFor();
       await page.locator("[data-member]:has(.rings)").nth(1).waitFor();
-      await page.getByText("dots: timer not reported").waitFor();
+      await page.getByText("Dotted ring: timer not reported").click();
       await page.getByText(`${leader} reports: term, leader, applied index`).waitFor();
       await detach(page);
       ignoreNetworkErrors(complaints);
@@ -290,13 +291,14 @@ browserTest(
       for (const [scheme, width] of [["light", 1440], ["dark", 390]] as const) {
         await page.emulateMedia({ colorScheme: scheme });
         await page.setViewportSize({ width, height: 900 });
+        if (width < 800) await page.locator("nav.tabs button").last().click();
         const panes = page.getByRole("complementary").locator(".seg button");
         await panes.first().waitFor();
         for (const pane of await panes.all()) {
           await pane.click();
           await look(`${scheme} ${width} ${await pane.textContent()}`);
         }
-        await page.getByRole("button", { name: "中", exact: true }).click();
+        if (width > 800) await page.getByRole("button", { name: "中", exact: true }).click();
         await page.locator("html[lang^=zh]").waitFor();
       }
       await detach(page);

@@ -10,12 +10,23 @@ import {
   readEndpoint,
   readEndpoints,
 } from "#web/pages/attach/connection/endpoints.ts";
-import { encodeKey, prefixEnd, prefixStart, shownKey, shownValue } from "#web/pages/attach/panels/key_bytes.ts";
+import {
+  encodeKey,
+  prefixEnd,
+  prefixStart,
+  shownKey,
+  shownValue,
+} from "#web/pages/attach/panels/key_bytes.ts";
 import { bytesOfKeyText, keyText } from "#core/base/printed_key.ts";
 import type { Json, RequestResult } from "#web/pages/attach/connection/answer.ts";
 import { TokenSource } from "#web/pages/attach/connection/login.ts";
 import { parseMetrics } from "#web/pages/attach/connection/member_figures.ts";
-import { type AttachedNode, countVoters, leadershipOf, nodesOf } from "#web/pages/attach/connection/attached_nodes.ts";
+import {
+  type AttachedNode,
+  countVoters,
+  leadershipOf,
+  nodesOf,
+} from "#web/pages/attach/connection/attached_nodes.ts";
 import { mergedRates, ratesOn } from "#web/pages/attach/stage/link_rates.ts";
 import { boxesOf, placeRateLabels } from "#web/pages/attach/stage/link_figures.ts";
 import { overlap, ringLayout } from "#web/kit/geometry/ring_layout.ts";
@@ -28,6 +39,7 @@ import {
   readStatus,
   type Status,
 } from "#web/pages/attach/connection/responses.ts";
+import { FrameRecord } from "#web/pages/attach/stage/frame_record.ts";
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
 import { attachedFrame } from "#web/pages/attach/stage/attached_frame.ts";
@@ -303,7 +315,7 @@ Deno.test("the event list reports each change once, and no member that was there
   );
   assert.deepEqual(kinds, [
     "1 attached",
-    "1 leads infra1",
+    "1 found infra1",
     "4 silent infra1",
     "4 noLeader",
     "5 leads infra2",
@@ -312,6 +324,39 @@ Deno.test("the event list reports each change once, and no member that was there
     "8 removed c",
   ]);
   assert.equal((observer.entries[0]!.what as Extract<ObservedEvent, { kind: "attached" }>).members, 2);
+});
+
+Deno.test("an election is listed only if the term has grown or a vote was seen, however often contact is lost", () => {
+  const node = (state) => ({ key: "a", id: "a", name: "a", endpoint: "http://1", state });
+  for (let seed = 1; seed <= 50; seed++) {
+    const prng = new Prng(seed), observer = new EventObserver(), seenTerms = new Set<number>();
+    for (let atMs = 0, term = 2; atMs < 60; atMs++) {
+      if (prng.chance(100)) term += prng.between(1, 3);
+      const state = prng.pick(["answers", "answers", "silent", "needsLogin"]);
+      const leader = state === "answers" && prng.chance(800) ? { id: "a", term } : null;
+      if (leader) seenTerms.add(term);
+      observer.take({ nodes: [node(state)], leader }, atMs);
+    }
+
+    const elected = observer.entries.flatMap(({ what }) => what.kind === "leads" ? [what.term] : []);
+    assert.deepEqual(elected, [...seenTerms].slice(1), `seed ${seed}`);
+  }
+
+  const observer = new EventObserver();
+  observer.take({ nodes: [node("answers")], leader: null }, 0);
+  observer.add(1, { kind: "voted", name: "a", candidate: "a", term: 5, granted: true });
+  observer.take({ nodes: [node("answers")], leader: { id: "a", term: 5 } }, 2);
+  assert.equal(observer.entries.at(-1)!.what.kind, "leads");
+});
+
+Deno.test("a long recording stays bounded, and keeps its start and the frames of its events", () => {
+  const record = new FrameRecord();
+  for (let at = 0; at < 20_000; at++) record.add(at * 300, at, at % 100 === 0);
+
+  for (let at = 0; at < 20_000; at += 100) assert.equal(record.at(at * 300), at);
+  const kept = new Set(Array.from({ length: 20_000 }, (_, at) => record.at(at * 300)));
+  assert.ok(kept.size <= 2_000, `${kept.size} frames`);
+  assert.equal(record.at(Infinity), 19_999);
 });
 
 Deno.test("a message that both ends report is counted once, and replies get no label", () => {

@@ -84,6 +84,14 @@ export async function detach(page: Page): Promise<void> {
   await page.locator("#attach-endpoints").waitFor();
 }
 
+/** Waits until this many voters respond, and all of them follow the leader. */
+export async function untilWhole(page: Page, count: number): Promise<void> {
+  await page.getByText(new RegExp(`\\b${count} responding, (\\d+|with none) to spare`)).waitFor({
+    state: "attached",
+  });
+  await page.locator("[data-member]").nth(count).waitFor({ state: "detached" });
+}
+
 export const leaderNode = (page: Page) => page.locator("[data-member][data-role=leader]");
 /** A text escaped for the quotes of a selector. */
 export const quoted = (text: string) => text.replaceAll("\\", "\\\\");

@@ -6,12 +6,14 @@ import { PageControl } from "#workers/tools/local_cluster/page_control.ts";
 import { viewOf } from "#workers/tools/local_cluster/view.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
+import { accountOf, headlineOf } from "../support/page_parts.ts";
+import { expect } from "../support/shown.ts";
 import { withBench } from "../support/tools.ts";
 import { FIRST, Laptop, PORT } from "./laptop.ts";
 import { keysAt, put } from "./terminal.ts";
 
 browserTest(
-  "the live view isolates and heals a member that was started by hand",
+  "the live view isolates a member that was started by hand, writes on both sides, heals, and rewinds",
   "blank",
   ({ page, url, complaints }) =>
     withBench(async (bench) => {
@@ -33,11 +35,27 @@ browserTest(
 
       await first.printed(/drops all messages to and from infra2 and infra3/);
       await page.locator("[data-fault]").getByText("default is isolated.").waitFor();
+      await headlineOf(page).getByText("infra2 and infra3 carry on.").waitFor();
       await eventually("a write", async () => await put(PORT + 10, "majority") || null);
-      assert(!await put(PORT, "minority", 500));
+      const account = accountOf(page);
+      for (const name of ["default", "infra2"]) {
+        await page.locator(".write").getByRole("button").last().click();
+        await page.getByRole("menuitem", { name: new RegExp(name) }).click();
+      }
+      await account.getByText("You wrote x=2 through infra2.").waitFor();
+      await account.getByText("default did not confirm your write x=1").waitFor();
       await page.getByRole("button", { name: /^Heal/ }).click();
       await first.printed(/The injected faults are over/);
-      assert.deepEqual(await keysAt(PORT), ["majority"]);
+      assert.deepEqual(await keysAt(PORT), ["majority", "x"]);
+
+      // A chapter shows the cluster as it was, and an action goes to the present.
+      await account.getByText("You healed the network.").waitFor();
+      await account.getByRole("button", { name: /You wrote x=2/ }).click();
+      await headlineOf(page).getByText("default cannot commit anything.").waitFor();
+      await page.getByRole("button", { name: "Read x", exact: true }).click();
+      await account.getByText(/You read x from \w+: it is/).waitFor();
+      await headlineOf(page).getByText("is the leader in").waitFor();
+      await expect(page.getByRole("link", { name: /real cluster/i })).toHaveAttribute("aria-current", "page");
       await page.goto("about:blank");
       // The browser reports each request that a member refuses or misses.
       complaints.splice(

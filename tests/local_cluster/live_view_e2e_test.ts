@@ -11,7 +11,8 @@ import { startTemporaryCluster } from "#workers/tools/local_cluster/temporary_cl
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
-import { accountOf } from "../support/page_parts.ts";
+import { untilWhole } from "../attach/attach_steps.ts";
+import { accountOf, headlineOf } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 
 const shows = (what: string, isSo: () => boolean) => eventually(what, () => Promise.resolve(isSo() || null));
@@ -73,10 +74,8 @@ liveViewTest(
     await page.locator("[data-fault]").getByText("infra2 is stopped.").waitFor();
     const account = accountOf(page);
     await account.getByText("infra2 stopped responding.").first().waitFor();
-    await account.locator("[data-outcome=leads]").getByRole("button", { name: "Why?" }).first().click();
-    await account.getByText(/does not reveal what started the election/).waitFor();
     await choose(page, "infra3", /^Crash/);
-    await page.getByRole("status").getByText(
+    await headlineOf(page).getByText(
       /1 of 3 members is up, and 2 are needed\. Start infra2 or infra3/,
     ).waitFor();
     await choose(page, "infra3", /^Restart/);
@@ -88,7 +87,7 @@ liveViewTest(
     await page.getByRole("menuitem", { name: /^Wipe/ }).click();
     await page.locator("[data-fault=wiped]").getByRole("button", { name: "Replace" }).click();
     await shows("the new member", () => cluster.runner.isRunning("etcd3"));
-    await page.getByText("All 3 members respond.").waitFor();
+    await untilWhole(page, 3);
   },
 );
 
@@ -102,23 +101,23 @@ liveViewTest(
       await page.getByLabel("Password").fill(password);
       await page.getByRole("button", { name: "Log in" }).click();
     };
-    const events = page.getByRole("log", { name: "Events" });
-    await events.getByText("The leader is unknown.").first().waitFor();
-    assert.doesNotMatch(await events.innerText(), /stopped responding/);
+    const events = accountOf(page);
     await events.getByText("infra2 requires a login.").first().waitFor();
+    await headlineOf(page).getByText("Login required.").waitFor();
+    assert.doesNotMatch(await events.innerText(), /stopped responding/);
     await logIn("Log in to read from this cluster.", "wrong");
     await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
-    await page.getByText("All 2 members respond.").waitFor();
+    await untilWhole(page, 2);
 
     await page.getByRole("button", { name: "Members", exact: true }).click();
     await page.getByRole("combobox", { name: "Site" }).selectOption("B");
     await page.getByRole("button", { name: "Add", exact: true }).click();
-    await page.getByText("All 3 members respond.").waitFor();
+    await untilWhole(page, 3);
     await page.getByText("Changing the membership").waitFor({ state: "detached" });
     assert.equal(operator.status.members[2]!.site, "B");
 
     await choose(page, "infra1", /^Remove/);
-    await page.getByText("All 2 members respond.").waitFor();
+    await untilWhole(page, 2);
     await shows(
       "the removal",
       () => operator.status.members.map(({ name }) => name).join() === "infra2,infra3",

@@ -117,7 +117,9 @@ export class Session {
 
   /** Neither a run nor the visitor's own cluster is on the stage. */
   readonly isVacant: boolean = $derived.by(() => this.player.lane.cluster instanceof NoCluster);
-  /** The cluster runs elsewhere, and takes no actions. */
+  /** The cluster runs elsewhere. */
+  readonly isReal: boolean = $derived.by(() => this.frame.reported !== undefined);
+  /** It also takes no actions. */
   readonly isOnlyWatched: boolean = $derived.by(() =>
     this.frame.reported !== undefined && !this.frame.reported.actions
   );
@@ -132,6 +134,8 @@ export class Session {
   /** The step at the playhead, while the visitor steps or looks at the past. */
   readonly caption: Caption | null = $derived.by(() => {
     const { frame, player } = this;
+    // A real cluster is only sampled, so its steps are not known.
+    if (this.isReal) return null;
     if (frame.past === undefined && !(frame.clock.paused && player.lastStep === "change")) return null;
     return captionOf(latestChanges(player.lane.cluster, frame.past?.atMs ?? Infinity), frame);
   });

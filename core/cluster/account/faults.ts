@@ -8,7 +8,10 @@ import type { Ledger, LineRef } from "./ledger.ts";
 import type { Heading, Outcome } from "./lines.ts";
 
 /** What a page that polls a real cluster can notice. */
-const OBSERVATIONS = ["silent", "back", "added", "started", "promoted", "removed", "noLeader"];
+const OBSERVATIONS = [
+  ...["silent", "back", "added", "addedLearner", "started", "promoted", "removed", "found", "noLeader"],
+  ...["needsLogin", "wrote", "writeFailed", "read", "readFailed"],
+];
 
 interface Action {
   readonly verb: string;
@@ -38,6 +41,11 @@ export class Faults {
     const { facts, names, press } = event;
     if (facts ? event.verb === "pin" || facts.kind === "transfer" : !OBSERVATIONS.includes(event.verb)) {
       return false;
+    }
+    // The leader that a page finds when it attaches is how its recording starts.
+    if (event.verb === "found" && this.#ledger.sections.at(-1)!.heading.kind === "start") {
+      this.#ledger.retitle({ kind: "other", verb: event.verb, names });
+      return true;
     }
     const verb = event.verb.replace(" one way", "");
     const earlier = this.#action?.pressId === press?.id ? this.#action : null;

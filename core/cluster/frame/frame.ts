@@ -163,6 +163,8 @@ export interface ClusterFrame {
     readonly hasLeader: boolean;
     /** The kinds of commands that it takes. Without any, its links are unknown and it can only be watched. */
     readonly actions?: readonly string[];
+    /** A translated sentence and its detail, where the members report too little for the usual headline. */
+    readonly headline?: readonly string[];
   };
   /** Set for a rebuilt moment of the past; undefined for the present. */
   readonly past?: ReplayNote;

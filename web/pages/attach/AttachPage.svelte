@@ -2,11 +2,53 @@
 // The attachment outlives a visit to another page: the page keeps polling, and keeps what it has received.
 import { Attachment, setAttachment } from "./connection/attachment.svelte.ts";
 import { AttachActions } from "./attach_actions.ts";
+import { untrack } from "svelte";
+import { afterIntro } from "#web/watch/layout/after_intro.svelte.ts";
+import { AttachedCluster } from "./stage/attached_cluster.ts";
+import { attachedFrame } from "./stage/attached_frame.ts";
+import { requestAt } from "./stage/gateway_requests.ts";
+import { observedHeadline } from "./stage/observed_headline.ts";
+import { setWords, Words } from "./words.svelte.ts";
+import type { LoadedPage } from "#web/app/router.svelte.ts";
+import type { Place } from "#web/app/router.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+
 const attachment = new Attachment();
+let words: Words;
+/** Null while the page is not attached. */
+let cluster: AttachedCluster | null = $state.raw(null);
+
+export async function load(_place: Place, { page }: Session): Promise<Partial<LoadedPage>> {
+  await afterIntro.load();
+  words ??= new Words(page.settings);
+  return {};
+}
+
 let actions = new AttachActions();
 
 // A lesson may wait for an event of this cluster while the reader is on another page.
 $effect.root(() => {
+  $effect(() => {
+    void attachment.connectionCount;
+    cluster = null;
+  });
+  $effect(() => {
+    void attachment.connectionCount;
+    if (!attachment.attached) return;
+    const { events } = attachment;
+    const frame = attachedFrame(
+      attachment,
+      words.text,
+      observedHeadline(attachment, words.text, words.language),
+    );
+    untrack(() => {
+      cluster ??= new AttachedCluster(frame, {
+        act: (command, newest) => attachment.control?.act(command, newest),
+        request: (at, request) => requestAt(attachment, at, request),
+      });
+      cluster.show(frame, events);
+    });
+  });
   $effect(() => {
     if (!attachment.attached) {
       actions = new AttachActions();
@@ -24,22 +66,17 @@ $effect.root(() => {
 </script>
 
 <script lang="ts">
-// A live view of a cluster that runs elsewhere: the ring, the part of the log that the members report, the
-// keys, and the events since the page attached.
-import { untrack } from "svelte";
-import TopBarContent from "#web/app/shell/TopBarContent.svelte";
-import AttachBar from "./stage/AttachBar.svelte";
-import AttachStage from "./stage/LiveView.svelte";
+// The live view of a cluster that runs elsewhere, or the form that connects to one.
+import LiveView from "./stage/LiveView.svelte";
 import ConnectForm from "./connection/ConnectForm.svelte";
 import { type Endpoint, hostOf } from "./connection/endpoints.ts";
 import { LocalControl } from "./connection/local_control.svelte.ts";
 import type { Login } from "./connection/login.ts";
-import { setWords, Words } from "./words.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const { router } = page;
-const words = setWords(new Words(page.settings));
+setWords(words);
 setAttachment(attachment);
 const text = $derived(words.text);
 
@@ -66,32 +103,18 @@ function connect(endpoints: readonly Endpoint[], login: Login | null): void {
 const hostOrUrl = (endpoint: Endpoint) => (endpoint.startsWith("https:") ? endpoint : hostOf(endpoint));
 </script>
 
-<div class="page page-layout grows" class:live={attachment.attached}>
-  <TopBarContent>
-    {#if attachment.attached}<AttachBar {attachment} {words} />{/if}
-  </TopBarContent>
-  {#if attachment.attached}
-    <AttachStage />
-  {:else}
+{#if cluster}
+  {#key cluster}<LiveView {cluster} />{/key}
+{:else}
+  <div class="page-layout">
     <main class="region overflows">
       <ConnectForm at={router.place.query.get("at") ?? ""} onconnect={connect} {text} />
     </main>
-  {/if}
-</div>
+  </div>
+{/if}
 
 <style>
-.page.live {
-  grid-template-rows: minmax(0, 1fr) auto;
-}
 main {
   grid-template-columns: minmax(0, 1fr);
-}
-@media (max-width: 959.9px) {
-  .page {
-    grid-template-rows: auto;
-  }
-  .page.live {
-    grid-template-rows: auto auto;
-  }
 }
 </style>

@@ -1,10 +1,8 @@
 // The texts of the page that attaches to a running cluster, in English, loaded with the page. `zh.ts` has the
 // same shape. Messages from etcd itself keep etcd's wording.
 
-import { byKind } from "#core/base/by_kind.ts";
 import type { EndpointError } from "./connection/endpoints.ts";
 import type { NoResponse } from "./connection/gateway.ts";
-import type { ObservedEvent } from "./stage/observed_events.ts";
 import { adviceEn } from "./advice/en.ts";
 
 const figure = (value: number) => value.toLocaleString("en");
@@ -163,6 +161,7 @@ export const attachEn = {
   words: {
     asking: ["Connecting.", "The cluster appears with the first response."],
     nobody: ["No response.", "The page keeps retrying, and shows the cluster as soon as a member responds."],
+    login: ["Login required.", "The members respond, but show nothing without a login."],
     noMajority: "No majority.",
     noLeader: ["No leader.", "Members respond, but none of them is the leader. Writes are blocked."],
     whole: (leader: string, term: number, answering: number, count: number) => [
@@ -192,9 +191,8 @@ export const attachEn = {
   },
   duties: adviceEn,
   key: {
-    ring: "ring: election timer, as reported",
-    dots: "dots: timer not reported",
-    question: "?: stopped or unreachable",
+    dots: "Dotted ring: timer not reported",
+    question: "Question mark: stopped or unreachable",
   },
 
   log: {
@@ -213,10 +211,16 @@ export const attachEn = {
       "etcd does not report timers, votes, messages, log entries or what is on disk, so they are not drawn.",
     untraced:
       "Start Flotilla’s members with `--experimental-flotilla-trace` to see timers, votes, messages and log entries too.",
-    traced: "With tracing on, Flotilla members report timers, votes, messages and each entry’s progress.",
   },
 
-  panes: { label: "What is shown", keys: "Keys", leases: "Leases", members: "Members", duties: "To do" },
+  panes: {
+    label: "What is shown",
+    toggle: "Keys, leases and members",
+    keys: "Keys",
+    leases: "Leases",
+    members: "Members",
+    duties: "To do",
+  },
   from: "Read from",
   whoeverLeads: (name: string) => (name === "" ? "the leader" : `${name} (leader)`),
   readFrom: (revision: number) => `revision ${figure(revision)}`,
@@ -301,34 +305,6 @@ export const attachEn = {
   /** Appended to a refusal. */
   sayWho: ". Log in first.",
   refused: (name: string, says: string) => `${name} returned an error: ${says}`,
-
-  time: {
-    label: "Since we attached",
-    attached: (at: string, now: string) => `attached ${at}, now ${now}`,
-    live: "live",
-    events: "Events",
-  },
-  eventLine: (what: ObservedEvent): string =>
-    byKind({
-      attached: ({ members }) => members === 0 ? "Attached." : `Attached to ${counted(members, "member")}.`,
-      leads: ({ name, term }) => `${name} is the leader in term ${term}.`,
-      noLeader: () => "There is no leader.",
-      links: ({ cuts }) => cuts.length === 0 ? "The network was healed." : "The cut links changed.",
-      leaderUnknown: () => "The leader is unknown.",
-      needsLogin: ({ name }) => `${name} requires a login.`,
-      silent: ({ name }) => `${name} stopped responding.`,
-      back: ({ name }) => `${name} is responding again.`,
-      added: ({ name, isLearner }) => `${name} was added${isLearner ? " as a learner" : ""}.`,
-      started: ({ name }) => `${name} has started.`,
-      promoted: ({ name }) => `${name} was promoted.`,
-      removed: ({ name }) => `${name} was removed.`,
-      voted: ({ name, candidate, term, granted }) =>
-        name === candidate
-          ? `${name} votes for itself in term ${term}.`
-          : granted
-          ? `${name} votes for ${candidate} in term ${term}.`
-          : `${name} rejects ${candidate} in term ${term}.`,
-    }, what),
 };
 
 export type AttachStrings = typeof attachEn;

@@ -13,6 +13,10 @@ export class Words {
     this.#settings = settings;
   }
 
+  get language(): Settings["language"] {
+    return this.#settings.language;
+  }
+
   figure(value: number): string {
     return value.toLocaleString(this.#settings.language === "zh" ? "zh-CN" : "en");
   }

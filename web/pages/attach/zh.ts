@@ -1,6 +1,5 @@
 // 连接正在运行的集群：中文。
 
-import { byKind } from "#core/base/by_kind.ts";
 import type { AttachStrings } from "./en.ts";
 import { adviceZh } from "./advice/zh.ts";
 
@@ -136,6 +135,7 @@ export const attachZh: AttachStrings = {
   words: {
     asking: ["正在查询。", "收到第一个响应后，就能画出集群。"],
     nobody: ["没有成员响应。", "页面会继续查询。只要有一个成员响应，就显示集群。"],
+    login: ["需要登录。", "成员有响应，但登录之后才能查看。"],
     noMajority: "凑不够多数派。",
     noLeader: ["现在没有领导者。", "成员有响应，但都不是领导者。写入会等待。"],
     whole: (leader, term, answering, count) => [
@@ -161,9 +161,8 @@ export const attachZh: AttachStrings = {
   },
   duties: adviceZh,
   key: {
-    ring: "圆环：成员报告的选举计时器",
-    dots: "虚点：没有报告计时器",
-    question: "?：已停止，或者无法到达",
+    dots: "虚线圆环：没有报告计时器",
+    question: "问号：已停止，或者无法到达",
   },
 
   log: {
@@ -180,10 +179,16 @@ export const attachZh: AttachStrings = {
     never: "etcd 不报告计时器、投票、消息、日志条目和磁盘内容，所以这里不画。",
     untraced:
       "启动 Flotilla 成员时加上 `--experimental-flotilla-trace`，就还能看到计时器、投票、消息和日志条目。",
-    traced: "打开跟踪的 Flotilla 成员会报告计时器、投票、消息，以及每个日志条目怎样变得安全。",
   },
 
-  panes: { label: "显示什么", keys: "键", leases: "租约", members: "成员", duties: "待处理" },
+  panes: {
+    label: "显示什么",
+    toggle: "键、租约和成员",
+    keys: "键",
+    leases: "租约",
+    members: "成员",
+    duties: "待处理",
+  },
   from: "读自",
   whoeverLeads: (name) => (name === "" ? "当前领导者" : `领导者 ${name}`),
   readFrom: (revision) => `修订版本 ${figure(revision)}`,
@@ -264,30 +269,4 @@ export const attachZh: AttachStrings = {
     machine: "要让成员崩溃、暂停或重启，请到它的机器上操作：客户端端口不提供这些。",
   },
   refused: (name, says) => `${name} 拒绝：${says}`,
-
-  time: {
-    label: "连接以来",
-    attached: (at, now) => `${at} 连接，现在 ${now}`,
-    live: "实时",
-    events: "事件",
-  },
-  eventLine: (what) =>
-    byKind({
-      attached: ({ members }) => members === 0 ? "已连接。" : `已连接到 ${figure(members)} 个成员。`,
-      leads: ({ name, term }) => `${name} 成为任期 ${term} 的领导者。`,
-      noLeader: () => "没有领导者了。",
-      links: ({ cuts }) => cuts.length === 0 ? "网络已恢复。" : "被切断的连接有变化。",
-      leaderUnknown: () => "无法得知谁是领导者。",
-      needsLogin: ({ name }) => `${name} 要求登录。`,
-      silent: ({ name }) => `${name} 没有响应了。`,
-      back: ({ name }) => `${name} 恢复响应。`,
-      added: ({ name, isLearner }) => `${name} 加入了成员列表${isLearner ? "，作为学习者" : ""}。`,
-      started: ({ name }) => `${name} 启动了。`,
-      promoted: ({ name }) => `${name} 现在有投票权。`,
-      removed: ({ name }) => `${name} 被移除了。`,
-      voted: ({ name, candidate, term, granted }) =>
-        name === candidate
-          ? `${name} 在任期 ${term} 投票给自己。`
-          : `${name} 在任期 ${term} ${granted ? "投票给" : "拒绝"} ${candidate}。`,
-    }, what),
 };

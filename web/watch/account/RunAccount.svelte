@@ -15,6 +15,7 @@ let { isBrief = false, onchapter }: Props = $props();
 const { settings } = getPage();
 const session = getSession();
 const chapters = new RunChapters(session);
+const timeOfDay = (ms: number) => new Date(ms).toLocaleTimeString("en-GB");
 </script>
 
 {#key session.player.lane}
@@ -25,7 +26,11 @@ const chapters = new RunChapters(session);
     shownMs={session.player.pastMs ?? Infinity}
     {isBrief}
     nameOf={chapters.nameOf}
-    timeOf={settings.allControls ? (ms) => `${(ms / 1000).toFixed(2)} s` : undefined}
+    timeOf={session.isReal
+      ? timeOfDay
+      : settings.allControls
+        ? (ms) => `${(ms / 1000).toFixed(2)} s`
+        : undefined}
     onchapter={(chapter) => {
       chapters.open(chapter);
       onchapter?.();

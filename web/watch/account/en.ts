@@ -78,7 +78,16 @@ const NO_CAMPAIGN = {
   changeNotApplied: "did not campaign: it had a membership change to apply first",
 };
 
-const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
+const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)[]) => string>> = {
+  addedLearner: (name) => `${name} was added as a learner.`,
+  found: (name, term) => `The page found ${name} leading in term ${term}.`,
+  needsLogin: (name) => `${name} requires a login.`,
+  wrote: (name, what) => `You wrote ${what} through ${name}.`,
+  writeFailed: (name, what, why) =>
+    `${name} did not confirm your write ${what} (${why}). It may still take effect.`,
+  read: (name, key, value) =>
+    `You read ${key} from ${name}: ${value === undefined ? "there is no such key" : `it is ${value}`}.`,
+  readFailed: (name, key, why) => `You could not read ${key} from ${name} (${why}).`,
   silent: (name) => `${name} stopped responding.`,
   back: (name) => `${name} responded again.`,
   added: (name) => `${name} was added.`,
@@ -125,7 +134,7 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
     case "heal":
       return by("You healed the network.", "The network was healed.");
     case "other":
-      return OBSERVED[heading.verb]?.(heading.names[0]) ?? null;
+      return OBSERVED[heading.verb]?.(...heading.names) ?? null;
     default: {
       const { kind, members, leader } = heading;
       const note = !members.includes(leader!)

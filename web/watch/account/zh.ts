@@ -80,7 +80,15 @@ const NO_CAMPAIGN = {
   changeNotApplied: "没有发起选举：它要先应用一项成员变更",
 };
 
-const OBSERVED: Readonly<Record<string, (name?: string) => string>> = {
+const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)[]) => string>> = {
+  addedLearner: (name) => `${name} 作为学习者被加入集群。`,
+  found: (name, term) => `页面发现 ${name} 是任期 ${term} 的领导者。`,
+  needsLogin: (name) => `${name} 要求登录。`,
+  wrote: (name, what) => `你通过 ${name} 写入了 ${what}。`,
+  writeFailed: (name, what, why) => `${name} 没有确认你的写入 ${what}（${why}），但它仍可能生效。`,
+  read: (name, key, value) =>
+    `你从 ${name} 读取 ${key}：${value === undefined ? "没有这个键" : `值是 ${value}`}。`,
+  readFailed: (name, key, why) => `你没能从 ${name} 读到 ${key}（${why}）。`,
   silent: (name) => `${name} 不再响应。`,
   back: (name) => `${name} 恢复了响应。`,
   added: (name) => `${name} 被加入集群。`,
@@ -118,7 +126,7 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
     case "heal":
       return by("你恢复了网络。", "网络恢复了。");
     case "other":
-      return OBSERVED[heading.verb]?.(heading.names[0]) ?? null;
+      return OBSERVED[heading.verb]?.(...heading.names) ?? null;
     default: {
       const { kind, members, leader } = heading;
       const note = !members.includes(leader!) ? "" : members.length > 1 ? "包括领导者在内的" : "领导者";

@@ -12,8 +12,8 @@ const session = getSession();
 const panels = getPanels();
 const { operator } = session;
 const text = $derived(page.text.watch);
-/** A real cluster has no undo, and takes writes from its side pane. */
-const isReal = $derived(session.frame.reported !== undefined);
+const { isReal } = $derived(session);
+const canCrash = $derived(session.frame.reported?.actions?.includes("crash") ?? true);
 const isBroken = $derived(session.topology.cuts.length + (session.topology.troubles?.length ?? 0) > 0);
 const down = $derived.by(
   withStableIdentity(() =>
@@ -65,38 +65,36 @@ const crashLabel = $derived.by(() => {
 {/snippet}
 
 <div class="actions on-panel" role="group" aria-label={text.actions} bind:clientWidth={width}>
-  <div class="buttons" class:compact={isCompact && !hasTwoRows} class:two-rows={hasTwoRows}>
-    {#if !isReal}
-      <span class="write">
-        <button
-          type="button"
-          class="btn"
-          data-tool="write"
-          onclick={() => page.act(session.client.writeNext())}>
-          {text.write(`${SHOWN_KEY}=${nextValue}`)}
-        </button>{@render choices("write")}
-      </span>
-      <span class="read">
-        <button
-          type="button"
-          class="btn"
-          data-tool="read"
-          onclick={() => page.act(session.client.readShown())}>
-          {text.read(SHOWN_KEY)}
-        </button>{@render choices("read")}
-      </span>
-    {/if}
-    <span class="crash">
+  <div
+    class="buttons"
+    class:compact={isCompact && !hasTwoRows}
+    class:two-rows={hasTwoRows}
+    class:real={isReal}>
+    <span class="write">
       <button
         type="button"
         class="btn"
-        data-tool="crash"
-        class:primary={!isBroken && (hasLeader || down.length > 0)}
-        aria-disabled={!hasLeader && down.length === 0}
-        onclick={crashOrRecover}>
-        {crashLabel}
-      </button>{@render choices("crash", !isBroken && (hasLeader || down.length > 0))}
+        data-tool="write"
+        onclick={() => page.act(session.client.writeNext())}>
+        {text.write(`${SHOWN_KEY}=${nextValue}`)}
+      </button>{@render choices("write")}
     </span>
+    <span class="read">
+      <button type="button" class="btn" data-tool="read" onclick={() => page.act(session.client.readShown())}>
+        {text.read(SHOWN_KEY)}
+      </button>{@render choices("read")}
+    </span>
+    {#if canCrash}<span class="crash">
+        <button
+          type="button"
+          class="btn"
+          data-tool="crash"
+          class:primary={!isBroken && (hasLeader || down.length > 0)}
+          aria-disabled={!hasLeader && down.length === 0}
+          onclick={crashOrRecover}>
+          {crashLabel}
+        </button>{@render choices("crash", !isBroken && (hasLeader || down.length > 0))}
+      </span>{/if}
     <span class="partition">
       <button
         type="button"
@@ -194,6 +192,12 @@ span {
   display: grid;
   grid-template-columns: 35fr 23fr 14fr;
   gap: var(--s-6);
+}
+.two-rows.real {
+  grid-template-columns: 1fr 1fr;
+}
+.two-rows.real .crash {
+  grid-column: 1 / -1;
 }
 .two-rows span {
   min-width: auto;

@@ -144,8 +144,9 @@ const submenuAt = $derived(content?.items.findIndex(({ inSubmenu }) => inSubmenu
 /** An attached cluster supports only some of the actions. */
 function itemsOf(rows: readonly ActionRow[]) {
   const supported = session.frame.reported?.actions;
-  const isSupported = ({ commands }: ActionRow) =>
-    commands.length > 0 && commands.every(({ kind }) => supported!.includes(kind));
+  const isSupported = ({ commands, writesThrough, readsThrough }: ActionRow) =>
+    (writesThrough ?? readsThrough) !== undefined ||
+    (commands.length > 0 && commands.every(({ kind }) => supported!.includes(kind)));
   return (supported ? rows.filter(isSupported).map((row) => ({ ...row, key: null })) : rows).map((row) => ({
     ...row,
     run: () => page.act(session.operator.perform(row)),

@@ -93,8 +93,11 @@ export class KeyClient {
   }
 
   /** One more than any value of the shown key that was sent, or that a member has. */
-  nextValue({ members }: ClusterFrame): number {
-    const logged = members.flatMap(({ view }) => view?.log.filter(({ index }) => index > view.applied) ?? [])
+  nextValue({ members, reported }: ClusterFrame): number {
+    // A real member does not report its value, so its applied entries count too.
+    const logged = members.flatMap(({ view }) =>
+      view?.log.filter(({ index }) => reported || index > view.applied) ?? []
+    )
       .flatMap(({ label }) => label.startsWith(`${SHOWN_KEY}=`) ? label.slice(SHOWN_KEY.length + 1) : []);
     const known = [...logged, ...members.map(({ view }) => view?.shownValue ?? "")];
     return Math.max(this.#lastValue, ...known.filter((value) => /^\d{1,6}$/.test(value)).map(Number)) + 1;

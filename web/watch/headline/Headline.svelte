@@ -28,6 +28,7 @@ const wait = $derived(
 const broken = $derived(session.members.find((member) => member.why !== null));
 /** Takes the place of the detail, so that nothing moves to make room for it. */
 const note = $derived.by(() => {
+  if (session.isReal) return paused && !session.player.isPast ? page.text.stage.onlyPicturePaused : null;
   if (pausedBecause) return page.text.stage.pausedBecause[pausedBecause];
   return paused && session.player.lastStep === "nothing" && !session.player.isPast
     ? page.text.runs.noChange

@@ -13,6 +13,8 @@ export function headlineOf(
   { situation, watch }: Strings,
   hidesQuorum = false,
 ): { readonly lines: readonly Rich[]; readonly detail: Rich } {
+  const [said, detailSaid = ""] = frame.reported?.headline ?? [];
+  if (said !== undefined) return { lines: [[said]], detail: [detailSaid] };
   const now = situationOf(frame);
   const sides = hidesQuorum ? null : sidesOf(frame);
   const leaders = hidesQuorum ? null : twoLeadersOf(frame);

@@ -10,6 +10,7 @@ import Boundary from "#web/kit/Boundary.svelte";
 import FirstRun from "../intro/FirstRun.svelte";
 import FirstRunFoot from "../intro/FirstRunFoot.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
+import TopBarContent from "#web/app/shell/TopBarContent.svelte";
 import Stage from "../stage/Stage.svelte";
 import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
@@ -18,10 +19,11 @@ import ClusterBar from "./ClusterBar.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
+import type { Source } from "./source.ts";
 import { afterIntro } from "./after_intro.svelte.ts";
 
 /** The column beside the stage, where a lesson is open. */
-let { lesson }: { readonly lesson?: Snippet } = $props();
+let { lesson, source }: { readonly lesson?: Snippet; readonly source?: Source } = $props();
 
 /** In CSS pixels: what the column, the stage and the log need side by side, and what a side panel takes. */
 const WIDE_WIDTH_MIN = 1200;
@@ -35,7 +37,7 @@ const { ActionBar, Drawer, DrawerTabs, Headline, Inspector, LogMatrix, TimeBar, 
 const panels = getPanels();
 const first = $derived(session.firstRun.active && lesson === undefined);
 const drawer = $derived(!first && session.drawers.open.length > 0);
-const { allControls } = $derived(page.settings);
+const allControls = $derived(page.settings.allControls && !source);
 /** A lesson takes the column, so the headline and the account move onto the stage. A drawer leaves no room for them. */
 const hasColumn = $derived(!first && !drawer && lesson === undefined);
 /** A lesson that leaves out a rule explains what breaks. */
@@ -53,7 +55,10 @@ const form = $derived(
 );
 </script>
 
-<ClusterBar hasSwitch={lesson === undefined} />
+{#if source}<TopBarContent variant="playground">
+    <span class="vr no-shrink"></span>{@render source.bar()}
+  </TopBarContent>
+{:else}<ClusterBar hasSwitch={lesson === undefined} />{/if}
 <!-- Nine rows need more room than three. -->
 <div
   class="app columns"
@@ -68,7 +73,7 @@ const form = $derived(
     {#if session.player.runs.beside && !first}<Lazy load={() => import("../stage/ComparedStages.svelte")}>
         {#snippet children(ComparedStages)}<ComparedStages />{/snippet}
       </Lazy>{:else}
-      {#if hasColumn}<Boundary><WatchColumn hasHeadline={!isWide} /></Boundary>{/if}
+      {#if hasColumn}<Boundary><WatchColumn hasHeadline={!isWide} {source} /></Boundary>{/if}
       <div class="centre region" class:first class:wide={isWide}>
         {#if isWide && !session.story}<div class="state" class:sited={siteViewFor(session.topology) !== null}>
             <Boundary><Headline isWide /></Boundary>
@@ -90,18 +95,22 @@ const form = $derived(
                       room={hasColumn ? roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT) : 0} />
                   </div>{/if}
               {/if}
-              <Notice />
+              {#if source}{@render source.overStage(layout)}{:else}<Notice />{/if}
             {/snippet}
           </Stage>
         </Boundary>
-        {#if !first && !drawer && !session.story}<Boundary><ActionBar /></Boundary>{/if}
+        {#if !first && !drawer && !session.story && !session.isOnlyWatched}<Boundary>
+            <ActionBar />
+          </Boundary>{/if}
         {#if !first}<Boundary>
             <LogMatrix hasCard={!hasColumn} form={isWide ? "beside" : undefined} showsCounts={allControls} />
           </Boundary>{/if}
       </div>
     {/if}
     {#if !first && panels.inspectorOpen}<div class="dock region no-shrink">
-        <Boundary><Inspector /></Boundary>
+        <Boundary>
+          {#if source}{@render source.panel()}{:else}<Inspector />{/if}
+        </Boundary>
       </div>{/if}
     {#if isFrozen}<Lazy load={() => import("../player/ViolationFreeze.svelte")}>
         {#snippet children(ViolationFreeze)}<ViolationFreeze />{/snippet}

@@ -10,9 +10,11 @@ const page = getPage();
 const session = getSession();
 const panels = getPanels();
 const TABS = $derived(
-  lesson
-    ? (["lesson", "stage", "log", "member", "time"] as const)
-    : (["stage", "log", "member", "keys", "time"] as const),
+  session.isReal
+    ? (["stage", "log", "keys"] as const)
+    : lesson
+      ? (["lesson", "stage", "log", "member", "time"] as const)
+      : (["stage", "log", "member", "keys", "time"] as const),
 );
 const current = $derived(panels.phoneTab === "lesson" && !lesson ? "stage" : panels.phoneTab);
 </script>
@@ -35,7 +37,8 @@ const current = $derived(panels.phoneTab === "lesson" && !lesson ? "stage" : pan
 
 <style>
 .tabs {
-  grid-template-columns: repeat(5, 1fr);
+  grid-auto-flow: column;
+  grid-auto-columns: 1fr;
   padding: 6px 6px calc(8px + env(safe-area-inset-bottom));
 }
 button {

@@ -26,9 +26,10 @@ import Transport from "../player/Transport.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import Banners from "./Banners.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
+import type { Source } from "./source.ts";
 import { afterIntro } from "./after_intro.svelte.ts";
 
-let { lesson }: { readonly lesson?: Snippet } = $props();
+let { lesson, source }: { readonly lesson?: Snippet; readonly source?: Source } = $props();
 const page = getPage();
 const session = getSession();
 const {
@@ -69,7 +70,7 @@ let memberPanel: "raft" | "disk" | "flags" = $state("raft");
 
 const isWatching = $derived(tab === "stage" && !first);
 const hasChapters = $derived(isWatching && !session.story && !session.stage.overlay.hidesQuorum);
-const hasTabs = $derived(tab !== "stage" || (page.settings.allControls && !first));
+const hasTabs = $derived(source !== undefined || tab !== "stage" || (page.settings.allControls && !first));
 
 /** The button of the intro. */
 const primary = $derived.by(() => {
@@ -97,7 +98,7 @@ const primary = $derived.by(() => {
   <header class="top-bar hstack gap-8">
     <h1 class="brand"><BrandMark />Flotilla</h1>
     <span class="grow"></span>
-    <QuorumMeter short />
+    {#if source}{@render source.bar()}{:else}<QuorumMeter short />{/if}
     <IconButton
       icon="menu"
       label={page.text.top.menu}
@@ -116,7 +117,8 @@ const primary = $derived.by(() => {
   <Later>
     <Boundary>
       <Stage form={tab === "stage" ? "phone" : "strip"}>
-        {#snippet children(_)}
+        {#snippet children(layout)}
+          {#if source && tab === "stage"}{@render source.overStage(layout)}{/if}
           <Notice />
         {/snippet}
       </Stage>
@@ -134,7 +136,8 @@ const primary = $derived.by(() => {
       {:else if panels.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
           {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
         </Lazy>
-      {:else}<Boundary><ActionBar /></Boundary>{/if}
+      {:else if !session.isOnlyWatched}<Boundary><ActionBar /></Boundary>{/if}
+      {@render source?.notes()}
       {#if card}<div class="no-shrink mb-8"><card.component {...card.props} /></div>{/if}
       {#if session.story}<WhatHappened />
       {:else}<div class="log no-shrink">
@@ -150,7 +153,7 @@ const primary = $derived.by(() => {
             onclick={() => (panels.phoneTab = "log")}>
             {page.text.watch.logs}
           </button>{/if}
-        <AllControls />
+        {#if source}{@render source.footnote()}{:else}<AllControls />{/if}
       </div>
     {:else if tab === "stage"}
       <div class="words"><FirstRunWords /></div>
@@ -174,6 +177,8 @@ const primary = $derived.by(() => {
       {/if}
     {:else if tab === "log"}
       <Boundary><LogMatrix compact /></Boundary>
+    {:else if source}
+      <Boundary>{@render source.panel()}</Boundary>
     {:else if tab === "member" && member}
       <h2 class="title">{member.name}</h2>
       <div class="verbs">
@@ -207,7 +212,9 @@ const primary = $derived.by(() => {
     <Later>
       <Boundary><EventTrack /></Boundary>
     </Later>
-    {#if isWatching}<div class="ways hstack gap-6"><OpenedRun isBrief /><ShareBox isBrief /></div>{/if}
+    {#if isWatching && !source}<div class="ways hstack gap-6">
+        <OpenedRun isBrief /><ShareBox isBrief />
+      </div>{/if}
   </footer>
   <Later>
     {#if hasTabs}<BottomTabs lesson={lesson !== undefined} />{/if}
@@ -218,13 +225,12 @@ const primary = $derived.by(() => {
   <BottomSheet title={page.text.top.menu} onclose={() => (menuOpen = false)}>
     <div class="menu hstack wrap">
       <PageNav />
-      <MemberStepper />
-      <RulesPicker />
+      {#if !source}<MemberStepper /><RulesPicker />{/if}
       <LanguageSwitch />
       <ThemeSwitch />
       <FindButton />
     </div>
-    <p class="sub touch">{text.touch}</p>
+    {#if !source}<p class="sub touch">{text.touch}</p>{/if}
   </BottomSheet>
 {/if}
 
@@ -232,10 +238,8 @@ const primary = $derived.by(() => {
 .phone {
   --stage-height: min(250px, 32dvh);
   grid-template:
-    "bar" 52px "under" auto "chapter" auto "state" auto "stage" var(--stage-height) "half" minmax(
-      0,
-      1fr
-    ) "time"
+    "bar" 52px "under" auto "chapter" auto "state" auto "stage" var(--stage-height) "half" minmax(0, 1fr)
+    "time"
     auto "tabs" auto / minmax(0, 1fr);
   height: 100dvh;
 }

@@ -9,9 +9,11 @@ import Headline from "../headline/Headline.svelte";
 import { accountOf } from "../account/feed.ts";
 import OpenedRun from "../share/OpenedRun.svelte";
 import StoryStep from "../story/StoryStep.svelte";
+import type { Source } from "./source.ts";
 import WhatHappened from "../account/WhatHappened.svelte";
 
-let { hasHeadline }: { readonly hasHeadline: boolean } = $props();
+let { hasHeadline, source }: { readonly hasHeadline: boolean; readonly source?: Source | undefined } =
+  $props();
 
 const page = getPage();
 const session = getSession();
@@ -35,6 +37,7 @@ const isRecording = $derived(
         </Lazy>
       {:else}<Headline />{/if}
     </div>{/if}
+  {@render source?.notes()}
   <LogCard compact />
   <div class="title vstack gap-4 mb-6" class:ruled={hasState}>
     <h2 class="size-md muted">
@@ -44,6 +47,7 @@ const isRecording = $derived(
     <OpenedRun />
   </div>
   <WhatHappened />
+  {@render source?.footnote()}
 </div>
 
 <style>

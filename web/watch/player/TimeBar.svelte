@@ -16,7 +16,7 @@ const text = $derived(page.text.time);
 const returned = $derived(session.frame && session.player.lane.cluster.frame.returned);
 const number = $derived(session.eventNumber);
 
-const { allControls } = $derived(page.settings);
+const allControls = $derived(page.settings.allControls && !session.isReal);
 /** Many runs take their room from the clock, and not from the timeline. */
 const isCrowded = $derived(session.player.runs.lanes.length > 4);
 let seconds = $state("0.000");
@@ -30,7 +30,8 @@ const clock = (_node: HTMLElement) =>
   <div class="bar columns middle gap-20">
     <div class="left">
       <div class="controls hstack gap-8">
-        <Transport /><SpeedControl isBrief={!allControls} />{#if !allControls}<LanePicker isBrief />{/if}
+        <Transport />{#if !session.isReal}<SpeedControl isBrief={!allControls} />{#if !allControls}<LanePicker
+              isBrief />{/if}{/if}
       </div>
       {#if allControls}
         <div class="small-label line hstack gap-8" {@attach clock}>
@@ -44,7 +45,8 @@ const clock = (_node: HTMLElement) =>
       {/if}
     </div>
     <EventTrack />
-    {#if !allControls}<ShareBox isBrief />{:else}<div class="right vstack gap-2 nowrap">
+    {#if session.isReal}<span></span>{:else if !allControls}<ShareBox isBrief />{:else}<div
+        class="right vstack gap-2 nowrap">
         <div class="line hstack gap-8">
           <StopAt />{#if returned}<span class="small-label" data-replayed={returned.entryCount}>
               {text.replayed(returned.entryCount)}

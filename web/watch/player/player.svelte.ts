@@ -262,6 +262,8 @@ export class Player {
 
   /** The cluster that actions apply to. An action in the past begins a branch first. */
   async present(): Promise<Cluster> {
+    // A cluster that runs elsewhere has only its present.
+    if (this.frame.reported) this.resume();
     if (this.pastMs !== null) await this.#branchOnce();
     await this.branching;
     if (this.lastStep === "nothing") this.lastStep = "change";

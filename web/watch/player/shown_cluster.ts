@@ -48,14 +48,17 @@ export abstract class ShownCluster implements Cluster {
 
   readonly #refuse = (): Promise<never> => Promise.reject(this.refusal());
   act: Cluster["act"] = this.#refuse;
-  request = this.#refuse;
+  request: Cluster["request"] = this.#refuse;
   diskImage = this.#refuse;
   startOver = this.#refuse;
   branchAt: (ms: number) => Promise<SimRun> = this.#refuse;
   speed(): void {}
   pauseClock(): void {}
   resumeClock(): void {}
-  close(): void {}
+
+  close(): void {
+    this.#subscribers.clear();
+  }
 }
 
 /** A placeholder for the visitor's own cluster until a page starts it. */

@@ -13,6 +13,8 @@ import { isVisible } from "./steps.ts";
 
 const STEPS_MAX = 20_000;
 const SPANS_MAX = 400;
+/** What a page that polls a real cluster notices about its leader, short of an election. */
+const REPORTED_LEADERS = ["found", "stillLeads", "noLeader", "leaderUnknown"];
 
 export interface TimeLine {
   /** The times of the visible changes, in order. A hopeless campaign counts only the first time. */
@@ -115,6 +117,10 @@ class Fold {
       if (isLinkAction(action)) {
         this.#links = linksAfter(this.#links, action, { members: members.map(({ id }) => id), base });
       }
+    } else if (event.kind === "operator" && REPORTED_LEADERS.includes(event.verb)) {
+      const [name, term] = event.names;
+      this.#leaders.clear();
+      if (term !== undefined) this.#leaders.set(name as MemberId, Number(term));
     } else return false;
     return true;
   }

@@ -48,6 +48,7 @@ export const stageEn = {
     cut: "cut",
     paused: "Paused",
     resume: "Resume",
+    onlyPicturePaused: "Only the picture is paused. The cluster keeps running.",
     pausedBecause: {
       hidden: "Paused while this tab was hidden",
       late: "Paused: this computer was asleep or overloaded",

@@ -47,6 +47,7 @@ export const stageZh: typeof stageEn = {
     cut: "断开",
     paused: "已暂停",
     resume: "继续",
+    onlyPicturePaused: "只是画面暂停了，集群仍在运行。",
     pausedBecause: { hidden: "标签页被隐藏，时钟已暂停", late: "电脑休眠或太忙，时钟已暂停" },
     heal: "恢复网络",
     healTitle: "恢复所有连接",

@@ -12,7 +12,7 @@ import { MOMENTS, scriptedRun } from "#core/cluster/timeline/classic_scenarios/m
 import type { ClientRequest } from "#core/member/io.ts";
 import { chaptersOf } from "#core/cluster/account/chapters.ts";
 import { foldRequests } from "#web/watch/account/rows.ts";
-import { observedAccount } from "#web/pages/attach/stage/observed_archive.ts";
+import { ObservedArchive } from "#web/pages/attach/stage/observed_archive.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
 import { read, textOf as print } from "#tests/support/account/reading.ts";
 import { AccountedRun, get, put } from "./random_run.ts";
@@ -189,7 +189,8 @@ Deno.test("events without facts give no invented reason", () => {
   for (const event of run.events.map((one) => eventOf(one, nameOf))) {
     builder.take({ ...event, event: { ...event.event, facts: undefined } as never });
   }
-  const polled = observedAccount(run.plan, [
+  const archive = new ObservedArchive(), observed = new AccountBuilder(run.plan);
+  archive.take([
     { number: 1, atMs: 0, what: { kind: "attached", members: 3 } },
     { number: 2, atMs: 9, what: { kind: "silent", name: "a" } },
     { number: 3, atMs: 99, what: { kind: "leads", name: "b", term: 7 } },
@@ -198,7 +199,9 @@ Deno.test("events without facts give no invented reason", () => {
       atMs: 100 + at,
       what: { kind: "links", names: [..."abc"], cuts: links.map(([from, to]) => ({ from, to })) } as never,
     })),
-  ]);
+  ], []);
+  for (const event of archive.events) observed.take(event);
+  const polled = observed.account;
 
   assert.match(textOf(builder.account, nameOf), /A was elected.*does not reveal.*A voted for itself/);
   assert.match(textOf(polled, String), /a stopped responding\.\n {2}b was elected in term 7.*or who voted/);

@@ -15,7 +15,7 @@ import type { LocalControl } from "./local_control.svelte.ts";
 import { pause } from "./pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./login.ts";
 import { type AttachedNode, countVoters, type Leadership, leadershipOf, nodesOf } from "./attached_nodes.ts";
-import { type EventEntry, EventObserver, nodeNameOf } from "../stage/observed_events.ts";
+import { type EventEntry, EventObserver, nodeNameOf, type ObservedEvent } from "../stage/observed_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./responses.ts";
 import type { Ballot } from "./trace_watch.svelte.ts";
 
@@ -34,7 +34,8 @@ export class Attachment {
   /** The page's clock, updated every `NOW_EVERY_MS`. */
   nowMs = $state(Date.now());
   events: readonly EventEntry[] = $state.raw([]);
-  attachedAtMs: number | null = $state(null);
+  /** Grows whenever the page connects or detaches. */
+  connectionCount = $state(0);
   /** Set only if `cluster start` manages the cluster. */
   control: LocalControl | null = $state.raw(null);
   /**
@@ -163,7 +164,7 @@ export class Attachment {
     this.members = null;
     this.clusterId = null;
     this.events = [];
-    this.attachedAtMs = null;
+    this.connectionCount += 1;
     this.chosen = null;
     this.pane = null;
     this.keys.clear();
@@ -177,6 +178,12 @@ export class Attachment {
       this.endpoints.length >= 2 * ENDPOINT_COUNT_MAX
     ) return;
     this.endpoints = [...this.endpoints, this.#watch(endpoint, true, this.#abort.signal)];
+  }
+
+  /** Adds an event that the page itself has caused. */
+  note(what: ObservedEvent): void {
+    this.#observer.add(Date.now(), what);
+    this.events = this.#observer.entries;
   }
 
   of(node: AttachedNode): EndpointWatch | null {
@@ -234,7 +241,6 @@ export class Attachment {
       Date.now(),
     );
     this.events = this.#observer.entries;
-    this.attachedAtMs ??= this.events[0]?.atMs ?? null;
   }
 
   #recordBallot({ voter, candidate, term, granted, atMs }: Ballot, signal: AbortSignal): void {

@@ -4,9 +4,11 @@
 import type { Attachment } from "../connection/attachment.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import type { Words } from "../words.svelte.ts";
+import { getPage } from "#web/app/page.svelte.ts";
 import BarQuorum from "#web/watch/headline/BarQuorum.svelte";
 
 let { attachment, words }: { readonly attachment: Attachment; readonly words: Words } = $props();
+const page = getPage();
 const text = $derived(words.text);
 const quorum = $derived(attachment.quorum);
 const voters = $derived(attachment.nodes.filter(({ id, isLearner }) => id !== null && !isLearner));
@@ -23,13 +25,13 @@ const sentence = $derived.by(() => {
 });
 </script>
 
-{#if voters.length > 0 && (quorum.answering > 0 || !attachment.loginProblem)}
+{#if !page.phone && voters.length > 0 && (quorum.answering > 0 || !attachment.loginProblem)}
   <BarQuorum
     pips={voters.map(({ state }) => (state === "answers" ? "up" : "unheard"))}
     quorum={text.quorum(quorum.needed, quorum.voters)}
     {sentence} />
 {/if}
-<span class="grow"></span>
+{#if !page.phone}<span class="grow"></span>{/if}
 {#if attachment.source?.answers}<span class="chip dark no-shrink not-on-phone">
     {text.attachedTo(where)}
   </span>{/if}

@@ -2,7 +2,6 @@
 // draw it.
 
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, HostedMember, MemberReport } from "#core/cluster/frame/frame.ts";
 import { unknownView } from "#core/cluster/frame/unknown_view.ts";
 import type { MemberView } from "#core/member/view/view.ts";
@@ -12,10 +11,13 @@ import type { Attachment } from "../connection/attachment.svelte.ts";
 import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
 import { roleOf } from "../connection/member_reading.ts";
-import type { EventEntry } from "./observed_events.ts";
 
 /** Its times are milliseconds since 1970, by the page's clock. */
-export function attachedFrame(attachment: Attachment, text: AttachStrings): ClusterFrame {
+export function attachedFrame(
+  attachment: Attachment,
+  text: AttachStrings,
+  headline: readonly string[] | null = null,
+): ClusterFrame {
   const { nodes, leader, nowMs } = attachment;
   const frame: ClusterFrame = {
     plan: { size: nodes.length, profile: "etcd", rules: "etcd", seed: 0 },
@@ -35,9 +37,9 @@ export function attachedFrame(attachment: Attachment, text: AttachStrings): Clus
     }),
     flights: [],
     cuts: [],
-    events: attachment.events.flatMap(eventOf),
+    events: [],
     returned: null,
-    reported: { hasLeader: leader !== null },
+    reported: { hasLeader: leader !== null, ...(headline && { headline }) },
   };
   return attachment.control?.complete(frame) ?? frame;
 }
@@ -134,15 +136,4 @@ function reportOf(
     ? [text.silentFor(secondsSince(watch?.silentSinceMs)), address]
     : [address];
   return { state, role, notes, log: { words, beyond: null } };
-}
-
-/** The time bar does not name the leaders, so one placeholder ID serves for all terms. */
-const LEADER = "leader" as MemberId;
-
-function eventOf({ number, atMs, what }: EventEntry): readonly ClusterEvent[] {
-  if (what.kind !== "leads" && what.kind !== "noLeader" && what.kind !== "leaderUnknown") {
-    return [{ number, atMs, member: null, event: { kind: "operator", verb: what.kind, names: [] } }];
-  }
-  const [role, term] = what.kind === "leads" ? ["leader", what.term] as const : ["follower", 0] as const;
-  return [{ number, atMs, member: LEADER, event: { kind: "role", role, term, leader: null } }];
 }

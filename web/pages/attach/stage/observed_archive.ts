@@ -1,37 +1,79 @@
-// The account of an attached cluster. Polling reveals leaders and silent members, and a trace adds votes. Neither
-// gives reasons, and the account says so.
+// What the page has observed of an attached cluster, as the events from which Watch makes its chapters and its
+// timeline. Polling reveals leaders and silent members, and a trace adds votes. Neither gives reasons.
 
 import type { MemberId } from "#core/base/ids.ts";
-import { type Account, AccountBuilder } from "#core/cluster/account/account.ts";
 import type { ClusterAction } from "#core/cluster/actions/actions.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
-import { isCut, type LinkCut, sidesAmong } from "#core/cluster/network/links.ts";
 import { operatorEvent } from "#core/cluster/actions/operator_event.ts";
-import type { ClusterPlan } from "#core/cluster/plan.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import { isCut, type LinkCut, sidesAmong } from "#core/cluster/network/links.ts";
+import { keepByTime } from "#workers/browser/event_log.ts";
 import type { EventEntry, ObservedEvent } from "./observed_events.ts";
 
-/** Members are identified by their names. */
-export function observedAccount(plan: ClusterPlan, entries: readonly EventEntry[]): Account {
-  const builder = new AccountBuilder(plan);
-  let cuts: readonly LinkCut[] = [];
-  for (const { number, atMs, what } of entries) {
-    if (what.kind !== "links") builder.take({ number, atMs, ...eventOf(what) });
-    else {
-      for (const action of linkActions(cuts, what)) {
-        builder.take({ number, atMs, member: null, event: operatorEvent(action, String) });
+type Named = Pick<HostedMember, "id" | "name">;
+
+export class ObservedArchive {
+  /** It grows in place. */
+  readonly events: ClusterEvent[] = [];
+  /** The time of the first event that the last call of `take` added. */
+  newsSinceMs = 0;
+  /** Every member that was ever listed, since events go on naming a removed one. */
+  former: readonly Named[] = [];
+  #takenNumber = 0;
+  #cuts: readonly LinkCut[] = [];
+
+  /** @returns whether any of the entries was new. */
+  take(entries: readonly EventEntry[], members: readonly Named[]): boolean {
+    const isKnown = ({ id, name }: Named) => this.former.some((one) => one.id === id && one.name === name);
+    const newcomers = members.filter((one) => !isKnown(one)).map(({ id, name }) => ({ id, name }));
+    if (newcomers.length > 0) this.former = [...newcomers, ...this.former];
+    const news = entries.filter(({ number }) => number > this.#takenNumber);
+    for (const [at, { number, atMs: seenMs, what }] of news.entries()) {
+      const atMs = Math.max(seenMs, this.events.at(-1)?.atMs ?? 0);
+      if (at === 0) this.newsSinceMs = atMs;
+      this.#takenNumber = number;
+      for (const event of this.#eventsOf(what)) {
+        keepByTime(this.events, { number: (this.events.at(-1)?.number ?? 0) + 1, atMs, ...event });
       }
-      cuts = what.cuts;
     }
+    return news.length > 0;
   }
-  return builder.account;
+
+  #eventsOf(what: ObservedEvent): readonly Pick<ClusterEvent, "member" | "event">[] {
+    const idOf = (name: string) => this.former.find((one) => one.name === name)?.id ?? name as MemberId;
+    const nameOf = (id: MemberId) => this.former.find((one) => one.id === id)?.name ?? id;
+    if (what.kind === "links") {
+      const before = this.#cuts;
+      this.#cuts = what.cuts.map(({ from, to }) => ({ from: idOf(from), to: idOf(to) }));
+      return linkActions(before, { cuts: this.#cuts, ids: what.names.map(idOf) })
+        .map((action) => ({ member: null, event: operatorEvent(action, nameOf) }));
+    }
+    if (what.kind === "leads") {
+      const member = idOf(what.name);
+      return [{ member, event: { kind: "role", role: "leader", term: what.term, leader: member } }];
+    }
+    if (what.kind === "voted") {
+      const vote = { for: idOf(what.candidate), term: what.term, granted: what.granted, pre: false };
+      return [{
+        member: idOf(what.name),
+        event: { kind: "voteCast", ...vote, reason: { kind: "other", text: "" } },
+      }];
+    }
+    const more = "term" in what ? [String(what.term)] : "words" in what ? what.words : [];
+    const verb = what.kind === "added" && what.isLearner ? "addedLearner" : what.kind;
+    return [{
+      member: null,
+      event: { kind: "operator", verb, names: "name" in what ? [what.name, ...more] : [] },
+    }];
+  }
 }
 
 function linkActions(
   before: readonly LinkCut[],
-  { cuts, names }: Extract<ObservedEvent, { kind: "links" }>,
+  { cuts, ids }: { readonly cuts: readonly LinkCut[]; readonly ids: readonly MemberId[] },
 ): readonly ClusterAction[] {
   if (cuts.length === 0) return [{ kind: "heal" }];
-  const groups = sidesAmong(names as readonly MemberId[], cuts);
+  const groups = sidesAmong(ids, cuts);
   if (groups.length > 1) return [{ kind: "partition", groups }];
   const changes = (kind: "cut" | "mend", links: readonly LinkCut[], others: readonly LinkCut[]) => {
     const changed = links.filter(({ from, to }) => !isCut(others, from, to));
@@ -44,17 +86,4 @@ function linkActions(
     );
   };
   return [...changes("mend", before, cuts), ...changes("cut", cuts, before)];
-}
-
-function eventOf(what: ObservedEvent): Pick<ClusterEvent, "member" | "event"> {
-  if (what.kind !== "leads" && what.kind !== "voted") {
-    return {
-      member: null,
-      event: { kind: "operator", verb: what.kind, names: "name" in what ? [what.name] : [] },
-    };
-  }
-  const [member, term] = [what.name as MemberId, what.term];
-  if (what.kind === "leads") return { member, event: { kind: "role", role: "leader", term, leader: member } };
-  const vote = { for: what.candidate as MemberId, term, granted: what.granted };
-  return { member, event: { kind: "voteCast", ...vote, pre: false, reason: { kind: "other", text: "" } } };
 }

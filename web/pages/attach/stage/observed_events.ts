@@ -8,7 +8,17 @@ import type { HexId } from "../connection/responses.ts";
 
 export type ObservedEvent =
   | { readonly kind: "attached"; readonly members: number }
-  | { readonly kind: "leads"; readonly name: string; readonly term: number }
+  /**
+   * "leads" has won an election, which a vote or an earlier term's leader proves. "found" was the leader before the
+   * page could tell, and "stillLeads" is the same leader in the same term, after a time without reports.
+   */
+  | { readonly kind: "leads" | "found" | "stillLeads"; readonly name: string; readonly term: number }
+  /** A request of this page. `words` are what was asked, then the value that was read or the error. */
+  | {
+    readonly kind: "wrote" | "writeFailed" | "read" | "readFailed";
+    readonly name: string;
+    readonly words: readonly string[];
+  }
   | { readonly kind: "noLeader" }
   /** No member reports its status. The cluster may still have a leader. */
   | { readonly kind: "leaderUnknown" }
@@ -50,6 +60,9 @@ export class EventObserver {
   #last: Reading | null = null;
   #nextNumber = 1;
   #cuts: readonly LinkCut[] = [];
+  /** The newest term in which a leader, and a vote, were seen. */
+  #ledTerm: number | null = null;
+  #votedTerm: number | null = null;
 
   get entries(): readonly EventEntry[] {
     return this.#entries;
@@ -73,17 +86,26 @@ export class EventObserver {
     this.#last = reading;
   }
 
-  /** Adds an event that a member reported in its trace stream. */
+  /** Adds an event that no reading shows. */
   add(atMs: number, what: ObservedEvent): void {
-    if (this.#last !== null) this.#add(atMs, what);
+    if (this.#last === null) return;
+    if (what.kind === "voted") this.#votedTerm = Math.max(this.#votedTerm ?? 0, what.term);
+    this.#add(atMs, what);
   }
 
   #addLeaderEvent(before: Reading | null, after: Reading, nowMs: number): void {
     const { leader, nodes } = after;
     const isSameLeader = before?.leader?.id === leader?.id && before?.leader?.term === leader?.term;
     if (before !== null && isSameLeader && hasStatus(before) === hasStatus(after)) return;
-    if (leader === null) this.#add(nowMs, { kind: hasStatus(after) ? "noLeader" : "leaderUnknown" });
-    else this.#add(nowMs, { kind: "leads", name: nodeNameOf(nodes, leader.id), term: leader.term });
+    if (leader === null) return this.#add(nowMs, { kind: hasStatus(after) ? "noLeader" : "leaderUnknown" });
+    const { term } = leader, seen = this.#ledTerm;
+    const kind = seen === null
+      ? this.#votedTerm === term ? "leads" : "found"
+      : term > seen
+      ? "leads"
+      : "stillLeads";
+    this.#ledTerm = Math.max(seen ?? 0, term);
+    this.#add(nowMs, { kind, name: nodeNameOf(nodes, leader.id), term });
   }
 
   #addMemberEvents(before: readonly AttachedNode[], after: readonly AttachedNode[], nowMs: number): void {

@@ -1,0 +1,61 @@
+// Sends the puts and gets of Watch's buttons to an attached member, and notes their outcome as events.
+
+import { fromUtf8 } from "#core/base/bytes.ts";
+import { otherError } from "#core/base/etcd_error.ts";
+import type { ClusterId, MemberId } from "#core/base/ids.ts";
+import { shortText } from "#core/member/facts/request_facts.ts";
+import type { ClientRequest, ClientResponse, ClientResult } from "#core/member/io.ts";
+import { NotSent } from "#workers/browser/cluster.ts";
+import { TAB_REASONS } from "#workers/browser/reasons.ts";
+import type { Attachment } from "../connection/attachment.svelte.ts";
+import { readHeader, readKeyPage } from "../connection/responses.ts";
+import { bytesOf, encodeKey } from "../panels/key_bytes.ts";
+
+/** A little longer than a member's own timeout, whose error says more. */
+const TIMEOUT_MS = 8_000;
+
+/** @param at a member's name; null for the leader. */
+export async function requestAt(
+  attachment: Attachment,
+  at: string | null,
+  request: ClientRequest,
+): Promise<ClientResponse> {
+  if (request.kind !== "put" && request.kind !== "range") throw new NotSent(TAB_REASONS.needsSimulator());
+  const node = attachment.nodes.find(({ name, id }) =>
+    at === null ? id === attachment.leader?.id : name === at
+  );
+  const watch = node && attachment.of(node);
+  if (!watch?.answers) throw new NotSent(at === null ? TAB_REASONS.noneRuns() : TAB_REASONS.cannotAnswer(at));
+  const isPut = request.kind === "put", key = fromUtf8(request.key);
+  const more = isPut ? { value: encodeKey(fromUtf8(request.value)) } : { serializable: request.serializable };
+  const answer = await watch.gateway.ask(
+    `/v3/kv/${request.kind}`,
+    { key: encodeKey(key), ...more },
+    TIMEOUT_MS,
+  );
+  const header = answer.kind === "ok" ? readHeader(answer.value) : null, name = node!.name;
+  const what = isPut ? `${key}=${shortText(request.value)}` : key;
+  if (answer.kind !== "ok" || header === null) {
+    const why = answer.kind === "refused" ? answer.message : "context deadline exceeded";
+    attachment.note({ kind: isPut ? "writeFailed" : "readFailed", name, words: [what, why] });
+    return otherError(why, "unavailable");
+  }
+  const { revision, term: raftTerm } = header;
+  const kvs = (isPut ? [] : readKeyPage(answer.value)?.rows ?? []).map((row) => ({
+    ...row,
+    key: bytesOf(row.key),
+    value: bytesOf(row.value),
+    createRevision: 0,
+    lease: "" as const,
+  }));
+  attachment.note({
+    kind: isPut ? "wrote" : "read",
+    name,
+    words: [what, ...kvs.map(({ value }) => shortText(value))],
+  });
+  const result: ClientResult = isPut
+    ? { kind: "put", revision, prevKv: null }
+    : { kind: "range", revision, kvs, more: false, count: kvs.length };
+  const [clusterId, memberId] = [header.clusterId as ClusterId, header.memberId as MemberId];
+  return { kind: "ok", header: { clusterId, memberId, revision, raftTerm }, result };
+}

@@ -1,0 +1,46 @@
+// The headline of an attached cluster, where Watch's own would claim more than the members report.
+
+import type { Language } from "#core/base/language.ts";
+import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
+import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
+import { diagnoseMajority } from "#core/teaching/local_cluster/mod.ts";
+import { stalledMembers } from "../advice/availability.ts";
+import { labelsOf } from "../advice/situation.ts";
+import type { AttachedNode } from "../connection/attached_nodes.ts";
+import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { AttachStrings } from "../en.ts";
+import { nodeNameOf } from "./observed_events.ts";
+
+/** A sentence and its detail. Null if every member responds, and the known cuts explain any trouble. */
+export function observedHeadline(
+  attachment: Attachment,
+  { words }: AttachStrings,
+  language: Language,
+): readonly string[] | null {
+  const { nodes, leader, control, adviser: { situation, findings } } = attachment;
+  const members = nodes.filter(({ id }) => id !== null);
+  const answering = members.filter(({ state }) => state === "answers").length;
+  if (!nodes.some(({ state }) => state === "answers")) {
+    if (attachment.loginProblem) return words.login;
+    return nodes.some(({ state }) => state === "asking") ? words.asking : words.nobody;
+  }
+  const lack = control?.runner ? diagnoseMajority(control.runner) : [];
+  if (lack.length > 0) return [words.noMajority, (language === "zh" ? inChinese : inEnglish)(lack)];
+  const isKnown = answering === nodes.length;
+  if (isKnown && (control?.status?.cuts.length ?? 0) > 0) return null;
+  if (leader === null) return words.noLeader;
+  const name = nodeNameOf(nodes, leader.id);
+  const apart = labelsOf(situation.absent.filter(({ status }) => status !== null));
+  if (apart.length > 0) return words.apart(name, leader.term, apart);
+  const stalled = labelsOf(stalledMembers(situation, findings.applied));
+  if (stalled.length > 0) return words.stalled(name, leader.term, stalled);
+  const silent = unexplainedNodes(attachment).map(({ name }) => name);
+  if (silent.length > 0) return words.partly(name, leader.term, silent);
+  return isKnown ? null : words.whole(name, leader.term, answering, members.length);
+}
+
+/** The silent members, except those of `cluster start`, which knows why one does not respond. */
+export function unexplainedNodes({ nodes, control }: Attachment): readonly AttachedNode[] {
+  const managed = control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? [];
+  return nodes.filter(({ state, endpoint }) => state === "silent" && !managed.includes(endpoint ?? ""));
+}
