@@ -104,7 +104,15 @@ $effect(() => {
     <span class="small-label">{text.clusterAt(newest)}</span>
   </div>
   {#if watch.versions.length === 0}
-    <p class="sub">{!up ? text.cannotSay(name) : recorded ? text.recorded : text.noKeys}</p>
+    <p class="sub">
+      {!up
+        ? text.cannotSay(name)
+        : recorded
+          ? text.recorded
+          : member.view?.keyCount
+            ? text.notYet
+            : text.noKeys}
+    </p>
   {:else}
     <RevisionLanes
       versions={watch.versions}

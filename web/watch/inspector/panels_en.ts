@@ -76,6 +76,7 @@ export const inspectorPanelsEn = {
     appliedBy: (name: string) => `applied by ${name}`,
     moreKeys: (count: number) => `${plural(count, "more key", "more keys")} not drawn.`,
     noKeys: "No keys yet. Put one below.",
+    notYet: "The keys appear when the clock runs.",
     recorded: "Keys appear when the recording ends: reading them now would change the replay.",
     cannotSay: (name: string) => `${name} is not running.`,
     versionTitle: (v: { key: string; value: string | null; revision: number; version: number }) =>

@@ -90,6 +90,7 @@ export const inspectorPanelsZh: typeof inspectorPanelsEn = {
     appliedBy: (name) => `${name} 应用到此`,
     moreKeys: (count) => `还有 ${count} 个键未画出。`,
     noKeys: "还没有键。在下面写一个。",
+    notYet: "时钟运行后才会显示键。",
     recorded: "这次运行还在按记录进行，查询键会改变它。记录放完后，键会显示在这里。",
     cannotSay: (name) => `${name} 没有运行。`,
     versionTitle: (v) =>
