@@ -95,7 +95,7 @@ pageTest(
     }
     await page.getByText(yourTurnEn.titles.stops).waitFor();
     await press("any one zone fails");
-    await page.getByText("Zone A failed").waitFor();
+    await page.getByText("Zone A failed", { exact: true }).waitFor();
     await press("Add a member to zone B");
     await assertShown(() => marksOf(page), "open,open");
     await expect(page.locator("[data-judgement]")).toHaveCount(0);
