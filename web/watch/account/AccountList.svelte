@@ -34,7 +34,7 @@ let { account, nameOf, timeOf, shownMs = Infinity, onchapter, isBrief = false, .
 
 /** In a longer list, earlier chapters show only their main lines, so that more of the list is in view. */
 const UNFOLDED_COUNT_MAX = 4;
-/** The chapters before the newest that stay whole, so that the outcomes of quick presses can be compared. */
+/** The visitor's own chapters before the newest stay whole, so that the outcomes of quick presses can be compared. */
 const RECENT_COUNT = 2;
 
 const uid = $props.id();
@@ -80,7 +80,8 @@ function shownLines(chapter: (typeof chapters)[number]): readonly Line[] | null 
   const { id, at, sections } = chapter;
   if (at === current || sections.some(({ lines }) => lines.some((line) => line.id === openedId))) return null;
   if (at > current) return [];
-  const isRecent = current === chapters.length - 1 && at >= current - RECENT_COUNT;
+  const isRecent =
+    current === chapters.length - 1 && at >= current - RECENT_COUNT && !sections[0]!.isScripted;
   const isFolded =
     onchapter && !isRecent && chapters.length > UNFOLDED_COUNT_MAX && !unfoldedIds.includes(id);
   return isFolded ? mainLines(chapter) : null;
