@@ -146,6 +146,8 @@ export interface Cluster extends ClusterControls, ClusterMemory {
   hearClients?(onCall: (call: ClientCall) => void): boolean;
   /** Reads a running member's store without a request, which would become a step of the run. */
   readStore?(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError>;
+  /** The IndexedDB database that is a member's disk. Only a live cluster has one. */
+  databaseOf?(name: string): string;
   close(): void;
 }
 

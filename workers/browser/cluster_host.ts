@@ -232,7 +232,11 @@ export class ClusterHost implements Cluster {
   }
 
   async diskImage(name: string): Promise<DiskImage> {
-    return await readDisk(diskName(this.#registry.cluster.incarnation, this.#memberSet.named(name).name));
+    return await readDisk(this.databaseOf(this.#memberSet.named(name).name));
+  }
+
+  databaseOf(name: string): string {
+    return diskName(this.#registry.cluster.incarnation, name);
   }
 
   /** Limited to 1/1000 to 1. */

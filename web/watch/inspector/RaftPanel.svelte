@@ -21,6 +21,7 @@ const peers = $derived(
     peer.id === member.id ? [] : (view?.progress.filter((progress) => progress.peer === peer.id) ?? []),
   ),
 );
+const database = $derived((void session.frame, session.player.lane.cluster.databaseOf?.(member.name)));
 const others = $derived(
   session.members
     .filter((other) => other.id !== member.id)
@@ -117,6 +118,18 @@ const others = $derived(
           </li>
         {/each}
       </ul>
+    </section>
+  {/if}
+  {#if database !== undefined}
+    <section class="panel-section">
+      <h3 class="h3">{text.whereItRuns}</h3>
+      <p class="sub">{text.sameCore}</p>
+      <dl class="dl mt-8">
+        <dt>Web Worker</dt>
+        <dd class="mono">{gone ? text.noWorker : member.name}</dd>
+        <dt>IndexedDB</dt>
+        <dd class="mono break-anywhere">{database}</dd>
+      </dl>
     </section>
   {/if}
 {/if}

@@ -41,6 +41,9 @@ export const inspectorEn = {
     heard: "Last reply",
     ms: (value: number) => `${value} ms`,
     never: "never",
+    whereItRuns: "Where it runs",
+    sameCore: "This is the same core that runs over TCP. Your browser’s developer tools list both of these.",
+    noWorker: "none",
     links: "Links",
     linkStates: {
       open: "open",
