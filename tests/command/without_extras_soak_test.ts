@@ -43,7 +43,7 @@ browserTest("without extras/, Watch, a lesson and Sizing work", "harness", async
 Deno.test("without extras/, a local cluster takes a write", async () => {
   assert.doesNotMatch(
     await machine.run(inClone("node bin/flotilla.cjs --help")),
-    /^  incident|Test your own Raft/m,
+    /^ {2}incident|Test your own Raft/m,
   );
 
   assert.match(await machine.run(inClone("node bin/flotilla.cjs cluster exec -- etcdctl put a b")), /^OK$/m);

@@ -15,7 +15,6 @@ import { give } from "../../snapshot/page_steps.ts";
 import { sampleSnapshot } from "../../snapshot/sample_snapshot.ts";
 import { browserTest } from "../../support/browser.ts";
 import { alertWith } from "../../support/page_parts.ts";
-import { expect } from "../../support/shown.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;

@@ -8,6 +8,7 @@ import { assert } from "#core/base/assert.ts";
 import { withOwnBytes } from "#core/base/own_bytes.ts";
 import { MemberDriver } from "#core/member/driver.ts";
 import { Member } from "#core/member/member.ts";
+import type { MemberOptions } from "#core/member/options.ts";
 import type { RecordedStart } from "#core/member/journal/member_journal.ts";
 import { MemberRecorder } from "#core/member/journal/member_recorder.ts";
 import { LogDeduplicator } from "#core/member/shared_values/log_deduplicator.ts";
@@ -220,30 +221,7 @@ export class MemberRuntime implements MemberControl {
     const { member, outputs } = recovery;
     const agenda = new VirtualTimers(this.#clock!);
     agenda.onFired = () => queueMicrotask(() => this.#answerDrain());
-    const network = new BroadcastNetwork({
-      self: options.id,
-      cluster: options.clusterId,
-      incarnation: start.incarnation,
-      startId: start.startId,
-      plan: start.plan,
-      links: this.#links,
-      agenda,
-      now: () => this.#nowMs,
-      isClockPaused: () => this.#clock!.isPaused,
-      sentAtMs: () => this.#stepMs,
-      report: () => {
-        this.#report();
-        return this.#batchCount;
-      },
-      onFrame: (frame, cause) => {
-        if (cause) (this.#causes ??= {})[cause.start] = cause.batchCount;
-        this.#running?.driver.deliver(frame);
-      },
-      onFlight: (flight) => this.#note(this.#flights, flight),
-      onLost: (messageId) => this.#note(this.#lost, messageId),
-      onUnreachable: (peer) => this.#running?.driver.unreachable(peer),
-      onSnapshotSent: (peer, ok) => this.#running?.driver.snapshotSent(peer, ok),
-    });
+    const network = this.#connect(start, { options, agenda });
     if (this.#isPaused) agenda.freeze();
     // Report the start before the first step: the historian recovers its own copy of the member from the same
     // disk.
@@ -268,6 +246,36 @@ export class MemberRuntime implements MemberControl {
       if (network.admitsTick()) driver.tick();
     });
     this.#report();
+  }
+
+  #connect(
+    start: MemberStart,
+    { options, agenda }: { readonly options: MemberOptions; readonly agenda: VirtualTimers },
+  ): BroadcastNetwork {
+    return new BroadcastNetwork({
+      self: options.id,
+      cluster: options.clusterId,
+      incarnation: start.incarnation,
+      startId: start.startId,
+      plan: start.plan,
+      links: this.#links,
+      agenda,
+      now: () => this.#nowMs,
+      isClockPaused: () => this.#clock!.isPaused,
+      sentAtMs: () => this.#stepMs,
+      report: () => {
+        this.#report();
+        return this.#batchCount;
+      },
+      onFrame: (frame, cause) => {
+        if (cause) (this.#causes ??= {})[cause.start] = cause.batchCount;
+        this.#running?.driver.deliver(frame);
+      },
+      onFlight: (flight) => this.#note(this.#flights, flight),
+      onLost: (messageId) => this.#note(this.#lost, messageId),
+      onUnreachable: (peer) => this.#running?.driver.unreachable(peer),
+      onSnapshotSent: (peer, ok) => this.#running?.driver.snapshotSent(peer, ok),
+    });
   }
 
   /**
