@@ -37,7 +37,7 @@ export const loseWriteEn = {
   doomed: (names: readonly string[]) =>
     `Only ${list(names)} still ${
       names.length === 1 ? "has" : "have"
-    } y=2. A leader overwrites it as soon as it gets through.`,
+    } y=2. The leader will overwrite that entry wherever it finds it.`,
   lost: "The leader’s log has won: y=2 is gone from every disk.",
   saved: "That committed it. Try again with another candidate.",
   again: "Try again",

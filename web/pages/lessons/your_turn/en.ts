@@ -31,8 +31,8 @@ export const yourTurnEn = {
     "site+member": "Writes must go on if a site fails while a member elsewhere is being upgraded.",
   },
   limit: (site: string, ms: number, coversUpgrades: boolean) =>
-    `While the clients and the leader are in ${site}, a write must take at most ${ms} ms${
-      coversUpgrades ? ", even with a follower down for an upgrade" : ""
+    `The clients and the leader are in ${site}. While that is so, a write must take at most ${ms} ms${
+      coversUpgrades ? ", even while a follower is down for an upgrade" : ""
     }. After a failure, it may be slower.`,
   marks: { met: "Met", broken: "Not met", playing: "Being tested", open: "Not tested" },
   site: (name: string) => `Site ${name}`,
