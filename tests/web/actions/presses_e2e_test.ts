@@ -8,6 +8,7 @@ import type { Page } from "playwright-core";
 import { readCourse } from "#lessons/course.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
+import { expect } from "../../support/shown.ts";
 import { waitForPhase } from "../../lessons/page_steps.ts";
 import { committed } from "../app/slow_pages.ts";
 
@@ -142,13 +143,16 @@ async function journey(page: Page, hands: Hands): Promise<void> {
   await hands.visit(page, "lessons", "#/learn");
   await page.waitForSelector("[data-lesson-row]");
   await hands.open(page, "[data-lesson-row] a");
-  for (const [at, { id }] of lesson!.steps.entries()) {
+  for (const [at, { id, goals }] of lesson!.steps.entries()) {
     await page.waitForSelector(`[data-lesson][data-step="${id}"]`);
     await committed(page);
     await page.evaluate(() => flotilla.speed(1));
-    await hands.guess(page, at);
+    await hands.guess(page, at % 3);
     await waitForPhase(page, "running");
-    await hands.act(page);
+    for (const goal of goals) {
+      await expect(page.locator(`[data-goal="${goal.id}"]`)).toBeFocused();
+      await hands.act(page);
+    }
     await waitForPhase(page, "revealed");
     await hands.next(page);
   }
