@@ -50,8 +50,10 @@ browserTest(
 
       // A chapter shows the cluster as it was, and an action goes to the present.
       await account.getByText("You healed the network.").waitFor();
+      const wall = page.locator(".stage .wall").first();
+      await wall.waitFor({ state: "detached" });
       await account.getByRole("button", { name: /You wrote x=2/ }).click();
-      await headlineOf(page).getByText("default cannot commit anything.").waitFor();
+      await wall.waitFor({ state: "attached" });
       await page.getByRole("button", { name: "Read x", exact: true }).click();
       await account.getByText(/You read x from \w+: it is/).waitFor();
       await headlineOf(page).getByText("is the leader in").waitFor();

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { chromium } from "playwright-core";
 import { eventually, type MemberProcess } from "#workers/tools/local_members/member_process.ts";
 import { CHROMIUM_FLAGS, TEST_BROWSER } from "../support/chromium.ts";
+import { accountOf } from "../support/page_parts.ts";
 import { Bench } from "../support/tools.ts";
 
 const bench = new Bench(), opened = `${bench.root}/opened`;
@@ -61,7 +62,8 @@ try {
   await witness.printed(/is unreachable\. Quorum is 2 of 3 and 2 are up, so no more may fail/);
   await witness.printed(new RegExp(`^[^]{${seenLength},}==> .* is the leader`));
   await assertReads(await shown(witness, "Try a read:"));
-  await page.getByRole("log").getByText(/votes for/).first().waitFor();
+  await accountOf(page).getByRole("button", { name: "Why?" }).last().click();
+  await accountOf(page).getByText(/voted for/).first().waitFor();
 
   for (const screen of [view, ...survivors]) await signal(screen, "SIGINT");
   const restarted = commands.map(terminal);

@@ -21,6 +21,7 @@ import type { Ballot } from "./trace_watch.svelte.ts";
 
 const MEMBERS_EVERY_MS = 1_000;
 const NOW_EVERY_MS = 250;
+const TRACE_WAIT_MS_MAX = 5_000;
 const ACCESS_PROBE = { key: btoa("health"), serializable: true, count_only: true };
 
 export class Attachment {
@@ -103,6 +104,7 @@ export class Attachment {
   #wakeMembers = new AbortController();
   #observer = new EventObserver();
   #login: Login | null = null;
+  #traceBehindSinceMs: number | null = null;
 
   constructor() {
     this.keys = new KeyEditor();
@@ -235,12 +237,23 @@ export class Attachment {
     this.clusterId ??= this.endpoints.find(({ answers }) => answers)?.status?.header.clusterId ?? null;
     if (!this.#isEveryoneNamed()) this.#wakeMembers.abort();
     // Members have no names before the list of members has arrived.
-    if (!this.members?.length) return;
+    if (!this.members?.length || this.#awaitsVotes()) return;
     this.#observer.take(
       { nodes: this.nodes, leader: this.leader, cuts: this.control?.status?.cuts },
       Date.now(),
     );
     this.events = this.#observer.entries;
+  }
+
+  /** A poll can reveal a new leader before the traces bring the votes that belong to its election. */
+  #awaitsVotes(): boolean {
+    const { id, term = 0 } = this.leader ?? {};
+    const isTraceBehind = this.own.some(({ answers, status, trace }) =>
+      answers && (trace?.glance?.term ?? term) < term &&
+      (status!.term >= term || status!.header.memberId === id)
+    );
+    this.#traceBehindSinceMs = isTraceBehind ? this.#traceBehindSinceMs ?? Date.now() : null;
+    return isTraceBehind && Date.now() - this.#traceBehindSinceMs! < TRACE_WAIT_MS_MAX;
   }
 
   #recordBallot({ voter, candidate, term, granted, atMs }: Ballot, signal: AbortSignal): void {
