@@ -45,7 +45,7 @@ async function play(root: string): Promise<number[]> {
     await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
     const ledMs = performance.now();
     await page.evaluate(() => location.hash = "#/learn");
-    await page.waitForFunction(() => document.querySelector('main a[href^="#/learn/"]') !== null);
+    await page.waitForFunction(() => document.querySelector('nav a[href="#/learn"][aria-current]') !== null);
     return [ledMs - startedMs, printedMs, performance.now() - ledMs];
   }).finally(() => page.close());
 }
