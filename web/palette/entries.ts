@@ -66,7 +66,7 @@ function pairs<T>(own: readonly T[], foreign: readonly T[]): readonly (readonly 
 
 /** Entries that change the view: drawers, the past, sharing the run. */
 function views(session: Session, words: PaletteStrings, other: PaletteStrings): readonly Entry[] {
-  const { drawers, player, sharing, operator, page, page: { text } } = session;
+  const { player, sharing, operator, page, page: { text } } = session;
   const foreign: Strings = text === zh ? en : zh;
   const view = entryMaker("view");
   return [
@@ -75,7 +75,7 @@ function views(session: Session, words: PaletteStrings, other: PaletteStrings): 
         name,
         text.drawers.tabs[name],
         foreign.drawers.tabs[name],
-        () => drawers.isOpen(name) || drawers.toggle(name),
+        () => session.panels.showDrawer(name),
       )
     ),
     ...(["raft", "disk", "keys", "flags"] as const).map((panel) =>

@@ -1,7 +1,7 @@
 // The menus, popovers and panels that are open around the stage.
 
 import { createContext } from "svelte";
-import type { Drawers } from "./drawers/drawers.svelte.ts";
+import type { DrawerName, Drawers } from "./drawers/drawers.svelte.ts";
 import type { FirstRun } from "./intro/first_run.svelte.ts";
 import type { Selection } from "./selection.svelte.ts";
 
@@ -84,6 +84,13 @@ export class Panels {
     this.menu = null;
     this.#host.drawers.message = null;
     this.helpOpen = false;
+  }
+
+  showDrawer(name: DrawerName): void {
+    const { drawers, firstRun } = this.#host;
+    firstRun.leave();
+    if (!drawers.isOpen(name)) drawers.toggle(name);
+    this.phoneTab = "time";
   }
 
   showKeys(): void {

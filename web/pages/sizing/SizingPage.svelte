@@ -18,7 +18,7 @@ import Actions from "./description/Actions.svelte";
 import DescriptionCard from "./description/DescriptionCard.svelte";
 import DescriptionForm from "./description/DescriptionForm.svelte";
 import HelpMeChoose from "./description/HelpMeChoose.svelte";
-import Dialog from "./Dialog.svelte";
+import Dialog from "#web/kit/Dialog.svelte";
 import { sizingEn } from "./en.ts";
 import FitSection from "./fit/FitSection.svelte";
 import QuestionBar, { type Question, QUESTIONS } from "./QuestionBar.svelte";

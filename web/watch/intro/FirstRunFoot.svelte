@@ -1,8 +1,9 @@
 <script lang="ts">
-// The time bar of a first visit: only the timeline and the speed.
+// The time bar of a first visit: only the timeline, the speed, and what runs here.
 import { getSession } from "../session.svelte.ts";
 import { afterIntro } from "../layout/after_intro.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
+import SameCore from "./SameCore.svelte";
 
 const page = getPage();
 const session = getSession();
@@ -12,7 +13,10 @@ const scale = $derived(session.frame.clock.scale);
 
 <footer class="foot bottom-bar relative" aria-label={page.text.time.label}>
   <EventTrack />
-  <p class="small-label">{page.text.firstRun.now(Math.max(1, Math.round(1 / scale)))}</p>
+  <div class="line hstack spread baseline gap-16">
+    <SameCore />
+    <p class="small-label nowrap">{page.text.firstRun.now(Math.max(1, Math.round(1 / scale)))}</p>
+  </div>
 </footer>
 
 <style>
@@ -20,9 +24,8 @@ const scale = $derived(session.frame.clock.scale);
   height: 92px;
   padding: 6px clamp(24px, 6vw, 88px);
 }
-p {
+.line {
   position: absolute;
-  right: clamp(24px, 6vw, 88px);
-  bottom: 14px;
+  inset: auto clamp(24px, 6vw, 88px) 10px;
 }
 </style>

@@ -10,6 +10,11 @@ export const introEn = {
       `${Word(size)} members, each with its own log. The first to time out starts an election.`,
     leads: (size: number, name: string) =>
       `${Word(size)} members, each with its own log. The leader, ${name}, sends heartbeats to the others.`,
+    sameCore: [
+      "This is not an animation: the same core runs in this tab and ",
+      "as a real cluster over TCP",
+      ".",
+    ],
     crash: "Crash the leader",
     countdown: (name: string, seconds: number) => `${name} will crash automatically in ${seconds} s`,
     skip: "Skip the intro",

@@ -10,6 +10,7 @@ export const introZh: typeof introEn = {
     opening: (size) => `${size} 个成员，${B}各有自己的日志。${B}选举计时器${B}最先到期的成员${B}会请求投票。`,
     leads: (size, name) =>
       `${size} 个成员，${B}各有自己的日志。${B}${name} 是领导者（leader），${B}它的心跳${B}阻止新的选举。`,
+    sameCore: ["这不是动画：本页运行的核心代码，也用来运行", "基于 TCP 的真实集群", "。"],
     crash: "让领导者崩溃",
     countdown: (name, seconds) => `${name} 将在 ${seconds} 秒后自动崩溃`,
     skip: "直接进入实验台",

@@ -18,6 +18,7 @@ import LanguageSwitch from "#web/app/shell/LanguageSwitch.svelte";
 import Notice from "#web/app/shell/Notice.svelte";
 import QuorumMeter from "../headline/QuorumMeter.svelte";
 import PageNav from "#web/app/shell/PageNav.svelte";
+import SameCore from "../intro/SameCore.svelte";
 import Stage from "../stage/Stage.svelte";
 import WhatHappened from "../account/WhatHappened.svelte";
 import ThemeSwitch from "#web/app/shell/ThemeSwitch.svelte";
@@ -152,11 +153,17 @@ const primary = $derived.by(() => {
             class="accent-text bold size-md"
             onclick={() => (panels.phoneTab = "log")}>
             {page.text.watch.logs}
+          </button>
+          <button
+            type="button"
+            class="accent-text bold size-md"
+            onclick={() => panels.showDrawer("terminal")}>
+            {page.text.drawers.tabs.terminal}
           </button>{/if}
         {#if source}{@render source.footnote()}{:else}<AllControls />{/if}
       </div>
     {:else if tab === "stage"}
-      <div class="words"><FirstRunWords /></div>
+      <div class="words"><FirstRunWords /><SameCore /></div>
       {#if session.firstRun.phase !== "after"}
         <div class="acts columns gap-8">
           <button

@@ -9,6 +9,7 @@ import Headline from "../headline/Headline.svelte";
 import { accountOf } from "../account/feed.ts";
 import OpenedRun from "../share/OpenedRun.svelte";
 import StoryStep from "../story/StoryStep.svelte";
+import EtcdLinks from "./EtcdLinks.svelte";
 import type { Source } from "./source.ts";
 import WhatHappened from "../account/WhatHappened.svelte";
 
@@ -47,7 +48,7 @@ const isRecording = $derived(
     <OpenedRun />
   </div>
   <WhatHappened />
-  {@render source?.footnote()}
+  {#if source}{@render source.footnote()}{:else if !page.settings.allControls && !session.story}<EtcdLinks />{/if}
 </div>
 
 <style>

@@ -3,7 +3,7 @@
 import type { ForcedRestart } from "#core/teaching/sizing/tolerance_table.ts";
 import { ESSAY_PATH, plainPath } from "#web/addresses/plain.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import Dialog from "../Dialog.svelte";
+import Dialog from "#web/kit/Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
 import SizingProcedure from "../SizingProcedure.svelte";
 

@@ -8,7 +8,7 @@ import { MediaQuery } from "svelte/reactivity";
 import AnswerSection from "../AnswerSection.svelte";
 import DistanceChoice from "../description/DistanceChoice.svelte";
 import PlacementInput from "../description/PlacementInput.svelte";
-import Dialog from "../Dialog.svelte";
+import Dialog from "#web/kit/Dialog.svelte";
 import type { SizingStrings } from "../en.ts";
 import FactText from "../FactText.svelte";
 import { getSizing } from "../sizing.svelte.ts";

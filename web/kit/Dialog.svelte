@@ -1,8 +1,7 @@
 <script lang="ts">
 // A modal dialog; a sheet on phones. The browser keeps the focus inside it and closes it on Escape.
 import type { Snippet } from "svelte";
-import Icon from "../../kit/Icon.svelte";
-import type { SizingStrings } from "./en.ts";
+import Icon from "./Icon.svelte";
 
 let {
   title,
@@ -12,7 +11,7 @@ let {
 }: {
   title: string;
   close: () => void;
-  text: SizingStrings;
+  text: { readonly close: string };
   children: Snippet;
 } = $props();
 
@@ -23,10 +22,12 @@ function modal(dialog: HTMLDialogElement) {
 }
 </script>
 
+<!-- The page's shortcuts must not act behind the dialog. -->
 <dialog
   class="text-md ink-text"
   aria-label={title}
   onclose={close}
+  onkeydown={(event) => event.stopPropagation()}
   onpointerdown={(event) => event.target === event.currentTarget && close()}
   {@attach modal}>
   <div class="flex-column gap-12">
