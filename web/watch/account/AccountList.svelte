@@ -52,7 +52,9 @@ const current = $derived(given.current ?? chapters.length - 1);
 let isUnfolded = $state(false);
 let unfoldedIds: readonly number[] = $state([]);
 let openedId: number | null = $state(null);
+let openedHeight = $state(0);
 let hasScrolledAway = $state(false);
+let hasScrolledSinceOpening = false;
 let list = $state<HTMLElement | null>(null);
 let height = $state(0);
 let followedTop = 0;
@@ -111,14 +113,28 @@ $effect(() => {
   followedTop = list.scrollTop;
 });
 
+// An open explanation stays in view while it grows, and while its replay folds and unfolds the lines above it.
+$effect(() => {
+  void [rows, height, passedCount, current, openedHeight];
+  const line = list?.querySelector(`[data-line="${openedId}"]`);
+  if (!list || !line || hasScrolledSinceOpening) return;
+  line.scrollIntoView({ block: "nearest" });
+  followedTop = list.scrollTop;
+});
+
+function toggleWhy({ id }: Line): void {
+  hasScrolledSinceOpening = false;
+  openedId = id === openedId ? null : id;
+}
+
 function noteScroll({
   currentTarget: { scrollTop, scrollHeight, clientHeight },
 }: {
   currentTarget: HTMLElement;
 }) {
-  if (!isOpened) {
-    hasScrolledAway = Math.abs(scrollTop - followedTop) > 2 && scrollHeight - scrollTop - clientHeight > 4;
-  }
+  const isAway = Math.abs(scrollTop - followedTop) > 2 && scrollHeight - scrollTop - clientHeight > 4;
+  if (isOpened) hasScrolledSinceOpening = isAway;
+  else hasScrolledAway = isAway;
 }
 </script>
 
@@ -134,11 +150,11 @@ function noteScroll({
         class="why quiet-link accent-text size-sm nowrap"
         aria-expanded={isShown}
         aria-describedby="{uid}-{line.id}"
-        onclick={() => (openedId = isShown ? null : line.id)}>
+        onclick={() => toggleWhy(line)}>
         {isShown ? words.labels.hide : words.labels.why}
       </button>
     </p>
-    {#if isShown}<Why {line} {words} {names} />{/if}
+    {#if isShown}<div bind:clientHeight={openedHeight}><Why {line} {words} {names} /></div>{/if}
   </li>
 {/snippet}
 
