@@ -2,8 +2,12 @@
 // site is built or served, not when it is opened; a mistake in one fails the build with its file and line.
 // "virtual:essay" has the essay's questions, for the search.
 
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import type { Plugin } from "vite";
 import { LANGUAGES } from "#core/base/language.ts";
+import { cachedIn } from "#web/build/dev_cache.ts";
+import { pathOf } from "#workers/command/project.js";
 
 export function lessons(): Plugin {
   return {
@@ -11,20 +15,32 @@ export function lessons(): Plugin {
     resolveId: (id) => (id === "virtual:lessons" || id === "virtual:essay" ? `\0${id}` : undefined),
     async load(id) {
       if (id !== "\0virtual:essay" && id !== "\0virtual:lessons") return;
-      const { essayQuestions, lessonFiles, LESSONS_FOLDER, lessonSlugs } = await import("./course.ts");
       if (id === "\0virtual:essay") {
+        const { essayQuestions, LESSONS_FOLDER } = await import("./course.ts");
         for (const language of LANGUAGES) this.addWatchFile(`${LESSONS_FOLDER}essay/${language}.md`);
         return `export const questions = ${JSON.stringify(essayQuestions())};`;
       }
-      this.addWatchFile(`${LESSONS_FOLDER}glossary.md`);
-      for (const slug of lessonSlugs()) {
-        for (const file of Object.keys(lessonFiles(slug))) {
-          this.addWatchFile(`${LESSONS_FOLDER}${slug}/${file}`);
-        }
-      }
-      return await courseModule();
+      const sources = treeOf("lessons");
+      for (const path of sources) if (/\.(md|txt)$/.test(path)) this.addWatchFile(pathOf(path));
+      const { command, cacheDir } = this.environment.config;
+      if (command !== "serve") return await courseModule();
+      const { value } = await cachedIn(join(cacheDir, "course.json"), (dependOn) => {
+        // The lessons' parser is in the core.
+        [...sources, ...treeOf("core")].forEach(dependOn);
+        return courseModule();
+      });
+      return value;
     },
   };
+}
+
+/** A folder of the project, and all that it holds. */
+function treeOf(folder: string): string[] {
+  const entries = readdirSync(pathOf(folder), { withFileTypes: true });
+  return entries.flatMap((one) =>
+    one.isDirectory() ? treeOf(`${folder}/${one.name}`) : `${folder}/${one.name}`
+  )
+    .concat(folder);
 }
 
 /** @throws Error that names every mistake by file and line. */
