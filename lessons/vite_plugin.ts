@@ -6,8 +6,8 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 import { LANGUAGES } from "#core/base/language.ts";
-import { cachedIn } from "#web/build/dev_cache.ts";
-import { pathOf } from "#workers/command/project.js";
+import { cachedIn } from "#workers/bundle/dev_cache.ts";
+import { ROOT } from "#workers/bundle/stamps.js";
 
 export function lessons(): Plugin {
   return {
@@ -21,7 +21,7 @@ export function lessons(): Plugin {
         return `export const questions = ${JSON.stringify(essayQuestions())};`;
       }
       const sources = treeOf("lessons");
-      for (const path of sources) if (/\.(md|txt)$/.test(path)) this.addWatchFile(pathOf(path));
+      for (const path of sources) if (/\.(md|txt)$/.test(path)) this.addWatchFile(ROOT + path);
       const { command, cacheDir } = this.environment.config;
       if (command !== "serve") return await courseModule();
       const { value } = await cachedIn(join(cacheDir, "course.json"), (dependOn) => {
@@ -36,7 +36,7 @@ export function lessons(): Plugin {
 
 /** A folder of the project, and all that it holds. */
 function treeOf(folder: string): string[] {
-  const entries = readdirSync(pathOf(folder), { withFileTypes: true });
+  const entries = readdirSync(ROOT + folder, { withFileTypes: true });
   return entries.flatMap((one) =>
     one.isDirectory() ? treeOf(`${folder}/${one.name}`) : `${folder}/${one.name}`
   )

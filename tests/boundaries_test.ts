@@ -103,6 +103,16 @@ Deno.test("the kit imports nothing of Watch", () => {
   );
 });
 
+Deno.test("the list of lessons does not wait for the simulator", () => {
+  const loaded = new Set(["web/pages/lessons/LearnPage.svelte"]);
+  for (const path of loaded) {
+    for (const target of SOURCES.find((file) => file.path === path)?.valueImports ?? []) loaded.add(target);
+  }
+
+  assert.ok(loaded.has("web/pages/lessons/LessonRow.svelte"));
+  assert.ok(!loaded.has("core/teaching/lessons/mod.ts") && !loaded.has("core/cluster/sim/simulator.ts"));
+});
+
 Deno.test("texts and geometry import neither state nor components", () => {
   const isPure = /^web\/((text|addresses)\/|(watch|kit)\/(.*geometry\/|.*[/_](en|zh)\.ts$))/;
 

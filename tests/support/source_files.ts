@@ -10,6 +10,8 @@ export interface SourceFile {
   readonly text: string;
   /** Paths from the project's root, or names of libraries. */
   readonly imports: readonly string[];
+  /** Those that remain once the types are removed. */
+  readonly valueImports: readonly string[];
   readonly lazyImports: readonly string[];
 }
 
@@ -30,6 +32,7 @@ export const ALL_FILES: readonly SourceFile[] = ["core", "workers", "web", "less
       path,
       text,
       imports: targets(/^\s*(?:(?:import|export)\s[^"';]*?from|import)\s+"([^"]+)"/gm),
+      valueImports: targets(/^\s*(?:(?:import|export)\s(?!type\b)[^"';]*?from|import)\s+"([^"]+)"/gm),
       lazyImports: targets(/\bimport\("([^"]+)"/g),
     };
   });

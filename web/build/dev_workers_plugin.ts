@@ -5,7 +5,7 @@ import { hash } from "node:crypto";
 import { basename, join, posix } from "node:path";
 import { normalizePath, type Plugin, type Rolldown } from "vite";
 import { ROOT } from "../../workers/bundle/stamps.js";
-import { cachedIn } from "./dev_cache.ts";
+import { cachedIn } from "../../workers/bundle/dev_cache.ts";
 
 /** These import only TypeScript and packages, so they need none of Vite's plugins. */
 const WORKER_URL = /(?<=new Worker\(new URL\()"([./\w]*\/(?:member|historian|exam)_worker\.ts)"/;

@@ -12,6 +12,7 @@ export { type FileProblem, LESSON_FILES, type LessonFiles, readLesson } from "./
 export * from "./course/lesson_run.ts";
 export { etcdCommandOf, optionOf, pageToVisit, targetsOf } from "./course/goals.ts";
 export { shuffledOptions } from "./course/option_order.ts";
+export { type LessonProgress, savedStepIndex } from "./course/saved_step.ts";
 export { readPlan } from "./course/lesson_plan.ts";
 export { Journal } from "./journal.ts";
 export * from "./parse.ts";

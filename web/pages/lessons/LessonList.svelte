@@ -1,7 +1,7 @@
 <script lang="ts">
 // A list of lessons. "Your turn" has a row of its own, under the lesson that it follows.
 import { course } from "virtual:lessons";
-import { BEFORE_YOUR_TURN, type Lesson } from "#core/teaching/lessons/mod.ts";
+import { BEFORE_YOUR_TURN, type Lesson } from "#core/teaching/lessons/course/lesson.ts";
 import { lessonPosition } from "../../addresses/lessons.ts";
 import { yourTurnHash } from "../../addresses/your_turn.ts";
 import type { LearnStrings } from "./en.ts";

@@ -1,6 +1,7 @@
 <script lang="ts">
 // A lesson in the list: its question, its topic, and how far the reader has come.
-import { type Lesson, savedStepIndex } from "#core/teaching/lessons/mod.ts";
+import type { Lesson } from "#core/teaching/lessons/course/lesson.ts";
+import { savedStepIndex } from "#core/teaching/lessons/course/saved_step.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";

@@ -1,13 +1,8 @@
 // Groups the glossary terms by topic, and finds those that the reader has met in completed steps.
 
 import { byKind } from "#core/base/by_kind.ts";
-import {
-  type Block,
-  type Inline,
-  type Lesson,
-  savedStepIndex,
-  type StepText,
-} from "#core/teaching/lessons/mod.ts";
+import type { Block, Inline, Lesson, StepText } from "#core/teaching/lessons/course/lesson.ts";
+import { savedStepIndex } from "#core/teaching/lessons/course/saved_step.ts";
 import type { LessonRecord } from "./progress.svelte.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 

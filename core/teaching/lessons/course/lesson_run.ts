@@ -18,7 +18,7 @@ import {
 } from "./lesson.ts";
 import { parseScenario } from "../parse.ts";
 import { matchGoal } from "./goal_match.ts";
-import { MOVED_STEPS } from "./merged_lessons.ts";
+import { type LessonProgress, savedStepId, savedStepIndex } from "./saved_step.ts";
 import { LANGUAGES } from "#core/base/language.ts";
 
 export type LessonPhase = "asking" | "running" | "revealed" | "done";
@@ -45,17 +45,6 @@ export interface Reveal {
   readonly judgement: PredictionGrade;
   /** The number of the deciding event; null where only the text can decide. */
   readonly decidedAt: number | null;
-}
-
-/** The state that is stored between two visits: plain data. Conditions that were partly met start again. */
-export interface LessonProgress {
-  readonly slug: string;
-  readonly step: number;
-  /** Empty at the end of the lesson. Older releases stored only the index. */
-  readonly stepId?: string;
-  readonly revealed: boolean;
-  readonly said: Readonly<Record<string, PredictionAnswer>>;
-  readonly decidedAt: Readonly<Record<string, number>>;
 }
 
 export class LessonRun {
@@ -305,19 +294,6 @@ export class LessonRun {
     const isOver = this.goal === null || (this.#hasStrayed && possible.length > 0);
     this.#revealed = isOver && possible.every(({ id }) => this.#decidedAt.has(id));
   }
-}
-
-/** The index of the step at which the reader left; null if the lesson no longer has that step. */
-export function savedStepIndex(lesson: Lesson, progress: LessonProgress): number | null {
-  const id = savedStepId(lesson, progress);
-  const moved = MOVED_STEPS.find(({ from, into }) => from === lesson.slug && into.step === id);
-  const index = [...lesson.steps.map(({ id }) => id), ""].indexOf(moved?.next ?? id);
-  return index < 0 ? null : index;
-}
-
-function savedStepId({ steps, was }: Lesson, { step, stepId }: LessonProgress): string {
-  const positions = was.length > 0 ? was : steps.filter(({ isInserted }) => !isInserted).map(({ id }) => id);
-  return stepId ?? [...positions, ""][step] ?? "?";
 }
 
 /**

@@ -3,10 +3,10 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import process from "node:process";
-import { stampOf, type Stamps } from "../../workers/bundle/stamps.js";
+import { stampOf, type Stamps } from "./stamps.js";
 
 /** The packages' versions, and the layout of a cache file. */
-const COMMON_SOURCES = ["deno.lock", "web/build/dev_cache.ts"];
+const COMMON_SOURCES = ["deno.lock", "workers/bundle/dev_cache.ts"];
 
 export interface Cached<Value> {
   readonly value: Value;

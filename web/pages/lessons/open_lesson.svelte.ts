@@ -1,0 +1,47 @@
+// Opens a lesson at the step that an address names.
+
+import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
+import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
+import type { Scope } from "#web/app/router.svelte.ts";
+import type { Session } from "#web/watch/session.svelte.ts";
+import { stepNamed } from "../../addresses/lessons.ts";
+import { LessonSession } from "./lesson_session.svelte.ts";
+import type { CourseProgress } from "./progress.svelte.ts";
+import { ownPlacement } from "./your_turn/attempts.ts";
+
+/** The open lesson outlives a visit to another page, where some of its tasks are done. */
+let current: LessonSession | null = $state.raw(null);
+
+export const openedLesson = () => current;
+
+export function enterLesson(
+  named: Lesson,
+  { session, progress, scope }: { session: Session; progress: CourseProgress; scope: Scope },
+): void {
+  const { place: { path, query }, signal } = scope;
+  const lesson = named.slug === OWN_CLUSTER ? withOwnDesign(named, progress, query) : named;
+  const step = stepNamed(lesson, path);
+  if (step === null && path.length > 1) session.page.reportUnknown(["learn", ...path]);
+  if (current?.lesson !== lesson) {
+    // A drawer left open in the playground would take the space of the question.
+    session.drawers.open = [];
+    current?.leave();
+    current = new LessonSession(lesson, session, progress);
+    current.enter(signal);
+    current.begin(step);
+  } else {
+    current.enter(signal);
+    if (step === null || step === current.view.step?.id) current.show();
+    else current.goTo(lesson.steps.findIndex(({ id }) => id === step));
+  }
+  if (session.page.phone) session.panels.phoneTab = "lesson";
+}
+
+/** The open lesson stays while its design is the same. */
+function withOwnDesign(lesson: Lesson, progress: CourseProgress, query: URLSearchParams): Lesson {
+  const placement = ownPlacement(progress, query);
+  const own = placement === null ? lesson : withDesign(lesson, placement);
+  const isOpen = current?.lesson.slug === lesson.slug &&
+    current.lesson.steps[0]!.setUp === own.steps[0]!.setUp;
+  return isOpen ? current!.lesson : own;
+}
