@@ -1,4 +1,4 @@
-// The procedures that repair an etcd cluster. The guide, the production files, Sizing and Attach all print
+// The procedures that repair an etcd cluster. The guide, the production files, Sizing and the live view print
 // them from here, each for the cluster that it knows. tests/setup/procedures runs that text on etcd.
 
 import type { Language } from "../../base/language.ts";

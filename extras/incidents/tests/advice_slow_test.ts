@@ -1,4 +1,4 @@
-// Follows the Attach page's advice on broken clusters. The commands are typed on a machine that runs another
+// Follows the live view's advice on broken clusters. The commands are typed on a machine that runs another
 // cluster at etcdctl's default address, which none of them may touch.
 
 import assert from "node:assert/strict";

@@ -159,6 +159,6 @@ function summary(
     `Break it:     ${runCommand} ${fault} ${victim}`,
     `              (also: ${otherFaults.join(", ")})`,
     `Watch it:     ${pageUrl}`,
-    "              (or enter a member's URL on the web UI's Attach page)",
+    "              (or enter a member's URL in the web UI's live view)",
   ].join("\n");
 }

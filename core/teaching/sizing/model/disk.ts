@@ -1,4 +1,4 @@
-// Whether a disk is fast enough for etcd. Sizing and Attach share this rule.
+// Whether a disk is fast enough for etcd. Sizing and the live view share this rule.
 
 /** etcd's FAQ asks for a p99 of etcd_disk_wal_fsync_duration_seconds below this. */
 export const FSYNC_P99_MS_MAX = 10;

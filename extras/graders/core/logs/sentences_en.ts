@@ -97,7 +97,7 @@ export const LOGS_EN = logSentences({
         ? "The regular expression matches nothing in this file."
         : `The regular expression is invalid: ${why}`,
     etcd: () =>
-      "This is a log of etcd, but log analysis reads the debug output of your own Raft. To inspect a running etcd cluster, use the Attach page (#/attach).",
+      "This is a log of etcd, but log analysis reads the debug output of your own Raft. To inspect a running etcd cluster, use the live view (#/attach).",
     noGroup: () => "The expression needs the group (?<server>…), or ShiViz's groups host, clock and event.",
     badClock: ({ line }) => `Line ${line} has no vector clock that includes its own host: {"host": 1, …}`,
     unknown: (reading) => {

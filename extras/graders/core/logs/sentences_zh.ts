@@ -90,7 +90,7 @@ export const LOGS_ZH = logSentences({
     badExpression: ({ why }) =>
       why === "" ? "正则表达式在这个文件里没有匹配到事件。" : `正则表达式有误：${why}`,
     etcd: () =>
-      "这是 etcd 的日志，而日志分析读取的是你自己的 Raft 的调试输出。要查看运行中的 etcd 集群，请使用连接页面（#/attach）。",
+      "这是 etcd 的日志，而日志分析读取的是你自己的 Raft 的调试输出。要查看运行中的 etcd 集群，请使用实时视图（#/attach）。",
     noGroup: () => "正则表达式需要分组 (?<server>…)，或者 ShiViz 的 host、clock 和 event 三个分组。",
     badClock: ({ line }) => `第 ${line} 行没有包含本机计数的向量时钟：{"host": 1, …}`,
     unknown: (reading) => {

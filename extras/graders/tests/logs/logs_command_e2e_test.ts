@@ -75,7 +75,7 @@ etcdLogTest("zap");
 function etcdLogTest(logger: string) {
   toolTest(
     ["etcd"],
-    `etcd's ${logger} log is recognised, with a pointer to Attach`,
+    `etcd's ${logger} log is recognised, with a pointer to the live view`,
     () =>
       withBench(async (bench) => {
         const etcd = bench.run("etcd", [
@@ -88,7 +88,7 @@ function etcdLogTest(logger: string) {
         const { code, error } = await logs(etcd.output);
 
         assert.equal(code, 3);
-        assert.match(error, /log of etcd.*Attach/);
+        assert.match(error, /log of etcd.*live view/);
       }),
   );
 }
