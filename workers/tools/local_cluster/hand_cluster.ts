@@ -97,7 +97,7 @@ export class HandCluster {
     );
     return [
       ...memberLines({ ...status, members: running! }),
-      ...others!.map(({ name }) => `${name}  not reachable from this machine`),
+      ...others!.map(({ name }) => `${name}  stopped or disconnected`),
       ...verb === "status" ? [leader === null ? "There is no leader." : `The leader is ${leader}.`] : [],
     ];
   }
