@@ -67,7 +67,16 @@ const DEFAULT_URL = "http://localhost:2380", alone = (name: string) => cluster(`
 const FORCED = { ...cluster(list(2)), clusterId: THREE.clusterId };
 const UP = member(THREE, keys(5, true), { hasOurs: true }), DOWN = { kind: "refused" } as const;
 const WORKS = { leader: "known" } as const, NEW = { stored: FRESH, holdings: keys(0), isRestart: false };
-const SHORT = { usesShorthand: true };
+const SHORT = { usesShorthand: true }, AGED = { ...SHORT, ageMs: 5_000, isStalled: true };
+const calledBy = (ageMs: number) => ({
+  ...WORKS,
+  callers: [{ clusterId: THREE.clusterId, peerUrl: peer(4), ageMs }],
+});
+const OTHER_N3 = OTHER.members.filter(({ name }) => name === "n3");
+const strayOf = (ageMs: number) => ({
+  ...member({ ...cluster(list(2, 4)), clusterId: THREE.clusterId }, keys(9, true), { history: "other" }),
+  ageMs,
+});
 const EXPIRED = { kind: "badCertificate", problem: { kind: "expired", detail: "2020-01-01" } } as const;
 const MOVED = flags({ "initial-advertise-peer-urls": peer(9), "listen-peer-urls": peer(9) });
 
@@ -198,6 +207,14 @@ export const SITUATIONS: Readonly<Record<string, readonly Finding[]>> = {
     member(FORCED, keys(0, true), { history: "other" }),
     DOWN,
   ], SHORT),
+  "n2 was started bare in another folder, and n4 has joined it": says([strayOf(1_000), DOWN], AGED),
+  "n2 is back, but a member that joined in another folder still has n3's address": says([
+    UP,
+    { ...strayOf(1_000), members: [THREE.members.find(({ name }) => name === "n2")!, ...OTHER_N3] },
+  ], { ...AGED, ...WORKS }),
+  "n1 was started bare in another folder, and has joiners": says(both(UP), { ...AGED, ...calledBy(9_000) }),
+  "n1 has joined a member in another folder, and the real one is back": says([strayOf(9_000), DOWN], AGED),
+  "n1 is called by a member that joined in another folder": says(both(UP), { ...AGED, ...calledBy(1_000) }),
   "n1 was started with --join, and removed": [
     removal(seen([member(FORCED, keys(7, true), { hasOurs: true })], SHORT)),
   ],

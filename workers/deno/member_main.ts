@@ -25,7 +25,7 @@ import { announceFaults, narrate, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
-import { markStart, readStart, writeStart } from "./restart/start_file.ts";
+import { creationTimeOf, markStart, readStart, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./process/signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
@@ -140,12 +140,13 @@ async function startAndRemember(
   // The user has listed the members, as for etcd.
   const isStatic = config.namesMembers && shorthand === null, joins = "join" in flags;
   const usesShorthand = joins || !hasClusterFlags(flags), isFirst = !exists(`${dataDir}/member`);
+  const createdAtMs = creationTimeOf(dataDir);
   const started = await startMember(config, log, {
     // A release changes only defaults, so the flags stay valid.
     configFor: (release) => parse(args, release) as MemberConfig,
     tracesByDefault: !isStatic,
     reader: {
-      ...{ isTerminal, usesShorthand },
+      ...{ isTerminal, usesShorthand, createdAtMs, isFounder: usesShorthand && !joins },
       onStray: () => markStart(dataDir, "isStray"),
       startLines: (members) =>
         usesShorthand || isTerminal ? startLines(members, usesShorthand ? clientUrls[0] : undefined) : [],
@@ -166,6 +167,7 @@ async function startAndRemember(
     peerUrls,
     isRemoved: false,
     isStray: false,
+    createdAtMs,
   };
   const unsaved = writeStart(dataDir, record);
   if (unsaved !== null) log.warn("etcdmain", unsaved);

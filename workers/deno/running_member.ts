@@ -78,6 +78,7 @@ export function runMember(parts: MemberParts): RunningMember {
   let isStopped = false;
   const peers = new PeerData({
     ...{ member, options, tls: parts.peerTls, peerUrls: config.advertisePeerUrls },
+    createdAtMs: parts.reader?.createdAtMs,
     isCutOff: (url) => parts.network.isCutOff(url),
     hashAt: (revision) => {
       if (!isStopped) return hashInSteps(driver, revision);
@@ -189,7 +190,7 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
     onUnreachable: (peer) => driver.unreachable(peer),
     onSnapshotSent: (peer, ok) => driver.snapshotSent(peer, ok),
     listMembers: (onList) => listMembers(driver, onList),
-    answerReport: (json) => on.peers.answer(json),
+    answerReport: (json, peerUrl) => on.peers.answer(json, peerUrl),
     ask: (request, onAnswer) => void driver.request(request, onAnswer, { kind: "member" }),
     isRemoved: (id) => member.isRemoved(id),
     onRemoved: () => void firstWrite.promise.then(() => on.onEnded({ kind: "removed" })),

@@ -27,6 +27,7 @@ import { otherClusters, otherListed, overriddenFlags } from "./other_cluster.ts"
 import { ownUrlFinding } from "./own_url.ts";
 import { peerFinding } from "./peer_answers.ts";
 import { SAY } from "./sentences.ts";
+import { concernsStray } from "./stray.ts";
 import { dropForce, ownEndpoint, recoverLater } from "./ways.ts";
 
 /** The state comes first, then its causes. Empty if nothing is wrong. */
@@ -198,7 +199,7 @@ function recovery(evidence: Evidence, voters: readonly Voter[], causes: readonly
   const lostCount =
     evidence.stored.members.filter((one) => !one.isLearner && hasLostData(evidence, one)).length;
   const isHopeless = voters.length - lostCount < majorityOf(voters.length);
-  if (hasWayOut(causes) || !(isHopeless || evidence.isStalled)) return null;
+  if (hasWayOut(causes) || causes.some(concernsStray) || !(isHopeless || evidence.isStalled)) return null;
   return notice(
     "recovery",
     recoverLater({ ...evidence.stored, holdings: evidence.holdings }),

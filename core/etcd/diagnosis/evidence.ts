@@ -20,6 +20,8 @@ export interface Evidence {
   readonly isRestart: boolean;
   /** It was started bare, or with --host or --join, so the advice uses those instead of etcd's flags. */
   readonly usesShorthand?: boolean;
+  /** How long ago its data directory was created. */
+  readonly ageMs?: number;
   /** "lost" since this start; "overdue" if a majority has been up for several election timeouts. */
   readonly leader: "known" | "awaited" | "lost" | "overdue";
   /** A peer has been sending it a leader's heartbeats for longer than a leader lasts without a majority. */
@@ -35,6 +37,8 @@ export interface Evidence {
 export interface Caller {
   readonly clusterId: ClusterId;
   readonly peerUrl: string;
+  /** Of its data directory, if it has told. */
+  readonly ageMs?: number;
 }
 
 /** A cluster as one of its members describes it. */
@@ -48,6 +52,8 @@ export interface MemberAnswer extends ClusterAnswer {
   /** Left out if the peer was not asked, or does not tell. */
   readonly holdings?: Holdings;
   readonly comparison?: Comparison;
+  /** Of its data directory, if it tells. */
+  readonly ageMs?: number;
 }
 
 /** A peer's data, as seen from this member. */
@@ -92,6 +98,8 @@ export interface Finding {
   readonly ways: readonly Way[];
   /** The member must not go on. */
   readonly stops?: boolean;
+  /** The member's data belongs to a stray cluster, so it is not offered for a restart. */
+  readonly isStray?: boolean;
 }
 
 export interface Way {

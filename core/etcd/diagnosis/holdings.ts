@@ -120,6 +120,8 @@ export function matchesIn(member: HoldingMember, { details }: Holdings): Matches
 export interface Report {
   readonly holdings: Holdings;
   readonly matches: Matches | null;
+  /** Of its data directory: a duration, because the two clocks may differ. Release 0.5.0 does not tell. */
+  readonly ageMs?: number;
 }
 
 /** What a program without data sends, to get a member's report. */
@@ -141,7 +143,7 @@ const REPORT_LENGTH_MAX = 2_048;
 /** Null unless the text is the JSON of a report. Unknown fields are ignored. */
 export function readReport(json: string): Report | null {
   if (json.length > REPORT_LENGTH_MAX) return null;
-  const { holdings, matches } = Object(parsedJson(json)), { revision } = Object(holdings);
+  const { holdings, matches, ageMs } = Object(parsedJson(json)), { revision } = Object(holdings);
   const details = Object(Object(holdings).details);
   const numbers = [
     revision,
@@ -162,6 +164,7 @@ export function readReport(json: string): Report | null {
     matches: ["same", "conflict", "unknown"].includes(matches?.committed)
       ? { committed: matches.committed, hasLastWrite: matches.hasLastWrite === true }
       : null,
+    ...(Number.isSafeInteger(ageMs) && ageMs >= 0 && { ageMs }),
   };
 }
 

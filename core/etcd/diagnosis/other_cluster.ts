@@ -23,6 +23,7 @@ import { hasMoved } from "./own_url.ts";
 import { joined, SAY } from "./sentences.ts";
 import { addressUpdate, areMajority, selfOf, type Stranger, unite } from "./sides.ts";
 import { wayOf } from "./step_sentences.ts";
+import { strayAmong, strayCallers } from "./stray.ts";
 import { directoryOf, entryOf, keysIn, ownEndpoint, startAfresh } from "./ways.ts";
 
 /** The cluster of a restart's --initial-cluster, unless that is the stored one. */
@@ -85,21 +86,17 @@ export function overriddenFlags(evidence: Evidence, hasMajority: boolean): Findi
 export function otherClusters(evidence: Evidence, hasMajority: boolean): Finding[] {
   const { stored, callers, flags: { name } } = evidence;
   const sides = strangersAmong(stored.members, evidence);
-  const findings = sides.map((strangers) => mismatch(evidence, strangers, hasMajority));
+  const findings = sides.map((strangers) =>
+    strayAmong(strangers, evidence) ?? mismatch(evidence, strangers, hasMajority)
+  );
   const unknown = callers.filter(({ clusterId, peerUrl }) =>
     !sides.some(([{ answer }]) => answer.clusterId === clusterId) && !urlsOf(stored.members).includes(peerUrl)
   );
   if (unknown.length === 0) return findings;
   const urls = joined(unknown.map(({ peerUrl }) => peerUrl).sort(), "and"), self = selfOf(evidence);
-  if (evidence.usesShorthand && stored.members.length === 1) {
-    return [
-      ...findings,
-      mistake("unknownCaller", SAY.stray(name, urls, directoryOf(self)), SAY.leaveStray()),
-    ];
-  }
   return [
     ...findings,
-    mistake(
+    strayCallers(unknown, evidence) ?? mistake(
       "unknownCaller",
       SAY.unknownCaller(name, urls, listOf(stored.members)),
       // A caller's URL is never dialled, so only the caller can compare the two.
@@ -139,11 +136,6 @@ function isSelf(member: MemberInfo, { id, flags, stored }: Evidence): boolean {
 function mismatch(evidence: Evidence, strangers: Strangers, hasMajority: boolean): Finding {
   const { flags: { name }, stored } = evidence, [{ answer: theirs }] = strangers;
   const names = joined(strangers.map((one) => one.name), "and");
-  // A member that was started without its data leads a cluster of one. That is no reason for the real one to stop.
-  const [stray] = strangers, listed = entryOf(stray, stored);
-  if (evidence.usesShorthand && theirs.members.length === 1 && listed !== undefined && hasServed(listed)) {
-    return mistake("strayFounder", SAY.strayFounder(stray.name, stray.peerUrls[0]!));
-  }
   const stops = theirs.clusterId === stored.clusterId && !hasMajority && areMajority(strangers);
   const found = (kind: string, flags: readonly string[], ...causes: Reason[]) =>
     mistake(kind, ...causes, ...unite(evidence, { strangers, hasMajority, stops, flags }));

@@ -120,8 +120,17 @@ const LOG_SENTENCES = {
     `Start any of ${names} that has data, to compare it. Add the others one by one: ${command}`,
   stray: (name: string, urls: string, dataDir: string) =>
     `Another cluster is calling ${name} from ${urls}. It misses a member at this address, but ${dataDir} belongs to a separate cluster.`,
-  leaveStray: () =>
-    "Unless you want two clusters, stop this member. The callers' terminals then say how to bring theirs back.",
+  leaveStray: () => "Unless you want two clusters, stop this member.",
+  leaveStrayWith: (others: string) => `Unless you want two clusters, stop this member, and also ${others}.`,
+  callersAdvise: () => "The callers' terminals then say how to bring theirs back.",
+  strayCaller: (name: string, urls: string) =>
+    `A separate, newer cluster is calling ${name} from ${urls}. It was probably founded in another folder, and does not affect this one. Stop the callers, unless you want two clusters.`,
+  strayMember: (name: string, url: string) =>
+    `The member at ${url} is not this cluster's ${name}: it belongs to an older cluster. This one was probably founded in another folder.`,
+  keepStray: () => "To keep this cluster instead, stop the other one's members.",
+  strayCluster: (name: string, url: string) =>
+    `The member at ${url} does not have ${name}'s data: it belongs to a separate cluster, and does not count. That cluster was probably founded in another folder.`,
+  stopStrays: (members: string) => `Stop ${members}, and this member will name the next step.`,
   strayFounder: (name: string, url: string) =>
     `The member at ${url} does not have ${name}'s data: it has founded a cluster of its own, and does not count. It was probably started in another folder. Stop it, and this member will name the next step.`,
   askCaller: (dataDir: string, contents: string) =>

@@ -19,6 +19,7 @@ import { lostLog, removal, showsRemoval } from "#core/etcd/diagnosis/last_words.
 import { Reminders } from "#core/etcd/diagnosis/reminders.ts";
 import { inEnglish, SAY, withCommandLines } from "#core/etcd/diagnosis/sentences.ts";
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
+import { concernsStray } from "#core/etcd/diagnosis/stray.ts";
 import { contentsOf } from "#core/etcd/diagnosis/ways.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { ServedMember } from "../api/member_services.ts";
@@ -43,9 +44,13 @@ export interface Reader {
   readonly isTerminal: boolean;
   /** See `Evidence.usesShorthand`. */
   readonly usesShorthand: boolean;
+  /** It was started without --join or a member list. */
+  readonly isFounder: boolean;
   /** The commands that start these members, and where to run them. */
   readonly startLines: (members: readonly MemberInfo[]) => readonly string[];
-  /** Called when this member is alone, and another cluster is calling it. */
+  /** When the member's data directory was created. */
+  readonly createdAtMs: number;
+  /** See `Finding.isStray`. */
   readonly onStray: () => void;
 }
 
@@ -158,19 +163,26 @@ export class ClusterWatch {
       isStalled: performance.now() - this.#hadMajorityAtMs > STALLED_MS,
       hearsLeader: members.some((peer) => network.hasLed(peer.id, flags.electionMs)),
       usesShorthand: this.#parts.reader?.usesShorthand ?? false,
+      ageMs: peers.ageMs,
       isFull: member.database.hasAlarm,
       answers: new Map([...probed, ...linked, ...[...probed].filter(overridesLink)]),
     };
   }
 
-  /** Bare members all found a cluster with the same ID. A leader knows its own members, so it can tell the others. */
+  /**
+   * Bare members all found a cluster with the same ID. A leader knows its own members, so it can tell the others. A
+   * follower may lag, but if it founded the cluster, the members that it has yet to learn of are newer than itself.
+   */
   #callers(): readonly Caller[] {
-    const { member, network, options: { id, clusterId }, tracesByDefault } = this.#parts;
-    for (const { id: caller, peerUrls } of tracesByDefault && member.leader === id ? network.unlisted : []) {
+    const { member, network, options: { id, clusterId }, tracesByDefault, peers } = this.#parts;
+    const isFounder = member.machine.members.get(id) !== undefined && this.#parts.reader?.isFounder;
+    for (const { id: caller, peerUrls } of tracesByDefault ? network.unlisted : []) {
       if (member.isRemoved(caller) || member.machine.members.get(caller) !== undefined) continue;
+      const isOlder = (peers.ageOf(peerUrls[0]!) ?? 0) > (peers.ageMs ?? Infinity);
+      if (member.leader !== id && !(isFounder && isOlder)) continue;
       network.callers.add({ cluster: shortId(clusterId), peerUrls: peerUrls.join() });
     }
-    return network.callers.recent;
+    return network.callers.recent.map((caller) => ({ ...caller, ageMs: peers.ageOf(caller.peerUrl) }));
   }
 
   #formerUrls(known: Pick<Evidence, "flags" | "stored">, isNeeded: boolean): string[] {
@@ -240,9 +252,7 @@ export class ClusterWatch {
       // While the cluster works, a reminder would only push the story off the screen.
       const isMinor = this.#parts.reader?.isTerminal && evidence.leader === "known" && isOutage(finding);
       if (isMinor && this.#told.has(problems[at]!)) continue;
-      if (finding.kind === "unknownCaller" && evidence.stored.members.length === 1) {
-        this.#parts.reader?.onStray();
-      }
+      if (finding.isStray) this.#parts.reader?.onStray();
       this.#log("warn", finding);
       this.#told.add(problems[at]!);
       this.#reported.add(finding.kind);
@@ -251,7 +261,7 @@ export class ClusterWatch {
     this.#reminders.keepOnly([...previous, ...problems]);
     if (member.leader !== null && !lacksMajority) this.#reportEnd(evidence, findings.length === 0);
     this.#watchesFormer = findings.some(({ isMistake, kind }) => isMistake || kind === "fork");
-    this.#comparesKeys = findings.some(({ kind }) => kind === "otherHistory") ||
+    this.#comparesKeys = findings.some((one) => one.kind === "otherHistory" || concernsStray(one)) ||
       (findings.length === 0 && this.#reported.size > 0);
     return !isEarly && problems.length > 0 && problems.join() === previous.join();
   }

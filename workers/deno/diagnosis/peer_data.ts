@@ -13,10 +13,15 @@ import { probe, type Prober } from "./probe.ts";
 /** A hash is reused for this many times as long as it took, which bounds the load on a large store. */
 const REUSE_FACTOR = 20;
 const REUSE_MS_MIN = 1_000;
+/** A member that finds a stranger probes it again several times within this time. */
+const PROBER_RETENTION_MS = 10_000;
+const PROBER_COUNT_MAX = 32;
 
 interface Parts extends Prober {
   readonly member: Member;
   readonly options: Pick<MemberOptions, "clusterId">;
+  /** When the data directory was created, by this machine's clock. */
+  readonly createdAtMs?: number;
   /** Whether an injected fault keeps this member from the URL. */
   readonly isCutOff?: (url: string) => boolean;
   readonly hashAt: (revision: Revision) => Promise<Omit<PeerHash, "revision"> | null>;
@@ -30,16 +35,35 @@ interface Hashed {
 export class PeerData {
   readonly #parts: Parts;
   readonly #hashed = new Map<string, Hashed & { key: string; revisions: string; untilMs: number }>();
+  /** The ages in the latest requests, by the sender's peer URL. */
+  readonly #probers = new Map<string, { readonly ageMs: number; readonly atMs: number }>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
+  /** Of this member's data directory. */
+  get ageMs(): number | undefined {
+    const { createdAtMs } = this.#parts;
+    return createdAtMs === undefined ? undefined : Math.max(0, Date.now() - createdAtMs);
+  }
+
+  /** Of the member with this URL, if it has probed this one lately. */
+  ageOf(peerUrl: string): number | undefined {
+    const told = this.#probers.get(peerUrl), sinceMs = performance.now() - (told?.atMs ?? -Infinity);
+    return sinceMs < PROBER_RETENTION_MS ? told!.ageMs + sinceMs : undefined;
+  }
+
   /** The response to a peer's report; null if that is not one. */
-  answer(json: string): string | null {
+  answer(json: string, peerUrl = ""): string | null {
     const { member } = this.#parts, theirs = readReport(json);
+    this.#probers.delete(peerUrl);
+    if (theirs?.ageMs !== undefined) {
+      if (this.#probers.size >= PROBER_COUNT_MAX) this.#probers.delete(this.#probers.keys().next().value!);
+      this.#probers.set(peerUrl, { ageMs: theirs.ageMs, atMs: performance.now() });
+    }
     const report: Report | null = theirs &&
-      { holdings: holdingsOf(member), matches: matchesIn(member, theirs.holdings) };
+      { holdings: holdingsOf(member), matches: matchesIn(member, theirs.holdings), ageMs: this.ageMs };
     return report && JSON.stringify(report);
   }
 
@@ -63,7 +87,8 @@ export class PeerData {
     if (this.#parts.isCutOff?.(url)) return { kind: "unreachable" };
     // Both are read before the request, so that whatever the peer has applied since cannot look like a gap.
     const holdings = holdingsOf(member), members = member.machine.members.list();
-    const found = await probe(url, this.#parts, { report: { holdings, matches: null }, msMax });
+    const sent = { holdings, matches: null, ageMs: this.ageMs };
+    const found = await probe(url, this.#parts, { report: sent, msMax });
     if (found.kind !== "member") return found;
     const { report, ...cluster } = found;
     const own = { clusterId, members, holdings, matches: report && matchesIn(member, report.holdings) };
@@ -75,7 +100,8 @@ export class PeerData {
         peer = { ...peer, holdings: { revision: hashed.revision, details: null } };
       }
     }
-    return { ...cluster, holdings: peer.holdings, comparison: compare(own, peer, hasSameKeys) };
+    const comparison = compare(own, peer, hasSameKeys);
+    return { ...cluster, holdings: peer.holdings, comparison, ageMs: report?.ageMs };
   }
 
   async #hash(url: string, ownRevision: Revision, peer: Compared): Promise<Hashed> {

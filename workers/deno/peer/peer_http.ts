@@ -59,7 +59,7 @@ export interface PeerEvents extends LinkEvents {
   /** Returns this member's own member list. */
   readonly listMembers: (onList: (members: readonly MemberInfo[]) => void) => void;
   /** Answers a Flotilla member's report of its data with this member's; null if the text is no report. */
-  readonly answerReport?: (json: string) => string | null;
+  readonly answerReport?: (json: string, peerUrl: string) => string | null;
   /** Handles requests that etcd members forward to the leader. If omitted, they get 404. */
   readonly ask?: AskMember;
   /** Whether this member has applied the removal of `id`. */
@@ -331,8 +331,8 @@ export class PeerHttp implements Network {
     response.setHeader("X-Server-Version", versionsOf(identity).release.version);
 
     if (name === "members") {
-      const theirs = request.headers[HOLDINGS_HEADER],
-        report = theirs && events.answerReport?.(String(theirs));
+      const { [HOLDINGS_HEADER]: theirs, "x-peerurls": urls } = request.headers;
+      const report = theirs && events.answerReport?.(String(theirs), String(urls).split(",")[0]!);
       if (report) response.setHeader(HOLDINGS_HEADER, report);
       return events.listMembers((members) => endJson(response, membersToJson(members)));
     }

@@ -1,5 +1,6 @@
 // Finds the members whose data directories are in the current folder. It only reads.
 
+import type { MemberId } from "#core/base/ids.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { readClientUrls } from "#core/etcd/join/shorthand.ts";
 import { isDiskOpen } from "../disk/file_disk.ts";
@@ -17,6 +18,8 @@ export interface HeldMember {
   readonly start: StartRecord | null;
   /** For a member that --join started: the client URLs of its cluster. */
   readonly cluster: readonly string[] | null;
+  /** Known only for a member that --join started. */
+  readonly id: MemberId | null;
   /** Why its record cannot be read. */
   readonly damage: Refusal | null;
 }
@@ -51,7 +54,8 @@ export function memberIn(dataDir: string): HeldMember | null {
     const cluster = isJoined ? [...readClientUrls(start?.flags.join ?? "") ?? [], ...joined.cluster] : null;
     const damage = [stored, start === null ? found : null].find((one) => one !== null && "kind" in one) ??
       null;
-    return { name, dataDir, start, cluster: cluster && [...new Set(cluster)], damage };
+    const id = isJoined ? joined.added?.id ?? null : null;
+    return { name, dataDir, start, cluster: cluster && [...new Set(cluster)], id, damage };
   } catch {
     return null;
   }

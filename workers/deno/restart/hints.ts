@@ -66,9 +66,9 @@ export function startLines(members: readonly MemberInfo[], clientUrl?: string): 
   return [...commandLines(lead(here), here, clientUrl), ...elsewhere.map(singleLine)];
 }
 
-/** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray founder's. */
-function holds({ name, start, cluster }: HeldMember, member: MemberInfo): boolean {
-  if (name !== member.name || start?.isStray) return false;
+/** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray cluster's. */
+function holds({ name, id, start, cluster }: HeldMember, member: MemberInfo): boolean {
+  if (name !== member.name || (id ?? member.id) !== member.id || start?.isStray) return false;
   if (start === null) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
   return start.peerUrls.some((url) => member.peerUrls.includes(url));
 }

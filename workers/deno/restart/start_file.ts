@@ -15,8 +15,10 @@ export interface StartRecord {
   readonly peerUrls: readonly string[];
   /** It has learnt of its removal, so it cannot be resumed. */
   readonly isRemoved: boolean;
-  /** In its last run, another cluster took it for a member of its own. */
+  /** In its last run, it found that its cluster had taken the address of an older one. */
   readonly isStray: boolean;
+  /** Of the data directory. Unlike the file system's time, this survives a copy. */
+  readonly createdAtMs?: number;
 }
 
 const pathIn = (dataDir: string) => `${dataDir}/member/start.json`;
@@ -35,13 +37,28 @@ export function readStart(dataDir: string): StartRecord | Refusal | null {
 }
 
 export function parseStart(json: string): StartRecord | null {
-  const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray } = Object(parsedJson(json));
+  const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray, createdAtMs } = Object(
+    parsedJson(json),
+  );
   if (format !== FORMAT || !Array.isArray(clientUrls) || !Array.isArray(peerUrls)) return null;
   if (typeof flags !== "object" || flags === null || Array.isArray(flags)) return null;
   const texts = [name, ...clientUrls, ...peerUrls, ...Object.values(flags)];
   if (texts.some((one) => typeof one !== "string")) return null;
   if (typeof isRemoved !== "boolean" || typeof isStray !== "boolean") return null;
-  return { name, flags, clientUrls, peerUrls, isRemoved, isStray };
+  const created = Number.isSafeInteger(createdAtMs) && { createdAtMs };
+  return { name, flags, clientUrls, peerUrls, isRemoved, isStray, ...created };
+}
+
+/** The present, if the member has no data yet. */
+export function creationTimeOf(dataDir: string): number {
+  const record = readStart(dataDir);
+  if (record !== null && "name" in record && record.createdAtMs !== undefined) return record.createdAtMs;
+  try {
+    const { birthtime, mtime } = Deno.statSync(`${dataDir}/member`);
+    return birthtime?.getTime() || mtime?.getTime() || Date.now();
+  } catch {
+    return Date.now();
+  }
 }
 
 /** @returns a warning if it fails, as it may on a full disk. */

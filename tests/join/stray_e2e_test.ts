@@ -1,0 +1,64 @@
+// A second cluster at the first member's address, with joiners of its own. Both sides must name the newer one.
+
+import assert from "node:assert/strict";
+import { eventually } from "#workers/tools/local_members/member_process.ts";
+import type { Bench } from "../support/tools.ts";
+import { privateCases } from "./private_cases.ts";
+import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
+
+const OLD_ADVICE = /another\s+history|Recover\s+cluster|last\s+copy/;
+
+/** It has more keys and a higher term than the README's cluster. */
+async function strayCluster(bench: Bench, joinerCount: number): Promise<Terminal[]> {
+  const start = (line: string) => new Terminal(bench, line, `${bench.root}/elsewhere`).serving();
+  for (let restart = 0; restart < 3; restart++) await (await start("flotilla member")).signal("SIGKILL");
+  const members = [await start("flotilla member")];
+  for (const key of ["a", "b", "c"]) await eventually("a write", async () => await put(2379, key) || null);
+  while (members.length <= joinerCount) {
+    members.push(await start("flotilla member --join localhost:2379"));
+    await members[0]!.says(new RegExp(`infra${members.length} joined`));
+  }
+  return members;
+}
+
+await privateCases(import.meta, {
+  async "a stray cluster does not stop the last survivor, whose advice leads back to the keys"(bench) {
+    const [first, second, survivor] = await threeMembers(bench);
+    await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
+
+    const strays = await strayCluster(bench, 1);
+
+    await survivor.says(/Stop default at http:..localhost:2379 and infra2 at http:..localhost:2389,/);
+    await strays[0]!.says(/stop this member, and also infra2 at http:..localhost:2389\./);
+    const from = survivor.text.length;
+    for (const stray of strays) await stray.signal("SIGINT");
+    assert.match(strays[0]!.text, /default.etcd holds the separate cluster/);
+    await survivor.says(/Start default or infra2[^]*?--name infra2\n/, from);
+    for (const { line, folder } of survivor.offers(from).slice(-2)) new Terminal(bench, line, folder!);
+    for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
+    assert.doesNotMatch(survivor.text, OLD_ADVICE);
+  },
+
+  async "the joiners of a stray founder give way when the real one is back, although they have a majority"(
+    bench,
+  ) {
+    const [first, ...survivors] = await threeMembers(bench);
+    await first.signal("SIGINT");
+    const [founder, ...joiners] = await strayCluster(bench, 2);
+    for (const one of survivors) {
+      await one.says(/Stop default at \S+, infra2 at \S+2409 and infra3 at \S+2419,/);
+    }
+    await founder!.signal("SIGINT");
+
+    const back = new Terminal(bench, first.offers().at(-1)!.line);
+
+    for (const joiner of joiners) await joiner.says(/belongs to an older cluster[^]*stop this member/);
+    assert.doesNotMatch(joiners[0]!.text, /also\s+default/, "that address is the real member's now");
+    for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
+    for (const member of [...joiners, back]) await member.signal("SIGINT");
+    assert.match(joiners[0]!.text, /infra2.joined.etcd holds the separate cluster/);
+    assert.equal(back.offers().at(-1)?.line, "flotilla member");
+    for (const one of [back, ...survivors]) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
+    for (const one of [back, ...survivors, ...joiners]) assert.doesNotMatch(one.text, OLD_ADVICE);
+  },
+});
