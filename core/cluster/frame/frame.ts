@@ -98,6 +98,14 @@ export interface MemberReport {
   readonly log: { readonly words: readonly string[]; readonly beyond: string | null } | null;
 }
 
+/** What the top bar says of a remote cluster. It is already translated. */
+export interface ReportedQuorum {
+  /** One for each voter. */
+  readonly pips: readonly ("up" | "unheard")[];
+  readonly quorum: string;
+  readonly sentence: string;
+}
+
 export interface MessageSummary {
   readonly term: number;
   /** The entry before those that an append carries; the last one that a reply or a snapshot covers. */
@@ -165,6 +173,7 @@ export interface ClusterFrame {
     readonly actions?: readonly string[];
     /** A translated sentence and its detail, where the members report too little for the usual headline. */
     readonly headline?: readonly string[];
+    readonly quorum?: ReportedQuorum;
   };
   /** Set for a rebuilt moment of the past; undefined for the present. */
   readonly past?: ReplayNote;

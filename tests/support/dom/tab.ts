@@ -50,6 +50,9 @@ export class Tab {
   /** Uncaught errors and console errors, of the page and its workers. */
   readonly complaints: string[] = [];
   onDownload: (name: string, url: string) => void = () => {};
+  /** There is no network, unless a test answers the page's requests here. */
+  onFetch: (url: string, init: RequestInit) => Promise<Response> = () =>
+    Promise.reject(new TypeError("Failed to fetch"));
   onLog: (line: string) => void = () => {};
   clipboard = "";
   window!: DomWindow;
@@ -201,7 +204,7 @@ export class Tab {
         error: complain("console"),
         log: (...parts: unknown[]) => this.onLog(parts.join(" ")),
       }, { get: (methods, name) => Reflect.get(methods, name) ?? ignore }),
-      fetch: () => Promise.reject(new TypeError("Failed to fetch")),
+      fetch: (url: string, init: RequestInit = {}) => this.onFetch(url, init),
       navigator: {
         ...navigator as object,
         language: locale,

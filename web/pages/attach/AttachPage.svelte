@@ -8,7 +8,10 @@ import { AttachedCluster } from "./stage/attached_cluster.ts";
 import { attachedFrame } from "./stage/attached_frame.ts";
 import { requestAt } from "./stage/gateway_requests.ts";
 import { observedHeadline } from "./stage/observed_headline.ts";
-import { setWords, Words } from "./words.svelte.ts";
+import { observedQuorum } from "./stage/observed_quorum.ts";
+import type { Language } from "#core/base/language.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { setWords, TEXTS, Words } from "./words.svelte.ts";
 import type { LoadedPage } from "#web/app/router.svelte.ts";
 import type { Place } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
@@ -24,6 +27,14 @@ export async function load(_place: Place, { page }: Session): Promise<Partial<Lo
   return {};
 }
 
+function frameIn(language: Language): ClusterFrame {
+  const text = TEXTS[language];
+  return attachedFrame(attachment, text, {
+    headline: observedHeadline(attachment, text, language) ?? undefined,
+    quorum: observedQuorum(attachment, text),
+  });
+}
+
 let actions = new AttachActions();
 
 // A lesson may wait for an event of this cluster while the reader is on another page.
@@ -36,17 +47,14 @@ $effect.root(() => {
     void attachment.connectionCount;
     if (!attachment.attached) return;
     const { events } = attachment;
-    const frame = attachedFrame(
-      attachment,
-      words.text,
-      observedHeadline(attachment, words.text, words.language),
-    );
+    const frames = { en: frameIn("en"), zh: frameIn("zh") };
     untrack(() => {
-      cluster ??= new AttachedCluster(frame, {
+      cluster ??= new AttachedCluster(frames, {
         act: (command, newest) => attachment.control?.act(command, newest),
+        language: () => words.language,
         request: (at, request) => requestAt(attachment, at, request),
       });
-      cluster.show(frame, events);
+      cluster.show(frames, events);
     });
   });
   $effect(() => {

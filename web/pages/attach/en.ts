@@ -213,6 +213,7 @@ export const attachEn = {
       "Start Flotilla’s members with `--experimental-flotilla-trace` to see timers, votes, messages and log entries too.",
   },
 
+  present: { notes: "Right now:", panel: "This panel shows the present, not the moment on the stage." },
   panes: {
     label: "What is shown",
     toggle: "Keys, leases and members",

@@ -5,9 +5,11 @@ import type { Settings } from "#web/app/settings.svelte.ts";
 import { attachEn, type AttachStrings } from "./en.ts";
 import { attachZh } from "./zh.ts";
 
+export const TEXTS = { en: attachEn, zh: attachZh } as const;
+
 export class Words {
   readonly #settings: Settings;
-  readonly text: AttachStrings = $derived.by(() => (this.#settings.language === "zh" ? attachZh : attachEn));
+  readonly text: AttachStrings = $derived.by(() => TEXTS[this.#settings.language]);
 
   constructor(settings: Settings) {
     this.#settings = settings;

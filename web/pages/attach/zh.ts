@@ -181,6 +181,7 @@ export const attachZh: AttachStrings = {
       "启动 Flotilla 成员时加上 `--experimental-flotilla-trace`，就还能看到计时器、投票、消息和日志条目。",
   },
 
+  present: { notes: "当前情况：", panel: "此面板显示的是当前状态，而不是画面中的那一刻。" },
   panes: {
     label: "显示什么",
     toggle: "键、租约和成员",

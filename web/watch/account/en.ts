@@ -88,6 +88,9 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   read: (name, key, value) =>
     `You read ${key} from ${name}: ${value === undefined ? "there is no such key" : `it is ${value}`}.`,
   readFailed: (name, key, why) => `You could not read ${key} from ${name} (${why}).`,
+  deleted: (name, key) => `You deleted ${key} through ${name}.`,
+  deleteFailed: (name, key, why) =>
+    `${name} did not confirm your deletion of ${key} (${why}). It may still take effect.`,
   silent: (name) => `${name} stopped responding.`,
   back: (name) => `${name} responded again.`,
   added: (name) => `${name} was added.`,

@@ -89,6 +89,8 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   read: (name, key, value) =>
     `你从 ${name} 读取 ${key}：${value === undefined ? "没有这个键" : `值是 ${value}`}。`,
   readFailed: (name, key, why) => `你没能从 ${name} 读到 ${key}（${why}）。`,
+  deleted: (name, key) => `你通过 ${name} 删除了 ${key}。`,
+  deleteFailed: (name, key, why) => `${name} 没有确认你对 ${key} 的删除（${why}），但它仍可能生效。`,
   silent: (name) => `${name} 不再响应。`,
   back: (name) => `${name} 恢复了响应。`,
   added: (name) => `${name} 被加入集群。`,

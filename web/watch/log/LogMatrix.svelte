@@ -12,6 +12,7 @@ import {
   repairIndex,
   rowSlots,
   scrolledWindow,
+  fitLabel,
   withCommitted,
 } from "./log_window.ts";
 import { round } from "#web/kit/geometry/angles.ts";
@@ -119,7 +120,11 @@ const legendBelow = $derived(form === "beside" && page.settings.allControls && m
 const hasBrackets = $derived(sites !== null && (!isNarrow || form === "beside"));
 /** Narrow rows begin at the edge, unless the brackets of sites are there. */
 const indent = $derived(isNarrow && hasBrackets ? 10 : 0);
-const nameWidth = $derived(isNarrow ? 84 + indent : 166);
+/** Real members have longer names. The column fits the longest beside "pre-candidate", so it keeps its width. */
+const longNameWidth = $derived(
+  frame.reported ? 8 * Math.max(0, ...members.map(({ name }) => fitLabel(name, 11).length - 4)) : 0,
+);
+const nameWidth = $derived(isNarrow ? 84 + indent : 166 + longNameWidth);
 const room = $derived(Math.max(width - nameWidth - (legendBeside ? 232 : form ? 4 : 16), 100));
 const blockWidth = $derived(isNarrow ? 0 : 60);
 const columnMax = $derived(

@@ -8,6 +8,8 @@ import LeasesPane from "./LeasesPane.svelte";
 import MembersPane from "./MembersPane.svelte";
 import { getWords } from "../words.svelte.ts";
 
+/** The stage shows an earlier moment. */
+let { isBehind }: { readonly isBehind: boolean } = $props();
 const attachment = getAttachment();
 const words = getWords();
 const text = $derived(words.text);
@@ -44,6 +46,7 @@ const automaticChoice = $derived.by(() => {
           {text.panes[each]}
         </button>{/each}
     </span>
+    {#if isBehind}<p class="small-label bold mt-8">{text.present.panel}</p>{/if}
   </div>
   <div class="read hstack spread gap-8" hidden={pane === "duties"}>
     <label class="from hstack inline gap-4 can-shrink">

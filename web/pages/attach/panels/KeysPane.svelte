@@ -8,6 +8,7 @@ import { shownKey, shownValue } from "./key_bytes.ts";
 import { KeyForm, VALUE_LENGTH_MAX } from "./key_form.svelte.ts";
 import { failureSentence } from "./notice.ts";
 import { type KeyRow, readHeader, readKeyPage } from "../connection/responses.ts";
+import { requestEvent } from "../stage/gateway_requests.ts";
 import { getWords } from "../words.svelte.ts";
 
 let { name }: { name: string } = $props();
@@ -56,6 +57,7 @@ async function run(verb: "get" | "put" | "delete"): Promise<void> {
     return;
   }
   const request = ++requestCount;
+  const sent = { verb, name, key, value };
   notice = () => "";
   const asked =
     verb === "put"
@@ -63,6 +65,7 @@ async function run(verb: "get" | "put" | "delete"): Promise<void> {
       : verb === "get"
         ? await keys.get(key)
         : await keys.delete(key);
+  if (sent.name !== "") attachment.note(requestEvent(sent, asked));
   if (request !== requestCount) return;
   const shown = shownKey(key);
   if (asked.kind !== "ok") {

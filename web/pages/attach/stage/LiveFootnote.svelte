@@ -3,11 +3,19 @@
 import CodeText from "#web/kit/CodeText.svelte";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
-import { unexplainedNodes } from "./observed_headline.ts";
+import { getSession } from "#web/watch/session.svelte.ts";
 
 const attachment = getAttachment();
+const session = getSession();
 const words = getWords();
 const text = $derived(words.text);
+/** The key explains the stage, so it follows the frame. `cluster start` knows why its members are silent. */
+const hasQuestion = $derived(
+  session.frame.members.some(
+    ({ name, report }) =>
+      report?.state === "silent" && !attachment.control?.runner?.members.some((one) => one.name === name),
+  ),
+);
 /** A member that offers a trace has none for a moment, whenever its stream is opened again. */
 const untraced = $derived(
   attachment.nodes.find((node) => node.state === "answers" && attachment.of(node)?.release?.trace === null),
@@ -16,7 +24,7 @@ const untraced = $derived(
 
 {#if !attachment.loginProblem}
   <div class="small-label vstack gap-4 no-shrink">
-    {#if unexplainedNodes(attachment).length > 0}<p>{text.key.question}</p>{/if}
+    {#if hasQuestion}<p>{text.key.question}</p>{/if}
     {#if untraced}
       <details>
         <summary>{text.key.dots}</summary>

@@ -9,6 +9,8 @@ import SlowDiskNote from "./SlowDiskNote.svelte";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 
+/** The stage shows an earlier moment. */
+let { isBehind }: { readonly isBehind: boolean } = $props();
 const panels = getPanels();
 const attachment = getAttachment();
 const words = getWords();
@@ -58,6 +60,7 @@ const errors = $derived(
 </script>
 
 <div class="notes vstack gap-8 items-left no-shrink">
+  {#if isBehind}<p class="now small-label bold">{text.present.notes}</p>{/if}
   {#each duties as advice, at (at)}
     <div class="duty full-width on-panel" role="alert" data-duty={advice.kind}>
       <p class="cap phrases text-md bold">{text.duties.head(advice)}</p>
@@ -88,7 +91,10 @@ const errors = $derived(
 </div>
 
 <style>
-.notes:has(> :global(*)) {
+.now:only-child {
+  display: none;
+}
+.notes:has(> :global(:not(.now))) {
   padding: var(--s-4) var(--s-6) var(--s-12);
 }
 .duty {

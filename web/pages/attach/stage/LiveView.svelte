@@ -44,6 +44,17 @@ onMount(() => {
   };
 });
 
+$effect(() => {
+  void words.language;
+  untrack(() => {
+    const { state, pastMs } = session.player;
+    cluster.translate();
+    if (state === "rewound") page.act(session.player.seek(pastMs!));
+  });
+});
+/** Only the frames are recorded. The notes and the panel always show the present. */
+const isBehind = $derived(session.clock.paused || session.player.isPast);
+
 function handleKey(event: KeyboardEvent): void {
   const key = shortcutKey(event);
   const isTaken = KEYS.includes(key) || (key === "h" && session.frame.cuts.length > 0);
@@ -54,18 +65,18 @@ function handleKey(event: KeyboardEvent): void {
 <svelte:window onkeydown={handleKey} />
 
 {#snippet bar()}
-  <AttachBar {attachment} {words} />
+  <AttachBar {attachment} {words} quorum={session.frame.reported?.quorum} />
   {#if !page.phone}<IconButton
       icon="keys"
       label={words.text.panes.toggle}
       aria-expanded={panels.inspectorOpen}
       onclick={() => (panels.inspectorOpen = !panels.inspectorOpen)} />{/if}
 {/snippet}
-{#snippet notes()}<LiveNotes />{/snippet}
+{#snippet notes()}<LiveNotes {isBehind} />{/snippet}
 {#snippet footnote()}<LiveFootnote />{/snippet}
-{#snippet panel()}<AttachPane />{/snippet}
+{#snippet panel()}<AttachPane {isBehind} />{/snippet}
 {#snippet overStage(layout: RingLayout)}
-  {#if !session.clock.paused && !session.player.isPast}<LinkRates {layout} />{/if}
+  {#if !isBehind}<LinkRates {layout} />{/if}
 {/snippet}
 
 {#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, overStage }} />

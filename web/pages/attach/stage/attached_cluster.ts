@@ -1,6 +1,7 @@
 // An attached cluster as a source for Watch. Its past is the frames that the page has drawn. Pausing holds only
 // the picture, and faults work only through `cluster start` or `cluster view`.
 
+import type { Language } from "#core/base/language.ts";
 import { Failure } from "#core/base/reason.ts";
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
 import { type ClusterEvent, eventsUntil } from "#core/cluster/events.ts";
@@ -15,27 +16,35 @@ import type { EventEntry } from "./observed_events.ts";
 export interface RealControls {
   act(command: ClusterCommand, frame: ClusterFrame): Promise<void> | undefined;
   readonly request: Cluster["request"];
+  language(): Language;
 }
+
+/** One moment in each language, because a frame holds translated text. */
+type Frames = Readonly<Record<Language, ClusterFrame>>;
 
 export class AttachedCluster extends ShownCluster {
   frame!: ClusterFrame;
   readonly #observed = new ObservedArchive();
-  readonly #record = new FrameRecord();
-  #newest!: ClusterFrame;
+  readonly #record = new FrameRecord<Frames>();
+  readonly #language: () => Language;
+  #newest!: Frames;
+  /** The newest frames, or those at the pause. */
+  #held!: Frames;
   #pausedAtMs: number | null = null;
 
-  constructor(first: ClusterFrame, controls: RealControls) {
+  constructor(first: Frames, controls: RealControls) {
     super();
-    this.act = (command) => controls.act(command, this.#newest) ?? Promise.reject(this.refusal());
+    this.#language = controls.language;
+    this.act = (command) => controls.act(command, this.#newest.en) ?? Promise.reject(this.refusal());
     this.request = controls.request;
     this.show(first, []);
   }
 
   /** @param entries the newest events, with or without those of earlier calls. */
-  show(frame: ClusterFrame, entries: readonly EventEntry[]): void {
-    const hasEvents = this.#observed.take(entries, frame.members), { former, events } = this.#observed;
-    const recent = hasEvents ? eventsUntil(events, Infinity) : this.#newest?.events ?? [];
-    this.#newest = { ...frame, former, events: recent };
+  show({ en, zh }: Frames, entries: readonly EventEntry[]): void {
+    const hasEvents = this.#observed.take(entries, en.members), { former, events } = this.#observed;
+    const recent = hasEvents ? eventsUntil(events, Infinity) : this.#newest?.en.events ?? [];
+    this.#newest = { en: { ...en, former, events: recent }, zh: { ...zh, former, events: recent } };
     // The frame that shows an event is dated by it, so that its chapter opens on that frame.
     if (events.length > 0) {
       this.#record.add(hasEvents ? this.#observed.newsSinceMs : Date.now(), this.#newest, hasEvents);
@@ -62,13 +71,15 @@ export class AttachedCluster extends ShownCluster {
 
   override frameAt(atMs: number): Promise<ClusterFrame> {
     return Promise.resolve({
-      ...stopped(this.#record.at(atMs) ?? this.frame, atMs),
+      ...stopped((this.#record.at(atMs) ?? this.#held)[this.#language()], atMs),
       past: { atMs, agrees: true },
     });
   }
 
   override pauseClock(): void {
-    if (this.#pausedAtMs === null) this.#draw(stopped(this.#newest, this.#pausedAtMs = Date.now()));
+    if (this.#pausedAtMs !== null) return;
+    this.#pausedAtMs = Date.now();
+    this.#draw(this.#newest);
   }
 
   override resumeClock(): void {
@@ -76,12 +87,18 @@ export class AttachedCluster extends ShownCluster {
     this.#draw(this.#newest);
   }
 
+  /** Draws the same moment in the page's language. */
+  translate(): void {
+    this.#draw(this.#held);
+  }
+
   protected refusal(): Error {
     return new Failure(TAB_REASONS.needsSimulator());
   }
 
-  #draw(frame: ClusterFrame): void {
-    this.frame = frame;
+  #draw(frames: Frames): void {
+    const frame = (this.#held = frames)[this.#language()];
+    this.frame = this.#pausedAtMs === null ? frame : stopped(frame, this.#pausedAtMs);
     this.notify();
   }
 }

@@ -16,7 +16,7 @@ import { roleOf } from "../connection/member_reading.ts";
 export function attachedFrame(
   attachment: Attachment,
   text: AttachStrings,
-  headline: readonly string[] | null = null,
+  said: Pick<NonNullable<ClusterFrame["reported"]>, "headline" | "quorum"> = {},
 ): ClusterFrame {
   const { nodes, leader, nowMs } = attachment;
   const frame: ClusterFrame = {
@@ -39,7 +39,7 @@ export function attachedFrame(
     cuts: [],
     events: [],
     returned: null,
-    reported: { hasLeader: leader !== null, ...(headline && { headline }) },
+    reported: { hasLeader: leader !== null, ...said },
   };
   return attachment.control?.complete(frame) ?? frame;
 }

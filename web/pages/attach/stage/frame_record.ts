@@ -1,26 +1,24 @@
 // The frames of an attached cluster since the page attached. A long recording keeps fewer of the old frames
 // between its events.
 
-import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
-
 const FRAME_COUNT_MAX = 2_000;
 /** Frames without an event are at least this far apart. */
 const INTERVAL_MS = 250;
 
-interface Recorded {
+interface Recorded<Frame> {
   readonly atMs: number;
-  readonly frame: ClusterFrame;
+  readonly frame: Frame;
   readonly hasEvent: boolean;
 }
 
-export class FrameRecord {
-  #frames: Recorded[] = [];
+export class FrameRecord<Frame> {
+  #frames: Recorded<Frame>[] = [];
 
   get fromMs(): number | null {
     return this.#frames[0]?.atMs ?? null;
   }
 
-  add(atMs: number, frame: ClusterFrame, hasEvent: boolean): void {
+  add(atMs: number, frame: Frame, hasEvent: boolean): void {
     const lastMs = this.#frames.at(-1)?.atMs ?? -Infinity;
     if (!hasEvent && atMs - lastMs < INTERVAL_MS) return;
     // The computer's clock can be set back.
@@ -32,7 +30,7 @@ export class FrameRecord {
   }
 
   /** The last frame up to this time, or else the first. */
-  at(ms: number): ClusterFrame | undefined {
+  at(ms: number): Frame | undefined {
     return (this.#frames.findLast(({ atMs }) => atMs <= ms) ?? this.#frames[0])?.frame;
   }
 }

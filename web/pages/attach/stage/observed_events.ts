@@ -15,7 +15,7 @@ export type ObservedEvent =
   | { readonly kind: "leads" | "found" | "stillLeads"; readonly name: string; readonly term: number }
   /** A request of this page. `words` are what was asked, then the value that was read or the error. */
   | {
-    readonly kind: "wrote" | "writeFailed" | "read" | "readFailed";
+    readonly kind: "wrote" | "writeFailed" | "read" | "readFailed" | "deleted" | "deleteFailed";
     readonly name: string;
     readonly words: readonly string[];
   }

@@ -40,7 +40,7 @@ export function observedHeadline(
 }
 
 /** The silent members, except those of `cluster start`, which knows why one does not respond. */
-export function unexplainedNodes({ nodes, control }: Attachment): readonly AttachedNode[] {
+function unexplainedNodes({ nodes, control }: Attachment): readonly AttachedNode[] {
   const managed = control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? [];
   return nodes.filter(({ state, endpoint }) => state === "silent" && !managed.includes(endpoint ?? ""));
 }

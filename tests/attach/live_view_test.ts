@@ -1,0 +1,109 @@
+// What the live view says of the past, and what it makes of polls, traces and the visitor's requests.
+
+import assert from "node:assert/strict";
+import type { Page } from "playwright-core";
+import { pageTest } from "../support/in_process.ts";
+import { accountOf, headlineOf } from "../support/page_parts.ts";
+import { connect, untilWhole } from "./attach_steps.ts";
+import { MockMembers } from "./mock_members.ts";
+
+async function attach(page: Page, url: string): Promise<MockMembers> {
+  const members = new MockMembers(page);
+  await connect(page, url, members.endpoints);
+  await untilWhole(page, 3);
+  await members.polled();
+  return members;
+}
+
+/** Rewinds to a moment at which n3 was down, while at present n2 is down too. */
+async function rewindToOneDown(page: Page, members: MockMembers): Promise<void> {
+  for (const number of [3, 2]) {
+    members.stopped.add(number);
+    await accountOf(page).getByText(`n${number} stopped responding.`).waitFor();
+    await members.polled();
+  }
+  await accountOf(page).getByRole("button", { name: /n3 stopped responding/ }).click();
+}
+
+pageTest(
+  "a rewound live view shows that moment's quorum, and labels what shows the present",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url),
+      labels = page.getByText(/Right now:|This panel shows the present/);
+    assert.equal(await labels.count(), 0);
+
+    await rewindToOneDown(page, members);
+
+    await page.locator("header").getByText("2 responding, with none to spare").waitFor();
+    assert.equal(await page.locator("header .pip.up").count(), 2);
+    assert.equal(await labels.count(), 2);
+  },
+);
+
+pageTest("a rewound live view follows a change of language", "blank", async ({ page, url }) => {
+  await rewindToOneDown(page, await attach(page, url));
+  await headlineOf(page).getByText(/n3/).waitFor();
+
+  await page.getByRole("button", { name: "中", exact: true }).click();
+
+  await page.locator("header").getByText("2 个有响应").waitFor();
+  await page.locator("main").getByText(/respon|leader|follower/).first().waitFor({ state: "detached" });
+});
+
+pageTest("a paused live view keeps its moment in another language", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+  await page.getByRole("button", { name: /^Pause/ }).click();
+  members.stopped.add(3);
+  await members.polled();
+
+  await page.getByRole("button", { name: "中", exact: true }).click();
+
+  await page.locator("header").getByText("3 个有响应").waitFor();
+});
+
+pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
+  await attach(page, url);
+  const pane = page.locator("#attach-pane");
+  await pane.getByLabel("Key", { exact: true }).fill("k");
+  await pane.getByLabel("Value", { exact: true }).fill("v");
+
+  for (
+    const [verb, chapter] of [
+      [/^put/i, /You wrote k=v through n1/],
+      [/^delete/i, /You deleted k through n1/],
+      [/^get/i, /You read k from n1: there is no such key/],
+    ]
+  ) {
+    await pane.getByRole("button", { name: verb }).click();
+
+    await accountOf(page).getByRole("button", { name: chapter }).waitFor();
+  }
+});
+
+pageTest(
+  "an election that a poll reveals first waits for the votes in the traces",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url),
+      won = accountOf(page).getByText(/n2 was elected in term 3/).first();
+    Object.assign(members, { leader: 2, term: 3 });
+    await members.polled();
+
+    members.beat(2, [{ kind: "role", role: "candidate", term: 3 }]);
+    members.beat(3, [{ kind: "vote", for: "2", term: 3, granted: true, pre: false }]);
+    members.beat(1);
+
+    await won.waitFor();
+    await accountOf(page).getByRole("button", { name: /^Why\?/ }).click();
+    await accountOf(page).getByText("It shows these votes").waitFor();
+  },
+);
+
+pageTest("an election is listed without its votes if the traces stall", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+
+  Object.assign(members, { leader: 2, term: 3 });
+
+  await accountOf(page).getByText(/n2 was elected in term 3/).first().waitFor();
+});

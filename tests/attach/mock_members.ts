@@ -1,0 +1,69 @@
+// Three members that answer an in-process page through their JSON gateways, with whatever state a test gives them.
+
+import type { Page } from "playwright-core";
+import { utf8 } from "#core/base/bytes.ts";
+import { unknownView } from "#core/cluster/frame/unknown_view.ts";
+import type { DomPage } from "../support/dom/page.ts";
+
+const NUMBERS = [1, 2, 3];
+
+export class MockMembers {
+  readonly endpoints = NUMBERS.map((number) => `127.0.0.1:${number}`);
+  /** What the polls report. A member's number is its ID, its port and the end of its name. */
+  leader = 1;
+  term = 2;
+  readonly stopped = new Set<number>();
+  #pollCount = 0;
+  readonly #page: DomPage;
+  readonly #traces = new Map<number, ReadableStreamDefaultController<Uint8Array>>();
+
+  constructor(page: Page) {
+    this.#page = page as unknown as DomPage;
+    this.#page.tab.onFetch = (address) => {
+      const { port, pathname } = new URL(address);
+      return this.stopped.has(+port)
+        ? Promise.reject(new TypeError("Failed to fetch"))
+        : Promise.resolve(this.#answer(+port, pathname));
+    };
+  }
+
+  /** Waits until the page has polled each member a few more times. */
+  async polled(): Promise<void> {
+    const count = this.#pollCount + 3 * NUMBERS.length;
+    await this.#page.until("more polls", () => this.#pollCount >= count);
+  }
+
+  /** Sends the present term and leader on a member's trace stream. */
+  beat(number: number, events: readonly object[] = []): void {
+    const id = String(number), view = unknownView({ id, name: `n${id}`, voters: [] });
+    const role = number === this.leader ? "leader" : "follower";
+    const glance = { ...view, role, term: this.term, leader: String(this.leader), heard: [] };
+    this.#traces.get(number)!.enqueue(
+      utf8(`${JSON.stringify({ beat: { glance, messages: [], events } })}\n`),
+    );
+  }
+
+  #answer(number: number, path: string): Response {
+    const header = { cluster_id: "9", member_id: String(number), revision: "1", raft_term: this.term };
+    switch (path) {
+      case "/version":
+        return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace" });
+      case "/trace": {
+        const body = new ReadableStream({ start: (trace) => void this.#traces.set(number, trace) });
+        this.beat(number);
+        return new Response(body);
+      }
+      case "/v3/watch":
+        return new Response(new ReadableStream());
+      case "/v3/maintenance/status":
+        this.#pollCount++;
+        return Response.json({ header, version: "3.4.0", leader: this.leader, raftTerm: this.term });
+      case "/v3/cluster/member/list": {
+        const members = NUMBERS.map((ID) => ({ ID, name: `n${ID}`, clientURLs: [`http://127.0.0.1:${ID}`] }));
+        return Response.json({ header, members });
+      }
+      default:
+        return Response.json({ header });
+    }
+  }
+}

@@ -1,0 +1,23 @@
+// How many voters of an attached cluster respond, as the top bar says it.
+
+import type { ReportedQuorum } from "#core/cluster/frame/frame.ts";
+import type { Attachment } from "../connection/attachment.svelte.ts";
+import type { AttachStrings } from "../en.ts";
+
+/** Undefined while the voters are unknown, or all of them ask for a login. */
+export function observedQuorum(attachment: Attachment, text: AttachStrings): ReportedQuorum | undefined {
+  const { nodes, leader, loginProblem, adviser, quorum: { answering, needed, voters } } = attachment;
+  if (voters === 0 || (answering === 0 && loginProblem)) return undefined;
+  // Voters that respond but do not follow the leader add no fault tolerance.
+  const apart = adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner);
+  return {
+    pips: nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
+      .map(({ state }) => state === "answers" ? "up" : "unheard"),
+    quorum: text.quorum(needed, voters),
+    sentence: leader === null && answering >= needed
+      ? text.answersWithoutLeader(answering)
+      : apart.length > 0
+      ? text.answersApart(answering, apart.length)
+      : text.quorumAnswers(answering, needed),
+  };
+}
