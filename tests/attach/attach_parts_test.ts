@@ -39,6 +39,7 @@ import {
   readStatus,
   type Status,
 } from "#web/pages/attach/connection/responses.ts";
+import { AttachedCluster } from "#web/pages/attach/stage/attached_cluster.ts";
 import { FrameRecord } from "#web/pages/attach/stage/frame_record.ts";
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
@@ -357,6 +358,20 @@ Deno.test("a long recording stays bounded, and keeps its start and the frames of
   const kept = new Set(Array.from({ length: 20_000 }, (_, at) => record.at(at * 300)));
   assert.ok(kept.size <= 2_000, `${kept.size} frames`);
   assert.equal(record.at(Infinity), 19_999);
+});
+
+Deno.test("the cuts that isolate a member reach the cluster in one request", async () => {
+  const frame = attachedFrame({ nodes: [], leader: null, nowMs: 0 }, attachEn), sent = [];
+  const act = (commands) => Promise.resolve(void sent.push(commands));
+  const cluster = new AttachedCluster({ en: frame, zh: frame }, { act, language: () => "en" });
+  const [abandoned, ...cuts] = ["b", "c", "d"].map((b) => ({ kind: "cutBoth", a: "a", b }));
+
+  await cluster.act(abandoned, { id: 1, isLast: false });
+  await cluster.act(cuts[0], { id: 2, isLast: false });
+  await cluster.act(cuts[1], { id: 2, isLast: true });
+  await cluster.act({ kind: "heal" });
+
+  assert.deepEqual(sent, [cuts, [{ kind: "heal" }]]);
 });
 
 Deno.test("a message that both ends report is counted once, and replies get no label", () => {

@@ -54,6 +54,7 @@ browserTest(
       await wall.waitFor({ state: "detached" });
       await account.getByRole("button", { name: /You wrote x=2/ }).click();
       await wall.waitFor({ state: "attached" });
+      assert.equal(await account.getByText("The link between").count(), 0, "an isolation is one chapter");
       await page.getByRole("button", { name: "Read x", exact: true }).click();
       await account.getByText(/You read x from \w+: it is/).waitFor();
       await headlineOf(page).getByText("is the leader in").waitFor();

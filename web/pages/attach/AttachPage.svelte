@@ -50,7 +50,7 @@ $effect.root(() => {
     const frames = { en: frameIn("en"), zh: frameIn("zh") };
     untrack(() => {
       cluster ??= new AttachedCluster(frames, {
-        act: (command, newest) => attachment.control?.act(command, newest),
+        act: (commands, newest) => attachment.control?.act(commands, newest),
         language: () => words.language,
         request: (at, request) => requestAt(attachment, at, request),
       });

@@ -63,12 +63,12 @@ export class LocalControl {
     return true;
   }
 
-  /** Sends a command after replacing its member IDs with names, which the runner expects. */
-  act(command: ClusterCommand, { members }: ClusterFrame): Promise<void> {
-    const fields = Object.entries(command).map((
-      [field, value],
-    ) => [field, MEMBER_FIELDS.includes(field) ? members.find(({ id }) => id === value)?.name : value]);
-    return this.send([Object.fromEntries(fields)]);
+  /** Sends commands after replacing their member IDs with names, which the runner expects. */
+  act(commands: readonly ClusterCommand[], { members }: ClusterFrame): Promise<void> {
+    const named = (
+      [field, value]: [string, unknown],
+    ) => [field, MEMBER_FIELDS.includes(field) ? members.find(({ id }) => id === value)?.name : value];
+    return this.send(commands.map((command) => Object.fromEntries(Object.entries(command).map(named))));
   }
 
   /** @param commands must identify members by name. */

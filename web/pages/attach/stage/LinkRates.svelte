@@ -1,5 +1,6 @@
 <script lang="ts">
 // At real speed messages are too fast to be drawn in flight: a link shows the rate of each kind.
+import type { LinkCut } from "#core/cluster/network/links.ts";
 import { isHollow, markOf, shapePath } from "#web/kit/geometry/marks.ts";
 import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -8,7 +9,7 @@ import { placeRateLabels, type RatedLink } from "./link_figures.ts";
 import { type Rate, ratesOn } from "./link_rates.ts";
 import { getWords } from "../words.svelte.ts";
 
-let { layout }: { readonly layout: RingLayout } = $props();
+let { layout, cuts }: { readonly layout: RingLayout; readonly cuts: readonly LinkCut[] } = $props();
 const page = getPage();
 const attachment = getAttachment();
 const words = getWords();
@@ -16,7 +17,11 @@ const words = getWords();
 const MEMBER_COUNT_MAX = 5;
 
 const links = $derived.by((): readonly RatedLink[] => {
-  const { nodes, rates: all } = attachment;
+  const { nodes } = attachment;
+  // A member also counts the messages that it sends into a cut.
+  const all = attachment.rates.filter(
+    ({ from, to }) => !cuts.some((cut) => cut.from === from && cut.to === to),
+  );
   if (nodes.length > MEMBER_COUNT_MAX || nodes.length !== layout.places.length) return [];
   const ends = nodes
     .map((node, at) => ({ ...node, place: layout.places[at]! }))

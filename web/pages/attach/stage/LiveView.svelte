@@ -76,7 +76,7 @@ function handleKey(event: KeyboardEvent): void {
 {#snippet footnote()}<LiveFootnote />{/snippet}
 {#snippet panel()}<AttachPane {isBehind} />{/snippet}
 {#snippet overStage(layout: RingLayout)}
-  {#if !isBehind}<LinkRates {layout} />{/if}
+  {#if !isBehind}<LinkRates {layout} cuts={session.frame.cuts} />{/if}
 {/snippet}
 
 {#if page.phone}<PhoneShell source={{ bar, notes, footnote, panel, overStage }} />

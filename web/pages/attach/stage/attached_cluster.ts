@@ -6,6 +6,7 @@ import { Failure } from "#core/base/reason.ts";
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
 import { type ClusterEvent, eventsUntil } from "#core/cluster/events.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { LINK_ACTIONS } from "#core/cluster/local_status.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
 import { TAB_REASONS } from "#workers/browser/reasons.ts";
 import { ShownCluster } from "#web/watch/player/shown_cluster.ts";
@@ -14,7 +15,7 @@ import { ObservedArchive } from "./observed_archive.ts";
 import type { EventEntry } from "./observed_events.ts";
 
 export interface RealControls {
-  act(command: ClusterCommand, frame: ClusterFrame): Promise<void> | undefined;
+  act(commands: readonly ClusterCommand[], frame: ClusterFrame): Promise<void> | undefined;
   readonly request: Cluster["request"];
   language(): Language;
 }
@@ -31,11 +32,20 @@ export class AttachedCluster extends ShownCluster {
   /** The newest frames, or those at the pause. */
   #held!: Frames;
   #pausedAtMs: number | null = null;
+  /** The cuts of one action are sent together, or a poll between them would report two faults. */
+  #unsent: { readonly pressId?: number; readonly commands: readonly ClusterCommand[] } = { commands: [] };
 
   constructor(first: Frames, controls: RealControls) {
     super();
     this.#language = controls.language;
-    this.act = (command) => controls.act(command, this.#newest.en) ?? Promise.reject(this.refusal());
+    this.act = (command, press) => {
+      const earlier = this.#unsent.pressId === press?.id ? this.#unsent.commands : [];
+      const commands = [...earlier, command],
+        waits = press?.isLast === false && LINK_ACTIONS.includes(command.kind);
+      this.#unsent = { pressId: press?.id, commands: waits ? commands : [] };
+      if (waits) return Promise.resolve();
+      return controls.act(commands, this.#newest.en) ?? Promise.reject(this.refusal());
+    };
     this.request = controls.request;
     this.show(first, []);
   }

@@ -37,7 +37,8 @@ export async function requestAt(
   );
   const header = answer.kind === "ok" ? readHeader(answer.value) : null;
   const asked = { verb: isPut ? "put" : "get", name: node!.name, key: encodeKey(key), ...more } as const;
-  attachment.note(requestEvent(asked, answer));
+  // After the caller has dated the response, so that the chapter opens on the outcome, and not on the wait.
+  setTimeout(() => attachment.note(requestEvent(asked, answer)));
   if (answer.kind !== "ok" || header === null) return otherError(failureOf(answer), "unavailable");
   const { revision, term: raftTerm } = header;
   const kvs = (isPut ? [] : readKeyPage(answer.value)?.rows ?? []).map((row) => ({
