@@ -6,7 +6,7 @@ import type { Bench } from "../support/tools.ts";
 import { privateCases } from "./private_cases.ts";
 import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
 
-const OLD_ADVICE = /another\s+history|Recover\s+cluster|last\s+copy/;
+const OLD_ADVICE = /another\s+history|Recover\s+cluster/;
 
 /** It has more keys and a higher term than the README's cluster. */
 async function strayCluster(bench: Bench, joinerCount: number): Promise<Terminal[]> {

@@ -77,7 +77,7 @@ function leave(evidence: Evidence): Reason {
 }
 
 /** Both clusters use the same names, so each comes with the address that its terminal shows. */
-function addressed(members: readonly MemberInfo[]): string {
+function addressed(members: readonly MemberInfo[]): string | Reason {
   const names = members.map((one) => `${nameOrId(one)} at ${one.clientUrls[0] ?? one.peerUrls[0]}`);
   return joined(names.sort(), "and");
 }
