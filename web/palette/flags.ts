@@ -7,6 +7,7 @@ import { ESSAY_PATH, plainPath } from "../addresses/plain.ts";
 import type { LanguageCode } from "../app/router.ts";
 import { setupHash } from "../pages/setup/sections.ts";
 import type { Sources } from "./documents.ts";
+import { FLAG_MEANINGS_ZH } from "./flags_zh.ts";
 import type { Entry } from "./kinds.ts";
 
 /** A row of a table that explains one flag, or a sentence. */
@@ -33,9 +34,8 @@ export function flagEntries(question: string, sources: Sources, language: Langua
   return [...named].flatMap((flag): Entry[] => {
     const row = passages.find((one) => one.flag === flag);
     const sentence = passages.find(({ text }) => text.match(FLAG)?.includes(flag));
-    // `--help` is in English only.
-    const [help, taught] = [HELP.get(flag), (row ?? sentence)?.text];
-    const note = language === "en" ? help ?? taught : taught ?? help;
+    const meaning = language === "en" ? HELP.get(flag) : FLAG_MEANINGS_ZH[flag];
+    const note = meaning ?? (row ?? sentence)?.text;
     const address = (row ?? sentence)?.address ?? setupHash("machines");
     return note === undefined ? [] : [{ kind: "flag", id: flag, title: flag, also: "", note, address }];
   });

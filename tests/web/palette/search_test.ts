@@ -1,6 +1,7 @@
 // Questions and error messages, as people type them, find the text that answers them.
 
 import assert from "node:assert/strict";
+import { FLAG_MEANINGS_ZH } from "#web/palette/flags_zh.ts";
 import { FLAGS } from "#core/etcd/flags/flag_table.ts";
 import { essayQuestions, readCourse } from "#lessons/course.ts";
 import { readCases } from "#extras/incidents/content/cases.ts";
@@ -173,12 +174,11 @@ Deno.test("a flag finds its meaning first, however it is written", () => {
       "#/learn/static-start/flags",
     ]);
   }
-  for (
-    const flag of ["--initial-cluster", "--election-timeout", "--quota-backend-bytes", "--force-new-cluster"]
-  ) {
+  const served = FLAGS.filter(({ support }) => support.kind === "served").map(({ name }) => `--${name}`);
+  assert.deepEqual(Object.keys(FLAG_MEANINGS_ZH), served);
+  for (const flag of served) {
+    assert.equal(first(flag, "en").title, flag);
+    assert.equal(first(flag, "zh").title, flag);
     assert.match(first(flag, "zh").note!, /\p{Script=Han}/u, flag);
-  }
-  for (const { name, support } of FLAGS) {
-    if (support.kind === "served") assert.equal(first(`--${name}`, "en").title, `--${name}`);
   }
 });
