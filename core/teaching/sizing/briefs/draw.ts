@@ -1,7 +1,8 @@
 // The three fixed briefs, and further ones from a seed. Teachers share seeds, so the draws must never change.
 
 import { Prng } from "#core/base/prng.ts";
-import type { Brief, LatencyLimit, Need } from "./brief.ts";
+import type { Brief } from "./brief.ts";
+import { drawLimit, NEEDS } from "./draw_parts.ts";
 import { cheapestDesigns } from "./judge.ts";
 import { drawPuzzle } from "./puzzles.ts";
 
@@ -15,18 +16,6 @@ export const FIXED_BRIEFS: readonly Brief[] = [
   },
 ];
 
-const NEEDS: readonly (readonly Need[])[] = [
-  [],
-  ["member"],
-  ["two-members"],
-  ["site"],
-  ["site"],
-  ["site"],
-  ["site", "two-members"],
-  ["site", "two-members"],
-  ["site+member"],
-  ["site+member"],
-];
 /** Many draws cannot be met, so most of those are drawn again. */
 const IMPOSSIBLE_KEPT_PER_MILLE = 330;
 
@@ -38,25 +27,13 @@ export function drawBrief(seed: number): Brief {
   if (seed >= PUZZLE_SEEDS.min) return drawPuzzle(prng);
   for (;;) {
     const machines = Array.from({ length: prng.pick([2, 3, 3, 3, 4, 4]) }, () => prng.pick([1, 2, 3, 3, 4]));
-    const needs = prng.pick(NEEDS);
-    const brief = {
-      machines,
-      needs,
-      latency: prng.chance(600) ? drawLimit(prng, { machines, needs }) : null,
+    const needs = prng.pick([[], ...NEEDS]);
+    const odds = {
+      nearPerMille: 700,
+      limitsMs: [5, 10, 10, 50],
+      upgradesPerMille: needs.length > 0 ? 500 : 0,
     };
+    const brief = { machines, needs, latency: prng.chance(600) ? drawLimit(prng, machines, odds) : null };
     if (cheapestDesigns(brief).length > 0 || prng.chance(IMPOSSIBLE_KEPT_PER_MILLE)) return brief;
   }
-}
-
-function drawLimit(prng: Prng, { machines, needs }: Omit<Brief, "latency">): LatencyLimit {
-  const home = prng.below(machines.length);
-  const others = [...machines.keys()].filter((site) => site !== home);
-  const far = prng.pick(others);
-  return {
-    home,
-    near: others.filter((site) => site !== far && prng.chance(700)),
-    farMs: prng.pick([20, 30, 70]),
-    writeMsMax: prng.pick([5, 10, 10, 50]),
-    coversUpgrades: needs.length > 0 && prng.chance(500),
-  };
 }

@@ -1,49 +1,27 @@
 // Draws briefs that take thought: each of their lines matters, and an even spread of members usually fails.
 
 import type { Prng } from "#core/base/prng.ts";
-import type { Brief, Design, LatencyLimit, Need } from "./brief.ts";
+import type { Brief, Design } from "./brief.ts";
+import { drawLimit, type LimitOdds, NEEDS } from "./draw_parts.ts";
 import { cheapestDesigns, holds } from "./judge.ts";
 
 /** What solves a brief: no design, an even spread, or only an uneven one. */
 type Solution = "none" | "even" | "uneven";
 
 const SOLUTIONS: readonly Solution[] = ["none", "even", "even", "uneven", "uneven", "uneven", "uneven"];
-const NEEDS: readonly (readonly Need[])[] = [
-  ["member"],
-  ["two-members"],
-  ["site"],
-  ["site"],
-  ["site"],
-  ["site", "two-members"],
-  ["site", "two-members"],
-  ["site+member"],
-  ["site+member"],
-];
+const LIMIT_ODDS: LimitOdds = { nearPerMille: 600, limitsMs: [5, 10], upgradesPerMille: 600 };
 
 export function drawPuzzle(prng: Prng): Brief {
   const wanted = prng.pick(SOLUTIONS);
   for (;;) {
     const machines = Array.from({ length: prng.pick([3, 3, 4, 4, 4]) }, () => prng.pick([1, 2, 2, 3, 3, 4]));
     // Without a limit, no spread is better than an even one.
-    const latency = wanted === "uneven" || prng.chance(500) ? drawLimit(prng, machines) : null;
+    const latency = wanted === "uneven" || prng.chance(500) ? drawLimit(prng, machines, LIMIT_ODDS) : null;
     const brief = { machines, needs: prng.pick(NEEDS), latency };
     if (solutionOf(brief) === wanted && easierBriefs(brief).every((easier) => misleads(easier, brief))) {
       return brief;
     }
   }
-}
-
-function drawLimit(prng: Prng, machines: readonly number[]): LatencyLimit {
-  const home = prng.below(machines.length);
-  const others = [...machines.keys()].filter((site) => site !== home);
-  const far = prng.pick(others);
-  return {
-    home,
-    near: others.filter((site) => site !== far && prng.chance(600)),
-    farMs: prng.pick([20, 30, 70]),
-    writeMsMax: prng.pick([5, 10]),
-    coversUpgrades: prng.chance(600),
-  };
 }
 
 function solutionOf(brief: Brief): Solution {
