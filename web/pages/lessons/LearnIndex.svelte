@@ -1,6 +1,6 @@
 <script lang="ts">
 // The course index: one path through the course, with the other lessons folded under it.
-import { COURSE_PATH } from "#core/teaching/lessons/course/lesson.ts";
+import { COURSE_PATH, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
 import type { GlossaryTerm, Lesson } from "#core/teaching/lessons/mod.ts";
 import { saveFile } from "#web/kit/save_file.ts";
 import type { LearnStrings } from "./en.ts";
@@ -29,6 +29,10 @@ const current = $derived(
   course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "begun") ??
     course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "new"),
 );
+/** The path used to end with "real-thing", so a reader who finished it then has one lesson left. */
+const hasNewEnding = $derived(
+  progress.stateOf("real-thing") === "done" && progress.stateOf(OWN_CLUSTER) === "new",
+);
 const exam = $derived(progress.records.get(EXAM_SLUG));
 /** Older results were saved without a question count. Those exams had ten questions. */
 const FIRST_EXAM_COUNT = 10;
@@ -47,6 +51,7 @@ const save = () => saveFile("flotilla-progress.json", "application/json", progre
       </span>
       <b data-done={doneIn(path)}>{text.progress(doneIn(path), path.length)}</b>
     </p>
+    {#if hasNewEnding}<p class="sub mb-12">{text.newEnding}</p>{/if}
     <LessonList lessons={path} {current} {progress} {text} />
     <h2 class="text-xl mt-24 mb-8">{text.beyond}</h2>
     {#each parts as part (part)}

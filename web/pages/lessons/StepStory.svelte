@@ -3,7 +3,7 @@
 // explanation.
 import { withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
 import { evidenceForStep } from "#core/teaching/lessons/evidence/mod.ts";
-import { etcdCommandOf, type LessonStep, pageToVisit } from "#core/teaching/lessons/mod.ts";
+import { etcdCommandOf, type LessonStep, OWN_CLUSTER, pageToVisit } from "#core/teaching/lessons/mod.ts";
 import { guideAddress } from "../../addresses/lessons.ts";
 import Blocks from "../../kit/prose/Blocks.svelte";
 import InlineText from "../../kit/prose/InlineText.svelte";
@@ -12,6 +12,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 import type { LearnStrings } from "./en.ts";
 import Evidence from "./Evidence.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
+import OwnCommands from "./OwnCommands.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -33,8 +34,19 @@ const now = $derived.by(() => {
   if (view.hasStrayed) return text.strayed;
   return words.meanwhile[step.goals[view.reachedCount - 1]?.id ?? ""] ?? "";
 });
+/** After its first paragraph, this story is a recipe, which stays useful while the step runs and after it. */
+const isOwnCluster = $derived(lesson.slug === OWN_CLUSTER);
 const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(view.goal) : null);
 </script>
+
+{#snippet background()}
+  {#if words.background.length > 0}
+    <details>
+      <summary class="accent-text size-md">{text.background}</summary>
+      <Blocks blocks={words.background} />
+    </details>
+  {/if}
+{/snippet}
 
 {#if view.phase === "revealed"}
   {#if lessonSession.returned && pageToVisit(step.goals[0]!) === "page"}
@@ -42,8 +54,10 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
       {text.returned(lessonSession.returned.memberCount, lessonSession.returned.entryCount)}
     </p>
   {/if}
-  <Blocks blocks={words.after.slice(0, isUnfolded ? undefined : 1)} />
+  <Blocks blocks={words.after.slice(0, 1)} />
   {#if isUnfolded}
+    {#if isOwnCluster}<OwnCommands blocks={words.before.slice(1)} {text} />{/if}
+    <Blocks blocks={words.after.slice(1)} />
     {#if step.board?.kind === "history"}
       <Lazy load={() => import("../../puzzles/OwnPoints.svelte")}>
         {#snippet children(OwnPoints)}<OwnPoints key={step.board!.name} />{/snippet}
@@ -71,6 +85,11 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
   <div class:not-on-phone={!isUnfolded}>
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
+{:else if isOwnCluster}
+  <p class="ink-text" class:mb-8={now} role="status" data-narration>{now}</p>
+  {#if !now}<Blocks blocks={words.before.slice(0, 1)} />{/if}
+  <OwnCommands blocks={words.before.slice(1)} {text} />
+  {@render background()}
 {:else if view.phase === "running" && (view.reachedCount > 0 || (step.predictions.length > 0 && lessonSession.canShow))}
   <p class="ink-text" class:mb-8={now} role="status" data-narration>{now}</p>
   <!-- The label keeps the story from contradicting a picture that has moved on. -->
@@ -80,10 +99,5 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
 {:else}
   <Blocks blocks={words.before} />
   {#if view.hasCluster && words.hint.length > 0}<p class="mb-8">{text.findIt}</p>{/if}
-  {#if words.background.length > 0}
-    <details>
-      <summary class="accent-text size-md">{text.background}</summary>
-      <Blocks blocks={words.background} />
-    </details>
-  {/if}
+  {@render background()}
 {/if}

@@ -33,6 +33,8 @@ export const learnEn = {
   shortRoute: "The ten-minute route",
   ifNeeded: "If you need it",
   beyond: "Go deeper",
+  newEnding:
+    "Lesson 7 is new, and lessons 1, 3 and 6 have new steps. The former lesson 7, which you have finished, is now under “Go deeper”.",
   map: {
     title: "Glossary",
     count: (met: number) => `${met} so far`,
@@ -59,6 +61,7 @@ export const learnEn = {
   unknown: "There is no such lesson. Here is the full list.",
   story: "About this step",
   background: "Background",
+  getFlotilla: "How to get Flotilla",
   newCluster: "New cluster for this step",
   newClusters: "New clusters for this step",
   timeline: "What has happened",
@@ -202,7 +205,7 @@ export const learnEn = {
     "no-leader": "A challenge: no leader although a majority is running",
     gallery: "Raft bug gallery: see what breaks without each rule",
     possible: "Can this happen? Enter logs, and see whether Raft can produce them",
-    playground: "The playground, with a cluster of your own",
+    playground: "Experiment with a cluster of your own",
     lab: "Sizing: how many members do you need?",
     setup: "Start-up files for your own machines",
     check: "Check whether your own files will start",

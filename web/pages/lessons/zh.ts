@@ -30,6 +30,7 @@ export const learnZh: LearnStrings = {
   shortRoute: "十分钟速成",
   ifNeeded: "按需选学",
   beyond: "深入学习",
+  newEnding: "第 7 课是新增的，第 1、3、6 课也加了新步骤。你学完的原第 7 课已移到“深入学习”。",
   map: {
     title: "学到的词",
     count: (met) => `${met} 个`,
@@ -55,6 +56,7 @@ export const learnZh: LearnStrings = {
   unknown: "没有这一课。现有的都在这里。",
   story: "这一步的说明",
   background: "背景",
+  getFlotilla: "如何获取 Flotilla",
   newCluster: "这一步换了新集群",
   newClusters: "这一步换了新集群",
   timeline: "已经发生的事",
@@ -115,7 +117,7 @@ export const learnZh: LearnStrings = {
     vote: {
       for: (name, isShort) => `${isShort ? "投" : "投给"}${/^\w/.test(name) ? " " : ""}${name}`,
       itself: "自己",
-      newerLog: "拒绝：我的日志新",
+      newerLog: "拒绝：我的日志较新",
       refused: "拒绝",
     },
     values: (count) => `${count} 个值`,
@@ -127,7 +129,7 @@ export const learnZh: LearnStrings = {
     alarm: "NOSPACE 告警",
     file: (kib) => `文件 ${kib} KiB`,
     inUse: (kib) => `已用 ${kib} KiB`,
-    logKey: "日志条目。t2 表示写于任期 2，实线表示已知提交。",
+    logKey: "日志条目。t2 表示写于任期 2，实线表示成员知道它已提交。",
     snapshot: "快照",
     entry: (label, term, state) =>
       `${label}（任期 ${term}${{ writing: "，尚未落盘", stored: "", committed: "，已提交" }[state]}）`,
@@ -177,7 +179,7 @@ export const learnZh: LearnStrings = {
     "no-leader": "挑战：多数成员都在，却没有领导者",
     gallery: "Raft 错误实现：拿掉一条规则，看什么会坏",
     possible: "这可能发生吗？写下日志，看它们能不能同时存在",
-    playground: "去实验台，用自己的集群",
+    playground: "去实验台，随意摆弄自己的集群",
     lab: "集群规模：你需要几个成员？",
     setup: "为自己的机器生成启动文件",
     check: "检查自己的配置能否启动",
