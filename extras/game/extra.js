@@ -10,13 +10,13 @@ export default {
       title: "Be a member",
       about: "Decide each vote yourself, alone or as a class",
       result: "Be a member: a game for one, or for a class with phones",
-      invitation: "Be a member: decide each vote and commit yourself",
+      invitation: "Be a member: make each of its decisions yourself",
     },
     zh: {
       title: "当一回成员",
       about: "每次投票由你决定，也可以全班一起玩",
       result: "当一回成员：一个人玩，或全班用手机一起玩",
-      invitation: "当一回成员：每次投票和提交都由你决定",
+      invitation: "当一回成员：每个决定都由你来做",
     },
   },
   launcherCommands: {

@@ -1,13 +1,14 @@
 // Tests the lessons' addresses, follow-up links, translations and saved progress.
 
 import assert from "node:assert/strict";
-import { readCourse } from "#lessons/course.ts";
+import { lessonFiles, readCourse } from "#lessons/course.ts";
 import { type Lesson, LessonRun } from "#core/teaching/lessons/mod.ts";
 import { lessonHash, lessonNamed, lessonNameOf, lessonPosition, stepNamed } from "#web/addresses/lessons.ts";
 import { adoptMerged, asRecord } from "#web/pages/lessons/progress.svelte.ts";
 import { nextPages } from "#web/pages/lessons/next_pages.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { learnZh } from "#web/pages/lessons/zh.ts";
+import { zh } from "#web/text/zh.ts";
 import RELEASED_PROGRESS from "./released_progress.json" with { type: "json" };
 
 const { lessons } = readCourse();
@@ -192,4 +193,13 @@ Deno.test("progress in a merged lesson continues at its step, and never replaces
   const run = new LessonRun(lessonCalled("4"), alone!.get("04-tolerance")!.progress);
   assert.deepEqual([run.step?.id, run.progress().said], ["four", { four: ["B"] }]);
   assert.deepEqual([...both!.values()], [old, finished]);
+});
+
+Deno.test("a page that a Chinese lesson names is in the navigation", () => {
+  const named = lessons.flatMap(({ slug }) =>
+    lessonFiles(slug)["zh.md"]!.match(/(?<=“)[^”]+(?=”页)|(?<=\[)[^\]]+(?=\]\([^)]*\)页)/g) ?? []
+  );
+
+  assert.ok(named.length > 0);
+  assert.deepEqual(named.filter((name) => !Object.values(zh.nav.main).includes(name)), []);
 });

@@ -12,7 +12,7 @@ const NO_QUORUM = "Only 2 of the 3 votes needed";
 
 const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectation>>>> = {
   "meet-the-crew": {
-    problem: ["Neither of these", "The write timed out", ...each([1, 2], ", running, x=1")],
+    problem: ["It cannot tell why", "The write timed out", ...each([1, 2], ", running, x=1")],
     crash: ["They hold an election", "infra1, stopped", "infra3 won term 3 with 2 of 3 votes"],
     back: ["infra3", "infra3, leader", "infra1, follower"],
     write: [

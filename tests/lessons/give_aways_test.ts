@@ -33,6 +33,12 @@ for (const language of LANGUAGES) {
     }
   });
 
+  Deno.test(`no option refers to the others, which may be shuffled after it: ${language}`, () => {
+    const options = questions.flatMap(({ options }) => options);
+
+    assert.deepEqual(options.filter((one) => /of (these|the above)|以上|都不能确定/.test(one)), []);
+  });
+
   Deno.test(`choosing by length or position is right less than half the time: ${language}`, () => {
     for (const [name, score] of Object.entries(STRATEGIES)) {
       const rightCount = questions.reduce((sum, { options, right }) => {

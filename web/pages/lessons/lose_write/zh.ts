@@ -9,7 +9,7 @@ export const loseWriteZh: LoseWriteStrings = {
   votes: {
     itself: "投给自己",
     granted: "同意",
-    olderLog: "拒绝：我的日志新",
+    olderLog: "拒绝：我的日志较新",
     down: "没有响应",
     unreachable: "没有响应",
   },

@@ -31,7 +31,7 @@ export const yourTurnEn = {
     "site+member": "Writes must go on if a site fails while a member elsewhere is being upgraded.",
   },
   limit: (site: string, ms: number, coversUpgrades: boolean) =>
-    `The clients and the leader are in ${site}. While that is so, a write must take at most ${ms} ms${
+    `The clients and the leader are in ${site}. While that is so, a write must take at most ${ms}\u00a0ms${
       coversUpgrades ? ", even while a follower is down for an upgrade" : ""
     }. After a failure, it may be slower.`,
   marks: { met: "Met", broken: "Not met", playing: "Being tested", open: "Not tested" },
@@ -70,7 +70,7 @@ export const yourTurnEn = {
     noQuorum: "no quorum",
     label: (written: number, all: number) => `${written} of ${all} writes succeeded`,
   },
-  watch: "Open in Watch",
+  watch: "Replay with all controls",
   breakIt: "Try to break it",
   cannot: "It cannot be done",
   skip: "Skip to the result",
@@ -113,7 +113,7 @@ export const yourTurnEn = {
   },
   next: "Next brief",
   run: "Run your design",
-  sizing: "Open it in Sizing",
+  sizing: "Analyse this design",
   earlier: "What you wrote about sizing in “Explain it”",
 };
 

@@ -23,7 +23,7 @@ export const yourTurnZh: YourTurnStrings = {
     "site+member": "一个成员停机升级时，另一个站点整个宕机，仍要能写入。",
   },
   limit: (site, ms, coversUpgrades) =>
-    `客户端和领导者都在 ${site} 时，一次写入不得超过 ${ms} ms${
+    `客户端和领导者都在 ${site} 时，一次写入不得超过 ${ms}\u00a0ms${
       coversUpgrades ? "，有跟随者停机升级也一样" : ""
     }。出故障后可以慢一些。`,
   marks: { met: "已满足", broken: "未满足", playing: "正在测试", open: "尚未测试" },
@@ -55,7 +55,7 @@ export const yourTurnZh: YourTurnStrings = {
     noQuorum: "不够法定人数",
     label: (written, all) => `${all} 次写入中有 ${written} 次成功`,
   },
-  watch: "在实验台打开",
+  watch: "到实验台重放",
   breakIt: "试着弄垮它",
   cannot: "这做不到",
   skip: "直接看结果",
@@ -92,6 +92,6 @@ export const yourTurnZh: YourTurnStrings = {
   },
   next: "下一题",
   run: "运行你的方案",
-  sizing: "在“集群规模”中打开",
+  sizing: "分析这个方案",
   earlier: "你以前写下的关于集群规模的回答",
 };
