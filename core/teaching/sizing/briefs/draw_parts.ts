@@ -20,7 +20,7 @@ export interface LimitOdds {
   /** The chance that a site is near the clients. One site is always far. */
   readonly nearPerMille: number;
   readonly limitsMs: readonly number[];
-  /** The chance that the limit also covers upgrades. With 0, nothing is drawn. */
+  /** The chance that the limit also covers upgrades. */
   readonly upgradesPerMille: number;
 }
 
@@ -33,6 +33,6 @@ export function drawLimit(prng: Prng, machines: readonly number[], odds: LimitOd
     near: others.filter((site) => site !== far && prng.chance(odds.nearPerMille)),
     farMs: prng.pick([20, 30, 70]),
     writeMsMax: prng.pick(odds.limitsMs),
-    coversUpgrades: odds.upgradesPerMille > 0 && prng.chance(odds.upgradesPerMille),
+    coversUpgrades: prng.chance(odds.upgradesPerMille),
   };
 }
