@@ -106,7 +106,7 @@ export const learnZh: LearnStrings = {
     noQuorum: "票数不足",
     down: "已宕机",
     empty: "还没有成员",
-    distance: (ms, site) => `距 ${site} ${ms} ms`,
+    distance: (ms, site) => `距 ${site}：${ms} ms`,
     running: "运行中",
     refused: "拒绝启动",
     wiped: "磁盘已清空",
