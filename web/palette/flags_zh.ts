@@ -2,7 +2,7 @@
 
 const FIRST_START = "仅首次启动时有效。";
 const CORRUPT_CHECK = "领导者比对各成员数据的间隔，不一致就发出 CORRUPT 告警。0s 表示不检查。";
-const PROGRESS_NOTIFY = "向 watch 发送进度通知的间隔。";
+const PROGRESS_NOTIFY = "监听（watch）的进度通知多久发送一次。";
 const olderName = (name: string) => `${name} 的旧名称。`;
 
 export const FLAG_MEANINGS_ZH: Readonly<Record<string, string>> = {
@@ -54,7 +54,7 @@ export const FLAG_MEANINGS_ZH: Readonly<Record<string, string>> = {
   "--auto-compaction-mode": "保留历史的计量方式：periodic 按时间，revision 按修订版本。",
   "--enable-v2": "提供 v2 API。Flotilla 模拟 3.4 时始终提供。",
   "--discovery-token": `v3 发现服务的令牌。${FIRST_START}`,
-  "--discovery-endpoints": "v3 发现服务的客户端 URL，以逗号分隔。",
+  "--discovery-endpoints": "v3 发现服务的客户端地址，以逗号分隔。",
   "--discovery-dial-timeout": "连接 v3 发现服务的超时时间。",
   "--discovery-request-timeout": "等待 v3 发现服务响应的超时时间。",
   "--discovery-user": "v3 发现服务的用户，写作“用户名”或“用户名:密码”。",
