@@ -37,6 +37,11 @@ const now = $derived.by(() => {
 /** After its first paragraph, this story is a recipe, which stays useful while the step runs and after it. */
 const isOwnCluster = $derived(lesson.slug === OWN_CLUSTER);
 const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(view.goal) : null);
+
+/** The reader may have scrolled down through the recipe. */
+function revealNarration(narration: HTMLElement): void {
+  if (now) narration.scrollIntoView({ block: "nearest" });
+}
 </script>
 
 {#snippet background()}
@@ -86,7 +91,7 @@ const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
 {:else if isOwnCluster}
-  <p class="ink-text" class:mb-8={now} role="status" data-narration>{now}</p>
+  <p class="ink-text" class:mb-8={now} role="status" data-narration {@attach revealNarration}>{now}</p>
   {#if !now}<Blocks blocks={words.before.slice(0, 1)} />{/if}
   <OwnCommands blocks={words.before.slice(1)} {text} />
   {@render background()}
