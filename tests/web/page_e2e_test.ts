@@ -79,6 +79,8 @@ browserTest(
 
     await page.getByRole("heading", { name: /infra1–infra3 replayed \d+ entries from disk/ }).waitFor();
     await expect(page.locator("[data-replayed]")).toHaveAttribute("data-replayed", /^[1-9]/);
+    const overflow = () => page.locator(".report").evaluate((node) => node.scrollWidth - node.clientWidth);
+    await assertShown(overflow, 0, "the report fits its column");
     await waitForLeader(page);
     // Entries on the disks are applied only up to the known commit index: the new leader commits the rest.
     assert.equal(await waitForOneHash(page, { wanted: hash }), hash);

@@ -125,7 +125,7 @@ const others = $derived(
       <h3 class="h3">{text.whereItRuns}</h3>
       <p class="sub">{text.sameCore}</p>
       <dl class="dl mt-8">
-        <dt>Web Worker</dt>
+        <dt class="nowrap">Web Worker</dt>
         <dd class="mono">{gone ? text.noWorker : member.name}</dd>
         <dt>IndexedDB</dt>
         <dd class="mono break-anywhere">{database}</dd>

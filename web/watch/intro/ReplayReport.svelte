@@ -44,7 +44,8 @@ const rows = $derived(
       <table class="data-table mt-12 ruled-strong">
         <thead>
           <tr>
-            <th>{text.read}</th><th class="r">{text.entries}</th><th class="r">{text.term}</th><th class="r">
+            <th>{text.member}</th><th class="r">{text.entries}</th><th class="r">{text.term}</th><th
+              class="r">
               {text.vote}
             </th><th class="r">{text.commit}</th>
           </tr>
@@ -78,8 +79,10 @@ h2 {
   line-height: var(--lh-head);
   letter-spacing: -0.015em;
 }
+/* Five columns fit the narrowest "What happened". */
 td,
 th {
+  padding-inline: var(--s-2);
   white-space: nowrap;
 }
 </style>

@@ -66,7 +66,7 @@ export const introEn = {
     text:
       "Terms, votes and logs are on disk. Leadership is not: the first member to time out starts an election.",
     textOne: "Its term, its vote and its log are on disk. It elects itself again.",
-    read: "Read from disk",
+    member: "Member",
     entries: "Entries",
     term: "Term",
     vote: "Vote",

@@ -49,7 +49,7 @@ export const introZh: typeof introEn = {
       `${first === last ? first : `${first} – ${last}`} ${B}从磁盘重放了${B} ${count} 条日志。`,
     text: `任期、投票和日志都在磁盘上。${B}领导者不在其中：${B}选举计时器最先到期的成员会请求投票。`,
     textOne: `任期、投票和日志都在磁盘上。${B}它会自己再次成为领导者。`,
-    read: "从磁盘读回",
+    member: "成员",
     entries: "日志",
     term: "任期",
     vote: "投票",
