@@ -39,6 +39,22 @@ await privateCases(import.meta, {
     assert.doesNotMatch(survivor.text, OLD_ADVICE);
   },
 
+  async "a lone founder gives way, even if its folder is the older one"(bench) {
+    const startElsewhere = () => new Terminal(bench, "flotilla member", `${bench.root}/elsewhere`).serving();
+    await (await startElsewhere()).signal("SIGINT");
+    const [first, ...survivors] = await threeMembers(bench);
+    await first.signal("SIGINT");
+
+    const stray = await startElsewhere();
+
+    await stray.says(/stop this member/);
+    for (const one of survivors) await one.says(/has founded a cluster of its own, and does not count/);
+    await stray.signal("SIGINT");
+    new Terminal(bench, first.offers().at(-1)!.line);
+    for (const port of [2379, 2389, 2399]) assert.deepEqual(await keysAt(port), ["hello"]);
+    for (const one of survivors) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
+  },
+
   async "the joiners of a stray founder give way when the real one is back, although they have a majority"(
     bench,
   ) {

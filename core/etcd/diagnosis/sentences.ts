@@ -122,7 +122,8 @@ const LOG_SENTENCES = {
     `Another cluster is calling ${name} from ${urls}. It misses a member at this address, but ${dataDir} belongs to a separate cluster.`,
   leaveStray: () => "Unless you want two clusters, stop this member.",
   leaveStrayWith: (others: string) => `Unless you want two clusters, stop this member, and also ${others}.`,
-  callersAdvise: () => "The callers' terminals then say how to bring theirs back.",
+  callersAdvise: () =>
+    "The callers then say how to bring theirs back. To keep this cluster instead, stop them.",
   strayCaller: (name: string, urls: string) =>
     `A separate, newer cluster is calling ${name} from ${urls}. It was probably founded in another folder, and does not affect this one. Stop the callers, unless you want two clusters.`,
   strayMember: (name: string, url: string) =>

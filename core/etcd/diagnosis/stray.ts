@@ -1,6 +1,6 @@
 // Recognises two clusters that were founded at one address without etcd's cluster flags, as when the first member is
 // started in another folder. Each then finds a stranger in its founder's place, and both may have joiners, keys and a
-// leader. Only their ages tell them apart: the newer one is the stray. No member stops for this.
+// leader. A founder without joiners is the stray, and otherwise the newer cluster is. No member stops for this.
 
 import type { Reason } from "../../base/reason.ts";
 import type { MemberInfo } from "../../member/io.ts";
@@ -27,12 +27,12 @@ export function strayAmong(strangers: readonly Stranger[], evidence: Evidence): 
   const isSeparate = theirs.clusterId === stored.clusterId
     ? theirs.members.filter(({ id }) => stored.members.some((one) => one.id === id)).length <= 1
     : entryOf(selfOf(evidence), theirs) === undefined;
-  if (!isSeparate && theirs.members.length > 1) return null;
+  if (theirs.members.length === 1) return mistake("strayFounder", SAY.strayFounder(name, url!));
+  if (!isSeparate) return null;
   if (isNewerThan(strangers.map(({ answer }) => answer), evidence)) {
     const found = mistake("strayMember", SAY.strayMember(name, url!), leave(evidence), SAY.keepStray());
     return { ...found, isStray: true };
   }
-  if (theirs.members.length === 1) return mistake("strayFounder", SAY.strayFounder(name, url!));
   // Their list may have an address that is free again, or that a member of this cluster has taken back.
   const running = theirs.members.filter((member) =>
     entryOf(member, stored) === undefined || strangers.some((one) => entryOf(one, theirs) === member)
@@ -47,7 +47,7 @@ export function strayCallers(callers: readonly Caller[], evidence: Evidence): Fi
   if (!usesShorthand) return null;
   const urls = joined(callers.map(({ peerUrl }) => peerUrl).sort(), "and");
   const areAgesKnown = [evidence, ...callers].every(({ ageMs }) => ageMs !== undefined);
-  if (isNewerThan(callers, evidence) || (!areAgesKnown && stored.members.length === 1)) {
+  if (stored.members.length === 1 || isNewerThan(callers, evidence)) {
     const cause = SAY.stray(name, urls, directoryOf(selfOf(evidence)));
     return { ...mistake("unknownCaller", cause, leave(evidence), SAY.callersAdvise()), isStray: true };
   }
