@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The last lesson of the path, and the list of lessons for a reader who finished the path before it existed.
+// The last lesson of the path, and the list of lessons with the finished progress of release 0.5.0.
 
 import { learnEn } from "#web/pages/lessons/en.ts";
 import { PROGRESS } from "#workers/browser/record_store.ts";

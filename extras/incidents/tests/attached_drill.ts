@@ -1,4 +1,4 @@
-// Presents a drill to the live view's logic, and acts as an operator who follows exactly its advice.
+// Presents a drill to the live view's logic, and carries out its advice exactly.
 
 import assert from "node:assert/strict";
 import { shortId } from "#core/base/ids.ts";

@@ -29,7 +29,7 @@ const current = $derived(
   course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "begun") ??
     course.lessons.find((lesson) => progress.stateOf(lesson.slug) === "new"),
 );
-/** The path used to end with "real-thing", so a reader who finished it then has one lesson left. */
+/** In release 0.5.0 the path ends with "real-thing", so its finished progress leaves one lesson open. */
 const hasNewEnding = $derived(
   progress.stateOf("real-thing") === "done" && progress.stateOf(OWN_CLUSTER) === "new",
 );

@@ -14,7 +14,7 @@ export interface LessonProgress {
   readonly decidedAt: Readonly<Record<string, number>>;
 }
 
-/** The index of the step at which the reader left; null if the lesson no longer has that step. */
+/** The index of the saved step; null if the lesson has no such step. */
 export function savedStepIndex(lesson: Lesson, progress: LessonProgress): number | null {
   const id = savedStepId(lesson, progress);
   const moved = MOVED_STEPS.find(({ from, into }) => from === lesson.slug && into.step === id);
