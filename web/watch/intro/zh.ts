@@ -47,7 +47,7 @@ export const introZh: typeof introEn = {
   returned: {
     headline: (first, last, count) =>
       `${first === last ? first : `${first} – ${last}`} ${B}从磁盘重放了${B} ${count} 条日志。`,
-    text: `任期、投票和日志都在磁盘上。${B}领导者不在其中：${B}选举计时器最先到期的成员会请求投票。`,
+    text: `任期、投票和日志都在磁盘上。${B}领导者不在其中：${B}选举计时器${B}最先到期的成员${B}会请求投票。`,
     textOne: `任期、投票和日志都在磁盘上。${B}它会自己再次成为领导者。`,
     member: "成员",
     entries: "日志",
