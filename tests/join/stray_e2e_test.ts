@@ -55,6 +55,21 @@ await privateCases(import.meta, {
     for (const one of survivors) assert.doesNotMatch(one.text, /stop\s+this\s+member/);
   },
 
+  async "a founder that was started over on purpose can be kept, and resumed"(bench) {
+    const [first, second, survivor] = await threeMembers(bench);
+    await Promise.all([first.signal("SIGINT"), second.signal("SIGINT")]);
+    const fresh = await new Terminal(bench, "flotilla member", `${bench.root}/elsewhere`).serving();
+    await fresh.says(/To keep this cluster instead, stop them/);
+
+    await survivor.signal("SIGINT");
+    await eventually("a write", async () => await put(2379, "new") || null);
+    await fresh.signal("SIGINT");
+
+    const [, line] = await fresh.says(/resume it here with: (flotilla member.*)\n/);
+    new Terminal(bench, line!, fresh.folder);
+    assert.deepEqual(await keysAt(2379), ["new"]);
+  },
+
   async "the joiners of a stray founder give way when the real one is back, although they have a majority"(
     bench,
   ) {

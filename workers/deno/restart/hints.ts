@@ -77,7 +77,11 @@ function holds({ name, id, start, cluster }: HeldMember, member: MemberInfo): bo
 export function partingLines(dataDir: string): string[] {
   const own = memberIn(dataDir);
   if (own?.start?.isStray) {
-    return [singleLine(`${dataDir} holds the separate cluster. Delete it unless you need its keys.`)];
+    return [
+      singleLine(`${dataDir} holds the separate cluster. Delete it unless you need its keys.`),
+      // Not set apart as a command, because most strays are a mistake.
+      singleLine(`To keep that cluster instead, resume it here with: ${resumeCommand(own)}`),
+    ];
   }
   return own?.start && isKnown(own) ? [...resumeLines([own]), startOverLine(dataDir)] : [];
 }
