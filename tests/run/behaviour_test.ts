@@ -115,19 +115,30 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
   }
 });
 
-Deno.test("runs, links and moments without a behaviour replay and continue to their old hashes", async () => {
-  for (
-    const line of Deno.readTextFileSync(new URL("before_format_10.txt", import.meta.url)).trim().split("\n")
-  ) {
+// Each line holds a name, the hash two seconds after the saved moment, and the file or link. Never regenerate them.
+for (const file of ["before_format_10.txt", "format_13/runs.txt"]) {
+  for (const line of Deno.readTextFileSync(new URL(file, import.meta.url)).trim().split("\n")) {
     const [name, hashAfterTwoSeconds, saved] = line.split("\t") as [string, string, string];
-    const run = opened(
-      saved.startsWith("{") ? readRunText(saved) : await readRunQuery(new URLSearchParams(saved)),
-    );
+    Deno.test(`${file}: ${name} replays and continues to its old hash`, async () => {
+      const run = opened(
+        saved.startsWith("{") ? readRunText(saved) : await readRunQuery(new URLSearchParams(saved)),
+      );
 
-    run.advanceTo(run.nowMs + 2_000);
+      run.advanceTo(run.nowMs + 2_000);
 
-    assert.equal(run.hash, hashAfterTwoSeconds, name);
+      assert.equal(run.hash, hashAfterTwoSeconds);
+    });
   }
+}
+
+Deno.test("a scenario that names no behaviour plays as in release 0.6.0", () => {
+  const runner = new ScenarioRunner();
+  const commands = "cluster seed=3 snapshot-count=5 catch-up=1; run until=converged; crash follower; " +
+    "put a 1; put b 2; put c 3; put d 4; put e 5; put f 6; restart n2; restart n3; run for=1s";
+
+  for (const line of commands.split("; ")) runner.run(parseCommand(line));
+
+  assert.equal(runner.cluster!.sim.traceHash, "bcb5ed6f9c1ea3b0");
 });
 
 function play(commands: string) {

@@ -150,6 +150,14 @@ Deno.test("a report of the second format opens whole, and its memory crosses the
   });
 });
 
+Deno.test("a report of the third format opens whole", () => {
+  const text = Deno.readTextFileSync(new URL("reports/version_3.txt", import.meta.url));
+  const { flotillaDrill, ...written } = JSON.parse(text);
+
+  assert.equal(flotillaDrill, 3);
+  assert.deepEqual(readReportFile(text), { kind: "report", report: written });
+});
+
 Deno.test("a rule warns in time only if its pending period and Prometheus' own delay are over before the outage", () => {
   const verdicts = [[1, 0], [90, 0], [90, 1], [150, 1]].map(([seconds, forMinutes]) =>
     isInTime({ earlyMs: 1_000 * seconds, forMinutes })

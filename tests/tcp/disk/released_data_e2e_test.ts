@@ -1,5 +1,6 @@
-// Opens the data directories in released_data/, which commit 8dabcc87 wrote as etcd 3.4 and as 3.5. Each has
-// a snapshot, later entries in the WAL, and no member/flotilla.json. Never regenerate them.
+// Opens the data directories in released_data/, which commit 8dabcc87 wrote as etcd 3.4 and as 3.5, and
+// release 0.6.0 after a defragmentation. Each has a snapshot, later entries in the WAL, and no
+// member/flotilla.json. Never regenerate them.
 
 import assert from "node:assert/strict";
 import { Buffer } from "node:buffer";
@@ -10,8 +11,17 @@ import { singleMemberFlags, withBench } from "../../support/tools.ts";
 
 /** The hashes and lease IDs are those that the old member reported. */
 const SAMPLES = [
-  { release: "3.4", oldFlags: [], hash: 4243436716, lease: "8256073003198973704" },
+  { folder: "3.4", release: "3.4", oldFlags: [], hash: 4243436716, lease: "8256073003198973704" },
   {
+    folder: "0.6.0",
+    release: "3.4",
+    oldFlags: [],
+    hash: 3860855829,
+    lease: "389831584009914119",
+    memberId: "17010963214147749224",
+  },
+  {
+    folder: "3.5",
     release: "3.5",
     oldFlags: ["--experimental-flotilla-release=3.5"],
     hash: 1928686102,
@@ -19,10 +29,10 @@ const SAMPLES = [
   },
 ];
 
-for (const { release, oldFlags, hash, lease } of SAMPLES) {
-  Deno.test(`a ${release} data directory without flotilla.json opens whole, and then needs no release flag`, () =>
+for (const { folder, release, oldFlags, hash, lease, memberId = "9685874076489904787" } of SAMPLES) {
+  Deno.test(`a ${folder} data directory without flotilla.json opens whole, and then needs no release flag`, () =>
     withBench(async (bench) => {
-      cpSync(`${import.meta.dirname}/released_data/${release}`, `${bench.root}/a`, { recursive: true });
+      cpSync(`${import.meta.dirname}/released_data/${folder}`, `${bench.root}/a`, { recursive: true });
       const ports = freePorts(1)[0]!;
 
       for (const flags of [oldFlags, []]) {
@@ -30,7 +40,7 @@ for (const { release, oldFlags, hash, lease } of SAMPLES) {
 
         assert.deepEqual(await contentsAt(`http://127.0.0.1:${ports[0]}`), {
           release,
-          memberId: "9685874076489904787",
+          memberId,
           pairs: ["colour=blue", "last=write", "leased=yes", "名字=船队"],
           hash,
           leases: [{ ID: lease }],
