@@ -7,7 +7,8 @@ import { readFile, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { admit, refused, sendRefusal } from "../routes/admit.js";
+import { refused, sendRefusal } from "../routes/admit.js";
+import { dispatcher } from "../routes/dispatch.js";
 import { ROUTES } from "../routes/routes.js";
 import { withProgram } from "./page_head.js";
 import { HOST } from "./serve.js";
@@ -41,15 +42,13 @@ const MEDIA_TYPES = {
  * @param {string} [options.command] what runs Flotilla on this machine, for the commands that the page prints
  * @param {boolean} [options.offlineCopy] whether browsers may store the site; only worth it on a fixed port
  * @param {readonly import("../routes/admit.js").Route<string>[]} [options.routes] a command's own routes
- * @param {(name: string, request: Request, response: Response) => void} [options.handle] answers those
+ * @param {(name: string, request: Request, response: Response) => unknown} [options.handle] answers those
  * @returns {import("node:http").Server} not listening yet
  */
 export function siteServer(folder, { host = HOST, command, offlineCopy = false, routes = [], handle } = {}) {
   const files = new Map(filesIn(folder, "/"));
-  return createServer((request, response) => {
-    const admitted = admit([...routes, ...ROUTES.site], request, { listenHost: host });
-    if (admitted.name === null) return sendRefusal(response, admitted);
-    const { name, path } = admitted;
+  /** @param {import("../routes/dispatch.js").Exchange} exchange */
+  const answer = ({ name, path, request, response }) => {
     if (name !== "file") return handle?.(name, request, response);
     if (!offlineCopy && path === "/sw.js") return void response.writeHead(204).end();
     if (files.has(`${path}/index.html`)) {
@@ -59,11 +58,12 @@ export function siteServer(folder, { host = HOST, command, offlineCopy = false, 
     const file = files.get(path.endsWith("/") ? `${path}index.html` : path);
     // The command may hold a path, which is of no use on another machine.
     const isOwnPage = command !== undefined && host === HOST && file === files.get("/index.html");
-    const sent = isOwnPage && file
+    return isOwnPage && file
       ? sendPage(response, { path, file, command })
       : sendFile(request, response, { path, file });
-    sent.catch(() => response.destroy());
-  });
+  };
+  const policy = () => ({ listenHost: host });
+  return createServer(dispatcher([...routes, ...ROUTES.site], { handle: answer, policy }));
 }
 
 /**

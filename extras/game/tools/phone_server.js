@@ -11,7 +11,7 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { readBody } from "./read_body.js";
-import { admit, sendRefusal } from "../../../workers/routes/admit.js";
+import { dispatcher } from "../../../workers/routes/dispatch.js";
 import { GAME_ROUTES } from "./routes.js";
 
 const LINE_BYTES_MAX = 64;
@@ -54,42 +54,43 @@ export function phoneServer(relay, listenHost) {
   const join = joiner(relay);
   const server = createServer(
     { headersTimeout: 10_000, requestTimeout: 10_000 },
-    async (request, response) => {
-      /** @type {Send} */
-      const send = (status, body = "", type = "text/plain") => {
-        response.writeHead(status, { ...HEADERS, "Content-Type": `${type}; charset=utf-8` }).end(body);
-      };
-      const admitted = admit(GAME_ROUTES.phones, request, { listenHost });
-      if (admitted.name === null) return sendRefusal(response.setHeader("Connection", "close"), admitted);
-      const { path } = admitted;
-      const file = files.get(path);
-      if (file !== undefined) return send(200, file.text, file.type);
-      const line = await readBody(request, LINE_BYTES_MAX).catch(() => null);
-      const [, first, second = "", third] = LINES.get(path)?.exec(line ?? "") ?? [];
-      if (first === undefined) {
-        response.setHeader("Connection", "close");
-        return send(400);
-      }
-      if (path === "/join") {
-        return join({
-          code: first,
-          side: second,
-          from: request.socket.remoteAddress ?? "",
-        }, send);
-      }
-      const phone = relay.phoneOf(first);
-      if (phone === undefined) return send(401);
-      if (path === "/screen") {
-        return relay.next(
-          phone,
-          Number(second),
-          (shown) => shown === null ? send(204) : send(200, JSON.stringify(shown), "application/json"),
-        );
-      }
-      if (path === "/answer") relay.answer(phone, Number(second), third === "y");
-      else relay.leave(phone);
-      send(204);
-    },
+    dispatcher(GAME_ROUTES.phones, {
+      policy: () => ({ listenHost }),
+      onRefused: (_refusal, _request, response) => response.setHeader("Connection", "close"),
+      async handle({ path, request, response }) {
+        /** @type {Send} */
+        const send = (status, body = "", type = "text/plain") => {
+          response.writeHead(status, { ...HEADERS, "Content-Type": `${type}; charset=utf-8` }).end(body);
+        };
+        const file = files.get(path);
+        if (file !== undefined) return send(200, file.text, file.type);
+        const line = await readBody(request, LINE_BYTES_MAX).catch(() => null);
+        const [, first, second = "", third] = LINES.get(path)?.exec(line ?? "") ?? [];
+        if (first === undefined) {
+          response.setHeader("Connection", "close");
+          return send(400);
+        }
+        if (path === "/join") {
+          return join({
+            code: first,
+            side: second,
+            from: request.socket.remoteAddress ?? "",
+          }, send);
+        }
+        const phone = relay.phoneOf(first);
+        if (phone === undefined) return send(401);
+        if (path === "/screen") {
+          return relay.next(
+            phone,
+            Number(second),
+            (shown) => shown === null ? send(204) : send(200, JSON.stringify(shown), "application/json"),
+          );
+        }
+        if (path === "/answer") relay.answer(phone, Number(second), third === "y");
+        else relay.leave(phone);
+        send(204);
+      },
+    }),
   );
   server.maxConnections = CONNECTION_COUNT_MAX;
   return server;

@@ -1,7 +1,7 @@
 // Dispatches etcd API calls to one member, for both gRPC and the JSON gateway. Calls that can be rejected
 // without involving the member are rejected here. (v3rpc/interceptor.go)
 
-import { ETCD_ERRORS, type EtcdError, isEtcdError } from "#core/base/etcd_error.ts";
+import { ETCD_ERRORS, type EtcdError, isEtcdError, otherError } from "#core/base/etcd_error.ts";
 import type { Credentials } from "#core/member/auth/requests.ts";
 import type { DecodedRequest, EtcdMethod, PasswordRequest } from "#core/etcd/api/unary_method.ts";
 import type { Steps } from "#core/base/steps.ts";
@@ -18,11 +18,14 @@ import { Maintenance } from "#core/member/wire/gen/rpc_pb.ts";
 import type { GrpcCallCounts } from "../grpc/grpc_call_counts.ts";
 import { PasswordChecker } from "../credentials/password_checker.ts";
 import type { SignedTokens } from "../credentials/signed_tokens.ts";
+import { reportFailure } from "../net/request_failure.ts";
 import { runCooperatively } from "../turns.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { snapshotCall } from "./snapshot_stream.ts";
 
 const ANONYMOUS: Credentials = { kind: "anonymous" };
+
+export type UnaryAnswer = WireResponse | EtcdError | Malformed;
 
 export class ApiHost {
   readonly driver: MemberDriver;
@@ -87,12 +90,17 @@ export class ApiHost {
     method: EtcdMethod,
     read: DecodedRequest | Steps<DecodedRequest>,
     clientHeaders: ClientHeaders,
-    onAnswer: (answer: WireResponse | EtcdError | Malformed) => void,
+    onAnswer: (answer: UnaryAnswer) => void,
   ): () => void {
+    // For long work, which continues after the caller has returned.
+    const fail = (error: unknown) => {
+      reportFailure(error);
+      onAnswer(otherError("internal error", "internal"));
+    };
     if (!("kind" in read)) {
       let cancel = decodeQueued(read, (decoded) => {
         cancel = this.answer(method, decoded, clientHeaders, onAnswer);
-      });
+      }, fail);
       return () => cancel();
     }
     const refuse = (refusal: EtcdError | Malformed) => {
@@ -113,7 +121,7 @@ export class ApiHost {
         });
       const large = method.largeResponse(answer);
       if (large === null) respond(null);
-      else void runCooperatively(large).then(respond);
+      else void runCooperatively(large).then(respond, fail);
     });
   }
 

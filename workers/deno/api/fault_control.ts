@@ -36,9 +36,9 @@ export class FaultControl {
 
   async answer(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
     const { member, network } = this.#parts;
-    const body = await readBody(request, BODY_BYTES_MAX).catch(() => null),
-      objection = this.#objection(request);
+    const objection = this.#objection(request);
     if (objection !== null) return sendRefusal(response, refused(403, objection));
+    const body = await readBody(request, BODY_BYTES_MAX);
     const members = member.machine.members.list(),
       peers = members.map(({ id }) => id).filter((id) => id !== member.id);
     if (request.method === "POST") {

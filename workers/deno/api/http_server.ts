@@ -42,18 +42,18 @@ export function createHttpServer(parts: HttpServerParts): http.Server {
   const { gateway, v2, trace, hosts } = parts;
   const policy = { hosts, origins: parts.origins.length === 0 ? ["*"] : parts.origins };
   const server = httpListener(ROUTES.client, (exchange) => {
-    const { name, path, request, response } = exchange;
-    if (name === "faults") return void parts.faults.answer(request, response);
+    const { name, request, response } = exchange;
+    if (name === "faults") return parts.faults.answer(request, response);
     allowOrigin(parts.origins, request, response);
-    if (name === "gateway") return gateway.answer(path, request, response);
-    if (name === "v2" && v2 !== null) return void v2.answer(exchange);
+    if (name === "gateway") return gateway.answer(exchange);
+    if (name === "v2" && v2 !== null) return v2.answer(exchange);
     request.resume();
     if (name === "preflight") return void response.writeHead(200).end();
     if (name === "trace" && trace?.isServed) return trace.answer(response);
     if (name === "vars") {
       return answer(response, 200, "application/json; charset=utf-8", debugVars(parts.member));
     }
-    if (name !== "version") return void monitor(parts, exchange);
+    if (name !== "version") return monitor(parts, exchange);
     answer(
       response,
       200,
@@ -78,7 +78,7 @@ export function createHttpServer(parts: HttpServerParts): http.Server {
 
 /** --listen-metrics-urls: only metrics and health, on a separate port. */
 export function createMetricsServer(parts: MonitoringParts): http.Server {
-  return detachedServer(httpListener(ROUTES.metrics, (exchange) => void monitor(parts, exchange)));
+  return detachedServer(httpListener(ROUTES.metrics, (exchange) => monitor(parts, exchange)));
 }
 
 function allowOrigin(

@@ -16,8 +16,10 @@ import { parseJsonExactly } from "#core/member/wire/json_numbers.ts";
 import { parseJsonInSteps } from "#core/member/wire/json_parts.ts";
 import type { OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { LONG_BYTES } from "#core/member/wire/write_codec.ts";
-import { type ApiHost, type ClientHeaders, toClientHeaders } from "./api_host.ts";
+import { type ApiHost, type ClientHeaders, toClientHeaders, type UnaryAnswer } from "./api_host.ts";
 import { ResultLines, sendError, sendLarge, sendValue, streamErrorLine } from "./json_answers.ts";
+import type { Exchange as HttpExchange } from "../net/http_listener.ts";
+import { guarded } from "../net/request_failure.ts";
 import { SerialQueue } from "../net/serial_queue.ts";
 import { decodeQueued } from "./long_requests.ts";
 import { yieldIfBusy } from "../turns.ts";
@@ -67,18 +69,19 @@ export class JsonGateway {
     return this.#options.isServed && rpcPathOf(pathname) !== null;
   }
 
-  answer(pathname: string, request: http.IncomingMessage, response: http.ServerResponse): void {
+  answer({ path: pathname, request, response, fail }: HttpExchange): void {
     if (!this.serves(pathname)) {
       request.resume();
       return void response.writeHead(404, { "Content-Type": "text/plain; charset=utf-8" }).end("Not Found\n");
     }
     const path = rpcPathOf(pathname)!;
-    this.#queue(response, () => {
-      const exchange = { host: this.#options.host, path, request, response };
+    const start = () => {
+      const exchange = { host: this.#options.host, path, request, response, fail };
       const call = this.#options.host.calls.get(path);
       if (call) answerCall(exchange, call, this.#options.bodyBytesMax, this.#open);
       else answerOnce(exchange, ETCD_METHODS.get(path)!, this.#options.bodyBytesMax);
-    });
+    };
+    this.#queue(response, guarded<void>(start, fail));
   }
 
   /**
@@ -111,11 +114,8 @@ export class JsonGateway {
   }
 }
 
-interface Exchange {
+interface Exchange extends Pick<HttpExchange, "path" | "request" | "response" | "fail"> {
   readonly host: ApiHost;
-  readonly path: string;
-  readonly request: http.IncomingMessage;
-  readonly response: http.ServerResponse;
 }
 
 /** A unary call: one value in, one value out. */
@@ -132,7 +132,7 @@ function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number
     cancel();
     done("cancelled");
   });
-  readFirstValue(request, bodyBytesMax, (read) => {
+  readFirstValue(exchange, bodyBytesMax, (read) => {
     if (isEtcdError(read)) return sendError(host, response, read);
     const context = { unixSeconds: Math.floor(Date.now() / 1000) };
     const decoded = read.isLong && method.readJsonInSteps !== undefined
@@ -140,14 +140,15 @@ function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number
       : method.readRequestJson(read.json, context);
     let isAnswered = false;
     endCall = host.callCounts.begin(path);
-    const giveUp = host.answer(method, decoded, clientHeadersOf(request), (answer) => {
+    const onAnswer = (answer: UnaryAnswer) => {
       isAnswered = true;
       done("why" in answer ? "invalidArgument" : "code" in answer ? answer.code : "ok");
       if ("why" in answer) sendError(host, response, malformed(answer.why));
       else if ("code" in answer) sendError(host, response, answer);
       else if (answer.large === null) sendValue(response, answer.toJson());
       else sendLarge(response, answer.large);
-    });
+    };
+    const giveUp = host.answer(method, decoded, clientHeadersOf(request), guarded(onAnswer, exchange.fail));
     if (!isAnswered) cancel = giveUp;
   });
 }
@@ -177,7 +178,8 @@ function answerCall(
     if (call.kind === "unary") sendValue(response, value.toJson());
     else lines.write(value, () => open?.ackResponses(1));
   };
-  const opened = host.open(call, { send, end }, clientHeadersOf(request));
+  const sink = { send: guarded(send, exchange.fail), end: guarded(end, exchange.fail) };
+  const opened = host.open(call, sink, clientHeadersOf(request));
   if ("kind" in opened) {
     endCall(opened.code);
     return end(opened);
@@ -198,7 +200,7 @@ function answerCall(
     endCall("cancelled");
   });
   if (call.kind !== "bidi_streaming") {
-    return readFirstValue(request, bodyBytesMax, (read) => {
+    return readFirstValue(exchange, bodyBytesMax, (read) => {
       if (open === null) return;
       const error = isEtcdError(read) ? read : take(opened, read.json);
       if (error === null) return opened.halfClose();
@@ -206,7 +208,7 @@ function answerCall(
       end(error);
     });
   }
-  readValues(request, bodyBytesMax, {
+  readValues(exchange, bodyBytesMax, {
     onValue: (read, isFirst) => {
       if (open === null) return;
       const error = isEtcdError(read) ? read : take(opened, read.json);
@@ -252,7 +254,7 @@ interface ValueListener {
  * WebSocket's request has no end.
  */
 function readFirstValue(
-  request: http.IncomingMessage,
+  exchange: Exchange,
   bodyBytesMax: number,
   onRead: (read: JsonRead) => void,
 ): void {
@@ -262,14 +264,14 @@ function readFirstValue(
     isRead = true;
     onRead(read);
   };
-  readValues(request, bodyBytesMax, { onValue: report, onEnd: () => report({ kind: "json", json: {} }) });
+  readValues(exchange, bodyBytesMax, { onValue: report, onEnd: () => report({ kind: "json", json: {} }) });
 }
 
 /** Longer values take milliseconds to parse, so they are queued. */
 const LARGE_LENGTH = 256 * 1024;
 
 /** Reads the values of a body while it arrives. The size limit applies to each value. */
-function readValues(request: http.IncomingMessage, bodyBytesMax: number, listener: ValueListener): void {
+function readValues({ request, fail }: Exchange, bodyBytesMax: number, listener: ValueListener): void {
   const decoder = new TextDecoder();
   const splitter = new JsonValueSplitter();
   let valueCount = 0, pendingBytes = 0;
@@ -282,7 +284,7 @@ function readValues(request: http.IncomingMessage, bodyBytesMax: number, listene
         onDone();
       };
       if (lengthOf(text) < LARGE_LENGTH) take(runToEnd(parse(text)));
-      else decodeQueued(parse(text), take);
+      else decodeQueued(parse(text), take, fail);
     });
   request.on("data", (chunk: Uint8Array) => {
     if (isOver) return;

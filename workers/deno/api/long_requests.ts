@@ -8,15 +8,18 @@ import { afterIo, runCooperatively } from "../turns.ts";
 const requests = new SerialQueue();
 
 /**
- * Calls `onRead` with the result of the steps.
+ * Calls `onRead` with the result of the steps, and `onFailure` if either throws.
  * @returns a function to call when the client is gone.
  */
-export function decodeQueued<T>(steps: Steps<T>, onRead: (read: T) => void): () => void {
+export function decodeQueued<T>(
+  steps: Steps<T>,
+  onRead: (read: T) => void,
+  onFailure: (error: unknown) => void,
+): () => void {
   let isCancelled = false;
   requests.add(async (onDone) => {
     if (!isCancelled) {
-      const read = await runCooperatively(steps);
-      if (!isCancelled) onRead(read);
+      await runCooperatively(steps).then((read) => isCancelled || onRead(read)).catch(onFailure);
     }
     afterIo(onDone);
   });

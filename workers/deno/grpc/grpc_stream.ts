@@ -5,6 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
+import { guarded } from "../net/request_failure.ts";
 import { SerialQueue } from "../net/serial_queue.ts";
 import { startDeadline } from "./deadline.ts";
 import {
@@ -46,9 +47,10 @@ export class GrpcStream implements StreamListener {
     this.#parts = parts;
     this.#takesMany = method.takesMany;
     this.#encoding = parts.headers.get("grpc-encoding") ?? "";
+    const fail = (error: unknown) => parts.stream.fail(error);
     const opened = method.open({
-      send: (response) => this.#send(response),
-      end: (error) => this.#end(error),
+      send: guarded((response) => this.#send(response), fail),
+      end: guarded((error) => this.#end(error), fail),
     }, parts.headers);
     if ("kind" in opened) {
       this.#end(opened);

@@ -3,6 +3,7 @@
 
 import { Buffer } from "node:buffer";
 import type net from "node:net";
+import { reportFailure } from "../net/request_failure.ts";
 import { afterIo, yieldIfBusy } from "../turns.ts";
 import { FRAMES_PER_CLOCK_CHECK, Http2Connection, TURN_MS_MAX } from "./connection.ts";
 import { CODE, ConnectionFault, FLAG, frame, numberFrame, PREFACE, SETTING, TYPE } from "./frames.ts";
@@ -130,7 +131,7 @@ export class ServerConnection extends Http2Connection<ServerStream> {
     }
     const stream = new ServerStream(this, streamId, this.initialStreamWindow);
     this.streams.set(streamId, stream);
-    stream.open(this.#handler(stream, headers), endStream);
+    stream.open(() => this.#handler(stream, headers), endStream);
   }
 
   protected override onReset(streamId: number): void {
@@ -213,7 +214,8 @@ export class ServerStream extends Http2Stream {
     if (this.over) return;
     const { done, value } = pieces.next();
     if (done) return onSent();
-    this.sendData(value, () => this.#connection.whenDrained(() => this.sendPieces(pieces, onSent)));
+    const sendRest = () => this.#guard(() => this.sendPieces(pieces, onSent));
+    this.sendData(value, () => this.#connection.whenDrained(sendRest));
   }
 
   /** Ends the response with a header block, after all data. */
@@ -231,17 +233,26 @@ export class ServerStream extends Http2Stream {
     this.resetWith(CODE.internalError);
   }
 
+  /** Ends this stream alone, after an error in its handler. */
+  fail(error: unknown): void {
+    reportFailure(error);
+    this.reset();
+    const listener = this.#listener;
+    this.#listener = null;
+    this.#guard(() => listener?.onAborted());
+  }
+
   // --- For the connection
 
-  open(listener: StreamListener, endStream: boolean): void {
-    this.#listener = listener;
+  open(handle: () => StreamListener, endStream: boolean): void {
+    this.#guard(() => this.#listener = handle());
     if (endStream) this.#endRequest();
   }
 
   override takeData(data: Uint8Array, windowBytes: number, endStream: boolean): void {
     if (this.#requestEnded) return;
     this.useWindow(windowBytes);
-    if (data.length > 0) this.#listener?.onData(data);
+    if (data.length > 0) this.#guard(() => this.#listener?.onData(data));
     if (endStream) this.#endRequest();
     else this.openWindow();
   }
@@ -254,13 +265,22 @@ export class ServerStream extends Http2Stream {
   abort(): void {
     if (this.over) return;
     this.leave();
-    this.#listener?.onAborted();
+    this.#guard(() => this.#listener?.onAborted());
   }
 
   #endRequest(): void {
     if (this.#requestEnded) return;
     this.#requestEnded = true;
-    if (!this.over) this.#listener?.onEnd();
+    if (!this.over) this.#guard(() => this.#listener?.onEnd());
+  }
+
+  #guard(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      if (error instanceof ConnectionFault) throw error;
+      this.fail(error);
+    }
   }
 
   protected override onAllSent(): void {

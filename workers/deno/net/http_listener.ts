@@ -3,26 +3,15 @@
 import { Buffer } from "node:buffer";
 import http from "node:http";
 import type net from "node:net";
-import { admit, type Policy, type Refused, type Route, sendRefusal } from "../../routes/admit.js";
+import type { Route } from "../../routes/admit.js";
+import { dispatcher, type Exchange, type Listener } from "../../routes/dispatch.js";
+import { reportFailure } from "./request_failure.ts";
 
-export interface Exchange<Name extends string = string> {
-  readonly name: Name;
-  /** Decoded. */
-  readonly path: string;
-  readonly query: string;
-  readonly request: http.IncomingMessage;
-  readonly response: http.ServerResponse;
-}
+export type { Exchange };
 
-export interface ListenerOptions {
-  readonly policy?: () => Policy;
+export interface ListenerOptions extends Pick<Listener<string>, "policy" | "onRefused"> {
   /** Whether the server's `upgrade` listener takes this request. Others, such as h2c, are ignored, as in Go. */
   readonly upgrades?: (request: http.IncomingMessage) => boolean;
-  readonly onRefused?: (
-    refusal: Refused,
-    request: http.IncomingMessage,
-    response: http.ServerResponse,
-  ) => void;
 }
 
 /** As in Go. */
@@ -30,11 +19,13 @@ const HEADER_BYTES_MAX = 1 << 20;
 /** Pipelined requests with unread responses. A connection with more of them is closed. */
 const PIPELINED_COUNT_MAX = 32;
 
+/** @param handle must return the promise of any work that it starts, or its failure would end the process. */
 export function httpListener<Name extends string>(
   table: readonly Route<Name>[],
-  handle: (exchange: Exchange<Name>) => void,
-  { policy, upgrades = () => false, onRefused }: ListenerOptions = {},
+  handle: (exchange: Exchange<Name>) => unknown,
+  { upgrades = () => false, ...rules }: ListenerOptions = {},
 ): http.Server {
+  const dispatch = dispatcher(table, { ...rules, handle, onFailure: reportFailure });
   const options = {
     noDelay: true,
     // Idle connections stay open, as in Go. A client's pool could otherwise use one just when it closes.
@@ -44,18 +35,12 @@ export function httpListener<Name extends string>(
   };
   const unanswered = new WeakMap<object, number>();
   const server = http.createServer(options, (request, response) => {
-    request.on("error", () => {});
-    response.on("error", () => {});
     const { socket } = request;
     const count = (unanswered.get(socket) ?? 0) + 1;
     unanswered.set(socket, count);
     response.on("close", () => unanswered.set(socket, unanswered.get(socket)! - 1));
     if (count > PIPELINED_COUNT_MAX) return void socket.destroy();
-    const admitted = admit(table, request, policy?.());
-    if ("path" in admitted) return handle({ ...admitted, request, response });
-    request.resume();
-    onRefused?.(admitted, request, response);
-    if (!response.writableEnded) sendRefusal(response, admitted);
+    dispatch(request, response);
   });
   server.on("clientError", ({ code = "" }: NodeJS.ErrnoException, socket: net.Socket) => {
     // A response could be under way.

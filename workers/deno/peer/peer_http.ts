@@ -319,7 +319,9 @@ export class PeerHttp implements Network {
     });
   }
 
-  #answer({ name, path, request, response }: Exchange<(typeof ROUTES.peer)[number]["name"]>): void {
+  #answer(
+    { name, path, request, response }: Exchange<(typeof ROUTES.peer)[number]["name"]>,
+  ): void | Promise<void> {
     const identity = this.#identity, events = this.#events;
     if (identity === null || events === null || this.#closed) {
       // etcd reads JSON here, whatever the status.
@@ -345,7 +347,7 @@ export class PeerHttp implements Network {
     }
     if (name === "forMember") {
       if (events.ask === undefined) return this.#refuse(response, 404, "404 page not found");
-      return void this.#answerMember(path, request, response);
+      return this.#answerMember(path, request, response);
     }
     const [stream, streamFrom] = name === "stream" ? path.split("/").slice(-2) : [];
     const { "x-etcd-cluster-id": theirCluster, "x-raft-to": to } = request.headers;
@@ -368,7 +370,7 @@ export class PeerHttp implements Network {
     const traffic = this.#links.get(from)?.traffic;
     if (traffic !== undefined) traffic.receivedBytes += Number(request.headers["content-length"] ?? 0);
     if (name === "snapshot") return this.#receiveSnapshot(request, response);
-    if (streamFrom === undefined) return void this.#receive(from, request, response);
+    if (streamFrom === undefined) return this.#receive(from, request, response);
     // A member that joins, or is far behind, may not know its leader yet: it learns where it is from the
     // request. (etcd's AddRemote)
     if (!this.#links.has(from) && from !== identity.id) this.#addRemote(from, request.headers["x-peerurls"]);
@@ -401,14 +403,14 @@ export class PeerHttp implements Network {
     if (urls.length > 0) this.#links.set(id, this.#connect({ id, peerUrls: urls }));
   }
 
-  #receiveSnapshot(request: http.IncomingMessage, response: http.ServerResponse): void {
-    receiveSnapshot(request, (message) => {
-      if (typeof message === "string") {
-        this.#events!.warn(`a snapshot was refused: ${message}`);
-        return this.#refuse(response, 400, message);
-      }
-      void Promise.resolve(this.#events!.onSnapshot(message)).then(() => response.writeHead(204).end());
-    });
+  async #receiveSnapshot(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
+    const message = await new Promise<Message | string>((resolve) => receiveSnapshot(request, resolve));
+    if (typeof message === "string") {
+      this.#events!.warn(`a snapshot was refused: ${message}`);
+      return this.#refuse(response, 400, message);
+    }
+    await this.#events!.onSnapshot(message);
+    response.writeHead(204).end();
   }
 
   async #answerMember(pathname: string, request: http.IncomingMessage, response: http.ServerResponse) {
@@ -433,16 +435,12 @@ export class PeerHttp implements Network {
     response.writeHead(204).end();
   }
 
-  /** Returns null if the sender disconnected or the body was rejected as too large. */
+  /** Returns null if the body was rejected as too large. */
   async #bodyOf(request: http.IncomingMessage, response: http.ServerResponse, bytesMax: number) {
     const announced = Number(request.headers["content-length"] ?? 0);
-    try {
-      const body = announced > bytesMax ? null : await readBody(request, bytesMax);
-      if (body === null) this.#refuse(response, 413, "request body too large");
-      return body;
-    } catch {
-      return null;
-    }
+    const body = announced > bytesMax ? null : await readBody(request, bytesMax);
+    if (body === null) this.#refuse(response, 413, "request body too large");
+    return body;
   }
 
   #refuse(response: http.ServerResponse, status: number, why: string): void {

@@ -52,10 +52,7 @@ export function createHttpRelay(options: HttpRelayOptions): http.Server {
     "https:": new https.Agent({ ...options.tls, keepAlive: true }),
   };
   const upstream: Upstream = { agents, requests: new Map() };
-  const server = httpListener(ROUTES.proxy, (exchange) => {
-    // node:http throws for a header that it cannot write.
-    relay(exchange, upstream, options).catch((error) => refuse(exchange.response, 502, String(error)));
-  });
+  const server = httpListener(ROUTES.proxy, (exchange) => relay(exchange, upstream, options));
   server.on("close", () => {
     for (const [forward, response] of upstream.requests) {
       // Otherwise the next endpoint would be tried.
@@ -78,17 +75,21 @@ async function relay(
   upstream: Upstream,
   { pool, timing, isReadonly, log }: HttpRelayOptions,
 ): Promise<void> {
-  const body = await readBody(request, BODY_BYTES_MAX).catch(() => null);
-  if (body === null) return refuse(response, 400, "failed to read request body");
   if (name === "endpoints") {
     const json = JSON.stringify({ endpoints: pool.available() }) + "\n";
     return void response.writeHead(200, { "Content-Type": "application/json" }).end(json);
   }
   if (isReadonly && request.method !== "GET") return void response.writeHead(501).end();
+  const body = await readBody(request, BODY_BYTES_MAX);
+  if (body === null) return refuse(response, 400, "failed to read request body");
   const endpoints = pool.available();
   if (endpoints.length === 0) return refuse(response, 503, "zero endpoints currently available");
   for (const url of endpoints) {
-    const outcome = await passOn(request, body, url, response, upstream, timing);
+    const outcome = await passOn(request, body, url, response, upstream, timing).catch((error) => {
+      // node:http throws for a header that it cannot write.
+      refuse(response, 502, String(error));
+      return "answered";
+    });
     if (outcome === "answered") return;
     log.warn("httpproxy", `failed to direct request to ${url}: ${outcome}; marked endpoint unavailable`);
     pool.failed(url);

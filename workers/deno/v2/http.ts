@@ -60,22 +60,17 @@ export class V2Api {
   async answer(exchange: Exchange): Promise<void> {
     const { path, request, response } = exchange;
     response.setHeader("X-Etcd-Cluster-Id", shortId(this.#parts.clusterId));
-    const isForKeys = isKeysPath(path);
-    try {
+    const readText = async () => {
       const body = await readBody(request, BODY_BYTES_MAX);
       if (body === null) throw new V2Error(210, "http: request body too large");
-      if (isForKeys) await this.#keysHttp.answer(exchange, fromUtf8(body));
-      else send(response, await this.#replyTo(exchange, fromUtf8(body)));
+      return fromUtf8(body);
+    };
+    try {
+      if (isKeysPath(path)) await this.#keysHttp.answer(exchange, readText);
+      else send(response, await this.#replyTo(exchange, readText));
     } catch (error) {
-      // The client disconnected during its request.
-      if (request.destroyed && !request.complete) return;
-      // An error of ours ends this response, not the member.
-      if (response.headersSent) response.destroy();
-      else if (error instanceof V2Refusal || error instanceof V2Error) refuse(response, error);
-      else {refuse(
-          response,
-          isForKeys ? new V2Error(300, String(error)) : new V2Refusal(500, "Internal Server Error"),
-        );}
+      if (!(error instanceof V2Refusal || error instanceof V2Error)) throw error;
+      refuse(response, error);
     }
   }
 
@@ -89,14 +84,15 @@ export class V2Api {
     this.#passwords.close();
   }
 
-  async #replyTo({ request, path }: Exchange, body: string): Promise<V2Reply> {
+  async #replyTo({ request, path }: Exchange, readText: () => Promise<string>): Promise<V2Reply> {
     const method = request.method ?? "GET";
     const [, , part = "", ...rest] = cleanPath(path).split("/");
-    const asked: V2Request = { method, path: rest.join("/"), body };
+    const subpath = rest.join("/");
     if (part === "machines") return await answerMachines(this.#members);
     // Everybody may read the members and whether authentication is on.
-    const isOpen = method === "GET" && (part === "members" || asked.path === "enable");
+    const isOpen = method === "GET" && (part === "members" || subpath === "enable");
     if (!isOpen && !await this.#access.isRoot(request)) throw new V2Refusal(401, "Insufficient credentials");
+    const asked: V2Request = { method, path: subpath, body: await readText() };
     return part === "members"
       ? await answerMembers(this.#members, asked)
       : await answerAuth(this.#users, asked);

@@ -31,10 +31,16 @@ export class V2KeysHttp {
   }
 
   /** @throws V2Error */
-  async answer({ path: pathname, query, request, response }: Exchange, body: string): Promise<void> {
-    const form = new Form(isForm(request) ? body : "", new URLSearchParams(query));
+  async answer(
+    { path: pathname, query, request, response }: Exchange,
+    readText: () => Promise<string>,
+  ): Promise<void> {
     const path = pathname.slice(KEYS_PATH.length);
-    await this.#expectAccess(request, path, form);
+    await this.#expectAccess(request, path, false);
+    const body = await readText();
+    const form = new Form(isForm(request) ? body : "", new URLSearchParams(query));
+    // The body may ask for more than its path shows.
+    if (form.boolean("recursive")) await this.#expectAccess(request, path, true);
     switch (request.method) {
       case "GET":
       case "HEAD":
@@ -55,12 +61,12 @@ export class V2KeysHttp {
   }
 
   /** @throws V2Error */
-  async #expectAccess(request: http.IncomingMessage, path: string, form: Form): Promise<void> {
+  async #expectAccess(request: http.IncomingMessage, path: string, isRecursive: boolean): Promise<void> {
     const clean = cleanPath(path);
     const refusal = await this.#access.refusalForKeys(request, {
       path: path.endsWith("/") && clean !== "/" ? `${clean}/` : clean,
       isWrite: request.method !== "GET" && request.method !== "HEAD",
-      isRecursive: form.boolean("recursive"),
+      isRecursive,
     });
     if (refusal !== null) throw new V2Error(110, refusal, this.#waits.index);
   }

@@ -56,8 +56,7 @@ export function createDiscoveryService({ etcdUrls, hostUrl, log }: DiscoveryServ
       return void relay.emit("request", request, response);
     }
     request.resume();
-    if (name === "new") void makeToken(query, pool, hostUrl, response, log);
-    else void respondHealth(pool, response);
+    return name === "new" ? makeToken(query, pool, hostUrl, response, log) : respondHealth(pool, response);
   });
   // A member that waits for others keeps its request open all the time.
   server.requestTimeout = 0;

@@ -1,0 +1,96 @@
+// @ts-check
+// Passes a request to the handler of its route. A handler that fails costs only that request.
+
+import { admit, refused, sendRefusal } from "./admit.js";
+
+/**
+ * @typedef {import("node:http").IncomingMessage} Request
+ * @typedef {import("node:http").ServerResponse} Response
+ */
+
+/**
+ * @template {string} [Name=string]
+ * @typedef {object} Exchange
+ * @property {Name} name
+ * @property {string} path decoded
+ * @property {string} query
+ * @property {Request} request
+ * @property {Response} response
+ * @property {(error: unknown) => void} fail ends the request, for work that the handler does not await
+ */
+
+/**
+ * @template {string} Name
+ * @typedef {object} Listener
+ * @property {(exchange: Exchange<Name>) => unknown} handle may throw, or return a promise that rejects
+ * @property {() => import("./admit.js").Policy} [policy]
+ * @property {(refusal: import("./admit.js").Refused, request: Request, response: Response) => void} [onRefused]
+ * @property {(error: unknown) => void} [onFailure] reports a handler's error; what it throws is not caught
+ */
+
+/**
+ * @template {string} Name
+ * @param {readonly import("./admit.js").Route<Name>[]} table
+ * @param {Listener<Name>} listener
+ * @returns {(request: Request, response: Response) => void} for node:http
+ */
+export function dispatcher(table, { handle, policy, onRefused, onFailure = console.error }) {
+  return (request, response) => {
+    /** @param {unknown} error */
+    const fail = (error) => {
+      if (!isDisconnection(error)) onFailure(error);
+      endAfterFailure(request, response);
+    };
+    catchInListeners(request, fail);
+    catchInListeners(response, fail);
+    const { socket } = request;
+    response.on("close", () => {
+      // A client that sends its whole body before it reads would wait for ever if nothing took the rest.
+      if (request.destroyed && !request.complete) socket.destroy();
+      else request.resume();
+    });
+    const answer = async () => {
+      const admitted = admit(table, request, policy?.());
+      if ("path" in admitted) return await handle({ ...admitted, request, response, fail });
+      onRefused?.(admitted, request, response);
+      if (!response.writableEnded) sendRefusal(response, admitted);
+    };
+    answer().catch(fail);
+  };
+}
+
+/**
+ * Handlers also work in listeners of "data", "end" and "close", which run after the handler has returned.
+ *
+ * @param {import("node:events").EventEmitter} stream
+ * @param {(error: unknown) => void} fail
+ */
+function catchInListeners(stream, fail) {
+  // Without a listener, an error of a stream would end the process.
+  stream.on("error", () => {});
+  const emit = stream.emit.bind(stream);
+  stream.emit = (event, ...values) => {
+    try {
+      return emit(event, ...values);
+    } catch (error) {
+      fail(error);
+      return true;
+    }
+  };
+}
+
+/** @param {unknown} error from reading a body, or writing one. */
+function isDisconnection(error) {
+  return ["ECONNRESET", "ERR_STREAM_PREMATURE_CLOSE"].includes(Object(error).code);
+}
+
+/**
+ * @param {Request} request
+ * @param {Response} response
+ */
+function endAfterFailure(request, response) {
+  request.removeAllListeners("data");
+  if (response.writableEnded) return;
+  if (response.headersSent || response.destroyed) response.destroy();
+  else sendRefusal(response, refused(500, "Internal Server Error", { Connection: "close" }));
+}
