@@ -3,7 +3,7 @@ import { Prng } from "#core/base/prng.ts";
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
 import { hostArguments, readClientUrls, readShorthand } from "#core/etcd/join/shorthand.ts";
-import { flagsToKeep, flagsToRemember } from "#core/etcd/join/remembered.ts";
+import { argumentsOf, flagsOf, flagsToKeep, flagsToRemember } from "#core/etcd/join/remembered.ts";
 import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { joinCommand, reachOf } from "#core/etcd/usage_hints.ts";
 import { parseRecord } from "#workers/deno/join/joined_dir.ts";
@@ -101,11 +101,31 @@ Deno.test("format 1 of start.json opens whole, and a damaged or newer one does n
   const json = Deno.readTextFileSync(new URL("start_format_1.json", import.meta.url));
   const { format, ...record } = JSON.parse(json);
 
-  assert.deepEqual(parseStart(json), record);
-  for (const field of ["format", ...Object.keys(record)]) {
-    for (const value of [2, undefined, null, [7], { cors: 7 }]) {
-      assert.equal(parseStart(JSON.stringify({ format, ...record, [field]: value })), null, field);
+  const migrated = { ...record, needsSettings: false, closedBy: ["cors"] };
+  assert.deepEqual(parseStart(json), migrated);
+  assert.deepEqual(parseStart(JSON.stringify({ format: 2, ...migrated, name: null })), {
+    ...migrated,
+    name: null,
+  });
+  for (const whole of [{ format, ...record }, { format: 2, ...migrated }]) {
+    for (const field of Object.keys(whole)) {
+      for (const value of [3, undefined, [7], { cors: 7 }]) {
+        assert.equal(parseStart(JSON.stringify({ ...whole, [field]: value })), null, field);
+      }
     }
+  }
+});
+
+Deno.test("no secret of discovery is remembered, and what remains is still a valid command", () => {
+  const commands = [
+    "--discovery=https://me:secret@d.example/secret --discovery-proxy=http://me:secret@p:1",
+    "--discovery-token=secret --discovery-endpoints=me:secret@d:1,http://me:secret@e:1 --discovery-user=me:secret:secret",
+  ];
+  for (const command of commands) {
+    const args = argumentsOf(flagsToRemember(flagsOf(command.split(" "))));
+
+    assert.doesNotMatch(args.join(" "), /secret/);
+    assert.equal(Object(parseCommandLine(args, new Map())).namesMembers, true, args.join(" "));
   }
 });
 

@@ -17,7 +17,7 @@ export class Terminal {
   #hasEnded = false;
 
   /** @param line as a member prints it, from `flotilla` on. */
-  constructor(bench: Bench, line: string, folder = `${bench.root}/home`) {
+  constructor(bench: Bench, line: string, folder = `${bench.root}/home`, env: Record<string, string> = {}) {
     Deno.mkdirSync(folder, { recursive: true });
     this.folder = Deno.realPathSync(folder);
     // The launcher would only add to the time of each start.
@@ -26,7 +26,7 @@ export class Terminal {
       (_, member) => member ? MEMBER : shellWord(pathOf("flotilla")),
     );
     const script = ["script", "-qfec", `stty cols 100; echo "group $$"; exec ${command}`, "/dev/null"];
-    this.#process = bench.run("env", ["-C", folder, ...script], { NO_COLOR: "1", SHELL: "/bin/sh" });
+    this.#process = bench.run("env", ["-C", folder, ...script], { NO_COLOR: "1", SHELL: "/bin/sh", ...env });
     void this.#process.ended.then(() => this.#hasEnded = true);
     bench.keep({ kill: () => this.signal("SIGKILL").catch(() => {}) });
   }

@@ -10,7 +10,13 @@ import {
 } from "#core/etcd/flags/flags.ts";
 import { LostLog } from "#core/base/assert.ts";
 import { SAY_AT_START } from "#core/etcd/diagnosis/start_sentences.ts";
-import { flagsOf, flagsToRemember, type FlagValues, hasClusterFlags } from "#core/etcd/join/remembered.ts";
+import {
+  flagsOf,
+  type FlagValues,
+  hasClusterFlags,
+  type Origin,
+  originOf,
+} from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
 import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/start/first_start.ts";
@@ -25,7 +31,8 @@ import { announceFaults, narrate, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
-import { creationTimeOf, markStart, readStart, writeStart } from "./restart/start_file.ts";
+import { recordOf, settingsOf, type Start, startWarnings } from "./restart/memory.ts";
+import { creationTimeOf, markStart, recordIn, type StartRecord, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./process/signals.ts";
 import { FLOTILLA_VERSION } from "./version.ts";
@@ -43,7 +50,8 @@ async function main(): Promise<number> {
     return EXIT_BAD_FLAGS;
   }
   // --join has not chosen its URLs yet, but the other flags are checked before it changes anything.
-  const parse = await parserFor(env), command = parse(shorthand ? hostArguments(shorthand) : Deno.args);
+  const { parse, file } = await parserFor(env);
+  const command = parse(shorthand ? hostArguments(shorthand) : Deno.args);
   switch (command.kind) {
     case "help":
       console.log(command.text.trimEnd());
@@ -63,21 +71,28 @@ async function main(): Promise<number> {
   // Before the start, because a misspelt variable may be the reason why it fails.
   for (const line of command.warnings) log.warn("etcdmain", line);
   const isTerminal = Deno.stdout.isTerminal() && !isConsoleJson();
-  const choice = await chooseMember({ args: Deno.args, env, shorthand, isTerminal });
+  const origin = originOf({ flags: flagsOf(Deno.args), env, file, isTerminal: Deno.stdout.isTerminal() });
+  const choice = await chooseMember({
+    args: Deno.args,
+    env,
+    shorthand,
+    isTerminal,
+    isCompleted: origin.isCompleted,
+  });
   if (choice.kind === "refused") return refuse(choice);
   const completed = readShorthand(choice.args, env);
   if (completed?.kind === "refused") return refuse(completed);
-  const flags = flagsOf(choice.args, env), contacts = shorthand?.join ?? [];
-  return await run({ parse, log, choice, flags, shorthand: completed, contacts, isTerminal });
+  const flags = flagsOf(choice.args), contacts = shorthand?.join ?? [];
+  return await run({ ...origin, parse, log, choice, flags, shorthand: completed, contacts, isTerminal });
 }
 
 type Parse = (args: readonly string[], release?: ReleaseName) => CommandLine;
 
-interface Run {
+interface Run extends Origin {
   readonly parse: Parse;
   readonly log: Log;
   readonly choice: Choice;
-  /** Those of the choice, and of the environment. */
+  /** Those of the choice. */
   readonly flags: FlagValues;
   readonly shorthand: Shorthand | null;
   /** The addresses that the user gave with --join. */
@@ -94,10 +109,14 @@ async function run(how: Run): Promise<number> {
     const command = parse(args);
     return command.kind === "errors" ? refusal(command.errors.join("; "), "") : command as MemberConfig;
   };
-  const start = async (args: readonly string[], kept: FlagValues = {}) => {
+  const start = async (args: readonly string[], kept: FlagValues = {}, earlier?: StartRecord) => {
     const config = configOf(args);
     if (config.kind === "refused") return config;
-    return await startAndRemember({ ...how, flags: { ...kept, ...how.flags } }, args, config);
+    const flags = { ...kept, ...how.flags };
+    return await startAndRemember(
+      { ...how, flags, config, earlier: earlier ?? recordIn(config.dataDir) },
+      args,
+    );
   };
   const isNarrated = isTerminal || shorthand !== null;
   tell(...choice.lines);
@@ -107,7 +126,7 @@ async function run(how: Run): Promise<number> {
   const started = shorthand === null
     ? await start(choice.args)
     : await (await import("./join/start.ts")).startByShorthand(
-      { shorthand, parse: configOf, tell, signal },
+      { shorthand, parse: configOf, tell, signal, isCompleted: how.isCompleted },
       start,
     );
   if (started === null) return 0;
@@ -120,7 +139,11 @@ async function run(how: Run): Promise<number> {
   const reason = await ending, { dataDir } = started.config;
   await started.stop();
   if (reason === "signal") {
-    if (isNarrated) tell(...partingLines(dataDir));
+    // A script or a service that lists the members also restarts them.
+    const isTold = started.local !== undefined && (isNarrated || !started.config.namesMembers);
+    if (isTold) {
+      tell(...partingLines(started.config, how.isCompleted ? null : wholeSettings(how, started.config)));
+    }
     return 0;
   }
   if (isLostLog(reason)) await started.explain?.("lostLog");
@@ -131,12 +154,17 @@ async function run(how: Run): Promise<number> {
   return code;
 }
 
-async function startAndRemember(
-  { parse, log, flags, shorthand, isTerminal }: Run,
-  args: readonly string[],
-  config: MemberConfig,
-): Promise<RunningMember | Refusal> {
-  const { name, dataDir, advertiseClientUrls: clientUrls, advertisePeerUrls: peerUrls } = config;
+/** --join may have chosen the name. */
+function wholeSettings(how: Run, { name }: MemberConfig): FlagValues {
+  return { ...settingsOf(how), ...("join" in how.flags && { name }) };
+}
+
+async function startAndRemember(how: Run & Start, args: readonly string[]): Promise<RunningMember | Refusal> {
+  const { parse, log, shorthand, isTerminal, config } = how, flags = settingsOf(how);
+  const { name, dataDir, advertiseClientUrls: clientUrls } = config;
+  for (const line of startWarnings(how)) {
+    log.warn("diagnosis", line, { msg: line, diagnosis: "missingSettings" });
+  }
   // The user has listed the members, as for etcd.
   const isStatic = config.namesMembers && shorthand === null, joins = "join" in flags;
   const usesShorthand = joins || !hasClusterFlags(flags), isFirst = !exists(`${dataDir}/member`);
@@ -157,23 +185,13 @@ async function startAndRemember(
   if (isFirst && !config.namesMembers && config.initialFlagsGiven.includes("initial-cluster-token")) {
     log.warn("etcdmain", SAY_AT_START.foundsAlone(name).text);
   }
-  // A script or a service that lists the members also restarts them, and a file is its own record.
-  const isRemembered = !("config-file" in flags) && (!isStatic || isTerminal || readStart(dataDir) !== null);
-  if (started.local === undefined || !isRemembered) return started;
-  const record = {
-    name,
-    flags: flagsToRemember(flags),
-    clientUrls,
-    peerUrls,
-    isRemoved: false,
-    isStray: false,
-    createdAtMs,
-  };
-  const unsaved = writeStart(dataDir, record);
+  if (started.local === undefined) return started;
+  const unsaved = writeStart(dataDir, { ...recordOf(how), createdAtMs });
   if (unsaved !== null) log.warn("etcdmain", unsaved);
   const peerNames = config.initialCluster.split(",").map((entry) => entry.split("=")[0]!)
     .filter((other) => other !== name);
-  const warning = isFirst && config.initialClusterState === "new" ? foundingWarning(config, peerNames) : null;
+  const mayBeMistake = isFirst && config.initialClusterState === "new" && (!isStatic || isTerminal);
+  const warning = mayBeMistake && !("config-file" in flags) ? foundingWarning(config, peerNames) : null;
   if (warning !== null) log.warn("diagnosis", warning, { msg: warning, diagnosis: "stoppedMembers" });
   return started;
 }
@@ -231,15 +249,21 @@ const SUBCOMMANDS: Readonly<Record<string, (args: readonly string[]) => Promise<
   "grpc-proxy": async (args) => (await import("./grpc_proxy/command.ts")).runGrpcProxy(args),
 };
 
-async function parserFor(env: ReadonlyMap<string, string>): Promise<Parse> {
+/** @returns also the values of the configuration file, if there is one. */
+async function parserFor(
+  env: ReadonlyMap<string, string>,
+): Promise<{ parse: Parse; file: FlagValues | null }> {
   const path = configFileOf(Deno.args, env);
-  if (path === "") return (args, release) => parseCommandLine(args, env, release);
+  if (path === "") return { parse: (args, release) => parseCommandLine(args, env, release), file: null };
   const { readConfigFile } = await import("./start/config_file.ts");
-  const file = readConfigFile(path);
-  if (file.kind === "values") {
-    return (_, release) => parseConfigValues(path, file.values, file.remarks, release);
+  const read = readConfigFile(path);
+  if (read.kind !== "values") {
+    return { parse: () => ({ kind: "errors", errors: [`${read.message}; ${read.remedy}`] }), file: null };
   }
-  return () => ({ kind: "errors", errors: [`${file.message}; ${file.remedy}`] });
+  return {
+    parse: (_, release) => parseConfigValues(path, read.values, read.remarks, release),
+    file: { ...Object.fromEntries(read.values), "config-file": path },
+  };
 }
 
 function describeWriteFailure(error: string): string {

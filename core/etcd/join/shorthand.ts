@@ -142,6 +142,12 @@ export function urlFlagsFor(
   return Object.fromEntries([...client, ...peer].map((urls, at) => [URL_FLAGS[at], urls])) as UrlFlags;
 }
 
+/** The same command without the environment's flags, which must not be stored. */
+export function typedPart(shorthand: Shorthand): Shorthand {
+  const { values } = readArguments(shorthand.rest);
+  return { ...shorthand, given: new Map([...values].map(([name, { text }]) => [name, text])) };
+}
+
 /** Whether the flags ask for one particular member, by its name or its ports. */
 export function pinsMember({ host, given }: Shorthand): boolean {
   return Boolean(host?.port) || ["name", ...URL_FLAGS].some((flag) => given.has(flag));

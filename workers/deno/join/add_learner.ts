@@ -12,6 +12,8 @@ import {
   pinsMember,
   portIn,
   shareUrl,
+  typedPart,
+  type UrlFlags,
   urlFlagsFor,
 } from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
@@ -82,7 +84,7 @@ async function chooseAndAdd(attempt: Attempt): Promise<Joiner | Refusal | "again
   const learners = members.filter(({ isLearner }) => isLearner);
   const ports = await choosePorts(attempt);
   if (ports.kind === "refused") return ports;
-  const { config, urls } = ports;
+  const { config, urls, typedUrls } = ports;
   try {
     const blocking = learners.find(({ name }) => name === "" || learners.length >= config.learnerCountMax);
     if (blocking !== undefined) return CANNOT_JOIN.otherLearner(url, blocking);
@@ -93,17 +95,17 @@ async function chooseAndAdd(attempt: Attempt): Promise<Joiner | Refusal | "again
     if ("kind" in claim) return claim;
     const known = [
       ...shorthand.join,
-      ...config.advertiseClientUrls,
+      ...typedUrls["advertise-client-urls"].split(","),
       ...members.flatMap((one) => one.clientUrls),
     ];
     const record = {
       name: claim.name,
-      urls,
-      isPinned: pinsMember(shorthand),
+      urls: typedUrls,
+      isPinned: pinsMember(typedPart(shorthand)) || shorthand.given.has("name"),
       cluster: [...new Set(known)],
       added: null,
     };
-    return await add(attempt, { dir: claim.dir, record, peerUrls: config.advertisePeerUrls });
+    return await add(attempt, { dir: claim.dir, record, urls, peerUrls: config.advertisePeerUrls });
   } finally {
     await ports.free();
   }
@@ -116,15 +118,16 @@ async function choosePorts({ shorthand, parse, url, cluster }: Attempt) {
   const last = host?.port ?? Math.min(first + PORT_TRY_COUNT * PORT_STEP, 65_534);
   let problem = CANNOT_JOIN.urlTaken(url);
   for (let port = first; port <= last; port += PORT_STEP) {
-    const urls = urlFlagsFor({ host: host?.host ?? cluster.ownHost, port }, given),
-      config = parse(expanded(shorthand, urls));
+    const address = { host: host?.host ?? cluster.ownHost, port };
+    const urls = urlFlagsFor(address, given), typedUrls = urlFlagsFor(address, typedPart(shorthand).given);
+    const config = parse(expanded(shorthand, urls));
     if (config.kind === "refused") return config;
     if (cluster.isRemote && config.advertisePeerUrls.map(hostIn).every(isLoopback)) {
       return CANNOT_JOIN.ownLoopback(url);
     }
     if (shareUrl(listed, [...config.advertisePeerUrls, ...config.advertiseClientUrls])) continue;
     const free = await holdPorts(config);
-    if (typeof free === "function") return { kind: "held" as const, urls, config, free };
+    if (typeof free === "function") return { kind: "held" as const, urls, typedUrls, config, free };
     problem = free;
   }
   return problem;
@@ -153,7 +156,12 @@ function claimDirectory(
 
 async function add(
   attempt: Attempt,
-  { dir, record, peerUrls }: { dir: JoinedDir; record: JoinRecord; peerUrls: readonly string[] },
+  { dir, record, urls, peerUrls }: {
+    dir: JoinedDir;
+    record: JoinRecord;
+    urls: UrlFlags;
+    peerUrls: readonly string[];
+  },
 ): Promise<Joiner | Refusal | "again"> {
   const { admin, url, cluster: { members } } = attempt;
   dir.write(record);
@@ -162,7 +170,7 @@ async function add(
     const { id } = infoOf(await admin.addLearner(...peerUrls));
     const added = { id, initialCluster: initialClusterWith(members, { name: record.name, peerUrls }) };
     dir.write({ ...record, added });
-    return { kind: "joiner", dir, record: { ...record, added }, isNew: true };
+    return { kind: "joiner", dir, record: { ...record, added }, urls, isNew: true };
   } catch (error) {
     // The addition by a killed run has landed late. The mark is that learner's too.
     const isLate = isClusterError(error, ETCD_ERRORS.peerUrlExists, ETCD_ERRORS.memberExists);

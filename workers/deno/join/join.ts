@@ -2,11 +2,12 @@
 
 import type { Refusal } from "#core/base/refusal.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
-import { expanded, type Shorthand } from "#core/etcd/join/shorthand.ts";
+import type { Origin } from "#core/etcd/join/remembered.ts";
+import { expanded, type Shorthand, type UrlFlags } from "#core/etcd/join/shorthand.ts";
 import type { Tell } from "../narration.ts";
 import type { JoinedDir, JoinRecord } from "./joined_dir.ts";
 
-export interface Join {
+export interface Join extends Pick<Origin, "isCompleted"> {
   readonly shorthand: Shorthand;
   readonly parse: (args: readonly string[]) => MemberConfig | Refusal;
   readonly tell: Tell;
@@ -19,6 +20,8 @@ export interface Joiner {
   readonly kind: "joiner";
   readonly dir: JoinedDir;
   readonly record: JoinRecord & { readonly added: NonNullable<JoinRecord["added"]> };
+  /** Of this run. Unlike those in the record, they follow the environment. */
+  readonly urls: UrlFlags;
   /** This process added it. */
   readonly isNew: boolean;
 }
@@ -26,7 +29,7 @@ export interface Joiner {
 /** The flags with which etcd would start this member. */
 export function etcdArguments(
   shorthand: Shorthand,
-  { dir, record: { name, urls, added } }: Joiner,
+  { dir, urls, record: { name, added } }: Joiner,
 ): string[] {
   return [
     ...expanded(shorthand, { name, "data-dir": dir.path, ...urls }),

@@ -10,6 +10,7 @@ import {
   portIn,
   shareUrl,
   type Shorthand,
+  typedPart,
   URL_FLAGS,
   urlFlagsFor,
 } from "#core/etcd/join/shorthand.ts";
@@ -94,9 +95,10 @@ async function currentMembers(admin: ClusterAdmin): Promise<readonly MemberInfo[
 }
 
 /** Another name or port asks for another member. Another address alone means that this machine has moved. */
-function fitsFlags({ name, urls }: JoinRecord, { given, host }: Shorthand): boolean {
+function fitsFlags({ name, urls }: JoinRecord, shorthand: Shorthand): boolean {
+  const { given, host } = shorthand, typed = typedPart(shorthand).given;
   if (given.has("name")) return given.get("name") === name;
-  return URL_FLAGS.every((flag) => (given.get(flag) ?? urls[flag]) === urls[flag]) &&
+  return URL_FLAGS.every((flag) => (typed.get(flag) ?? urls[flag]) === urls[flag]) &&
     (!host?.port || host.port === portIn(urls["advertise-client-urls"]));
 }
 
@@ -119,7 +121,10 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
   readonly members: readonly MemberInfo[] | null;
   readonly admin: ClusterAdmin;
 }, { shorthand, tell }: Join): Promise<Joiner | Refusal | null> {
-  const { name } = record, peerUrls = record.urls["initial-advertise-peer-urls"].split(",");
+  const { name } = record, urls = urlsFor(record, shorthand);
+  const peerUrls = [record.urls, urls].flatMap((one) =>
+    "kind" in one ? [] : one["initial-advertise-peer-urls"].split(",")
+  );
   // The cluster may have added the learner after the last run was killed.
   const own = members?.find((one) =>
     record.added
@@ -150,13 +155,13 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
     );
     return null;
   }
-  const urls = urlsFor(record, shorthand);
   if ("kind" in urls) return urls;
-  const known = members?.flatMap(({ clientUrls }) => clientUrls) ?? [];
+  const typedUrls = urlsFor(record, typedPart(shorthand));
+  const known = members?.flatMap((one) => one === own ? [] : one.clientUrls) ?? [];
   const cluster = [...new Set([...record.cluster, ...(own ? shorthand.join : []), ...known])];
-  const updated = { ...record, urls, cluster, added };
+  const updated = { ...record, urls: "kind" in typedUrls ? record.urls : typedUrls, cluster, added };
   if (JSON.stringify(updated) !== JSON.stringify(record)) dir.write(updated);
-  return { kind: "joiner", dir, record: updated, isNew: false };
+  return { kind: "joiner", dir, record: updated, urls, isNew: false };
 }
 
 /**

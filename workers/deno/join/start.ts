@@ -3,12 +3,20 @@
 import { shortId } from "#core/base/ids.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
 import { shellWord } from "#core/base/shell_word.ts";
-import { argumentsOf, flagsToKeep, type FlagValues } from "#core/etcd/join/remembered.ts";
+import {
+  argumentsOf,
+  flagsOf,
+  flagsToKeep,
+  type FlagValues,
+  without,
+  withoutSecrets,
+} from "#core/etcd/join/remembered.ts";
 import { addressOf, hostArguments } from "#core/etcd/join/shorthand.ts";
 import { shownName } from "#core/etcd/story.ts";
 import { ClusterError } from "../client/api_client.ts";
 import { memberIn, membersInFolder } from "../restart/folder.ts";
 import { resumingLine } from "../restart/hints.ts";
+import type { StartRecord } from "../restart/start_file.ts";
 import type { RunningMember } from "../running_member.ts";
 import { addLearner } from "./add_learner.ts";
 import { etcdArguments, type Join, type Joiner } from "./join.ts";
@@ -17,8 +25,15 @@ import { promote, withdraw } from "./promotion.ts";
 import { resume } from "./resume.ts";
 import { refusalOfCall } from "./survey.ts";
 
-/** @param kept the remembered flags among the arguments. */
-type Start = (args: readonly string[], kept?: FlagValues) => Promise<RunningMember | Refusal>;
+/**
+ * @param kept the remembered flags among the arguments.
+ * @param earlier the member's record, which the data directory may no longer hold.
+ */
+type Start = (
+  args: readonly string[],
+  kept?: FlagValues,
+  earlier?: StartRecord,
+) => Promise<RunningMember | Refusal>;
 
 /** @returns a member that is `serving` once it is a voter; null after an early Ctrl-C. */
 export async function startByShorthand(join: Join, start: Start): Promise<RunningMember | Refusal | null> {
@@ -42,9 +57,9 @@ async function startJoining(join: Join, start: Start): Promise<RunningMember | R
   const earlier = [...membersInFolder(), memberIn(join.shorthand.given.get("data-dir") ?? "") ?? []].flat();
   const joiner = await findOrAdd(join);
   if (joiner?.kind !== "joiner") return joiner;
-  const { shorthand, tell } = join, { dir, record: { name, urls, added: { id } } } = joiner;
-  const { flags = {} } = earlier.find((one) => one.dataDir === dir.path && one.cluster !== null)?.start ?? {};
-  const kept = flagsToKeep(flags, Object.fromEntries(shorthand.given));
+  const { shorthand, tell } = join, { dir, urls, record: { name, added: { id } } } = joiner;
+  const record = earlier.find((one) => one.dataDir === dir.path && one.cluster !== null)?.start ?? undefined;
+  const kept = join.isCompleted ? flagsToKeep(record?.flags ?? {}, Object.fromEntries(shorthand.given)) : {};
   const args = [...etcdArguments(shorthand, joiner), ...argumentsOf(kept)];
   if (!joiner.isNew) tell(resumingLine({ name, dataDir: dir.path }, kept));
   if (joiner.isNew) {
@@ -67,10 +82,10 @@ async function startJoining(join: Join, start: Start): Promise<RunningMember | R
     dir.discard();
     tell(`The join is cancelled, and the learner ${name} is removed.`);
   };
-  const started = await start(args, {
-    ...kept,
-    ...(flags.host !== undefined && !joiner.isNew && { host: flags.host }),
-  });
+  // Its join.json has kept the address that --host gave.
+  const host = joiner.isNew ? undefined : record?.flags.host;
+  const lasting = record && { ...record, flags: without(record.flags, ["host"]) };
+  const started = await start(args, { ...kept, ...(host !== undefined && { host }) }, lasting);
   if (started.kind === "refused") {
     if (joiner.isNew) await end(true);
     return started;
@@ -105,7 +120,8 @@ async function findOrAdd(join: Join): Promise<Joiner | Refusal | null> {
 
 /** Two flags to a line. */
 function etcdCommand(args: readonly string[]): string[] {
-  const rows = [...Map.groupBy(args.map(shellWord), (_, at) => at >> 1).values()];
+  const words = argumentsOf(withoutSecrets(flagsOf(args))).map(shellWord);
+  const rows = [...Map.groupBy(words, (_, at) => at >> 1).values()];
   return rows.map((row, at) =>
     `  ${at === 0 ? "etcd" : "    "} ${row.join(" ")}${at < rows.length - 1 ? " \\" : ""}`
   );

@@ -20,6 +20,8 @@ export interface Command {
   readonly shorthand: Shorthand | null;
   /** A script that names no member means `default`, as with etcd. */
   readonly isTerminal: boolean;
+  /** See `Origin`. */
+  readonly isCompleted: boolean;
 }
 
 export interface Choice {
@@ -30,17 +32,15 @@ export interface Choice {
 }
 
 export async function chooseMember(command: Command): Promise<Choice | Refusal> {
-  const { args, env, shorthand } = command, given = flagsOf(args, env);
+  const { args, env, shorthand, isCompleted } = command, given = flagsOf(args, env);
   const joins = shorthand !== null && shorthand.join.length > 0;
-  const held = joins
-    ? await meantByJoin(given, shorthand)
-    : hasClusterFlags(given)
-    ? null
-    : meantByName(given, command);
-  if (held === null) return { kind: "choice", args, lines: [] };
+  const asItStands: Choice = { kind: "choice", args, lines: [] };
+  if (!joins && (!isCompleted || hasClusterFlags(given))) return asItStands;
+  const held = joins ? await meantByJoin(given, shorthand) : meantByName(given, command);
+  if (held === null) return asItStands;
   if ("kind" in held) return held;
   if (held.damage !== null) return held.damage;
-  const { name, dataDir, cluster, start } = held, own = flagsOf(args, new Map());
+  const { name, dataDir, cluster, start } = held, own = flagsOf(args);
   const selectors = { name: given.name ?? name, "data-dir": dataDir };
   if (cluster !== null) {
     if (!joins && !isStopped(held)) {
@@ -50,7 +50,7 @@ export async function chooseMember(command: Command): Promise<Choice | Refusal> 
     const join = cluster.slice(0, ADDRESS_COUNT_MAX).join();
     return { kind: "choice", args: argumentsOf({ join, ...own, ...selectors }), lines: [] };
   }
-  const kept = flagsToKeep(start?.flags ?? {}, given);
+  const kept = isCompleted ? flagsToKeep(start?.flags ?? {}, given) : {};
   return {
     kind: "choice",
     args: argumentsOf({ ...kept, ...without(own, ["join"]), ...selectors }),

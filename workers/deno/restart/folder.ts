@@ -63,7 +63,8 @@ export function memberIn(dataDir: string): HeldMember | null {
 
 /** Whether a short command can resume it. */
 export function isKnown({ start, cluster, dataDir }: HeldMember): boolean {
-  return (start !== null || cluster !== null || dataDir === "default.etcd") && !start?.isRemoved;
+  const hasFlags = start !== null && (!start.needsSettings || Object.keys(start.flags).length > 0);
+  return (hasFlags || cluster !== null || dataDir === "default.etcd") && !start?.isRemoved;
 }
 
 /** This takes the member's lock for a moment, so ask only where the answer is needed. */

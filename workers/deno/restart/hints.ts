@@ -6,26 +6,35 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { singleLine } from "#core/base/plain_text.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { hasServed } from "#core/etcd/diagnosis/evidence.ts";
-import { argumentsOf, type FlagValues } from "#core/etcd/join/remembered.ts";
+import { flagText, type FlagValues, without } from "#core/etcd/join/remembered.ts";
 import { hostIn } from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { listed, shownName } from "#core/etcd/story.ts";
 import { joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
+import { recordIn } from "./start_file.ts";
 
 export function resumingLine(
   { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
   kept: FlagValues,
 ): string {
-  const flags = argumentsOf(kept).map(shellWord).join(" ");
+  const flags = flagText(kept);
   return singleLine(`Resuming ${shownName(name)} from ${dataDir}${flags && `, with ${flags} as before`}.`);
 }
 
 /** For members in this folder. */
 export function resumeLines(members: readonly HeldMember[]): string[] {
-  const lead = `To start ${listed(members.map(({ name }) => shownName(name)), "or")} again, run`;
-  return commandLines(lead, members);
+  const services = members.filter(({ start }) => start?.needsSettings);
+  const others = members.filter((one) => !services.includes(one));
+  const lead = `To start ${listed(others.map(({ name }) => shownName(name)), "or")} again, run`;
+  return [...commandLines(lead, others), ...(services.length > 0 ? [serviceLine(services)] : [])];
+}
+
+/** No short command is offered where it would leave settings out. */
+function serviceLine(members: readonly HeldMember[]): string {
+  const names = listed(members.map(({ name }) => shownName(name)), "or");
+  return singleLine(`Start ${names} with the command and the settings that last started it.`);
 }
 
 function commandLines(lead: string, members: readonly HeldMember[], clientUrl?: string): string[] {
@@ -50,12 +59,15 @@ function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: strin
  * @param clientUrl of a running member. Without it, there is a command only for members in this folder.
  */
 export function startLines(members: readonly MemberInfo[], clientUrl?: string): string[] {
-  const held = membersInFolder().filter(isKnown), here: HeldMember[] = [], elsewhere: string[] = [];
+  const held = membersInFolder().filter((one) => isKnown(one) || one.start?.isRemoved === false),
+    here: HeldMember[] = [],
+    elsewhere: string[] = [];
   const lead = (some: readonly { name: string }[]) =>
     members.length === 1 ? "Run" : `For ${listed(some.map(({ name }) => shownName(name)), "or")}, run`;
   for (const member of members.filter(hasServed).sort((a, b) => a.name < b.name ? -1 : 1)) {
     const own = held.find((one) => holds(one, member)), host = hostIn(member.peerUrls[0] ?? "");
-    if (own !== undefined) here.push(own);
+    if (own?.start?.needsSettings) elsewhere.push(serviceLine([own]));
+    else if (own !== undefined) here.push(own);
     if (own !== undefined || clientUrl === undefined) continue;
     // With --join, the command never founds a cluster, even in the wrong folder.
     elsewhere.push(
@@ -69,21 +81,36 @@ export function startLines(members: readonly MemberInfo[], clientUrl?: string): 
 /** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray cluster's. */
 function holds({ name, id, start, cluster }: HeldMember, member: MemberInfo): boolean {
   if (name !== member.name || (id ?? member.id) !== member.id || start?.isStray) return false;
-  if (start === null) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
+  if (!start?.peerUrls.length) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
   return start.peerUrls.some((url) => member.peerUrls.includes(url));
 }
 
-/** For a member that has stopped. */
-export function partingLines(dataDir: string): string[] {
-  const own = memberIn(dataDir);
-  if (own?.start?.isStray) {
+/**
+ * For a member that has stopped.
+ * @param settings all that it ran with; null if a short command brings them back.
+ */
+export function partingLines(
+  { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
+  settings: FlagValues | null,
+): string[] {
+  const own = memberIn(dataDir), isShort = settings === null;
+  if (isShort && !(own?.start && isKnown(own))) return [];
+  const command = isShort ? resumeCommand(own!) : wholeCommand(settings);
+  if (recordIn(dataDir)?.isStray) {
     return [
       singleLine(`${dataDir} holds the separate cluster. Delete it unless you need its keys.`),
       // Not set apart as a command, because most strays are a mistake.
-      singleLine(`To keep that cluster instead, resume it here with: ${resumeCommand(own)}`),
+      singleLine(`To keep that cluster instead, resume it here with: ${command}`),
     ];
   }
-  return own?.start && isKnown(own) ? [...resumeLines([own]), startOverLine(dataDir)] : [];
+  const lead = `To start ${shownName(name)} again, run this in ${Deno.cwd()}:`;
+  return [singleLine(lead), singleLine(`  ${command}`), startOverLine(dataDir)];
+}
+
+function wholeCommand(settings: FlagValues): string {
+  const file = settings["config-file"];
+  const flags = file ? { "config-file": file } : without(settings, ["force-new-cluster"]);
+  return `${FLOTILLA} member ${flagText(flags)}`.trimEnd();
 }
 
 export function startOverLine(ownDataDir?: string): string {

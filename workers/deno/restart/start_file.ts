@@ -2,15 +2,24 @@
 
 import { parsedJson } from "#core/base/json.ts";
 import { errorText, type Refusal, refusal } from "#core/base/refusal.ts";
+import { closingFlagsIn } from "#core/etcd/join/closing_flags.ts";
+import { type FlagValues, withoutSecrets } from "#core/etcd/join/remembered.ts";
 import { exists, syncFile } from "../disk/files.ts";
 
-const FORMAT = 1;
+/** Format 1 also holds flags from the environment, and lacks `needsSettings` and `closedBy`. */
+const FORMAT = 2;
 const RECORD_BYTES_MAX = 256 * 1024;
 
 export interface StartRecord {
-  readonly name: string;
-  /** By name, without the dashes. */
-  readonly flags: Readonly<Record<string, string>>;
+  /** Null if only the environment or a configuration file has named it. */
+  readonly name: string | null;
+  /** What a person has typed. */
+  readonly flags: FlagValues;
+  /** Its last start had other settings than `flags`, so no short command repeats that start. */
+  readonly needsSettings: boolean;
+  /** The names of the flags that restricted access to it, wherever they came from. */
+  readonly closedBy: readonly string[];
+  /** Either list is empty if the environment or a configuration file gave it. */
   readonly clientUrls: readonly string[];
   readonly peerUrls: readonly string[];
   /** It has learnt of its removal, so it cannot be resumed. */
@@ -21,11 +30,11 @@ export interface StartRecord {
   readonly createdAtMs?: number;
 }
 
-const pathIn = (dataDir: string) => `${dataDir}/member/start.json`;
+export const startPathIn = (dataDir: string) => `${dataDir}/member/start.json`;
 
-/** Null if the member has none: release 0.5.0 wrote none, and neither does a script that lists the members. */
+/** Null if the member has none: release 0.5.0 wrote none, and 0.6.0 not for every member. */
 export function readStart(dataDir: string): StartRecord | Refusal | null {
-  const path = pathIn(dataDir), remedy = "delete that file, and give the member's flags again";
+  const path = startPathIn(dataDir), remedy = "delete that file, and give the member's flags again";
   try {
     if (!exists(path)) return null;
     const { size, isFile } = Deno.statSync(path);
@@ -37,22 +46,45 @@ export function readStart(dataDir: string): StartRecord | Refusal | null {
 }
 
 export function parseStart(json: string): StartRecord | null {
-  const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray, createdAtMs } = Object(
-    parsedJson(json),
-  );
-  if (format !== FORMAT || !Array.isArray(clientUrls) || !Array.isArray(peerUrls)) return null;
+  const stored = Object(parsedJson(json));
+  const { format, name, flags, clientUrls, peerUrls, isRemoved, isStray, createdAtMs } = stored;
+  if (format !== 1 && format !== FORMAT) return null;
   if (typeof flags !== "object" || flags === null || Array.isArray(flags)) return null;
-  const texts = [name, ...clientUrls, ...peerUrls, ...Object.values(flags)];
-  if (texts.some((one) => typeof one !== "string")) return null;
-  if (typeof isRemoved !== "boolean" || typeof isStray !== "boolean") return null;
+  if (!areTexts(Object.values(flags))) return null;
+  const { needsSettings, closedBy } = format === 1
+    ? { needsSettings: false, closedBy: closingFlagsIn(flags) }
+    : stored;
+  if (![clientUrls, peerUrls, closedBy].every(areTexts)) return null;
+  if (typeof name !== "string" && (name !== null || format === 1)) return null;
+  if ([needsSettings, isRemoved, isStray].some((one) => typeof one !== "boolean")) return null;
   const created = Number.isSafeInteger(createdAtMs) && { createdAtMs };
-  return { name, flags, clientUrls, peerUrls, isRemoved, isStray, ...created };
+  return {
+    name,
+    flags: withoutSecrets(flags),
+    needsSettings,
+    closedBy,
+    clientUrls,
+    peerUrls,
+    isRemoved,
+    isStray,
+    ...created,
+  };
+}
+
+function areTexts(list: unknown): boolean {
+  return Array.isArray(list) && list.every((one) => typeof one === "string");
+}
+
+/** Null unless the member has a record that can be read. */
+export function recordIn(dataDir: string): StartRecord | null {
+  const record = readStart(dataDir);
+  return record !== null && "name" in record ? record : null;
 }
 
 /** The present, if the member has no data yet. */
 export function creationTimeOf(dataDir: string): number {
-  const record = readStart(dataDir);
-  if (record !== null && "name" in record && record.createdAtMs !== undefined) return record.createdAtMs;
+  const stored = recordIn(dataDir)?.createdAtMs;
+  if (stored !== undefined) return stored;
   try {
     const { birthtime, mtime } = Deno.statSync(`${dataDir}/member`);
     return birthtime?.getTime() || mtime?.getTime() || Date.now();
@@ -63,9 +95,9 @@ export function creationTimeOf(dataDir: string): number {
 
 /** @returns a warning if it fails, as it may on a full disk. */
 export function writeStart(dataDir: string, record: StartRecord): string | null {
-  if (JSON.stringify(readStart(dataDir)) === JSON.stringify(record)) return null;
-  const path = pathIn(dataDir), json = JSON.stringify({ format: FORMAT, ...record }, null, 2);
+  const path = startPathIn(dataDir), json = JSON.stringify({ format: FORMAT, ...record }, null, 2);
   try {
+    if (holdsText(path, `${json}\n`)) return null;
     Deno.writeTextFileSync(`${path}.tmp`, `${json}\n`, { mode: 0o600 });
     syncFile(`${path}.tmp`);
     Deno.renameSync(`${path}.tmp`, path);
@@ -75,8 +107,12 @@ export function writeStart(dataDir: string, record: StartRecord): string | null 
   }
 }
 
+function holdsText(path: string, text: string): boolean {
+  return exists(path) && Deno.statSync(path).size <= RECORD_BYTES_MAX && Deno.readTextFileSync(path) === text;
+}
+
 export function markStart(dataDir: string, mark: "isRemoved" | "isStray"): void {
-  const record = readStart(dataDir);
+  const record = recordIn(dataDir);
   // Without the mark, the hints are only less exact.
-  if (record !== null && "name" in record) writeStart(dataDir, { ...record, [mark]: true });
+  if (record !== null) writeStart(dataDir, { ...record, [mark]: true });
 }

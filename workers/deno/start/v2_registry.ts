@@ -18,7 +18,7 @@ export function v2Registry(
   { url, proxy }: { readonly url: string; readonly proxy: string },
   log: Log,
 ): Registry {
-  if (proxy !== "") log.info("discovery", `using proxy "${proxy}"`);
+  if (proxy !== "") log.info("discovery", `using proxy "${URL.parse(proxy)?.origin}"`);
   const client = new V2Client(url, proxy);
   return {
     token: url,
