@@ -53,6 +53,26 @@ export const disposableBytes = new WeakSet<Uint8Array>();
 export interface DiskWrite {
   readonly writeId: number;
   readonly ops: readonly DiskOp[];
+  /**
+   * The file of an unfinished snapshot, on which nothing depends yet. A disk that runs out of space removes
+   * it, and performs only the operations on other files.
+   */
+  readonly draft?: string;
+}
+
+/** What remains to do of a write whose draft does not fit. */
+export function withoutDraft({ writeId, ops, draft }: DiskWrite): DiskWrite {
+  if (draft === undefined) return { writeId, ops };
+  return { writeId, ops: [{ kind: "remove", file: draft }, ...ops.filter(({ file }) => file !== draft)] };
+}
+
+export function addsToDraft({ ops, draft }: DiskWrite): boolean {
+  return ops.some((op) => "bytes" in op && op.file === draft);
+}
+
+/** Whether a disk without any free space can finish this write by discarding its draft. */
+export function addsOnlyToDraft(write: DiskWrite): boolean {
+  return addsToDraft(write) && write.ops.every((op) => !("bytes" in op) || op.file === write.draft);
 }
 
 /** The files after these operations. */

@@ -1,13 +1,18 @@
-// The version of the simulator's behaviour. A run is replayed from its plan, so the plan names the behaviour
-// that it was made with, and a change to what members do needs a new number.
-//
-//   absent   Before plans had this field. Members are more careful than etcd.
-//   2        As in etcd 3.5.30: starts on an empty disk (empty_disk.ts), membership checks
-//            (peer_connections.ts), a leader with a slow disk, reads before the first leader, and a missed
-//            removal.
+// What a plan's `behaviour` means to a cluster. core/member/behaviour.ts has the table of all numbers.
 
-export const BEHAVIOUR = 2;
-export type Behaviour = typeof BEHAVIOUR;
+import { BEHAVIOUR } from "../member/behaviour.ts";
+
+export { BEHAVIOUR };
+
+/** The first behaviour that a plan names. Plans from before have none. */
+export const FIRST_NAMED_BEHAVIOUR = 2;
+/** The first behaviour whose members are the same on every host. */
+export const ONE_MEMBER_BEHAVIOUR = 3;
+
+export function isBehaviour(value: unknown): value is number {
+  return typeof value === "number" && Number.isInteger(value) && value >= FIRST_NAMED_BEHAVIOUR &&
+    value <= BEHAVIOUR;
+}
 
 /** The release that "as in etcd" means. */
 export const REFERENCE_RELEASE = "3.5.30";

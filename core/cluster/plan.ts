@@ -7,7 +7,7 @@ import { type AddressPlan, MEMBER_COUNT_MAX } from "./identity.ts";
 import type { LinkSettings } from "./network/links.ts";
 import { hasValidSites, type PlannedSites } from "./sites/sites.ts";
 import { isStudentCode, type StudentCode } from "./student_code.ts";
-import { BEHAVIOUR, type Behaviour } from "./behaviour.ts";
+import { BEHAVIOUR, isBehaviour, ONE_MEMBER_BEHAVIOUR } from "./behaviour.ts";
 
 /** "teaching" is slow enough to watch. */
 export type ProfileName = "teaching" | "etcd";
@@ -27,8 +27,8 @@ export interface ClusterPlan extends PlannedSites {
   readonly rules: RulesName;
   /** Safe integer >= 0: the seed for election deadlines and delays. */
   readonly seed: number;
-  /** New clusters get `BEHAVIOUR`. Runs that were saved without it replay as they did then. */
-  readonly behaviour?: Behaviour;
+  /** New clusters get `BEHAVIOUR`. Saved runs keep an older one, or none, and replay as they did then. */
+  readonly behaviour?: number;
   /** Settings of a scripted run that differ from those of a cluster in a tab; default: none. */
   readonly limits?: ClusterLimits;
   /**
@@ -80,16 +80,12 @@ export interface ClusterLimits {
   readonly duplicatePerMille?: number;
   /** Of 1,000 messages, this many are lost: 0 to 500. */
   readonly lossPerMille?: number;
-  /**
-   * The bandwidth of each link, 1,000 to 10^9. With it, members send snapshots and keep their logs as those
-   * of a TCP cluster do.
-   */
+  /** The bandwidth of each link, 1,000 to 10^9. Such links report how a snapshot's transfer ended, as TCP does. */
   readonly bytesPerSecond?: number;
-  /**
-   * The size of the entries kept for slow followers, 1 byte to 64 MiB. With it, members have all of
-   * `SERVER_BEHAVIOUR`. It needs a bandwidth, because only such links report a snapshot's end.
-   */
+  /** The size of the entries kept for slow followers, 1 byte to 64 MiB. Before behaviour 3, it needs a bandwidth. */
   readonly catchUpBytes?: number;
+  /** Each start defragments the member if that frees this much, 1 byte to 1 GiB. */
+  readonly startDefragBytesMin?: number;
   /** Each member's clock is up to this much fast or slow: 0 to 500. */
   readonly clockDriftPerMille?: number;
   /** The election timeout is drawn between this many ticks and twice as many, 3 to 100. */
@@ -111,6 +107,7 @@ const LIMIT_RANGES: Readonly<Record<keyof ClusterLimits, readonly [number, numbe
   lossPerMille: [0, 500],
   bytesPerSecond: [1_000, 1_000_000_000],
   catchUpBytes: [1, 64 * 1024 * 1024],
+  startDefragBytesMin: [1, 1024 ** 3],
   clockDriftPerMille: [0, 500],
   electionTicks: [3, 100],
   segmentBytesMax: [256, 64 * 1024 * 1024],
@@ -137,8 +134,8 @@ export function invalidPlanField(value: unknown): string | null {
     profile: profile === "teaching" || profile === "etcd",
     rules: RULES_NAMES.includes(rules),
     seed: Number.isSafeInteger(seed) && seed! >= 0,
-    behaviour: behaviour === undefined || behaviour === BEHAVIOUR,
-    limits: limits === undefined || areLimits(limits),
+    behaviour: behaviour === undefined || isBehaviour(behaviour),
+    limits: limits === undefined || areLimits(limits, behaviour),
     literal: literal === undefined ||
       (Number.isInteger(literal?.voterCount) && literal.voterCount >= 1 && literal.voterCount <= size!),
     broken: broken === undefined || (typeof broken === "string" && brokenRuleOf(broken) !== null),
@@ -149,13 +146,13 @@ export function invalidPlanField(value: unknown): string | null {
     (hasValidSites(value as ClusterPlan, size!) ? null : "layout");
 }
 
-function areLimits(value: unknown): value is ClusterLimits {
+function areLimits(value: unknown, behaviour = 1): value is ClusterLimits {
   return typeof value === "object" && value !== null &&
     Object.entries(value).every(([name, limit]) => {
       const range = LIMIT_RANGES[name as keyof ClusterLimits];
       return range !== undefined && Number.isInteger(limit) && limit >= range[0] && limit <= range[1];
     }) && isSpan(value, "delayMsMin", "delayMsMax") && isSpan(value, "diskDelayMsMin", "diskDelayMsMax") &&
-    (!("catchUpBytes" in value) || "bytesPerSecond" in value);
+    (!("catchUpBytes" in value) || "bytesPerSecond" in value || behaviour >= ONE_MEMBER_BEHAVIOUR);
 }
 
 /** Whether both bounds are set or neither, with the lower one first. */

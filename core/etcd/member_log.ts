@@ -55,6 +55,7 @@ export class MemberLog {
     for (const output of outputs) {
       if (output.kind === "peers") this.#logMembers(output.members);
       else if (output.kind === "skipped") this.#logSkipped(output);
+      else if (output.kind === "snapshotFailed") this.#logFailedSnapshot(output);
     }
     this.#logStorage();
     if (this.#isServing) this.#logVersion();
@@ -121,6 +122,18 @@ export class MemberLog {
   #logSkipped({ index, why }: Extract<Output, { kind: "skipped" }>): void {
     const structured = { msg: "skipped a committed entry", index, error: why };
     this.#log.error("etcdserver", `skipped committed entry ${index}: ${why}`, structured);
+  }
+
+  #logFailedSnapshot({ index, from }: Extract<Output, { kind: "snapshotFailed" }>): void {
+    const error = "no space left on device";
+    const [what, effect] = from === null
+      ? ["a snapshot", "the log on disk is kept, and goes on growing"]
+      : [`the snapshot from ${shortId(from)}`, "this member cannot catch up"];
+    this.#log.error(
+      "etcdserver",
+      `failed to save ${what} at index ${index}: ${error}; ${effect}. Free room for a copy of the database`,
+      { msg: "failed to save snapshot", index, error },
+    );
   }
 
   #logStorage(): void {

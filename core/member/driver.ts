@@ -159,7 +159,8 @@ export class MemberDriver {
    * A write is durable. The disk's callback calls this. A host that restores a member during a write calls it
    * itself.
    */
-  written(writeId: number): void {
+  written(writeId: number, isDraftDiscarded = false): void {
+    if (isDraftDiscarded) this.#enqueue({ kind: "snapshotDiscarded" });
     this.#isWriting = false;
     this.#enqueue({ kind: "written", writeId });
   }
@@ -276,7 +277,7 @@ export class MemberDriver {
           this.#largeUnwritten = 0;
           this.#options.disk.write(
             output.write,
-            () => this.written(writeId),
+            (isDraftDiscarded) => this.written(writeId, isDraftDiscarded),
             (why) => this.#stopFor({ kind: "diskFailed", why }),
           );
           if (this.#running && this.#options.disk.blocksLeader?.()) this.#enqueue({ kind: "slowWrite" });

@@ -47,6 +47,8 @@ export type Input =
   | { readonly kind: "receive"; readonly message: Message }
   /** This write and all earlier ones survive a crash. */
   | { readonly kind: "written"; readonly writeId: number }
+  /** Comes before `written` if the disk had no room for that write's `draft`, and has removed it. */
+  | { readonly kind: "snapshotDiscarded" }
   /**
    * `requestId` is the host's number for the request; each is used once. A client may come without
    * `credentials`.
@@ -107,6 +109,11 @@ export type Output =
    * logs it.
    */
   | { readonly kind: "skipped"; readonly index: LogIndex; readonly why: string }
+  /**
+   * A snapshot did not fit on the disk: the host logs it, and fails the transfer if it can. `from` is the leader
+   * that sent it, or null for the member's own.
+   */
+  | { readonly kind: "snapshotFailed"; readonly index: LogIndex; readonly from: MemberId | null }
   /** This member was removed from the cluster: the host stops it. */
   | { readonly kind: "removed" }
   /** Some work takes more steps: the host gives `continue` as an input, after what has arrived meanwhile. */

@@ -17,6 +17,7 @@ import { Consensus } from "./replication/consensus.ts";
 import type { ConsensusState, RecoveredDisk, RecoveredLog } from "./replication/consensus_state.ts";
 import type { Input, Output } from "./io.ts";
 import { kvHashOf, viewOf } from "./view/member_view.ts";
+import { predates } from "./behaviour.ts";
 import type { MemberOptions } from "./options.ts";
 import { Outbox } from "./outbox.ts";
 import { ClientService, type ClientServiceState } from "./clients/client_service.ts";
@@ -86,8 +87,8 @@ export class Member {
       }
       case "recovered": {
         const { writer, repairs, hardState, snapshot, tornBytes } = verdict;
-        // The first entries hold the member list. `resumes` is not set in the simulator, so saved runs replay
-        // unchanged.
+        // The first entries hold the member list. Only a host that knows that list again at a restart sets
+        // `resumes`.
         const isUnfinished = snapshot === null && hardState.term <= 1 &&
           writer.lastIndex < first.entries.length;
         if (isUnfinished && "resumes" in options.bootstrap) return startFirst(writer, repairs, tornBytes);
@@ -102,10 +103,10 @@ export class Member {
               "start the version that wrote it, or remove this member and add it again with an empty disk",
           };
         }
-        // A member that sends its present state keeps nothing of the snapshot.
-        const kept = machine && !options.sendsPresentState ? withoutBytes(snapshot!, machine) : snapshot;
+        const sendsSavedState = predates(options, "sendsPresentState");
+        const kept = machine && sendsSavedState ? withoutBytes(snapshot!, machine) : snapshot;
         const entryCount = writer.lastIndex - (snapshot?.meta.index ?? 0);
-        const early = options.sendsPresentState ? replayEarly(verdict, machine, { options, outbox }) : null;
+        const early = sendsSavedState ? null : replayEarly(verdict, machine, { options, outbox });
         const log = { hardState, entries: early?.entries ?? verdict.entries, snapshot: kept };
         const from = { wal: writer, log, machine: early?.machine ?? machine, base: early?.base };
         const found = { outbox, firstOps: repairs, entryCount, tornBytes, peakBytes: early?.peakBytes };
@@ -219,7 +220,7 @@ export class Member {
   }
 
   get #compactsInBackground(): boolean {
-    return this.#options.compactionStepRecords !== undefined && this.machine.kv.isCompacting;
+    return this.machine.kv.isCompacting && !predates(this.#options, "compactsInBackground");
   }
 
   /** Advances work that is spread over several steps. */
@@ -245,6 +246,8 @@ export class Member {
         return this.#consensus.receive(input.message);
       case "written":
         return this.#consensus.onWritten(input.writeId);
+      case "snapshotDiscarded":
+        return this.#consensus.onSnapshotDiscarded();
       case "request":
         return this.#service.request(
           input.requestId,
@@ -320,6 +323,11 @@ export class Member {
     return this.#consensus.latestSnapshotIndex;
   }
 
+  /** Whether a leader's snapshot is on its way to the disk. */
+  get isStoringSnapshot(): boolean {
+    return this.#consensus.isStoringSnapshot;
+  }
+
   /** Whether this member has applied the removal of `id`. */
   isRemoved(id: MemberId): boolean {
     return this.#consensus.machine.members.isRemoved(id);
@@ -381,7 +389,7 @@ export class Member {
    * Hash of all keys at the current revision, 8 hex digits. Members with the same keys have the same hash.
    */
   get kvHash(): string {
-    return kvHashOf(this.#consensus.machine);
+    return kvHashOf(this.#consensus.machine, this.#options);
   }
 
   /**

@@ -5,6 +5,7 @@ import type { RaftOptions } from "./raft/options.ts";
 import type { RaftAlgorithm } from "./raft/raft.ts";
 import { BODY_BYTES_MAX } from "./wal/record.ts";
 import type { AutoCompaction } from "./clients/auto_compactor.ts";
+import { BEHAVIOUR, type MemberBehaviour } from "./behaviour.ts";
 import type { MemberInfo } from "./io.ts";
 import type { ReleaseName } from "./release.ts";
 
@@ -73,7 +74,31 @@ export type Bootstrap =
 /** A request becomes one log entry, and this is the largest entry that the WAL accepts. */
 export const REQUEST_BYTES_MAX = BODY_BYTES_MAX;
 
-export interface MemberOptions {
+/**
+ * All that may differ between hosts, apart from identity and the settings that a user chooses. A fix is never
+ * an option: see behaviour.ts.
+ */
+export interface HostOptions {
+  /**
+   * Whether the host reports for every snapshot how sending it ended. TCP can, and so can a simulated link with
+   * a bandwidth. Other networks lose a message silently, so a snapshot counts as lost after ten election timeouts.
+   */
+  readonly reportsSnapshots: boolean;
+  /**
+   * Whether the member holds back local reads from its start until there is a leader. etcd and the server keep
+   * their client port closed for that time, and the server needs such reads for its peers and metrics. A tab
+   * and the simulator have no port to keep closed.
+   */
+  readonly holdsEarlyReads: boolean;
+  /** Whether the member makes `trace` outputs. They cost time, and a server often has no reader for them. */
+  readonly trace: boolean;
+  /** Whether trace events carry the facts that explain them. Only the page shows those. */
+  readonly tracesFacts?: boolean;
+}
+
+export interface MemberOptions extends HostOptions {
+  /** `BEHAVIOUR`, except in the replay of an old run. */
+  readonly behaviour: MemberBehaviour;
   readonly id: MemberId;
   readonly clusterId: ClusterId;
   readonly name: string;
@@ -96,6 +121,8 @@ export interface MemberOptions {
   readonly snapshotCount: number;
   /** Entries kept from before a snapshot, so that a slow follower can catch up from the log. etcd: 5000. */
   readonly catchUpEntries: number;
+  /** Limits the size of those entries in memory. */
+  readonly catchUpBytes: number;
   /**
    * Size at which a WAL segment is closed. etcd: 64 MB. Smaller ones shorten recovery, which reads the whole
    * oldest segment even if the snapshot covers most of it.
@@ -124,73 +151,16 @@ export interface MemberOptions {
   readonly strictReconfigCheck: boolean;
   /** Most learners in the cluster; one when it is left out. (--max-learners) */
   readonly learnerCountMax?: number;
-  /**
-   * Whether the host reports for every snapshot how sending it ended, however long that takes. Without
-   * reports, a snapshot counts as lost after ten election timeouts.
-   */
-  readonly reportsSnapshots: boolean;
-  /**
-   * Sends followers a fresh snapshot of the current state, as etcd does, instead of the one on disk. It
-   * includes recently added members and leaves fewer entries to apply. The in-memory log then only needs the
-   * entries that a peer may still lack.
-   */
-  readonly sendsPresentState: boolean;
-  /**
-   * Takes no snapshot while another is being written, for disks that are slow to write a large state. Off by
-   * default, so that saved runs replay unchanged.
-   */
-  readonly snapshotsWaitForDisk?: boolean;
-  /**
-   * Buffers forwarded proposals while no leader can accept them, instead of dropping them. Off by default, so that saved runs replay unchanged.
-   */
-  readonly keepsForwarded?: boolean;
-  /**
-   * Makes the leader retain the entries that a follower needs after its snapshot, and repeat probes without
-   * entries. Off by default, so that saved runs replay unchanged.
-   */
-  readonly toleratesSlowLinks?: boolean;
-  /**
-   * Holds back local reads after a start until there is a leader, as etcd does. Off by default, so that saved
-   * runs replay unchanged.
-   */
-  readonly waitsForFirstLeader?: boolean;
-  /**
-   * Publishes the member only once it has applied an entry from a leader. Peers can then tell that a published
-   * member without such an entry has lost its data. Off by default, so that saved runs replay unchanged.
-   */
-  readonly publishesAfterEntry?: boolean;
-  /** Limits the size of the `catchUpEntries` in memory. It needs `sendsPresentState`. Default: no limit. */
-  readonly catchUpBytes?: number;
-  /**
-   * Compacts in the background: this many records for each `continue`. Left out, every step of the member also
-   * takes a large step of the compaction, as in saved runs.
-   */
-  readonly compactionStepRecords?: number;
-  /** Whether defragmentation replaces the log on disk by a snapshot. Left out, it only resets `dbSize`. */
-  readonly defragmentsDisk?: boolean;
-  /**
-   * Makes the database's size depend on the applied entries, and not on how far a compaction has come. Also,
-   * `compact --physical` waits for the compaction, and a defragmentation for the member to catch up. Off by
-   * default, so that saved runs replay unchanged.
-   */
-  readonly sizeFollowsLog?: boolean;
   /** Defragments at the start if that frees this much. (--bootstrap-defrag-threshold-megabytes) */
   readonly startDefragBytesMin?: number;
-  /**
-   * Reports no progress to a watch until the store has reached its start revision. Off by default, so that
-   * saved runs replay unchanged.
-   */
-  readonly withholdsEarlyProgress?: boolean;
-  /** Whether the member makes `trace` outputs. */
-  readonly trace: boolean;
-  /** Whether trace events carry the facts that explain them. Searches leave this off, for speed. */
-  readonly tracesFacts?: boolean;
 }
 
-/** etcd's limits. A host overrides those that its user has set. */
+/** The newest behaviour, with etcd's limits. A host overrides those that its user has set. */
 export const MEMBER_DEFAULTS = {
+  behaviour: BEHAVIOUR,
   snapshotCount: 100_000,
   catchUpEntries: 5_000,
+  catchUpBytes: 64 * 1024 * 1024,
   segmentBytesMax: 8 * 1024 * 1024,
   maxTxnOps: 128,
   maxRequestBytes: 1_572_864,
@@ -200,21 +170,5 @@ export const MEMBER_DEFAULTS = {
   tokenTtlMs: 300_000,
   strictReconfigCheck: true,
   reportsSnapshots: false,
-  sendsPresentState: false,
-} as const;
-
-/** What a member does when snapshots take time to send: on a server, and on simulated links with a bandwidth. */
-export const SLOW_LINK_BEHAVIOUR = {
-  reportsSnapshots: true,
-  sendsPresentState: true,
-  snapshotsWaitForDisk: true,
-  toleratesSlowLinks: true,
-} as const;
-
-/** All that the server switches on. The fuzzer draws it too, with a smaller `catchUpBytes`. */
-export const SERVER_BEHAVIOUR = {
-  ...SLOW_LINK_BEHAVIOUR,
-  keepsForwarded: true,
-  defragmentsDisk: true,
-  catchUpBytes: 64 * 1024 * 1024,
+  holdsEarlyReads: false,
 } as const;

@@ -7,14 +7,17 @@ import type { Message } from "./raft/message.ts";
 import type { MemberAddress } from "./io.ts";
 import type { Reason } from "../base/reason.ts";
 
+/** @param isDraftDiscarded whether the disk has removed the write's `draft` for lack of space. */
+export type OnWritten = (isDraftDiscarded?: boolean) => void;
+
 export interface Disk {
   /**
    * Makes the write durable, then calls `onWritten`, but never before this call returns. Writes come one at a
    * time and complete in order. A disk that fails calls `onFailed` instead, once, and accepts no further
    * write. The member then stops for good: after a failed sync, a second one may report success although data
-   * is lost.
+   * is lost. A lack of space is no failure if removing the write's `draft` helps.
    */
-  write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void;
+  write(write: DiskWrite, onWritten: OnWritten, onFailed: (why: Reason) => void): void;
   /** Set by a host that imitates etcd, whose leader does nothing else while a slow write is in flight. */
   blocksLeader?(): boolean;
   close(): void;

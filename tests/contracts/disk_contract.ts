@@ -148,7 +148,7 @@ export const DISK_CONTRACT: readonly ContractCase[] = [
 /** Resolves when the write is durable, rejects with the disk's message when it failed. */
 export function written(disk: Disk, writeId: number, ops: readonly DiskOp[]): Promise<void> {
   return new Promise((resolve, reject) => {
-    disk.write({ writeId, ops }, resolve, (why) => reject(new Error(why.text)));
+    disk.write({ writeId, ops }, () => resolve(), (why) => reject(new Error(why.text)));
   });
 }
 

@@ -127,7 +127,7 @@ export class ModelSite implements Site {
       }),
       ...(this.#keepsLittle && { snapshotCount: 8, catchUpEntries: 1 }),
       // Release 0.4.0 published a restored member at its first heartbeat.
-      ...(isRestored(machine) && { publishesAfterEntry: this.#prng.chance(500) }),
+      ...(isRestored(machine) && !this.#prng.chance(500) && { behaviour: "withCatchUpBytes" }),
     };
     const recovery = Member.recover(options, image);
     if (recovery.kind === "refused") return recovery;

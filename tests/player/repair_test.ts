@@ -58,7 +58,7 @@ Deno.test("an append's box has the paper's fields", async () => {
   await Promise.all([player.step(1), player.step(1)]);
 
   const fields = paperFields(player.frame.flights.find(({ kind }) => kind === "append")!);
-  assert.equal(fields.join(" "), "term,4 prevLogIndex,11 prevLogTerm,3 entries,[12] leaderCommit,12");
+  assert.equal(fields.join(" "), "term,4 prevLogIndex,11 prevLogTerm,3 entries,[] leaderCommit,12");
 });
 
 Deno.test("of two labels that would overlap, the newer message keeps its own", () => {

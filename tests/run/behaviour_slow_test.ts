@@ -1,26 +1,9 @@
-// The fuzzer's seeds keep the old behaviour, so the current one is searched here.
+// Wiped members that start empty, which the fuzzer avoids because no invariant holds for them.
 
 import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
-import { runPlan } from "#core/cluster/verification/gallery.ts";
-import { drawHuntPlan } from "#core/cluster/verification/hunt_plan.ts";
 import { played } from "./played.ts";
-
-Deno.test("Raft's invariants hold under random faults, as long as no disk is wiped", () => {
-  for (let seed = 1; seed <= 20; seed++) {
-    const { cluster, faults, ...plan } = drawHuntPlan(seed);
-    const kinds = [...faults.kinds.filter((kind) => kind !== "wipe"), "slowDisk" as const];
-
-    const { failure } = runPlan({
-      ...plan,
-      cluster: { ...cluster, behaviour: BEHAVIOUR },
-      faults: { ...faults, kinds },
-    });
-
-    assert.equal(failure, null, `seed ${seed}`);
-  }
-});
 
 Deno.test("whatever wiped members do to each other, the run goes on", async () => {
   const steps = [
@@ -38,7 +21,9 @@ Deno.test("whatever wiped members do to each other, the run goes on", async () =
       { length: 20 },
       () => prng.pick(steps).replaceAll("N", `n${prng.between(1, 3)}`),
     );
-    const text = [`cluster seed=${seed} snapshot-count=5 catch-up=1`, ...lines].join("\nrun for=400ms\n");
+    const text = [`cluster seed=${seed} snapshot-count=5 catch-up=1 behaviour=${BEHAVIOUR}`, ...lines].join(
+      "\nrun for=400ms\n",
+    );
 
     const { code, output } = await played(text);
 

@@ -11,6 +11,7 @@ import {
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { parseCommand, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { readRunQuery, runQuery, stateQuery } from "#workers/share/run_link.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 const ISOLATE = "partition n1,n2 | n3; run for=1s";
 const STOP_ALL = "crash n1; crash n2; crash n3";
@@ -51,7 +52,7 @@ const CASES: Readonly<Record<string, readonly [string, RegExp]>> = {
     UNHEALTHY,
   ],
   "five members grow with one of them down": [
-    "cluster members=5; run for=1s; crash follower; run for=1s; member add n6",
+    "cluster members=5 behaviour=3; run for=1s; crash follower; run for=1s; member add n6",
     ADDED,
   ],
   "a healthy member cannot be removed while another is dead": ["crash n3; member remove n2", UNHEALTHY],
@@ -106,9 +107,9 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
   ];
 
   assert.deepEqual([JSON.parse(text).flotillaRun, ...queries.map((query) => query.get("v"))], [
-    10,
-    "10",
-    "10",
+    14,
+    "14",
+    "14",
   ]);
   for (const reading of [readRunText(text), ...await Promise.all(queries.map(readRunQuery))]) {
     assert.deepEqual(stateOf(opened(reading)), stateOf(run));
@@ -143,9 +144,12 @@ Deno.test("a scenario that names no behaviour plays as in release 0.6.0", () => 
 
 function play(commands: string) {
   const runner = new ScenarioRunner({ carry: RecordedRun.carry });
-  const outputs = `cluster seed=3; run until=converged; put x 1; run for=200ms; ${commands}`.split("; ").map((
-    line,
-  ) => runner.run(parseCommand(line)));
+  const outputs =
+    `cluster seed=3 behaviour=${BEHAVIOUR}; run until=converged; put x 1; run for=210ms; ${commands}`.split(
+      "; ",
+    ).map((
+      line,
+    ) => runner.run(parseCommand(line)));
   const run = runner.cluster!.run.moment!();
   assert.equal(run.violation, null);
   return { output: outputs.at(-1)!, run };

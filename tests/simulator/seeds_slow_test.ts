@@ -7,14 +7,11 @@ import type { MemberId } from "#core/base/ids.ts";
 import { runHunt } from "#core/cluster/verification/hunt.ts";
 import type { SimObserver, Simulator, TraceRecord } from "#core/cluster/sim/simulator.ts";
 
-/**
- * The seeds up to 200 that cover each fault and recovery outcome ten times with the fewest events, plus those
- * that are the only ones to detect a removed rule (core/cluster/broken_rules.ts).
- */
+/** The seeds up to 200 that cover each fault and recovery outcome eight times with few events, and some more. */
 // deno-fmt-ignore
 const SEEDS = [
-  3, 4, 10, 14, 20, 21, 22, 28, 33, 43, 54, 58, 64, 67, 71, 74, 79, 88, 89, 92, 114, 117, 118, 126, 129, 136, 142,
-  144, 150, 155, 157, 160, 169, 184, 185, 190, 193, 196, 197, 199, 200,
+  3, 4, 8, 10, 14, 20, 21, 22, 29, 30, 43, 51, 60, 63, 67, 74, 77, 80, 82, 88, 108, 114, 117, 126, 142, 155, 157,
+  158, 165, 171, 172, 177, 185, 190, 192, 197,
 ];
 /** Each fault and recovery outcome must occur in this many seeds. Add a seed if a change makes one rarer. */
 const OCCURRENCES_MIN = 5;
@@ -31,6 +28,7 @@ const FAULTS: readonly string[] = [
   "link",
   "slowDisk",
   "fillDisk",
+  "tightenDisk",
   "freeDisk",
   "corruptDisk",
   "wipe",

@@ -27,6 +27,7 @@ import type { Versions } from "./version.ts";
 import { printedEvent } from "#core/member/trace_text.ts";
 import type { InjectedFaults } from "./peer/injected_faults.ts";
 import { ReadPace } from "./peer/read_pace.ts";
+import { SnapshotReceipts } from "./peer/snapshot_receipts.ts";
 
 const SAVE_MS_MAX = 2_000;
 const SAVE_CHECK_MS = 5;
@@ -179,13 +180,15 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
   const firstWrite = Promise.withResolvers<void>();
   let awaitsFirstWrite = outputs.some(({ kind }) => kind === "write");
   if (!awaitsFirstWrite) firstWrite.resolve();
+  const receipts = new SnapshotReceipts(member);
   network.start({ id, clusterId, peerUrls: config.advertisePeerUrls, versions: on.versions }, {
     onFrame: (frame, from) => on.gate.receive(from, (ok) => ok && driver.deliver(frame)),
     onSnapshot: async (message) => {
       if (!await new Promise((resolve) => on.gate.receive(message.from, resolve))) return;
-      // Respond only after the member has the snapshot, because the leader then sends the entries that follow
-      // it.
-      driver.receive({ ...message, snapshot: await runCooperatively(readSnapshot(message.snapshot!)) });
+      const read = { ...message, snapshot: await runCooperatively(readSnapshot(message.snapshot!)) };
+      const receipt = receipts.receiptOf(read);
+      driver.receive(read);
+      if (!await receipt) return "no space left on device";
     },
     onUnreachable: (peer) => driver.unreachable(peer),
     onSnapshotSent: (peer, ok) => driver.snapshotSent(peer, ok),
@@ -216,6 +219,7 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
           firstWrite.resolve();
         }
         steps.stepped(inputs.length);
+        receipts.onStep(inputs, outputs);
         on.onStep(inputs, outputs);
         return outputs;
       },

@@ -8,6 +8,9 @@
 //   #/run?v=10&…                                                a run or a moment with behaviour 2
 //   #/run?v=12&j=…                                              a recording: `j` holds its whole file, deflated
 //   #/run?v=13&j=…                                              the same, for a run that opens before its end
+//   #/run?v=14&…                                                a run or a moment with behaviour 3
+//
+// The file in a recording's link has a version of its own, which is 14 for behaviour 3.
 
 import { utf8 } from "#core/base/bytes.ts";
 import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
@@ -18,6 +21,8 @@ import { placedPlan } from "#core/cluster/sites/sites.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import {
   BEHAVIOUR_RUN_VERSION,
+  BEHAVIOUR_VERSIONS,
+  behaviourVersionOf,
   fileOf,
   isRecorded,
   NETWORK_RUN_VERSION,
@@ -113,9 +118,10 @@ export function stateQuery(run: SimRun): URLSearchParams | null {
   return query;
 }
 
-function planQuery({ seed, size, profile, rules, behaviour }: ClusterPlan, version: number): URLSearchParams {
+function planQuery(plan: ClusterPlan, version: number): URLSearchParams {
+  const { seed, size, profile, rules } = plan;
   return new URLSearchParams({
-    v: String(behaviour ? BEHAVIOUR_RUN_VERSION : version),
+    v: String(Math.max(version, behaviourVersionOf(plan))),
     s: seed.toString(16),
     n: String(size),
     p: profile === "teaching" ? "teach" : "etcd",
@@ -128,16 +134,15 @@ export async function readRunQuery(received: URLSearchParams): Promise<RunReadin
   const query = withoutSentence(received, ["v", "s", "n", "p", "r", "j", "c", "at", "t", "h"]);
   const file = query.get("file");
   if (file !== null) return await readServedRun(file);
-  const isNewCluster = !["j", "c", "at"].some((name) => query.has(name));
-  const version = Number(query.get("v") ?? (isNewCluster ? BEHAVIOUR_RUN_VERSION : RUN_FILE_VERSION));
+  const version = Number(query.get("v") ?? impliedVersionOf(query));
   if (version === RECORDED_RUN_VERSION || version === PLAYHEAD_RUN_VERSION) {
     return await readDeflatedRun(query.get("j") ?? "");
   }
-  const hasBehaviour = version === BEHAVIOUR_RUN_VERSION;
+  const [behaviour] = [...BEHAVIOUR_VERSIONS].find(([, first]) => first === version) ?? [];
   const moment = query.get("c");
   const newest = moment === null ? RUN_FILE_VERSION : MOMENT_VERSION;
   const isPaper = moment === null && version === PAPER_RUN_VERSION;
-  if (Number.isInteger(version) && version > newest && !isPaper && !hasBehaviour) {
+  if (Number.isInteger(version) && version > newest && !isPaper && behaviour === undefined) {
     return { kind: "newer", version };
   }
   const sites = query.get("sites");
@@ -146,9 +151,9 @@ export async function readRunQuery(received: URLSearchParams): Promise<RunReadin
   const chosen = parsePlan(query, parsed?.placement);
   if (chosen === null) return { kind: "broken", why: REASONS.badSettings() };
   if (moment !== null) return await readMoment(moment, version, chosen);
-  const plan: ClusterPlan = hasBehaviour
-    ? { ...chosen, behaviour: BEHAVIOUR }
-    : planOfVersion(chosen, version);
+  const plan: ClusterPlan = behaviour === undefined
+    ? planOfVersion(chosen, version)
+    : { ...chosen, behaviour };
   const at = parsePosition(query);
   if (at === undefined) return { kind: "broken", why: REASONS.badEvent() };
   const packed = query.get("j");
@@ -158,6 +163,12 @@ export async function readRunQuery(received: URLSearchParams): Promise<RunReadin
   return reading.kind === "run"
     ? { kind: "run", file: { ...reading.file, plan: { ...reading.file.plan, ...plan }, at } }
     : reading;
+}
+
+/** For a link without `v`. One that names a particular run, if only by its seed, must always show that run. */
+function impliedVersionOf(query: URLSearchParams): number {
+  if (["j", "c", "at"].some((name) => query.has(name))) return RUN_FILE_VERSION;
+  return query.has("s") ? BEHAVIOUR_RUN_VERSION : BEHAVIOUR_VERSIONS.get(BEHAVIOUR)!;
 }
 
 async function readDeflatedRun(packed: string): Promise<RunReading> {

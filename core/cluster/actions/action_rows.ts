@@ -184,6 +184,7 @@ const ROWS = {
     hint: "dd … conv=notrunc",
     command: (a) => `printf '\\0' | dd of=${a}.etcd/member/wal/… bs=1 seek=… conv=notrunc`,
   },
+  tightenDisk: {},
   restoreDisk: {},
   /** faketime does not work on etcd: Go reads the clock without the C library. */
   clock: {},

@@ -37,6 +37,8 @@ export type OperatorAction =
   | { readonly kind: "slowNetwork"; readonly member: MemberId; readonly delayMs: number }
   /** A full disk refuses all further writes. The member stops at the first one. */
   | { readonly kind: "fillDisk"; readonly member: MemberId }
+  /** Leaves room for the log, but not for a snapshot. `freeDisk` ends this too. */
+  | { readonly kind: "tightenDisk"; readonly member: MemberId }
   | { readonly kind: "freeDisk"; readonly member: MemberId }
   /**
    * Corrupts durable bytes: one bit flips, or a range is overwritten with bytes from elsewhere. `draw`
@@ -112,6 +114,7 @@ const SIMULATOR_ONLY: ReadonlySet<ClusterCommand["kind"]> = new Set([
   "frame",
   "clock",
   "leap",
+  "tightenDisk",
   "corruptDisk",
   "restoreDisk",
 ]);
@@ -182,6 +185,7 @@ const ACTION_KINDS: Readonly<Record<ClusterAction["kind"], true>> = {
   slowDisk: true,
   slowNetwork: true,
   fillDisk: true,
+  tightenDisk: true,
   freeDisk: true,
   corruptDisk: true,
   clock: true,

@@ -1,4 +1,4 @@
-// The options of a live member. Recordings are replayed with them, so a change needs a new behaviour version.
+// The options of a live member. Recordings are replayed with them, so a change needs a new behaviour.
 
 import { StateHash } from "#core/base/bytes.ts";
 import { ETCD_RULES, MEMBER_DEFAULTS, type MemberOptions, TEXTBOOK_RULES } from "#core/member/options.ts";
@@ -27,8 +27,10 @@ export function liveOptions(
   // The cluster id follows from the initial members.
   const clusterId = clusterIdOf(initialMembers(plan.size));
   const { place, bootstrap, info: { id, name } } = member;
+  const { startDefragBytesMin } = plan.limits ?? {};
   return {
     ...MEMBER_DEFAULTS,
+    behaviour: plan.behaviour ?? 1,
     id,
     clusterId,
     name,
@@ -43,7 +45,8 @@ export function liveOptions(
     segmentBytesMax: SEGMENT_BYTES_MAX,
     ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
     quotaBackendBytes,
-    waitsForFirstLeader: true,
+    ...(startDefragBytesMin !== undefined && { startDefragBytesMin }),
+    holdsEarlyReads: true,
     trace: true,
     tracesFacts: true,
   };

@@ -45,6 +45,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
       : [`${a}'s network is slow.`, ` Its messages arrive ${ms} ms late.`],
   fillDisk: (a) => [`${a}'s disk is full.`, " Its next write fails, and it stops."],
   freeDisk: (a) => `${a}'s disk has free space again.`,
+  tightenDisk: (a) => [`${a}'s disk is almost full.`, " Its log still fits, but a snapshot does not."],
   corruptDisk: (a) => [`A bit has flipped on ${a}'s disk.`, " The next read fails its checksum."],
   wipe: (a) => [`${a}'s disk is wiped.`, " Its votes are lost, so it must be replaced."],
   restoreDisk: (a) => `${a} has its old disk again.`,

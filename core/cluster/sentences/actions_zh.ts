@@ -46,6 +46,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
       : [`${a} 的网卡变慢了。`, `${B}它发出的消息晚到 ${ms} 毫秒，${B}收到的消息不受影响。`],
   fillDisk: (a) => [`${a} 的磁盘满了。`, `${B}下一次写入会失败，它会停下。`],
   freeDisk: (a) => `${a} 的磁盘又有空间了。`,
+  tightenDisk: (a) => [`${a} 的磁盘快满了。`, `${B}日志还写得下，快照写不下。`],
   corruptDisk: (a) => [`${a} 的磁盘上有一位翻转了。`, `${B}下次读取磁盘时，校验和会发现它。`],
   wipe: (a) => [`${a} 的磁盘被清空。`, `${B}投票记录已丢失，${B}必须更换成员。`],
   restoreDisk: (a) => `${a} 换回了原来的磁盘。`,

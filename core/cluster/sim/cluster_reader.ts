@@ -6,7 +6,7 @@ import type { MemberInfo } from "../../member/io.ts";
 import type { Member } from "../../member/member.ts";
 import type { MemberView } from "../../member/view/view.ts";
 import type { SimSettings } from "./sim_settings.ts";
-import type { SimMemberState } from "./member_slot.ts";
+import type { SimMemberState } from "./slot_state.ts";
 import type { SimNetwork } from "./sim_network.ts";
 import type { Reason } from "../../base/reason.ts";
 
@@ -24,7 +24,7 @@ export interface MemberReader {
 }
 
 export interface ClusterReader {
-  readonly plan: Pick<SimSettings, "timing" | "rules">;
+  readonly plan: Pick<SimSettings, "timing" | "rules" | "behaviour" | "learner">;
   /** Virtual milliseconds. */
   readonly nowMs: number;
   readonly unixSeconds: number;

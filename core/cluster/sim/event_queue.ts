@@ -13,7 +13,13 @@ export type SimEvent<F = SimFrame> =
   /**
    * `start` is the number of the member's start. An event that was planned for an earlier start is dropped.
    */
-  | { readonly kind: "written"; readonly member: MemberId; readonly start: number; readonly writeId: number }
+  | {
+    readonly kind: "written";
+    readonly member: MemberId;
+    readonly start: number;
+    readonly writeId: number;
+    readonly isDraftDiscarded?: true;
+  }
   /** The disk has no space for the write in flight. */
   | { readonly kind: "refusedWrite"; readonly member: MemberId; readonly start: number }
   | { readonly kind: "frame"; readonly from: MemberId; readonly to: MemberId; readonly frame: F }

@@ -10,6 +10,8 @@ import type { OperatorAction, TimedAction } from "../actions/actions.ts";
 import type { Simulator } from "./simulator.ts";
 import {
   isGone,
+  isLost,
+  mayRestart,
   mostAdvanced,
   refusedMembers,
   settledVoterCount,
@@ -27,6 +29,7 @@ export type FaultKind =
   | "deafLeader"
   | "slowDisk"
   | "fullDisk"
+  | "tightDisk"
   | "rot"
   | "misdirect"
   | "wipe"
@@ -46,6 +49,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   "deafLeader",
   "slowDisk",
   "fullDisk",
+  "tightDisk",
   "rot",
   "misdirect",
   "wipe",
@@ -164,7 +168,7 @@ export class FaultInjector implements TurnTaker {
       turns.act({ kind: "freeDisk", member });
       turns.act({ kind: "clock", member, tickEveryMs: sim.plan.timing.tickMs });
       turns.act({ kind: "resume", member });
-      if (sim.member(member).state === "stopped") turns.act({ kind: "restart", member });
+      if (mayRestart(sim, member)) turns.act({ kind: "restart", member });
     }
   }
 
@@ -235,6 +239,8 @@ export class FaultInjector implements TurnTaker {
         return this.#do({ kind: "slowDisk", member, delayMs: this.#prng.between(1, 400) });
       case "fullDisk":
         return this.#do({ kind: "fillDisk", member });
+      case "tightDisk":
+        return this.#do({ kind: "tightenDisk", member });
       case "rot":
       case "misdirect":
         return this.#loseDisk(
@@ -308,9 +314,10 @@ export class FaultInjector implements TurnTaker {
    */
   #isSurvivable(action: OperatorAction): boolean {
     if (action.kind === "wipe" || action.kind === "corruptDisk") return this.#mayLose(action.member);
+    if (action.kind === "restart") return !this.#sim.member(action.member).wouldStartEmpty;
     if (action.kind !== "request" || !CHANGES_OF_MEMBERS.has(action.request.kind)) return true;
     const { request } = action;
-    return (request.kind === "memberRemove" && this.#sim.member(request.member).state === "refused") ||
+    return (request.kind === "memberRemove" && isLost(this.#sim, request.member)) ||
       this.#mayChangeMembers();
   }
 
@@ -351,7 +358,7 @@ export class FaultInjector implements TurnTaker {
     const sim = this.#sim;
     const inState = (state: string): readonly MemberId[] =>
       sim.ids.filter((id) => sim.member(id).state === state);
-    const stopped = inState("stopped");
+    const stopped = sim.ids.filter((id) => mayRestart(sim, id));
     const paused = inState("paused");
     if (stopped.length > 0 && this.#prng.chance(600)) {
       const member = this.#prng.pick(stopped);
@@ -360,6 +367,10 @@ export class FaultInjector implements TurnTaker {
     }
     if (paused.length > 0 && this.#prng.chance(600)) {
       return this.#do({ kind: "resume", member: this.#prng.pick(paused) });
+    }
+    const tight = sim.ids.filter((id) => sim.member(id).hasTightDisk);
+    if (tight.length > 0 && this.#prng.chance(300)) {
+      return this.#do({ kind: "freeDisk", member: this.#prng.pick(tight) });
     }
     const leader = sim.leader();
     const refused = leader === null ? [] : refusedMembers(sim, leader);

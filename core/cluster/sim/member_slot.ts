@@ -1,5 +1,6 @@
 // One member's slot in a simulated cluster. The disk and the clock stay; each start creates a new member on
-// them, with the same member and driver code that runs in tabs and processes.
+// them, with the same member and driver code that runs in tabs and processes. This file starts and stops it, and
+// gives it its events. Its disk is in slot_storage.ts, and its clients are in slot_clients.ts.
 //
 //            start                 crash, full disk
 //   stopped ──────▶ running ─────────────────────────▶ stopped
@@ -8,130 +9,47 @@
 //      │            paused                    refused: its disk must not be used again
 //      └──────────── removed: the cluster has removed it
 
-import type { ClusterId, MemberId } from "../../base/ids.ts";
 import { clonePlain } from "../../base/clone.ts";
-import { ETCD_ERRORS, type EtcdError, otherError } from "../../base/etcd_error.ts";
-import type { Prng } from "../../base/prng.ts";
-import { MemberDriver, type StopReason } from "../../member/driver.ts";
-import type { ClientResponse, MemberInfo, Output } from "../../member/io.ts";
-import { type ForcedCluster, forceNewCluster } from "../../member/membership/force_new_cluster.ts";
-import { Member, type MemberState } from "../../member/member.ts";
-import {
-  type Bootstrap,
-  MEMBER_DEFAULTS,
-  type MemberOptions,
-  SERVER_BEHAVIOUR,
-  SLOW_LINK_BEHAVIOUR,
-} from "../../member/options.ts";
-import type { Disk, Network } from "../../member/ports.ts";
-import type { TraceEvent } from "../../member/trace.ts";
-import type { RaftAlgorithm } from "../../member/raft/raft.ts";
-import type { RaftRules } from "../../member/raft/rules.ts";
-import type { Step } from "../../member/raft/step_trace.ts";
-import { imitatesEtcd, type SimSettings } from "./sim_settings.ts";
-import { eventOf, type EventQueue, type SavedEvent, savedEvent, type SimEvent } from "./event_queue.ts";
-import type { SimFrame } from "./frame.ts";
-import { SimDisk, type SimDiskState } from "./sim_disk.ts";
-import type { SimNetwork } from "./sim_network.ts";
 import { type Reason, verbatim } from "../../base/reason.ts";
+import { MemberDriver, type StopReason } from "../../member/driver.ts";
+import type { MemberInfo, Output } from "../../member/io.ts";
+import { Member } from "../../member/member.ts";
+import { type ForcedCluster, forceNewCluster } from "../../member/membership/force_new_cluster.ts";
+import type { Bootstrap, MemberOptions } from "../../member/options.ts";
+import type { Network } from "../../member/ports.ts";
+import { refusalOfEmptyDisk } from "../network/empty_disk.ts";
+import { connectedPeers, type PeerLinks, silentPeersAfter } from "../network/peer_connections.ts";
 import { REASONS } from "../reasons.ts";
-import { SLOW_SYNC_MS } from "../behaviour.ts";
-import { refusalOfEmptyDisk, type Surroundings } from "../network/empty_disk.ts";
-import {
-  connectedPeers,
-  type PeerLinks,
-  type SilentPeers,
-  silentPeersAfter,
-} from "../network/peer_connections.ts";
-
-export type SimMemberState = "running" | "paused" | "stopped" | "refused" | "removed";
+import { eventOf, savedEvent, type SimEvent } from "./event_queue.ts";
+import { SimDisk } from "./sim_disk.ts";
+import { imitatesEtcd } from "./sim_settings.ts";
+import { SlotClients } from "./slot_clients.ts";
+import { slotOptions } from "./slot_options.ts";
+import type { SimMemberState, SlotFacts, SlotHost, SlotState } from "./slot_state.ts";
+import { SlotStorage } from "./slot_storage.ts";
 
 /** A member's slot, as checkers and views see it. */
 export type SimMember = Pick<
   MemberSlot,
-  "info" | "bootstrap" | "state" | "why" | "refusal" | "member" | "disk" | "damaged" | "wiped" | "isLearner"
+  | "info"
+  | "bootstrap"
+  | "state"
+  | "why"
+  | "refusal"
+  | "member"
+  | "disk"
+  | "damaged"
+  | "wiped"
+  | "isLearner"
+  | "hasTightDisk"
+  | "wouldStartEmpty"
 >;
-
-/** What the cluster provides to each slot. */
-export interface SlotHost {
-  readonly plan: SimSettings;
-  readonly clusterId: ClusterId;
-  readonly queue: EventQueue;
-  readonly network: SimNetwork;
-  /** A member's Raft rules; null means the correct ones. */
-  readonly raftRules: (id: MemberId) => RaftRules | null;
-  /** The Raft of all members; null: `RaftNode`. */
-  readonly algorithm: RaftAlgorithm | null;
-  /** One generator for all slots. The order of draws is the same in every run. */
-  readonly prng: Prng;
-  peerLinksOf(member: MemberId): PeerLinks;
-  surroundings(): Surroundings;
-  /** Whether any member has run on a wiped disk. */
-  hasLostDisk(): boolean;
-  onEmptyRestart(): void;
-  readonly tracesFacts: boolean;
-  onTrace(member: MemberId, event: TraceEvent): void;
-  onSend(from: MemberId, to: MemberId, frame: SimFrame, isLost: boolean): void;
-  onCrash(member: MemberId): void;
-  onRestart(member: MemberId): void;
-  onWipe(member: MemberId): void;
-  onResponse(requestId: number, response: ClientResponse, last: boolean): void;
-  /** Null when no observer needs steps. */
-  readonly onStep: ((step: Step) => void) | null;
-}
-
-/** What a slot keeps between its member's starts. */
-interface SlotFacts {
-  readonly info: MemberInfo;
-  readonly bootstrap: Bootstrap;
-  state: SimMemberState;
-  /** Why it does not run, for "refused". */
-  why: string | null;
-  /** Number of this member's start. Events that were planned for an earlier start do nothing. */
-  start: number;
-  tickEveryMs: number;
-  diskDelayMs: { readonly min: number; readonly max: number };
-  /** Events that arrived while the member was paused, in order. */
-  held: SimEvent[];
-  /** Driver's request number to the run's request number. */
-  requests: Map<number, number>;
-  /** The driver's first request number in this start. */
-  firstRequestId: number;
-  /**
-   * Identifies this start in request ids. As in etcd, there are 256 of them for each millisecond between two
-   * starts.
-   */
-  startId: number;
-  /** The seed for the election deadlines of this start. */
-  seed: number;
-  /** Its disk was replaced by an empty one. */
-  wiped: boolean;
-  /** Its disk no longer holds what was made durable on it: it was wiped, corrupted or overwritten. */
-  damaged: boolean;
-  /** It has run on a wiped disk. */
-  restartedEmpty?: true;
-  /** `why` as data, where the disk cannot tell it. */
-  exit?: Reason;
-  /** Left out while there are none. */
-  silentPeers?: SilentPeers;
-  /** Its disk refuses writes. */
-  full: boolean;
-  /** While it is stopped: its last applied index, which etcd would have in its database file. */
-  appliedAtStop?: number;
-  /** The disk that a wipe removed and kept, and whether it was damaged. */
-  shelf?: { readonly disk: SimDiskState; readonly damaged: boolean };
-}
-
-export type SlotState = Omit<SlotFacts, "held"> & {
-  readonly held: readonly SavedEvent[];
-  readonly member: MemberState | null;
-  readonly disk: SimDiskState;
-};
 
 export class MemberSlot {
   readonly #host: SlotHost;
   readonly #facts: SlotFacts;
-  #disk: SimDisk;
+  readonly storage: SlotStorage;
+  readonly #clients: SlotClients;
   /** Both null unless running or paused. */
   #member: Member | null = null;
   #driver: MemberDriver | null = null;
@@ -140,7 +58,8 @@ export class MemberSlot {
   private constructor(host: SlotHost, facts: SlotFacts, disk: SimDisk) {
     this.#host = host;
     this.#facts = facts;
-    this.#disk = disk;
+    this.storage = new SlotStorage(host, facts, disk);
+    this.#clients = new SlotClients(host, facts);
   }
 
   /** A slot with an empty disk. `start` starts its member for the first time. */
@@ -176,12 +95,7 @@ export class MemberSlot {
     );
     if (!state) return slot;
     slot.#attachDriver(Member.restore(slot.#options(facts.seed), state), []);
-    for (const [driverRequestId, requestId] of slot.#facts.requests) {
-      slot.#driver!.adopt(
-        driverRequestId,
-        (response, last) => slot.#answer({ driverRequestId, requestId }, response, last),
-      );
-    }
+    slot.#clients.adopt(slot.#driver!);
     return slot;
   }
 
@@ -192,7 +106,7 @@ export class MemberSlot {
       held: held.map(savedEvent),
       firstRequestId: this.#driver?.nextRequestId ?? 1,
       member: this.#member?.capture() ?? null,
-      disk: this.#disk.capture(),
+      disk: this.disk.capture(),
     };
   }
 
@@ -224,7 +138,7 @@ export class MemberSlot {
     if (state !== "refused" || why === null) return null;
     if (wiped) return REASONS.bootstrapped(info.id);
     if (this.#refusal?.why !== why) {
-      const recovery = Member.recover(this.#options(0), this.#disk.image());
+      const recovery = Member.recover(this.#options(0), this.disk.image());
       this.#refusal = { why, reason: (recovery.kind === "refused" && recovery.damage) || verbatim(why) };
     }
     return this.#refusal.reason;
@@ -238,7 +152,7 @@ export class MemberSlot {
   }
 
   get disk(): SimDisk {
-    return this.#disk;
+    return this.storage.disk;
   }
 
   /** Its disk no longer holds what was made durable on it: it was wiped, corrupted or overwritten. */
@@ -261,11 +175,14 @@ export class MemberSlot {
     return this.#facts.tickEveryMs;
   }
 
-  /** By how many milliseconds its disk was slowed, and whether it is full; null when neither. */
-  get diskFault(): { readonly slowMs: number; readonly full: boolean } | null {
-    const { full, diskDelayMs } = this.#facts;
-    const slowMs = diskDelayMs.min > this.#host.plan.diskDelayMsMax ? diskDelayMs.min : 0;
-    return slowMs > 0 || full ? { slowMs, full } : null;
+  /** Its disk has room for the log, but not for a snapshot. */
+  get hasTightDisk(): boolean {
+    return this.#facts.isTight ?? false;
+  }
+
+  /** Whether a start now would run it on a wiped disk, which no peer objects to. */
+  get wouldStartEmpty(): boolean {
+    return this.wiped && this.#refusalOfEmptyDisk() === null;
   }
 
   // --- Starts and stops: each method returns why it changes nothing, or null when it was done
@@ -289,7 +206,7 @@ export class MemberSlot {
     facts.startId = queue.nowMs + facts.start;
     facts.firstRequestId = 1;
     const options = this.#options(prng.nextUint32());
-    const recovery = Member.recover(options, this.#disk.image());
+    const recovery = Member.recover(options, this.disk.image());
     if (recovery.kind === "refused") return this.#refuse(recovery.message);
     facts.state = "running";
     facts.why = null;
@@ -354,8 +271,8 @@ export class MemberSlot {
     if (this.state === "removed" || this.wiped) return this.#wrongStateReason();
     const commit = this.#member?.commit ?? (from === "snapshot" ? this.#facts.appliedAtStop ?? 0 : 0);
     this.crash();
-    this.#disk.begin({ writeId: 0, ops: this.#forcedLog(commit)?.ops ?? [] });
-    this.#disk.complete(0);
+    this.disk.begin({ writeId: 0, ops: this.#forcedLog(commit)?.ops ?? [] });
+    this.disk.complete(0);
     this.start();
     return null;
   }
@@ -363,7 +280,7 @@ export class MemberSlot {
   #forcedLog(commit: number): ForcedCluster | null {
     const { clusterId, plan } = this.#host;
     const identity = { clusterId, memberId: this.info.id };
-    return forceNewCluster(this.#disk.image(), identity, this.info, plan.segmentBytesMax, commit);
+    return forceNewCluster(this.disk.image(), identity, this.info, plan.segmentBytesMax, commit);
   }
 
   pause(): Reason | null {
@@ -402,7 +319,7 @@ export class MemberSlot {
     this.#member = member;
     this.#driver = new MemberDriver({
       member,
-      disk: this.#diskPort(),
+      disk: this.storage.port(),
       network: this.#networkPort(),
       schedule: (flush) => flush(),
       onTrace: (event) => this.#host.onTrace(id, event),
@@ -440,120 +357,18 @@ export class MemberSlot {
   /** Ends the member's process. Its disk stays as the last write left it, possibly torn. */
   #endProcess(state: SimMemberState, why: string | null): void {
     const facts = this.#facts;
-    this.#disk.crash(this.#host.prng);
-    const lost = [...facts.requests.values()];
-    // Requests that arrived while it was paused are lost too.
-    for (const event of facts.held) if (event.kind === "request") lost.push(event.requestId);
+    this.disk.crash(this.#host.prng);
+    const lost = this.#clients.waiting;
     Object.assign(facts, { state, why, held: [], requests: new Map() });
     delete facts.silentPeers;
     facts.appliedAtStop = this.#member?.applied ?? 0;
     this.#member = null;
     this.#driver = null;
-    // Clients that wait for a response lose their connection. The result of their requests stays unknown.
-    for (const requestId of lost) {
-      this.#host.onResponse(requestId, ETCD_ERRORS.timeoutDueToConnectionLost, true);
-    }
+    this.#clients.disconnect(lost);
   }
 
   #options(seed: number): MemberOptions {
-    const { info, bootstrap, startId } = this.#facts;
-    const { plan, clusterId, algorithm, onStep } = this.#host;
-    const raftRules = this.#host.raftRules(this.info.id);
-    const { appendBytesMax } = plan;
-    return {
-      ...MEMBER_DEFAULTS,
-      id: info.id,
-      clusterId,
-      name: info.name,
-      clientUrls: info.clientUrls,
-      bootstrap,
-      timing: plan.timing,
-      rules: plan.rules,
-      ...(plan.quotaBytes !== undefined && { quotaBackendBytes: plan.quotaBytes }),
-      raft: {
-        ...(appendBytesMax !== undefined && { messageBytesMax: appendBytesMax }),
-        ...(raftRules !== null && { rules: raftRules }),
-        ...(onStep !== null && { onStep }),
-      },
-      ...(algorithm !== null && { algorithm }),
-      seed,
-      startId,
-      snapshotCount: plan.snapshotCount,
-      catchUpEntries: plan.catchUpEntries,
-      segmentBytesMax: plan.segmentBytesMax,
-      ...(plan.link.bytesPerSecond !== undefined && SLOW_LINK_BEHAVIOUR),
-      ...(plan.catchUpBytes !== undefined && { ...SERVER_BEHAVIOUR, catchUpBytes: plan.catchUpBytes }),
-      ...(plan.ignoresSlowLinks && { toleratesSlowLinks: false }),
-      ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
-      ...(imitatesEtcd(plan) && { waitsForFirstLeader: true }),
-      trace: true,
-      tracesFacts: this.#host.tracesFacts,
-    };
-  }
-
-  // --- Its disk
-
-  /** Sets how long each write takes. */
-  slowDisk(delayMs: number): void {
-    this.#facts.diskDelayMs = { min: delayMs, max: delayMs };
-  }
-
-  fillDisk(): Reason | null {
-    if (this.#facts.full) return REASONS.fullAlready();
-    this.#facts.full = true;
-    return null;
-  }
-
-  freeDisk(): Reason | null {
-    if (!this.#facts.full) return REASONS.notFull();
-    this.#facts.full = false;
-    return null;
-  }
-
-  corruptDisk(how: "rot" | "misdirect", prng: Prng): Reason | null {
-    const why = this.#disk.corrupt(how, prng);
-    if (why === null) this.#facts.damaged = true;
-    return why;
-  }
-
-  /** Replaces the disk with an empty one. With `keep`, the old disk can be restored later. */
-  wipe(keep: boolean): Reason | null {
-    const facts = this.#facts;
-    if (this.#member !== null) return this.#wrongStateReason();
-    if (keep && facts.wiped) return REASONS.emptyAlready(facts.info.name);
-    if (keep) facts.shelf = { disk: this.#disk.capture(), damaged: facts.damaged };
-    this.#disk.wipe();
-    facts.wiped = true;
-    facts.damaged = true;
-    this.#host.onWipe(facts.info.id);
-    return null;
-  }
-
-  restoreDisk(): Reason | null {
-    const facts = this.#facts;
-    if (this.#member !== null) return this.#wrongStateReason();
-    if (facts.shelf === undefined) return REASONS.noDiskKept(facts.info.name);
-    // The member has not run since the wipe, so the old disk still holds every vote and entry.
-    this.#disk = SimDisk.restore(facts.shelf.disk);
-    Object.assign(facts, { damaged: facts.shelf.damaged, wiped: false, state: "stopped", why: null });
-    delete facts.shelf;
-    return null;
-  }
-
-  #diskPort(): Disk {
-    const { prng, queue } = this.#host;
-    const { info, start } = this.#facts;
-    return {
-      write: (write) => {
-        const { diskDelayMs, full } = this.#facts;
-        this.#disk.begin(write);
-        const delayMs = prng.between(diskDelayMs.min, diskDelayMs.max);
-        if (full) queue.plan(delayMs, { kind: "refusedWrite", member: info.id, start });
-        else queue.plan(delayMs, { kind: "written", member: info.id, start, writeId: write.writeId });
-      },
-      blocksLeader: () => imitatesEtcd(this.#host.plan) && this.#facts.diskDelayMs.max >= SLOW_SYNC_MS,
-      close: () => {},
-    };
+    return slotOptions(this.#host, this.#facts, seed);
   }
 
   // --- Events
@@ -574,8 +389,8 @@ export class MemberSlot {
         return true;
       case "written":
         if (event.start !== start) return false;
-        this.#disk.complete(event.writeId);
-        driver.written(event.writeId);
+        this.disk.complete(event.writeId);
+        driver.written(event.writeId, event.isDraftDiscarded);
         return true;
       case "refusedWrite":
         if (event.start !== start) return false;
@@ -590,12 +405,12 @@ export class MemberSlot {
         driver.snapshotSent(event.peer, event.ok);
         return true;
       case "request":
-        this.#ask(driver, event);
+        this.#clients.ask(driver, event);
         return true;
       case "say":
       case "taken":
       case "cancel":
-        this.#handleStreamEvent(driver, event);
+        this.#clients.onStreamEvent(driver, event);
         return true;
     }
   }
@@ -607,38 +422,8 @@ export class MemberSlot {
       // A paused process handles no events and loses none. Its clock stands still.
       if (!isBoundToStart(event) || event.start === start) held.push(event);
     } else if (event.kind === "request") {
-      this.#host.onResponse(event.requestId, CONNECTION_REFUSED, true);
+      this.#clients.refuse(event.requestId);
     }
-  }
-
-  #ask(driver: MemberDriver, { requestId, request }: SimEvent & { kind: "request" }): void {
-    let driverRequestId = 0;
-    let isOver = false;
-    driverRequestId = driver.request(request, (response, last) => {
-      isOver = last;
-      this.#answer({ driverRequestId, requestId }, response, last);
-    });
-    if (!isOver) this.#facts.requests.set(driverRequestId, requestId);
-  }
-
-  #handleStreamEvent(driver: MemberDriver, event: SimEvent & { kind: "say" | "taken" | "cancel" }): void {
-    const { requests } = this.#facts;
-    for (const [driverRequestId, requestId] of requests) {
-      if (requestId !== event.requestId) continue;
-      if (event.kind === "say") return driver.streamMessage(driverRequestId, event.message);
-      if (event.kind === "taken") return driver.ackResponses(driverRequestId, event.count);
-      requests.delete(driverRequestId);
-      return driver.cancel(driverRequestId);
-    }
-  }
-
-  #answer(
-    ids: { readonly driverRequestId: number; readonly requestId: number },
-    response: ClientResponse,
-    last: boolean,
-  ): void {
-    if (last) this.#facts.requests.delete(ids.driverRequestId);
-    this.#host.onResponse(ids.requestId, response, last);
   }
 }
 
@@ -648,6 +433,3 @@ export class MemberSlot {
 function isBoundToStart(event: SimEvent): event is SimEvent & { readonly start: number } {
   return event.kind === "tick" || event.kind === "written" || event.kind === "refusedWrite";
 }
-
-/** The error when no member listens at the address: the request was certainly not carried out. */
-export const CONNECTION_REFUSED: EtcdError = otherError("connection refused", "unavailable");

@@ -7,7 +7,22 @@ import type { Simulator } from "./simulator.ts";
 /** Members with unusable disks that are still in the leader's member list. */
 export function refusedMembers(sim: Simulator, leader: MemberId): readonly MemberId[] {
   const listed = new Set(membersOf(sim, leader).map((member) => member.id));
-  return sim.ids.filter((id) => sim.member(id).state === "refused" && listed.has(id));
+  return sim.ids.filter((id) => isLost(sim, id) && listed.has(id));
+}
+
+/** Whether a member cannot run again, or must not. */
+export function isLost(sim: Simulator, id: MemberId): boolean {
+  const { state, wouldStartEmpty } = sim.member(id);
+  return state === "refused" || (state === "stopped" && wouldStartEmpty);
+}
+
+/**
+ * A careful operator restarts a wiped member only where its peers will refuse it. Otherwise it would run without
+ * its votes, as etcd does, and none of Raft's invariants could be checked any more.
+ */
+export function mayRestart(sim: Simulator, id: MemberId): boolean {
+  const { state, wouldStartEmpty } = sim.member(id);
+  return state === "stopped" && !wouldStartEmpty;
 }
 
 function membersOf(sim: Simulator, id: MemberId): readonly MemberInfo[] {

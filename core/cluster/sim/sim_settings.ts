@@ -22,7 +22,7 @@ export interface SimSettings extends
     ClusterPlan,
     "seed" | "size" | "behaviour" | "literal" | "broken" | "learner" | "addresses" | "layout" | "nonVoters"
   >,
-  Pick<ClusterLimits, "appendBytesMax" | "quotaBytes" | "catchUpBytes">,
+  Pick<ClusterLimits, "appendBytesMax" | "quotaBytes" | "catchUpBytes" | "startDefragBytesMin">,
   Required<
     Pick<
       ClusterLimits,
@@ -39,8 +39,6 @@ export interface SimSettings extends
   readonly link: LinkSettings;
   /** Per-member rules that are not part of the plan. In the game, a player's answers decide them. */
   readonly rulesOf?: (name: string) => RaftRules;
-  /** Only to test the fault search: the members lack `toleratesSlowLinks`. */
-  readonly ignoresSlowLinks?: true;
 }
 
 const RULES: Readonly<Record<RulesName, Rules>> = {
@@ -54,9 +52,15 @@ export function rulesNameOf({ preVote, checkQuorum, emptyFirstEntry = true }: Ru
   return preVote && checkQuorum ? "etcd" : "textbook";
 }
 
-/** The paper's rules and students' code are about Raft alone, whatever the plan's behaviour. */
-export function imitatesEtcd({ behaviour, rules, learner }: SimSettings): boolean {
-  return behaviour !== undefined && rules.emptyFirstEntry !== false && learner === undefined;
+type BehaviourSettings = Pick<SimSettings, "behaviour" | "rules" | "learner">;
+
+/** The paper's rules and students' code are about Raft alone, so they have behaviour 1 whatever the plan names. */
+export function behaviourOf({ behaviour = 1, rules, learner }: BehaviourSettings): number {
+  return rules.emptyFirstEntry === false || learner !== undefined ? 1 : behaviour;
+}
+
+export function imitatesEtcd(plan: BehaviourSettings): boolean {
+  return behaviourOf(plan) > 1;
 }
 
 /** The simulator's settings for a plan: the same clocks, links and limits as a live cluster in a tab has. */
@@ -85,6 +89,7 @@ export function settingsOf(
     segmentBytesMax: limits.segmentBytesMax ?? 1024 * 1024,
     ...(limits.appendBytesMax === undefined ? {} : { appendBytesMax: limits.appendBytesMax }),
     ...(limits.catchUpBytes !== undefined && { catchUpBytes: limits.catchUpBytes }),
+    ...(limits.startDefragBytesMin !== undefined && { startDefragBytesMin: limits.startDefragBytesMin }),
     ...(limits.quotaBytes !== undefined && { quotaBytes: limits.quotaBytes }),
     ...(broken === undefined ? {} : { broken }),
     ...(learner === undefined ? {} : { learner }),
@@ -120,6 +125,7 @@ export function planOf(plan: SimSettings): ClusterPlan {
       ...(segmentBytesMax !== usual.segmentBytesMax && { segmentBytesMax }),
       ...(appendBytesMax !== undefined && { appendBytesMax }),
       ...(plan.catchUpBytes !== undefined && { catchUpBytes: plan.catchUpBytes }),
+      ...(plan.startDefragBytesMin !== undefined && { startDefragBytesMin: plan.startDefragBytesMin }),
       ...(plan.quotaBytes !== undefined && { quotaBytes: plan.quotaBytes }),
     },
     ...(plan.literal !== undefined && { literal: plan.literal }),

@@ -18,7 +18,8 @@ import { cutOffFrom, sitedClusterOf } from "../sites/site_commands.ts";
 import { layoutAfter } from "../sites/sites.ts";
 import { imitatesEtcd, type SimSettings } from "./sim_settings.ts";
 import { EventQueue, type EventQueueState, HELD_AT_MS, type PlannedEvent } from "./event_queue.ts";
-import { MemberSlot, type SimMember, type SlotHost, type SlotState } from "./member_slot.ts";
+import { MemberSlot, type SimMember } from "./member_slot.ts";
+import type { SlotHost, SlotState } from "./slot_state.ts";
 import { SimNetwork, type SimNetworkState } from "./sim_network.ts";
 import { ObserverGroup, type SimObserver } from "./sim_observer.ts";
 import { addTrace } from "./trace_hash.ts";
@@ -28,7 +29,7 @@ import { leaderAmong } from "./cluster_reader.ts";
 import { isLinkAction } from "../actions/link_changes.ts";
 import { isToldOfRemoval, peerLinksOf, surroundingsIn } from "./sim_peers.ts";
 
-export { type SimMemberState } from "./member_slot.ts";
+export type { SimMemberState } from "./slot_state.ts";
 export type { SimObserver, TraceRecord } from "./sim_observer.ts";
 
 export interface SimulatorState {
@@ -170,7 +171,7 @@ export class Simulator {
    * views.
    */
   diskFault(id: MemberId): { readonly slowMs: number; readonly full: boolean } | null {
-    return this.#slot(id).diskFault;
+    return this.#slot(id).storage.fault;
   }
 
   /** Virtual milliseconds between two ticks of the member's clock. For views. */
@@ -311,18 +312,20 @@ export class Simulator {
       case "resume":
         return this.#slot(action.member).resume();
       case "wipe":
-        return this.#slot(action.member).wipe(action.keep === true);
+        return this.#slot(action.member).storage.wipe(action.keep === true);
       case "restoreDisk":
-        return this.#slot(action.member).restoreDisk();
+        return this.#slot(action.member).storage.restore();
       case "slowDisk":
-        this.#slot(action.member).slowDisk(action.delayMs);
+        this.#slot(action.member).storage.slow(action.delayMs);
         return null;
       case "fillDisk":
-        return this.#slot(action.member).fillDisk();
+        return this.#slot(action.member).storage.fill();
+      case "tightenDisk":
+        return this.#slot(action.member).storage.tighten();
       case "freeDisk":
-        return this.#slot(action.member).freeDisk();
+        return this.#slot(action.member).storage.free();
       case "corruptDisk":
-        return this.#slot(action.member).corruptDisk(action.how, new Prng(action.draw));
+        return this.#slot(action.member).storage.corrupt(action.how, new Prng(action.draw));
       case "clock":
         this.#slot(action.member).setClock(action.tickEveryMs);
         return null;

@@ -8,7 +8,7 @@ import type { DiskWrite } from "../../base/disk.ts";
 import type { MemberId } from "../../base/ids.ts";
 import { Prng } from "../../base/prng.ts";
 import type { SimulatorState } from "../sim/simulator.ts";
-import type { SlotState } from "../sim/member_slot.ts";
+import type { SlotState } from "../sim/slot_state.ts";
 import { type LinkSettings, linkState } from "../network/links.ts";
 import type { ClusterPlan } from "../plan.ts";
 import type { SiteLayout } from "../sites/sites.ts";

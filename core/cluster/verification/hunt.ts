@@ -8,6 +8,7 @@ import { Prng } from "../../base/prng.ts";
 import type { OperatorAction, TimedAction } from "../actions/actions.ts";
 import { type SimObserver, Simulator, type SimulatorState } from "../sim/simulator.ts";
 import { FaultInjector, type FaultInjectorState } from "../sim/fault_injector.ts";
+import { mayRestart } from "../sim/membership_queries.ts";
 import { toleratedFailures } from "../../member/raft/quorum.ts";
 import {
   LEASE_TTL_CHOICES,
@@ -357,7 +358,7 @@ export class Hunt {
     const leader = sim.leader();
     for (const id of ids) {
       const isGone = leader !== null && sim.member(leader).member!.isRemoved(id);
-      if (sim.member(id).state === "stopped" && !isGone) turns.act({ kind: "restart", member: id });
+      if (mayRestart(sim, id) && !isGone) turns.act({ kind: "restart", member: id });
     }
   }
 

@@ -4,6 +4,7 @@
 
 import { Prng } from "../../base/prng.ts";
 import { ETCD_RULES, TEACHING_TIMING, TEXTBOOK_RULES } from "../../member/options.ts";
+import { BEHAVIOUR } from "../behaviour.ts";
 import type { SimSettings } from "../sim/sim_settings.ts";
 import { FAULT_KINDS, type FaultPlan } from "../sim/fault_injector.ts";
 import { PARTITION_SHAPES } from "../sim/partition_shapes.ts";
@@ -33,27 +34,25 @@ export interface HuntPlan {
 /** The linearizability checker runs for one seed in this many. */
 const SECOND_OPINION_EVERY = 8;
 
-/** One seed in this many has links with a bandwidth, and checks that members catch up while writes go on. */
-const BANDWIDTH_EVERY = 32;
-
-/** Three more seeds of those 32 have a bandwidth too, and members that behave exactly as the server does. */
-const SERVER_SEEDS = [15, 19, 23];
+/**
+ * One seed in this many has links with a bandwidth, which report a snapshot's end as TCP does. Those seeds check
+ * that members catch up while writes go on.
+ */
+const BANDWIDTH_EVERY = 8;
 
 /** Timing, rules and limits are those that the page allows, so that every failing run can be opened there. */
 export function drawHuntPlan(seed: number): HuntPlan {
   const prng = new Prng(seed).fork();
   const plan = drawFaults(seed, prng);
-  const isServer = SERVER_SEEDS.includes(seed % BANDWIDTH_EVERY);
-  if (!isServer && seed % BANDWIDTH_EVERY !== BANDWIDTH_EVERY - 1) return plan;
+  if (seed % BANDWIDTH_EVERY !== BANDWIDTH_EVERY - 1) return plan;
   const link = { ...plan.cluster.link, bytesPerSecond: prng.pick([1_000_000, 10_000_000]) };
   // A leader takes several snapshots of its own while it sends one.
   const log = { snapshotCount: prng.pick([10, 20]), catchUpEntries: prng.pick([0, 5]) };
   // With one entry per append and frames that overtake each other, even a fast link cannot carry the writes.
   const { appendBytesMax: _, ...cluster } = plan.cluster;
-  if (!isServer) return { ...plan, cluster: { ...cluster, ...log, link } };
-  const server = { ...(prng.chance(500) && log), catchUpBytes: prng.pick([1, 100, 2_000]) };
-  const sessions = { ...plan.sessions, defragments: true };
-  return { ...plan, cluster: { ...cluster, ...server, link }, sessions };
+  // Without a snapshot, one long append holds up the heartbeats on a slow link. Only PreVote survives that.
+  const needsSnapshot = prng.chance(500) || !cluster.rules.preVote;
+  return { ...plan, cluster: { ...cluster, ...(needsSnapshot && log), link } };
 }
 
 function drawFaults(seed: number, prng: Prng): HuntPlan {
@@ -65,6 +64,7 @@ function drawFaults(seed: number, prng: Prng): HuntPlan {
   return {
     cluster: {
       seed,
+      behaviour: BEHAVIOUR,
       size,
       timing: { ...TEACHING_TIMING, electionTicks: prng.pick([6, 8, 12]) },
       rules,
@@ -81,6 +81,8 @@ function drawFaults(seed: number, prng: Prng): HuntPlan {
       catchUpEntries: prng.pick([0, 5, 100]),
       segmentBytesMax: prng.pick([512, 4_096, 65_536]),
       ...(prng.chance(250) && { appendBytesMax: prng.pick([1, 200]) }),
+      ...(prng.chance(400) && { catchUpBytes: prng.pick([1, 100, 2_000]) }),
+      ...(prng.chance(250) && { startDefragBytesMin: 1 }),
     },
     faults: {
       kinds: kinds.length > 0 ? kinds : FAULT_KINDS,
@@ -102,6 +104,7 @@ function drawFaults(seed: number, prng: Prng): HuntPlan {
       lesseeCount: kinds.includes("clock") || kinds.includes("leap") ? 0 : prng.pick([0, 0, 1, 2]),
       readingMsMax: prng.pick([0, 50, 800]),
       compacts: prng.chance(300),
+      defragments: prng.chance(400),
     },
     // Textbook Raft does not survive what etcd's extra rules protect against. A leader of the present term
     // that cannot receive stops it for ever.

@@ -1,11 +1,6 @@
 // The member's options, from the flags and from the identity on disk or of a first start.
 
-import {
-  type Bootstrap,
-  MEMBER_DEFAULTS,
-  type MemberOptions,
-  SERVER_BEHAVIOUR,
-} from "../../member/options.ts";
+import { type Bootstrap, MEMBER_DEFAULTS, type MemberOptions } from "../../member/options.ts";
 import type { WalIdentity } from "../../member/wal/segment.ts";
 import type { FirstStart } from "./first_start.ts";
 import type { MemberConfig } from "../flags/flags.ts";
@@ -53,12 +48,8 @@ export function memberOptions(
     learnerCountMax: config.learnerCountMax,
     release: config.release,
     tokenTtlMs: 1000 * config.tokenTtlSeconds,
-    ...SERVER_BEHAVIOUR,
-    publishesAfterEntry: true,
-    compactionStepRecords: 500,
-    sizeFollowsLog: true,
     ...(config.recent.startDefragBytesMin > 0 && { startDefragBytesMin: config.recent.startDefragBytesMin }),
-    withholdsEarlyProgress: true,
+    reportsSnapshots: true,
     trace: config.logLevel === "debug" || config.traceServed,
   };
 }

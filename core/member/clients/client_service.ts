@@ -1,37 +1,31 @@
-// The half of a member that serves clients. A request waits until the log or a quorum has decided it, and
-// then gets its response. Replicated state lives in `Consensus`; the state here ends with the process, as
-// etcd's does.
+// The half of a member that serves clients. It routes each request to the part that serves it, and keeps it
+// pending until the log or a quorum has decided it. Replicated state lives in `Consensus`; the state here ends
+// with the process, as etcd's does.
 
 import type { Credentials } from "../auth/requests.ts";
-import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME, isEtcdError } from "../../base/etcd_error.ts";
+import { ETCD_ERRORS, type EtcdError, isEtcdError } from "../../base/etcd_error.ts";
 import type { MemberId, Term } from "../../base/ids.ts";
 import type { ReadState } from "../raft/ready.ts";
-import type { ForwardedResponse, PeerRequest, PeerResponse } from "../wire/peer_request_codec.ts";
-import type {
-  ClientRequest,
-  ClientResponse,
-  ClientResult,
-  ResponseHeader,
-  WatchCreate,
-  WatchMessage,
-} from "../io.ts";
+import type { PeerRequest, PeerResponse } from "../wire/peer_request_codec.ts";
+import type { LogRequest } from "../wire/request_codec.ts";
+import type { ClientRequest, ClientResult, WatchMessage } from "../io.ts";
 import { MemberPublisher, type MemberPublisherState } from "../membership/member_publisher.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
-import { DEFAULT_RELEASE } from "../release.ts";
 import type { Outbox } from "../outbox.ts";
 import type { Consensus } from "../replication/consensus.ts";
 import type { AppliedCommand, ConsensusListener } from "../replication/consensus_listener.ts";
 import { Authenticator, type AuthenticatorState, type TokenWait } from "./authenticator.ts";
 import { AutoCompactor, type AutoCompactorState } from "./auto_compactor.ts";
-import { BackendQuota } from "../replication/backend_quota.ts";
-import { type CatchingUpState, Defragmentations, type DefragmentationsState } from "./defragmentations.ts";
+import { BackendQuota, costOf } from "../replication/backend_quota.ts";
 import { EntryIds } from "./entry_ids.ts";
 import { ForwardedRequests, type ForwardedRequestsState } from "./forwarded_requests.ts";
+import { Forwarder } from "./forwarder.ts";
 import { LeaseKeeper, type LeaseKeeperState } from "./lease_keeper.ts";
-import { LocalRequests, type LongRead } from "./local_requests.ts";
+import { LocalRequests } from "./local_requests.ts";
 import { LongReads, type LongReadState } from "./long_reads.ts";
+import { Maintenance, type MaintenanceState } from "./maintenance.ts";
 import { type PendingRequest, PendingRequests } from "./pending_requests.ts";
-import { PhysicalCompactions, type PhysicalCompactionsState } from "./physical_compactions.ts";
 import { Proposer } from "./proposer.ts";
 import { ReadQueue, type ReadQueueState, roundContext, roundOf } from "./read_queue.ts";
 import {
@@ -41,16 +35,17 @@ import {
   isQuorumQuery,
   isQuorumRead,
   isRead,
-  type LeaderRequest,
 } from "./request_kinds.ts";
+import { Responder } from "./responder.ts";
+import { WatchAdmission } from "./watch_admission.ts";
 import { WatchServer, type WatchServerOptions, type WatchServerState } from "./watch_server.ts";
-import { requestFacts, responseFacts } from "../facts/request_facts.ts";
+import { requestFacts } from "../facts/request_facts.ts";
 
 /** A response may be this much larger than a request: etcd's grpcOverheadBytes. */
 const RESPONSE_OVERHEAD_BYTES = 512 * 1024;
 
 /** Stored in saved runs: do not rename these fields. */
-export interface ClientServiceState extends MemberPublisherState {
+export interface ClientServiceState extends MemberPublisherState, MaintenanceState {
   readonly entryIdSuffix: number;
   readonly pending: readonly PendingRequest[];
   readonly reads: ReadQueueState;
@@ -62,9 +57,6 @@ export interface ClientServiceState extends MemberPublisherState {
   readonly fileBytes: number;
   /** Left out while there are none. */
   readonly longReads?: readonly LongReadState[];
-  readonly defragmentations?: DefragmentationsState;
-  readonly catchingUp?: CatchingUpState;
-  readonly physicalCompactions?: PhysicalCompactionsState;
   readonly beforeFirstLeader?: readonly number[];
 }
 
@@ -93,11 +85,13 @@ export class ClientService implements ConsensusListener {
   readonly #publisher: MemberPublisher;
   readonly #local: LocalRequests;
   readonly #proposer: Proposer;
-  readonly #defragmentations: Defragmentations;
-  readonly #physicalCompactions: PhysicalCompactions;
+  readonly #responder: Responder;
+  readonly #forwarder: Forwarder;
+  readonly #watchAdmission: WatchAdmission;
+  readonly #maintenance: Maintenance;
   /** Proposals that timed out or were given up. Only metrics read it, so it is not captured. */
   #failedCount = 0;
-  /** The requests that `waitsForFirstLeader` holds back; null once this member serves. */
+  /** The requests that `holdsEarlyReads` holds back; null once this member serves. */
   #beforeFirstLeader: readonly number[] | null;
 
   /** @param from the state of an earlier `capture` to continue from. */
@@ -117,24 +111,24 @@ export class ClientService implements ConsensusListener {
         request.kind === "moveLeader" ? [[requestId, request.target] as const] : []
       ),
     );
-    this.#beforeFirstLeader = from?.beforeFirstLeader ?? (!from && options.waitsForFirstLeader ? [] : null);
+    this.#beforeFirstLeader = from?.beforeFirstLeader ?? (!from && options.holdsEarlyReads ? [] : null);
     this.#reads = new ReadQueue(from?.reads);
     this.#longReads = LongReads.restore(from?.longReads ?? []);
     this.#forwarded = new ForwardedRequests(options, from?.asks);
     this.#leases = from
       ? LeaseKeeper.restore(timing, from.leases, options.leaseCheckpointMs)
       : new LeaseKeeper(timing, options.leaseCheckpointMs);
+    const shared = { outbox, consensus, pending: this.#pending, forwarded: this.#forwarded };
+    const responder = this.#responder = new Responder(options, { ...shared, longReads: this.#longReads });
     this.#watches = new WatchServer(
-      this.#watchOptions(),
-      this.#send.bind(this),
+      watchOptionsOf(options),
+      responder.send.bind(responder),
       from ? { state: from.watches } : { revision: kv.revision },
     );
     this.#auth = new Authenticator(options, consensus.raft.lastIndex, from?.auth);
     this.#compactor = new AutoCompactor(autoCompaction, timing.tickMs, from?.compactor);
-    this.#quota = new BackendQuota(from?.fileBytes ?? kv.sizeBytes, options.sizeFollowsLog);
-    this.#defragmentations = new Defragmentations({ consensus, quota: this.#quota }, from);
-    if (!from && options.startDefragBytesMin) this.#defragmentations.planAtStart(options.startDefragBytesMin);
-    this.#physicalCompactions = new PhysicalCompactions(from?.physicalCompactions);
+    const quota = this.#quota = new BackendQuota(options, from?.fileBytes ?? kv.sizeBytes);
+    this.#maintenance = new Maintenance(options, { consensus, quota, reads: this.#reads, responder }, from);
     this.#publisher = new MemberPublisher(
       options,
       consensus,
@@ -149,6 +143,19 @@ export class ClientService implements ConsensusListener {
       publisher: this.#publisher,
     });
     this.#proposer = new Proposer(options, consensus, this.#entryIds, this.#local);
+    this.#watchAdmission = new WatchAdmission({
+      consensus,
+      watches: this.#watches,
+      local: this.#local,
+      responder,
+    });
+    this.#forwarder = new Forwarder(options, {
+      ...shared,
+      local: this.#local,
+      responder,
+      serveHere: (requestId, request, credentials) => this.request(requestId, request, credentials),
+      submit: (approved) => this.#submit(approved),
+    });
   }
 
   get quota(): BackendQuota {
@@ -167,8 +174,7 @@ export class ClientService implements ConsensusListener {
       compactor: this.#compactor.capture(),
       fileBytes: this.#quota.fileBytes,
       ...(this.#longReads.count > 0 && { longReads: this.#longReads.capture() }),
-      ...this.#defragmentations.capture(),
-      ...(!this.#physicalCompactions.isEmpty && { physicalCompactions: this.#physicalCompactions.capture() }),
+      ...this.#maintenance.capture(),
       ...(this.#beforeFirstLeader && { beforeFirstLeader: this.#beforeFirstLeader }),
       ...this.#publisher.capture(),
     };
@@ -178,7 +184,7 @@ export class ClientService implements ConsensusListener {
     return {
       pendingProposals: this.#pending.proposedCount,
       failedProposals: this.#failedCount,
-      isDefragmenting: this.#defragmentations.isActive,
+      isDefragmenting: this.#maintenance.isDefragmenting,
     };
   }
 
@@ -188,19 +194,16 @@ export class ClientService implements ConsensusListener {
     const { ticks, machine, raft } = this.#consensus;
     this.#reads.tick(this.#options.timing.electionTicks);
     for (const pending of this.#pending.takeExpired(ticks)) {
-      this.#send(pending.requestId, this.#timeOut(pending), true);
+      this.#responder.send(pending.requestId, this.#timeOut(pending), true);
     }
     for (const { requestId, input } of this.#auth.takeExpired(ticks)) {
-      if (input.kind === "streamMessage") this.#onWatchMessage(requestId, input.message);
-      else this.#send(requestId, ETCD_ERRORS.invalidAuthToken, true);
+      if (input.kind === "streamMessage") this.#watchAdmission.onMessage(requestId, input.message);
+      else this.#responder.send(requestId, ETCD_ERRORS.invalidAuthToken, true);
     }
-    for (const requestId of this.#defragmentations.overdue()) {
-      this.#reads.remove(requestId);
-      this.#defragmentations.onCaughtUp(requestId);
-    }
+    this.#maintenance.tick();
     this.#auth.tick(this.#consensus.elapsedTicks);
     if (!this.#consensus.leads) this.#leases.demote();
-    this.#resendForwarded();
+    this.#forwarder.tick();
     this.#watches.tick(raft.leader !== null, machine.kv);
     if (this.#consensus.recovering) return;
     this.#publisher.publish();
@@ -209,10 +212,17 @@ export class ClientService implements ConsensusListener {
     if (this.#leases.leads) this.#publisher.publishClusterVersion();
   }
 
-  /** Whether there is a leader, and this member has applied an entry of its term. */
-  get #isCaughtUp(): boolean {
+  /** Until a defragmentation at the start, a write could raise an alarm for space that is about to be freed. */
+  #waitsForStart(request: ClientRequest): boolean {
+    return isLocalRead(request) || isQuorumQuery(request) ||
+      (this.#maintenance.defragmentsAtStart && costOf(request as LogRequest, true) > 0);
+  }
+
+  /** Whether there is a leader, this member has applied an entry of its term, and its size is final. */
+  get #isStarted(): boolean {
     const { raft, machine } = this.#consensus;
-    return raft.leader !== null && raft.termAt(machine.applied) === raft.term;
+    const isCaughtUp = raft.leader !== null && raft.termAt(machine.applied) === raft.term;
+    return isCaughtUp && !this.#maintenance.defragmentsAtStart;
   }
 
   #startServing(held: readonly number[]): void {
@@ -247,15 +257,17 @@ export class ClientService implements ConsensusListener {
     const facts = this.#options.tracesFacts &&
       requestFacts(this.#consensus, { request, entryId: this.#entryIds.peek() });
     this.#outbox.trace({ kind: "requested", requestId, what: request.kind, ...(facts && { facts }) });
-    if (request.kind === "watch") return this.#openStream(requestId, request.requireLeader, credentials);
+    if (request.kind === "watch") {
+      return this.#watchAdmission.openStream(requestId, request.requireLeader, credentials);
+    }
     if (this.#waitForToken(requestId, { kind: "request", request }, credentials)) return;
-    if (this.#beforeFirstLeader && (isLocalRead(request) || isQuorumQuery(request))) {
+    if (this.#beforeFirstLeader && this.#waitsForStart(request)) {
       this.#beforeFirstLeader = [...this.#beforeFirstLeader.filter((id) => this.#pending.get(id)), requestId];
       return this.#addPending({ requestId, request, credentials }, null);
     }
     const answer = this.#local.answerLocally(request, credentials, connectedPeers);
-    if (answer) return this.#respond(requestId, answer);
-    if (request.kind === "defragment") return this.#defragment(requestId);
+    if (answer) return this.#responder.respond(requestId, answer);
+    if (request.kind === "defragment") return this.#maintenance.defragment(requestId);
     const incoming = { requestId, request, credentials };
     if (isForLeader(request) && !this.#consensus.leads && connectedPeers === undefined) {
       if (this.#local.hasManyKeys(request)) {
@@ -263,8 +275,7 @@ export class ClientService implements ConsensusListener {
         return this.#reads.add(requestId);
       }
       this.#addPending(incoming, null);
-      this.#forwarded.add(requestId);
-      return this.#forward(requestId, request);
+      return this.#forwarder.forward(requestId, request);
     }
     if (isQuorumRead(request) || isLeaseQuery(request)) {
       this.#addPending(incoming, null);
@@ -281,7 +292,7 @@ export class ClientService implements ConsensusListener {
   onStreamMessage(requestId: number, message: WatchMessage): void {
     const credentials = this.#watches.credentialsOf(requestId);
     if (!this.#waitForToken(requestId, { kind: "streamMessage", message }, credentials)) {
-      this.#onWatchMessage(requestId, message);
+      this.#watchAdmission.onMessage(requestId, message);
     }
   }
 
@@ -297,7 +308,7 @@ export class ClientService implements ConsensusListener {
     }
     this.#reads.remove(requestId);
     this.#longReads.remove(requestId);
-    this.#physicalCompactions.remove(requestId);
+    this.#maintenance.cancel(requestId);
     this.#forwarded.remove(requestId);
     this.#transfers.delete(requestId);
     this.#auth.cancel(requestId);
@@ -306,20 +317,18 @@ export class ClientService implements ConsensusListener {
 
   /** A request that another member forwards, or the response to one of this member's. */
   onPeerRequest(message: PeerRequest | PeerResponse): void {
-    if (this.#consensus.machine.members.isRemoved(message.from)) return;
-    if (message.kind === "peerRequest") this.#serveForwarded(message);
-    else this.#onForwardedResponse(message);
+    this.#forwarder.receive(message);
   }
 
   /** Whether reads, watches or a defragmentation take more steps. */
   get isBusy(): boolean {
-    return this.#longReads.count > 0 || this.#watches.isBehind || this.#defragmentations.needsStep;
+    return this.#longReads.count > 0 || this.#watches.isBehind || this.#maintenance.needsStep;
   }
 
   /** Takes a step with long reads. */
   continueReads(): void {
     for (const { requestId, answer } of this.#longReads.step()) {
-      this.#respond(requestId, this.#local.resultOf(answer));
+      this.#responder.respond(requestId, this.#local.resultOf(answer));
     }
   }
 
@@ -335,20 +344,18 @@ export class ClientService implements ConsensusListener {
 
   /** Call this at the end of a step: it sends every response that the step made possible. */
   serve(): void {
-    if (this.#beforeFirstLeader && this.#isCaughtUp) this.#startServing(this.#beforeFirstLeader);
+    if (this.#beforeFirstLeader && this.#isStarted) this.#startServing(this.#beforeFirstLeader);
     for (const { requestId, input, credentials } of this.#auth.takeReady(this.#consensus.machine.applied)) {
-      if (input.kind === "streamMessage") this.#onWatchMessage(requestId, input.message);
+      if (input.kind === "streamMessage") this.#watchAdmission.onMessage(requestId, input.message);
       else this.request(requestId, input.request, credentials);
     }
     for (const requestId of this.#reads.takeServable(this.#consensus.machine.applied)) {
       const pending = this.#pending.get(requestId);
       if (pending) this.#serveRead(pending);
-      else this.#defragmentations.onCaughtUp(requestId);
+      else this.#maintenance.onCaughtUp(requestId);
     }
-    if (!this.#physicalCompactions.isEmpty) this.#answerPhysicalCompactions();
     if (this.#transfers.size > 0) this.#answerTransfers();
-    const defragmented = this.#defragmentations.step();
-    if (defragmented !== null) this.#respond(defragmented, { kind: "done" });
+    this.#maintenance.serve();
     this.#watches.serve(this.#consensus.machine.kv);
     this.#local.endStep();
   }
@@ -404,35 +411,15 @@ export class ClientService implements ConsensusListener {
     this.#quota.onStoreReplaced(kv);
   }
 
+  onSnapshotFailed(): void {
+    this.#maintenance.onSnapshotFailed();
+  }
+
   #answerTransfers(): void {
     for (const [requestId, target] of this.#transfers) {
       if (this.#consensus.raft.leader !== target) continue;
       this.#transfers.delete(requestId);
-      this.#respond(requestId, { kind: "done" });
-    }
-  }
-
-  // --- Maintenance
-
-  #defragment(requestId: number): void {
-    const { defragmentsDisk, sizeFollowsLog, timing } = this.#options;
-    const { machine, raft, ticks } = this.#consensus;
-    if (!defragmentsDisk) {
-      this.#quota.defragment(machine.kv);
-      return this.#respond(requestId, { kind: "done" });
-    }
-    if (!sizeFollowsLog) return this.#defragmentations.begin(requestId);
-    this.#defragmentations.awaitCatchUp(
-      requestId,
-      raft.leader === null ? ticks : ticks + timing.electionTicks,
-    );
-    this.#reads.add(requestId);
-  }
-
-  #answerPhysicalCompactions(): void {
-    const { kv } = this.#consensus.machine;
-    for (const requestId of this.#physicalCompactions.takeDone(kv)) {
-      this.#respond(requestId, { kind: "compact", revision: kv.revision });
+      this.#responder.respond(requestId, { kind: "done" });
     }
   }
 
@@ -443,7 +430,7 @@ export class ClientService implements ConsensusListener {
     this.#pending.take(incoming.requestId);
     const entryId = this.#entryIds.next();
     const error = this.#proposer.submit(incoming, entryId);
-    if (error) return this.#respond(incoming.requestId, error);
+    if (error) return this.#responder.respond(incoming.requestId, error);
     this.#addPending(incoming, entryId);
   }
 
@@ -464,14 +451,16 @@ export class ClientService implements ConsensusListener {
 
   #serveRead(pending: PendingRequest): void {
     const { requestId, request, credentials } = pending;
-    if (isRead(request)) return this.#respond(requestId, this.#local.read(request, credentials));
+    if (isRead(request)) return this.#responder.respond(requestId, this.#local.read(request, credentials));
     if (request.kind === "passwordOf") {
-      return this.#respond(requestId, this.#consensus.machine.auth.passwordOf(request.name));
+      return this.#responder.respond(requestId, this.#consensus.machine.auth.passwordOf(request.name));
     }
-    if (request.kind === "authStatus") return this.#respond(requestId, this.#local.authStatus(credentials));
+    if (request.kind === "authStatus") {
+      return this.#responder.respond(requestId, this.#local.authStatus(credentials));
+    }
     if (request.kind === "downgrade") {
       const answer = this.#local.answerDowngrade(request, credentials);
-      return answer ? this.#respond(requestId, answer) : this.#submit(pending);
+      return answer ? this.#responder.respond(requestId, answer) : this.#submit(pending);
     }
     if (!isLeaseQuery(request)) return;
     // The quorum has confirmed a leader, but it may be another member by now. Only that member's clock
@@ -480,10 +469,9 @@ export class ClientService implements ConsensusListener {
       if (this.#local.mustResetLease(request)) {
         return this.#submit({ ...pending, credentials: { kind: "member" } });
       }
-      return this.#respond(requestId, this.#local.answerFromLeases(request, pending.revision));
+      return this.#responder.respond(requestId, this.#local.answerFromLeases(request, pending.revision));
     }
-    this.#forwarded.add(requestId);
-    this.#forward(requestId, request);
+    this.#forwarder.forward(requestId, request);
   }
 
   // --- Leases
@@ -499,106 +487,6 @@ export class ClientService implements ConsensusListener {
     }
     const checkpoints = this.#leases.takeCheckpoints(ticks, (id) => machine.kv.lease(id));
     if (checkpoints.length > 0) this.#proposer.proposeOwn({ kind: "leaseCheckpoint", checkpoints }, true);
-  }
-
-  // --- Forwarding to the leader
-
-  #forward(requestId: number, request: LeaderRequest): void {
-    const { raft, ticks } = this.#consensus;
-    if (raft.leader === null || raft.leader === this.#options.id) return;
-    const route = this.#forwarded.send(requestId, raft.leader, ticks);
-    const asked = this.#pending.get(requestId)?.readsKeysHere ? { ...request, keys: false } : request;
-    this.#outbox.push({ ...route, kind: "peerRequest", request: asked });
-  }
-
-  #resendForwarded(): void {
-    const { raft, ticks, leads } = this.#consensus;
-    for (
-      const requestId of this.#forwarded.overdue(ticks - this.#options.timing.electionTicks, raft.leader)
-    ) {
-      // The first promotion may have succeeded. A second one would be refused, because the member votes
-      // already.
-      if (this.#pending.get(requestId)?.request.kind !== "memberPromote") {
-        this.#forwarded.markUnsent(requestId);
-      }
-    }
-    for (const requestId of this.#forwarded.unsent()) {
-      const request = this.#pending.get(requestId)?.request;
-      if (!request || !isForLeader(request)) this.#forwarded.remove(requestId);
-      else if (!leads) this.#forward(requestId, request);
-      else {
-        this.#forwarded.remove(requestId);
-        const credentials = this.#pending.take(requestId)?.credentials ?? null;
-        this.request(requestId, request, credentials);
-      }
-    }
-  }
-
-  #serveForwarded(message: PeerRequest): void {
-    const number = this.#forwarded.receive(message);
-    if (number === null) return;
-    const { request } = message;
-    // The forwarding member has checked its client's permissions.
-    const credentials: Credentials = { kind: "member" };
-    if (!this.#consensus.leads) this.#send(number, ETCD_ERRORS.notLeader, true);
-    else if (isQuorumQuery(request)) {
-      this.#respond(number, this.#local.answerLocally(request, credentials) ?? { kind: "done" });
-    } else this.request(number, request, credentials);
-  }
-
-  #onForwardedResponse(message: PeerResponse): void {
-    if (!this.#forwarded.awaits(message)) return;
-    const { response, requestNumber } = message;
-    if (isEtcdError(response) && response.message === ETCD_ERRORS.notLeader.message) {
-      return this.#forwarded.markUnsent(requestNumber);
-    }
-    this.#forwarded.remove(requestNumber);
-    const pending = this.#pending.take(requestNumber);
-    if (!pending) return;
-    if (response.kind === "done") return this.#submit(pending);
-    if (pending.readsKeysHere && response.kind === "leaseTimeToLive" && response.ttl >= 0) {
-      return this.#respond(requestNumber, this.#local.keysOfLease(response));
-    }
-    this.#send(
-      requestNumber,
-      response.kind === "leaseKeepAlive" ? { ...response, revision: pending.revision } : response,
-      true,
-    );
-  }
-
-  // --- Watches
-
-  #openStream(requestId: number, requireLeader: boolean, credentials: Credentials | null): void {
-    if (requireLeader && this.#consensus.raft.leader === null) {
-      return this.#send(requestId, ETCD_ERRORS.noLeader, true);
-    }
-    this.#watches.open(requestId, requireLeader, credentials);
-  }
-
-  #onWatchMessage(requestId: number, message: WatchMessage): void {
-    const { kv } = this.#consensus.machine;
-    const refusal = message.kind === "create" ? this.#refusalOfWatch(requestId, message.create) : null;
-    if (refusal) {
-      // etcd gives the reason in the text form of its gRPC error.
-      const text = `rpc error: code = ${GRPC_CODE_NAME[refusal.code]} desc = ${refusal.message}`;
-      this.#watches.refuse(requestId, { ...refusal, message: text }, kv);
-    } else this.#watches.onMessage(requestId, message, kv);
-  }
-
-  #refusalOfWatch(requestId: number, { key, rangeEnd }: WatchCreate): EtcdError | null {
-    const info = this.#local.authInfoOf(this.#watches.credentialsOf(requestId));
-    if ("kind" in info) return info;
-    return this.#consensus.machine.auth.refusalOfRead(info, key, rangeEnd);
-  }
-
-  #watchOptions(): WatchServerOptions {
-    const { timing, watchProgressMs, maxRequestBytes, withholdsEarlyProgress } = this.#options;
-    return {
-      electionTicks: timing.electionTicks,
-      progressTicks: Math.max(1, Math.ceil(watchProgressMs / timing.tickMs)),
-      fragmentBytes: maxRequestBytes + RESPONSE_OVERHEAD_BYTES,
-      withholdsEarlyProgress,
-    };
   }
 
   // --- Automatic compaction
@@ -617,49 +505,21 @@ export class ClientService implements ConsensusListener {
     const pending = this.#pending.takeByEntryId(entryId);
     if (!pending) return;
     const { requestId, request } = pending;
-    if (isEtcdError(answer)) return this.#send(requestId, answer, true);
-    if (request.kind === "compact" && request.physical && this.#options.sizeFollowsLog) {
-      return this.#physicalCompactions.add(requestId, request.revision);
-    }
-    if (request.kind !== "leaseKeepAlive") return this.#send(requestId, answer, true);
+    if (isEtcdError(answer)) return this.#responder.send(requestId, answer, true);
+    if (request.kind === "compact" && this.#maintenance.holdsResponse(requestId, request)) return;
+    if (request.kind !== "leaseKeepAlive") return this.#responder.send(requestId, answer, true);
     // The checkpoint has reset the lease to its full TTL, so it can be renewed now.
     this.#addPending(pending, null);
     this.#serveRead(this.#pending.get(requestId)!);
   }
+}
 
-  #respond(requestId: number, answer: ClientResult | EtcdError | LongRead): void {
-    this.#pending.take(requestId);
-    if (answer.kind === "longRead") {
-      return this.#longReads.add(requestId, answer.read, this.#consensus.machine.kv);
-    }
-    this.#send(requestId, answer, true);
-  }
-
-  #send(requestId: number, answer: ClientResult | EtcdError, last: boolean): void {
-    const outcome = isEtcdError(answer) ? answer.message : "ok";
-    const facts = this.#options.tracesFacts && responseFacts(this.#consensus, answer);
-    this.#outbox.trace({ kind: "responded", requestId, outcome, ...(facts && { facts }) });
-    const returnRoute = this.#forwarded.takeReturnRoute(requestId);
-    if (returnRoute) {
-      // Only a `LeaderRequest` is ever forwarded, and each of its results is a `ForwardedResponse`.
-      this.#outbox.push({ ...returnRoute, kind: "peerResponse", response: answer as ForwardedResponse });
-      return;
-    }
-    const response: ClientResponse = isEtcdError(answer)
-      ? answer
-      : { kind: "ok", header: this.#header(answer), result: answer };
-    this.#outbox.push({ kind: "respond", requestId, response, last });
-  }
-
-  #header(result: ClientResult): ResponseHeader {
-    const { raft, machine } = this.#consensus;
-    const { release = DEFAULT_RELEASE } = this.#options;
-    return {
-      clusterId: this.#options.clusterId,
-      memberId: this.#options.id,
-      revision: "revision" in result ? result.revision : machine.kv.revision,
-      raftTerm: raft.term,
-      ...(release === DEFAULT_RELEASE ? {} : { release }),
-    };
-  }
+function watchOptionsOf(options: MemberOptions): WatchServerOptions {
+  const { timing, watchProgressMs, maxRequestBytes } = options;
+  return {
+    electionTicks: timing.electionTicks,
+    progressTicks: Math.max(1, Math.ceil(watchProgressMs / timing.tickMs)),
+    fragmentBytes: maxRequestBytes + RESPONSE_OVERHEAD_BYTES,
+    withholdsEarlyProgress: !predates(options, "withholdsEarlyProgress"),
+  };
 }

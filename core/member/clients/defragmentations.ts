@@ -1,5 +1,5 @@
 // Defragmentation requests. Each first waits until the member has caught up, then resets the size of the
-// database, and ends when the member has rewritten its files.
+// database, and ends when the member has rewritten its files. If they do not fit, the old size returns.
 //
 // Catching up matters because operators compact through one member, and defragment the next one at once. If
 // that member had not applied the compaction yet, it would keep its whole size.
@@ -15,6 +15,14 @@ import type { Consensus } from "../replication/consensus.ts";
 export type DefragmentationsState = readonly (readonly [requestId: number | null, index: LogIndex])[];
 /** The requests that wait for a read index, each with the tick at which it goes on without one. */
 export type CatchingUpState = readonly (readonly [requestId: number, deadlineTick: number])[];
+
+/** Stored in saved runs. Each field is left out while it is empty. */
+export interface DefragmentationsCapture {
+  readonly defragmentations?: DefragmentationsState;
+  readonly catchingUp?: CatchingUpState;
+  readonly defragmentsAtStart?: StartPlan;
+  readonly fileBytesBeforeDefrag?: number;
+}
 
 interface Parts {
   readonly consensus: Consensus;
@@ -32,28 +40,35 @@ export class Defragmentations {
   readonly #quota: BackendQuota;
   #catchingUp: CatchingUpState;
   #rewriting: DefragmentationsState;
-  /** Only the server sets it, so it is not captured. */
-  #atStart: StartPlan | null = null;
+  #atStart: StartPlan | null;
+  /** The size of the database before the rewriting began; 0 while there is none. */
+  #fileBytesBefore: number;
 
-  constructor(
-    { consensus, quota }: Parts,
-    from?: { readonly defragmentations?: DefragmentationsState; readonly catchingUp?: CatchingUpState },
-  ) {
+  constructor({ consensus, quota }: Parts, from?: DefragmentationsCapture) {
     this.#consensus = consensus;
     this.#quota = quota;
     this.#catchingUp = from?.catchingUp ?? [];
     this.#rewriting = from?.defragmentations ?? [];
+    this.#atStart = from?.defragmentsAtStart ?? null;
+    this.#fileBytesBefore = from?.fileBytesBeforeDefrag ?? 0;
   }
 
-  capture(): { defragmentations?: DefragmentationsState; catchingUp?: CatchingUpState } {
+  capture(): DefragmentationsCapture {
     return {
       ...(this.#rewriting.length > 0 && { defragmentations: this.#rewriting }),
       ...(this.#catchingUp.length > 0 && { catchingUp: this.#catchingUp }),
+      ...(this.#atStart !== null && { defragmentsAtStart: this.#atStart }),
+      ...(this.#fileBytesBefore > 0 && { fileBytesBeforeDefrag: this.#fileBytesBefore }),
     };
   }
 
   get isActive(): boolean {
     return this.#rewriting.length > 0 || this.#catchingUp.length > 0;
+  }
+
+  /** Whether the defragmentation at the start still waits for the end of the log. */
+  get isPlanned(): boolean {
+    return this.#atStart !== null;
   }
 
   /** While a write is in flight, its completion causes the next step. */
@@ -86,6 +101,7 @@ export class Defragmentations {
 
   begin(requestId: number | null): void {
     const { kv, applied } = this.#consensus.machine;
+    this.#fileBytesBefore = Math.max(this.#fileBytesBefore, this.#quota.fileBytes);
     this.#quota.defragment(kv);
     this.#rewriting = [...this.#rewriting, [requestId, applied]];
   }
@@ -96,7 +112,17 @@ export class Defragmentations {
     const first = this.#rewriting[0];
     if (first === undefined || !this.#consensus.shrinkDisk(first[1])) return null;
     this.#rewriting = this.#rewriting.slice(1);
+    if (this.#rewriting.length === 0) this.#fileBytesBefore = 0;
     return first[0];
+  }
+
+  /** Ends the rewriting, for which the disk has no room. Returns the requests that have failed. */
+  fail(): readonly number[] {
+    const failed = this.#rewriting.flatMap(([requestId]) => requestId ?? []);
+    this.#quota.growTo(this.#fileBytesBefore);
+    this.#rewriting = [];
+    this.#fileBytesBefore = 0;
+    return failed;
   }
 
   #beginAtStart({ lastIndex, freeBytesMin }: StartPlan): void {

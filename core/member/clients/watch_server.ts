@@ -48,8 +48,8 @@ export interface WatchServerOptions {
   readonly progressTicks: number;
   /** Responses of a watch that allows fragments are split at this size. */
   readonly fragmentBytes: number;
-  /** As in `MemberOptions`. */
-  readonly withholdsEarlyProgress?: boolean;
+  /** False only in old runs; see behaviour.ts. */
+  readonly withholdsEarlyProgress: boolean;
 }
 
 const STREAM = describeState({

@@ -22,6 +22,7 @@ export function outputText(output: Output): string {
     case "peerResponse":
     case "peers":
     case "skipped":
+    case "snapshotFailed":
     case "removed":
     case "continue":
       return output.kind;

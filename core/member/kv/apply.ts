@@ -22,7 +22,7 @@ import { captureTables, type KvTables, restoreTables } from "./tables.ts";
 import { countKeys, decideTxn, type KeyOp, mayFailHalfway, performTxn, refusalOfOps } from "./txn.ts";
 import { WriteTxn } from "./write_txn.ts";
 
-/** Records that one step of a compaction looks at, and up to a page more. Saved runs depend on it. */
+/** Records that one step of a compaction looks at by default, and up to a page more. Old runs depend on it. */
 const COMPACTION_STEP_RECORDS = 3_000;
 
 /** A request that reads or changes at least this many keys is applied in steps. */

@@ -4,6 +4,7 @@
 
 import { describeState, type LiveOf, plain, type SavedOf } from "../../base/state.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import { DEFAULT_RELEASE, RELEASES } from "../release.ts";
 import type { Consensus } from "../replication/consensus.ts";
@@ -48,7 +49,7 @@ export class MemberPublisher {
     // set.
     if (release !== DEFAULT_RELEASE && machine.clusterVersion === null) return;
     // No leader has term 1: each founding member writes those entries by itself.
-    if (this.#options.publishesAfterEntry && raft.termAt(machine.applied) === 1) return;
+    if (raft.termAt(machine.applied) === 1 && !predates(this.#options, "publishesAfterEntry")) return;
     const listed = machine.members.get(id);
     if (!listed) return;
     this.#state.published = listed.name === name && listed.clientUrls.join() === clientUrls.join();

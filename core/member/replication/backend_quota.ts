@@ -8,6 +8,8 @@
 
 import type { KvStore } from "../kv/kv_store.ts";
 import type { RequestOp } from "../kv/requests.ts";
+import { predates } from "../behaviour.ts";
+import type { MemberOptions } from "../options.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
 
 /** etcd's estimates of what a key and a lease cost beside their bytes. */
@@ -15,13 +17,13 @@ const KEY_OVERHEAD_BYTES = 256;
 const LEASE_OVERHEAD_BYTES = 64;
 
 export class BackendQuota {
-  readonly #followsLog: boolean;
+  /** Only in old runs: compacted history counts until it is removed. */
+  readonly #countsHistory: boolean;
   #fileBytes: number;
 
-  /** @param followsLog the member's option `sizeFollowsLog`. */
-  constructor(fileBytes = 0, followsLog = false) {
+  constructor(options: Pick<MemberOptions, "behaviour">, fileBytes: number) {
     this.#fileBytes = fileBytes;
-    this.#followsLog = followsLog;
+    this.#countsHistory = predates(options, "sizeFollowsLog");
   }
 
   /** Size of the database file. */
@@ -31,23 +33,27 @@ export class BackendQuota {
 
   /** The part of the file that is in use. */
   inUseBytes(kv: KvStore): number {
-    return this.#followsLog ? kv.sizeBytes : kv.heldBytes;
+    return this.#countsHistory ? kv.heldBytes : kv.sizeBytes;
   }
 
   /** Call this whenever the store may have grown. */
   onStoreChanged(kv: KvStore): void {
-    this.#fileBytes = Math.max(this.#fileBytes, this.inUseBytes(kv));
+    this.growTo(this.inUseBytes(kv));
   }
 
   /** Call this with the largest size in use among entries that were applied before this object existed. */
   onReplayed(peakBytes: number): void {
-    if (this.#followsLog) this.#fileBytes = Math.max(this.#fileBytes, peakBytes);
+    if (!this.#countsHistory) this.growTo(peakBytes);
   }
 
   /** In etcd, the leader's snapshot replaces the whole file. */
   onStoreReplaced(kv: KvStore): void {
-    if (this.#followsLog) this.defragment(kv);
-    else this.onStoreChanged(kv);
+    if (this.#countsHistory) this.onStoreChanged(kv);
+    else this.defragment(kv);
+  }
+
+  growTo(bytes: number): void {
+    this.#fileBytes = Math.max(this.#fileBytes, bytes);
   }
 
   defragment(kv: KvStore): void {

@@ -19,6 +19,7 @@ import { WalWriter } from "../wal/wal_writer.ts";
 import { confChangeCodec } from "../wire/conf_change_codec.ts";
 import { firstConfig, firstState } from "../membership/bootstrap.ts";
 import { MemberRemoval, removalConfirmation, removalQuery } from "../membership/member_removal.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Outbox } from "../outbox.ts";
 import type { ApplyTarget } from "./applier.ts";
@@ -27,6 +28,7 @@ import { BufferedProposals } from "./buffered_proposals.ts";
 import type { ConsensusListener } from "./consensus_listener.ts";
 import { type ConsensusState, type RecoveredDisk, STATE } from "./consensus_state.ts";
 import { DiskWrites } from "./disk_writes.ts";
+import { IncomingSnapshot } from "./incoming_snapshot.ts";
 import { LogCompaction } from "./log_compaction.ts";
 import { LogRetention } from "./log_retention.ts";
 import { LogTrimmer } from "./log_trimmer.ts";
@@ -36,6 +38,9 @@ import { raftOptionsOf } from "./raft_settings.ts";
 import { ReadyLoop } from "./ready_loop.ts";
 import { Snapshots } from "./snapshots.ts";
 import { StateMachine } from "./state_machine.ts";
+
+/** The records that one step of a compaction looks at. */
+const COMPACTION_STEP_RECORDS = 500;
 
 export class Consensus {
   /** Only the host reads it, so it is not captured. */
@@ -48,6 +53,7 @@ export class Consensus {
   readonly #wal: WalWriter;
   readonly #writes: DiskWrites;
   readonly #snapshots: Snapshots;
+  readonly #incoming: IncomingSnapshot;
   readonly #retention: LogRetention;
   readonly #trimmer: LogTrimmer;
   readonly #loop: ReadyLoop;
@@ -74,7 +80,7 @@ export class Consensus {
     this.#options = options;
     this.#outbox = outbox;
     this.#state = STATE.load(saved);
-    this.#writes = new DiskWrites(outbox, saved);
+    this.#writes = new DiskWrites(outbox, () => this.#draft, saved);
     this.#retention = new LogRetention(saved?.catchingUp);
     this.#trimmer = new LogTrimmer(options, this.#silentElections);
     this.#proposals = new Proposals(saved?.proposals);
@@ -109,11 +115,13 @@ export class Consensus {
         this.#raftHost(),
       );
     }
+    // A restored member may continue a compaction before its first `advance`.
+    if (this.#compactsInBackground) this.#machine.kv.limitCompactionSteps(COMPACTION_STEP_RECORDS);
     this.#loop = this.#readyLoop();
+    const parts = { raft: this.#raft, wal: this.#wal, writes: this.#writes };
+    this.#incoming = new IncomingSnapshot(parts, saved?.incoming ?? null);
     this.#compaction = new LogCompaction(options, {
-      raft: this.#raft,
-      wal: this.#wal,
-      writes: this.#writes,
+      ...parts,
       snapshots: this.#snapshots,
       retention: this.#retention,
       silentElections: this.#silentElections,
@@ -122,6 +130,7 @@ export class Consensus {
 
   capture(): ConsensusState {
     const longApply = this.#applying.capture();
+    const incoming = this.#incoming.capture();
     return {
       raft: this.#raft.capture(),
       prng: this.#prng.state(),
@@ -137,6 +146,7 @@ export class Consensus {
       ...(this.#isBlocked && { isBlocked: true }),
       departure: this.#removal.capture(),
       ...(!this.#buffered.isEmpty && { buffered: this.#buffered.capture() }),
+      ...(incoming && { incoming }),
     };
   }
 
@@ -186,6 +196,10 @@ export class Consensus {
     return this.#snapshots.latestIndex;
   }
 
+  get isStoringSnapshot(): boolean {
+    return this.#incoming.isActive;
+  }
+
   /** Writes issued since this start. */
   get written(): { readonly count: number; readonly bytes: number } {
     return this.#writes.written;
@@ -228,9 +242,10 @@ export class Consensus {
     }
     if (this.#removal.onMessage(message)) return;
     this.#state.receivedAtTick.set(message.from, this.#state.tick);
-    if (message.kind === "propose" && this.#options.keepsForwarded && !this.#takesProposals) {
+    if (message.kind === "propose" && !this.#takesProposals && !predates(this.#options, "keepsForwarded")) {
       return this.#buffered.add(message, this.#state.tick);
     }
+    if (this.#survivesTightDisk && this.#incoming.intercept(message)) return;
     const once = message.kind === "propose" && this.leads ? this.#withoutRepeats(message) : message;
     if (once) this.#raft.step(once);
   }
@@ -268,16 +283,27 @@ export class Consensus {
     this.#state.recovering = false;
     if (snapshot) this.#compaction.onSaved(snapshot, this.#machine);
     if (ready) this.#loop.onWritten(ready);
+    this.#incoming.onWritten();
+  }
+
+  onSnapshotDiscarded(): void {
+    const lost = this.#incoming.onDiscarded();
+    if (lost !== null) {
+      return this.#outbox.push({ kind: "snapshotFailed", index: lost.snapshot.meta.index, from: lost.from });
+    }
+    this.#compaction.onDiscarded();
+    this.#listener!.onSnapshotFailed();
   }
 
   onSnapshotSent(peer: MemberId, ok: boolean): void {
     this.#snapshots.onReported(peer);
     this.#raft.reportSnapshot(peer, ok);
+    if (!ok || predates(this.#options, "toleratesSlowLinks")) return;
     // The peer has answered the transfer, which may have left no bandwidth for heartbeats.
-    if (ok && this.#options.toleratesSlowLinks) this.#state.receivedAtTick.set(peer, this.#state.tick);
+    this.#state.receivedAtTick.set(peer, this.#state.tick);
     // etcd counts a snapshot as applied only with the next entry. Until then it answers "too many requests",
     // also to its own request to publish its name, so in a quiet cluster it would never start to serve.
-    if (ok && this.#options.sendsPresentState && this.leads) this.#raft.propose([new Uint8Array(0)]);
+    if (this.leads) this.#raft.propose([new Uint8Array(0)]);
   }
 
   /** Whether a proposal gets to a leader that is not about to hand over. */
@@ -320,18 +346,29 @@ export class Consensus {
   /** Processes each Ready that Raft has now. */
   advance(): void {
     if (this.#state.recovering || this.#isBlocked) return;
-    const { compactionStepRecords } = this.#options;
-    if (compactionStepRecords !== undefined) this.#machine.kv.limitCompactionSteps(compactionStepRecords);
-    else if (this.#applying.isEmpty) this.#machine.kv.continueCompaction();
+    const { kv } = this.#machine;
+    if (this.#compactsInBackground) kv.limitCompactionSteps(COMPACTION_STEP_RECORDS);
+    else if (this.#applying.isEmpty) kv.continueCompaction();
     this.#compaction.beforeEntries();
     this.#loop.run();
     this.#compaction.afterEntries();
+    this.#incoming.write();
     this.#applying.renewPace();
   }
 
+  get #compactsInBackground(): boolean {
+    return !predates(this.#options, "compactsInBackground");
+  }
+
   #readyLoop(): ReadyLoop {
-    const savesCommit = !this.#options.rules.literal;
-    const parts = { raft: this.#raft, wal: this.#wal, writes: this.#writes, state: this.#state, savesCommit };
+    const parts = {
+      raft: this.#raft,
+      wal: this.#wal,
+      writes: this.#writes,
+      state: this.#state,
+      savesCommit: !this.#options.rules.literal,
+      isSnapshotStored: this.#survivesTightDisk,
+    };
     return new ReadyLoop(parts, {
       onReady: (ready) => this.#outbox.facts?.eventsIn(ready).forEach((event) => this.#outbox.trace(event)),
       onReads: (reads) => {
@@ -380,7 +417,7 @@ export class Consensus {
     this.#raft.applied(index);
     this.#outbox.trace({ kind: "applied", index, revision: this.#machine.kv.revision });
     this.#trimmer.trimByCount(this.#raft, appliedBefore, index);
-    if (this.#options.snapshotsWaitForDisk && this.#writes.savesSnapshot) return;
+    if (this.#writes.savesSnapshot && !predates(this.#options, "snapshotsWaitForDisk")) return;
     this.#snapshots.takeIfDue(this.#machine, this.#raft);
   }
 
@@ -410,12 +447,22 @@ export class Consensus {
       if (snapshot === null) return this.#raft.reportSnapshot(message.to, false);
       message = { ...message, snapshot };
       this.#snapshots.onSending(message.to, snapshot.meta.index, this.#state.tick);
-      if (this.#options.toleratesSlowLinks) this.#retention.onSendingSnapshot(message.to);
+      if (!predates(this.#options, "toleratesSlowLinks")) this.#retention.onSendingSnapshot(message.to);
     }
     this.#outbox.push({ kind: "send", message });
   }
 
   // --- Snapshots
+
+  get #survivesTightDisk(): boolean {
+    return !predates(this.#options, "survivesTightDisk");
+  }
+
+  /** The file that the disk may discard during a write that begins now. */
+  get #draft(): string | null {
+    if (!this.#survivesTightDisk) return null;
+    return this.#incoming.draft ?? this.#snapshots.saving?.file ?? null;
+  }
 
   /** See `LogCompaction`. */
   shrinkDisk(index: LogIndex): boolean {

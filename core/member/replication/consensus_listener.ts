@@ -34,6 +34,8 @@ export interface ConsensusListener {
   onReadConfirmed(read: ReadState): void;
   /** The state machine was replaced by a snapshot from the leader. */
   onStateReplaced(): void;
+  /** A snapshot of this member's own state did not fit on the disk. */
+  onSnapshotFailed(): void;
 }
 
 /** For entries that are applied without clients. */
@@ -45,4 +47,5 @@ export const SILENT_LISTENER: ConsensusListener = {
   onTermBegun: () => {},
   onReadConfirmed: () => {},
   onStateReplaced: () => {},
+  onSnapshotFailed: () => {},
 };

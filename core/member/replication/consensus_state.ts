@@ -11,6 +11,7 @@ import type { WalWriter, WalWriterState } from "../wal/wal_writer.ts";
 import type { ApplyQueueState } from "./apply_queue.ts";
 import type { BufferedProposalsState } from "./buffered_proposals.ts";
 import type { DiskWritesState } from "./disk_writes.ts";
+import type { IncomingSnapshotState } from "./incoming_snapshot.ts";
 import type { ProposalsState } from "./proposals.ts";
 import type { SnapshotsState } from "./snapshots.ts";
 import type { StateMachine, StateMachineState } from "./state_machine.ts";
@@ -63,6 +64,8 @@ export interface ConsensusState extends SavedOf<typeof STATE>, DiskWritesState, 
   readonly longApply?: ApplyQueueState;
   /** Left out while no forwarded proposal waits. */
   readonly buffered?: BufferedProposalsState;
+  /** Left out unless a leader's snapshot is on its way to the disk. */
+  readonly incoming?: IncomingSnapshotState;
   /** Followers for which entries are kept. Left out while there is none. */
   readonly catchingUp?: readonly MemberId[];
   /** Left out unless the host reports the time. */

@@ -19,6 +19,8 @@ interface AfterWrite {
   readonly snapshot: Snapshot | null;
 }
 
+export const NOTHING_WAITS: AfterWrite = { ready: null, snapshot: null };
+
 export interface WriteInFlight extends AfterWrite {
   readonly writeId: number;
   readonly lastIndex: LogIndex;
@@ -36,10 +38,13 @@ export type DiskWritesState = SavedOf<typeof STATE>;
 
 export class DiskWrites {
   readonly #outbox: Outbox;
+  readonly #draft: () => string | null;
   readonly #state: LiveOf<typeof STATE>;
 
-  constructor(outbox: Outbox, from?: DiskWritesState) {
+  /** @param draft the file that the disk may discard now; see `DiskWrite.draft`. */
+  constructor(outbox: Outbox, draft: () => string | null, from?: DiskWritesState) {
     this.#outbox = outbox;
+    this.#draft = draft;
     this.#state = STATE.load(from);
   }
 
@@ -74,6 +79,11 @@ export class DiskWrites {
     if (ops.length > 0) this.#state.later = [...this.#state.later, ...ops];
   }
 
+  /** Removes a file with the next write, instead of whatever was still to be written to it. */
+  removeLater(file: string): void {
+    this.#state.later = [...this.#state.later.filter((op) => op.file !== file), { kind: "remove", file }];
+  }
+
   issue(ops: readonly DiskOp[], lastIndex: LogIndex, after: AfterWrite): void {
     const writeId = this.#state.nextWriteId++;
     const all = this.#state.later.length === 0 ? ops : [...this.#state.later, ...ops];
@@ -83,7 +93,10 @@ export class DiskWrites {
     for (const op of all) if (op.kind === "append" || op.kind === "replace") bytes += op.bytes.length;
     this.#state.written = { count: this.#state.written.count + 1, bytes: this.#state.written.bytes + bytes };
     this.#outbox.trace({ kind: "writeIssued", writeId, bytes, lastIndex });
-    this.#outbox.push({ kind: "write", write: { writeId, ops: all } });
+    // With its mark in the log, a snapshot is no draft any more.
+    const draft = after.snapshot === null ? this.#draft() : null;
+    const write = draft === null ? { writeId, ops: all } : { writeId, ops: all, draft };
+    this.#outbox.push({ kind: "write", write });
   }
 
   /** The disk reports the write in flight as durable. */

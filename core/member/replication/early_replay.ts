@@ -1,10 +1,11 @@
 // Applies the older part of the WAL while reading it, so that up to 100,000 entries need not be in memory at
-// once. Only for members with `sendsPresentState`, which keep just the newest entries.
+// once.
 
 import { assert } from "../../base/assert.ts";
 import { SharedBuffer } from "../../base/shared_buffer.ts";
 import { Pace, runToEnd } from "../../base/steps.ts";
 import { firstConfig, firstState } from "../membership/bootstrap.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Outbox } from "../outbox.ts";
 import { changeConfig } from "../raft/membership.ts";
@@ -64,7 +65,7 @@ export function replayEarly(
     ({ index, term } = entry);
   };
   const entries: Entry[] = [], copies = new SharedBuffer();
-  let roomBytes = options.catchUpBytes ?? Infinity;
+  let roomBytes = predates(options, "limitsLogBytes") ? Infinity : options.catchUpBytes;
   for (const entry of readEntries()) {
     if (entry.index <= lastEarly) {
       apply(entry);

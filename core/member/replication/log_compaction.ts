@@ -2,11 +2,12 @@
 // entries and files that they cover. snapshots.ts decides when one is taken.
 
 import type { LogIndex, MemberId } from "../../base/ids.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { Snapshot } from "../raft/types.ts";
 import type { WalWriter } from "../wal/wal_writer.ts";
-import type { DiskWrites } from "./disk_writes.ts";
+import { type DiskWrites, NOTHING_WAITS } from "./disk_writes.ts";
 import type { LogRetention } from "./log_retention.ts";
 import type { Snapshots } from "./snapshots.ts";
 import type { StateMachine } from "./state_machine.ts";
@@ -21,8 +22,6 @@ interface Parts {
   readonly silentElections: (peer: MemberId) => number;
 }
 
-const NOTHING_WAITS = { ready: null, snapshot: null } as const;
-
 export class LogCompaction {
   readonly #options: MemberOptions;
   readonly #parts: Parts;
@@ -33,7 +32,7 @@ export class LogCompaction {
   }
 
   /**
-   * Advances the saving of a large snapshot, whose pieces are added to WAL writes. Call this before the Ready
+   * Advances the saving of a snapshot, whose pieces are added to WAL writes. Call this before the Ready
    * loop: its WAL mark goes ahead of waiting entries, because under load it would otherwise starve.
    */
   beforeEntries(): void {
@@ -78,10 +77,26 @@ export class LogCompaction {
   /** Reads the leader's snapshot, which is on disk by now, and discards what it replaces. */
   install(snapshot: Snapshot): StateMachine {
     const { wal, writes, snapshots } = this.#parts;
-    if (snapshots.saving) writes.addLater([{ kind: "remove", file: snapshots.saving.file }]);
+    if (snapshots.saving) this.#removeUnfinished(snapshots.saving.file);
     const machine = snapshots.install(snapshot);
     writes.addLater(wal.release(snapshot.meta.index));
     return machine;
+  }
+
+  #removeUnfinished(file: string): void {
+    const { writes } = this.#parts;
+    if (predates(this.#options, "survivesTightDisk")) writes.addLater([{ kind: "remove", file }]);
+    else writes.removeLater(file);
+  }
+
+  /**
+   * The disk has discarded the snapshot that was being saved. Its file is removed once more, for the copies of
+   * the disk that journals keep.
+   */
+  onDiscarded(): void {
+    const { snapshots } = this.#parts;
+    if (snapshots.saving) this.#removeUnfinished(snapshots.saving.file);
+    snapshots.onDiscarded();
   }
 
   /**
@@ -91,7 +106,7 @@ export class LogCompaction {
   shrinkDisk(index: LogIndex, machine: StateMachine): boolean {
     const { raft, wal, writes, snapshots } = this.#parts, { segments, mark } = wal.capture();
     // Replaying compacted history at the next start would bring the former size back.
-    const hasHistory = this.#options.sizeFollowsLog && machine.kv.compactRevision > 0;
+    const hasHistory = machine.kv.compactRevision > 0 && !predates(this.#options, "sizeFollowsLog");
     if (segments.length === 1 && mark === null && !hasHistory) return true;
     if (snapshots.latestIndex < index) {
       const isInstalling = raft.termAt(machine.applied) === null;

@@ -1,7 +1,8 @@
 // Drops applied entries from memory between two snapshots on disk. The usual 100,000 would take a quarter of a
-// member's memory, and large values would be held twice. Only for members with `sendsPresentState`.
+// member's memory, and large values would be held twice.
 
 import type { LogIndex } from "../../base/ids.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { Entry } from "../raft/types.ts";
@@ -24,7 +25,7 @@ export class LogTrimmer {
   /** Keeps `catchUpEntries`, and on a leader all that a peer lacks. */
   trimByCount(raft: Raft, appliedBefore: LogIndex, applied: LogIndex): void {
     const isDue = Math.floor(applied / TRIM_EVERY_ENTRIES) > Math.floor(appliedBefore / TRIM_EVERY_ENTRIES);
-    if (!isDue || !this.#options.sendsPresentState) return;
+    if (!isDue || predates(this.#options, "sendsPresentState")) return;
     const matches = Array.from(raft.status().progress.values(), ({ match }) => match);
     raft.compact(Math.min(applied - this.#options.catchUpEntries, ...matches));
   }
@@ -37,7 +38,7 @@ export class LogTrimmer {
    */
   trimByBytes(raft: Raft, applied: LogIndex, writtenBytes: number): void {
     const { catchUpBytes, catchUpEntries } = this.#options;
-    if (catchUpBytes === undefined || writtenBytes <= this.#fitsUntilWrittenBytes) return;
+    if (writtenBytes <= this.#fitsUntilWrittenBytes || predates(this.#options, "limitsLogBytes")) return;
     const first = Math.max(raft.firstIndex, applied - catchUpEntries - TRIM_EVERY_ENTRIES);
     this.#fitsUntilWrittenBytes = writtenBytes + catchUpBytes - sizeOf(raft.entries(first, raft.lastIndex));
     let bytes = 0;

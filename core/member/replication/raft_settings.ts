@@ -3,6 +3,7 @@
 import type { Prng } from "../../base/prng.ts";
 import type { RaftOptions } from "../raft/options.ts";
 import type { RaftEvent } from "../raft/ready.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 
 /** Largest total of entry bytes in one append message: etcd's maxSizePerMsg. */
@@ -11,7 +12,7 @@ const APPEND_BYTES_MAX = 1024 * 1024;
 const INFLIGHT_MESSAGES_MAX = 512;
 
 export function raftOptionsOf(
-  { id, timing, rules, raft, toleratesSlowLinks }: MemberOptions,
+  { id, timing, rules, raft, behaviour }: MemberOptions,
   prng: Prng,
   onEvent: (event: RaftEvent) => void,
 ): RaftOptions {
@@ -30,7 +31,7 @@ export function raftOptionsOf(
     committedBytesMax: Infinity,
     disableConfChangeValidation: false,
     stepDownOnRemoval: false,
-    repeatsProbesEmpty: toleratesSlowLinks,
+    repeatsProbesEmpty: !predates({ behaviour }, "toleratesSlowLinks"),
     prng,
     onEvent,
     ...raft,

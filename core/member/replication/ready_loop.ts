@@ -49,6 +49,8 @@ interface Parts {
   readonly state: HardStateOnDisk;
   /** In the paper, the commit index is volatile. (Figure 2) */
   readonly savesCommit: boolean;
+  /** Whether the file of a leader's snapshot is on disk before Raft sees it. (incoming_snapshot.ts) */
+  readonly isSnapshotStored: boolean;
 }
 
 export class ReadyLoop {
@@ -106,10 +108,10 @@ export class ReadyLoop {
   }
 
   #write(ready: Ready): void {
-    const { raft, wal, writes, state, savesCommit } = this.#parts;
+    const { raft, wal, writes, state, savesCommit, isSnapshotStored } = this.#parts;
     const { entries, snapshot, committed } = ready, current = ready.hardState ?? state.hardStateToSave;
     const hardState = current && !savesCommit ? { ...current, commit: 0 } : current;
-    const ops = wal.append({ hardState, entries, snapshot });
+    const ops = wal.append({ hardState, entries, snapshot, isSnapshotStored });
     if (current) state.savedHardState = current;
     state.hardStateToSave = null;
     // Committed entries that are on disk already do not wait for this write.

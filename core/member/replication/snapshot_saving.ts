@@ -1,5 +1,6 @@
-// Saves a large snapshot in small steps between the member's other work. Its file begins with the length and
-// the checksum of the data, so the data is made twice: to measure it, and to write it.
+// Saves a snapshot in small steps between the member's other work. Its file begins with the length and the
+// checksum of the data, so a large state is encoded twice: to measure it, and to write it. A small one is
+// encoded already, and is the only piece.
 //
 //   measure, measure, … ─▶ head of the file ─▶ piece, piece, … ─▶ mark in the log
 //
@@ -10,8 +11,8 @@ import { joinedCrc32c, rememberedCrc32c } from "../../base/crc32c.ts";
 import { type DiskOp, disposableBytes } from "../../base/disk.ts";
 import type { Snapshot } from "../raft/types.ts";
 import type { WalIdentity } from "../wal/segment.ts";
-import { encodeSnapshotHead, snapshotFile } from "../wal/snapshot_file.ts";
-import { partsOf, piecesOf } from "./state_snapshot.ts";
+import { encodeSnapshot, encodeSnapshotHead, snapshotFile } from "../wal/snapshot_file.ts";
+import { partsOf, piecesOf, stateOf } from "./state_snapshot.ts";
 
 /** The bytes measured per step, which takes about a millisecond. */
 const MEASURE_STEP_BYTES = 1024 * 1024;
@@ -53,6 +54,7 @@ export class SnapshotSaving {
   step(): DiskOp | null {
     assert(!this.#isWritten, "the snapshot is written");
     this.#stepCount += 1;
+    if (stateOf(this.snapshot) === null) return this.#writeWhole();
     if (this.#pieces === null) return this.#measuring.next().done ? this.#begin() : null;
     const { done, value: piece } = this.#pieces.next();
     this.#isWritten = done === true;
@@ -72,6 +74,13 @@ export class SnapshotSaving {
       this.#measured.check = joinedCrc32c(check, rememberedCrc32c(part), part.length);
       for (leftBytes -= part.length; leftBytes <= 0; leftBytes += MEASURE_STEP_BYTES) yield;
     }
+  }
+
+  #writeWhole(): DiskOp {
+    const { bytes, fileCheck } = encodeSnapshot(this.#identity, this.snapshot);
+    this.#fileCheck = fileCheck;
+    this.#isWritten = true;
+    return { kind: "replace", file: this.file, bytes };
   }
 
   #begin(): DiskOp {

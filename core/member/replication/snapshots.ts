@@ -1,8 +1,8 @@
 // The snapshots of a member: taken of its own state, installed from the leader, and sent to followers that
 // are too far behind for the log.
 //
-//   takeIfDue ─▶ takeUnsaved ─────▶ (disk) ─▶ onSaved: only now may the log be compacted
-//            └─▶ saving, if large ─▶ (disk) ─┘
+//   takeIfDue ─▶ saving ─▶ (disk) ─▶ onSaved: only now may the log be compacted
+//                             └────▶ onDiscarded: the log keeps growing until the next one is due
 
 import { describeState, type LiveOf, mapOf, plain, savedAs, type SavedOf } from "../../base/state.ts";
 import { assert } from "../../base/assert.ts";
@@ -10,6 +10,7 @@ import { EMPTY_BYTES } from "../../base/bytes.ts";
 import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { Snapshot, SnapshotMeta } from "../raft/types.ts";
+import { predates } from "../behaviour.ts";
 import type { MemberOptions } from "../options.ts";
 import type { WalIdentity } from "../wal/segment.ts";
 import type { Outbox } from "../outbox.ts";
@@ -23,7 +24,7 @@ const REPORT_TIMEOUT_ELECTIONS = 10;
 const STATE = describeState({
   /** The newest snapshot on this member's disk. */
   latest: savedAs("latestSnapshot", plain<Snapshot | null>(null)),
-  /** A snapshot that waits for the next write. */
+  /** A snapshot that waits to be written together with its mark; see `#writesAtOnce`. */
   unsaved: savedAs("snapshotToSave", plain<Snapshot | null>(null)),
   sentAtTick: savedAs("snapshotSentAtTick", mapOf<MemberId, number>()),
 });
@@ -31,6 +32,8 @@ const STATE = describeState({
 export interface SnapshotsState extends SavedOf<typeof STATE> {
   /** Steps taken to save `snapshotToSave`. Left out unless it is saved in steps. */
   readonly snapshotSavingSteps?: number;
+  /** The last snapshot that did not fit on the disk. Left out if there was none. */
+  readonly discardedIndex?: LogIndex;
 }
 
 const NONE: readonly MemberId[] = [];
@@ -39,13 +42,15 @@ export class Snapshots {
   readonly #options: MemberOptions;
   readonly #outbox: Outbox;
   readonly #state: LiveOf<typeof STATE>;
-  /** A large snapshot on its way to the disk. */
+  /** A snapshot on its way to the disk. */
   #saving: SnapshotSaving | null = null;
+  #discardedIndex: LogIndex;
 
   constructor(options: MemberOptions, outbox: Outbox, from: SnapshotsState) {
     this.#options = options;
     this.#outbox = outbox;
     this.#state = STATE.load(from);
+    this.#discardedIndex = from.discardedIndex ?? 0;
     if (this.#state.latest !== null) this.#keep(this.#state.latest);
     if (from.snapshotSavingSteps !== undefined) {
       const snapshot = heldSnapshot(from.snapshotToSave!);
@@ -61,6 +66,7 @@ export class Snapshots {
         snapshotToSave: this.#saving.snapshot,
         snapshotSavingSteps: this.#saving.stepCount,
       }),
+      ...(this.#discardedIndex > 0 && { discardedIndex: this.#discardedIndex }),
     };
   }
 
@@ -74,9 +80,10 @@ export class Snapshots {
     return this.#state.latest?.meta.index ?? 0;
   }
 
-  /** Takes a snapshot when `snapshotCount` entries were applied since the last one. */
+  /** Takes a snapshot when `snapshotCount` entries were applied since the last one, saved or not. */
   takeIfDue(machine: StateMachine, raft: Raft): void {
-    if (machine.applied - this.latestIndex >= this.#options.snapshotCount) this.take(machine, raft);
+    const lastIndex = Math.max(this.latestIndex, this.#discardedIndex);
+    if (machine.applied - lastIndex >= this.#options.snapshotCount) this.take(machine, raft);
   }
 
   /** Does nothing while another snapshot waits for the disk, or during a compaction. */
@@ -84,9 +91,18 @@ export class Snapshots {
     const { applied } = machine;
     if (this.#state.unsaved || this.#saving || machine.kv.isCompacting) return;
     const snapshot = snapshotOf(machine, presentMeta(machine, raft));
-    if (piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
+    if (this.#writesAtOnce && piecesOf(snapshot) === null) this.#state.unsaved = snapshot;
     else this.#saving = new SnapshotSaving(snapshot, walIdentityOf(this.#options));
     this.#outbox.trace({ kind: "snapshot", index: applied, what: "taken", peer: null });
+  }
+
+  /**
+   * Whether a small snapshot and its mark share one write, which then must not fail. Old runs do so, and the
+   * broken rule that discards the log in that same write.
+   */
+  get #writesAtOnce(): boolean {
+    const discardsEarly = this.#options.raft?.rules?.canDiscardLog("writing") ?? false;
+    return discardsEarly || predates(this.#options, "survivesTightDisk");
   }
 
   /** Takes out the snapshot that waits to be written. */
@@ -96,7 +112,7 @@ export class Snapshots {
     return snapshot;
   }
 
-  /** The large snapshot that is being saved in steps. */
+  /** The snapshot that is being saved in steps. */
   get saving(): SnapshotSaving | null {
     return this.#saving;
   }
@@ -107,6 +123,15 @@ export class Snapshots {
     if (snapshot.meta.index <= this.latestIndex) return false;
     this.#keep(snapshot);
     return true;
+  }
+
+  /** Gives up the snapshot that is being saved, because it does not fit on the disk. */
+  onDiscarded(): void {
+    assert(this.#saving !== null, "the disk has discarded a snapshot, but none is being saved");
+    const { index } = this.#saving.snapshot.meta;
+    this.#discardedIndex = index;
+    this.#saving = null;
+    this.#outbox.push({ kind: "snapshotFailed", index, from: null });
   }
 
   /** Reads the state from a leader's snapshot, which is on disk by now. */
@@ -122,29 +147,24 @@ export class Snapshots {
     return machine;
   }
 
-  /**
-   * Drops the data if it is never sent to followers, because it would pin a key index and compacted history
-   * in memory.
-   */
+  /** Drops the data, which would pin a key index and compacted history in memory. */
   #keep(snapshot: Snapshot): void {
-    this.#state.latest = this.#options.sendsPresentState
-      ? { meta: snapshot.meta, data: EMPTY_BYTES }
-      : snapshot;
+    this.#state.latest = this.#sendsSavedState ? snapshot : { meta: snapshot.meta, data: EMPTY_BYTES };
   }
 
-  /**
-   * The snapshot that Raft may send. With `sendsPresentState` it has only metadata, and `toSend` adds the
-   * data.
-   */
+  get #sendsSavedState(): boolean {
+    return predates(this.#options, "sendsPresentState");
+  }
+
+  /** The snapshot that Raft may send. It has only metadata, and `toSend` adds the data. */
   offered(machine: StateMachine, raft: Raft): Snapshot | null {
-    return this.#options.sendsPresentState
-      ? { meta: presentMeta(machine, raft), data: EMPTY_BYTES }
-      : this.latest;
+    if (this.#sendsSavedState) return this.latest;
+    return { meta: presentMeta(machine, raft), data: EMPTY_BYTES };
   }
 
   /** What a follower gets for the offered snapshot; null when the present state cannot be sent now. */
   toSend(offered: Snapshot, machine: StateMachine, raft: Raft): Snapshot | null {
-    if (!this.#options.sendsPresentState) return offered;
+    if (this.#sendsSavedState) return offered;
     return machine.kv.isCompacting || raft.role !== "leader"
       ? null
       : snapshotOf(machine, presentMeta(machine, raft));

@@ -19,6 +19,8 @@ import {
 import { utf8 } from "../../base/bytes.ts";
 import { shortText } from "../facts/request_facts.ts";
 import { rangeRequest } from "../kv/requests.ts";
+import { predates } from "../behaviour.ts";
+import { KvStore } from "../kv/kv_store.ts";
 
 export interface ViewParts {
   /** Whether to compute `kvHash`. */
@@ -81,7 +83,7 @@ export function viewOf(parts: ViewParts): MemberView {
     compactRevision: machine.kv.compactRevision,
     keyCount: machine.kv.keyCount,
     ...(options.tracesFacts && { shownValue: shownValueOf(machine) }),
-    kvHash: parts.hashed ? kvHashOf(machine) : "",
+    kvHash: parts.hashed ? kvHashOf(machine, parts.options) : "",
     recovered: parts.recovered,
     disk: {
       writeCount: parts.written.count,
@@ -135,11 +137,13 @@ function safetyOf(
 /** The hash walks over every key, so it is cached until the store changes. */
 const hashes = new WeakMap<StateMachine["kv"], { readonly at: string; readonly hash: string }>();
 
-export function kvHashOf({ kv }: StateMachine): string {
+export function kvHashOf({ kv }: StateMachine, options: Pick<MemberOptions, "behaviour">): string {
   const at = `${kv.revision}/${kv.compactRevision}`;
   const known = hashes.get(kv);
   if (known?.at === at) return known.hash;
-  const answer = kv.hashKv(0);
+  // Hashing finishes a compaction. A view is no input, so a replay would differ if that changed the member.
+  const needsCopy = kv.isCompacting && !predates(options, "viewsChangeNothing");
+  const answer = (needsCopy ? KvStore.restore(kv.capture()) : kv).hashKv(0);
   const hash = isEtcdError(answer) ? "00000000" : answer.hash.toString(16).padStart(8, "0");
   hashes.set(kv, { at, hash });
   return hash;

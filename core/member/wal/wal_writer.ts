@@ -39,6 +39,8 @@ export interface WalBatch {
   readonly entries: readonly Entry[];
   /** A snapshot from the leader. It replaces the whole log before `entries`. */
   readonly snapshot: Snapshot | null;
+  /** Whether an earlier write holds that snapshot's file, so that only its mark is missing. */
+  readonly isSnapshotStored?: boolean;
 }
 
 /** The writer's whole state, as plain data. */
@@ -122,7 +124,7 @@ export class WalWriter {
       const commit = before.hardState?.commit ?? 0;
       assert(index > commit, `installing a snapshot at ${index}, committed is ${commit}`);
       const { ops: writing, fileCheck } = writeSnapshot(before.identity, snapshot);
-      ops.push(...writing);
+      if (!batch.isSnapshotStored) ops.push(...writing);
       ({ mark, snapshots } = this.#withSnapshot({ index, term: snapshot.meta.term, fileCheck }));
       lastIndex = index;
       records.push(markRecord(mark, true));

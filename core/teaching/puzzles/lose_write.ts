@@ -10,6 +10,7 @@ import { putRequest } from "#core/member/kv/requests.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import { findAnchor, hasEntry } from "../what_if/logs.ts";
 import { captureMoment } from "../what_if/moment.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** Members are numbered from 0. */
 export interface Move {
@@ -77,7 +78,7 @@ export class LoseWrite {
   constructor({ copyCount }: WriteSetting) {
     // Without PreVote, a forced election is a real one, and members do not ignore it for a leader's sake.
     const run = this.run = new SimRun({
-      plan: { size: MEMBER_COUNT, seed: 2, profile: "teaching", rules: "textbook" },
+      plan: { size: MEMBER_COUNT, seed: 2, profile: "teaching", rules: "textbook", behaviour: BEHAVIOUR },
     }, {
       onEvent: ({ member, event }) => {
         if (event.kind !== "voteCast") return;

@@ -1,6 +1,7 @@
 // A scenario that is played while it is written, so that every line is known to run.
 
 import type { MemberId } from "../../base/ids.ts";
+import { BEHAVIOUR } from "../../cluster/behaviour.ts";
 import { defaultMemberName } from "../../cluster/identity.ts";
 import { type LinkCut, linkState } from "../../cluster/network/links.ts";
 import { printPlacement, printRoundTrips } from "../../cluster/sites/placement_text.ts";
@@ -19,7 +20,7 @@ export class ScenarioDraft {
   constructor(plan: ClusterPlan, firstLeader: string | undefined) {
     for (let seed = 1; seed <= SEED_TRY_COUNT; seed++) {
       this.lines.length = 0;
-      this.add(`cluster ${placementWords(plan)} profile=etcd seed=${seed}`);
+      this.add(`cluster ${placementWords(plan)} profile=etcd seed=${seed} behaviour=${BEHAVIOUR}`);
       this.add("run until=converged");
       if (firstLeader === undefined || this.leader === firstLeader) break;
     }

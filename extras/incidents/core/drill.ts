@@ -21,6 +21,7 @@ import { isActive } from "./machines/service.ts";
 import { Foreground, startJob } from "./shell/foreground.ts";
 import { newWorld, type ShellWorld } from "./shell/program.ts";
 import { runShellLine } from "./shell/shell.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 export type DrillAction =
   | { readonly kind: "line"; readonly text: string }
@@ -67,6 +68,8 @@ export class Drill {
   readonly site: Datacenter;
   /** The simulated date, such as 2026-01-31. */
   readonly day: string;
+  /** That of its members. A drill that is continued keeps the one that it began with. */
+  readonly behaviour: number;
   #world: ShellWorld;
   readonly #clients: Clients | null = null;
   readonly #inputs: DrillInput[] = [];
@@ -81,11 +84,16 @@ export class Drill {
   /** The clients' keys in each copy of the data, at the end of the preparation. */
   readonly copiesAtOpening: ReadonlyMap<string, ReadonlySet<string>>;
 
-  constructor(incident: Incident, day: string) {
+  constructor(incident: Incident, day: string, behaviour: number = BEHAVIOUR) {
     this.incident = incident;
     this.day = day;
+    this.behaviour = behaviour;
     this.#progress = new DrillProgress(incident);
-    this.site = new Datacenter(incident.machines, SEED, Date.parse(day) + incident.clockMs);
+    this.site = new Datacenter(incident.machines, {
+      seed: SEED,
+      beganMs: Date.parse(day) + incident.clockMs,
+      behaviour,
+    });
     const { site } = this;
     const first = site.machines.find(({ services }) => services.has("etcd"))!;
     this.#world = newWorld(site, first);
@@ -411,10 +419,10 @@ export interface ReplayOptions {
 
 /** Replays a drill's inputs on a fresh drill, up to `untilMs`. */
 export function replay(
-  drill: Pick<Drill, "incident" | "day" | "inputs">,
+  drill: Pick<Drill, "incident" | "day" | "behaviour" | "inputs">,
   { untilMs, without, endsWhenSolved = false }: ReplayOptions,
 ): Drill {
-  const again = new Drill(drill.incident, drill.day);
+  const again = new Drill(drill.incident, drill.day, drill.behaviour);
   const saved = without === undefined ? null : savedBy(drill.inputs, without);
   for (const [place, input] of drill.inputs.entries()) {
     if (input.atMs >= untilMs || place === without || place === saved) continue;

@@ -44,8 +44,8 @@ export class DrillHost {
 
   handle(request: DrillRequest): void {
     if (request.kind === "begin") {
-      const { incident, day, untilMs } = request;
-      return this.#set(untilMs === null ? new Drill(incident, day) : replay(request, { untilMs }));
+      const { incident, day, behaviour, untilMs } = request;
+      return this.#set(untilMs === null ? new Drill(incident, day, behaviour) : replay(request, { untilMs }));
     }
     const drill = this.#drill;
     assert(drill !== null, `${request.kind} before the drill has begun`);
@@ -108,7 +108,11 @@ export class DrillHost {
     const { input, atMs } = drill.commands[command]!;
     // Keep earlier input from the same millisecond.
     const inputs = drill.inputs.slice(0, input);
-    this.#set(replay({ incident: drill.incident, day: drill.day, inputs }, { untilMs: atMs + 1 }));
+    this.#set(
+      replay({ incident: drill.incident, day: drill.day, behaviour: drill.behaviour, inputs }, {
+        untilMs: atMs + 1,
+      }),
+    );
   }
 
   #set(drill: Drill): void {

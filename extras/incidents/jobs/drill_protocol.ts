@@ -14,6 +14,7 @@ export interface DrillStart {
   readonly incident: Incident;
   /** On the machines' clocks, such as 2026-01-31. */
   readonly day: string;
+  readonly behaviour: number;
   readonly inputs: readonly DrillInput[];
   /** Replay `inputs` up to this time; null starts from scratch. */
   readonly untilMs: number | null;

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { Drill, replay } from "../core/drill.ts";
 import { playWay } from "./play_way.ts";
 import { readCases } from "../content/cases.ts";
+import { StateHash } from "#core/base/bytes.ts";
 
 const DAY = "2026-01-31";
 
@@ -49,5 +50,24 @@ for (const { slug, incident, ways } of readCases(["removed-member", "slow-disk",
     for (const { atMs, state } of moments) {
       assert.deepEqual(stateOf(replay(drill, { untilMs: atMs })), state);
     }
+  });
+}
+
+// Release 0.6.0 saved these in the tab, without a behaviour. Never regenerate them.
+for (
+  const line of Deno.readTextFileSync(new URL("reports/saved_drills.txt", import.meta.url)).trim().split("\n")
+) {
+  const { saved, hash } = JSON.parse(line);
+
+  Deno.test(`${saved.slug}: a drill of behaviour 2 has the same output, losses and logs as when it was saved`, () => {
+    const [{ incident }] = readCases([saved.slug]);
+
+    const { lines, clients, health, site } = replay({ ...saved, incident, behaviour: 2 }, saved);
+
+    const logs = site.machines.map(({ logLines }) => [...logLines]);
+    assert.equal(
+      new StateHash().addText(JSON.stringify([lines, clients.tallies, health, logs])).digest(),
+      hash,
+    );
   });
 }

@@ -17,6 +17,7 @@ import type { DrillJobs } from "../jobs/drill_worker.ts";
 import { type JobError, JobWorker } from "#workers/jobs/job_worker.ts";
 import { DrillTerminal } from "./drill_terminal.svelte.ts";
 import { keepRecord } from "./records.svelte.ts";
+import { BEHAVIOUR, FIRST_NAMED_BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 const startWorker = () =>
   new Worker(new URL("../jobs/drill_worker.ts", import.meta.url), {
@@ -31,6 +32,8 @@ const JOURNAL_MAX = 400;
 export interface SavedDrill {
   readonly slug: string;
   readonly day: string;
+  /** Left out by releases before behaviour 3. */
+  readonly behaviour?: number;
   readonly inputs: readonly DrillInput[];
   readonly untilMs: number;
   readonly help: DrillHelp;
@@ -63,6 +66,7 @@ export class PageDrill {
   #endsAtOnce = false;
   #inputs: readonly DrillInput[] = [];
   readonly #day: string;
+  readonly #behaviour: number;
   readonly #worker = new JobWorker<DrillJobs, DrillUpdate>(startWorker);
   readonly #measurer = new JobWorker<DrillJobs, DrillUpdate>(startWorker);
   #isClosed = false;
@@ -71,6 +75,7 @@ export class PageDrill {
   constructor(incidentCase: IncidentCase, kept?: SavedDrill) {
     this.incidentCase = incidentCase;
     this.#day = kept?.day ?? new Date().toISOString().slice(0, 10);
+    this.#behaviour = kept === undefined ? BEHAVIOUR : kept.behaviour ?? FIRST_NAMED_BEHAVIOUR;
     this.terminal = new DrillTerminal((action) => this.act(action));
     if (kept !== undefined) {
       this.phase = "goingBack";
@@ -98,6 +103,7 @@ export class PageDrill {
     return {
       slug,
       day: this.#day,
+      behaviour: this.#behaviour,
       inputs: this.#inputs,
       untilMs: Math.max(this.state.nowMs, typedMs + 1),
       help,
@@ -153,7 +159,13 @@ export class PageDrill {
   }
 
   #start(inputs: readonly DrillInput[], untilMs: number | null): DrillStart {
-    return { incident: this.incidentCase.incident, day: this.#day, inputs, untilMs };
+    return {
+      incident: this.incidentCase.incident,
+      day: this.#day,
+      behaviour: this.#behaviour,
+      inputs,
+      untilMs,
+    };
   }
 
   #send(request: DrillRequest): void {

@@ -1,12 +1,11 @@
-// The size of the server's database through compactions, defragmentations, restarts and catching up.
+// The size of the database through compactions, defragmentations, restarts and catching up.
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
-import { type MemberOptions, SERVER_BEHAVIOUR } from "#core/member/options.ts";
+import { ETCD_TIMING, type MemberOptions } from "#core/member/options.ts";
 import { A, B, C, ManualMember, memberOptions } from "./manual_member.ts";
 
-const SERVER = { ...SERVER_BEHAVIOUR, compactionStepRecords: 500, sizeFollowsLog: true };
 const PUT = putRequest({ key: utf8("k"), value: new Uint8Array(200) });
 
 /** Three members, with a network that the test runs. A leads. */
@@ -15,7 +14,7 @@ class Cluster {
   cutOff: ManualMember | null = null;
 
   constructor(fields: Partial<MemberOptions> = {}) {
-    this.members = [A, B, C].map((id) => new ManualMember(memberOptions(3, { ...SERVER, id, ...fields })));
+    this.members = [A, B, C].map((id) => new ManualMember(memberOptions(3, { id, ...fields })));
     this.members[0].ask({ kind: "campaign" });
     this.settle();
   }
@@ -51,13 +50,7 @@ class Cluster {
   }
 }
 
-function settle(member: ManualMember): void {
-  while (member.outputs.splice(0).some(({ kind }) => kind === "continue")) {
-    member.handle({ kind: "continue" });
-  }
-}
-
-function fill(member: ManualMember, count: number, wait = () => settle(member)): void {
+function fill(member: ManualMember, count: number, wait = () => member.settle()): void {
   for (let left = count; left > 0; left -= 500) {
     member.sendTogether(Array(Math.min(500, left)).fill(PUT));
     wait();
@@ -68,13 +61,13 @@ function compact(member: ManualMember, physical: boolean): number {
   return member.send({ kind: "compact", revision: member.instance.machine.kv.revision, physical });
 }
 
-function period(member: ManualMember, count: number, wait = () => settle(member)): void {
+function period(member: ManualMember, count: number, wait = () => member.settle()): void {
   fill(member, count, wait);
   compact(member, false);
   wait();
 }
 
-function defragment(member: ManualMember, wait = () => settle(member)): void {
+function defragment(member: ManualMember, wait = () => member.settle()): void {
   const requestId = member.send({ kind: "defragment" });
   wait();
   assert.equal(member.responsesTo(requestId)[0]?.response.kind, "ok");
@@ -89,7 +82,7 @@ for (
   ]] as const
 ) {
   Deno.test(`a restart keeps the size, with the peak among ${where}`, () => {
-    const member = ManualMember.alone(SERVER);
+    const member = ManualMember.alone();
     period(member, 4_000);
     period(member, 4_000);
     for (let left = lastCount; left > 0; left -= 1_000) period(member, 1_000);
@@ -99,7 +92,7 @@ for (
 }
 
 Deno.test("a restart does not undo a defragmentation, even of a short log", () => {
-  const member = ManualMember.alone(SERVER);
+  const member = ManualMember.alone();
   period(member, 3_000);
   defragment(member);
 
@@ -108,7 +101,7 @@ Deno.test("a restart does not undo a defragmentation, even of a short log", () =
 });
 
 Deno.test("a defragmentation in the middle of a compaction frees all the history", () => {
-  const member = ManualMember.alone(SERVER), { kv } = member.instance.machine;
+  const member = ManualMember.alone(), { kv } = member.instance.machine;
   fill(member, 6_000);
   compact(member, false);
   assert(kv.isCompacting);
@@ -120,7 +113,7 @@ Deno.test("a defragmentation in the middle of a compaction frees all the history
 });
 
 Deno.test("a start defragments if that frees as much as the threshold, and later starts keep the result", () => {
-  const member = ManualMember.alone(SERVER);
+  const member = ManualMember.alone();
   period(member, 3_000);
   const [fileBytes, inUseBytes] = sizesOf(member), freeBytes = fileBytes - inUseBytes;
 
@@ -128,26 +121,43 @@ Deno.test("a start defragments if that frees as much as the threshold, and later
     fileBytes,
     inUseBytes,
   ]);
-  settle(member.restarted({ startDefragBytesMin: freeBytes, startId: 3 }));
+  member.restarted({ startDefragBytesMin: freeBytes, startId: 3 }).settle();
 
   assert.deepEqual(sizesOf(member.restarted({ startId: 4 })), [inUseBytes, inUseBytes]);
 });
 
 Deno.test("a physical compaction responds once the history is gone, however long that takes", () => {
-  const member = ManualMember.alone({ ...SERVER, compactionStepRecords: 1 });
-  const large = putRequest({ key: utf8("k"), value: new Uint8Array(140_000) });
-  for (let i = 0; i < 90; i++) member.ask(large);
+  const member = ManualMember.alone({ timing: { ...ETCD_TIMING, requestTimeoutTicks: 5 } });
+  fill(member, 10_000);
   const requestId = compact(member, true);
 
   let tickCount = 0;
   for (; member.instance.machine.kv.isCompacting; tickCount++) {
     assert.deepEqual(member.responsesTo(requestId), []);
-    if (tickCount === 80) member.swapForCopy();
+    if (tickCount === 6) member.swapForCopy();
     member.tick();
   }
 
   assert(tickCount > member.options.timing.requestTimeoutTicks);
   assert.deepEqual(member.responsesTo(requestId).map(({ response }) => response.kind), ["ok"]);
+});
+
+Deno.test("a compaction takes the same steps if the member is viewed or restored in between", () => {
+  const disturbances = [() => {}, (member) => member.instance.view(), (member) => member.swapForCopy()];
+
+  const [undisturbed, ...others] = disturbances.map((disturb) => {
+    const member = ManualMember.alone();
+    fill(member, 6_000);
+    compact(member, false);
+    let stepCount = 0;
+    for (; member.instance.machine.kv.isCompacting; stepCount++) {
+      disturb(member);
+      member.handle({ kind: "continue" });
+    }
+    return [stepCount, member.instance.kvHash];
+  });
+
+  assert.deepEqual(others, [undisturbed, undisturbed]);
 });
 
 Deno.test("a follower that catches up from the log has the leader's sizes", () => {

@@ -15,9 +15,7 @@ function leading(options = {}) {
   const leader = new ManualMember(memberOptions(3, {
     snapshotCount: 20,
     catchUpEntries: 5,
-    sendsPresentState: true,
     reportsSnapshots: true,
-    toleratesSlowLinks: true,
     ...options,
   }));
   const receive = (from: MemberId, fields: Pick<Message, "kind"> & Partial<Message>) =>

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import type { Credentials } from "#core/member/auth/requests.ts";
-import type { DiskWrite } from "#core/base/disk.ts";
+import { addsToDraft, type DiskWrite, withoutDraft } from "#core/base/disk.ts";
 import { type ClusterId, clusterId, type MemberId, memberIdOf } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, ClientResult, Input, Output } from "#core/member/io.ts";
 import { Member, type Recovery } from "#core/member/member.ts";
@@ -52,7 +52,10 @@ export class ManualMember {
   readonly outputs: Output[] = [];
   /** While true, writes stay in flight until `finishWrite`. */
   holdsWrites = false;
+  /** While true, the disk has no room for a snapshot's next bytes. */
+  isDiskTight = false;
   #write: DiskWrite | null = null;
+  #discardsDraft = false;
   #nextRequestId = 1;
   readonly #responses = new Map<number, RecordedResponse[]>();
 
@@ -157,7 +160,13 @@ export class ManualMember {
     assert(write, "no write is in flight");
     this.#write = null;
     this.disk.complete(write.writeId);
-    this.handle({ kind: "written", writeId: write.writeId });
+    const discarded: Input[] = this.#discardsDraft ? [{ kind: "snapshotDiscarded" }] : [];
+    this.handle(...discarded, { kind: "written", writeId: write.writeId });
+  }
+
+  /** Gives `continue` for as long as the member asks for it. Takes out the outputs. */
+  settle(): void {
+    while (this.outputs.splice(0).some(({ kind }) => kind === "continue")) this.handle({ kind: "continue" });
   }
 
   /** Messages sent to one peer since the last call. */
@@ -179,7 +188,8 @@ export class ManualMember {
         else responses.push({ response, last });
       }
       if (output.kind !== "write") continue;
-      this.disk.begin(output.write);
+      this.#discardsDraft = this.isDiskTight && addsToDraft(output.write);
+      this.disk.begin(this.#discardsDraft ? withoutDraft(output.write) : output.write);
       this.#write = output.write;
     }
     if (this.#write && !this.holdsWrites) this.finishWrite();

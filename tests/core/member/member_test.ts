@@ -453,7 +453,6 @@ Deno.test("no other snapshot is taken while one is being written", () => {
   const member = leaderOfThree({
     snapshotCount: 10,
     catchUpEntries: 1,
-    snapshotsWaitForDisk: true,
     trace: true,
   });
   const first = member.instance.lastIndex;

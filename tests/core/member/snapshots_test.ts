@@ -52,7 +52,7 @@ Deno.test("a member drops its own snapshot when its leader's is written first", 
 });
 
 Deno.test("a leader discards fully replicated entries, and sends a snapshot to a peer that needs them later", () => {
-  const member = new ManualMember(memberOptions(3, { sendsPresentState: true, catchUpEntries: 100 }));
+  const member = new ManualMember(memberOptions(3, { catchUpEntries: 100 }));
   member.send({ kind: "campaign" });
   const receive = (from, fields) =>
     member.receive(message({ from, to: A, term: member.instance.term, ...fields }));

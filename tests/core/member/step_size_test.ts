@@ -179,7 +179,7 @@ for (const [what, ask] of Object.entries(KINDS)) {
 }
 
 Deno.test("a compaction in the background takes a page at a time, and adds no work to a put", () => {
-  const member = ManualMember.alone({ compactionStepRecords: 500 }), { kv } = member.instance.machine;
+  const member = ManualMember.alone(), { kv } = member.instance.machine;
   const put = putRequest({ key: utf8("k"), value: utf8("v") });
   while (kv.revision < 6_000) member.sendTogether(Array(500).fill(put));
   const counts = [kv.recordCount];

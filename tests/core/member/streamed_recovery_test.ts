@@ -70,9 +70,9 @@ Deno.test("a member applies a long log as it reads it, and keeps only the newest
   write(1);
   const files = inPieces(source.disk.image(), 65_536);
 
-  const streamed = Member.recover({ ...source.options, sendsPresentState: true }, files);
+  const streamed = Member.recover(source.options, files);
 
-  const whole = Member.recover(source.options, source.disk.image());
+  const whole = Member.recover({ ...source.options, behaviour: 2 }, source.disk.image());
   assert(streamed.kind === "running" && whole.kind === "running");
   const stateOf = ({ applied, lastIndex, config, machine }: Member) => ({
     applied,
@@ -108,7 +108,7 @@ Deno.test("a log of conditional writes, deletions and compactions is replayed be
     return order.call(this);
   };
   try {
-    const { member } = Member.recover({ ...source.options, sendsPresentState: true }, source.disk.image());
+    const { member } = Member.recover(source.options, source.disk.image());
 
     assert.deepEqual(sortedCounts, [kv.keyCount]);
     assert.deepEqual([member.machine.kv.keyCount, member.machine.kv.encode()], [kv.keyCount, kv.encode()]);

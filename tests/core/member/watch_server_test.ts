@@ -350,7 +350,7 @@ Deno.test("a cancelled watch gets no progress notifications", () => {
 });
 
 Deno.test("a watch gets no progress report, periodic or requested, until the store has reached its start", () => {
-  const watcher = new Watcher({ watchProgressMs: 200, withholdsEarlyProgress: true }), { member } = watcher;
+  const watcher = new Watcher({ watchProgressMs: 200 }), { member } = watcher;
   const reports = () => {
     watcher.askProgress();
     member.tick(2);

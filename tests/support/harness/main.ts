@@ -118,7 +118,9 @@ export const harness = {
     const ops = Array.from({ length: appendCount }, (_, at): DiskOp => {
       return { kind: "append", file: "f", offsetBytes: at, bytes: Uint8Array.of(at & 0xff) };
     });
-    await new Promise<void>((resolve, reject) => first.disk.write({ writeId: 1, ops }, resolve, reject));
+    await new Promise<void>((resolve, reject) =>
+      first.disk.write({ writeId: 1, ops }, () => resolve(), reject)
+    );
     first.disk.close();
     const second = await openOrThrow(name);
     second.disk.close();

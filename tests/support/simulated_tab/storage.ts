@@ -10,6 +10,8 @@ export class TabStorage {
   readonly durabilities = new Set<string | undefined>();
   /** Writes to the database with this name fail. */
   failing: string | null = null;
+  /** Whether the browser's quota is used up for snapshot files. */
+  isTight = false;
   readonly #loop: EventLoop;
   readonly #connections = new Set<IDBDatabase>();
   /** Work that waits while the storage is silent. */
@@ -85,9 +87,24 @@ export class TabStorage {
           if (name === this.failing) throw new DOMException("I/O error", "UnknownError");
           this.durabilities.add(options?.durability);
         }
-        return bound(begin(stores, mode, options));
+        const transaction = bound(begin(stores, mode, options));
+        if (this.isTight) abortAtSnapshot(transaction);
+        return transaction;
       };
     });
     return request;
   }
+}
+
+/** As in browsers, an exceeded quota aborts the transaction when it commits. */
+function abortAtSnapshot(transaction: IDBTransaction): void {
+  if (!transaction.objectStoreNames.contains("chunks")) return;
+  const store = transaction.objectStore("chunks"), put = store.put.bind(store);
+  store.put = (value, key) => {
+    if (String(key).startsWith("snap/")) {
+      transaction.commit = () =>
+        (transaction as unknown as { _abort(name: string): void })._abort("QuotaExceededError");
+    }
+    return put(value, key);
+  };
 }

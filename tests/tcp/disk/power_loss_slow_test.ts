@@ -2,6 +2,7 @@
 // starts again with every acknowledged write and its vote. SIGKILL cannot show this: it keeps the page cache.
 
 import assert from "node:assert/strict";
+import { setImmediate } from "node:timers/promises";
 import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { readRestoreCommand, type RestoreCommand } from "#core/etcd/flags/restore_flags.ts";
@@ -108,11 +109,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     play: receivesSnapshot(1_100_000),
   },
   "a defragmentation": {
-    options: memberOptions(1, {
-      segmentBytesMax: 500_000,
-      defragmentsDisk: true,
-      snapshotsWaitForDisk: true,
-    }),
+    options: memberOptions(1, { segmentBytesMax: 500_000 }),
     includes: /write .*snap$/,
     play: async (member) => {
       await puts(600_000, 600_000)(member);
@@ -160,8 +157,9 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
         const machine = newMachine(`${code} at ${operation}`);
         const failure = await run(scenario, machine, failing(at, code));
 
-        // Only reserving space and tidying up may fail without stopping the member.
-        if (failure !== null || operation.startsWith("sync")) {
+        // Only reserving space, tidying up and a snapshot without room may fail without stopping the member.
+        const isSnapshotFull = code === "ENOSPC" && operation.includes("/snap");
+        if (failure !== null || (operation.startsWith("sync") && !isSnapshotFull)) {
           assert.match(failure ?? "", new RegExp(code), machine.story);
         }
         await assertRecovers(scenario, cut(machine, "none"));
@@ -171,6 +169,34 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
     }
   });
 }
+
+Deno.test("a member outlives ENOSPC at any write of a snapshot, and at a write of the log that a snapshot crowds out", async () => {
+  const play = async (member: DiskMember) => {
+    await puts(900_000, 900_000, 900_000)(member);
+    await Promise.all([
+      member.ask({ kind: "defragment" }),
+      setImmediate().then(() => member.put("meanwhile", 5_000)),
+    ]);
+    await member.put("later", 10);
+  };
+  const scenario = { options: memberOptions(1, { segmentBytesMax: 500_000 }), play },
+    operations: string[] = [];
+  await run(scenario, newMachine(), (operation) => operations.push(operation));
+  const isOfSnapshot = (operation: string) => /^(create|write|sync) .*\.snap/.test(operation);
+  const during = operations.slice(0, operations.findLastIndex(isOfSnapshot) + 1);
+  const first = during.findIndex(isOfSnapshot);
+  assert(during.slice(first).some((operation) => /^write .*wal$/.test(operation)));
+
+  for (const [at, operation] of during.entries()) {
+    if (at < first || !(isOfSnapshot(operation) || /^write .*wal$/.test(operation))) continue;
+    const machine = newMachine(`ENOSPC at ${operation}`);
+
+    assert.equal(await run(scenario, machine, failing(at, "ENOSPC")), null, machine.story);
+
+    assert.equal(machine.promises.keys.size, 5, machine.story);
+    await assertRecovers(scenario, cut(machine, "none"));
+  }
+});
 
 Deno.test("writes stay durable after the syncs of a fast disk have moved to the event loop", async () => {
   const scenario = { options: memberOptions(1), play: puts(...Array(40).fill(10)) }, machine = newMachine();

@@ -14,6 +14,7 @@ import { asStoredCluster } from "#workers/browser/live/cluster_store.ts";
 import { EventLog } from "#workers/browser/event_log.ts";
 import type { NetworkState } from "#workers/browser/live/link_state.ts";
 import { EVENT_COUNT_MAX } from "#core/cluster/events.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 Deno.test("a cluster of nine has nine ids, and valid addresses", () => {
   const members = initialMembers(9);
@@ -68,13 +69,15 @@ Deno.test("chunks that no member wrote are reported, whatever they contain", () 
 });
 
 Deno.test("a stored cluster in an unknown format is ignored", () => {
-  const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1, behaviour: 2 };
+  const plan = { size: 3, profile: "teaching", rules: "etcd", seed: 1, behaviour: BEHAVIOUR };
   const incarnation = "0a1b2c3d-0000-4000-8000-000000000000";
   const roster = founders(3);
   assert.deepEqual(asStoredCluster({ plan, incarnation, roster }), { plan, incarnation, roster });
-  // A cluster that was stored without a behaviour gets the current one.
-  const { behaviour: _, ...oldPlan } = plan;
-  assert.deepEqual(asStoredCluster({ plan: oldPlan, incarnation, roster }), { plan, incarnation, roster });
+  // A cluster that was stored with an older behaviour gets the current one, and defragments at its starts.
+  for (const behaviour of [undefined, 2]) {
+    const { plan: upgraded } = asStoredCluster({ plan: { ...plan, behaviour }, incarnation, roster });
+    assert.deepEqual(upgraded, { ...plan, limits: { startDefragBytesMin: 1 } });
+  }
   // Data that was stored before members could be added has only the initial members.
   assert.deepEqual(asStoredCluster({ plan, incarnation }), { plan, incarnation, roster });
 

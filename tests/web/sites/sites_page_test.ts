@@ -42,7 +42,8 @@ pageTest(
     await expect(page.locator('[data-trunk="A B"]')).toHaveAttribute("aria-label", /40 ms/);
     const tookMs = await page.evaluate(async () => {
       flotilla.speed(1 / 4);
-      const startMs = flotilla.run().nowMs;
+      // Members act on whole milliseconds.
+      const startMs = Math.floor(flotilla.run().nowMs);
       await flotilla.put("x", "2");
       return flotilla.run().nowMs - startMs;
     });

@@ -39,6 +39,7 @@ import type { LessonView } from "./lesson_view.ts";
 import { reloadPage, watchForReturn } from "./page_reload.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { SizeComparison } from "#core/teaching/lessons/course/size_comparison.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** "Show me" rests this long on each result before it presses the next button. */
 const BETWEEN_GOALS_MS = 1_200;
@@ -344,7 +345,8 @@ export class LessonSession implements StageOwner {
     const placed = (layout ?? nonVoters) === undefined
       ? `members=${size}`
       : `sites=${printPlacement(placement)} rtt=${printRoundTrips(placement, "all")}`;
-    this.#session.page.act(this.run(`cluster ${placed} seed=${seed} profile=${profile} rules=${rules}`));
+    const settings = `seed=${seed} profile=${profile} rules=${rules} behaviour=${BEHAVIOUR}`;
+    this.#session.page.act(this.run(`cluster ${placed} ${settings}`));
   }
 
   carry(run: SimRun, parent: Cluster): Cluster {

@@ -1,7 +1,7 @@
 // Wraps a member's disk to inject faults: slow writes (in virtual time) and a full disk.
 
-import type { DiskWrite } from "#core/base/disk.ts";
-import type { Disk } from "#core/member/ports.ts";
+import { addsOnlyToDraft, type DiskWrite, withoutDraft } from "#core/base/disk.ts";
+import type { Disk, OnWritten } from "#core/member/ports.ts";
 import type { VirtualTimers } from "../live/virtual_timers.ts";
 import { type DiskFault, HEALTHY_DISK } from "#core/cluster/frame/frame.ts";
 import type { Reason } from "#core/base/reason.ts";
@@ -27,20 +27,21 @@ export class FaultyDisk implements Disk {
     this.#fault = fault;
   }
 
-  write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void {
+  write(write: DiskWrite, onWritten: OnWritten, onFailed: (why: Reason) => void): void {
     const { slowMs, full } = this.#fault;
     const atMs = this.#now() + slowMs;
     const later = (act: () => void) =>
       this.#agenda.at(atMs, () => {
         if (!this.#closed) act();
       });
+    const discardsDraft = full && addsOnlyToDraft(write);
     // The text of ENOSPC, as etcd logs it before it stops.
-    if (full) return later(() => onFailed(REASONS.noSpace()));
+    if (full && !discardsDraft) return later(() => onFailed(REASONS.noSpace()));
     const begin = () => {
       this.isWriting = true;
-      this.#disk.write(write, () => {
+      this.#disk.write(discardsDraft ? withoutDraft(write) : write, (isDraftDiscarded) => {
         this.isWriting = false;
-        onWritten();
+        onWritten(discardsDraft || isDraftDiscarded);
       }, onFailed);
     };
     if (slowMs === 0) return begin();

@@ -14,8 +14,8 @@
 import { type DBSchema, type IDBPDatabase, openDB, unwrap } from "idb";
 import { assert } from "#core/base/assert.ts";
 import { EMPTY_BYTES } from "#core/base/bytes.ts";
-import type { DiskImage, DiskOp, DiskWrite } from "#core/base/disk.ts";
-import type { Disk } from "#core/member/ports.ts";
+import { type DiskImage, type DiskOp, type DiskWrite, withoutDraft } from "#core/base/disk.ts";
+import type { Disk, OnWritten } from "#core/member/ports.ts";
 import { type AssembledFile, assembleFiles } from "./chunk_files.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import { startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
@@ -37,7 +37,7 @@ type ChunkDatabase = IDBPDatabase<ChunkSchema>;
 export class IndexedDbDisk implements Disk {
   readonly #database: ChunkDatabase;
   /** Size of every file. An append at a wrong offset is detected before it is written. */
-  readonly #sizes: Map<string, number>;
+  #sizes: Map<string, number>;
   #closed = false;
   #failed = false;
 
@@ -68,12 +68,18 @@ export class IndexedDbDisk implements Disk {
     this.#sizes = sizes;
   }
 
-  write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void {
+  write(write: DiskWrite, onWritten: OnWritten, onFailed: (why: Reason) => void): void {
     assert(!this.#failed, () => `write ${write.writeId} after a failed one`);
     const endDeadline = startDeadline(WORK_SECONDS_MAX, () => fail(new Failure(TAB_REASONS.storageSilent())));
+    const sizesBefore = write.draft === undefined ? null : new Map(this.#sizes);
     const fail = (error: unknown) => {
       endDeadline();
       if (this.#closed || this.#failed) return;
+      if (sizesBefore !== null && isStorageFull(error)) {
+        // The aborted transaction has changed nothing.
+        this.#sizes = sizesBefore;
+        return this.write(withoutDraft(write), () => onWritten(true), onFailed);
+      }
       this.#failed = true;
       onFailed(describeStorageError(error));
     };

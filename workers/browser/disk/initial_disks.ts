@@ -23,7 +23,7 @@ export async function writeInitialDisks(
     const { disk } = opened;
     try {
       await new Promise<void>((resolve, reject) =>
-        disk.write({ writeId: 1, ops }, resolve, (why) => reject(new Failure(why)))
+        disk.write({ writeId: 1, ops }, () => resolve(), (why) => reject(new Failure(why)))
       );
     } finally {
       disk.close();

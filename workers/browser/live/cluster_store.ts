@@ -11,7 +11,7 @@ import { hasValidSites, isSiteLayout, type SiteLayout, sitesOfPlan } from "#core
 import { Failure } from "#core/base/reason.ts";
 import { openedInTime, withStorageDeadline } from "../deadline.ts";
 import { TAB_REASONS } from "../reasons.ts";
-import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { BEHAVIOUR, ONE_MEMBER_BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 export interface StoredCluster {
   readonly plan: ClusterPlan;
@@ -145,10 +145,18 @@ export function asStoredCluster(value: unknown): StoredCluster | null {
   if (typeof incarnation !== "string" || !/^[0-9a-f-]{8,64}$/.test(incarnation)) return null;
   if (!isPlan(stored)) return null;
   // Earlier releases also stored simulator-only settings.
-  const plan = livePlan(stored);
+  const plan = { ...livePlan(stored), ...(hasOldLogs(stored) && { limits: { startDefragBytesMin: 1 } }) };
   // This was stored before members could be added, so it has only the initial members.
   if (roster === undefined) return { plan, incarnation, roster: founders(plan.size) };
   return isMemberList(roster) ? { plan, incarnation, roster, ...(isSiteLayout(layout) && { layout }) } : null;
+}
+
+/**
+ * Before behaviour 3, a defragmentation left the log on disk. Replaying that log brings back the size that the
+ * database once had, and with it a NOSPACE alarm. So the members of such a cluster defragment when they start.
+ */
+function hasOldLogs({ behaviour = 1, limits }: ClusterPlan): boolean {
+  return behaviour < ONE_MEMBER_BEHAVIOUR || limits?.startDefragBytesMin !== undefined;
 }
 
 /** Whether this is a valid plan. */

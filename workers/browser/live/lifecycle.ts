@@ -10,7 +10,7 @@ import { emptyDisk, waitForDisksClosed } from "../disk/disk_keeping.ts";
 import { describeStorageError } from "../disk/indexeddb_disk.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import type { ClusterRegistry } from "./cluster_registry.ts";
-import { diskName, newCluster } from "./cluster_store.ts";
+import { diskName, livePlan, newCluster } from "./cluster_store.ts";
 import type { MemberHandle } from "./member_handle.ts";
 import type { MemberSet } from "./member_set.ts";
 
@@ -131,7 +131,7 @@ export class Lifecycle {
     this.#enqueueReplacement(async () => {
       if (await registry.isStored()) return;
       haltAll(TAB_REASONS.storageEmptied());
-      await registry.replace(newCluster(registry.cluster.plan));
+      await registry.replace(newCluster(livePlan(registry.cluster.plan)));
       registry.forgetPrevious();
       this.#requireOpen();
       startCluster();

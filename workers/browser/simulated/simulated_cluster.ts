@@ -26,6 +26,7 @@ import { Failure, type Reason, reasonOf } from "#core/base/reason.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /**
  * Highest number of milliseconds that one animation frame plays; at a speed above real time, that many times
@@ -376,7 +377,7 @@ export class SimulatedCluster implements Cluster {
     this.#events = [];
     this.#picture = new SimPicture();
     this.#openCalls.clear();
-    this.#run = new SimRun({ plan }, this.#listener);
+    this.#run = new SimRun({ plan: { ...plan, behaviour: BEHAVIOUR } }, this.#listener);
     this.#clock = this.#newClock(this.#clock.record.scale);
     this.#changed();
   }

@@ -5,10 +5,18 @@
 // page cache synchronously. The sync runs on a thread, so that a slow disk does not delay heartbeats, unless
 // the disk is faster than the handoff to that thread.
 
-import { exists, openWithRetry, readLargeFile, syncDirectory, syncFile, syncPath } from "./files.ts";
+import {
+  exists,
+  isOutOfSpace,
+  openWithRetry,
+  readLargeFile,
+  syncDirectory,
+  syncFile,
+  syncPath,
+} from "./files.ts";
 import { assert } from "#core/base/assert.ts";
 import { type DiskFiles, type DiskOp, type DiskWrite, disposableBytes } from "#core/base/disk.ts";
-import type { Disk } from "#core/member/ports.ts";
+import type { Disk, OnWritten } from "#core/member/ports.ts";
 import { usedBytes } from "#core/member/wal/reserved_space.ts";
 import {
   type DiskPaths,
@@ -109,6 +117,8 @@ export class FileDisk implements Disk {
   readonly syncTimes = new Histogram(DISK_BOUNDS);
   readonly snapshotSyncTimes = new Histogram(DISK_BOUNDS);
   #isSynced = true;
+  /** The file whose sync has failed. Repeating that sync could report success although data is lost. */
+  #failedSync: string | null = null;
   readonly #syncPolicy = new SyncPolicy();
 
   constructor(folders: Folders, locks: readonly Deno.FsFile[]) {
@@ -121,11 +131,11 @@ export class FileDisk implements Disk {
     this.#isSynced = false;
   }
 
-  write(write: DiskWrite, onWritten: () => void, onFailed: (why: Reason) => void): void {
+  write(write: DiskWrite, onWritten: OnWritten, onFailed: (why: Reason) => void): void {
     assert(this.#state === "idle", () => `write ${write.writeId} to a disk that is ${this.#state}`);
     this.#state = "writing";
-    this.#perform(write.ops).then(() => {
-      if (this.#finish("idle")) onWritten();
+    this.#perform(write).then((isDraftDiscarded) => {
+      if (this.#finish("idle")) onWritten(isDraftDiscarded);
     }, (error) => {
       // A file size limit or a full disk may leave an incomplete record. Recovery removes it as a torn write,
       // which was never acknowledged.
@@ -167,31 +177,57 @@ export class FileDisk implements Disk {
     for (const lock of this.#locks) lock.close();
   }
 
-  async #perform(ops: readonly DiskOp[]): Promise<void> {
-    for (const op of ops) {
-      switch (op.kind) {
-        case "append":
-          await this.#append(op.file, op.offsetBytes, op.bytes);
-          // Free the buffer now. The garbage collector would let a third of a large snapshot pile up.
-          if (disposableBytes.has(op.bytes)) (op.bytes.buffer as ArrayBuffer).transfer(0);
-
-          break;
-        case "truncate": {
-          const open = await this.#opened(op.file);
-          await open.truncate(op.sizeBytes);
-          break;
-        }
-        case "replace":
-          await this.#close(op.file);
-          await this.#replace(op.file, op.bytes);
-          break;
-        case "remove":
-          await this.#close(op.file);
-          await this.#remove(op.file);
-          break;
+  /** @returns whether the draft was discarded. */
+  async #perform({ ops, draft }: DiskWrite): Promise<boolean> {
+    let doneCount = 0;
+    try {
+      for (const op of ops) {
+        await this.#apply(op);
+        doneCount += 1;
       }
+      await this.#sync();
+      return false;
+    } catch (error) {
+      const hasLostLog = this.#failedSync !== null && this.#failedSync !== draft;
+      if (draft === undefined || hasLostLog || !isOutOfSpace(error)) throw error;
     }
-    await this.#sync();
+    // The draft may also have taken the last space from the log, so the operation that failed is repeated.
+    await this.#discard(draft);
+    const log = this.#open.get("wal");
+    await log?.truncate(log.sizeBytes);
+    await this.#perform({ writeId: 0, ops: ops.slice(doneCount).filter(({ file }) => file !== draft) });
+    return true;
+  }
+
+  async #apply(op: DiskOp): Promise<void> {
+    switch (op.kind) {
+      case "append":
+        await this.#append(op.file, op.offsetBytes, op.bytes);
+        // Free the buffer now. The garbage collector would let a third of a large snapshot pile up.
+        if (disposableBytes.has(op.bytes)) (op.bytes.buffer as ArrayBuffer).transfer(0);
+        return;
+      case "truncate":
+        return await (await this.#opened(op.file)).truncate(op.sizeBytes);
+      case "replace":
+        await this.#close(op.file);
+        return await this.#replace(op.file, op.bytes);
+      case "remove":
+        await this.#close(op.file);
+        return await this.#remove(op.file);
+    }
+  }
+
+  /** Frees a draft's space at once. That needs no sync, because a start removes a snapshot without a mark. */
+  async #discard(name: string): Promise<void> {
+    const folder = folderOf(name), open = this.#open.get(folder);
+    if (open?.name === name) {
+      open.close();
+      this.#open.delete(folder);
+    }
+    this.#failedSync = null;
+    for (const path of [this.#path(name), this.#path(name) + TEMPORARY_SUFFIX]) {
+      if (exists(path)) await Deno.remove(path);
+    }
   }
 
   async #append(name: string, offsetBytes: number, bytes: Uint8Array): Promise<void> {
@@ -238,7 +274,12 @@ export class FileDisk implements Disk {
     for (const open of this.#open.values()) {
       if (!open.unsynced || open === except || !this.#isSynced) continue;
       const beganMs = performance.now();
-      await open.sync(this.#syncPolicy);
+      try {
+        await open.sync(this.#syncPolicy);
+      } catch (error) {
+        this.#failedSync = open.name;
+        throw error;
+      }
       const times = open === this.#open.get("wal") ? this.syncTimes : this.snapshotSyncTimes;
       times.add((performance.now() - beganMs) / 1000);
     }

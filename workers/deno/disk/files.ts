@@ -111,3 +111,12 @@ export function syncFile(path: string): void {
     file.close();
   }
 }
+
+/** EFBIG and EDQUOT, which Deno may report without a code: "File too large", "Disk quota exceeded". */
+const LIMIT_REACHED = /file too large|quota exceeded/i;
+
+/** Whether a write has met a full file system, a disk quota, or a limit on the size of a file. */
+export function isOutOfSpace(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  return ("code" in error && error.code === "ENOSPC") || LIMIT_REACHED.test(error.message);
+}

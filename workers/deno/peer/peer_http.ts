@@ -54,8 +54,8 @@ export interface PeerIdentity {
 }
 
 export interface PeerEvents extends LinkEvents {
-  /** Resolves when the member has the snapshot. */
-  readonly onSnapshot: (message: Message) => void | Promise<void>;
+  /** Resolves when the member has the snapshot, or with the reason why it could not store it. */
+  readonly onSnapshot: (message: Message) => void | Promise<string | void>;
   /** Returns this member's own member list. */
   readonly listMembers: (onList: (members: readonly MemberInfo[]) => void) => void;
   /** Answers a Flotilla member's report of its data with this member's; null if the text is no report. */
@@ -409,7 +409,8 @@ export class PeerHttp implements Network {
       this.#events!.warn(`a snapshot was refused: ${message}`);
       return this.#refuse(response, 400, message);
     }
-    await this.#events!.onSnapshot(message);
+    const error = await this.#events!.onSnapshot(message);
+    if (typeof error === "string") return end(response, 500, `failed to save KV snapshot (${error})`);
     response.writeHead(204).end();
   }
 

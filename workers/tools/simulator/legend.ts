@@ -17,6 +17,7 @@ const LETTERS: Readonly<Record<ActionKind, string>> = {
   slowDisk: "s",
   slowNetwork: "N",
   fillDisk: "F",
+  tightenDisk: "D",
   freeDisk: "f",
   corruptDisk: "X",
   clock: "k",

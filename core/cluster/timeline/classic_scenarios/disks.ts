@@ -3,7 +3,7 @@
 
 import { moment } from "./moment.ts";
 
-export const tornWrite = moment("torn-write", { size: 3, rules: "etcd", seed: 5 }, (builder) => {
+export const tornWrite = moment("torn-write", { size: 3, rules: "etcd", seed: 7 }, (builder) => {
   builder.settle(1);
   builder.act({ kind: "slowDisk", member: builder.id(3), delayMs: 60 });
   builder.hold([2, 3]);

@@ -31,7 +31,7 @@ export const overwritten = moment("an-entry-given-up", { size: 3, rules: "etcd",
 export const figure8 = moment("figure-8", {
   size: 5,
   rules: "textbook",
-  seed: 8,
+  seed: 5,
   limits: { appendBytesMax: 1 },
 }, (builder) => {
   builder.settle(1);

@@ -1,5 +1,6 @@
 // A "moment" is a scripted scenario: a plan, and the steps that lead to the situation that it illustrates.
 
+import { BEHAVIOUR } from "../../behaviour.ts";
 import type { ClusterPlan } from "../../plan.ts";
 import type { SimRun } from "../run.ts";
 import { RunBuilder } from "./run_builder.ts";
@@ -17,7 +18,11 @@ export function moment(
   plan: Omit<ClusterPlan, "profile">,
   script: Moment["script"],
 ): Moment {
-  return { slug, plan: { ...plan, profile: "teaching" }, script };
+  return {
+    slug,
+    plan: { ...plan, ...(plan.rules !== "paper" && { behaviour: BEHAVIOUR }), profile: "teaching" },
+    script,
+  };
 }
 
 /**

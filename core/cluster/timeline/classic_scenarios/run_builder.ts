@@ -9,6 +9,7 @@ import type { SimMemberState } from "../../sim/simulator.ts";
 import type { ClusterPlan } from "../../plan.ts";
 import type { ClusterAction } from "../../actions/actions.ts";
 import { type RunEvent, SimRun } from "../run.ts";
+import { stillToPublish } from "../../verification/convergence.ts";
 
 /** A step did not have the expected result: the core now behaves differently. */
 export class BuildError extends Error {
@@ -191,7 +192,10 @@ export class RunBuilder {
       const views = this.run.sim.views();
       const lasts = new Set(views.map(({ lastIndex }) => lastIndex));
       const leader = views.find(({ role }) => role === "leader");
-      return lasts.size === 1 && leader !== undefined && leader.members.every(({ name }) => name !== "") &&
+      if (lasts.size > 1 || leader === undefined) return false;
+      const running = leader.members.filter(({ id }) => views.some((view) => view.id === id));
+      return leader.members.every(({ name }) => name !== "") &&
+        stillToPublish(this.run.sim, running).length === 0 &&
         views.every(({ applied, lastIndex }) => applied === lastIndex);
     });
   }

@@ -39,14 +39,24 @@ export const LITERAL_RUN_VERSION = 7;
 export const NETWORK_RUN_VERSION = 8;
 /** The version of runs with a restored snapshot or a quota. Runs of older versions need no conversion. */
 export const RESTORE_RUN_VERSION = 9;
-/** The version of runs whose plan names a behaviour. A run without one keeps the behaviour that it had. */
+/** The version of runs with behaviour 2. A run without a behaviour keeps the one that it had. */
 export const BEHAVIOUR_RUN_VERSION = 10;
-/** The version of runs whose members behave as the server does. Runs of older versions need no conversion. */
+/** The version of runs with the limit `catchUpBytes`. Runs of older versions need no conversion. */
 const SERVER_RUN_VERSION = 11;
 /** The version of runs with a `RecordedPart`. Runs of older versions need no conversion. */
 export const RECORDED_RUN_VERSION = 12;
 /** The version of runs that open before their end. Runs of older versions open at `at`, and need no conversion. */
 export const PLAYHEAD_RUN_VERSION = 13;
+/**
+ * The version of runs with behaviour 3. They may have the fields of all earlier versions. Runs of older versions
+ * keep their own behaviour, and need no conversion.
+ */
+const ONE_MEMBER_RUN_VERSION = 14;
+/** The first version of files and links that has each behaviour. */
+export const BEHAVIOUR_VERSIONS: ReadonlyMap<number, number> = new Map([
+  [2, BEHAVIOUR_RUN_VERSION],
+  [3, ONE_MEMBER_RUN_VERSION],
+]);
 const VERSIONS: readonly number[] = [
   1,
   RUN_FILE_VERSION,
@@ -56,10 +66,10 @@ const VERSIONS: readonly number[] = [
   LITERAL_RUN_VERSION,
   NETWORK_RUN_VERSION,
   RESTORE_RUN_VERSION,
-  BEHAVIOUR_RUN_VERSION,
   SERVER_RUN_VERSION,
   RECORDED_RUN_VERSION,
   PLAYHEAD_RUN_VERSION,
+  ...BEHAVIOUR_VERSIONS.values(),
 ];
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds
@@ -130,15 +140,23 @@ export function fileOf(run: SimRun): RunFile {
 export function runFileToText(file: RunFile): string {
   const { plan, actions, from, eventsBefore, at, verdict = null } = file;
   return plainToJson({
-    flotillaRun: Math.max(plan.behaviour ? BEHAVIOUR_RUN_VERSION : 0, versionOf({ plan, actions, from })),
+    flotillaRun: Math.max(
+      behaviourVersionOf(plan),
+      isRecorded(file) ? recordedVersionOf(file) : versionOf(file),
+    ),
     plan: knownPlan(plan),
     actions: actions.map(({ atMs, action }) => [atMs, action]),
     ...(from === null ? {} : { from: packState(from), eventsBefore }),
     ...(at === null ? {} : { at: [at.eventNumber, at.hash, at.atMs] }),
     ...(verdict === null ? {} : { verdict }),
-    ...(isRecorded(file) && { flotillaRun: recordedVersionOf(file), ...recordedFields(file) }),
+    ...(isRecorded(file) && recordedFields(file)),
     ...(file.playheadMs !== undefined && { playheadMs: file.playheadMs }),
   });
+}
+
+/** 0 for a plan without a behaviour. */
+export function behaviourVersionOf({ behaviour = 1 }: ClusterPlan): number {
+  return BEHAVIOUR_VERSIONS.get(behaviour) ?? 0;
 }
 
 export function isRecorded({ live, presses, playheadMs }: RunFile): boolean {
@@ -215,11 +233,22 @@ export function readRunText(text: string): RunReading {
     verdict: found,
   };
   const fields = read.value as Record<string, unknown>, { playheadMs } = fields;
-  if (flotillaRun === RECORDED_RUN_VERSION) return withRecordedPart(file, fields);
-  if (flotillaRun !== PLAYHEAD_RUN_VERSION) return { kind: "run", file };
+  const layout = layoutVersionOf(flotillaRun as number, fields);
+  if (layout === RECORDED_RUN_VERSION) return withRecordedPart(file, fields);
+  if (layout !== PLAYHEAD_RUN_VERSION) return { kind: "run", file };
   return isCount(playheadMs)
     ? withRecordedPart({ ...file, playheadMs }, fields)
     : { kind: "broken", why: REASONS.badRunField("playheadMs") };
+}
+
+/** The version whose fields a file has. From 14 on, its own version names only the behaviour. */
+function layoutVersionOf(
+  version: number,
+  { playheadMs, recording, presses }: Record<string, unknown>,
+): number {
+  if (version < ONE_MEMBER_RUN_VERSION) return version;
+  if (playheadMs !== undefined) return PLAYHEAD_RUN_VERSION;
+  return (recording ?? presses) === undefined ? version : RECORDED_RUN_VERSION;
 }
 
 function withRecordedPart(file: RunFile, fields: Record<string, unknown>): RunReading {

@@ -7,6 +7,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { membersIn, twoLeaders } from "../../puzzles/lists.ts";
 import type { ExamCase, ScriptedCase } from "./cases.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 type CaseOfTopic<Topic> = Extract<ExamCase, { readonly topic: Topic }>;
 
@@ -28,7 +29,11 @@ export function caseRun(one: ScriptedCase): SimRun {
 }
 
 function clusterLedBy(leader: number, plan: Omit<ClusterPlan, "profile">): RunBuilder {
-  const builder = new RunBuilder({ ...plan, profile: "teaching" });
+  const builder = new RunBuilder({
+    ...plan,
+    ...(plan.rules !== "paper" && { behaviour: BEHAVIOUR }),
+    profile: "teaching",
+  });
   builder.settle(leader);
   return builder;
 }

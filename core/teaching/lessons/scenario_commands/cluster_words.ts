@@ -14,7 +14,7 @@ import {
 } from "#core/member/options.ts";
 import { suggestion } from "../scenario_error.ts";
 import type { Arguments, SpanMs } from "./arguments.ts";
-import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { BEHAVIOUR, FIRST_NAMED_BEHAVIOUR, isBehaviour } from "#core/cluster/behaviour.ts";
 
 /** The port numbering of the etcd tutorials allows no more members. */
 const MEMBER_COUNT_MAX = 9;
@@ -41,7 +41,8 @@ const RULES = {
 export const CLUSTER_USAGE =
   "cluster [members=3 | sites=2+2+1 [rtt=A-B=2,A-C=30]] [seed=1] [profile=teaching|etcd] [rules=etcd|textbook|paper|literal] " +
   "[voters=N] [without=<rule of the bug gallery>] " +
-  "[delay=10ms..14ms] [loss=0%] [duplicate=0%] [disk=3ms..5ms] [drift=0%] [snapshot-count=N] [catch-up=N] [quota=<bytes>]";
+  "[delay=10ms..14ms] [loss=0%] [duplicate=0%] [disk=3ms..5ms] [drift=0%] [snapshot-count=N] [catch-up=N] [quota=<bytes>] " +
+  `[behaviour=${FIRST_NAMED_BEHAVIOUR}..${BEHAVIOUR}]`;
 
 export function readClusterPlan(args: Arguments): SimSettings {
   const profile = PROFILES[args.namedChoice("profile", ["teaching", "etcd"], "teaching")];
@@ -58,9 +59,10 @@ export function readClusterPlan(args: Arguments): SimSettings {
     args.fail(`there is no rule "${without}"${suggestion(without, BROKEN_RULES.map(({ key }) => key))}`);
   const delay = args.namedSpan("delay") ?? profile.delay;
   const disk = args.namedSpan("disk") ?? profile.disk;
+  const behaviour = readBehaviour(args);
   return {
     seed: args.namedNumber("seed", 1),
-    ...(rules.emptyFirstEntry !== false && { behaviour: BEHAVIOUR }),
+    ...(rules.emptyFirstEntry !== false && { behaviour }),
     size,
     ...placed,
     timing: profile.timing,
@@ -81,6 +83,14 @@ export function readClusterPlan(args: Arguments): SimSettings {
     ...readQuota(args),
     segmentBytesMax: 64 * 1024,
   };
+}
+
+/** Scenarios from before this word must keep their output, so the default is the behaviour of that time. */
+function readBehaviour(args: Arguments): number {
+  const behaviour = args.namedNumber("behaviour", FIRST_NAMED_BEHAVIOUR);
+  if (isBehaviour(behaviour)) return behaviour;
+  const advice = behaviour > BEHAVIOUR ? "; this scenario needs a newer Flotilla" : "";
+  return args.fail(`expected behaviour= from ${FIRST_NAMED_BEHAVIOUR} to ${BEHAVIOUR}${advice}`);
 }
 
 function readPlacement(args: Arguments): ReturnType<typeof placedPlan> | null {

@@ -13,6 +13,7 @@ import { putRequest } from "#core/member/kv/requests.ts";
 import { ETCD_TIMING } from "#core/member/options.ts";
 import type { Outage } from "../losses.ts";
 import { timeoutsOf } from "../timeouts.ts";
+import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 export interface TriedWrite {
   readonly sentAtMs: number;
@@ -31,7 +32,7 @@ export function settledRun(placement: Placement, leader: number, seed: number): 
   const electionTicks = Math.min(ELECTION_TICKS_MAX, timeoutsOf(placement).electionMs / ETCD_TIMING.tickMs);
   const limits = { electionTicks, delayMsMin: 0, delayMsMax: 0, diskDelayMsMin: 0, diskDelayMsMax: 0 };
   const run = new SimRun({
-    plan: { ...placedPlan(placement), profile: "etcd", rules: "etcd", seed, limits },
+    plan: { ...placedPlan(placement), profile: "etcd", rules: "etcd", seed, limits, behaviour: BEHAVIOUR },
   });
   const members = placedMembers(placement).map(({ site }, index) => ({
     site,

@@ -36,10 +36,19 @@ export type Contact =
   /** The two do not accept each other's certificates. */
   | { readonly kind: "rejected"; readonly why: string };
 
+interface DatacenterOptions {
+  readonly seed: number;
+  /** The time at the beginning, in milliseconds since 1970. */
+  readonly beganMs: number;
+  /** That of its members. */
+  readonly behaviour: number;
+}
+
 export class Datacenter implements ClientEnvironment, ClusterView {
   readonly time: VirtualTime;
   readonly machines: readonly Machine[];
   readonly #prng: Prng;
+  readonly #behaviour: number;
   readonly #lastLoggedAtMs = new Map<string, number>();
   /** The "machine peerId" pairs whose last send succeeded. */
   readonly #activePeers = new Set<string>();
@@ -50,8 +59,8 @@ export class Datacenter implements ClientEnvironment, ClusterView {
   readonly #cuts = new Set<string>();
   readonly #peerTls = new PeerTls();
 
-  /** @param beganMs the time at the beginning, in milliseconds since 1970. */
-  constructor(plans: readonly MachinePlan[], seed: number, beganMs: number) {
+  constructor(plans: readonly MachinePlan[], { seed, beganMs, behaviour }: DatacenterOptions) {
+    this.#behaviour = behaviour;
     this.time = new VirtualTime(beganMs);
     this.#prng = new Prng(seed);
     this.machines = plans.map((plan) => {
@@ -322,6 +331,7 @@ export class Datacenter implements ClientEnvironment, ClusterView {
         const hash = contact.etcd.member.machine.kv.hashKv(revision);
         return hash.kind === "hashKv" ? hash : null;
       },
+      behaviour: this.#behaviour,
       send: (from, to, frame) => this.#send(machine, from, to, frame),
       onEnded: () => this.#onFailed(machine),
     };

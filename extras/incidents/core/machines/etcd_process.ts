@@ -23,6 +23,7 @@ import { type ReleaseName, RELEASES } from "#core/member/release.ts";
 import { ProcessCounts } from "./process_counts.ts";
 import type { ProcessMachine } from "./process_machine.ts";
 import { differingPeers, recoverMember, type Started } from "./process_start.ts";
+import { addsOnlyToDraft, withoutDraft } from "#core/base/disk.ts";
 
 export interface ProcessHost extends ProcessMachine {
   /** Sends a message to whatever listens at one of these URLs. */
@@ -322,8 +323,12 @@ export class EtcdProcess {
     this.#whenFree(() => {
       log("I | etcdserver/api/v3rpc: finished defragmenting the storage backend");
       this.isDefragmenting = false;
+      const fileBytesBefore = this.#fileBytes;
       this.#fileBytes = 0;
-      this.#driver.request({ kind: "defragment" }, onResponse);
+      this.#driver.request({ kind: "defragment" }, (response, last) => {
+        if (response.kind !== "ok" && this.#host.isDiskFull) this.#fileBytes = fileBytesBefore;
+        onResponse(response, last);
+      });
     });
   }
 
@@ -376,8 +381,9 @@ export class EtcdProcess {
     return {
       write: (write, onWritten) => {
         const { diskSpeed } = host;
-        if (host.isDiskFull) return time.after(0, () => this.#endOfFullDisk());
-        this.#disk.begin(write);
+        const isDraftDiscarded = host.isDiskFull && addsOnlyToDraft(write);
+        if (host.isDiskFull && !isDraftDiscarded) return time.after(0, () => this.#endOfFullDisk());
+        this.#disk.begin(isDraftDiscarded ? withoutDraft(write) : write);
         const delayMs = diskSpeed.syncMs + prng.below(2);
         this.counts.onSync(delayMs);
         // etcd does nothing else while it waits for a sync.
@@ -388,7 +394,7 @@ export class EtcdProcess {
           if (delayMs > SYNC_MS_EXPECTED) {
             host.log(`W | wal: sync duration of ${duration(delayMs)}, expected less than 1s`);
           }
-          onWritten();
+          onWritten(isDraftDiscarded);
         });
       },
       close: () => {},

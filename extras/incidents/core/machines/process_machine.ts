@@ -15,6 +15,8 @@ export interface DiskSpeed {
 
 /** What a process needs from its machine, and what it can ask its peers. */
 export interface ProcessMachine {
+  /** That of the drill; see core/member/behaviour.ts. */
+  readonly behaviour: number;
   readonly time: VirtualTime;
   readonly prng: Prng;
   readonly diskSpeed: DiskSpeed;

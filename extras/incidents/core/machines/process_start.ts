@@ -18,10 +18,14 @@ import { memberOptions } from "#core/etcd/start/member_options.ts";
 import type { Output } from "#core/member/io.ts";
 import { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
+import { ONE_MEMBER_BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import type { SimDisk } from "#core/cluster/sim/sim_disk.ts";
 import { logIdentity } from "#core/member/wal/log_identity.ts";
 import { RELEASES } from "#core/member/release.ts";
 import type { ProcessMachine } from "./process_machine.ts";
+
+/** Drills that were begun before behaviour 3 replay with these. */
+const FROZEN_OPTIONS = { behaviour: "inDrill", startDefragBytesMin: 0 } as const;
 
 export interface Started {
   readonly config: MemberConfig;
@@ -48,16 +52,9 @@ export function recoverMember(
   if (first?.kind === "refused") return first;
   const options: MemberOptions = {
     ...memberOptions(config, { identity, first, seed: host.prng.nextUint32(), startId: host.time.nowMs + 1 }),
-    // As in etcd, and so that reports replay unchanged.
-    publishesAfterEntry: false,
     // The simulated network does not report how a snapshot arrived.
     reportsSnapshots: false,
-    // These settings are fixed so that saved reports replay identically.
-    sendsPresentState: false,
-    toleratesSlowLinks: false,
-    sizeFollowsLog: false,
-    startDefragBytesMin: undefined,
-    withholdsEarlyProgress: false,
+    ...(host.behaviour < ONE_MEMBER_BEHAVIOUR ? FROZEN_OPTIONS : { behaviour: host.behaviour }),
     segmentBytesMax: 64 * 1024 * 1024,
   };
   const forced = identity !== null && config.start.forceNewCluster

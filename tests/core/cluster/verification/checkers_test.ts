@@ -55,7 +55,7 @@ Deno.test("an acknowledged entry must be there after a restart, even if earlier 
 });
 
 Deno.test("a new member that finds no peer to ask breaks no invariant, however often it is started", () => {
-  const run = new SimRun({ plan: { size: 1, profile: "teaching", rules: "etcd", seed: 1, behaviour: 1 } });
+  const run = new SimRun({ plan: { size: 1, profile: "teaching", rules: "etcd", seed: 1, behaviour: 2 } });
   const members = initialMembers(2), info = members[1]!;
   run.act({ kind: "crash", member: run.sim.ids[0]! });
   run.act({ kind: "join", info, members });

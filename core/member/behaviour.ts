@@ -1,0 +1,62 @@
+// The versions of what a member does. Every new cluster gets the newest, on every host. A saved run is replayed
+// from its inputs, so it names the behaviour that it was made with, and its members lack the later fixes.
+//
+//   1   Plans without a behaviour. Also the paper's rules and students' code, which are about Raft alone.
+//   2   The same member, on hosts that act as etcd 3.5.30 does outside Raft: starts on an empty disk,
+//       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
+//   3   One member on all hosts: the fixes below.
+//
+// CONTRIBUTING.md shows how to add one.
+
+import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
+
+export const BEHAVIOUR = 3;
+
+/** Each fix, with the first behaviour that has it. */
+const FIXES = {
+  /**
+   * A follower gets a snapshot of the leader's present state, as in etcd, and not the one on its disk. So the
+   * log in memory holds only what a peer may still lack, and a start applies the older entries as it reads them.
+   */
+  sendsPresentState: 3,
+  /** The leader keeps the entries that a follower needs after its snapshot, and repeats probes without entries. */
+  toleratesSlowLinks: 3,
+  /** No snapshot is taken while another is being written. */
+  snapshotsWaitForDisk: 3,
+  /** A snapshot that does not fit on the disk is discarded, and the member keeps running. */
+  survivesTightDisk: 3,
+  /** The entries in memory are limited by `catchUpBytes`. */
+  limitsLogBytes: 3,
+  /** Forwarded proposals wait while no leader can accept them. */
+  keepsForwarded: 3,
+  /**
+   * A member publishes its URLs only once it has applied a leader's entry. Peers can then tell that a published
+   * member without such an entry has lost its data.
+   */
+  publishesAfterEntry: 3,
+  /** Compacted history is removed in small steps between other work. */
+  compactsInBackground: 3,
+  /** Looking at a member does not finish its compaction. */
+  viewsChangeNothing: 3,
+  /** A defragmentation replaces the log on disk by a snapshot. */
+  defragmentsDisk: 3,
+  /**
+   * The database's size depends on the applied entries, and not on how far a compaction has come.
+   * `compact --physical` waits for the compaction, and a defragmentation for the member to catch up.
+   */
+  sizeFollowsLog: 3,
+  /** A watch gets no progress report until the store has reached its start revision. */
+  withholdsEarlyProgress: 3,
+} as const;
+
+export type Fix = keyof typeof FIXES;
+
+/** A number up to `BEHAVIOUR`, or the name of a set that only old runs have. */
+export type MemberBehaviour = number | FrozenBehaviour;
+
+/** Whether this member replays a run from before the fix. Only such members take the old path. */
+export function predates({ behaviour }: { readonly behaviour: MemberBehaviour }, fix: Fix): boolean {
+  if (typeof behaviour !== "string") return behaviour < FIXES[fix];
+  const fixes: readonly Fix[] = FROZEN_BEHAVIOURS[behaviour];
+  return !fixes.includes(fix);
+}

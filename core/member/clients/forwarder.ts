@@ -1,0 +1,109 @@
+// Forwards the requests that only the leader can answer, and serves those that other members forward.
+// forwarded_requests.ts keeps their routes.
+
+import { ETCD_ERRORS, isEtcdError } from "../../base/etcd_error.ts";
+import type { Credentials } from "../auth/requests.ts";
+import type { ClientRequest } from "../io.ts";
+import type { MemberOptions } from "../options.ts";
+import type { Outbox } from "../outbox.ts";
+import type { Consensus } from "../replication/consensus.ts";
+import type { PeerRequest, PeerResponse } from "../wire/peer_request_codec.ts";
+import type { ForwardedRequests } from "./forwarded_requests.ts";
+import type { LocalRequests } from "./local_requests.ts";
+import type { PendingRequest, PendingRequests } from "./pending_requests.ts";
+import { isForLeader, isQuorumQuery, type LeaderRequest } from "./request_kinds.ts";
+import type { Responder } from "./responder.ts";
+
+interface Parts {
+  readonly outbox: Outbox;
+  readonly consensus: Consensus;
+  readonly pending: PendingRequests;
+  readonly forwarded: ForwardedRequests;
+  readonly local: LocalRequests;
+  readonly responder: Responder;
+  /** Handles a request as if it had just arrived at this member. */
+  readonly serveHere: (requestId: number, request: ClientRequest, credentials: Credentials | null) => void;
+  /** Proposes a membership change that the leader has approved. */
+  readonly submit: (approved: PendingRequest) => void;
+}
+
+export class Forwarder {
+  readonly #options: MemberOptions;
+  readonly #parts: Parts;
+
+  constructor(options: MemberOptions, parts: Parts) {
+    this.#options = options;
+    this.#parts = parts;
+  }
+
+  /** Sends a pending request to the leader, now or once there is one. */
+  forward(requestId: number, request: LeaderRequest): void {
+    this.#parts.forwarded.add(requestId);
+    this.#send(requestId, request);
+  }
+
+  /** Repeats the requests that have no response, and serves them itself if this member leads by now. */
+  tick(): void {
+    const { consensus: { raft, ticks, leads }, pending, forwarded, serveHere } = this.#parts;
+    for (const requestId of forwarded.overdue(ticks - this.#options.timing.electionTicks, raft.leader)) {
+      // The first promotion may have succeeded. A second one would be refused, because the member votes
+      // already.
+      if (pending.get(requestId)?.request.kind !== "memberPromote") forwarded.markUnsent(requestId);
+    }
+    for (const requestId of forwarded.unsent()) {
+      const request = pending.get(requestId)?.request;
+      if (!request || !isForLeader(request)) forwarded.remove(requestId);
+      else if (!leads) this.#send(requestId, request);
+      else {
+        forwarded.remove(requestId);
+        serveHere(requestId, request, pending.take(requestId)?.credentials ?? null);
+      }
+    }
+  }
+
+  /** A request that another member forwards, or the response to one of this member's. */
+  receive(message: PeerRequest | PeerResponse): void {
+    if (this.#parts.consensus.machine.members.isRemoved(message.from)) return;
+    if (message.kind === "peerRequest") this.#serve(message);
+    else this.#onResponse(message);
+  }
+
+  #send(requestId: number, request: LeaderRequest): void {
+    const { consensus: { raft, ticks }, pending, forwarded, outbox } = this.#parts;
+    if (raft.leader === null || raft.leader === this.#options.id) return;
+    const route = forwarded.send(requestId, raft.leader, ticks);
+    const asked = pending.get(requestId)?.readsKeysHere ? { ...request, keys: false } : request;
+    outbox.push({ ...route, kind: "peerRequest", request: asked });
+  }
+
+  #serve(message: PeerRequest): void {
+    const { consensus, forwarded, local, responder, serveHere } = this.#parts;
+    const number = forwarded.receive(message);
+    if (number === null) return;
+    const { request } = message;
+    // The forwarding member has checked its client's permissions.
+    const credentials: Credentials = { kind: "member" };
+    if (!consensus.leads) responder.send(number, ETCD_ERRORS.notLeader, true);
+    else if (isQuorumQuery(request)) {
+      responder.respond(number, local.answerLocally(request, credentials) ?? { kind: "done" });
+    } else serveHere(number, request, credentials);
+  }
+
+  #onResponse(message: PeerResponse): void {
+    const { pending, forwarded, local, responder, submit } = this.#parts;
+    if (!forwarded.awaits(message)) return;
+    const { response, requestNumber } = message;
+    if (isEtcdError(response) && response.message === ETCD_ERRORS.notLeader.message) {
+      return forwarded.markUnsent(requestNumber);
+    }
+    forwarded.remove(requestNumber);
+    const asked = pending.take(requestNumber);
+    if (!asked) return;
+    if (response.kind === "done") return submit(asked);
+    if (asked.readsKeysHere && response.kind === "leaseTimeToLive" && response.ttl >= 0) {
+      return responder.respond(requestNumber, local.keysOfLease(response));
+    }
+    const answer = response.kind === "leaseKeepAlive" ? { ...response, revision: asked.revision } : response;
+    responder.send(requestNumber, answer, true);
+  }
+}

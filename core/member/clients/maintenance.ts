@@ -1,0 +1,117 @@
+// The requests that free space, and are answered only when this member has done the work: `defragment` and
+// `compact --physical`.
+
+import { otherError } from "../../base/etcd_error.ts";
+import { predates } from "../behaviour.ts";
+import type { CompactRequest } from "../kv/requests.ts";
+import type { MemberOptions } from "../options.ts";
+import type { BackendQuota } from "../replication/backend_quota.ts";
+import type { Consensus } from "../replication/consensus.ts";
+import { Defragmentations, type DefragmentationsCapture } from "./defragmentations.ts";
+import { PhysicalCompactions, type PhysicalCompactionsState } from "./physical_compactions.ts";
+import type { ReadQueue } from "./read_queue.ts";
+import type { Responder } from "./responder.ts";
+
+/** etcd passes on the system's error too. */
+const NO_ROOM = otherError(
+  "the defragmented database does not fit beside the old one: no space left on device",
+);
+
+/** Stored in saved runs: do not rename these fields. */
+export interface MaintenanceState extends DefragmentationsCapture {
+  /** Left out while there are none. */
+  readonly physicalCompactions?: PhysicalCompactionsState;
+}
+
+interface Parts {
+  readonly consensus: Consensus;
+  readonly quota: BackendQuota;
+  readonly reads: ReadQueue;
+  readonly responder: Responder;
+}
+
+export class Maintenance {
+  readonly #options: MemberOptions;
+  readonly #parts: Parts;
+  readonly #defragmentations: Defragmentations;
+  readonly #compactions: PhysicalCompactions;
+
+  constructor(options: MemberOptions, parts: Parts, from?: MaintenanceState) {
+    this.#options = options;
+    this.#parts = parts;
+    this.#defragmentations = new Defragmentations(parts, from);
+    this.#compactions = new PhysicalCompactions(from?.physicalCompactions);
+    if (!from && options.startDefragBytesMin) this.#defragmentations.planAtStart(options.startDefragBytesMin);
+  }
+
+  capture(): MaintenanceState {
+    return {
+      ...this.#defragmentations.capture(),
+      ...(!this.#compactions.isEmpty && { physicalCompactions: this.#compactions.capture() }),
+    };
+  }
+
+  get isDefragmenting(): boolean {
+    return this.#defragmentations.isActive;
+  }
+
+  /** Whether the size of the database may still shrink because of `startDefragBytesMin`. */
+  get defragmentsAtStart(): boolean {
+    return this.#defragmentations.isPlanned;
+  }
+
+  get needsStep(): boolean {
+    return this.#defragmentations.needsStep;
+  }
+
+  defragment(requestId: number): void {
+    const { consensus: { machine, raft, ticks }, quota, reads, responder } = this.#parts;
+    if (predates(this.#options, "defragmentsDisk")) {
+      quota.defragment(machine.kv);
+      return responder.respond(requestId, { kind: "done" });
+    }
+    if (predates(this.#options, "sizeFollowsLog")) return this.#defragmentations.begin(requestId);
+    const waitTicks = raft.leader === null ? 0 : this.#options.timing.electionTicks;
+    this.#defragmentations.awaitCatchUp(requestId, ticks + waitTicks);
+    reads.add(requestId);
+  }
+
+  /** The read index of a request that is not pending has been applied. */
+  onCaughtUp(requestId: number): void {
+    this.#defragmentations.onCaughtUp(requestId);
+  }
+
+  /** @returns whether the response to this applied compaction waits until its history is removed. */
+  holdsResponse(requestId: number, { physical, revision }: CompactRequest): boolean {
+    if (!physical || predates(this.#options, "sizeFollowsLog")) return false;
+    this.#compactions.add(requestId, revision);
+    return true;
+  }
+
+  cancel(requestId: number): void {
+    this.#compactions.remove(requestId);
+  }
+
+  tick(): void {
+    for (const requestId of this.#defragmentations.overdue()) {
+      this.#parts.reads.remove(requestId);
+      this.#defragmentations.onCaughtUp(requestId);
+    }
+  }
+
+  /** Takes a step, and answers the requests that are done. */
+  serve(): void {
+    const { consensus: { machine: { kv } }, responder } = this.#parts;
+    if (!this.#compactions.isEmpty) {
+      for (const requestId of this.#compactions.takeDone(kv)) {
+        responder.respond(requestId, { kind: "compact", revision: kv.revision });
+      }
+    }
+    const defragmented = this.#defragmentations.step();
+    if (defragmented !== null) responder.respond(defragmented, { kind: "done" });
+  }
+
+  onSnapshotFailed(): void {
+    for (const requestId of this.#defragmentations.fail()) this.#parts.responder.respond(requestId, NO_ROOM);
+  }
+}

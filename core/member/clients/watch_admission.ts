@@ -1,0 +1,48 @@
+// Decides whether a client may open a watch stream, and create a watch on it. watch_server.ts serves them.
+
+import { ETCD_ERRORS, type EtcdError, GRPC_CODE_NAME } from "../../base/etcd_error.ts";
+import type { Credentials } from "../auth/requests.ts";
+import type { WatchCreate, WatchMessage } from "../io.ts";
+import type { Consensus } from "../replication/consensus.ts";
+import type { LocalRequests } from "./local_requests.ts";
+import type { Responder } from "./responder.ts";
+import type { WatchServer } from "./watch_server.ts";
+
+interface Parts {
+  readonly consensus: Consensus;
+  readonly watches: WatchServer;
+  readonly local: LocalRequests;
+  readonly responder: Responder;
+}
+
+export class WatchAdmission {
+  readonly #parts: Parts;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  openStream(requestId: number, requireLeader: boolean, credentials: Credentials | null): void {
+    const { consensus, watches, responder } = this.#parts;
+    if (requireLeader && consensus.raft.leader === null) {
+      return responder.send(requestId, ETCD_ERRORS.noLeader, true);
+    }
+    watches.open(requestId, requireLeader, credentials);
+  }
+
+  onMessage(requestId: number, message: WatchMessage): void {
+    const { consensus: { machine: { kv } }, watches } = this.#parts;
+    const refusal = message.kind === "create" ? this.#refusalOf(requestId, message.create) : null;
+    if (refusal === null) return watches.onMessage(requestId, message, kv);
+    // etcd gives the reason in the text form of its gRPC error.
+    const text = `rpc error: code = ${GRPC_CODE_NAME[refusal.code]} desc = ${refusal.message}`;
+    watches.refuse(requestId, { ...refusal, message: text }, kv);
+  }
+
+  #refusalOf(requestId: number, { key, rangeEnd }: WatchCreate): EtcdError | null {
+    const { consensus, watches, local } = this.#parts;
+    const info = local.authInfoOf(watches.credentialsOf(requestId));
+    if ("kind" in info) return info;
+    return consensus.machine.auth.refusalOfRead(info, key, rangeEnd);
+  }
+}

@@ -1,0 +1,105 @@
+// A leader's snapshot goes to the disk before Raft sees its message, as in etcd. Raft cannot give back a
+// snapshot that it has accepted, whereas one that did not fit is only a lost message.
+//
+//   intercept ─▶ write ─▶ (disk) ─▶ onWritten ─▶ Raft ─▶ Ready: only the mark is still to be written
+//                            └────▶ onDiscarded: the leader sends another
+
+import type { Message } from "../raft/message.ts";
+import type { Raft } from "../raft/raft.ts";
+import type { Snapshot } from "../raft/types.ts";
+import { snapshotFile, writeSnapshot } from "../wal/snapshot_file.ts";
+import type { WalWriter } from "../wal/wal_writer.ts";
+import { type DiskWrites, NOTHING_WAITS } from "./disk_writes.ts";
+
+type SnapshotMessage = Message & { readonly snapshot: Snapshot };
+
+export interface IncomingSnapshotState {
+  readonly message: SnapshotMessage;
+  /** Whether its file is in the write in flight. */
+  readonly isWriting: boolean;
+}
+
+interface Parts {
+  readonly raft: Raft;
+  readonly wal: WalWriter;
+  readonly writes: DiskWrites;
+}
+
+export class IncomingSnapshot {
+  readonly #parts: Parts;
+  #state: IncomingSnapshotState | null;
+
+  constructor(parts: Parts, from: IncomingSnapshotState | null) {
+    this.#parts = parts;
+    this.#state = from;
+  }
+
+  capture(): IncomingSnapshotState | null {
+    return this.#state;
+  }
+
+  get isActive(): boolean {
+    return this.#state !== null;
+  }
+
+  /** The file in the write in flight, if that is this snapshot's. */
+  get draft(): string | null {
+    return this.#state?.isWriting ? snapshotFile(this.#state.message.snapshot.meta) : null;
+  }
+
+  /**
+   * Keeps a snapshot that Raft would install. Until that is on disk, appends and further snapshots are dropped:
+   * Raft would reject the entries that follow it, and the leader would then send it again.
+   * @returns false for a message that goes to Raft now.
+   */
+  intercept(message: Message): boolean {
+    if (this.#state !== null) return message.kind === "append" || message.kind === "snapshot";
+    if (!hasSnapshot(message) || !this.#replacesLog(message)) return false;
+    this.#state = { message, isWriting: false };
+    return true;
+  }
+
+  /** Begins to write the file, if the disk is idle. */
+  write(): void {
+    const { raft, wal, writes } = this.#parts;
+    if (this.#state === null || !writes.isIdle) return;
+    this.#state = { message: this.#state.message, isWriting: true };
+    const { ops } = writeSnapshot(wal.capture().identity, this.#state.message.snapshot);
+    writes.issue(ops, raft.lastIndex, NOTHING_WAITS);
+  }
+
+  /** Call this when any write is durable. */
+  onWritten(): void {
+    const message = this.#takeWritten();
+    if (message === null) return;
+    const { raft, writes } = this.#parts;
+    const { meta } = message.snapshot;
+    raft.step(message);
+    // Raft ignores the message if a newer term has begun meanwhile.
+    if (raft.termAt(meta.index) !== meta.term) writes.removeLater(snapshotFile(meta));
+  }
+
+  /** @returns the message that is lost; null if the discarded file was another. */
+  onDiscarded(): SnapshotMessage | null {
+    const message = this.#takeWritten();
+    if (message !== null) this.#parts.writes.removeLater(snapshotFile(message.snapshot.meta));
+    return message;
+  }
+
+  #takeWritten(): SnapshotMessage | null {
+    if (!this.#state?.isWriting) return null;
+    const { message } = this.#state;
+    this.#state = null;
+    return message;
+  }
+
+  /** Any other snapshot may have the name of a file that this member needs, so it must not be written. */
+  #replacesLog({ term, snapshot: { meta } }: SnapshotMessage): boolean {
+    const { raft } = this.#parts;
+    return term >= raft.term && meta.index > raft.commit && raft.termAt(meta.index) !== meta.term;
+  }
+}
+
+function hasSnapshot(message: Message): message is SnapshotMessage {
+  return message.kind === "snapshot" && message.snapshot !== null;
+}
