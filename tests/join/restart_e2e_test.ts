@@ -115,6 +115,28 @@ await privateCases(import.meta, {
     await new Terminal(bench, commands[0]!).says(/The voters are default, infra2 and infra3/);
   },
 
+  async "a member that belongs is resumed before one that was removed while it was stopped"(bench) {
+    const [first, second, third] = await threeMembers(bench),
+      [, id] = await second.says(/member promote (\w+)/);
+    await second.signal("SIGINT");
+    const remove = () => new Terminal(bench, `flotilla ctl member remove ${id}`).ended;
+    await eventually("the removal", async () => (await remove()).code === 0 || null);
+    await Promise.all([first, third].map((one) => one.signal("SIGINT")));
+    await new Terminal(bench, "flotilla member").says(/Start infra3/);
+
+    const resumed = await new Terminal(bench, "flotilla member --join localhost:2379").serving();
+
+    assert.match(resumed.text, /Resuming infra3/);
+    await resumed.signal("SIGKILL");
+    const named = new Terminal(bench, "flotilla member --join localhost:2379 --name infra2");
+    assert.match((await named.ended).text, /infra2 was removed, and only a cluster with a quorum/);
+    assert.deepEqual(named.offers().map(({ line }) => line.split(" ").at(-1)), ["infra3"]);
+    await new Terminal(bench, named.offers()[0]!.line).serving();
+    await new Terminal(bench, "flotilla member --join localhost:2379").says(
+      /joins anew[^]*The voters are default, infra2 and infra3/,
+    );
+  },
+
   async "no part of a name is laid out as a command"(bench) {
     const [first] = await threeMembers(bench);
     const name = `--name "$(printf '  echo one\\n  echo two')"`;

@@ -10,6 +10,8 @@ import { privateCases } from "./private_cases.ts";
 import { keysAt, put, Terminal, threeMembers } from "./terminal.ts";
 
 const NAMES = ["default", "infra2", "infra3"];
+/** The name of the member that a command has started. */
+const STARTED = /==> (?:Resuming )?(\w+) (?:from|joins as a learner)/;
 const QUORUM = /Quorum is \d of (\d)(?:, but this member counts only (\d)| and (\d) are up|, so)/g;
 /** Far longer than a write with a quorum takes. */
 const FAILED_WRITE_MS = 500;
@@ -19,6 +21,15 @@ interface Seat {
   terminal: Terminal;
   port: number;
 }
+
+interface Typed {
+  readonly line: string;
+  readonly terminal: Terminal;
+}
+
+const joinAt = ({ port }: Seat) => `flotilla member --join localhost:${port}`;
+
+const withoutAddress = (line: string) => line.replace(/--join \S+/, "--join");
 
 class Walk {
   readonly steps: string[] = [];
@@ -50,7 +61,14 @@ class Walk {
       `${this.#bench.root}/${this.#prng.pick(["home", "third"])}`,
     );
     this.#seats = members.map((terminal, at) => ({ name: NAMES[at]!, terminal, port: 2379 + 10 * at }));
-    const moves = [this.#stopSome, this.#changeFolder, this.#isolate, this.#remove, this.#comeBackLater];
+    const moves = [
+      this.#stopSome,
+      this.#changeFolder,
+      this.#isolate,
+      this.#remove,
+      this.#comeBackLater,
+      this.#returnWithReadme,
+    ];
     for (let round = 0; round < roundCount; round++) {
       for (const move of this.#shuffled(moves)) {
         await move.call(this);
@@ -97,12 +115,7 @@ class Walk {
 
   async #remove(): Promise<void> {
     const [seat, other] = this.#shuffled(this.#seats) as [Seat, Seat];
-    const { ID } = (await this.#members(other.port)).find(({ name }) => name === seat.name)!;
-    this.steps.push(`remove ${seat.name}`);
-    await eventually("the removal", async () => {
-      await this.#post(other.port, "remove", { ID });
-      return (await this.#members(other.port)).length === 2 || null;
-    });
+    await this.#removeFromList(seat, other);
     const [, line] = await seat.terminal.says(/run this in the same folder: (\S.*)\n/);
     await seat.terminal.ended;
     this.#seats = this.#seats.filter((one) => one !== seat);
@@ -113,6 +126,76 @@ class Walk {
       terminal,
       port: Number((await terminal.says(/serves clients at \S+:(\d+)/))[1]),
     });
+  }
+
+  /** Removes a member and stops everything. Then it types the README's lines, and whatever the terminals add. */
+  async #returnWithReadme(): Promise<void> {
+    const [lost, ...kept] = this.#shuffled(this.#seats) as [Seat, Seat, Seat];
+    if (this.#prng.pick([true, false])) await this.#stop(lost);
+    await this.#removeFromList(lost, kept[0]);
+    await lost.terminal.ended;
+    await Promise.all(kept.map(({ terminal }) => terminal.signal(this.#signal())));
+    const lines = [
+      "flotilla member",
+      "flotilla member --join localhost:2379",
+      "flotilla member --join localhost:2379",
+    ];
+    const typed: Typed[] = [];
+    const run = async (line: string, folder: string) => {
+      const terminal = this.#type(line, folder);
+      typed.push({ line, terminal });
+      await eventually(
+        `${line} starting or ending`,
+        async () => terminal.hasEnded || /starting member/.test(terminal.text) || null,
+      );
+    };
+    const terminalOf = ({ name }: Seat) =>
+      typed.find(({ terminal }) => !terminal.hasEnded && STARTED.exec(terminal.text)?.[1] === name)?.terminal;
+    // Too early, it must be refused with another command.
+    const early = `${joinAt(kept[0])} --name ${lost.name}`;
+    if (/permanently removed/.test(lost.terminal.text)) await run(early, lost.terminal.folder);
+    // In a folder without its member, `member` would found a cluster, which #changeFolder covers.
+    for (const [at, seat] of [...this.#seats].sort((a, b) => a.port - b.port).entries()) {
+      const isAlone = this.#seats.filter((one) => one.terminal.folder === seat.terminal.folder).length === 1;
+      await run(lines[isAlone ? 1 : at]!, seat.terminal.folder);
+    }
+    for (const seat of kept.filter((one) => terminalOf(one) === undefined)) {
+      const { line, folder } = await this.#offerFor(seat, typed.map(({ terminal }) => terminal));
+      await run(line, folder ?? seat.terminal.folder);
+    }
+    for (const seat of kept) seat.terminal = await terminalOf(seat)!.serving();
+    await keysAt(kept[0].port);
+    // The removed member may have been resumed before any peer could tell it.
+    const stale = typed.filter(({ terminal }) => new RegExp(`Resuming ${lost.name} `).test(terminal.text));
+    await Promise.all(stale.map(({ terminal }) => terminal.ended));
+    if (terminalOf(lost) === undefined) await run(early, lost.terminal.folder);
+    for (const { line, terminal } of typed.filter(({ terminal }) => terminal.hasEnded)) {
+      const printed = terminal.text.match(/flotilla member.*/g) ?? [];
+      assert(
+        !printed.map(withoutAddress).includes(withoutAddress(line)),
+        `${line} leads to itself:\n${terminal.text}`,
+      );
+    }
+    lost.terminal = await terminalOf(lost)!.serving();
+    lost.port = Number((await lost.terminal.says(/serves clients at \S+:(\d+)/))[1]);
+  }
+
+  async #removeFromList(seat: Seat, other: Seat): Promise<void> {
+    const { ID } = (await this.#members(other.port)).find(({ name }) => name === seat.name)!;
+    this.steps.push(`remove ${seat.name}`);
+    await eventually("the removal", async () => {
+      await this.#post(other.port, "remove", { ID });
+      return (await this.#members(other.port)).length === 2 || null;
+    });
+  }
+
+  #offerFor({ name }: Seat, terminals: readonly Terminal[]) {
+    return eventually(
+      `a command that starts ${name}`,
+      async () =>
+        terminals.flatMap((terminal) => terminal.offers())
+          .findLast(({ line }) => (/--name (\S+)/.exec(line)?.[1] ?? "default") === name) ?? null,
+    );
   }
 
   async #comeBackLater(): Promise<void> {
@@ -136,12 +219,7 @@ class Walk {
   /** Obeys the running members until none is missing. */
   async #startAll(): Promise<void> {
     for (const seat of this.#shuffled(this.#seats.filter(({ terminal }) => terminal.hasEnded))) {
-      const { line, folder } = await eventually(
-        `a command that starts ${seat.name}`,
-        async () =>
-          this.#running.flatMap(({ terminal }) => terminal.offers())
-            .findLast(({ line }) => (/--name (\S+)/.exec(line)?.[1] ?? "default") === seat.name) ?? null,
-      );
+      const { line, folder } = await this.#offerFor(seat, this.#running.map(({ terminal }) => terminal));
       seat.terminal = await this.#type(line, folder ?? seat.terminal.folder).serving();
     }
     assert.equal(this.#running.length, NAMES.length, "no member stops by itself");

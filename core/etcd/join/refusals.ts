@@ -7,7 +7,7 @@ import { refusal } from "../../base/refusal.ts";
 import { shellWord } from "../../base/shell_word.ts";
 import type { MemberInfo } from "../../member/io.ts";
 import { isLoopback } from "../setup/hosts.ts";
-import { listed, nameOf, namesOf } from "../story.ts";
+import { listed, nameOf, namesOf, shownName } from "../story.ts";
 import { ctlCommand, joinCommand } from "../usage_hints.ts";
 import { addressOf, hostIn } from "./shorthand.ts";
 
@@ -85,6 +85,13 @@ export const CANNOT_JOIN = {
       down.length > 0
         ? [`start ${namesOf(down)} first.`, ...startLines].join("\n")
         : "its members' terminals say why",
+    ),
+  /** @param resumeLines for the stopped members in this folder. */
+  removed: (url: string, name: string, resumeLines: readonly string[]) =>
+    cannot(
+      url,
+      `${shownName(name)} was removed, and only a cluster with a quorum can add it again`,
+      ["start the other members first, or give the address of one that runs.", ...resumeLines].join("\n"),
     ),
   voterDown: (url: string, member: MemberInfo, startLines: readonly string[]) =>
     cannot(

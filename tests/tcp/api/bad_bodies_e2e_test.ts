@@ -29,6 +29,9 @@ const MALFORMED = [
   Buffer.from(`${'{"success":[{"request_txn":'.repeat(20_000)}{}${"}]}".repeat(20_000)}`),
 ];
 
+/** Reached only when something is broken. */
+const STALL_MS_MAX = 60_000;
+
 interface Served {
   readonly port: number;
   /** With which a request gets past the checks, to the code that reads its body. */
@@ -188,13 +191,17 @@ function send(
   parts: readonly (string | Buffer)[],
   { hangsUp = false, stopsAtAnswer = true } = {},
 ): Promise<string> {
-  return new Promise((resolve) => {
+  return new Promise((resolve, reject) => {
     let answer = "";
     const socket = net.connect({ port, host: "127.0.0.1" }).on("error", () => {});
     socket.on("close", () => resolve(answer)).on("data", (bytes) => {
       answer += bytes;
       if (stopsAtAnswer) socket.destroy();
     });
+    socket.setTimeout(
+      STALL_MS_MAX,
+      () => reject(new Error(`the server neither reads nor answers: ${parts[0]}`)),
+    );
     for (const part of parts) socket.write(part);
     if (hangsUp) socket.end(() => socket.destroy());
   });

@@ -1,6 +1,6 @@
 // Finds a stopped member that an earlier --join left in this folder.
 
-import { type MemberId, shortId } from "#core/base/ids.ts";
+import type { MemberId } from "#core/base/ids.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import { initialClusterWith } from "#core/etcd/start/initial_cluster.ts";
 import { CANNOT_JOIN } from "#core/etcd/join/refusals.ts";
@@ -17,66 +17,86 @@ import {
 import { shownName } from "#core/etcd/story.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { ApiClient } from "../client/api_client.ts";
-import { ClusterAdmin, printedId } from "../client/cluster_admin.ts";
-import { askPeer } from "../peer/ask_peer.ts";
-import { membersInFolder } from "../restart/folder.ts";
+import { ClusterAdmin } from "../client/cluster_admin.ts";
+import { type HeldMember, isKnown, isStopped, membersInFolder } from "../restart/folder.ts";
+import { resumeLines } from "../restart/hints.ts";
+import { markStart, recordIn } from "../restart/start_file.ts";
 import type { Join, Joiner } from "./join.ts";
 import { JoinedDir, type JoinRecord } from "./joined_dir.ts";
 import { refusalOfHost } from "./own_address.ts";
+import { wasRemoved } from "./removal.ts";
 import { findContact } from "./survey.ts";
 
 /** A member that waits for a quorum does not answer, and may be waiting for this one. */
 const ANSWER_MS_MAX = 2_000;
-const GONE = 410;
 
-/** Null if a new member must be added. */
+/** Null if a new member must be added. A member that still belongs is resumed before a removed one joins anew. */
 export async function resume(join: Join): Promise<Joiner | Refusal | null> {
-  const { shorthand } = join, dataDir = shorthand.given.get("data-dir");
-  const admin = new ClusterAdmin(new ApiClient(shorthand.join, { timeoutMs: ANSWER_MS_MAX }));
+  const removed: Removed[] = [];
   try {
-    for await (const dir of dataDir ? [new JoinedDir(dataDir)] : meantDirs(shorthand)) {
+    for await (const { dataDir } of meantMembers(join.shorthand)) {
+      const dir = new JoinedDir(dataDir);
       // Locking another member's directory, even briefly, would hide it from its own command.
       const found = dir.read();
       if (found === null) continue;
       if ("kind" in found) return found;
       if (!dir.lock()) continue;
-      const record = dir.read();
-      if (record !== null && !("kind" in record)) {
-        const resumed = await resumeFrom(dir, { record, members: await currentMembers(admin), admin }, join);
-        if (resumed !== null) return resumed;
-      }
-      dir.unlock();
+      const outcome = await resumeFrom(dir, join);
+      if (outcome === null) dir.unlock();
+      else if (outcome.kind === "removed") removed.push(outcome);
+      else return outcome;
     }
-    return null;
+    return removed.length > 0 ? makeRoom(removed[0]!, join) : null;
   } finally {
-    admin.close();
+    for (const { dir } of removed) dir.unlock();
   }
 }
 
-/** The directories in this folder that the command may mean, the likeliest first. */
-async function* meantDirs(shorthand: Shorthand): AsyncGenerator<JoinedDir> {
-  const others: { readonly dir: JoinedDir; readonly record: JoinRecord }[] = [];
-  for (const dir of joinedDirs()) {
-    const record = dir.read();
-    if (record === null) continue;
-    if ("kind" in record) yield dir;
-    else if (pinsMember(shorthand) && !fitsFlags(record, shorthand)) continue;
-    else if (shareUrl(record.cluster, shorthand.join) && (pinsMember(shorthand) || !record.isPinned)) {
-      yield dir;
-    } else others.push({ dir, record });
+/** A member that its cluster has removed, with its locked directory. */
+interface Removed {
+  readonly kind: "removed";
+  readonly dir: JoinedDir;
+  readonly name: string;
+  readonly id: MemberId;
+  readonly hasQuorum: boolean;
+}
+
+/** Only a quorum can add the member again. Until then, its data stays where it is. */
+function makeRoom({ dir, name, id, hasQuorum }: Removed, { shorthand, tell }: Join): Refusal | null {
+  if (!hasQuorum) {
+    const stopped = membersInFolder().filter((one) =>
+      one.dataDir !== dir.path && isKnown(one) && isStopped(one)
+    );
+    return CANNOT_JOIN.removed(shorthand.join[0]!, name, resumeLines(stopped));
+  }
+  tell(
+    `${shownName(name)} was removed from the cluster, so it joins anew. Its old data is in ${
+      dir.setAside(id)
+    }.`,
+  );
+  return null;
+}
+
+/** The members that the command may mean, the likeliest first. */
+async function* meantMembers(shorthand: Shorthand): AsyncGenerator<Pick<HeldMember, "dataDir">> {
+  const dataDir = shorthand.given.get("data-dir"), isPinned = pinsMember(shorthand);
+  if (dataDir) return yield { dataDir };
+  const others: HeldMember[] = [];
+  for (const held of membersInFolder()) {
+    const { joined, damage } = held;
+    if (joined === null && damage !== null) yield held;
+    if (joined === null || (isPinned && !fitsFlags(joined, shorthand))) continue;
+    if (shareUrl(joined.cluster, shorthand.join) && (isPinned || !joined.isPinned)) yield held;
+    else others.push(held);
   }
   if (others.length === 0) return;
   // The address may be a new one of a member that waits for these. No other member can be added there anyway.
   const listed = await listedAt(shorthand.join) ??
     (typeof await findContact(shorthand.join) === "string" ? await listedAt(shorthand.join) ?? [] : null);
-  for (const { dir, record } of others) {
-    if (listed?.some(({ id }) => id === record.added?.id) ?? dir.hasMember) yield dir;
+  for (const held of others) {
+    const isListed = listed?.some(({ id }) => id === held.joined?.added?.id);
+    if (isListed ?? new JoinedDir(held.dataDir).hasMember) yield held;
   }
-}
-
-function joinedDirs(): JoinedDir[] {
-  return membersInFolder().filter(({ cluster, damage }) => cluster !== null || damage !== null)
-    .map(({ dataDir }) => new JoinedDir(dataDir));
 }
 
 /** The member list at these client URLs; null without an answer. */
@@ -86,11 +106,14 @@ export async function listedAt(urls: readonly string[]): Promise<readonly Member
 }
 
 /** Null unless a quorum confirms the list. */
-async function currentMembers(admin: ClusterAdmin): Promise<readonly MemberInfo[] | null> {
+async function currentMembers(urls: readonly string[]): Promise<readonly MemberInfo[] | null> {
+  const admin = new ClusterAdmin(new ApiClient(urls, { timeoutMs: ANSWER_MS_MAX }));
   try {
     return await admin.hasQuorum() ? await admin.list() : null;
   } catch {
     return null;
+  } finally {
+    admin.close();
   }
 }
 
@@ -116,11 +139,10 @@ function urlsFor({ name, urls }: JoinRecord, { host, given }: Shorthand): JoinRe
     : urls;
 }
 
-async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
-  readonly record: JoinRecord;
-  readonly members: readonly MemberInfo[] | null;
-  readonly admin: ClusterAdmin;
-}, { shorthand, tell }: Join): Promise<Joiner | Refusal | null> {
+async function resumeFrom(dir: JoinedDir, { shorthand }: Join): Promise<Joiner | Removed | Refusal | null> {
+  const record = dir.read();
+  if (record === null || "kind" in record) return null;
+  const members = await currentMembers(shorthand.join);
   const { name } = record, urls = urlsFor(record, shorthand);
   const peerUrls = [record.urls, urls].flatMap((one) =>
     "kind" in one ? [] : one["initial-advertise-peer-urls"].split(",")
@@ -138,22 +160,17 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
     dir.release();
     return null;
   }
-  if (members !== null && own === undefined) {
-    if (!await wasRemoved(added.id, members, admin)) {
-      const old = joinedDirs().filter((one) => {
-        const other = one.read();
-        return other !== null && "name" in other && shareUrl(other.cluster, record.cluster) &&
-          !members.some(({ id }) => id === other.added?.id);
-      });
-      const all = new Set([dir, ...old].map(({ path }) => path));
-      return CANNOT_JOIN.otherCluster(shorthand.join[0]!, dir.path, [...all]);
-    }
-    tell(
-      `${shownName(name)} was removed from the cluster, so it joins anew. Its old data is in ${
-        dir.setAside(added.id)
-      }.`,
+  if (own === undefined && dir.hasMember && await isRemoved(dir, added, members)) {
+    markStart(dir.path, "isRemoved");
+    return { kind: "removed", dir, name, id: added.id, hasQuorum: members !== null };
+  }
+  if (own === undefined && members !== null) {
+    const old = membersInFolder().filter(({ joined }) =>
+      joined !== null && shareUrl(joined.cluster, record.cluster) &&
+      !members.some(({ id }) => id === joined.added?.id)
     );
-    return null;
+    const all = new Set([dir.path, ...old.map(({ dataDir }) => dataDir)]);
+    return CANNOT_JOIN.otherCluster(shorthand.join[0]!, dir.path, [...all]);
   }
   if ("kind" in urls) return urls;
   const typedUrls = urlsFor(record, typedPart(shorthand));
@@ -164,24 +181,14 @@ async function resumeFrom(dir: JoinedDir, { record, members, admin }: {
   return { kind: "joiner", dir, record: updated, urls, isNew: false };
 }
 
-/**
- * Every bare member founds a cluster with the same ID, so a list without this member proves nothing. A cluster that
- * has removed it says so when it asks for its stream. (rafthttp: streamHandler)
- */
-async function wasRemoved(
-  id: MemberId,
-  members: readonly MemberInfo[],
-  admin: ClusterAdmin,
+/** Without a quorum, the evidence is its own record, or any peer that it or this folder knows of. */
+async function isRemoved(
+  dir: JoinedDir,
+  { id, initialCluster }: NonNullable<JoinRecord["added"]>,
+  members: readonly MemberInfo[] | null,
 ): Promise<boolean> {
-  const headers = { "X-Etcd-Cluster-ID": printedId((await admin.status()).header!.clusterId) };
-  const question = {
-    path: `/raft/stream/message/${shortId(id)}`,
-    tls: null,
-    headers,
-    msMax: ANSWER_MS_MAX,
-  };
-  const answers = await Promise.all(
-    members.flatMap(({ peerUrls }) => peerUrls).map((url) => askPeer(url, question)),
-  );
-  return answers.some((answer) => answer.kind === "response" && answer.status === GONE);
+  if (members !== null) return await wasRemoved(id, members.flatMap(({ peerUrls }) => peerUrls));
+  if (recordIn(dir.path)?.isRemoved) return true;
+  const first = initialCluster.split(",").map((entry) => entry.slice(entry.indexOf("=") + 1));
+  return await wasRemoved(id, [...first, ...membersInFolder().flatMap(({ start }) => start?.peerUrls ?? [])]);
 }

@@ -66,7 +66,7 @@ function meantByName(given: FlagValues, { isTerminal, shorthand }: Command): Hel
   const all = membersInFolder(), name = given.name ?? "default";
   const usual = all.find(({ dataDir }) => dataDir === `${name}.etcd`) ?? null;
   const named = all.filter((one) => one.name === name && (isKnown(one) || one.damage !== null));
-  if (!isTerminal && usual !== null && !usual.start?.isRemoved) return usual;
+  if (!isTerminal && usual !== null && !usual.isRemoved) return usual;
   if ("name" in given) {
     return named.length > 1
       ? choices(named)
@@ -90,7 +90,8 @@ async function meantByJoin(given: FlagValues, shorthand: Shorthand): Promise<Hel
   const all = given["data-dir"] ? [memberIn(given["data-dir"]) ?? []].flat() : membersInFolder();
   const named = all.filter((one) => one.name === (given.name ?? one.name));
   const joined = named.filter(({ cluster }) => cluster !== null);
-  if ("name" in given ? joined.length > 0 : pinsMember(shorthand) || joined.some(isStopped)) return null;
+  const hasStopped = () => joined.some((one) => !one.isRemoved && isStopped(one));
+  if ("name" in given ? joined.length > 0 : pinsMember(shorthand) || hasStopped()) return null;
   const founders = named.filter((one) =>
     one.cluster === null && isKnown(one) && !one.start?.isStray && isStopped(one)
   );

@@ -1,15 +1,21 @@
-// Finds the members whose data directories are in the current folder. It only reads.
+// Finds the members whose data directories are in the current folder, for `member`, `ctl` and `cluster run`. It only
+// reads.
 
-import type { MemberId } from "#core/base/ids.ts";
 import type { Refusal } from "#core/base/refusal.ts";
-import { readClientUrls } from "#core/etcd/join/shorthand.ts";
+import { CLIENT_PORT, readClientUrls, urlOf } from "#core/etcd/join/shorthand.ts";
 import { isDiskOpen } from "../disk/file_disk.ts";
 import { exists } from "../disk/files.ts";
-import { JOINED_SUFFIX, JoinedDir } from "../join/joined_dir.ts";
+import { JOINED_SUFFIX, JoinedDir, type JoinRecord } from "../join/joined_dir.ts";
 import { readStart, type StartRecord } from "./start_file.ts";
 
 /** In a larger folder, only names that end in .etcd are examined. */
 const ENTRY_COUNT_MAX = 1_000;
+
+/** Where to look when the folder holds no member: the ports that --join picks for a cluster of nine. */
+export const USUAL_CLIENT_URLS = Array.from(
+  { length: 9 },
+  (_, at) => urlOf("127.0.0.1", CLIENT_PORT + 10 * at),
+);
 
 export interface HeldMember {
   readonly name: string;
@@ -18,17 +24,22 @@ export interface HeldMember {
   readonly start: StartRecord | null;
   /** For a member that --join started: the client URLs of its cluster. */
   readonly cluster: readonly string[] | null;
-  /** Known only for a member that --join started. */
-  readonly id: MemberId | null;
+  /** Null unless --join started it. */
+  readonly joined: JoinRecord | null;
+  /** Empty if they are not known. */
+  readonly clientUrls: readonly string[];
+  /** It has learnt of its removal. One that was removed while it was stopped has not. */
+  readonly isRemoved: boolean;
   /** Why its record cannot be read. */
   readonly damage: Refusal | null;
 }
 
+/** By the names of their directories, except that removed members come last. */
 export function membersInFolder(): HeldMember[] {
   try {
     const names = [...Deno.readDirSync(".")].filter(({ isFile }) => !isFile).map(({ name }) => name).sort();
     return names.filter((name) => names.length <= ENTRY_COUNT_MAX || name.endsWith(".etcd"))
-      .flatMap((name) => memberIn(name) ?? []);
+      .flatMap((name) => memberIn(name) ?? []).sort((a, b) => Number(a.isRemoved) - Number(b.isRemoved));
   } catch {
     // A service may run in a folder that it cannot list.
     return [];
@@ -54,17 +65,25 @@ export function memberIn(dataDir: string): HeldMember | null {
     const cluster = isJoined ? [...readClientUrls(start?.flags.join ?? "") ?? [], ...joined.cluster] : null;
     const damage = [stored, start === null ? found : null].find((one) => one !== null && "kind" in one) ??
       null;
-    const id = isJoined ? joined.added?.id ?? null : null;
-    return { name, dataDir, start, cluster: cluster && [...new Set(cluster)], id, damage };
+    return {
+      name,
+      dataDir,
+      start,
+      cluster: cluster && [...new Set(cluster)],
+      joined: isJoined ? joined : null,
+      clientUrls: start?.clientUrls ?? joined?.urls["advertise-client-urls"].split(",") ?? [],
+      isRemoved: start?.isRemoved ?? false,
+      damage,
+    };
   } catch {
     return null;
   }
 }
 
 /** Whether a short command can resume it. */
-export function isKnown({ start, cluster, dataDir }: HeldMember): boolean {
+export function isKnown({ start, cluster, dataDir, isRemoved }: HeldMember): boolean {
   const hasFlags = start !== null && (!start.needsSettings || Object.keys(start.flags).length > 0);
-  return (hasFlags || cluster !== null || dataDir === "default.etcd") && !start?.isRemoved;
+  return (hasFlags || cluster !== null || dataDir === "default.etcd") && !isRemoved;
 }
 
 /** This takes the member's lock for a moment, so ask only where the answer is needed. */

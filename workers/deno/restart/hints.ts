@@ -59,7 +59,7 @@ function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: strin
  * @param clientUrl of a running member. Without it, there is a command only for members in this folder.
  */
 export function startLines(members: readonly MemberInfo[], clientUrl?: string): string[] {
-  const held = membersInFolder().filter((one) => isKnown(one) || one.start?.isRemoved === false),
+  const held = membersInFolder().filter((one) => isKnown(one) || (one.start !== null && !one.isRemoved)),
     here: HeldMember[] = [],
     elsewhere: string[] = [];
   const lead = (some: readonly { name: string }[]) =>
@@ -79,8 +79,8 @@ export function startLines(members: readonly MemberInfo[], clientUrl?: string): 
 }
 
 /** Names repeat across clusters, so the addresses must agree too, and the data must not be a stray cluster's. */
-function holds({ name, id, start, cluster }: HeldMember, member: MemberInfo): boolean {
-  if (name !== member.name || (id ?? member.id) !== member.id || start?.isStray) return false;
+function holds({ name, joined, start, cluster }: HeldMember, member: MemberInfo): boolean {
+  if (name !== member.name || (joined?.added?.id ?? member.id) !== member.id || start?.isStray) return false;
   if (!start?.peerUrls.length) return cluster !== null || member.peerUrls.map(hostIn).every(isLoopback);
   return start.peerUrls.some((url) => member.peerUrls.includes(url));
 }
@@ -132,7 +132,7 @@ export function foundingWarning(
   peerNames: readonly string[],
 ): string | null {
   const stopped = membersInFolder().filter((one) =>
-    resolve(one.dataDir) !== resolve(dataDir) && !peerNames.includes(one.name) && !one.start?.isRemoved &&
+    resolve(one.dataDir) !== resolve(dataDir) && !peerNames.includes(one.name) && !one.isRemoved &&
     isStopped(one)
   );
   if (stopped.length === 0) return null;
