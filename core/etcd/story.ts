@@ -4,6 +4,7 @@ import { type MemberId, shortId } from "../base/ids.ts";
 import { singleLine } from "../base/plain_text.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { majorityOf } from "../member/raft/quorum.ts";
+import type { HandOver } from "./hand_over.ts";
 
 /** The cluster as one member sees it. */
 export interface ClusterState {
@@ -12,6 +13,8 @@ export interface ClusterState {
   readonly term: number;
   readonly members: readonly MemberInfo[];
   readonly unreachable: readonly MemberId[];
+  /** The last one that this member has heard of. */
+  readonly handOver?: HandOver | null;
 }
 
 /** @param before null for the first lines after a start. */
@@ -22,10 +25,13 @@ export function storyLines(before: ClusterState | null, now: ClusterState): stri
     : `The voters are ${namesOf(voters)}. ${quorumOf(now)}`;
   const lines = before === null ? [opening] : memberLines(before, now);
   if (before?.leader === now.leader) return lines;
-  const leader = now.members.find(({ id }) => id === now.leader);
   if (now.leader === null) return [...lines, "This member has no leader. Writes wait until one is elected."];
-  const name = leader === undefined ? shortId(now.leader) : nameOf(leader);
+  const name = nameAmong(now.members, now.leader), { handOver } = now;
+  const isHandedOver = before !== null && handOver?.to === now.leader && handOver.term === now.term;
   return [
+    ...(isHandedOver
+      ? [`${nameAmong(now.members, handOver.from)} handed over the leadership to ${name}.`]
+      : []),
     ...lines,
     `${name}${now.leader === now.self ? " (this member)" : ""} is the leader in term ${now.term}.`,
   ];
@@ -76,6 +82,11 @@ function votersIn({ members }: ClusterState): MemberInfo[] {
 /** A member has no name until it has started. */
 export function nameOf({ name, id }: MemberInfo): string {
   return name === "" ? `Member ${shortId(id)}` : shownName(name);
+}
+
+export function nameAmong(members: readonly MemberInfo[], id: MemberId): string {
+  const member = members.find((one) => one.id === id);
+  return member === undefined ? shortId(id) : nameOf(member);
 }
 
 /** Quotes a name with spaces or line breaks, which could pass for a command. */

@@ -107,3 +107,42 @@ pageTest("an election is listed without its votes if the traces stall", "blank",
 
   await accountOf(page).getByText(/n2 was elected in term 3/).first().waitFor();
 });
+
+pageTest(
+  "a hand-over has its own chapter, with the election that it caused",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url), account = accountOf(page);
+    Object.assign(members, { leader: 2, term: 3 });
+    members.stopped.add(1);
+    await members.polled();
+
+    members.beat(3, [{ kind: "vote", for: "2", term: 3, granted: true, pre: false }]);
+    members.beat(2, [{ kind: "role", role: "candidate", term: 3 }], [{
+      kind: "timeoutNow",
+      from: "1",
+      to: "2",
+      count: 1,
+    }]);
+
+    const chapter = account.locator("[data-section]", { hasText: "n1 handed over the leadership to n2." });
+    await chapter.getByText(/n2 was elected in term 3/).first().waitFor();
+    await chapter.getByRole("button", { name: /^Why\?/ }).click();
+    await account.getByText("The leader, n1, told n2 to take over").waitFor();
+  },
+);
+
+pageTest(
+  "a stopped member that was started by hand gets its own commands",
+  "blank",
+  async ({ page, url }) => {
+    const members = await attach(page, url);
+
+    members.stopped.add(3);
+    await page.getByRole("button", { name: "Show the steps" }).click();
+
+    await page.locator("[data-steps=down]").getByText("member --join 127.0.0.1:1 --name n3").waitFor();
+    await page.getByText(/ctl --endpoints=\S+ member remove 3/).waitFor();
+    assert.equal(await page.locator("[data-procedure]").count(), 0, "the procedures are for systemd");
+  },
+);

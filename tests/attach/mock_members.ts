@@ -34,12 +34,12 @@ export class MockMembers {
   }
 
   /** Sends the present term and leader on a member's trace stream. */
-  beat(number: number, events: readonly object[] = []): void {
+  beat(number: number, events: readonly object[] = [], messages: readonly object[] = []): void {
     const id = String(number), view = unknownView({ id, name: `n${id}`, voters: [] });
     const role = number === this.leader ? "leader" : "follower";
     const glance = { ...view, role, term: this.term, leader: String(this.leader), heard: [] };
     this.#traces.get(number)!.enqueue(
-      utf8(`${JSON.stringify({ beat: { glance, messages: [], events } })}\n`),
+      utf8(`${JSON.stringify({ beat: { glance, messages, events } })}\n`),
     );
   }
 

@@ -30,6 +30,8 @@ browserTest(
 
       await page.locator("[data-member=default]").press("Enter");
       await page.getByRole("menuitem", { name: /^Isolate/ }).waitFor();
+      assert.match(await page.getByRole("menuitem", { name: /^Isolate/ }).innerText(), /cluster run isolate/);
+      assert.doesNotMatch(await page.getByRole("menu").innerText(), /iptables|tc |etcdctl/);
       assert.equal(await page.getByRole("menuitem", { name: /^(Crash|Pause)/ }).count(), 0);
       await page.getByRole("menuitem", { name: /^Isolate/ }).click();
 

@@ -16,7 +16,10 @@ Deno.test("a link that is down for one check is no news, but one that stays down
   let checkCount = 0;
   const reaches = (peer) => peer === flaky.id ? ++checkCount !== 2 : checkCount < 4;
 
-  const end = narrate({ member, reaches }, (line) => line && checkCount > 1 && told.resolve(line));
+  const end = narrate(
+    { member, reaches, lastHandOver: () => null },
+    (line) => line && checkCount > 1 && told.resolve(line),
+  );
 
   assert.match(await told.promise.finally(end), /^(?!.*infra2).*infra3/);
 });

@@ -27,7 +27,7 @@ import { exists } from "./disk/files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./process/log.ts";
 import { startMember } from "./member_host.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { announceFaults, narrate, type Tell } from "./narration.ts";
+import { announceFaults, handOverLines, narrate, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
@@ -137,8 +137,10 @@ async function run(how: Run): Promise<number> {
   if (isNarrated) void welcome(started, tell, ending);
   if (contacts.length > 0) void (await import("./join/moved_peers.ts")).findMovedPeers(started, contacts);
   const reason = await ending, { dataDir } = started.config;
+  const lastTerm = started.local?.member.term ?? 0;
   await started.stop();
   if (reason === "signal") {
+    if (started.local !== undefined) tell(...handOverLines(started.local, lastTerm));
     // A script or a service that lists the members also restarts them.
     const isTold = started.local !== undefined && (isNarrated || !started.config.namesMembers);
     if (isTold) {

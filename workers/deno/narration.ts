@@ -1,8 +1,8 @@
 // Follows a running member, and prints its story (core/etcd/story.ts).
 
-import type { MemberId } from "#core/base/ids.ts";
+import type { MemberId, Term } from "#core/base/ids.ts";
 import { faultLines } from "#core/etcd/link_faults.ts";
-import { type ClusterState, storyLines } from "#core/etcd/story.ts";
+import { type ClusterState, nameAmong, storyLines } from "#core/etcd/story.ts";
 import { readHint } from "#core/etcd/usage_hints.ts";
 import type { LocalMember } from "./running_member.ts";
 
@@ -18,11 +18,23 @@ export function announceFaults({ member, faults }: LocalMember, tell: Tell): voi
 }
 
 /**
+ * For a member that has stopped.
+ * @param lastTerm its term when it was told to stop.
+ */
+export function handOverLines({ member, lastHandOver }: LocalMember, lastTerm: Term): string[] {
+  const seen = lastHandOver();
+  if (seen?.from !== member.id || seen.to !== member.leader || seen.term <= lastTerm) return [];
+  const [own, successor] = [seen.from, seen.to].map((id) => nameAmong(member.machine.members.list(), id));
+  return [`${own} handed over the leadership to ${successor} before stopping.`];
+}
+
+/**
  * Call this once the member serves clients, so that its replayed log is not told as news.
  * @returns a function that ends the story.
  */
-export function narrate({ member, reaches }: LocalMember, tell: Tell): () => void {
+export function narrate({ member, reaches, lastHandOver }: LocalMember, tell: Tell): () => void {
   let before: ClusterState | null = null, missedChecks = new Map<MemberId, number>();
+  let handOverChecks = 0;
   const check = () => {
     const { id: self, leader, term, machine } = member, members = machine.members.list();
     const missing = members.filter(({ id, name }) => id !== self && name !== "" && !reaches(id));
@@ -32,7 +44,11 @@ export function narrate({ member, reaches }: LocalMember, tell: Tell): () => voi
     );
     // What the cluster tolerates is not known while a link is in doubt.
     if (unreachable.length < missing.length && before?.members !== members) return;
-    const now = { self, leader, term, members, unreachable };
+    // An election after a hand-over takes milliseconds, and its moment without a leader is no news.
+    const isHandingOver = leader === null && lastHandOver()?.term === term;
+    handOverChecks = isHandingOver ? handOverChecks + 1 : 0;
+    if (isHandingOver && handOverChecks < UNREACHABLE_CHECKS) return;
+    const now = { self, leader, term, members, unreachable, handOver: lastHandOver() };
     // An earlier hint may name only the member that is now down.
     const hasLostOne = before !== null && unreachable.length > before.unreachable.length;
     const hints = hasLostOne ? readHint(members.filter(({ id }) => !unreachable.includes(id))) : [];

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { MemberDriver, type StopReason } from "#core/member/driver.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClientRequest, ClientResponse, Input, MemberInfo, Output } from "#core/member/io.ts";
+import type { Message } from "#core/member/raft/message.ts";
 import { RELEASES } from "#core/member/release.ts";
 import { readSnapshot } from "#core/member/replication/state_snapshot.ts";
 import { MemberServices, type ServedMember } from "./api/member_services.ts";
@@ -12,6 +13,7 @@ import { watchClusterVersion } from "./cluster_version.ts";
 import { hashInSteps, watchForCorruption } from "./corruption_checks.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { refusalOfNewerPeer } from "#core/etcd/start/first_start.ts";
+import { type HandOver, handOverIn } from "#core/etcd/hand_over.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
 import { ClusterWatch, type Reader } from "./diagnosis/cluster_watch.ts";
 import { HistoryGate } from "./diagnosis/history_gate.ts";
@@ -53,6 +55,8 @@ export interface LocalMember {
   /** Whether the peer is connected, and holds this cluster's data. */
   readonly reaches: (peer: MemberId) => boolean;
   readonly faults: Pick<InjectedFaults, "present" | "onChange">;
+  /** The last transfer of leadership that it has heard of. */
+  readonly lastHandOver: () => HandOver | null;
   /** See `PeerHttp.redirect`. */
   readonly redirect: (peer: MemberId, urls: readonly string[]) => void;
   readonly request: (request: ClientRequest) => Promise<ClientResponse>;
@@ -76,7 +80,7 @@ export function runMember(parts: MemberParts): RunningMember {
   logStart(parts);
   const memberLog = new MemberLog(log, member, options);
   memberLog.onStep(parts.outputs);
-  let isStopped = false;
+  let isStopped = false, lastHandOver: HandOver | null = null;
   const peers = new PeerData({
     ...{ member, options, tls: parts.peerTls, peerUrls: config.advertisePeerUrls },
     createdAtMs: parts.reader?.createdAtMs,
@@ -91,6 +95,7 @@ export function runMember(parts: MemberParts): RunningMember {
   const gate = new HistoryGate({ ...parts, peers, replayed: replay.done, nowMs: () => performance.now() });
   const driver: MemberDriver = connect(parts, {
     ...{ versions, peers, gate },
+    onMessage: (message) => lastHandOver = handOverIn(message, member.leader) ?? lastHandOver,
     onStep: (inputs, outputs) => {
       replay.check();
       memberLog.onStep(outputs);
@@ -128,11 +133,16 @@ export function runMember(parts: MemberParts): RunningMember {
     isStopped = true;
     await services.close();
   };
-  const local = localMember(parts, driver, gate), explain = watch.explain.bind(watch);
+  const local = { ...localMember(parts, driver, gate), lastHandOver: () => lastHandOver };
+  const explain = watch.explain.bind(watch);
   return { kind: "running", config, local, serving: serving.promise, ended, stop, explain };
 }
 
-function localMember({ member, network }: MemberParts, driver: MemberDriver, gate: HistoryGate): LocalMember {
+function localMember(
+  { member, network }: MemberParts,
+  driver: MemberDriver,
+  gate: HistoryGate,
+): Omit<LocalMember, "lastHandOver"> {
   return {
     member,
     faults: network.faults,
@@ -171,6 +181,7 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
   readonly versions: () => Versions;
   readonly peers: PeerData;
   readonly gate: HistoryGate;
+  readonly onMessage: (message: Message) => void;
   readonly onStep: (inputs: readonly Input[], outputs: readonly Output[]) => void;
   readonly onEnded: (reason: StopReason | Refusal) => void;
 }): MemberDriver {
@@ -206,13 +217,16 @@ function connect({ config, log, network, disk, options, member, outputs }: Membe
   });
   const guarded = on.gate.guard((peer) => driver.snapshotSent(peer, false));
   const reads = new ReadPace(guarded, () => member.config.voters);
-  const steps = new StepSchedule();
-  const withClock = elapsedClock(options.timing.tickMs);
+  const steps = new StepSchedule(), withClock = elapsedClock(options.timing.tickMs);
   const driver: MemberDriver = new MemberDriver({
     member: {
       id,
       handle(inputs) {
-        for (const input of inputs) if (input.kind === "receive") reads.onMessage(input.message);
+        for (const input of inputs) {
+          if (input.kind !== "receive") continue;
+          reads.onMessage(input.message);
+          on.onMessage(input.message);
+        }
         const outputs = member.handle(withClock(inputs));
         if (awaitsFirstWrite && inputs.some(({ kind }) => kind === "written")) {
           awaitsFirstWrite = false;

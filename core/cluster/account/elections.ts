@@ -117,7 +117,13 @@ export class Elections {
     if (role === "leader") {
       this.#endOpening();
       if (ballot) this.#end(member, { kind: "won", former: this.#formerLeader(term) });
-      else this.#ledger.add({ kind: "leads", member, term, parts: this.#votes.partsFor(member, term) });
+      else {this.#ledger.add({
+          kind: "leads",
+          member,
+          term,
+          parts: this.#votes.partsFor(member, term),
+          ...this.#handOverIn(term),
+        });}
     } else if (role !== "follower") {
       if (facts) this.#campaign(member, { ...event, facts });
     } else if (before?.role === "leader") {
@@ -130,6 +136,15 @@ export class Elections {
     } else if (ballot && facts?.cause.kind === "message" && (leader !== null || term > before!.term)) {
       this.#end(member, { kind: "yielded", to: facts.cause.from, term, isLeader: leader !== null });
     } else this.#end(member, { kind: "lost" });
+  }
+
+  /** The heading of an observed hand-over has the old leader, its successor and the term. */
+  #handOverIn(term: Term): { askedBy?: string } {
+    for (const { heading } of this.#ledger.sections.toReversed()) {
+      if (heading.kind !== "other" || heading.verb !== "handedOver") continue;
+      if (heading.names[2] === String(term)) return { askedBy: heading.names[0]! };
+    }
+    return {};
   }
 
   #formerLeader(newTerm: Term): { member: MemberId; term: Term } | null {

@@ -10,7 +10,7 @@ import type { Heading, Outcome } from "./lines.ts";
 /** What a page that polls a real cluster can notice. */
 const OBSERVATIONS = [
   ...["silent", "back", "added", "addedLearner", "started", "promoted", "removed", "found", "noLeader"],
-  ...["needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
+  ...["handedOver", "needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
 ];
 
 interface Action {

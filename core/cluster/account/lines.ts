@@ -61,7 +61,14 @@ export type Outcome =
   | MinorityCampaigns
   | NoCampaign
   /** A leader whose campaign is not in the recording. */
-  | { readonly kind: "leads"; readonly member: MemberId; readonly term: Term; readonly parts: Parts }
+  | {
+    readonly kind: "leads";
+    readonly member: MemberId;
+    readonly term: Term;
+    readonly parts: Parts;
+    /** The name of the leader that handed over to it, if the page saw that. */
+    readonly askedBy?: string;
+  }
   | { readonly kind: "stepDown"; readonly member: MemberId; readonly term: Term; readonly why: StepDownCause }
   | { readonly kind: "stillLeads" | "heldOff"; readonly member: MemberId; readonly tally: Tally }
   /** The tally of the voter with the most contacts. */

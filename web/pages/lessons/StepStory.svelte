@@ -36,6 +36,9 @@ const now = $derived.by(() => {
 });
 /** After its first paragraph, this story is a recipe, which stays useful while the step runs and after it. */
 const isOwnCluster = $derived(lesson.slug === OWN_CLUSTER);
+const needsFlotilla = $derived(
+  words.before.some((one) => one.kind === "code" && one.text.includes("./flotilla")),
+);
 const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(view.goal) : null);
 
 /** The reader may have scrolled down through the recipe. */
@@ -102,7 +105,7 @@ function revealNarration(narration: HTMLElement): void {
   <div class:text-md={now} data-premise><Blocks blocks={words.before} /></div>
   {#if command}<p class="code-line" data-command>$ {command}</p>{/if}
 {:else}
-  <Blocks blocks={words.before} />
+  {#if needsFlotilla}<OwnCommands blocks={words.before} {text} />{:else}<Blocks blocks={words.before} />{/if}
   {#if view.hasCluster && words.hint.length > 0}<p class="mb-8">{text.findIt}</p>{/if}
   {@render background()}
 {/if}

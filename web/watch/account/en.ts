@@ -91,6 +91,7 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   deleted: (name, key) => `You deleted ${key} through ${name}.`,
   deleteFailed: (name, key, why) =>
     `${name} did not confirm your deletion of ${key} (${why}). It may still take effect.`,
+  handedOver: (name, successor) => `${name} handed over the leadership to ${successor}.`,
   silent: (name) => `${name} stopped responding.`,
   back: (name) => `${name} responded again.`,
   added: (name) => `${name} was added.`,

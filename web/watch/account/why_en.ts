@@ -60,10 +60,14 @@ export function why(outcome: Outcome, n: Names): string {
         ? "As a pre-candidate, it first asks for pre-votes, and raises its term only if a quorum would vote for it. So it cannot unseat the leader when it returns."
         : "Each campaign raises its term, even if it cannot be won. A leader that later sees the higher term has to step down.") +
       ` A quorum is ${quorum(tally)}. Seen from ${n.one(member)}:`,
-    leads: ({ parts }) =>
-      `This cluster or recording does not reveal what started the election${
-        parts.length > 0 ? ". It shows these votes, but not their reasons." : ", or who voted."
-      }`,
+    leads: ({ parts, member, askedBy }) =>
+      askedBy !== undefined
+        ? `The leader, ${askedBy}, told ${
+          n.one(member)
+        } to take over, so no election timer had to run out. A leader does that when it is stopped cleanly, or after move-leader.`
+        : `This cluster or recording does not reveal what started the election${
+          parts.length > 0 ? ". It shows these votes, but not their reasons." : ", or who voted."
+        }`,
     stepDown: ({ term, why }) =>
       byKind({
         higherTerm: (seen) =>

@@ -60,10 +60,14 @@ export function why(outcome: Outcome, n: Names): string {
         ? "它先作为预候选者发起预投票，多数派愿意投给它时才增加任期，所以回来后不会让领导者退位。"
         : "即使不可能获胜，每次竞选也会增加任期。领导者之后看到更高的任期，就必须退位。") +
       `当选需要${quorum(tally)}。以 ${n.one(member)} 为例：`,
-    leads: ({ parts }) =>
-      `这个集群或这份记录没有给出选举的起因，${
-        parts.length > 0 ? "只能看到下面这些选票，看不到投票理由。" : "也没有给出谁投了票。"
-      }`,
+    leads: ({ parts, member, askedBy }) =>
+      askedBy !== undefined
+        ? `领导者 ${askedBy} 让 ${
+          n.one(member)
+        } 接任，所以不必等选举计时器到期。领导者正常停止或收到 move-leader 时都会这样做。`
+        : `这个集群或这份记录没有给出选举的起因，${
+          parts.length > 0 ? "只能看到下面这些选票，看不到投票理由。" : "也没有给出谁投了票。"
+        }`,
     stepDown: ({ term, why }) =>
       byKind({
         higherTerm: (seen) =>

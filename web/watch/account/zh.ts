@@ -91,6 +91,7 @@ const OBSERVED: Readonly<Record<string, (...words: readonly (string | undefined)
   readFailed: (name, key, why) => `你没能从 ${name} 读到 ${key}（${why}）。`,
   deleted: (name, key) => `你通过 ${name} 删除了 ${key}。`,
   deleteFailed: (name, key, why) => `${name} 没有确认你对 ${key} 的删除（${why}），但它仍可能生效。`,
+  handedOver: (name, successor) => `${name} 把领导权移交给了 ${successor}。`,
   silent: (name) => `${name} 不再响应。`,
   back: (name) => `${name} 恢复了响应。`,
   added: (name) => `${name} 被加入集群。`,

@@ -9,6 +9,7 @@ import { getSelection } from "../selection.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import { type ActionRow, actionRow, clusterActions, groupActions, linkActions } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
+import { realRows } from "./real_rows.ts";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
@@ -141,13 +142,8 @@ function memberRows(member: HostedMember): readonly ActionRow[] {
 let isInSubmenu = $derived((void panels.menu, false));
 const submenuAt = $derived(content?.items.findIndex(({ inSubmenu }) => inSubmenu) ?? -1);
 
-/** An attached cluster supports only some of the actions. */
 function itemsOf(rows: readonly ActionRow[]) {
-  const supported = session.frame.reported?.actions;
-  const isSupported = ({ commands, writesThrough, readsThrough }: ActionRow) =>
-    (writesThrough ?? readsThrough) !== undefined ||
-    (commands.length > 0 && commands.every(({ kind }) => supported!.includes(kind)));
-  return (supported ? rows.filter(isSupported).map((row) => ({ ...row, key: null })) : rows).map((row) => ({
+  return realRows(rows, session.frame).map((row) => ({
     ...row,
     run: () => page.act(session.operator.perform(row)),
   }));

@@ -48,7 +48,7 @@ export function isDecisive(one: ClusterEvent): boolean {
 
 const CAMPAIGN_ROLES: readonly Role[] = ["preCandidate", "candidate", "leader"];
 
-/** The last four occur only in attached clusters. */
+/** The last five occur only in attached clusters. */
 const FAULT_VERBS = [
   "crash",
   "restart",
@@ -56,6 +56,7 @@ const FAULT_VERBS = [
   "cut one way",
   "partition",
   "heal",
+  "handedOver",
   "silent",
   "back",
   "added",

@@ -60,7 +60,12 @@ export function availabilityAdvice(
   const answering = members.filter(isAnswering);
   if (answering.length === 0) return [];
   if (leader === null) {
-    return [{ kind: "noLeader", quorum, diagnosis: lackOfMajority(situation), steps: stepsToReach(absent) }];
+    return [{
+      kind: "noLeader",
+      quorum,
+      diagnosis: lackOfMajority(situation),
+      steps: stepsToReach(situation, absent),
+    }];
   }
 
   const duties: Advice[] = [];
@@ -70,14 +75,14 @@ export function availabilityAdvice(
     const spare = silent.every(({ isLearner }) => isLearner)
       ? null
       : working.length + unasked.length - quorum;
-    duties.push({ kind: "down", names: labelsOf(silent), spare, steps: stepsToReach(silent) });
+    duties.push({ kind: "down", names: labelsOf(silent), spare, steps: stepsToReach(situation, silent) });
   }
   const cutOff = [
     ...answering.filter(({ status }) => status.leader === null),
     ...stalledMembers(situation, history),
   ];
   if (cutOff.length > 0) {
-    duties.push({ kind: "cutOff", names: labelsOf(cutOff), steps: stepsToReach(cutOff) });
+    duties.push({ kind: "cutOff", names: labelsOf(cutOff), steps: stepsToReach(situation, cutOff) });
   }
   return duties;
 }

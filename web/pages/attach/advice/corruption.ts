@@ -45,7 +45,7 @@ export function corruptionAdvice(situation: Situation, findings: Findings): Advi
   const missing = situation.absent.filter(({ status, state }) => status === null && state !== "unstarted");
   const steps: readonly Step[] = [
     ...answering.map((member) => saveSnapshot(situation, member)),
-    ...stepsToReach(missing),
+    ...stepsToReach(situation, missing),
     ...(answering.length === 0 ? [] : [hashStep("compareHashes", situation, answering)]),
     {
       kind: comparison.kind === "open" || missing.length > 0 ? "decideByHashes" : "seekBackup",
@@ -76,7 +76,7 @@ function majorityAdvice(
       { kind: "remove", name: member.label, command: stepCommand(situation, "remove", { at: sound, member }) }
     )),
     ...(unknown.length === 0 ? [{ kind: "disarm", command: disarm } as const] : [
-      ...stepsToReach(unknown.filter(({ status }) => status === null)),
+      ...stepsToReach(situation, unknown.filter(({ status }) => status === null)),
       { kind: "disarmWithout", command: disarm } as const,
     ]),
   ];
@@ -124,7 +124,7 @@ export function replacementAdvice(situation: Situation, { damaged }: Findings): 
   // One at a time: etcd adds no member while another one is missing.
   return damaged.filter((one) => !isListed(one)).slice(0, 1).map((member) => {
     const { name } = member;
-    const steps: readonly Step[] = absent.length > 0 ? stepsToReach(absent) : [
+    const steps: readonly Step[] = absent.length > 0 ? stepsToReach(situation, absent) : [
       { kind: "keepData", name, command: null },
       { kind: "add", name, command: stepCommand(situation, "add", { member }) },
     ];

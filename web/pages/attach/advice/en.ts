@@ -3,6 +3,7 @@
 import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { byKind } from "#core/base/by_kind.ts";
 import { PROCEDURES_EN } from "#core/etcd/procedures/en.ts";
+import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
 import type { ChangeRisk, StopAnswer } from "./may_stop.ts";
 import type { Advice, Step } from "./steps.ts";
 
@@ -12,6 +13,16 @@ const notCompared = (names: readonly string[]) =>
   names.length === 0 ? "" : ` ${listed(names)} could not be compared.`;
 const SHARED = PROCEDURES_EN.steps;
 
+/** The procedures, for members that run in terminals. */
+const BY_HAND: Partial<Record<ProcedureName, string>> = {
+  replace: "If a member’s data is gone for good, remove that member, and then let a new one join.",
+  raiseQuota:
+    "Raise the quota. Stop each member in turn with Ctrl+C, and add this flag to the command that it prints. Then run `ctl alarm disarm`.",
+  restore: "If too many members are gone for good, the terminal of a surviving one says how to recover.",
+  restoreBackup:
+    "Stop all members, and restore your backup with `ctl snapshot restore`. Later writes are lost.",
+};
+
 export const adviceEn = {
   show: "Show the steps",
   none: "The members report no problems.",
@@ -19,6 +30,7 @@ export const adviceEn = {
   howTo: "Run these one at a time, on a machine that can reach these addresses. Stop if one fails.",
   tls: "Give etcdctl your certificates: --cacert, --cert and --key.",
   root: "Most of these commands need a user with the root role.",
+  byHand: (name: ProcedureName): string => BY_HAND[name] ?? BY_HAND.restore!,
   head: (advice: Advice): string =>
     byKind({
       corruptUnknown: () => "Writes are rejected: the CORRUPT alarm is active.",
@@ -93,6 +105,8 @@ export const adviceEn = {
         `Bring ${listed(names)} back, with the data that ${
           form(names, "it has", "they have")
         }. If a defragmentation is running there, just wait.`,
+      resume: ({ name }) =>
+        `If ${name} was stopped, run this in the folder that holds its data. If it ran as a service, start that instead.`,
       checkPeers: ({ names, urls }) =>
         `Check that the other members can reach ${listed(names)} at ${
           urls.join(", ")
@@ -109,8 +123,10 @@ export const adviceEn = {
         `${SHARED.compact} If “in use” under Members stays near the quota, the keys themselves fill it: delete keys and compact again, or raise the quota.`,
       defragment: ({ name, pausesCluster }) =>
         `${name}: ${SHARED.defragment}` + (pausesCluster ? " The cluster has no quorum without it." : ""),
-      defragmentLearner: ({ name }) =>
-        `${name}: ${SHARED.defragmentLearner} Run this on its machine, with DATA_DIR set to its data directory.`,
+      defragmentLearner: ({ name, command }) =>
+        command === null
+          ? `${name}: a learner cannot be defragmented while it runs. Restart it with \`--bootstrap-defrag-threshold-megabytes=1\`.`
+          : `${name}: ${SHARED.defragmentLearner} Run this on its machine, with DATA_DIR set to its data directory.`,
       defragmentLater: ({ names }) =>
         `A member that was left out can raise the alarm again with its full file. Defragment ${
           listed(names)
@@ -127,7 +143,7 @@ export const adviceEn = {
       yes: ({ left, needed, leads, behind, isFull }) =>
         `Yes. ${left} others are responding and connected to the leader, and the quorum is ${needed}.` +
         (leads
-          ? " It is the leader, but transfers leadership first if you stop it with systemctl or Ctrl+C."
+          ? " It is the leader, but transfers leadership first if you stop it cleanly, as with Ctrl+C."
           : "") +
         (behind === null ? "" : ` Writes may wait for ${behind}, which is far behind.`) +
         (isFull ? " Writes are rejected either way: the database is full." : "") +

@@ -10,7 +10,7 @@ import {
 import { type StepName, STEPS } from "#core/etcd/procedures/steps.ts";
 import type { ListedMember } from "../connection/responses.ts";
 import { isAnswering, type KnownMember, type Situation } from "./situation.ts";
-import { type Advice, etcdctlAt } from "./steps.ts";
+import { type Advice, etcdctlAt, ownJoinCommand } from "./steps.ts";
 
 interface Subject {
   /** The members that commands are sent to. Default: the working voters. */
@@ -25,8 +25,22 @@ export interface Fallback {
   readonly cluster: KnownCluster;
 }
 
-export function stepCommand(situation: Situation, step: StepName, subject: Subject = {}): string {
-  return STEPS[step].command(commandContext(knownCluster(situation, subject)));
+/** Null where the command would control a service, which members that were started by hand do not have. */
+export function stepCommand(situation: Situation, step: StepName, subject: Subject = {}): string | null {
+  const command = STEPS[step].command(commandContext(knownCluster(situation, subject)));
+  return situation.isByHand && command.includes("systemctl") ? null : command;
+}
+
+/** What stands for a procedure if the members were started by hand. */
+export function ownCommands(situation: Situation, { name, cluster }: Fallback): readonly string[] {
+  if (name === "raiseQuota") return [`--quota-backend-bytes=${commandContext(cluster).QUOTA}`];
+  if (name !== "replace") return [];
+  const lost = situation.members.filter(({ state }) => state === "silent");
+  const join = ownJoinCommand(situation);
+  return [
+    ...lost.flatMap((member) => stepCommand(situation, "remove", { member }) ?? []),
+    ...(join ? [join] : []),
+  ];
 }
 
 export function fallbacksFor(situation: Situation, { kind }: Advice): readonly Fallback[] {

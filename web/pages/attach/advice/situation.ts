@@ -10,7 +10,7 @@ export interface Reading extends EndpointReading {
   readonly figures: MemberMetrics | null;
   /** Different members have answered at this address in turn: it is a load balancer. */
   readonly isBalanced: boolean;
-  readonly release?: { readonly flotilla: string | null } | null;
+  readonly release?: { readonly flotilla: string | null; readonly trace?: string | null } | null;
 }
 
 export interface KnownMember extends ListedMember {
@@ -38,18 +38,21 @@ export interface Situation {
   readonly alarms: ReadonlySet<AlarmName>;
   /** Every member that has told its version is Flotilla, so etcd and etcdctl may not be installed. */
   readonly isFlotilla: boolean;
+  /** They serve their traces without `cluster start`, as members do that a person has started in terminals. */
+  readonly isByHand: boolean;
   /** The user that the page has logged in as. */
   readonly user: string | null;
   /** Addresses at which another cluster answers. */
   readonly foreign: readonly Endpoint[];
 }
 
-export function situationOf({ listed, readings, foreign, user }: {
+export function situationOf({ listed, readings, foreign, user, hasRunner = false }: {
   readonly listed: readonly ListedMember[];
   /** Only the readings that belong to this cluster. */
   readonly readings: readonly Reading[];
   readonly foreign: readonly Endpoint[];
   readonly user: string | null;
+  readonly hasRunner?: boolean;
 }): Situation {
   const statuses = readings.flatMap(({ answers, status }) => answers && status !== null ? [status] : []);
   const nodes = nodesOf(listed, readings.filter(({ isBalanced }) => !isBalanced));
@@ -68,6 +71,7 @@ export function situationOf({ listed, readings, foreign, user }: {
   );
   const releases = readings.flatMap(({ release }) => release ?? []);
   return {
+    isByHand: !hasRunner && releases.length > 0 && releases.every(({ trace }) => trace),
     isFlotilla: releases.length > 0 && releases.every(({ flotilla }) => flotilla !== null),
     ...{ members, leader, working, user, foreign },
     absent: voters.filter(({ id }) => !working.some((one) => one.id === id)),

@@ -25,19 +25,19 @@ export function spaceAdvice(situation: Situation): readonly Advice[] {
   const mustWait = absent.length > 0 && working.length <= quorum;
   const steps = [
     ...(working.length === 0 ? [] : compaction(situation, full)),
-    ...(mustWait ? stepsToReach(absent) : defragmentation(situation, full)),
+    ...(mustWait ? stepsToReach(situation, absent) : defragmentation(situation, full)),
   ];
   return [{ kind: "nearlyFull", names: labelsOf(full), percent, steps }];
 }
 
 function noSpaceAdvice(situation: Situation, full: readonly AnsweringMember[]): Advice {
   const { working, absent, quorum } = situation;
-  if (working.length === 0) return { kind: "noSpace", steps: stepsToReach(absent) };
+  if (working.length === 0) return { kind: "noSpace", steps: stepsToReach(situation, absent) };
   const missing = absent.filter(({ status, state }) => status === null && state !== "unstarted");
   const isTight = absent.length > 0 && working.length <= quorum && full.length > 0;
   const names = labelsOf(missing);
   const steps: readonly Step[] = [
-    ...stepsToReach(isTight ? absent : missing.filter(({ state }) => state !== "silent")),
+    ...stepsToReach(situation, isTight ? absent : missing.filter(({ state }) => state !== "silent")),
     ...(isTight ? [{ kind: "goOnWithout", names: labelsOf(absent), command: null } as const] : []),
     ...compaction(situation, full),
     ...defragmentation(situation, full),

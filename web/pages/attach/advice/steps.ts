@@ -4,7 +4,8 @@
 import { FLOTILLA } from "#core/base/command_name.ts";
 import type { Reason } from "#core/base/reason.ts";
 import { shellWord } from "#core/base/shell_word.ts";
-import { type AnsweringMember, labelsOf, type Situation } from "./situation.ts";
+import { joinCommand } from "#core/etcd/usage_hints.ts";
+import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
 
 type Names = { readonly names: readonly string[] };
 type Name = { readonly name: string };
@@ -40,7 +41,7 @@ export type Step =
     | { readonly kind: "saveSnapshot" | "moveLeader" | "remove" | "keepData" | "add" } & Name
     | { readonly kind: "checkPeers"; readonly urls: readonly string[] } & Names
     | { readonly kind: "defragment"; readonly pausesCluster: boolean } & Name
-    | { readonly kind: "defragmentLearner" | "start" | "removeUnstarted" } & Name
+    | { readonly kind: "defragmentLearner" | "start" | "resume" | "removeUnstarted" } & Name
   );
 
 /** @param words must be safe in a shell. */
@@ -64,7 +65,7 @@ export function moveLeader(situation: Situation, from: AnsweringMember, to: Answ
 }
 
 /** Returns the steps that make these members reachable. Unstarted members get separate advice. */
-export function stepsToReach(members: Situation["absent"]): readonly Step[] {
+export function stepsToReach(situation: Situation, members: Situation["absent"]): readonly Step[] {
   // Suspect the peer network only if all of them run. Otherwise the missing members explain the lack of a
   // leader.
   if (members.length > 0 && members.every(({ status }) => status !== null)) {
@@ -72,9 +73,23 @@ export function stepsToReach(members: Situation["absent"]): readonly Step[] {
     return [{ kind: "checkPeers", names: labelsOf(members), urls, command: null }];
   }
   return ([["bringBack", ["silent"]], ["askToo", ["notAsked", "asking", "needsLogin"]]] as const).flatMap(
-    ([kind, states]) => {
-      const names = labelsOf(members.filter(({ state }) => states.some((one) => one === state)));
-      return names.length === 0 ? [] : [{ kind, names, command: null }];
+    ([kind, states]): readonly Step[] => {
+      const meant = members.filter(({ state }) => states.some((one) => one === state));
+      const join = kind === "bringBack" ? ownJoinCommand(situation) : null;
+      if (join === null) return meant.length === 0 ? [] : [{ kind, names: labelsOf(meant), command: null }];
+      return meant.map(({ label, name }) => ({
+        kind: "resume",
+        name: label,
+        command: `${join} --name ${shellWord(name)}`,
+      }));
     },
   );
+}
+
+/** Null unless the members were started by hand, and --join can reach one. */
+export function ownJoinCommand({ isByHand, members, working }: Situation): string | null {
+  const contact = [...working, ...members.filter(isAnswering)].find(({ endpoint }) =>
+    endpoint.startsWith("http:")
+  );
+  return isByHand && contact !== undefined ? joinCommand(contact.endpoint) : null;
 }

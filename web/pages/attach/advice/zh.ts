@@ -3,6 +3,7 @@
 import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
 import { byKind } from "#core/base/by_kind.ts";
 import { PROCEDURES_ZH } from "#core/etcd/procedures/zh.ts";
+import type { ProcedureName } from "#core/etcd/procedures/procedures.ts";
 import type { AdviceStrings } from "./en.ts";
 
 const listed = (names: readonly string[]) => names.join("、");
@@ -11,6 +12,14 @@ const notCompared = (
 ) => (names.length === 0 ? "" : `${listed(names)} 没能参与比较。`);
 const SHARED = PROCEDURES_ZH.steps;
 
+const BY_HAND: Partial<Record<ProcedureName, string>> = {
+  replace: "如果某个成员的数据已经找不回来，先移除它，再让一个新成员加入。",
+  raiseQuota:
+    "提高配额：依次按 Ctrl+C 停止每个成员，在它给出的命令后面加上这个参数，最后运行 `ctl alarm disarm`。",
+  restore: "如果太多成员已经无法恢复，幸存成员的终端会说明如何恢复集群。",
+  restoreBackup: "停止所有成员，用 `ctl snapshot restore` 恢复备份。备份之后的写入会丢失。",
+};
+
 export const adviceZh: AdviceStrings = {
   show: "查看处理步骤",
   none: "成员没有报告需要处理的问题。",
@@ -18,6 +27,7 @@ export const adviceZh: AdviceStrings = {
   howTo: "请在能通过这些地址访问本集群的机器上，逐条运行命令。有一条失败，就不要继续。",
   tls: "请给 etcdctl 指定证书：--cacert、--cert 和 --key。",
   root: "这些命令大多需要有 root 角色的用户。",
+  byHand: (name) => BY_HAND[name] ?? BY_HAND.restore!,
   head: (advice) =>
     byKind({
       corruptUnknown: () => "写入被拒绝：集群有 CORRUPT 告警。",
@@ -82,6 +92,8 @@ export const adviceZh: AdviceStrings = {
       add: ({ name }) => `${name}：${SHARED.add}之后这里会给出它的启动命令。`,
       bringBack: ({ names }) =>
         `让 ${listed(names)} 带着原有的数据回到集群。如果那里正在做碎片整理，等它做完即可。`,
+      resume: ({ name }) =>
+        `如果 ${name} 已经停止，在存放它的数据的目录里运行这条命令。如果它原本是作为服务运行的，请改为启动那个服务。`,
       checkPeers: ({ names, urls }) =>
         `检查其他成员能否通过 ${urls.join("、")} 访问 ${
           listed(names)
@@ -93,8 +105,10 @@ export const adviceZh: AdviceStrings = {
         `${SHARED.compact}如果“成员”页里“在用”的大小仍接近配额，说明是键本身占满了空间：删除一些键再压缩，或者调大配额。`,
       defragment: ({ name, pausesCluster }) =>
         `${name}：${SHARED.defragment}` + (pausesCluster ? "少了它，集群就达不到法定人数。" : ""),
-      defragmentLearner: ({ name }) =>
-        `${name}：${SHARED.defragmentLearner}请在它的机器上运行，并把 DATA_DIR 设为它的数据目录。`,
+      defragmentLearner: ({ name, command }) =>
+        command === null
+          ? `${name}：学习者运行时不能做碎片整理。加上 \`--bootstrap-defrag-threshold-megabytes=1\` 重启它。`
+          : `${name}：${SHARED.defragmentLearner}请在它的机器上运行，并把 DATA_DIR 设为它的数据目录。`,
       defragmentLater: ({ names }) =>
         `漏掉的成员文件还是满的，可能再次触发告警。请尽快对 ${listed(names)} 做碎片整理。`,
       start: () =>
@@ -108,7 +122,7 @@ export const adviceZh: AdviceStrings = {
       learner: () => "可以。它没有投票权。",
       yes: ({ left, needed, leads, behind, isFull }) =>
         `可以。另外 ${left} 个成员有响应，与领导者的联系也正常，法定人数是 ${needed}。` +
-        (leads ? "它是领导者：用 systemctl 或 Ctrl+C 停止时，会先移交领导权。" : "") +
+        (leads ? "它是领导者：正常停止（如按 Ctrl+C）时，会先移交领导权。" : "") +
         (behind === null ? "" : `${behind} 落后很多，写入可能要等它。`) +
         (isFull ? "停不停它，写入都会被拒绝：数据库已满。" : "") +
         "各成员磁盘上有什么，没有上报。",

@@ -54,6 +54,7 @@ export class Attachment {
       readings: this.own,
       foreign: this.foreign.map(({ endpoint }) => endpoint),
       user: this.#login?.name ?? null,
+      hasRunner: this.control?.isByHand === false,
     }), (advice) => this.control?.status != null && isExplained(advice, this.control.status));
   readonly loginProblem: LoginProblem | null = $derived.by(() =>
     loginProblemOf(this.own.map(({ error }) => error), this.source?.loginError ?? null)
@@ -256,9 +257,13 @@ export class Attachment {
     return isTraceBehind && Date.now() - this.#traceBehindSinceMs! < TRACE_WAIT_MS_MAX;
   }
 
-  #recordBallot({ voter, candidate, term, granted, atMs }: Ballot, signal: AbortSignal): void {
+  #recordBallot({ voter, candidate, term, granted, atMs, askedBy }: Ballot, signal: AbortSignal): void {
     if (signal.aborted || !this.members?.length) return;
     const [name, wants] = [nodeNameOf(this.nodes, voter), nodeNameOf(this.nodes, candidate)];
+    if (askedBy !== undefined) {
+      const words = [name, String(term)];
+      this.#observer.add(atMs, { kind: "handedOver", name: nodeNameOf(this.nodes, askedBy), words });
+    }
     this.#observer.add(atMs, { kind: "voted", name, candidate: wants, term, granted });
     this.events = this.#observer.entries;
   }

@@ -18,6 +18,8 @@ export interface Ballot {
   readonly term: number;
   readonly granted: boolean;
   readonly atMs: number;
+  /** On a candidate's own vote: the leader that has told it to campaign. */
+  readonly askedBy?: HexId | undefined;
 }
 
 export class TraceWatch {
@@ -66,7 +68,7 @@ export class TraceWatch {
       this.#counts.flatMap(({ messages }) => messages),
       Math.min(RATE_SPAN_MS, nowMs - this.#beganAtMs),
     );
-    const fresh = beat.events.flatMap((event) => ballotOf(event, beat.glance.id, Date.now()));
+    const fresh = beat.events.flatMap((event) => ballotOf(event, beat, Date.now()));
     if (fresh.length > 0 || this.ballots.some(({ atMs }) => atMs < Date.now() - VOTES_STAY_MS)) {
       this.ballots = [...this.ballots, ...fresh].filter(({ atMs }) => atMs >= Date.now() - VOTES_STAY_MS);
     }
@@ -93,9 +95,15 @@ function ratesOf(messages: readonly MessageCount[], spanMs: number): readonly Ra
  * The votes in an event, without pre-votes: a pre-vote only asks whether a vote would be granted. A candidate
  * votes for itself at the moment it becomes one. (Raft §5.2)
  */
-function ballotOf(event: RareEvent, reporter: HexId, atMs: number): readonly Ballot[] {
+function ballotOf(
+  event: RareEvent,
+  { glance: { id: reporter }, messages }: TraceLine,
+  atMs: number,
+): readonly Ballot[] {
   if (event.kind === "role" && event.role === "candidate") {
-    return [{ voter: reporter, candidate: reporter, term: event.term, granted: true, atMs }];
+    // The campaign begins in the step that receives this message, so one beat has both. (Thesis §3.10)
+    const askedBy = messages.find(({ kind, to }) => kind === "timeoutNow" && to === reporter)?.from;
+    return [{ voter: reporter, candidate: reporter, term: event.term, granted: true, atMs, askedBy }];
   }
   if (event.kind !== "vote" || event.pre) return [];
   return [{ voter: reporter, candidate: event.for, term: event.term, granted: event.granted, atMs }];

@@ -5,7 +5,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import CopyBlock from "#web/kit/CopyBlock.svelte";
 import Procedure from "#web/kit/Procedure.svelte";
-import { type Fallback, fallbacksFor } from "../advice/procedures.ts";
+import { type Fallback, fallbacksFor, ownCommands } from "../advice/procedures.ts";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import { getWords } from "../words.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
@@ -55,11 +55,18 @@ function keep(fallback: Fallback, isOpen: boolean): void {
   <section class="vstack gap-8">
     {#if offered.length > 0}<p class="h3">{text.otherwise}</p>{/if}
     {#each fallbacks as fallback (fallback.name)}
-      <Procedure
-        {...fallback}
-        language={page.language}
-        {copy}
-        ontoggle={(isOpen) => keep(fallback, isOpen)} />
+      {#if adviser.situation.isByHand}
+        <p><CodeText text={text.byHand(fallback.name)} /></p>
+        {#each ownCommands(adviser.situation, fallback) as command (command)}
+          <CopyBlock {command} text={copy} />
+        {/each}
+      {:else}
+        <Procedure
+          {...fallback}
+          language={page.language}
+          {copy}
+          ontoggle={(isOpen) => keep(fallback, isOpen)} />
+      {/if}
     {/each}
   </section>
 {/if}

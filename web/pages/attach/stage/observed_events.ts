@@ -19,6 +19,8 @@ export type ObservedEvent =
     readonly name: string;
     readonly words: readonly string[];
   }
+  /** The leader `name` has transferred its leadership. `words` are its successor and the new term. */
+  | { readonly kind: "handedOver"; readonly name: string; readonly words: readonly string[] }
   | { readonly kind: "noLeader" }
   /** No member reports its status. The cluster may still have a leader. */
   | { readonly kind: "leaderUnknown" }
