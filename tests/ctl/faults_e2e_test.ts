@@ -67,6 +67,22 @@ Deno.test("what only the real etcdctl has is refused by name", async () => {
   }
 });
 
+Deno.test("a command's flags may stand before its name, or between its words", () =>
+  withBench(async (bench) => {
+    const ports = freePorts(1)[0]!, file = `${bench.root}/backup.db`;
+    await bench.member(singleMemberFlags(bench, "solo", ports)).ready();
+    const ctl = (line: string) =>
+      run(CTL, [`--endpoints=127.0.0.1:${ports[0]}`, "--command-timeout=60s", ...line.split(" ")]);
+    for (const line of ["put a 1", "put b 2", `snapshot save ${file}`]) await ctl(line);
+
+    assert.equal((await ctl("--limit 1 -w simple --from-key get a")).out, "a\n1\n");
+    assert.match((await ctl("--bogus 1 get a")).error, /^Error: unknown flag: --bogus/);
+    assert.equal((await ctl(`--data-dir ${bench.root}/one --name default snapshot restore ${file}`)).code, 0);
+    assert.equal((await ctl(`snapshot --data-dir ${bench.root}/two restore ${file}`)).code, 0);
+    for (const name of ["one", "two"]) assert(Deno.statSync(`${bench.root}/${name}/member`).isDirectory);
+    assert.equal((await ctl("auth status")).out, "Authentication Status: false\nAuthRevision: 1\n");
+  }));
+
 Deno.test("the second word of a command alone is answered with the whole command", async () => {
   assert.match((await run(CTL, ["status"])).error, /Did you mean this\?\n\tendpoint status\n/);
 });

@@ -82,7 +82,7 @@ export function* parseEtcdctl(
   words: readonly string[],
   world: CtlWorld,
 ): CtlRun<number | { readonly path: readonly string[]; readonly call: CtlCall }> {
-  const commandWords = withFullNames(plainWords(words), world);
+  const commandWords = withFullNames(plainWords(words, world), world);
   const [first = ""] = commandWords;
   if (first === "" || first === "help") {
     return words.includes("help") || words.length === 0 || words.includes("-h") || words.includes("--help")
@@ -176,23 +176,25 @@ function* unknownCommand(words: readonly string[], world: CtlWorld): CtlRun {
 }
 
 /** All words that are neither flags nor values of flags, in order. */
-function plainWords(words: readonly string[]): readonly string[] {
+function plainWords(words: readonly string[], world: CtlWorld): readonly string[] {
   const plain: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
     if (word === "--") return [...plain, ...words.slice(at + 1)];
     if (!word.startsWith("-")) plain.push(word);
-    else if (takesNext(word)) at += 1;
+    else if (takesNext(word, words[at + 1] ?? "", world)) at += 1;
   }
   return plain;
 }
 
-/**
- * Whether the next word is the value of this global flag. Other flags cannot be recognized before the command
- * is known.
- */
-function takesNext(word: string): boolean {
-  if (word.includes("=")) return false;
-  const spec = GLOBAL_FLAGS.find(({ name, short }) => word === `--${name}` || word === `-${short}`);
-  return spec !== undefined && spec.kind !== "bool";
+/** A command's flags may stand before its name, so those of every command count. */
+function takesNext(flag: string, next: string, world: CtlWorld): boolean {
+  // "--name=value" and "-wjson" have their values, and "-" is an argument.
+  if (flag.includes("=") || (!flag.startsWith("--") && flag.length !== 2)) return false;
+  const commands = commandsOf(world);
+  const spec = [...GLOBAL_FLAGS, ...commands.flatMap(({ flags }) => flags)]
+    .find(({ name, short }) => flag === `--${name}` || flag === `-${short}`);
+  if (spec !== undefined) return spec.kind !== "bool";
+  // The error should name the unknown flag, and not take its value for a command.
+  return !commands.some(({ path }) => path.includes(next));
 }

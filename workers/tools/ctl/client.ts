@@ -10,7 +10,7 @@ import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import { channelTo, type GrpcChannel } from "../../deno/client/grpc_channel.ts";
 import type { Header } from "../../deno/http2/hpack.ts";
 import { readEndpoints } from "../../deno/process/subcommand.ts";
-import { explainSilence, noQuorumHint } from "./hints.ts";
+import { explainSilence, noQuorumHint, workingMemberHint } from "./hints.ts";
 import { Responses, TIMED_OUT } from "../../deno/client/responses.ts";
 import type { Settings } from "./settings.ts";
 
@@ -76,9 +76,11 @@ export class CtlClient {
     const endpoint = await this.#firstToAnswer(endpoints, deadlineMs);
     if (endpoint === null) {
       const urls = endpoints.map((one) => this.#urlOf(one));
-      for (const hint of await Promise.all(urls.map((url) => explainSilence(url, this.settings.tls)))) {
-        this.#hint(hint);
-      }
+      const other = await this.#otherMemberHint(urls[0]!, false);
+      const causes = await Promise.all(
+        urls.map((url) => explainSilence(url, this.settings.tls, other.length > 0)),
+      );
+      for (const hint of [...causes, ...other]) this.#hint(hint);
       return null;
     }
     const channel = this.#channelOf(endpoint), metadata = await this.#logIn(channel);
@@ -119,9 +121,23 @@ export class CtlClient {
 
   async #checkLeader({ endpoint, open }: Connection): Promise<void> {
     const received = await open(callOf({ kind: "status" })).only(performance.now() + SECOND_CHOICE_MS);
-    if (received.kind === "answer" && resultOf(received.answer, "status").leader === null) {
+    const isAnswering = received.kind === "answer";
+    const other = await this.#otherMemberHint(this.#urlOf(endpoint), isAnswering);
+    const fault = isAnswering ? "is cut off from its cluster" : "has stopped answering";
+    if (other.length > 0) this.#hint(`${endpoint} ${fault}.`);
+    else if (isAnswering && resultOf(received.answer, "status").leader === null) {
       this.#hint(noQuorumHint(endpoint));
     }
+    for (const hint of other) this.#hint(hint);
+  }
+
+  /** Empty if the user has chosen the endpoints, or no other member works. The request itself is never moved. */
+  async #otherMemberHint(failedUrl: string, isAnswering: boolean): Promise<readonly string[]> {
+    const { isDefaultEndpoint, tls: options, words } = this.settings;
+    if (!isDefaultEndpoint) return [];
+    const { findWorkingMember } = await import("./working_member.ts");
+    const member = await findWorkingMember(failedUrl, { isAnswering, options });
+    return member === null ? [] : workingMemberHint(member, words);
   }
 
   #hint(hint: string): void {

@@ -1,18 +1,36 @@
-// Says why an endpoint did not answer. etcdctl's own error, "context deadline exceeded", follows these lines.
+// Says why an endpoint did not answer, and which member would. etcdctl's own error, "context deadline exceeded", follows these lines.
 
 import type tls from "node:tls";
 import { FLOTILLA } from "#core/base/command_name.ts";
+import { shellWord } from "#core/base/shell_word.ts";
+import { addressOf } from "#core/etcd/join/shorthand.ts";
+import { shownName } from "#core/etcd/story.ts";
 import { dial } from "../../deno/net/dial.ts";
+import type { WorkingMember } from "./working_member.ts";
 
 const DIAL_MS_MAX = 1_000;
 
 export function noQuorumHint(endpoint: string): string {
-  return `${endpoint} has no leader: a majority of the members must be up. get --consistency=s reads its own copy.`;
+  return `${endpoint} has no leader: a majority of the members must be up, and it must reach them. get --consistency=s reads its own copy.`;
 }
 
-export async function explainSilence(url: string, options: tls.ConnectionOptions): Promise<string> {
+/** @param words the command as it was typed; null if it must not be printed. */
+export function workingMemberHint({ name, url }: WorkingMember, words: readonly string[] | null): string[] {
+  const flag = `--endpoints=${shellWord(addressOf(url))}`,
+    works = `The cluster still works: ${shownName(name)} answers with a majority.`;
+  if (words === null) return [`${works} Repeat the command with ${flag}.`];
+  return [`${works} Ask it instead:`, `  ${FLOTILLA} ctl ${[flag, ...words.map(shellWord)].join(" ")}`];
+}
+
+/** @param hasOther whether a working member will be named, which makes other advice wrong. */
+export async function explainSilence(
+  url: string,
+  options: tls.ConnectionOptions,
+  hasOther: boolean,
+): Promise<string> {
   const unreachable = await dialError(url, null);
   if (unreachable?.code === "ECONNREFUSED") {
+    if (hasOther) return `Nothing listens at ${url}.`;
     return `Nothing listens at ${url}. Name a running member with --endpoints, or start one, in its own folder if it has run before: ${FLOTILLA} member`;
   }
   if (unreachable !== null) return `Cannot connect to ${url}: ${unreachable.message}.`;

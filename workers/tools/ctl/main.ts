@@ -45,7 +45,7 @@ async function main(): Promise<number> {
   if (own !== LOCK_COMMAND || call.args.length < 2) Deno.permissions.revokeSync({ name: "run" });
   let opened: CtlClient | undefined;
   // A command that sends nothing asks for no password.
-  const client = () => opened ??= new CtlClient(readSettings(call), (hint) => printLine("error", hint));
+  const client = () => opened ??= new CtlClient(readSettings(call, path), (hint) => printLine("error", hint));
   const work = own?.execute(call, client) ??
     drive(findCommand(path, COMMANDS)!.run(call), executorOf(call, client));
   return await work ?? EXIT.success;

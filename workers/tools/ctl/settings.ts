@@ -1,6 +1,7 @@
 // Reads etcdctl's flags for TLS, passwords and timeouts. (etcdctl/ctlv3/command/global.go)
 
 import type tls from "node:tls";
+import { singleLine } from "#core/base/plain_text.ts";
 import { badArgs, type CtlCall } from "#core/etcd/ctl/call.ts";
 import { durationMs } from "#core/etcd/flags/duration.ts";
 import type { Login } from "../../deno/client/api_client.ts";
@@ -14,10 +15,22 @@ export interface Settings {
   readonly login: Login | null;
   readonly timeoutMs: number;
   readonly loginTimeoutMs: number;
+  /** Neither a flag nor a variable has named an endpoint. */
+  readonly isDefaultEndpoint: boolean;
+  /** The command line, for a hint that repeats it. Null if it may hold a password, or does not fit on a line. */
+  readonly words: readonly string[] | null;
 }
 
-/** @throws CtlFailure */
-export function readSettings({ flags }: Pick<CtlCall, "flags">): Settings {
+const LINE_LENGTH_MAX = 200;
+
+/**
+ * @param path the command's own words.
+ * @throws CtlFailure
+ */
+export function readSettings({ flags }: Pick<CtlCall, "flags">, path: readonly string[]): Settings {
+  const line = Deno.args.join(" ");
+  const hasSecret = path[0] === "user" || Deno.args.some((word) => /^--(user|password)(=|$)/.test(word));
+  const isPrintable = !hasSecret && line.length <= LINE_LENGTH_MAX && singleLine(line) === line;
   const given = Object.fromEntries(CLIENT_TLS_FLAGS.map(({ name }) => [name, flags.get(name) ?? ""]));
   const files = ["cert", "key", "cacert"].filter((name) => flags.has(name));
   const empty = files.find((name) => given[name] === "");
@@ -34,6 +47,8 @@ export function readSettings({ flags }: Pick<CtlCall, "flags">): Settings {
     login: loginOf(flags),
     timeoutMs,
     loginTimeoutMs: Math.max(timeoutMs, durationMs(flags.get("dial-timeout") ?? "2s") ?? 0),
+    isDefaultEndpoint: !flags.has("endpoints"),
+    words: isPrintable ? Deno.args : null,
   };
 }
 

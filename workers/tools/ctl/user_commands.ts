@@ -161,6 +161,27 @@ export const USER_COMMANDS: readonly ProgramCommand[] = [
       printLine("out", "Authentication Disabled");
     },
   },
+  {
+    path: ["auth", "status"],
+    about: "Prints whether clients must log in",
+    usage: "",
+    flags: [],
+    async execute(call, client) {
+      exactArgs(call, 0, "auth status command does not accept any arguments");
+      const status = wireCall(method.authStatus, {}, ({ enabled, authRevision }) => ({
+        kind: "authStatus",
+        enabled,
+        authRevision: Number(authRevision),
+      }));
+      const answer = await send(client(), call, status);
+      const { enabled, authRevision } = resultOf(answer, "authStatus");
+      printAuth(call, answer, {
+        simple: [`Authentication Status: ${enabled}`, `AuthRevision: ${authRevision}`],
+        json: { enabled: enabled || undefined, authRevision: authRevision || undefined },
+        fields: null,
+      });
+    },
+  },
 ];
 
 /** @param word "name" or "name:password". With --new-user-password, a colon is part of the name. */

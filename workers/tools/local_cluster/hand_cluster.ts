@@ -1,6 +1,7 @@
 // A cluster whose members run in terminals of their own. Each fault is held by one member on this machine, the first
 // that the command names, so that restarting that member ends it.
 
+import { setTimeout as pause } from "node:timers/promises";
 import { FLOTILLA } from "#core/base/command_name.ts";
 import { type MemberId, shortId } from "#core/base/ids.ts";
 import {
@@ -12,16 +13,22 @@ import {
 import { HEALTHY_LINK, type LinkCut } from "#core/cluster/network/links.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
 import type { Faults } from "#core/etcd/link_faults.ts";
+import { ctlCommand, joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
+import { membersInFolder, USUAL_CLIENT_URLS } from "../../deno/restart/folder.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { isLeaderWord, withFormerLeader } from "./former_leader.ts";
-import { askMember, findHandMembers, type HandMember, likelyUrls } from "./hand_members.ts";
+import { askMember, findHandMembers, type HandMember } from "./hand_members.ts";
 import { NO_DELAY } from "./relay_network.ts";
-import { commandsOf } from "./run_commands.ts";
+import { commandsOf, membersNamed } from "./run_commands.ts";
+import { mayBeUp, sideLines } from "./side_lines.ts";
 import { memberLines } from "./status_text.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
 
 const WAIT_TIMEOUT_MS = 30_000;
+/** A peer dials again within a few seconds of the end of a cut. */
+const RECONNECT_MS_MAX = 8_000;
+const RECONNECT_CHECK_MS = 200;
 const VERBS = ["isolate", "cut", "delay", "heal", "status", "wait"];
 
 export class HandCluster {
@@ -39,7 +46,8 @@ export class HandCluster {
    * @throws ClusterError
    */
   static async find(): Promise<HandCluster | null> {
-    for (const urls of likelyUrls()) {
+    const held = membersInFolder().flatMap(({ isRemoved, clientUrls }) => isRemoved ? [] : clientUrls);
+    for (const urls of [held, USUAL_CLIENT_URLS]) {
       const cluster = new HandCluster(urls);
       await cluster.refresh();
       if (cluster.#local.length > 0) return cluster;
@@ -85,10 +93,12 @@ export class HandCluster {
   async perform(typed: readonly string[], options: WaitOptions): Promise<readonly string[]> {
     const holders = this.#local.filter(({ cuts, delays }) => cuts.length + delays.length > 0);
     const formerLeaders = new Set(holders.map(({ id }) => this.#nameOf(id)));
-    if (!VERBS.includes(typed[0]!)) throw notForHandMembers(typed[0]!);
+    if (!VERBS.includes(typed[0]!)) throw this.#refusalOf(typed);
     const words = withFormerLeader({ status: this.status, formerLeaders }, typed), [verb] = words;
     if (verb === "wait" || words.some(isLeaderWord)) await this.#waitForLeader(options);
+    const { cuts } = this.status;
     if (verb !== "status" && verb !== "wait") await this.act(commandsOf(this.status, words));
+    if (verb === "heal") await this.#waitForLinks(cuts);
     const { status } = this, { leader } = status;
     if (words.includes("--json")) return [JSON.stringify(status, null, 2)];
     if (verb === "wait") return [`The leader is ${leader}.`];
@@ -99,6 +109,7 @@ export class HandCluster {
       ...memberLines({ ...status, members: running! }),
       ...others!.map(({ name }) => `${name}  stopped or disconnected`),
       ...verb === "status" ? [leader === null ? "There is no leader." : `The leader is ${leader}.`] : [],
+      ...verb === "isolate" || verb === "cut" ? sideLines(status) : [],
     ];
   }
 
@@ -140,6 +151,40 @@ export class HandCluster {
       if (answer === null) throw new ClusterError(`${this.#nameOf(id)} did not take the change; try again`);
       return answer;
     }));
+  }
+
+  /** Names the command that changes the membership of such a cluster. */
+  #refusalOf([verb = "", ...names]: readonly string[]): ClusterError {
+    const { status } = this,
+      voters = status.members.filter(({ running, isLearner }) => running && !isLearner);
+    const lead = `"${verb}" needs a cluster from ${FLOTILLA} cluster start.`;
+    if (verb === "add" && voters.length > 0) {
+      return new ClusterError(`${lead} To add a member here, run:\n  ${joinCommand(voters[0]!.clientUrl)}`);
+    }
+    if (verb !== "remove" && verb !== "promote") return notForHandMembers(verb);
+    const named = names.flatMap((name) => membersNamed(status, name));
+    const others = voters.filter((one) => !named.includes(one));
+    const ctl = ctlCommand((others.length > 0 ? others : status.members).map(({ clientUrl }) => clientUrl));
+    const ids = this.#members.filter(({ id }) => named.some(({ name }) => name === this.#nameOf(id)))
+      .map(({ id }) => shortId(id));
+    const commands = (ids.length > 0 ? ids : ["ID"]).map((id) => `\n  ${ctl} member ${verb} ${id}`);
+    return new ClusterError(`${lead} To ${verb} a member here, run:${commands.join("")}`);
+  }
+
+  /** A member on another machine counts as running only once it has connected again. */
+  async #waitForLinks(mended: readonly LinkCut[]): Promise<void> {
+    const isAwaited = () => {
+      const { members, cuts } = this.status;
+      const hasEnd = (links: readonly LinkCut[], name: string) =>
+        links.some(({ from, to }) => from === name || to === name);
+      return members.some((one) =>
+        !one.running && mayBeUp(one) && hasEnd(mended, one.name) && !hasEnd(cuts, one.name)
+      );
+    };
+    for (const endMs = performance.now() + RECONNECT_MS_MAX; isAwaited() && performance.now() < endMs;) {
+      await pause(RECONNECT_CHECK_MS);
+      await this.refresh();
+    }
   }
 
   async #waitForLeader(options: WaitOptions): Promise<void> {

@@ -4,29 +4,20 @@ import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
-import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
-import { CLIENT_PORT, hostIn, portIn, shareUrl, urlOf } from "#core/etcd/join/shorthand.ts";
+import { hostIn, portIn, shareUrl, urlOf } from "#core/etcd/join/shorthand.ts";
 import { type FaultReport, type Faults, FAULTS_PATH } from "#core/etcd/link_faults.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { readBody } from "../../deno/net/read_body.ts";
 import { requestPeer } from "../../deno/peer/peer_target.ts";
-import { membersInFolder } from "../../deno/restart/folder.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { HOST } from "./members.ts";
 
 const ANSWER_MS_MAX = 3_000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
-/** As --join steps through them. */
-const USUAL_URLS = Array.from({ length: MEMBER_COUNT_MAX }, (_, at) => urlOf(HOST, CLIENT_PORT + 10 * at));
 
 export interface HandMember extends FaultReport {
   /** On loopback. */
   readonly url: string;
-}
-
-/** The client URLs at which `cluster run` looks for members, in this order. */
-export function likelyUrls(): (readonly string[])[] {
-  return [membersInFolder().flatMap(({ start }) => start?.clientUrls ?? []), USUAL_URLS];
 }
 
 /**

@@ -5,6 +5,7 @@ import type { ClusterOperator } from "./cluster_operator.ts";
 import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
 import type { CallOptions } from "./membership_calls.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
+import { sideLines } from "./side_lines.ts";
 import { memberLines, statusLines } from "./status_text.ts";
 import { withNotices } from "../../deno/process/notices.ts";
 
@@ -53,7 +54,8 @@ export async function perform(
   await refreshForNames(operator, names, options);
   if (Object.hasOwn(COMMAND_USAGES, verb)) {
     await operator.act(commandsOf(operator.status, [verb, ...names]), options);
-    return memberLines(operator.status);
+    const { status } = operator;
+    return [...memberLines(status), ...(verb === "isolate" || verb === "cut" ? sideLines(status) : [])];
   }
   if (names.length === 0) throw new ClusterError(`${verb} needs the name of a member or a process`);
   for (const process of names.flatMap((name) => processesNamed(operator, name, verb))) {
