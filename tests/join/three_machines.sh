@@ -5,6 +5,7 @@ flotilla=("$@")
 trap '[ $? = 0 ] || tail -n 40 */*.log' EXIT
 
 await() {
+  SECONDS=0
   until grep -qs "$2" "$1"; do
     [ $SECONDS -lt 150 ] || { echo "$1 lacks: $2"; exit 1; }
     sleep 0.05

@@ -18,6 +18,7 @@ toolTest(
         .ended;
 
       assert.equal(code, 0, output);
+      assert.match(output, /default {2}running\ninfra2 {2}running\ninfra3 {2}running\nafter healing/);
       for (const machine of ["m1", "m2", "m3"]) {
         const dataDirs = readdirSync(`${bench.root}/${machine}`).filter((name) => name.endsWith(".etcd"));
         assert.equal(dataDirs.length, 1, `${machine} has its own data directory`);
