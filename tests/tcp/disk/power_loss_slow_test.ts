@@ -2,7 +2,6 @@
 // starts again with every acknowledged write and its vote. SIGKILL cannot show this: it keeps the page cache.
 
 import assert from "node:assert/strict";
-import { setImmediate } from "node:timers/promises";
 import { utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import { readRestoreCommand, type RestoreCommand } from "#core/etcd/flags/restore_flags.ts";
@@ -173,10 +172,7 @@ for (const [name, scenario] of Object.entries(SCENARIOS)) {
 Deno.test("a member outlives ENOSPC at any write of a snapshot, and at a write of the log that a snapshot crowds out", async () => {
   const play = async (member: DiskMember) => {
     await puts(900_000, 900_000, 900_000)(member);
-    await Promise.all([
-      member.ask({ kind: "defragment" }),
-      setImmediate().then(() => member.put("meanwhile", 5_000)),
-    ]);
+    await member.defragmentUnderLoad([..."abcdef"], 5_000);
     await member.put("later", 10);
   };
   const scenario = { options: memberOptions(1, { segmentBytesMax: 500_000 }), play },
@@ -193,7 +189,7 @@ Deno.test("a member outlives ENOSPC at any write of a snapshot, and at a write o
 
     assert.equal(await run(scenario, machine, failing(at, "ENOSPC")), null, machine.story);
 
-    assert.equal(machine.promises.keys.size, 5, machine.story);
+    assert.equal(machine.promises.keys.size, 10, machine.story);
     await assertRecovers(scenario, cut(machine, "none"));
   }
 });

@@ -117,8 +117,8 @@ export class FileDisk implements Disk {
   readonly syncTimes = new Histogram(DISK_BOUNDS);
   readonly snapshotSyncTimes = new Histogram(DISK_BOUNDS);
   #isSynced = true;
-  /** The file whose sync has failed. Repeating that sync could report success although data is lost. */
-  #failedSync: string | null = null;
+  /** After a failed sync, a second one could report success although data is lost. */
+  #hasLogSyncFailed = false;
   readonly #syncPolicy = new SyncPolicy();
 
   constructor(folders: Folders, locks: readonly Deno.FsFile[]) {
@@ -188,8 +188,7 @@ export class FileDisk implements Disk {
       await this.#sync();
       return false;
     } catch (error) {
-      const hasLostLog = this.#failedSync !== null && this.#failedSync !== draft;
-      if (draft === undefined || hasLostLog || !isOutOfSpace(error)) throw error;
+      if (draft === undefined || this.#hasLogSyncFailed || !isOutOfSpace(error)) throw error;
     }
     // The draft may also have taken the last space from the log, so the operation that failed is repeated.
     await this.#discard(draft);
@@ -224,7 +223,6 @@ export class FileDisk implements Disk {
       open.close();
       this.#open.delete(folder);
     }
-    this.#failedSync = null;
     for (const path of [this.#path(name), this.#path(name) + TEMPORARY_SUFFIX]) {
       if (exists(path)) await Deno.remove(path);
     }
@@ -254,7 +252,7 @@ export class FileDisk implements Disk {
     const isNew = !exists(path);
     const open = await OpenFile.open(name, path, folder === "wal");
     // Without this, a crash may keep the bytes and lose the file's name.
-    if (isNew) await syncDirectory(this.#folders[folder]);
+    if (isNew) await this.#syncDirectoryOf(name);
     this.#open.set(folder, open);
     return open;
   }
@@ -277,8 +275,7 @@ export class FileDisk implements Disk {
       try {
         await open.sync(this.#syncPolicy);
       } catch (error) {
-        this.#failedSync = open.name;
-        throw error;
+        this.#failSync(open.name, error);
       }
       const times = open === this.#open.get("wal") ? this.syncTimes : this.snapshotSyncTimes;
       times.add((performance.now() - beganMs) / 1000);
@@ -296,7 +293,7 @@ export class FileDisk implements Disk {
     } catch (error) {
       if (!(error instanceof Deno.errors.NotFound)) throw error;
     }
-    await syncDirectory(this.#directory(name));
+    await this.#syncDirectoryOf(name);
     // Left over after a crash, it is removed when the disk is opened.
     Deno.remove(removed).catch(() => {});
   }
@@ -318,7 +315,16 @@ export class FileDisk implements Disk {
       file.close();
     }
     await Deno.rename(path + TEMPORARY_SUFFIX, path);
-    await syncDirectory(this.#directory(name));
+    await this.#syncDirectoryOf(name);
+  }
+
+  async #syncDirectoryOf(name: string): Promise<void> {
+    await syncDirectory(this.#directory(name)).catch((error) => this.#failSync(name, error));
+  }
+
+  #failSync(name: string, error: unknown): never {
+    this.#hasLogSyncFailed ||= folderOf(name) === "wal";
+    throw error;
   }
 
   #directory(name: string): string {

@@ -71,11 +71,24 @@ export class DiskMember {
   }
 
   async put(key: string, sizeBytes: number): Promise<void> {
+    this.#putInARow([key], sizeBytes);
+    await setImmediate();
+  }
+
+  /** Puts these keys one after the other, while a defragmentation writes its snapshot. */
+  async defragmentUnderLoad(keys: readonly string[], sizeBytes: number): Promise<void> {
+    this.#driver.request({ kind: "defragment" }, () => {});
+    this.#putInARow(keys, sizeBytes);
+    await setImmediate();
+  }
+
+  #putInARow([key, ...later]: readonly string[], sizeBytes: number): void {
+    if (key === undefined) return;
     const value = new Uint8Array(sizeBytes).fill(this.#filler);
     this.#driver.request(putRequest({ key: utf8(key), value }), ({ kind }) => {
       if (kind === "ok") this.#promises.keys.set(key, sizeBytes);
+      this.#putInARow(later, sizeBytes);
     });
-    await setImmediate();
   }
 
   async assertPromisesKept(): Promise<void> {
