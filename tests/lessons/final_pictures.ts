@@ -151,7 +151,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
   crash: {
     power: ["term vote log snapshot", "infra3, follower, term 2", "infra3: x=1 (term 2) |"],
     tab: ["It restarts with its keys", /members read \d+ log entries/],
-    snapshot: ["A copy of the leader's state", "infra3: snapshot, snapshot, c=3"],
+    snapshot: ["A copy of the leader's state", "infra3: snapshot, snapshot, snapshot"],
     revive: ["The value", "x=1"],
     wipe: ["It exits with an error", "infra3, won't start"],
     empty: ["An empty result", "The read returned nothing", "infra3: x=1"],
