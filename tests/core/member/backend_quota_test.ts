@@ -38,8 +38,7 @@ Deno.test("a full database accepts no writes until it was compacted, defragmente
   assert.equal(compacted.dbSizeBytes, full.dbSizeBytes, "a file does not shrink by itself");
   assert(compacted.dbSizeInUseBytes < full.dbSizeInUseBytes);
 
-  member.send({ kind: "defragment" });
-  member.settle();
+  assert.equal(member.askInSteps({ kind: "defragment" }).kind, "ok");
   const { dbSizeBytes, dbSizeInUseBytes } = member.result({ kind: "status" }, "status");
   assert.equal(dbSizeBytes, dbSizeInUseBytes);
   assert.equal(member.ask(small), ETCD_ERRORS.noSpace, "the alarm is still active");

@@ -129,6 +129,13 @@ export class ManualMember {
     return responses[0]!.response;
   }
 
+  /** As `ask`, for requests that may take several steps. */
+  askInSteps(request: ClientRequest): ClientResponse {
+    const requestId = this.send(request);
+    this.settle();
+    return this.responsesTo(requestId)[0]!.response;
+  }
+
   /** As `ask`, for requests that must succeed. */
   result<Kind extends ClientResult["kind"]>(
     request: ClientRequest,

@@ -383,7 +383,7 @@ Deno.test("a member answers the requests of every service", () => {
     const method = findMethod(...name.split("/") as [string, string]);
     const read = method.readRequestJson(parseJsonExactly(JSON.stringify(body)), CONTEXT);
     assert(read.kind === "read" && !("password" in read.request), name);
-    const response = isEtcdError(read.request) ? read.request : member.ask(read.request);
+    const response = isEtcdError(read.request) ? read.request : member.askInSteps(read.request);
 
     assert.deepEqual(
       isEtcdError(response) ? response.message : withoutHeader(method.writeResponseJson(response)),

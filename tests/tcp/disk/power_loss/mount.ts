@@ -88,7 +88,9 @@ function handleOf(node: VolumeNode, before: BeforeOperation) {
       } catch (error) {
         // A disk that fills up takes the bytes that still fit.
         if ((error as { code?: string }).code === "ENOSPC") {
-          file.write(at, bytes.subarray(0, bytes.length >> 1));
+          const fitting = bytes.subarray(0, bytes.length >> 1);
+          file.write(at, fitting);
+          at += fitting.length;
         }
         throw error;
       }
