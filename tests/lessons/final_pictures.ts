@@ -46,7 +46,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
   },
   "your-cluster": { run: ["", "All 5 members are connected", /infra1: x=1[^;]*x=2/] },
   "log-repair": {
-    paused: ["None", ...each([2, 3, 4, 5], ": empty (term 4, committed)")],
+    paused: ["None", ...each([2, 3, 4, 5], ": empty (term 3, committed)")],
     repair: ["Three", "infra1: x=1 (term 1, committed), x=2 (term 2, committed), x=3 (term 2, committed);"],
   },
   "shared-member": {

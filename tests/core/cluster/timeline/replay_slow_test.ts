@@ -52,12 +52,11 @@ Deno.test("four minutes of a live cluster: 100 random moments are replayed with 
 Deno.test("a replay that differs from the recorded steps reports it at the first different step", () => {
   const cluster = new LiveCluster(3);
   cluster.runTo(2_000);
-  const { member, recorder } = [...cluster.members.values()][0]!;
-  const journal = [...cluster.members.values()][0]!.journal;
+  const { member, recorder, journal } = cluster.leader()!;
   assert.ok(journal.agrees);
 
-  // Steps that the journal does not contain: the member handles ticks without its recorder.
-  for (let count = 0; count < 12; count++) member.handle([{ kind: "tick" }]);
+  // A step that the journal does not contain, which moves the leader's heartbeats to other ticks.
+  member.handle([{ kind: "tick" }]);
   cluster.runTo(3_000);
 
   assert.equal(recorder.take().length, 0);
