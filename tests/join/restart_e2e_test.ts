@@ -132,7 +132,8 @@ await privateCases(import.meta, {
     assert.match((await named.ended).text, /infra2 was removed, and only a cluster with a quorum/);
     assert.deepEqual(named.offers().map(({ line }) => line.split(" ").at(-1)), ["infra3"]);
     await new Terminal(bench, named.offers()[0]!.line).serving();
-    await new Terminal(bench, "flotilla member --join localhost:2379").says(
+    // infra2 has never heard of this address.
+    await new Terminal(bench, "flotilla member --join localhost:2399 --name infra2").says(
       /joins anew[^]*The voters are default, infra2 and infra3/,
     );
   },

@@ -95,7 +95,7 @@ Deno.test("a handler of an HTTP/2 stream that throws resets that stream, and the
     }
     for await (const chunk of socket) {
       ends.push(...splitter.take(chunk)!.filter(({ streamId }) => streamId > 0).map(({ type }) => type));
-      if (ends.length === 4) break;
+      if (ends.length >= 4) break;
     }
 
     assert.deepEqual(ends, [TYPE.resetStream, TYPE.resetStream, TYPE.resetStream, TYPE.headers]);

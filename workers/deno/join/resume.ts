@@ -94,8 +94,10 @@ async function* meantMembers(shorthand: Shorthand): AsyncGenerator<Pick<HeldMemb
   const listed = await listedAt(shorthand.join) ??
     (typeof await findContact(shorthand.join) === "string" ? await listedAt(shorthand.join) ?? [] : null);
   for (const held of others) {
-    const isListed = listed?.some(({ id }) => id === held.joined?.added?.id);
-    if (isListed ?? new JoinedDir(held.dataDir).hasMember) yield held;
+    const id = held.joined!.added?.id, peerUrls = listed?.flatMap((one) => one.peerUrls) ?? [];
+    const belongs = listed?.some((one) => one.id === id) ?? new JoinedDir(held.dataDir).hasMember;
+    // A removed member that is asked for by name needs its directory back, whichever address the command has.
+    if (belongs || (isPinned && id !== undefined && await wasRemoved(id, peerUrls))) yield held;
   }
 }
 

@@ -29,20 +29,18 @@ export function settingsOf({ flags, ambient }: Pick<Start, "flags" | "ambient">)
   return ambient["config-file"] ? ambient : { ...ambient, ...flags };
 }
 
-/** Each begins with what is missing. */
 export function startWarnings(start: Start): string[] {
   const { config: { name, dataDir }, earlier, isTyped, isCompleted } = start;
   if (earlier === null) return [];
   const settings = settingsOf(start), path = startPathIn(dataDir), warnings: string[] = [];
   const lacking = lackingFlags(earlier.closedBy, settings).map((flag) => `--${flag}`);
   if (lacking.length > 0) {
-    const [it, silencer] = [
-      lacking.length > 1 ? "them" : "it",
-      isTyped ? ` If you mean it, delete ${path}.` : "",
-    ];
+    const silencer = isTyped ? ` To leave it open and forget its remembered flags, delete ${path}.` : "";
     warnings.push(
       `${shownName(name)} starts without ${listed(lacking, "and")}, which restricted access to it before. ` +
-        `To close it again, restart it with ${it}.${silencer}`,
+        `To close it again, add ${
+          lacking.length > 1 ? "these settings" : "that setting"
+        } and restart it.${silencer}`,
     );
   }
   const join = "join" in settings ? undefined : earlier.flags.join;
