@@ -176,15 +176,21 @@ function watchReplay(parts: MemberParts): { readonly done: Promise<void>; check(
   return { done, check };
 }
 
-/** Connects the member to its disk and its peers. The first step follows later. */
-function connect({ config, log, network, disk, options, member, outputs }: MemberParts, on: {
+interface Hooks {
   readonly versions: () => Versions;
   readonly peers: PeerData;
   readonly gate: HistoryGate;
+  /** Before the member handles it. */
   readonly onMessage: (message: Message) => void;
   readonly onStep: (inputs: readonly Input[], outputs: readonly Output[]) => void;
   readonly onEnded: (reason: StopReason | Refusal) => void;
-}): MemberDriver {
+}
+
+/** Connects the member to its disk and its peers. The first step follows later. */
+function connect(
+  { config, log, network, disk, options, member, outputs }: MemberParts,
+  on: Hooks,
+): MemberDriver {
   const { id, clusterId } = options;
   // etcd creates its WAL before it starts its transport (NewServer), so a removed member always leaves its
   // ID on disk.
