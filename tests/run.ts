@@ -6,6 +6,7 @@ import { jobsOf } from "./runner/jobs.ts";
 import { runAll, watchTests } from "./runner/pool.ts";
 import { missingPrerequisites } from "./runner/prerequisites.ts";
 import { Report } from "./runner/report.ts";
+import { rewriteTranscripts } from "./runner/rewrite.ts";
 import { featureNames, GROUP_NAMES, opensPages, select } from "./runner/selection.ts";
 import { TEST_BROWSER } from "./support/chromium.ts";
 import { INSTALL_COMMAND } from "./support/skipped.ts";
@@ -13,10 +14,11 @@ import { taskArguments } from "#workers/tools/local_members/member_command.ts";
 
 const COMMAND = defineCommand({
   name: "./flotilla test",
-  usage: ["[all | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
+  usage: ["[all | gate | soak | TIER] [FEATURE | GROUP | FILE | FOLDER …] [FLAGS]"],
   about:
     `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node.
   all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
+  gate     those of them that CI runs on every change, after the default run
   TIER     one part of all: quick, slow, e2e
   soak     the long runs; with a feature, only its long runs
   FEATURE  ${featureNames().join(", ")}
@@ -26,21 +28,25 @@ const COMMAND = defineCommand({
     filter: { value: "TEXT", help: "only tests with this text in their names" },
     watch: { help: "run the named tests again whenever a file that they import changes" },
     record: { help: "run each file alone, and save its duration for the scheduler" },
+    rewrite: { help: "run only the page tests, and store their final texts in tests/transcripts" },
+    "no-lint": { help: "leave out format, lint and types, as npm test does" },
   },
 });
 
 Deno.exit(await main());
 
 async function main(): Promise<number> {
-  const { flags: { filter, record, watch }, operands } = readArguments(COMMAND);
-  const words = operands.length === 0 && filter !== null ? ["all"] : operands;
+  const { flags, operands } = readArguments(COMMAND);
+  const { filter, record, rewrite, watch } = flags;
+  const words = operands.length === 0 && (filter !== null || rewrite) ? ["all"] : operands;
   const selection = select(words);
   // A misspelt name must not count as tested.
   if (selection.unknown.length > 0) {
     exitWithUsage(COMMAND, `no such feature, group, file or folder: ${selection.unknown.join(", ")}`);
   }
+  if (rewrite) return await rewriteTranscripts(selection, filter) ? 0 : 1;
 
-  const missing = operands.some((word) => ["all", "e2e", "soak"].includes(word))
+  const missing = operands.some((word) => ["all", "gate", "e2e", "soak"].includes(word))
     ? missingPrerequisites()
     : [];
   if (missing.length > 0) {
@@ -57,7 +63,8 @@ async function main(): Promise<number> {
     }
     return await watchTests(selection.runs.map(({ file }) => file), filter);
   }
-  const jobs = jobsOf(selection, { filter, isolated: record });
+  const checks = flags["no-lint"] ? [] : selection.checks;
+  const jobs = jobsOf({ ...selection, checks }, { filter, isolated: record });
   // Bundles the member now, so that the first test to start one does not wait for it.
   if (jobs.some(({ waits }) => waits)) taskArguments();
   const report = new Report(jobs.length);
@@ -65,7 +72,7 @@ async function main(): Promise<number> {
   if (record) recordDurations(report.durations());
   const lacksBrowser = TEST_BROWSER === null && selection.runs.some(({ file }) => opensPages(file));
   const notes = lacksBrowser
-    ? ["The page was not tested: no Chrome, Chromium or Edge was found; CHROMIUM can name one."]
+    ? ["The browser tests were skipped: no Chrome, Chromium or Edge was found; CHROMIUM can name one."]
     : [];
   return report.close(notes) ? 0 : 1;
 }

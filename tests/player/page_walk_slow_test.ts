@@ -1,12 +1,12 @@
 // A seeded random walk over the player's buttons and keys, in virtual time.
 
-import { pageTest, withVisitor } from "../support/in_process.ts";
+import { pageTest } from "../support/in_process.ts";
 import { walkPage } from "./page_walk.ts";
 
 for (let seed = 1; seed <= 4; seed++) {
   pageTest(
     `the player's buttons and keys keep their rules, seed ${seed}`,
     { opens: "site", seed },
-    ({ page }) => walkPage(page, seed, (read) => withVisitor({}, (reader) => read(reader.page))),
+    ({ page, asAnotherVisitor }) => walkPage(page, seed, asAnotherVisitor),
   );
 }

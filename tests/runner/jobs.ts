@@ -25,6 +25,8 @@ export interface JobOptions {
   readonly filter: string | null;
   /** Each file gets a process of its own, so that it can be measured. */
   readonly isolated: boolean;
+  /** Page tests store their final text instead of comparing it. */
+  readonly rewrites?: boolean;
 }
 
 /** All source that tsconfig.json leaves to Deno. */
@@ -77,7 +79,8 @@ const KINDS: readonly { readonly seconds: number; has(file: string): boolean }[]
 const BATCH_SECONDS_MIN = 25;
 
 /** The jobs of a selection: the checks, then the tests, long ones first. */
-export function jobsOf({ checks, runs }: Selection, { filter, isolated }: JobOptions): readonly Job[] {
+export function jobsOf({ checks, runs }: Selection, options: JobOptions): readonly Job[] {
+  const { filter, isolated } = options;
   const wanted = mentioning(runs, filter);
   const alone = wanted.filter((run) => isolated || isSoak(run));
   const sharing = wanted.filter((run) => !alone.includes(run)).map(({ file }) => file);
@@ -85,8 +88,8 @@ export function jobsOf({ checks, runs }: Selection, { filter, isolated }: JobOpt
     splitIntoBatches(sharing.filter((file) => KINDS.find(({ has }) => has(file)) === kind), kind.seconds)
   );
   const tests = [
-    ...alone.map((run) => testJob([run.file], { filter, args: run.args })),
-    ...batches.map((files) => testJob(files, { filter, args: [] })),
+    ...alone.map((run) => testJob([run.file], run.args, options)),
+    ...batches.map((files) => testJob(files, [], options)),
   ];
   return [
     ...(filter === null ? checks.flatMap((group) => CHECKS[group]!) : []),
@@ -131,11 +134,9 @@ function check(name: string, command: string): Job {
   return { name, args: command.split(" "), files: [], waits: false, needs: [], minutesMax: 20 };
 }
 
-function testJob(
-  files: readonly string[],
-  { filter, args }: { readonly filter: string | null; readonly args: readonly string[] },
-): Job {
+function testJob(files: readonly string[], args: readonly string[], { filter, rewrites }: JobOptions): Job {
   const first = files[0]!;
+  const testArgs = rewrites ? [...args, "--rewrite"] : args;
   const name = first.replace(/^extras\/|tests\/|_test\.ts$/g, "");
   return {
     name: files.length === 1 ? [name, ...args].join(" ") : `${name} and ${files.length - 1} more`,
@@ -144,7 +145,7 @@ function testJob(
       ...["test", "-A", "--no-check", "--cached-only"],
       ...(filter === null ? [] : ["--filter", filter]),
       files.length === 1 ? first : "tests/runner/shared_process.ts",
-      ...(args.length > 0 ? ["--", ...args] : []),
+      ...(testArgs.length > 0 ? ["--", ...testArgs] : []),
     ],
     files,
     waits: startsPrograms(first),

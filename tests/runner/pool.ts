@@ -40,7 +40,7 @@ export async function runAll(jobs: readonly Job[], report: Report): Promise<void
   const run = async (job: Job, isFiller: boolean): Promise<void> => {
     const variables = await builds.variablesFor(job);
     report.started(job);
-    report.ended(job, await runJob(job, { variables, isLive: jobs.length === 1, isFiller }));
+    report.ended(job, await runJob(job, { variables, isLive: report.hasOneJob, isFiller }));
     running.delete(job);
   };
 

@@ -23,6 +23,11 @@ export class Report {
     this.#restartSilenceTimer();
   }
 
+  /** The output of a single job is shown as it comes. */
+  get hasOneJob(): boolean {
+    return this.#jobCount === 1;
+  }
+
   started(job: Job): void {
     this.#running.set(job, performance.now());
   }
@@ -38,8 +43,7 @@ export class Report {
     this.#count(counts);
     if (!success) {
       this.#failed.push(job);
-      // The output of a single file was shown as it came.
-      if (this.#jobCount > 1) console.log(output);
+      if (!this.hasOneJob) console.log(output);
     } else {
       for (const [line] of output.matchAll(/^skipped.*$/gm)) console.log(line);
     }
@@ -86,7 +90,7 @@ export class Report {
 
   /** The jobs that took longest, with the processor time that they used. The difference is mostly waiting. */
   #printSlowest(): void {
-    if (this.#jobCount === 1) return;
+    if (this.hasOneJob) return;
     const slowest = [...this.#ended].map(([{ name }, outcome]) => ({ name, outcome })).sort((a, b) =>
       b.outcome.seconds - a.outcome.seconds
     );

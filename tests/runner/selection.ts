@@ -1,6 +1,7 @@
 // Maps command-line arguments to checks and test files. A file's name determines its tier.
 
 import { existsSync, readdirSync } from "node:fs";
+import { GATE } from "./gate.ts";
 
 /**
  * - `quick`: runs in the test's own process and needs no other program, or is a smoke test
@@ -29,7 +30,7 @@ const CHECK_GROUPS = ["style", "types"];
 /** Tests that have a long form. */
 const LONG_FORMS: readonly TestRun[] = [
   { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
-  { file: "tests/command/install_e2e_test.ts", args: ["--all"] },
+  { file: "tests/command/manual_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/live_lessons_e2e_test.ts", args: ["--all"] },
@@ -69,7 +70,7 @@ const GROUPS: Readonly<Record<string, (file: string) => boolean>> = {
 
 export const GROUP_NAMES: readonly string[] = [...CHECK_GROUPS, ...Object.keys(GROUPS)];
 
-/** @param words tiers, `all`, groups, features, files and folders; none: `quick`. */
+/** @param words tiers, `gate`, `all`, groups, features, files and folders; none: `quick`. */
 export function select(words: readonly string[]): Selection {
   const files = testFiles();
   const isSoak = words.includes("soak");
@@ -122,6 +123,7 @@ const FEATURE_ALIASES = new Map([
 
 function filesOf(word: string, files: readonly string[]): readonly string[] {
   if (word === "all") return files;
+  if (word === "gate") return GATE;
   if (["quick", "slow", "e2e"].includes(word)) return files.filter((file) => tierOf(file) === word);
   if (Object.hasOwn(GROUPS, word)) {
     return files.filter((file) => Object.keys(GROUPS).find((group) => GROUPS[group]!(file)) === word);

@@ -119,9 +119,14 @@ export class Styles {
     return style;
   }
 
+  /** Whether the element would have a box if its parent had one. */
+  isRendered(element: Element): boolean {
+    return this.of(element).display !== "none" && !isFolded(element);
+  }
+
   isVisible(element: Element): boolean {
     for (let one: Element | null = element; one !== null; one = one.parentElement) {
-      if (this.of(one).display === "none" || isFolded(one)) return false;
+      if (!this.isRendered(one)) return false;
     }
     return element.isConnected && this.of(element).visibility === "visible";
   }
@@ -139,7 +144,7 @@ export class Styles {
       }
       if (node.nodeType !== node.ELEMENT_NODE) return "";
       const { display } = this.of(node as Element), text = () => [...node.childNodes].map(read).join("");
-      if (node !== element && (display === "none" || isFolded(node as Element))) return "";
+      if (node !== element && !this.isRendered(node as Element)) return "";
       if ((node as Element).localName === "br") return "\n";
       if (display === "table-cell") return text() + (node === element ? "" : CELL);
       return /^(inline|contents)/.test(display) ? text() : BREAK + text() + BREAK;

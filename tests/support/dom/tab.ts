@@ -2,6 +2,7 @@
 // One browser tab in this process: the real page and its workers in a DOM library, on the simulated event loop
 // of ../simulated_tab. Storage lasts until the tab is closed, so a test can reload.
 
+import { Buffer } from "node:buffer";
 import { compileFunction } from "node:vm";
 import { Storage } from "happy-dom";
 import { Prng } from "#core/base/prng.ts";
@@ -163,6 +164,11 @@ export class Tab {
     const { loop } = this,
       timers = loop.globals() as { setTimeout(run: () => void, ms: number): Task } & Globals;
     const nowMs = () => EPOCH_MS + Math.floor(loop.nowMs);
+    const timeoutSignal = (ms: number) => {
+      const controller = new AbortController();
+      timers.setTimeout(() => controller.abort(new DOMException("Signal timed out.", "TimeoutError")), ms);
+      return controller.signal;
+    };
     return {
       ...timers,
       performance: { timeOrigin: EPOCH_MS, now: () => loop.nowMs, mark() {} },
@@ -171,8 +177,11 @@ export class Tab {
       cancelAnimationFrame: timers.clearTimeout,
       requestIdleCallback: (run: () => void) => timers.setTimeout(run, 1),
       cancelIdleCallback: timers.clearTimeout,
+      AbortSignal: new Proxy(AbortSignal, {
+        get: (_, name) => name === "timeout" ? timeoutSignal : Reflect.get(AbortSignal, name),
+      }),
       Date: new Proxy(Date, {
-        construct: (_, values) => Reflect.construct(Date, values.length > 0 ? values : [nowMs()]),
+        construct: (_, values) => Reflect.construct(UtcDate, values.length > 0 ? values : [nowMs()]),
         get: (_, name) => name === "now" ? nowMs : Reflect.get(Date, name),
       }),
     };
@@ -204,7 +213,8 @@ export class Tab {
         error: complain("console"),
         log: (...parts: unknown[]) => this.onLog(parts.join(" ")),
       }, { get: (methods, name) => Reflect.get(methods, name) ?? ignore }),
-      fetch: (url: string, init: RequestInit = {}) => this.onFetch(url, init),
+      fetch: (url: string, init: RequestInit = {}) =>
+        String(url).startsWith("data:") ? inlinedAsset(String(url)) : this.onFetch(url, init),
       navigator: {
         ...navigator as object,
         language: locale,
@@ -222,6 +232,19 @@ export class Tab {
       },
     };
   }
+}
+
+/** The visitor lives in UTC, so that transcripts are the same in every time zone. */
+class UtcDate extends Date {
+  override toLocaleTimeString(locale?: string, options?: Intl.DateTimeFormatOptions): string {
+    return super.toLocaleTimeString(locale, { timeZone: "UTC", ...options });
+  }
+}
+
+/** The script has the site's assets as `data:` URLs. The runtime's own `fetch` would read them in real time. */
+function inlinedAsset(url: string): Promise<Response> {
+  const base64 = url.slice(url.indexOf(",") + 1);
+  return Promise.resolve(new Response(Buffer.from(base64, "base64")));
 }
 
 /** Makes the object its own `globalThis`. What it lacks is the runtime's. */

@@ -1,10 +1,7 @@
 /// <reference lib="dom" />
-// Compares all that the page's panels say about one seeded run, and all that its other pages say when they open,
-// with reviewed transcripts in tests/golden/texts. After a change that you meant, rewrite them and read the diff:
-//
-//   deno test -A --no-check tests/web/transcripts_test.ts -- --rewrite
+// Adds to the transcripts all that the page's panels say about one seeded run, and all that its other pages say
+// when they open.
 
-import assert from "node:assert/strict";
 import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../support/in_process.ts";
@@ -16,21 +13,13 @@ declare const flotilla: FlotillaConsole;
 type Note = (title: string, part: Locator) => Promise<void>;
 
 function transcriptTest(name: string, visit: (page: Page, url: string, note: Note) => Promise<void>): void {
-  pageTest(`the ${name} say what their transcript has`, "blank", async ({ page, url }) => {
-    const path = `tests/golden/texts/${name}.txt`, parts: string[] = [];
-
+  pageTest(`the ${name} say what their transcript has`, "blank", async ({ page, url, note }) => {
     await visit(page, url, async (title, part) => {
       await part.waitFor();
       // Virtual time, in which lazy parts load and workers answer.
       await page.waitForTimeout(600);
-      const lines = (await part.innerText()).split("\n").map((line) => line.replace(/\s+/g, " ").trim());
-      parts.push(
-        `# ${title}\n${lines.filter(Boolean).join("\n")}\n`,
-      );
+      await note(title, part);
     });
-
-    if (Deno.args.includes("--rewrite")) Deno.writeTextFileSync(path, parts.join("\n"));
-    assert.equal(parts.join("\n"), Deno.readTextFileSync(path));
   });
 }
 
