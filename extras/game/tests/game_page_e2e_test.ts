@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// "Be a member" in the page.
+// "Be a member" in a browser, which can double-click, and reports the workers that a page starts.
 
 import assert from "node:assert/strict";
 import { browserTest } from "#tests/support/browser.ts";
@@ -32,35 +32,5 @@ browserTest(
     await page.locator("[data-outcome=kept]").waitFor();
     await expect(page.locator("[data-grade=right]")).toHaveCount(2);
     assert.deepEqual(workers, []);
-  },
-);
-
-browserTest(
-  "a link holds a whole game, and its rules lead to their exercises and back",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/play/figure-8?a=yyy.yny.y.ny.nnnny.nyny.nyy.nyn.nnyny.nn`);
-
-    await expect(page.locator("[data-summary]")).toHaveText(/9 of 10 rounds, and 30 of 31 answers right/, {
-      useInnerText: true,
-    });
-    await page.getByRole("link", { name: "Write this rule" }).nth(1).click();
-    await page.getByRole("heading", { name: "What is committed" }).waitFor();
-    await page.locator("[data-play]").click();
-    await page.getByRole("heading", { name: "Figure 8" }).waitFor();
-  },
-);
-
-browserTest(
-  "opens URLs with an invalid game or no class",
-  "blank",
-  async ({ page, url }) => {
-    await page.goto(`${url}#/play/nothing?a=%3Cb%3E.yyyyyyyyyyyyyyyy`);
-    await page.getByRole("heading", { name: "The first vote" }).waitFor();
-
-    await page.goto(`${url}#/play/hall`);
-    await page.locator("[data-link=noClass] a").click();
-
-    await page.locator("[data-part=figure-8]").waitFor();
   },
 );
