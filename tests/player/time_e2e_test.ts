@@ -28,8 +28,7 @@ browserTest(
     await page.locator("[data-lane=B][aria-pressed=true]").waitFor();
     await page.evaluate(() => flotilla.speed(1));
     await page.evaluate(() => flotilla.resumeClock());
-    await page.waitForFunction(() => flotilla.run().eventNumber > 0 && flotilla.run().nowMs > 0);
-    await page.waitForTimeout(300);
+    await page.waitForFunction((forkedAtMs) => flotilla.run().nowMs > forkedAtMs + 300, atMs);
     await page.evaluate(() => flotilla.pauseClock());
     const shared = await page.evaluate(() => flotilla.run());
 

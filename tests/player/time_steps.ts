@@ -3,7 +3,7 @@
 
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { makeLeader, turnOnAllControls } from "../support/watch_steps.ts";
+import { LIVE_SPEED, makeLeader, turnOnAllControls } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -16,7 +16,7 @@ export async function runThroughFailover(page: Page): Promise<{ atMs: number }> 
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await turnOnAllControls(page);
   await makeLeader(page, "infra1");
-  await page.evaluate(() => flotilla.speed(1));
+  await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
   await page.evaluate(() => flotilla.put("x", "1"));
   await page.evaluate(() => flotilla.put("x", "2"));
   await waitUntilIdle(page, { entryCount: 10, writeCount: 2 });

@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { snapshotEn } from "#web/pages/snapshot/en.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
+import { LIVE_SPEED } from "../support/watch_steps.ts";
 import { give } from "./page_steps.ts";
 import { sampleSnapshot } from "./sample_snapshot.ts";
 
@@ -22,7 +23,7 @@ browserTest(
     await page.getByRole("button", { name: snapshotEn.restore, exact: true }).click();
 
     await page.waitForSelector("[data-member='infra3']");
-    await page.evaluate(() => flotilla.speed(1));
+    await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
     await page.waitForFunction(() => flotilla.leader() !== null);
     assert.equal(await page.evaluate(async () => (await flotilla.get("colour"))?.value), "blue");
     await page.evaluate(() => flotilla.put("colour", "black"));

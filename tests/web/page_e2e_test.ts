@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../support/browser.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { openPlayground, openRun, turnOnAllControls } from "../support/watch_steps.ts";
+import { LIVE_SPEED, openPlayground, openRun, turnOnAllControls } from "../support/watch_steps.ts";
 import { leaderName, waitForLeader, waitForOneHash } from "./page_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -32,7 +32,7 @@ browserTest(
     await assertShown(overhang, 0);
     await page.getByRole("button", { name: "Crash the leader" }).click();
     await page.locator(`[data-member=${first}][data-role=stopped]`).waitFor();
-    await page.evaluate(() => flotilla.speed(1));
+    await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
     await page.locator(`[data-role=leader]:not([data-member=${first}])`).waitFor();
     await page.evaluate(() => flotilla.speed(1 / 8));
     await page.getByRole("button", { name: "Make it five" }).waitFor();

@@ -84,12 +84,11 @@ Deno.test("v2 keys are the same on every member and after a restart; a race has 
   await withCluster(freePorts(3), {}, async (cluster) => {
     const ports = cluster.specs.map(({ clientPort }) => clientPort);
     await ask(ports[0]!, ["PUT", "/t/_config/size", { value: "3" }]);
-    // A wait at another member, opened before any event.
-    const received = fetch(urlOf(ports[2]!, "/t?wait=true&recursive=true")).then((answer) => answer.json());
-    await eventually("the wait to be open", async () => {
+    await eventually("the last member to have the size", async () => {
       return (await ask(ports[2]!, ["GET", "/t/_config/size"])).startsWith("200") || null;
     });
-    await new Promise<void>((turn) => setTimeout(turn, 50));
+    // A wait at another member. Its headers come as soon as it is open, and its body with the event.
+    const received = (await fetch(urlOf(ports[2]!, "/t?wait=true&recursive=true"))).json();
 
     const race = await Promise.all(Array.from({ length: 12 }, (_, i) => {
       return ask(ports[i % 3]!, ["PUT", "/t/seat", { value: `claim ${i}`, prevExist: "false" }]);
@@ -168,10 +167,7 @@ Deno.test("malformed requests to the v2 keys are refused with an error, and the 
     );
     half.close();
     const waiting = new AbortController();
-    const gone = fetch(urlOf(port, "/never?wait=true"), { signal: waiting.signal }).then((answer) =>
-      answer.text()
-    );
-    await new Promise<void>((turn) => setTimeout(turn, 50));
+    const gone = (await fetch(urlOf(port, "/never?wait=true"), { signal: waiting.signal })).text();
     waiting.abort();
     await assert.rejects(gone);
     assert.match(await ask(port, ["PUT", "/a", { value: "still here" }]), /^201 /);

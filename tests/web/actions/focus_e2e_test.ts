@@ -7,7 +7,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
-import { openRun } from "../../support/watch_steps.ts";
+import { LIVE_SPEED, openRun } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -135,7 +135,7 @@ browserTest(
   "site",
   async ({ page }) => {
     await page.getByRole("button", { name: /^Crash the leader/ }).click();
-    await page.evaluate(() => flotilla.speed(1));
+    await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
     await page.getByRole("button", { name: /^Write a key/ }).click();
     const value = page.getByRole("textbox", { name: "Value" });
     await value.fill("4");

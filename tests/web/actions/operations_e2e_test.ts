@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { assertShown } from "../../support/shown.ts";
-import { makeLeader, openPlayground } from "../../support/watch_steps.ts";
+import { LIVE_SPEED, makeLeader, openPlayground } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -15,7 +15,7 @@ browserTest(
   async ({ page }) => {
     const [heir, full] = ["infra2", "infra3"];
     await makeLeader(page, "infra1");
-    await page.evaluate(() => flotilla.speed(1));
+    await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
 
     await page.evaluate(async (name) => {
       await flotilla.fillDisk(name);

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
-import { openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
+import { LIVE_SPEED, openPlayground, openRun, waitForAllMembers } from "../../support/watch_steps.ts";
 import { alertWith } from "../../support/page_parts.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -140,7 +140,8 @@ browserTest("a panel that fails to draw says so, and the rest of the page goes o
 
 async function untilLed(page: Page): Promise<void> {
   await page.waitForFunction(() => Reflect.get(globalThis, "flotilla")?.members?.().length > 0);
-  await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+  await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
+  await page.evaluate(() => flotilla.resumeClock());
   await page.waitForFunction(() => flotilla.leader() !== null);
   await waitForAllMembers(page);
 }
