@@ -1,4 +1,5 @@
-# A tag such as v0.5.0 gets a release with the package that the README offers, the site and their checksums.
+# Once all tests have passed, a tag such as v0.5.0 gets a release: the package that the README offers, the site
+# and their checksums.
 name: Release
 
 on:
@@ -6,10 +7,15 @@ on:
     tags: ["v[0-9]*"]
 
 permissions:
-  contents: write
+  contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/scheduled.yml
   publish:
+    needs: test
+    permissions:
+      contents: write
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v5

@@ -1,10 +1,12 @@
-# Once a week, in the same container as tests.yml: all tests with etcd 3.6, 3.7 and etcd-io/raft's scenarios,
-# the long runs, and the core's line coverage. This workflow has not run on GitHub yet.
-name: Weekly
+# All tests, with etcd 3.6, 3.7 and etcd-io/raft's scenarios, in the same container as tests.yml: every night,
+# and before a release. Sundays add the long runs and the core's line coverage.
+name: All tests
 
 on:
   schedule:
+    - cron: "17 2 * * 1-6"
     - cron: "17 2 * * 0"
+  workflow_call:
   workflow_dispatch:
 
 permissions:
@@ -15,7 +17,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: [test all, test soak, coverage]
+        task: >-
+          ${{ fromJSON((github.event.schedule == '17 2 * * 0' || github.event_name == 'workflow_dispatch')
+          && '["test all", "test soak", "coverage"]' || '["test all"]') }}
     runs-on: ubuntu-latest
     timeout-minutes: 360
     container:

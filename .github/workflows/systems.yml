@@ -1,4 +1,4 @@
-# The quick tests on Windows and macOS.
+# The static checks and the quick tests on Windows and macOS.
 name: Other systems
 
 on:
@@ -21,4 +21,5 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - run: npm run lint
       - run: npm test

@@ -1,4 +1,5 @@
-# All tests on Linux. They need Debian's packages, and privileges to create namespaces for their sandboxes.
+# The static checks, the quick tests and the gate on Linux. They need Debian's packages, and privileges to create
+# namespaces for their sandboxes.
 name: Tests
 
 on:

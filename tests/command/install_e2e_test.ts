@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The package as a user gets it: built and installed by the README's command, with the Node on the PATH.
+// What the installed package holds, and one pass through its page and its cluster.
 
 import assert from "node:assert/strict";
 import { COMMAND_NAMES } from "#workers/command/commands.js";
@@ -8,29 +8,9 @@ import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { TEST_BROWSER } from "../support/chromium.ts";
 import { singleMemberFlags } from "../support/tools.ts";
-import { UserMachine } from "./user_machine.ts";
+import { install, ISOLATED, machine, packageTest } from "./installed_package.ts";
 import { shellWord } from "#core/base/shell_word.ts";
-import { IS_LONG_FORM } from "../support/long_form.ts";
-import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
-import { manualExamples } from "./manual_examples.ts";
 import { assertServesOnlyTheSite } from "./site_requests.ts";
-
-let machine: UserMachine;
-let installing: Promise<unknown> | undefined;
-Deno.test.afterAll(() => machine?.bench.dispose());
-
-/** Installs the package once for all tests. */
-function install() {
-  return installing ??= (async () => {
-    machine = new UserMachine();
-    const [command] = /^npm install -g .*GIT-URL.*$/m.exec(Deno.readTextFileSync(pathOf("README.md")))!;
-    await machine.run(command.replace("GIT-URL", await machine.cloneSources()));
-  })();
-}
-
-function packageTest(name: string, body: () => Promise<void>) {
-  Deno.test({ name, sanitizeOps: false, sanitizeResources: false, fn: () => install().then(body) });
-}
 
 packageTest("the README's command installs a package with licences and without sources", async () => {
   const paths = (await machine.run("tar tzf flotilla-*.tgz | cut -d/ -f2-")).split("\n");
@@ -112,8 +92,6 @@ packageTest("the installed page server hands out nothing but the site", async ()
   await play.kill("SIGTERM");
 });
 
-const ISOLATED = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
-
 for (const [folder, flotilla] of [["clone", "./flotilla"], ["newcomer", "flotilla"]]) {
   packageTest(`printed commands lead from \`${flotilla} member\` to a cluster that survives`, async () => {
     const newcomer = [
@@ -125,18 +103,5 @@ for (const [folder, flotilla] of [["clone", "./flotilla"], ["newcomer", "flotill
     await machine.run(`mkdir -p ${folder} && cd ${folder} && ${flotilla} member --version
       timeout -s KILL 600 ${ISOLATED} ${newcomer.map(shellWord).join(" ")}
       rm -r default.etcd *.joined.etcd`);
-  });
-}
-
-for (const [at, { name, script, isLong }] of manualExamples().entries()) {
-  if (isLong && !IS_LONG_FORM) continue;
-  packageTest(`an example in the manual runs as printed: ${name}`, async () => {
-    // The private network has no registry, so a clone's first command downloads its packages outside.
-    if (script.includes("./flotilla")) await machine.run("cd clone && ./flotilla sizing");
-    Deno.writeTextFileSync(`${machine.root}/example-${at}.sh`, script);
-
-    await machine.run(
-      `mkdir example-${at}; cd $_; npm_config_offline=true timeout -s KILL 900 ${ISOLATED} bash -e ../example-${at}.sh`,
-    );
   });
 }

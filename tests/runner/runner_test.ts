@@ -1,6 +1,8 @@
-// Tests the runner's selection and scheduling, and the CPU budget of the default run.
+// Tests the runner's selection and scheduling, and the CPU budgets of the default run and the gate.
 
 import assert from "node:assert/strict";
+import { existsSync, readdirSync } from "node:fs";
+import { isRecorded } from "./durations.ts";
 import { jobsOf, totalSeconds } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
 import { opensPages, select, tierOf } from "./selection.ts";
@@ -12,12 +14,33 @@ import { ALL_FILES } from "../support/source_files.ts";
  */
 const QUICK_SECONDS_MAX = 570;
 
+/** About a quarter of an hour on two cores. */
+const GATE_SECONDS_MAX = 1_500;
+
 const filesOf = (...words: string[]) => select(words).runs.map(({ file }) => file);
 
 Deno.test("the default tests stay within their budget of processor time", () => {
   const seconds = totalSeconds(filesOf());
 
   assert.ok(seconds <= QUICK_SECONDS_MAX, `${seconds} s: speed up a long file, or name it _slow_test.ts`);
+});
+
+Deno.test("the gate stays within its budget, and adds only slow and end-to-end tests", () => {
+  const gate = filesOf("gate"), seconds = totalSeconds(gate);
+  const others = filesOf("slow", "e2e");
+
+  assert.deepEqual(gate.filter((file) => !others.includes(file)), []);
+  assert.deepEqual(gate.filter((file) => !isRecorded(file)), [], "run ./flotilla test FILE --record");
+  assert.ok(seconds <= GATE_SECONDS_MAX, `${seconds} s: leave a file to the nightly run`);
+});
+
+Deno.test("the gate passes through every extra", () => {
+  const extras = existsSync("extras") ? readdirSync("extras").filter((name) => !name.includes(".")) : [];
+
+  assert.deepEqual(
+    extras.filter((name) => !filesOf("gate").some((file) => file.startsWith(`extras/${name}/`))),
+    [],
+  );
 });
 
 Deno.test("only smoke tests start a browser or a member in the default run", () => {

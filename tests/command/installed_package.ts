@@ -1,0 +1,26 @@
+// The package as a user gets it: built and installed by the README's command, with the Node on the PATH.
+
+import { shellWord } from "#core/base/shell_word.ts";
+import { pathOf } from "#workers/command/project.js";
+import { IN_PRIVATE_NETWORK } from "../support/private_network.ts";
+import { UserMachine } from "./user_machine.ts";
+
+/** Runs the command after it without a network, and with ports of its own. */
+export const ISOLATED = IN_PRIVATE_NETWORK.map((word) => shellWord(word)).join(" ");
+
+export let machine: UserMachine;
+let installing: Promise<unknown> | undefined;
+Deno.test.afterAll(() => machine?.bench.dispose());
+
+/** Installs the package once for all tests. */
+export function install() {
+  return installing ??= (async () => {
+    machine = new UserMachine();
+    const [command] = /^npm install -g .*GIT-URL.*$/m.exec(Deno.readTextFileSync(pathOf("README.md")))!;
+    await machine.run(command.replace("GIT-URL", await machine.cloneSources()));
+  })();
+}
+
+export function packageTest(name: string, body: () => Promise<void>) {
+  Deno.test({ name, sanitizeOps: false, sanitizeResources: false, fn: () => install().then(body) });
+}

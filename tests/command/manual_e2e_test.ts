@@ -1,0 +1,18 @@
+// Runs the manual's examples as they are printed, with the installed package.
+
+import { IS_LONG_FORM } from "../support/long_form.ts";
+import { ISOLATED, machine, packageTest } from "./installed_package.ts";
+import { manualExamples } from "./manual_examples.ts";
+
+for (const [at, { name, script, isLong }] of manualExamples().entries()) {
+  if (isLong && !IS_LONG_FORM) continue;
+  packageTest(`an example in the manual runs as printed: ${name}`, async () => {
+    // The private network has no registry, so a clone's first command downloads its packages outside.
+    if (script.includes("./flotilla")) await machine.run("cd clone && ./flotilla sizing");
+    Deno.writeTextFileSync(`${machine.root}/example-${at}.sh`, script);
+
+    await machine.run(
+      `mkdir example-${at}; cd $_; npm_config_offline=true timeout -s KILL 900 ${ISOLATED} bash -e ../example-${at}.sh`,
+    );
+  });
+}
