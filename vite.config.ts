@@ -11,7 +11,6 @@ import { extras } from "./web/build/extras_plugin.ts";
 import { serviceWorker } from "./web/build/service_worker_plugin.ts";
 import { plainPages } from "./web/build/static_pages_plugin.ts";
 import { devServer } from "./web/build/dev_server_plugin.ts";
-import { devWorkers } from "./web/build/dev_workers_plugin.ts";
 import { licenses } from "./workers/command/build/licenses.ts";
 import { ruleCode } from "./web/build/rule_code_plugin.ts";
 
@@ -32,7 +31,6 @@ export default defineConfig(({ command }) => ({
     licenses(),
     serviceWorker(),
     devServer(),
-    devWorkers(),
   ],
   // `npm start` serves a bundle, with lazily built pages and hot reloading, because a thousand separate
   // modules would take seconds per visit. The task disables V8's optimizing compiler, which costs more CPU

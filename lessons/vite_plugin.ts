@@ -6,8 +6,6 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Plugin } from "vite";
 import { LANGUAGES } from "#core/base/language.ts";
-import { cachedIn } from "#workers/bundle/dev_cache.ts";
-import { ROOT } from "#workers/bundle/stamps.js";
 
 export function lessons(): Plugin {
   return {
@@ -15,32 +13,19 @@ export function lessons(): Plugin {
     resolveId: (id) => (id === "virtual:lessons" || id === "virtual:essay" ? `\0${id}` : undefined),
     async load(id) {
       if (id !== "\0virtual:essay" && id !== "\0virtual:lessons") return;
+      const { essayQuestions, LESSONS_FOLDER } = await import("./course.ts");
       if (id === "\0virtual:essay") {
-        const { essayQuestions, LESSONS_FOLDER } = await import("./course.ts");
         for (const language of LANGUAGES) this.addWatchFile(`${LESSONS_FOLDER}essay/${language}.md`);
         return `export const questions = ${JSON.stringify(essayQuestions())};`;
       }
-      const sources = treeOf("lessons");
-      for (const path of sources) if (/\.(md|txt)$/.test(path)) this.addWatchFile(ROOT + path);
-      const { command, cacheDir } = this.environment.config;
-      if (command !== "serve") return await courseModule();
-      const { value } = await cachedIn(join(cacheDir, "course.json"), (dependOn) => {
-        // The lessons' parser is in the core.
-        [...sources, ...treeOf("core")].forEach(dependOn);
-        return courseModule();
-      });
-      return value;
+      for (const file of readdirSync(LESSONS_FOLDER, { recursive: true, withFileTypes: true })) {
+        if (file.isFile() && /\.(md|txt)$/.test(file.name)) {
+          this.addWatchFile(join(file.parentPath, file.name));
+        }
+      }
+      return await courseModule();
     },
   };
-}
-
-/** A folder of the project, and all that it holds. */
-function treeOf(folder: string): string[] {
-  const entries = readdirSync(ROOT + folder, { withFileTypes: true });
-  return entries.flatMap((one) =>
-    one.isDirectory() ? treeOf(`${folder}/${one.name}`) : `${folder}/${one.name}`
-  )
-    .concat(folder);
 }
 
 /** @throws Error that names every mistake by file and line. */
