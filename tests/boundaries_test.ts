@@ -27,7 +27,7 @@ const MAY_IMPORT: Readonly<Record<string, string>> = {
   "workers/share": "core",
   "workers/jobs": JOBS,
   "workers/routes": "node:",
-  "workers/bundle": "node: rolldown",
+  "workers/bundle": "workers/command/commands node: rolldown",
   "workers/command/extras.js": "extras/*/extra.js",
   "workers/command/build/vite_task.ts": "core/base workers/command workers/tools/cli node: vite",
   "workers/command": "core/base bin workers/routes workers/bundle node: vite",

@@ -7,7 +7,7 @@ import { toolTest } from "./support/programs.ts";
 const FILES = [".ci", "bin", "core", "extras", "tests", "workers"]
   .flatMap((root) => readdirSync(root, { recursive: true, withFileTypes: true }))
   .filter((entry) => entry.isFile()).map(({ parentPath, name }) => `${parentPath}/${name}`)
-  .filter((path) => !path.startsWith("tests/out/")).concat("flotilla");
+  .filter((path) => !path.startsWith("tests/out/") && !path.includes("/node_modules/")).concat("flotilla");
 const GO_FILES = FILES.filter((path) => path.endsWith(".go"));
 
 async function assertSilent(program: string, args: readonly string[], options: Deno.CommandOptions = {}) {

@@ -12,14 +12,17 @@ export interface Extra {
   readonly search?: string;
   /** Exports `installCodeHost(runsJavaScript)`, which lets saved runs play the student's code in them. */
   readonly codeHost?: string;
+  readonly codeHostAssets?: readonly Assets[];
   /** Subcommands that run under Deno. */
   readonly commands?: Readonly<Record<string, DenoCommand>>;
   /** Subcommands that run in the launcher. `entry` exports `COMMAND`, its flags, and `main(args)`. */
   readonly launcherCommands?: Readonly<Record<string, Subcommand>>;
-  /** Files that the subcommands start as threads or processes, through `entryUrl`. */
-  readonly parts?: readonly string[];
-  /** Files that the bundled subcommands expect beside their own code. */
-  readonly assets?: readonly { readonly folder: string; readonly files: RegExp }[];
+}
+
+/** Files that a bundle expects beside its own code. */
+export interface Assets {
+  readonly folder: string;
+  readonly files: RegExp;
 }
 
 export interface ExtraPage {
@@ -52,6 +55,9 @@ export interface Subcommand {
 }
 
 export interface DenoCommand extends Subcommand {
+  /** Files that it starts as threads or processes, through `entryUrl`. */
+  readonly parts?: readonly string[];
+  readonly assets?: readonly Assets[];
   /** Deno's flags, except --allow-env. */
   readonly permissions: readonly string[];
   /** The environment variables that it may read: "all" if it passes them on to the programs that it starts. */

@@ -21,6 +21,5 @@ export default {
   },
   content: { module: "virtual:write-raft", entry: "extras/write_raft/content/exercises.ts" },
   codeHost: "extras/write_raft/jobs/code_host.ts",
-  parts: ["extras/write_raft/jobs/check_worker.ts"],
-  assets: [{ folder: "node_modules/@jitl/quickjs-ng-wasmfile-release-sync/dist", files: /\.wasm$/ }],
+  codeHostAssets: [{ folder: "node_modules/@jitl/quickjs-ng-wasmfile-release-sync/dist", files: /\.wasm$/ }],
 };

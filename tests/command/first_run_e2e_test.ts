@@ -117,7 +117,7 @@ campusTest("a refused login is named, and its password is not", async ({ clone, 
   const { code, output } = await clone.run("./flotilla build");
 
   assert.equal(code, 1);
-  assert.match(output, /\nflotilla: npm could not download Deno \(E401\); .*check your login\n$/);
+  assert.match(output, /\nflotilla: npm could not download the packages \(E401\); .*check your login\n$/);
   assert.doesNotMatch(output, /secret/);
 });
 
@@ -125,7 +125,7 @@ campusTest("a package that differs from the lockfile's checksum is refused", asy
   registry.publish({ name: "page", version: "1.0.0" }, { "index.js": 'module.exports = "changed";' });
 
   assert.match((await clone.run("./flotilla build")).output, /\nflotilla: .*\(EINTEGRITY\)/);
-  assert.equal(clone.has("node_modules/page"), false);
+  assert.equal(clone.has("node_modules/.package-lock.json"), false);
 });
 
 campusTest("an install follows the lockfile, and keeps the test tools", async ({ clone, registry }) => {
@@ -140,41 +140,113 @@ campusTest("an install follows the lockfile, and keeps the test tools", async ({
   assert.deepEqual(registry.downloads, ["@campus/leaf@1.1.0"]);
 });
 
-campusTest(
-  "a clone that another system has used gets this system's packages",
-  async ({ clone, registry }) => {
-    const other = await clone.run(`'${Deno.execPath()}' install --arch ${OTHER_CPU}`, {
-      NPM_CONFIG_REGISTRY: `http://127.0.0.1:${registry.port("http")}/`,
-    });
-    assert(
-      clone.has("node_modules/page") && !clone.has(`node_modules/.deno/native-${process.arch}@1.0.0`),
-      other.output,
+const FIRST_INSTALLS = [
+  "npm install",
+  "npm ci",
+  "npm ci --ignore-scripts",
+  "npm test",
+  "deno install",
+  "deno task test",
+];
+
+for (const first of FIRST_INSTALLS) {
+  campusTest(`after ${first}, no command installs again, and the lockfiles are unchanged`, async (campus) => {
+    const { clone, registry, plain } = campus, env = { NPM_CONFIG_REGISTRY: plain };
+    clone.installDeno();
+    const before = await clone.run("cat package-lock.json package.json");
+    const installed = await clone.run(`${first}; touch node_modules/page/witness`, env);
+    assert.equal(installed.code, 0, installed.output);
+    registry.close();
+
+    const { output } = await clone.run(
+      "./flotilla build; deno task -q build; npm start -s; npm test -s; deno task -q test",
+      env,
     );
 
-    assert.match((await clone.run("npm start")).output, PAGE);
-    assert.equal((await clone.run("./flotilla build")).output, "leaf 1.0.0, native\n");
+    assert.equal(output, `${"leaf 1.0.0, native\n".repeat(3)}tool\ntool\n`);
+    assert.deepEqual(await clone.run("cat package-lock.json package.json"), before);
+    assert.equal(clone.has("dist"), false);
+    // The first command after a plain `deno install` lets Deno link its files again, from its cache.
+    assert.equal(clone.has("node_modules/page/witness") || first === "deno install", true);
+  });
+}
+
+for (const command of ["npm test", "deno task test"]) {
+  campusTest(
+    `a first ${command} adds the test tools, and leaves the page's packages alone`,
+    async ({ clone }) => {
+      clone.installDeno();
+      await clone.run("npm start; touch node_modules/page/witness");
+      assert.equal(clone.has("node_modules/tool"), false);
+
+      const { output } = await clone.run(command);
+
+      assert.match(output, /^Downloading the test tools \(first run only\)…\ntool\n$/m);
+      assert(clone.has("node_modules/page/witness"));
+    },
+  );
+}
+
+campusTest(
+  "a test tool that an interrupted install has left in part is installed again",
+  async ({ clone }) => {
+    await clone.run("./flotilla build");
+    clone.write("clone/node_modules/tool/package.json", '{ "name": "tool", "version": "1.0.0" }');
+
+    assert.match((await clone.run("./flotilla test")).output, /\ntool\n$/);
   },
 );
 
-campusTest("a half-finished or damaged install is repaired", async ({ clone }) => {
-  const leaf = "node_modules/.deno/@campus+leaf@1.0.0";
+campusTest("with Deno alone, a task installs, and follows the lockfile", async ({ clone, plain }) => {
+  const env = { NPM_CONFIG_REGISTRY: plain };
+  clone.installDeno();
+  const first = await clone.run("rm ../path/node ../path/npm; PATH=$PWD/../path deno task -q build", env);
+  clone.lock("1.1.0");
+
+  const updated = await clone.run("PATH=$PWD/../path deno task -q build", env);
+
+  assert.match(first.output, /first run only\)…\nleaf 1\.0\.0, native\n$/);
+  assert.match(updated.output, /outdated\)…\nleaf 1\.1\.0, native\n$/);
+});
+
+campusTest("a clone that another system has used gets this system's packages", async ({ clone }) => {
+  const other = await clone.run(`npm ci --cpu ${OTHER_CPU}`);
+  assert(clone.has("node_modules/page") && !clone.has(`node_modules/native-${process.arch}`), other.output);
+
+  assert.match((await clone.run("npm start")).output, PAGE);
+  assert.equal((await clone.run("./flotilla build")).output, "leaf 1.0.0, native\n");
+});
+
+campusTest("an install that lacks a package, or has another layout, is repaired", async ({ clone }) => {
   await clone.run("./flotilla build");
   for (
     const damage of [
-      `rm ${leaf}/.initialized ${leaf}/node_modules/@campus/leaf/index.js`,
-      `rm -r ${leaf}/node_modules`,
-      "rm node_modules/.deno/page@1.0.0/node_modules/@campus/leaf",
-      "rm node_modules/page",
+      "rm -r node_modules/@campus/leaf",
+      "echo '{' > node_modules/.package-lock.json",
+      "rm -r node_modules; mkdir -p node_modules/.deno node_modules/.runtime",
     ]
   ) {
     assert.match((await clone.run(`${damage}; ./flotilla build`)).output, PAGE, damage);
   }
 });
 
-campusTest("commands that start together in a fresh clone all run", async ({ clone }) => {
-  for (const { output } of await Promise.all([1, 2, 3].map(() => clone.run("./flotilla build")))) {
-    assert.match(output, PAGE);
-  }
+for (const signal of ["INT", "KILL"]) {
+  campusTest(`an install that SIG${signal} has interrupted is done again`, async ({ clone, registry }) => {
+    const asked = registry.stall("page");
+    const first = clone.run("echo $$ > ../group; exec setsid -w ./flotilla build");
+    await asked;
+    await clone.run(`kill -s ${signal} -- -$(cat ../group)`);
+    assert.doesNotMatch((await first).output, PAGE);
+
+    assert.match((await clone.run("./flotilla build")).output, PAGE);
+  });
+}
+
+campusTest("commands that start together in a fresh clone all run, and one installs", async ({ clone }) => {
+  const results = await Promise.all([1, 2, 3].map(() => clone.run("./flotilla build")));
+
+  for (const { output } of results) assert.match(output, PAGE);
+  assert.equal(results.filter(({ output }) => output.includes("Downloading")).length, 1);
 });
 
 campusTest(
@@ -192,9 +264,8 @@ campusTest(
   },
 );
 
-campusTest("Deno resolves the packages where the lockfile is missing", async ({ clone, plain }) => {
-  const { output } = await clone.run("rm deno.lock; ./flotilla test", { NPM_CONFIG_REGISTRY: plain });
+campusTest("a missing lockfile is named as the cause", async ({ clone }) => {
+  const { output } = await clone.run("rm package-lock.json; ./flotilla build");
 
-  assert.match(output, /^tool$/m);
-  assert(clone.has("deno.lock"));
+  assert.match(output, /\nflotilla: .*package-lock.json is missing or does not match package.json/);
 });

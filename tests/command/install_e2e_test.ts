@@ -95,7 +95,7 @@ packageTest("the installed page server hands out nothing but the site", async ()
 for (const [folder, flotilla] of [["clone", "./flotilla"], ["newcomer", "flotilla"]]) {
   packageTest(`printed commands lead from \`${flotilla} member\` to a cluster that survives`, async () => {
     const newcomer = [
-      ...["env", `CHROMIUM=${TEST_BROWSER}`, Deno.execPath(), "run", "-A", "--node-modules-dir=manual"],
+      ...["env", `CHROMIUM=${TEST_BROWSER}`, Deno.execPath(), "run", "-A"],
       ...["--config", pathOf("deno.json"), pathOf("tests/join/printed_commands.ts"), `${flotilla} member`],
     ];
 

@@ -71,6 +71,18 @@ toolTest(
 
         await page.waitForFunction(() => getComputedStyle(document.body).wordSpacing === "7px");
       });
+      await test.step("it goes on serving beside a task of Deno and a first npm test", async () => {
+        const deno = `'${Deno.execPath()}'`, witness = "node_modules/vite/witness";
+        const output = await machine.run(
+          `cd my*; touch ${witness}; ${deno} task -q member --version; npm test -s -- --help; rm ${witness}`,
+        );
+        assert.deepEqual(output.match(/^Downloading.*/gm), ["Downloading the test tools (first run only)…"]);
+
+        await using context = await newVisitor({});
+        const page = await context.newPage();
+        await page.goto(`${ADDRESS.exec(stripVTControlCharacters(start.output))![1]!}#/learn`);
+        await page.locator("[data-lesson-row]").first().waitFor();
+      });
       await start.kill("SIGTERM");
       await machine.run("cd my*; git checkout -q web");
 

@@ -1,8 +1,19 @@
-// Runs the manual's examples as they are printed, with the installed package.
+// Runs the manual's examples as they are printed, with the installed package, and installs it another way.
 
+import assert from "node:assert/strict";
 import { IS_LONG_FORM } from "../support/long_form.ts";
 import { ISOLATED, machine, packageTest } from "./installed_package.ts";
 import { manualExamples } from "./manual_examples.ts";
+
+packageTest("npm install of the Git URL in another project gives a working command", async () => {
+  await machine.run(`mkdir dependent && cd dependent && echo {} > package.json
+    npm install --allow-git=all git+file://${machine.root}/clone`);
+
+  assert.match(
+    await machine.run("cd dependent && npx flotilla sizing 3+2"),
+    /^Survives losing any two members/m,
+  );
+});
 
 for (const [at, { name, script, isLong }] of manualExamples().entries()) {
   if (isLong && !IS_LONG_FORM) continue;

@@ -20,6 +20,8 @@ export class MockRegistry {
   /** The packages that were downloaded, as "name@version". */
   readonly downloads: string[] = [];
   readonly #tarballs = new Map<string, Map<string, Buffer>>();
+  readonly #manifests = new Map<string, object>();
+  readonly #stalled = new Map<string, () => void>();
   readonly #servers: Readonly<Record<"http" | "https" | "proxy", http.Server>>;
 
   private constructor({ cert, key }: Certificate) {
@@ -60,8 +62,14 @@ export class MockRegistry {
     const entries = Object.entries({ "package.json": JSON.stringify(manifest), ...files })
       .map(([name, data]) => ({ name: `package/${name}`, data, attrs: { mode: "755" } }));
     const tarball = gzipSync(createTar(entries)), { name, version } = manifest;
+    this.#manifests.set(`${name}@${version}`, manifest);
     this.#tarballs.set(name, (this.#tarballs.get(name) ?? new Map()).set(version, tarball));
     return integrityOf(tarball);
+  }
+
+  /** Leaves the next download of this package unanswered. Resolves when it is asked for. */
+  stall(name: string): Promise<void> {
+    return new Promise((resolve) => this.#stalled.set(name, resolve));
   }
 
   close(): void {
@@ -85,6 +93,8 @@ export class MockRegistry {
     const tarballs = this.#tarballs.get(name);
     if (tarballs === undefined) return void response.writeHead(404).end();
     if (file !== undefined) {
+      this.#stalled.get(name)?.();
+      if (this.#stalled.delete(name)) return;
       const version = /[\d.]+(?=\.tgz$)/.exec(file)![0];
       this.downloads.push(`${name}@${version}`);
       return void response.end(tarballs.get(version));
@@ -94,7 +104,7 @@ export class MockRegistry {
         tarball: `${origin}${base}${name}/-/${basename(name)}-${version}.tgz`,
         integrity: integrityOf(bytes),
       };
-      return [version, { name, version, dist }];
+      return [version, { ...this.#manifests.get(`${name}@${version}`), dist }];
     });
     response.setHeader("content-type", "application/json");
     response.end(JSON.stringify({ name, "dist-tags": {}, versions: Object.fromEntries(versions) }));

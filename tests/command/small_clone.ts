@@ -4,13 +4,39 @@
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import process from "node:process";
-import { DENO_PACKAGE } from "#workers/command/download_deno.js";
+import { PLATFORM } from "#workers/command/platform.js";
 import { pathOf } from "#workers/command/project.js";
 import { DENO_VERSION } from "#workers/command/runtimes.js";
 import { findProgram } from "../support/programs.ts";
 import type { MockRegistry } from "./mock_registry.ts";
 
 export const OTHER_CPU = process.arch === "x64" ? "arm64" : "x64";
+
+const DENO_PACKAGE = `@deno/${PLATFORM}`;
+const BEFORE_TASK = "deno run --no-config -RE --allow-run workers/command/before_task.js";
+
+const DENO_JSON = {
+  nodeModulesDir: "manual",
+  nodeModulesLinker: "hoisted",
+  tasks: {
+    build: { command: `${BEFORE_TASK} page && deno run -A workers/command/build/vite_task.ts` },
+    test: { command: `${BEFORE_TASK} && deno run -A test.js` },
+  },
+};
+const PACKAGE_JSON = {
+  name: "small",
+  version: "1.0.0",
+  type: "module",
+  workspaces: [".ci/test_tools"],
+  scripts: {
+    start: "node bin/start.cjs",
+    test: "node bin/test.cjs",
+    prepare: "node workers/command/build/prepare.js",
+  },
+  devDependencies: { page: "1.0.0" },
+  optionalDependencies: { [DENO_PACKAGE]: DENO_VERSION },
+};
+const TEST_TOOLS = { name: "flotilla-test-tools", dependencies: { tool: "1.0.0" } };
 
 export class SmallClone {
   /** Holds `clone`, `home`, and `global` for npm's global settings. */
@@ -20,53 +46,100 @@ export class SmallClone {
   constructor(root: string, registry: MockRegistry) {
     this.root = root;
     this.#registry = registry;
-    for (const path of ["flotilla", "bin", "workers/bundle", "workers/command", "workers/routes"]) {
+    for (const path of [".npmrc", "flotilla", "bin", "workers/bundle", "workers/command", "workers/routes"]) {
       cpSync(pathOf(path), `${root}/clone/${path}`, { recursive: true });
     }
     this.write("clone/workers/command/extras.js", "export const EXTRAS = [];");
     this.write("clone/workers/command/build/vite_task.ts", 'import page from "page"; console.log(page);');
     this.write("clone/test.js", 'import "tool";');
-    const imports = { tool: "npm:tool@1.0.0" },
-      tasks = { build: { command: "false" }, test: { command: "deno run --cached-only test.js" } };
-    this.write("clone/deno.json", JSON.stringify({ nodeModulesDir: "auto", imports, tasks }));
-    const scripts = { start: "node bin/start.cjs" }, devDependencies = { page: "1.0.0" };
-    this.write("clone/package.json", JSON.stringify({ type: "module", scripts, devDependencies }));
+    this.write("clone/deno.json", JSON.stringify(DENO_JSON));
+    this.write("clone/package.json", JSON.stringify(PACKAGE_JSON));
+    this.write("clone/.ci/test_tools/package.json", JSON.stringify(TEST_TOOLS));
     this.write("home/.npmrc", "");
     mkdirSync(`${root}/path`);
     for (const name of ["node", "npm"]) {
       Deno.symlinkSync(Deno.realPathSync(findProgram(name)!), `${root}/path/${name}`);
     }
-    registry.publish({ name: DENO_PACKAGE, version: DENO_VERSION }, {
-      deno: `#!/bin/sh\nexec '${Deno.execPath()}' "$@"\n`,
-    });
     this.lock("1.0.0");
   }
 
-  /** Locks this version of `@campus/leaf`, which only `page` depends on. */
+  /** Locks this version of `@campus/leaf`, which only `page` depends on, in both lockfiles. */
   lock(version: string): void {
-    const entry = (id: string, code: string, more = {}) => {
-      const [, name, version] = /(.+)@(.+)/.exec(id)!;
-      return [id, { integrity: this.#registry.publish({ name, version }, { "index.js": code }), ...more }];
-    };
-    const cpus = [process.arch, OTHER_CPU];
-    const npm = Object.fromEntries([
-      entry(`@campus/leaf@${version}`, `module.exports = "leaf ${version}";`),
-      ...cpus.map((cpu) =>
-        entry(`native-${cpu}@1.0.0`, 'module.exports = "native";', { os: [process.platform], cpu: [cpu] })
-      ),
-      entry(
-        "page@1.0.0",
-        'module.exports = `${require("@campus/leaf")}, ${require("native-" + process.arch)}`;',
-        {
-          dependencies: ["@campus/leaf"],
-          optionalDependencies: cpus.map((cpu) => `native-${cpu}`),
-        },
-      ),
-      entry("tool@1.0.0", 'console.log("tool");'),
+    const publish = (manifest, files: Record<string, string>) => ({
+      ...manifest,
+      integrity: this.#registry.publish(manifest, files),
+    });
+    const leaf = publish({ name: "@campus/leaf", version }, {
+      "index.js": `module.exports = "leaf ${version}";`,
+    });
+    const natives = [process.arch, OTHER_CPU].map((cpu) =>
+      publish({ name: `native-${cpu}`, version: "1.0.0", os: [process.platform], cpu: [cpu] }, {
+        "index.js": 'module.exports = "native";',
+      })
+    );
+    const page = publish({
+      name: "page",
+      version: "1.0.0",
+      dependencies: { [leaf.name]: "1" },
+      optionalDependencies: Object.fromEntries(natives.map(({ name }) => [name, "1.0.0"])),
+    }, {
+      "index.js": 'module.exports = `${require("@campus/leaf")}, ${require("native-" + process.arch)}`;',
+    });
+    const tool = publish({ name: "tool", version: "1.0.0" }, { "index.js": 'console.log("tool");' });
+    const deno = publish({
+      name: DENO_PACKAGE,
+      version: DENO_VERSION,
+      os: [process.platform],
+      cpu: [process.arch],
+    }, {
+      deno: `#!/bin/sh\nexec '${Deno.execPath()}' "$@"\n`,
+    });
+
+    this.#writeNpmLockfile([
+      { ...leaf, dev: true },
+      { ...page, dev: true },
+      ...natives.map((native) => ({ ...native, dev: true, optional: true })),
+      { ...deno, optional: true },
+      tool,
     ]);
+    this.#writeDenoLockfile([leaf, page, ...natives, tool]);
+  }
+
+  #writeNpmLockfile(locked): void {
+    const { name, version, workspaces, devDependencies, optionalDependencies } = PACKAGE_JSON;
+    const packages = {
+      "": { name, version, workspaces, devDependencies, optionalDependencies },
+      ".ci/test_tools": TEST_TOOLS,
+      "node_modules/flotilla-test-tools": { resolved: ".ci/test_tools", link: true },
+      ...Object.fromEntries(locked.map(({ name, ...entry }) => [`node_modules/${name}`, entry])),
+    };
+    this.write("clone/package-lock.json", JSON.stringify({ name, version, lockfileVersion: 3, packages }));
+  }
+
+  #writeDenoLockfile(locked): void {
+    const namesIn = (dependencies) => dependencies && Object.keys(dependencies);
+    const npm = Object.fromEntries(
+      locked.map(({ name, version, dependencies, optionalDependencies, ...entry }) => [
+        `${name}@${version}`,
+        {
+          ...entry,
+          dependencies: namesIn(dependencies),
+          optionalDependencies: namesIn(optionalDependencies),
+        },
+      ]),
+    );
     const specifiers = { "npm:page@1.0.0": "1.0.0", "npm:tool@1.0.0": "1.0.0" };
-    const workspace = { dependencies: ["npm:tool@1.0.0"], packageJson: { dependencies: ["npm:page@1.0.0"] } };
+    const workspace = {
+      packageJson: { dependencies: ["npm:page@1.0.0"] },
+      members: { ".ci/test_tools": { packageJson: { dependencies: ["npm:tool@1.0.0"] } } },
+    };
     this.write("clone/deno.lock", JSON.stringify({ version: "5", specifiers, npm, workspace }));
+  }
+
+  /** Puts Deno on the PATH, behind a shim like asdf's, which finds it through the user's home. */
+  installDeno(): void {
+    Deno.symlinkSync(Deno.execPath(), `${this.root}/home/deno`);
+    writeFileSync(`${this.root}/path/deno`, '#!/bin/sh\nexec "$HOME/deno" "$@"\n', { mode: 0o755 });
   }
 
   write(path: string, text: string): void {

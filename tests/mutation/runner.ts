@@ -127,13 +127,11 @@ class WorkerProcess {
   }
 
   #spawn() {
-    // The sandbox shares the clone's node_modules, so Deno must install nothing there.
     const args = [
       "run",
       "-A",
       "--no-check",
       "--no-lock",
-      "--node-modules-dir=manual",
       `--v8-flags=--max-old-space-size=${MEMORY_MB_MAX}`,
     ];
     const process = new Deno.Command(Deno.execPath(), {

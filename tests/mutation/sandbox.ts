@@ -100,6 +100,7 @@ export async function makeSandbox(
       "package.json",
       "deno.json",
       "deno.lock",
+      "package-lock.json",
       "tsconfig.json",
       "vite.config.ts",
       "CONTRIBUTING.md",

@@ -12,7 +12,7 @@ interface Build {
 
 const BUILDS: Readonly<Record<BuildName, Build>> = {
   sites: { variable: "FLOTILLA_SITES", args: ["run", "-A", "--no-check", "tests/support/build_sites.ts"] },
-  page: { variable: null, args: ["run", "-A", "--no-check", "--cached-only", "tests/support/dom/bundle.ts"] },
+  page: { variable: null, args: ["run", "-A", "--no-check", "tests/support/dom/bundle.ts"] },
 };
 
 export class Builds {

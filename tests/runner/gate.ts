@@ -66,6 +66,7 @@ const RELEASED_DATA = [
 ];
 
 const INSTALLED_PACKAGE = [
+  "tests/command/bundle_e2e_test.ts",
   "tests/command/command_e2e_test.ts",
   "tests/command/install_e2e_test.ts",
   "tests/command/play_task_e2e_test.ts",

@@ -49,7 +49,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
       "run -A node_modules/prettier/bin/prettier.cjs --check --cache **/*.svelte",
     ),
     check("lint", "lint -q"),
-    check("lint of the components", "run -A --cached-only tests/runner/lint_components.ts"),
+    check("lint of the components", "run -A tests/runner/lint_components.ts"),
   ],
   types: [
     // --tsgo is the native compiler, which takes a fifth of the time.
@@ -59,7 +59,7 @@ const CHECKS: Readonly<Record<string, readonly Job[]>> = {
     ),
     check(
       "types of the server and the tools",
-      `check -q --node-modules-dir=manual ${DENO_SOURCES.join(" ")}`,
+      `check -q ${DENO_SOURCES.join(" ")}`,
     ),
   ],
 };
@@ -141,8 +141,7 @@ function testJob(files: readonly string[], args: readonly string[], { filter, re
   return {
     name: files.length === 1 ? [name, ...args].join(" ") : `${name} and ${files.length - 1} more`,
     args: [
-      // Deno would ask the registry about packages that are installed, and wait for it on a bad network.
-      ...["test", "-A", "--no-check", "--cached-only"],
+      ...["test", "-A", "--no-check"],
       ...(filter === null ? [] : ["--filter", filter]),
       files.length === 1 ? first : "tests/runner/shared_process.ts",
       ...(testArgs.length > 0 ? ["--", ...testArgs] : []),

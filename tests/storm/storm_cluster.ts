@@ -18,7 +18,7 @@ import type { Defect } from "./storm_member.ts";
 
 const START = { timeoutMs: 60_000 };
 const MEMBER = [
-  ...[Deno.execPath(), "run", ...denoFlags("member"), "--node-modules-dir=manual"],
+  ...[Deno.execPath(), "run", ...denoFlags("member")],
   fileURLToPath(new URL("storm_member.ts", import.meta.url)),
 ];
 const PROGRESS_FLAG = "--watch-progress-notify-interval=200ms";

@@ -8,21 +8,29 @@ import type { Plugin } from "vite";
 import { pathOf } from "../../workers/command/project.js";
 
 const COMPILERS = ["vite-plugin-svelte:compile", "vite-plugin-svelte:compile-module"];
-/** The compiler's version and its options. */
-const SETTINGS = ["deno.lock", "vite.config.ts"];
+/**
+ * The compiler's packages, and this file. They are read as the compiler is loaded: later, the files
+ * might describe another compiler than the one that runs.
+ */
+const SETTINGS_HASH = hashOf([
+  "package-lock.json",
+  "node_modules/svelte/package.json",
+  "node_modules/@sveltejs/vite-plugin-svelte/package.json",
+  "web/build/compile_cache_plugin.ts",
+]);
 
 export function withCompileCache(plugins: Plugin[]): Plugin[] {
-  let settings: string | undefined;
+  // Vite loads its configuration again when that changes.
+  const settings = `${SETTINGS_HASH} ${hashOf(["vite.config.ts"])}`;
   for (const { name, transform } of plugins) {
     if (!COMPILERS.includes(name) || typeof transform !== "object") continue;
     const compile = transform.handler;
     transform.handler = async function (code, id, options) {
       const { command, mode, cacheDir, consumer, isProduction } = this.environment.config;
       if (command !== "serve" && mode !== "test") return compile.call(this, code, id, options);
-      settings ??= hash("sha256", SETTINGS.map((path) => readFileSync(pathOf(path), "utf8")).join());
       // One file for each module, so the cache does not grow with edits.
       const folder = join(cacheDir, "svelte"), file = join(folder, `${hash("sha1", id)}.json`);
-      const key = hash("sha256", `${settings} ${consumer} ${isProduction} ${code}`);
+      const key = hash("sha256", `${settings} ${mode} ${consumer} ${isProduction} ${code}`);
       try {
         const cached = JSON.parse(readFileSync(file, "utf8"));
         if (cached.key === key) return cached.result;
@@ -40,4 +48,8 @@ export function withCompileCache(plugins: Plugin[]): Plugin[] {
     };
   }
   return plugins;
+}
+
+function hashOf(paths: readonly string[]): string {
+  return hash("sha256", paths.map((path) => readFileSync(pathOf(path), "utf8")).join());
 }

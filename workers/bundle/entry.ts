@@ -1,28 +1,29 @@
 // Bundles a command in a clone, and prints the file that starts it: the bundle, or the source file if bundling
 // fails. A bundle takes 20 MB less memory and starts much sooner. It is rebuilt whenever a source has changed.
 
+import { commandNamed } from "../command/commands.js";
+
 /** Imported through a variable, so that a missing bundler is an error that can be caught. */
 const BUNDLER_URL = import.meta.resolve("./make_bundle.ts");
 /** A progress message appears after this long, which only happens on a slow or busy machine. */
 const SILENT_MS_MAX = 3000;
 
-/** @param source the command's file, within the project. */
-async function resolveEntry(name: string, source: string): Promise<string> {
+async function resolveEntry(name: string): Promise<string> {
   const timer = setTimeout(
     () => console.error(`bundling ${name}, once for its present version`),
     SILENT_MS_MAX,
   );
   try {
     const { makeBundle } = await import(BUNDLER_URL);
-    return await makeBundle(name, source);
+    return await makeBundle(name);
   } catch (error) {
     console.error(
       `running ${name} from its sources, because bundling failed: ${String(error).split("\n")[0]}`,
     );
-    return source;
+    return commandNamed(name).entry;
   } finally {
     clearTimeout(timer);
   }
 }
 
-console.log(await resolveEntry(Deno.args[0]!, Deno.args[1]!));
+console.log(await resolveEntry(Deno.args[0]!));

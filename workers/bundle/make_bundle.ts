@@ -1,47 +1,52 @@
 // Bundles a command, preserving function names and source line numbers in stack traces.
 
-import { type Plugin, rolldown } from "rolldown";
+import { existsSync, readdirSync } from "node:fs";
+import { isAbsolute, relative } from "node:path";
+import { type OutputAsset, type OutputChunk, rolldown } from "rolldown";
+import { commandNamed } from "../command/commands.js";
+import { type Bundle, storeBundle } from "./bundle_store.ts";
+import { assetSources, copyAssets, entriesOf } from "./command_files.ts";
 import { LIGHT_SCHEMAS } from "./light_schemas.ts";
 import { keepOneMappingPerLine } from "./source_map.ts";
-import { bundleUpToDate, folderOf, ROOT, saveManifest, stampOf, type Stamps } from "./stamps.js";
+import { BUNDLES, bundleUpToDate, ROOT } from "./stamps.js";
 
-/** Separate entry points: the member starts this worker by file name. */
-const MEMBER_WORKERS = { password_worker: `${ROOT}workers/deno/credentials/password_worker.ts` };
-/** What the bundle depends on besides its sources: the versions of the packages, and how it is made. */
-const BUILD_INPUTS = [
-  "deno.lock",
-  ...["make_bundle.ts", "light_schemas.ts", "source_map.ts"].map((name) => `workers/bundle/${name}`),
+/** How imports are resolved and compiled, the bundler's version, and the table of commands. */
+const SETTINGS = [
+  "package.json",
+  "tsconfig.json",
+  "node_modules/rolldown/package.json",
+  "workers/command/commands.js",
+  "workers/command/extras.js",
 ];
-/** A process that is starting may still need the parts of the last bundle. */
-const RETENTION_MS = 24 * 60 * 60 * 1000;
 
 /**
  * Builds the bundle, unless another process has just done so.
  *
- * @param source the command's entry file, relative to the project.
- *
  * @returns the bundle's entry file.
  */
-export async function makeBundle(name: string, source: string): Promise<string> {
-  const folder = ROOT + folderOf(name);
-  Deno.mkdirSync(folder, { recursive: true });
-  using lock = Deno.openSync(`${folder}lock`, { create: true, write: true });
+export async function makeBundle(name: string): Promise<string> {
+  Deno.mkdirSync(ROOT + BUNDLES, { recursive: true });
+  using lock = Deno.openSync(`${ROOT}${BUNDLES}${name}.lock`, { create: true, write: true });
   await lock.lock(true);
-  const made = bundleUpToDate(name);
-  if (made !== null) return made;
+  return bundleUpToDate(name) ?? storeBundle(name, await build(name));
+}
 
-  const stamps: Stamps = Object.fromEntries(BUILD_INPUTS.map((path) => [path, stampOf(path)]));
-  await using bundle = await rolldown({
+async function build(name: string): Promise<Bundle> {
+  const command = commandNamed(name), assets = command.assets ?? [];
+  await using bundler = await rolldown({
     cwd: ROOT,
-    input: { [name]: ROOT + source, ...name === "member" && MEMBER_WORKERS },
+    input: entriesOf(name, command),
     platform: "node",
-    logLevel: "silent",
-    plugins: [recordStamps(stamps), LIGHT_SCHEMAS],
+    // Rolldown only warns of an import that it cannot resolve, and leaves it in the bundle.
+    onLog(_level, log, report) {
+      if (log.code === "UNRESOLVED_IMPORT") report("error", log);
+    },
+    plugins: [LIGHT_SCHEMAS, copyAssets(assets, "")],
   });
-  const { output } = await bundle.generate({
-    dir: folder,
-    // The worker keeps its name, because a member may start it much later.
-    entryFileNames: (chunk) => chunk.name === name ? "[name]-[hash].mjs" : "[name].mjs",
+  const { output } = await bundler.generate({
+    // The source maps' paths start here.
+    dir: `${ROOT}${BUNDLES}${name}`,
+    entryFileNames: "[name].mjs",
     chunkFileNames: "[name]-[hash].mjs",
     // One character beyond Latin-1 would double the memory for a file's text.
     charset: "ascii",
@@ -49,52 +54,26 @@ export async function makeBundle(name: string, source: string): Promise<string> 
     sourcemap: true,
     sourcemapExcludeSources: true,
   });
-  for (const file of output) {
-    writeFile(folder + file.fileName, file.type === "chunk" ? file.code : smallerMap(file.source as string));
-  }
-  removeStaleFiles(folder, new Set(output.map(({ fileName }) => fileName)));
-  const entry = folderOf(name) +
-    output.find((file) => file.type === "chunk" && file.isEntry && file.name === name)!.fileName;
-  saveManifest(name, { entry, stamps: { ...stamps, [entry]: stampOf(entry) } });
-  return entry;
-}
-
-/** Notes the stamp of each source before it is read, so that a later change is noticed. */
-function recordStamps(stamps: Stamps): Plugin {
+  const modules = (await bundler.watchFiles).filter(isAbsolute).map((path) => relative(ROOT, path));
   return {
-    name: "stamped",
-    load(id) {
-      if (!id.startsWith(ROOT) || id.includes("/node_modules/")) return;
-      const path = id.slice(ROOT.length);
-      stamps[path] = stampOf(path);
-    },
+    files: new Map(output.map((file) => [file.fileName, contentOf(file)])),
+    sources: [...modules, ...assetSources(assets), ...SETTINGS, ...bundlerSources()],
   };
 }
 
-function smallerMap(json: string): string {
-  const map = JSON.parse(json);
+function contentOf(file: OutputChunk | OutputAsset): Uint8Array | string {
+  if (file.type === "chunk") return file.code;
+  if (!file.fileName.endsWith(".mjs.map")) return file.source;
+  const map = JSON.parse(file.source as string);
   return JSON.stringify({ ...map, names: [], mappings: keepOneMappingPerLine(map.mappings) });
 }
 
-/** Only updates the timestamps if the file already has this content. */
-function writeFile(path: string, text: string): void {
-  if (tryReadText(path) === text) return Deno.utimeSync(path, new Date(), new Date());
-  Deno.writeTextFileSync(`${path}.new`, text);
-  Deno.renameSync(`${path}.new`, path);
-}
-
-function tryReadText(path: string): string | null {
-  try {
-    return Deno.readTextFileSync(path);
-  } catch {
-    return null;
-  }
-}
-
-function removeStaleFiles(folder: string, present: ReadonlySet<string>): void {
-  for (const { name } of Deno.readDirSync(folder)) {
-    const path = folder + name;
-    const isOld = Date.now() - Number(Deno.statSync(path).mtime) > RETENTION_MS;
-    if (/\.mjs(\.map)?$/.test(name) && !present.has(name) && isOld) Deno.removeSync(path);
-  }
+/** This folder's code, and the extras' rows of the table of commands. */
+function bundlerSources(): readonly string[] {
+  const own = readdirSync(`${ROOT}workers/bundle`).filter((name) => /^\w+\.[jt]s$/.test(name));
+  const extras = existsSync(`${ROOT}extras`) ? readdirSync(`${ROOT}extras`) : [];
+  const declarations = extras.map((name) => `extras/${name}/extra.js`).filter((path) =>
+    existsSync(ROOT + path)
+  );
+  return [...own.map((name) => `workers/bundle/${name}`), ...declarations];
 }

@@ -1,25 +1,24 @@
 // @ts-check
-// Checks whether a cached bundle is up to date. A "stamp" is a source file's size and modification time. The
-// launcher runs this under Node.
+// Checks whether a command's bundle is up to date. The launcher runs this under Node.
 
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The project's folder. */
 export const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+/** Bundles lie two folders deep, like the sources that locate the project's files. */
+export const BUNDLES = ".cache/";
 
 /**
- * @typedef {Record<string, string>} Stamps keyed by path, relative to the project
- * @typedef {{ readonly entry: string, readonly stamps: Stamps }} Manifest `entry` is the file to start
+ * @typedef {object} Manifest
+ * @property {string} entry the file to start
+ * @property {Record<string, string>} stamps of the bundle's files and of all that made them, by their paths
  */
 
-/**
- * The folder of a command's bundles, within the project.
- *
- * @param {string} name
- */
-export function folderOf(name) {
-  return `node_modules/.cache/flotilla/${name}/`;
+/** @param {string} name */
+export function manifestPath(name) {
+  return `${ROOT}${BUNDLES}${name}.json`;
 }
 
 /**
@@ -29,25 +28,23 @@ export function folderOf(name) {
 export function bundleUpToDate(name) {
   try {
     /** @type {Manifest} */
-    const { entry, stamps } = JSON.parse(readFileSync(`${ROOT}${folderOf(name)}last.json`, "utf8"));
-    return Object.entries(stamps).every(([path, stamp]) => stampOf(path) === stamp) ? entry : null;
+    const { entry, stamps } = JSON.parse(readFileSync(manifestPath(name), "utf8"));
+    return Object.entries(stamps).every(([path, stamp]) => stampOf(path).text === stamp) ? entry : null;
   } catch {
     // There is no bundle yet, or a file is gone.
     return null;
   }
 }
 
-/** @param {string} path */
-export function stampOf(path) {
-  const { size, mtimeNs } = statSync(ROOT + path, { bigint: true });
-  // Node and Deno agree on whole milliseconds only if both round down.
-  return `${size} ${mtimeNs / 1_000_000n}`;
-}
-
 /**
- * @param {string} name
- * @param {Manifest} manifest
+ * Tells one version of a file from the next. `mv`, `cp -p` and `tar` can keep its size and modification time,
+ * but no program can set its change time.
+ *
+ * @param {string} path within the project
  */
-export function saveManifest(name, manifest) {
-  writeFileSync(`${ROOT}${folderOf(name)}last.json`, JSON.stringify(manifest));
+export function stampOf(path) {
+  const { size, mtimeNs, ctimeNs } = statSync(resolve(ROOT, path), { bigint: true });
+  // Node and Deno agree on whole milliseconds only if both round down.
+  const modifiedMs = mtimeNs / 1_000_000n, changedMs = ctimeNs / 1_000_000n;
+  return { text: `${size} ${modifiedMs} ${changedMs}`, changedMs: Number(changedMs) };
 }

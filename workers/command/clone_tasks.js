@@ -1,19 +1,13 @@
 // @ts-check
 // What only a clone can run: the development server, and the tasks of deno.json that are not subcommands.
 
-import { readFileSync } from "node:fs";
 import { delimiter, dirname, isAbsolute } from "node:path";
 import process from "node:process";
 import { viteArguments } from "./deno_arguments.js";
 import { findDeno } from "./find_deno.js";
 import { runDeno } from "./launch.js";
-import { requirePackages, requireTestTools } from "./packages.js";
-import { isCheckout, pathOf } from "./project.js";
-
-/** @returns {Record<string, { description: string }>} */
-export function cloneTasks() {
-  return isCheckout ? JSON.parse(readFileSync(pathOf("deno.json"), "utf8")).tasks : {};
-}
+import { requirePackages } from "./packages.js";
+import { pathOf } from "./project.js";
 
 /**
  * Does what `deno task NAME` does, but downloads only what the task needs.
@@ -23,12 +17,10 @@ export function cloneTasks() {
  * @returns {Promise<number>} the exit code
  */
 export async function runTask(name, args) {
+  const isOfVite = name === "play" || name === "build" || name === "preview";
+  requirePackages(isOfVite ? "page" : "tests");
   const deno = findDeno(), cwd = pathOf("");
-  if (name === "play" || name === "build" || name === "preview") {
-    await requirePackages(deno);
-    return await runDeno(deno, [...viteArguments(name), ...args], { cwd, env: {} });
-  }
-  await requireTestTools(deno);
+  if (isOfVite) return await runDeno(deno, [...viteArguments(name), ...args], { cwd, env: {} });
   const env = isAbsolute(deno) && process.platform !== "win32"
     ? { PATH: `${dirname(deno)}${delimiter}${process.env.PATH}` }
     : {};

@@ -28,6 +28,7 @@ const SERVER = [
 
 const MEMBER = {
   entry: "workers/deno/member_main.ts",
+  parts: ["workers/deno/credentials/password_worker.ts"],
   permissions: SERVER,
   // etcd's flags as variables, systemd's socket, the name server for DNS discovery, and `ulimit -n`.
   readsEnv: ["ETCD_*", "NOTIFY_SOCKET", "FLOTILLA_NAME_SERVER", "FLOTILLA_MAX_FILES"],
@@ -107,6 +108,7 @@ const OWN_COMMANDS = {
     about: "join a running etcd cluster as a learner and watch it in the browser",
     section: "operate",
     entry: "workers/tools/observe/main.ts",
+    parts: MEMBER.parts,
     permissions: [...SERVER, RUN],
     readsEnv: "all",
     taskRunsInRoot: true,
@@ -115,6 +117,8 @@ const OWN_COMMANDS = {
     about: "play a saved run, a scenario or a lesson's step, in the simulator or on real processes",
     section: "teach",
     entry: "workers/tools/run/main.ts",
+    parts: EXTRAS.flatMap(({ codeHost = [] }) => codeHost),
+    assets: EXTRAS.flatMap(({ codeHostAssets = [] }) => codeHostAssets),
     permissions: LOCAL_CLUSTER,
     readsEnv: "all",
   },
@@ -128,6 +132,7 @@ const OWN_COMMANDS = {
     about: "fuzz Flotilla's Raft: inject random faults to find invariant violations",
     section: "develop",
     entry: "workers/tools/simulator/hunt_main.ts",
+    parts: ["workers/tools/simulator/hunt_worker.ts"],
     permissions: [READ, WRITE_RUNS],
     // Simulations allocate many short-lived objects, and their workers already use every core.
     v8Flags: ["--min-semi-space-size=64", "--max-semi-space-size=64", "--single-threaded-gc"],
@@ -148,6 +153,7 @@ const OWN_COMMANDS = {
     about: "run the benchmarks",
     section: "develop",
     entry: "workers/tools/bench/main.ts",
+    parts: ["core", "tcp", "cold"].map((section) => `workers/tools/bench/${section}_bench.ts`),
     // Each section is a process of its own, which needs all permissions to read /proc.
     permissions: [READ, RUN],
     taskRunsInRoot: true,

@@ -4,11 +4,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { bundleUpToDate } from "../bundle/stamps.js";
 import { COMMAND_NAMES, commandNamed } from "./commands.js";
-import { hasPackages } from "./packages.js";
 import { isCheckout, pathOf } from "./project.js";
-
-/** The bundles that a clone makes too: users wait for these commands again and again. */
-const CLONE_BUNDLES = ["member", "ctl"];
 
 /**
  * The arguments of `deno` that bundle a command in a clone, and print what to run. Paths are relative to the
@@ -20,24 +16,8 @@ export function bundlerArguments(name) {
   // deno-fmt-ignore
   return [
     "run", "--no-prompt", "--no-config", "--node-modules-dir=manual", "--allow-read", "--allow-env",
-    "--allow-write=node_modules/.cache", "--allow-ffi=node_modules",
-    "workers/bundle/entry.ts", name, commandNamed(name).entry,
+    "--allow-write=.cache", "--allow-ffi=node_modules", "workers/bundle/entry.ts", name,
   ];
-}
-
-/** @type {Map<string, string | null>} */
-const cloneBundles = new Map();
-
-/**
- * The file of the command's bundle in a clone, if that is up to date. It needs none of the clone's packages.
- *
- * @param {string} name
- */
-export function cloneBundleOf(name) {
-  const bundle = bundleName(name);
-  if (!isCheckout || !CLONE_BUNDLES.includes(bundle)) return null;
-  if (!cloneBundles.get(bundle)) cloneBundles.set(bundle, bundleUpToDate(bundle));
-  return cloneBundles.get(bundle) ?? null;
 }
 
 /**
@@ -89,7 +69,7 @@ export function denoFlags(name) {
 }
 
 /**
- * In the package, commands with the same entry file share a bundle, named after the first of them.
+ * Commands with the same entry file share a bundle, named after the first of them.
  *
  * @param {string} name
  */
@@ -103,22 +83,27 @@ export function bundleName(name) {
  */
 function entryArguments(name, deno) {
   if (!isCheckout) return ["--no-config", pathOf(`lib/members/${bundleName(name)}.js`)];
-  const source = commandNamed(name).entry, bundle = bundleName(name);
-  const file = !CLONE_BUNDLES.includes(bundle)
-    ? source
-    : cloneBundleOf(name) ?? execFileSync(deno, bundlerArguments(bundle), {
-      cwd: pathOf(""),
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "inherit"],
-    }).trim();
-  if (file === source) return sourceArguments(source);
+  const file = bundleUpToDate(bundleName(name)) ?? makeBundle(bundleName(name), deno);
+  if (file === commandNamed(name).entry) return sourceArguments(file);
   // Deno's cache of compiled code saves little, and once it is large, members that start together wait for it.
   return ["--no-config", "--no-code-cache", pathOf(file)];
 }
 
+/**
+ * @param {string} name
+ * @param {string} deno
+ * @returns {string} the file to start: the bundle, or the source file if bundling has failed
+ */
+function makeBundle(name, deno) {
+  const output = execFileSync(deno, bundlerArguments(name), {
+    cwd: pathOf(""),
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  return output.trim();
+}
+
 /** @param {string} source */
 function sourceArguments(source) {
-  // Deno would otherwise download the test tools.
-  const packages = hasPackages() ? ["--node-modules-dir=manual"] : [];
-  return ["--config", pathOf("deno.json"), ...packages, pathOf(source)];
+  return ["--config", pathOf("deno.json"), pathOf(source)];
 }

@@ -6,40 +6,35 @@ import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import process from "node:process";
-import { DENO_PACKAGE, downloadDeno, DOWNLOADED_DENO, EXECUTABLE } from "./download_deno.js";
-import { isCheckout, isTask } from "./project.js";
-import { DENO_VERSION, denoVersionProblem } from "./runtimes.js";
+import { LIBC, PLATFORM } from "./platform.js";
+import { isTask } from "./project.js";
+import { denoVersionProblem } from "./runtimes.js";
+
+const EXECUTABLE = process.platform === "win32" ? "deno.exe" : "deno";
 
 /**
- * Tries, in order: the Deno of the running task, $DENO, the package's own or the clone's, and the PATH. A clone
- * downloads the pinned version if it can, because another one may format or check the sources differently.
+ * Tries, in order: the Deno of the running task, $DENO, the one that npm has installed, and the PATH.
  *
  * @returns {string} its path
  * @throws {Error} with what to install
  */
 export function findDeno() {
   if (isTask) return process.execPath;
-  if (process.env.DENO) return checkVersion(process.env.DENO);
-  if (isCheckout && isExecutable(DOWNLOADED_DENO)) return DOWNLOADED_DENO;
-  const packaged = packagedDeno();
+  const packaged = process.env.DENO ? null : packagedDeno();
   if (packaged !== null) return packaged;
-  const found = findOnPath("deno");
-  if (found !== null && versionOf(found) === DENO_VERSION) return found;
-  if (isCheckout && hasGlibc() && findOnPath("npm") !== null) {
-    try {
-      downloadDeno();
-      return DOWNLOADED_DENO;
-    } catch (error) {
-      if (found === null) throw error;
-    }
-  }
-  if (found !== null) return checkVersion(found);
+  const external = externalDeno();
+  if (external !== null) return checkVersion(external);
   throw new Error(
-    hasGlibc()
+    LIBC === "glibc"
       ? "Deno was not found; install it from https://deno.com"
       : "this command needs Deno, whose official builds do not run on this system (musl); install the " +
         "system's package, such as `apk add deno`, or use an image with glibc",
   );
+}
+
+/** The user's own Deno. It may be a version manager's shim, which needs the user's environment. */
+export function externalDeno() {
+  return process.env.DENO || findOnPath("deno");
 }
 
 /** @param {string} name without an extension */
@@ -65,18 +60,10 @@ function versionOf(deno) {
   return /^deno (\S+)/.exec(spawnSync(deno, ["--version"], { encoding: "utf8" }).stdout ?? "")?.[1];
 }
 
-/** False on musl systems such as Alpine Linux. */
-function hasGlibc() {
-  if (process.platform !== "linux") return true;
-  const { header } = /** @type {{ header: { glibcVersionRuntime?: string } }} */ (process.report.getReport());
-  return header.glibcVersionRuntime !== undefined;
-}
-
 /** The executable in the package's optional dependency for this platform; null where it was left out. */
 function packagedDeno() {
-  if (!hasGlibc()) return null;
   try {
-    const description = createRequire(import.meta.url).resolve(`${DENO_PACKAGE}/package.json`);
+    const description = createRequire(import.meta.url).resolve(`@deno/${PLATFORM}/package.json`);
     const path = join(description, "..", EXECUTABLE);
     return isExecutable(path) ? path : null;
   } catch {

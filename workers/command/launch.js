@@ -4,7 +4,7 @@
 import { spawn } from "node:child_process";
 import process from "node:process";
 import { commandNamed } from "./commands.js";
-import { cloneBundleOf, denoArguments, environmentOf } from "./deno_arguments.js";
+import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { onEndSignal } from "./end_signals.js";
 import { findDeno } from "./find_deno.js";
 import { requirePackages } from "./packages.js";
@@ -20,8 +20,8 @@ const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%
  */
 export async function launch(name, args) {
   const { taskRunsInRoot } = commandNamed(name);
+  requirePackages("page");
   const deno = findDeno();
-  if (cloneBundleOf(name) === null) await requirePackages(deno);
   return await runDeno(deno, ["run", `--preload=${PRELOAD}`, ...denoArguments(name, deno), ...args], {
     cwd: isTask && taskRunsInRoot ? pathOf("") : process.cwd(),
     env: {

@@ -1,17 +1,10 @@
 // @ts-check
 // The command `flotilla`: the page and all tools of a user under one name. Exit codes: 0 done, 1 failed, 2
-// not understood.
+// not understood. Node takes several milliseconds for each module, so a command imports only what it needs.
 
-import { cloneTasks, runTask } from "./clone_tasks.js";
-import { completionScript, SHELLS } from "./completion.js";
-import { version } from "./project.js";
-import { asksForHelp, helpOf, UsageError } from "./flags.js";
-import { closest } from "./suggest.js";
 import { COMMANDS } from "./commands.js";
 import { EXTRAS } from "./extras.js";
-import { launch } from "./launch.js";
-import { typedCommand } from "./typed_command.js";
-import { fileErrorSentence } from "./file_error.js";
+import { cloneTasks, isCheckout, version } from "./project.js";
 
 /** The sections of --help. */
 const SECTIONS = {
@@ -35,7 +28,13 @@ const SUBCOMMANDS = {
   play: { about: "open the web UI (the default subcommand)", section: "use", run: runPlay },
 };
 for (const [name, command] of Object.entries(COMMANDS)) {
-  SUBCOMMANDS[name] = { ...command, run: (args) => launch(name, args) };
+  SUBCOMMANDS[name] = {
+    ...command,
+    async run(args) {
+      const { launch } = await import("./launch.js");
+      return await launch(name, args);
+    },
+  };
 }
 for (const [name, command] of EXTRAS.flatMap((extra) => Object.entries(extra.launcherCommands ?? {}))) {
   SUBCOMMANDS[name] = {
@@ -55,12 +54,10 @@ SUBCOMMANDS.site = {
   },
 };
 SUBCOMMANDS.completion = {
-  about: `print a shell completion script: ${SHELLS.join(", ")}`,
+  about: "print a shell completion script: bash, zsh, fish",
   section: "shell",
   run: complete,
 };
-
-const TASKS = Object.keys(cloneTasks()).filter((name) => !Object.hasOwn(SUBCOMMANDS, name));
 
 /**
  * @param {readonly string[]} args
@@ -68,28 +65,43 @@ const TASKS = Object.keys(cloneTasks()).filter((name) => !Object.hasOwn(SUBCOMMA
  */
 export async function run(args) {
   const [word = "play", ...rest] = args;
-  if (word === "help" || asksForHelp([word])) return say(usage());
   if (word === "--version" || word === "-v") return say(version());
-  // `flotilla --port 8000` is `flotilla play --port 8000`.
-  const isPlay = word.startsWith("-");
   const subcommand = Object.hasOwn(SUBCOMMANDS, word) ? SUBCOMMANDS[word] : undefined;
-  try {
-    if (isPlay) return await runPlay(args);
-    if (subcommand !== undefined) return await subcommand.run(rest);
-    if (TASKS.includes(word)) return await runTask(word, rest);
-    const near = closest(word, [...Object.keys(SUBCOMMANDS), ...TASKS]);
-    const hint = near === null ? `${typedCommand()} --help lists them` : `did you mean "${near}"?`;
-    throw new UsageError(`there is no subcommand "${word}"; ${hint}`);
-  } catch (error) {
-    return report(error);
-  }
+  return await (subcommand === undefined ? runOther(word, rest) : subcommand.run(rest)).catch(report);
 }
 
 /**
- * The web server is loaded only here, because every other subcommand would wait for it.
- *
+ * @param {string} word which is no subcommand
+ * @param {readonly string[]} rest
+ */
+async function runOther(word, rest) {
+  if (taskNames().includes(word)) return await runTask(word, rest);
+  const { asksForHelp, UsageError } = await import("./flags.js");
+  const { typedCommand } = await import("./typed_command.js");
+  if (word === "help" || asksForHelp([word])) return say(usage(typedCommand()));
+  // `flotilla --port 8000` is `flotilla play --port 8000`.
+  if (word.startsWith("-")) return await runPlay([word, ...rest]);
+  const { closest } = await import("./suggest.js");
+  const near = closest(word, [...Object.keys(SUBCOMMANDS), ...taskNames()]);
+  const hint = near === null ? `${typedCommand()} --help lists them` : `did you mean "${near}"?`;
+  throw new UsageError(`there is no subcommand "${word}"; ${hint}`);
+}
+
+/** The tasks of a clone that are not subcommands. */
+function taskNames() {
+  return cloneTasks().filter((name) => !Object.hasOwn(SUBCOMMANDS, name));
+}
+
+/**
+ * @param {string} name
  * @param {readonly string[]} args
  */
+async function runTask(name, args) {
+  const tasks = await import("./clone_tasks.js");
+  return await tasks.runTask(name, args);
+}
+
+/** @param {readonly string[]} args */
 async function runPlay(args) {
   const { PLAY, play } = await import("./play.js");
   return await withHelp(PLAY, play)(args);
@@ -106,9 +118,11 @@ export function start(args) {
 
 /**
  * @param {unknown} error
- * @returns {number} the exit code
+ * @returns {Promise<number>} the exit code
  */
-function report(error) {
+async function report(error) {
+  const { fileErrorSentence } = await import("./file_error.js");
+  const { UsageError } = await import("./flags.js");
   const fileError = fileErrorSentence(error);
   console.error(`flotilla: ${fileError ?? (error instanceof Error ? error.message : error)}`);
   return error instanceof UsageError || fileError !== null ? 2 : 1;
@@ -120,11 +134,16 @@ function report(error) {
  * @returns {Subcommand["run"]}
  */
 function withHelp(command, main) {
-  return async (args) => asksForHelp(args) ? say(helpOf(command)) : await main(args);
+  return async (args) => {
+    const { asksForHelp, helpOf } = await import("./flags.js");
+    return asksForHelp(args) ? say(helpOf(command)) : await main(args);
+  };
 }
 
 /** @param {readonly string[]} args */
 async function complete([shell = "", ...rest]) {
+  const { completionScript, SHELLS } = await import("./completion.js");
+  const { asksForHelp, UsageError } = await import("./flags.js");
   if (asksForHelp([shell])) return say(`usage: flotilla completion ${SHELLS.join("|")}`);
   const script = completionScript(
     shell,
@@ -142,9 +161,9 @@ function say(text) {
   return 0;
 }
 
-function usage() {
-  const command = typedCommand();
-  const tasks = `To work on Flotilla (see CONTRIBUTING.md): ${TASKS.join(", ")}.`;
+/** @param {string} command as the user has typed it */
+function usage(command) {
+  const tasks = `To work on Flotilla (see CONTRIBUTING.md): ${taskNames().join(", ")}.`;
   const width = Math.max(...Object.keys(SUBCOMMANDS).map((name) => name.length));
   return [
     "Flotilla: a playground for Raft and etcd clusters.",
@@ -156,7 +175,7 @@ function usage() {
         .map(([name, { about }]) => `  ${name.padEnd(width)}  ${about}`);
       return lines.length === 0 ? [] : [`${heading}:`, ...lines, ""];
     }),
-    ...(TASKS.length === 0 ? [] : [tasks.replace(/(.{1,100})( |$)/g, "$1\n")]),
+    ...(!isCheckout ? [] : [tasks.replace(/(.{1,100})( |$)/g, "$1\n")]),
     `Run ${command} SUBCOMMAND --help for its flags, or ${command} --version for the version.`,
   ].join("\n");
 }

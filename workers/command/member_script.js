@@ -2,7 +2,7 @@
 // Prints the shell commands with which bin/etcd replaces itself by a member. Node or Deno runs it.
 
 import process from "node:process";
-import { cloneBundleOf, denoArguments, environmentOf } from "./deno_arguments.js";
+import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { findDeno } from "./find_deno.js";
 import { requirePackages } from "./packages.js";
 import { quote } from "./typed_command.js";
@@ -10,8 +10,8 @@ import { quote } from "./typed_command.js";
 try {
   const isDeno = "Deno" in globalThis;
   if (isDeno) await import("./require_deno.js");
+  requirePackages("page");
   const deno = isDeno ? process.execPath : findDeno();
-  if (cloneBundleOf("member") === null) await requirePackages(deno);
   for (const [name, value] of Object.entries(environmentOf("member"))) {
     console.log(`export ${name}=${quote(value)}`);
   }

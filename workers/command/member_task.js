@@ -4,8 +4,8 @@
 // paths are relative to the clone.
 
 import { denoArguments, environmentOf } from "./deno_arguments.js";
+import { requirePackages } from "./packages.js";
 import { pathOf } from "./project.js";
-import { denoVersionProblem } from "./runtimes.js";
 import { typedCommand } from "./typed_command.js";
 
 if (Deno.args[0] === "env") {
@@ -16,10 +16,12 @@ if (Deno.args[0] === "env") {
     DENO_NO_UPDATE_CHECK: "1",
   };
   console.log(Object.entries(env).map(([name, value]) => `${name}=${value}`).join(" "));
-} else if (denoVersionProblem(Deno.version.deno, "this") !== null) {
-  // The shell ignores this script's exit code, so the next one reports the problem.
-  console.log("--no-config workers/command/require_deno.js");
 } else {
-  const words = denoArguments("member", Deno.execPath()).map((word) => word.replace(pathOf(""), ""));
-  console.log(["--preload=./workers/command/preload.js", ...words].join(" "));
+  // The shell ignores this script's exit code. So after a failure, it is given a program that only fails.
+  let words = ["data:text/javascript,Deno.exit(1)"];
+  addEventListener("unload", () => console.log(words.join(" ")));
+  await import("./require_deno.js");
+  requirePackages("page");
+  const args = denoArguments("member", Deno.execPath()).map((word) => word.replace(pathOf(""), ""));
+  words = ["--preload=./workers/command/preload.js", ...args];
 }

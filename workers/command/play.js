@@ -34,7 +34,7 @@ export const PLAY = defineCommand({
  */
 export async function play(args) {
   const { flags } = parseCommand(PLAY, args);
-  await requireSite();
+  requireSite();
   const server = siteServer(SITE, { host: flags.host, command: typedCommand(), offlineCopy: true });
   const url = await listen(server, flags.port, flags.host);
   console.log(`Flotilla: ${url}`);

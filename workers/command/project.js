@@ -24,3 +24,8 @@ export const SITE = pathOf("dist");
 export function version() {
   return JSON.parse(readFileSync(pathOf("package.json"), "utf8")).version;
 }
+
+/** @returns {readonly string[]} the names of the tasks in deno.json; none in the package */
+export function cloneTasks() {
+  return isCheckout ? Object.keys(JSON.parse(readFileSync(pathOf("deno.json"), "utf8")).tasks) : [];
+}

@@ -8,10 +8,10 @@ import { requirePackages } from "./packages.js";
 import { isCheckout, pathOf, SITE } from "./project.js";
 
 /** The package contains the built site. A clone builds it, so that it matches the sources. */
-export async function requireSite() {
+export function requireSite() {
   if (isCheckout) {
+    requirePackages("page");
     const deno = findDeno();
-    await requirePackages(deno);
     console.error("Building the site…");
     const args = [...viteArguments("build"), "--logLevel", "error"];
     const { status } = spawnSync(deno, args, {

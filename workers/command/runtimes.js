@@ -2,7 +2,7 @@
 // The versions of Deno that Flotilla runs on. bin/flotilla.cjs checks Node, in syntax that any Node can
 // parse.
 
-/** The version that the package depends on, and that a clone downloads. */
+/** The version that package.json depends on. */
 export const DENO_VERSION = "2.9.6";
 const MAJOR_MIN = 2;
 const MINOR_MIN = 9;

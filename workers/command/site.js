@@ -51,7 +51,7 @@ export async function writeSite(args) {
   });
   // Files of an older version would stay for ever.
   if (inside.length > 0) throw new Error(`${dir} is not empty; name a new folder`);
-  await requireSite();
+  requireSite();
   await cp(SITE, target, { recursive: true });
   await writeFile(join(target, "_headers"), headersFile(path));
   if (origin) await writeAddresses(target, base);

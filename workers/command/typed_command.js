@@ -13,8 +13,9 @@ export const IN_CLONE = IS_WINDOWS ? ".\\flotilla" : "./flotilla";
 
 export function typedCommand() {
   // A Deno from npx or from the clone's launcher is on the PATH only while the command runs.
-  const hasDeno = isTask && !/[\\/](_npx|\.runtime)[\\/]/.test(process.execPath) &&
-    findOnPath("deno") !== null;
+  const isTemporary = process.execPath.includes("_npx") ||
+    process.execPath.startsWith(pathOf("node_modules"));
+  const hasDeno = isTask && !isTemporary && findOnPath("deno") !== null;
   if (isCheckout) return commandIn(process.cwd(), hasDeno ? "deno task" : IN_CLONE);
   if (process.env.npm_command === "exec") return "npx flotilla";
   if (findOnPath("flotilla") !== null) return "flotilla";

@@ -2,10 +2,11 @@
 // script is a new realm: it has its own modules, and takes its globals as arguments.
 
 import { hash } from "node:crypto";
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vite";
+import { stampOf } from "#workers/bundle/stamps.js";
 
 export interface Bundle {
   /** Declares `entries`: a function for the page, and one for the path of each worker. */
@@ -19,28 +20,34 @@ export const PAGE_ENTRY = "web/main.ts";
 export const SCRIPT_FILE = join(ROOT, "tests/out/page/page.js");
 const RECORD_FILE = join(ROOT, "tests/out/page/page.json");
 
-const SETTINGS = ["deno.lock", "vite.config.ts", "tests/support/dom/bundle.ts"];
+/** The page's sources, the plugins that build it, and what those read. */
+const FOLDERS = ["core", "web", "workers", "lessons", "extras"];
+const NOT_OF_THE_PAGE = /^workers\/(deno|tools)\/|\/tests\//;
+const SETTINGS = ["package.json", "package-lock.json", "vite.config.ts", "tests/support/dom/bundle.ts"];
 /** They write files beside the page. */
 const UNUSED_PLUGINS = ["plain-pages", "licenses", "service-worker", "dev-server"];
 const WORKER_URL = /new Worker\(\s*new URL\("([^"]+)", import\.meta\.url\)/g;
 
 /** Builds the script, unless none of its sources has changed since the last build. */
 export async function pageBundle(): Promise<Bundle> {
+  // Taken first, so that an edit during the build is noticed.
+  const stamp = stampOfSources();
   try {
-    const { sources, stamp, css } = JSON.parse(readFileSync(RECORD_FILE, "utf8"));
-    if (stampOf(sources) === stamp) return { code: readFileSync(SCRIPT_FILE, "utf8"), css };
+    const record = JSON.parse(readFileSync(RECORD_FILE, "utf8"));
+    if (record.stamp === stamp) return { code: readFileSync(SCRIPT_FILE, "utf8"), css: record.css };
   } catch {
-    // There is no build yet, or one of its sources is gone.
+    // There is no build yet.
   }
-  const { code, css, sources } = await build();
+  const { code, css } = await build();
   mkdirSync(dirname(SCRIPT_FILE), { recursive: true });
   replaceFile(SCRIPT_FILE, code);
-  replaceFile(RECORD_FILE, JSON.stringify({ sources, stamp: stampOf(sources), css }));
+  replaceFile(RECORD_FILE, JSON.stringify({ stamp, css }));
   return { code, css };
 }
 
-function stampOf(files: readonly string[]): string {
-  return hash("sha1", files.map((file) => statSync(join(ROOT, file))).map((s) => [s.mtimeMs, s.size]).join());
+function stampOfSources(): string {
+  const sources = FOLDERS.flatMap((folder) => filesIn(folder)).filter((path) => !NOT_OF_THE_PAGE.test(path));
+  return hash("sha1", [...SETTINGS, ...sources].map((path) => `${path} ${stampOf(path).text}`).join());
 }
 
 /** Other test processes may be reading it. */
@@ -49,13 +56,12 @@ function replaceFile(file: string, text: string): void {
   renameSync(`${file}.${Deno.pid}`, file);
 }
 
-async function build(): Promise<Bundle & { readonly sources: readonly string[] }> {
+async function build(): Promise<Bundle> {
   const [vite, { default: configOf }] = await Promise.all([
     import("vite"),
     import("../../../vite.config.ts"),
   ]);
   const { plugins, css } = configOf({ command: "build", mode: "test" });
-  const sources = new Set([...SETTINGS, ...filesIn("lessons"), ...filesIn("extras", /\/content\//)]);
   const [{ output }] = await vite.build({
     configFile: false,
     root: join(ROOT, "web"),
@@ -65,7 +71,7 @@ async function build(): Promise<Bundle & { readonly sources: readonly string[] }
     publicDir: false,
     css,
     define: { "import.meta.url": "location.href" },
-    plugins: [entries(sources), plugins.flat().filter(({ name }) => !UNUSED_PLUGINS.includes(name))],
+    plugins: [entries(), plugins.flat().filter(({ name }) => !UNUSED_PLUGINS.includes(name))],
     build: {
       write: false,
       minify: false,
@@ -75,11 +81,11 @@ async function build(): Promise<Bundle & { readonly sources: readonly string[] }
     },
   });
   const styles = output.find(({ fileName }) => fileName === "page.css").source;
-  return { code: output[0].code, css: styles, sources: [...sources] };
+  return { code: output[0].code, css: styles };
 }
 
-/** Provides the script's entry, replaces each worker's URL by its path, and collects the source files. */
-function entries(sources: Set<string>): Plugin {
+/** Provides the script's entry, and replaces each worker's URL by its path. */
+function entries(): Plugin {
   const pathOf = (file: string) => relative(ROOT, file).replaceAll("\\", "/");
   const workers = ["workers", "extras"].flatMap((folder) =>
     filesIn(folder, /\/(jobs|live)\/(?!job_).*_worker\.ts$/)
@@ -97,7 +103,6 @@ function entries(sources: Set<string>): Plugin {
           )
         } };`,
     transform(code, id) {
-      if (/^[^\0?]*$/.test(id) && !id.includes("node_modules")) sources.add(pathOf(id));
       if (!code.includes("new Worker(")) return;
       return code.replace(WORKER_URL, (_, path) => `new Worker("${pathOf(join(dirname(id), path))}"`);
     },
@@ -105,9 +110,10 @@ function entries(sources: Set<string>): Plugin {
 }
 
 function filesIn(folder: string, pattern = /./): string[] {
-  return [...Deno.readDirSync(join(ROOT, folder))].flatMap(({ name, isDirectory }) => {
+  return [...Deno.readDirSync(join(ROOT, folder))].flatMap(({ name, isDirectory, isFile }) => {
     const path = `${folder}/${name}`;
-    return isDirectory ? filesIn(path, pattern) : pattern.test(path) ? [path] : [];
+    if (isDirectory) return filesIn(path, pattern);
+    return isFile && pattern.test(path) ? [path] : [];
   });
 }
 

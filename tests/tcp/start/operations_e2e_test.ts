@@ -223,7 +223,7 @@ toolTest(
   "descriptors can be counted for the metrics during the first burst of connections",
   () =>
     withBench(async (bench) => {
-      const args = ["run", "-A", "--cached-only", "tests/tcp/net/connection_burst.ts"];
+      const args = ["run", "-A", "tests/tcp/net/connection_burst.ts"];
 
       const { code, output } = await bench.run(Deno.execPath(), args).ended;
 

@@ -1,14 +1,15 @@
 // @ts-check
 // Builds the site into `dist/` and the subcommands into `lib/`. npm runs this before `npm pack`, and when it
-// installs Flotilla from a Git URL.
+// installs Flotilla from a Git URL. It also runs it after every install in a clone, where nothing is built.
 
 import "../../../bin/node_version.cjs";
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import process from "node:process";
 import { pathOf } from "../project.js";
 
 // For a Git URL, npm runs this twice. The first time, with this variable, it only installs the build tools.
 if (process.env._PACOTE_NO_PREPARE_) process.exit(0);
+if (isInstallInOwnClone()) process.exit(0);
 
 if (!existsSync(pathOf("node_modules/vite"))) {
   console.error("flotilla: the build tools are missing; run `npm install` in this folder first");
@@ -21,3 +22,10 @@ const { build } = await import("vite");
 const quiet = { rolldownOptions: { checks: { pluginTimings: false } } };
 await build({ configFile: pathOf("vite.config.ts"), logLevel: "warn", build: quiet });
 await build({ configFile: pathOf("workers/command/build/members.config.ts"), build: quiet });
+
+/** The second time for a Git URL has the same command, but npm's project is then the user's, and not this one. */
+function isInstallInOwnClone() {
+  const { npm_command: command = "", npm_config_local_prefix: project } = process.env;
+  if (project === undefined || ["pack", "publish", "run", "run-script"].includes(command)) return false;
+  return existsSync(project) && realpathSync(project) === realpathSync(pathOf(""));
+}

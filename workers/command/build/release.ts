@@ -34,7 +34,7 @@ async function main([version, ...others]: readonly string[]): Promise<void> {
   }
 }
 
-/** Sets the version in package.json, renames the changelog's "Next" section to it, and commits both. */
+/** Sets the version in package.json and its lockfile, renames the changelog's "Next" section, and commits. */
 async function setVersion(version: string): Promise<void> {
   const path = `${ROOT}package.json`;
   const text = await Deno.readTextFile(path);
@@ -42,6 +42,10 @@ async function setVersion(version: string): Promise<void> {
   if (JSON.parse(text).version === version) return;
   if (!/^## Next\n/m.test(changes)) fail('CHANGELOG.md has no changes under "## Next"');
   await Deno.writeTextFile(path, text.replace(/"version": "[^"]*"/, `"version": "${version}"`));
+  const lockfile = JSON.parse(await Deno.readTextFile(`${ROOT}package-lock.json`));
+  lockfile.version = version;
+  lockfile.packages[""].version = version;
+  await Deno.writeTextFile(`${ROOT}package-lock.json`, `${JSON.stringify(lockfile, null, 2)}\n`);
   await Deno.writeTextFile(CHANGES, changes.replace(/^## Next\n/m, `## ${version}\n`));
   await run(ROOT, "git", "commit", "-qam", `Release ${version}`);
 }

@@ -1,0 +1,74 @@
+// Keeps a clone's bundles. Each has a folder that never changes, so a running command can load its parts later.
+
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { BUNDLES, type Manifest, manifestPath, ROOT, stampOf } from "./stamps.js";
+
+/** A process may still need the parts of a bundle that has been replaced. */
+const RETENTION_MS = 24 * 60 * 60 * 1000;
+/** The clock that stamps files can lag this far behind. */
+const FILE_CLOCK_LAG_MS = 20;
+
+export interface Bundle {
+  /** The contents, by their paths within the bundle. */
+  readonly files: ReadonlyMap<string, Uint8Array | string>;
+  /** All that has made it. */
+  readonly sources: readonly string[];
+}
+
+/** @returns the bundle's entry file, within the project. */
+export function storeBundle(name: string, { files, sources }: Bundle): string {
+  const folder = `${BUNDLES}${name}.${hashOf(files)}/`;
+  removeOldBundles(name);
+  for (const [path, content] of files) replaceFile(ROOT + folder + path, content);
+
+  const entry = `${folder}${name}.mjs`;
+  const sourceStamps = sources.map((path) => [path, stampOf(path)] as const);
+  // A source that changed after this process began may have been read in its earlier version.
+  const beganMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
+  if (sourceStamps.some(([, { changedMs }]) => changedMs >= beganMs)) return entry;
+
+  const fileStamps = [...files.keys()].map((path) => [folder + path, stampOf(folder + path)] as const);
+  const stamps = [...sourceStamps, ...fileStamps].map(([path, { text }]) => [path, text]);
+  const manifest: Manifest = { entry, stamps: Object.fromEntries(stamps) };
+  replaceFile(manifestPath(name), JSON.stringify(manifest));
+  return entry;
+}
+
+function hashOf(files: Bundle["files"]): string {
+  const hash = createHash("sha256");
+  for (const [path, content] of files) hash.update(path).update(content);
+  return hash.digest("hex").slice(0, 16);
+}
+
+/** A folder's time of modification says when it was last the current bundle. */
+function removeOldBundles(name: string): void {
+  const current = currentFolder(name);
+  if (current !== null && existsSync(current)) Deno.utimeSync(current, new Date(), new Date());
+  for (const entry of Deno.readDirSync(ROOT + BUNDLES)) {
+    if (!entry.isDirectory || !entry.name.startsWith(`${name}.`)) continue;
+    const folder = ROOT + BUNDLES + entry.name;
+    const unusedMs = Date.now() - Number(Deno.statSync(folder).mtime);
+    if (unusedMs > RETENTION_MS) Deno.removeSync(folder, { recursive: true });
+  }
+}
+
+function currentFolder(name: string): string | null {
+  try {
+    const { entry }: Manifest = JSON.parse(Deno.readTextFileSync(manifestPath(name)));
+    return ROOT + dirname(entry);
+  } catch {
+    return null;
+  }
+}
+
+/** Another process may be reading the file. */
+function replaceFile(path: string, content: Uint8Array | string): void {
+  Deno.mkdirSync(dirname(path), { recursive: true });
+  Deno.writeFileSync(
+    `${path}.new`,
+    typeof content === "string" ? new TextEncoder().encode(content) : content,
+  );
+  Deno.renameSync(`${path}.new`, path);
+}

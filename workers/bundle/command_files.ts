@@ -1,0 +1,40 @@
+// What a command's bundle holds besides its imports, in a clone and in the package.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { basename } from "node:path";
+import type { Plugin } from "rolldown";
+import type { Assets, DenoCommand } from "#core/base/extra.ts";
+import { ROOT } from "./stamps.js";
+
+/** The bundle's entry points, by the names of their files. `entryUrl` finds a part by its base name. */
+export function entriesOf(name: string, { entry, parts = [] }: DenoCommand): Record<string, string> {
+  const partEntries = parts.map((path) => [basename(path, ".ts"), ROOT + path]);
+  return { [name]: ROOT + entry, ...Object.fromEntries(partEntries) };
+}
+
+/** @param prefix the folder of the bundle's code, within its output. */
+export function copyAssets(assets: readonly Assets[], prefix: string): Plugin {
+  return {
+    name: "assets",
+    generateBundle() {
+      // Two commands may need the same file.
+      const sources = new Map(
+        assets.flatMap(({ folder, files }) =>
+          listFolder(folder).filter((path) => files.test(path)).map((path) => [path, `${folder}/${path}`])
+        ),
+      );
+      for (const [path, source] of sources) {
+        this.emitFile({ type: "asset", fileName: prefix + path, source: readFileSync(ROOT + source) });
+      }
+    },
+  };
+}
+
+/** The assets' folders with all that they hold, so that a new file is noticed too. */
+export function assetSources(assets: readonly Assets[]): readonly string[] {
+  return assets.flatMap(({ folder }) => [folder, ...listFolder(folder).map((path) => `${folder}/${path}`)]);
+}
+
+function listFolder(folder: string): readonly string[] {
+  return readdirSync(ROOT + folder, { recursive: true, encoding: "utf8" });
+}

@@ -1,0 +1,40 @@
+// @ts-check
+// Lets one process at a time install a clone's packages. Node cannot lock a file, so the lock is a folder,
+// which its holder keeps touching.
+
+import { mkdirSync, rmSync, statSync, utimesSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
+import { pathOf } from "./project.js";
+
+const LOCK = pathOf(".cache/installing");
+const TOUCH_MS = 500;
+/** A lock that has not been touched for this long belongs to a process that was killed. */
+const ABANDONED_MS = 10_000;
+
+/** @param {() => Promise<void>} work */
+export async function withInstallLock(work) {
+  mkdirSync(pathOf(".cache"), { recursive: true });
+  if (!tryLock()) {
+    console.error("Waiting for another command to install the packages…");
+    while (!tryLock()) await delay(TOUCH_MS);
+  }
+  const timer = setInterval(() => utimesSync(LOCK, new Date(), new Date()), TOUCH_MS);
+  try {
+    await work();
+  } finally {
+    clearInterval(timer);
+    rmSync(LOCK, { recursive: true, force: true });
+  }
+}
+
+function tryLock() {
+  const touchedMs = statSync(LOCK, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
+  if (Math.abs(Date.now() - touchedMs) > ABANDONED_MS) rmSync(LOCK, { recursive: true, force: true });
+  try {
+    mkdirSync(LOCK);
+    return true;
+  } catch (error) {
+    if (/** @type {NodeJS.ErrnoException} */ (error).code === "EEXIST") return false;
+    throw error;
+  }
+}
