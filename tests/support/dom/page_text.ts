@@ -63,7 +63,8 @@ function describeField(field: HTMLInputElement): string {
 }
 
 export function shortened(value: string): string {
-  const line = normalized(value);
+  // A link ends with its compressed run, whose bytes depend on the runtime's zlib.
+  const line = normalized(value).replace(/&j=.*/, "&j=…");
   return line.length > VALUE_LENGTH_MAX ? `${line.slice(0, VALUE_LENGTH_MAX)}…` : line;
 }
 
