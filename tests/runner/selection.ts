@@ -32,6 +32,7 @@ const LONG_FORMS: readonly TestRun[] = [
   { file: "extras/graders/tests/check/languages_e2e_test.ts", args: ["--all"] },
   { file: "tests/command/manual_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/interrupted_e2e_test.ts", args: ["--all"] },
+  { file: "tests/join/service_starts_e2e_test.ts", args: ["--all"] },
   { file: "tests/join/walk_e2e_test.ts", args: ["--all"] },
   { file: "tests/lessons/live_lessons_e2e_test.ts", args: ["--all"] },
   { file: "tests/player/walk_e2e_test.ts", args: ["--all"] },

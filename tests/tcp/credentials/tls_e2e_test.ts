@@ -267,25 +267,32 @@ toolTest(
           ...["get", "a"],
         );
       const assertAdmitted = async (who: Certificate) => assert.equal((await as(who, "30s")).code, 0);
-      // etcdctl tries again until its time is over.
-      const assertRejected = async (who: Certificate) => assert.notEqual((await as(who, "2s")).code, 0);
+      // etcdctl tries again until its time is over. On a busy machine, that can be before its first handshake.
+      const assertRejected = async (who: Certificate, member: { output: string }, reason: RegExp) => {
+        for (const timeout of ["2s", "10s", "30s"]) {
+          assert.notEqual((await as(who, timeout)).code, 0);
+          if (reason.test(member.output)) return;
+        }
+        assert.match(member.output, reason);
+      };
+      const revoked = /rejected connection.*certificate serial [0-9A-Fa-f]+ revoked/;
       const listed = await start("--client-crl-file", list).ready();
       await assertAdmitted(own);
-      await assertRejected(ann);
-      await listed.printed(/rejected connection.*certificate serial [0-9A-Fa-f]+ revoked/);
+      await assertRejected(ann, listed, revoked);
       // The list is replaced, and the running member uses the new one.
       await Deno.copyFile(await authority.revoke(own), list);
       await Deno.utime(list, new Date(0), new Date(0));
       await assertAdmitted(ann);
-      await assertRejected(own);
+      await assertRejected(own, listed, revoked);
       await listed.kill();
 
       const named = await start("--client-cert-allowed-hostname", "localhost").ready();
       await assertAdmitted(ann);
       await named.kill();
       const elsewhere = await start("--client-cert-allowed-hostname", "elsewhere.example").ready();
-      await assertRejected(ann);
-      await elsewhere.printed(
+      await assertRejected(
+        ann,
+        elsewhere,
         /client certificate authentication failed: .* not valid for elsewhere\.example/,
       );
       await elsewhere.kill();
