@@ -13,9 +13,10 @@ export function entryWords({ label, internal }: EntryCaption, language: Language
   const isEnglish = language === "en";
   switch (internal?.kind) {
     case "noOp":
+      // Not only a new leader writes one: it also follows a snapshot transfer, or a refused membership change.
       return isEnglish
-        ? { short: "empty", long: "the new leader's empty entry" }
-        : { short: "空条目", long: "新领导者写下的空条目" };
+        ? { short: "empty", long: "an empty entry by the leader" }
+        : { short: "空条目", long: "领导者写下的空条目" };
     case "clusterVersion":
       return isEnglish
         ? { short: "version", long: "the leader sets the cluster version" }
