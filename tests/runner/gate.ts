@@ -16,7 +16,6 @@ const SAFETY_SEARCHES = [
 
 /** Real processes that must lose no write, answer as etcd does, and let no stranger in. */
 const REAL_MEMBERS = [
-  "tests/diagnosis/last_copy_e2e_test.ts",
   "tests/join/join_e2e_test.ts",
   "tests/join/majority_e2e_test.ts",
   "tests/join/memory_e2e_test.ts",

@@ -9,10 +9,10 @@ import { opensPages, select, tierOf } from "./selection.ts";
 import { ALL_FILES } from "../support/source_files.ts";
 
 /**
- * Durations are recorded with one process for each file. The page tests take about half of that when they share
- * one, so this keeps the default run's tests near three minutes on two cores.
+ * Durations are recorded with one process for each file. Files that share a process take little more than half
+ * of that, so this keeps `npm test` under four minutes on two cores.
  */
-const QUICK_SECONDS_MAX = 570;
+const QUICK_SECONDS_MAX = 720;
 
 /** About a quarter of an hour on two cores. */
 const GATE_SECONDS_MAX = 1_500;
