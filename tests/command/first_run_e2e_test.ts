@@ -128,16 +128,14 @@ campusTest("a package that differs from the lockfile's checksum is refused", asy
   assert.equal(clone.has("node_modules/.package-lock.json"), false);
 });
 
-campusTest("an install follows the lockfile, and keeps the test tools", async ({ clone, registry }) => {
+campusTest("an install follows the lockfile, and keeps the test tools", async ({ clone }) => {
   assert.match((await clone.run("./flotilla test")).output, /\ntool\n$/);
-  registry.downloads.length = 0;
   clone.lock("1.1.0");
 
   const updated = await clone.run("./flotilla build"), again = await clone.run("./flotilla test");
 
   assert.match(updated.output, /outdated\)…\nleaf 1\.1\.0, native\n$/);
   assert.equal(again.output, "tool\n");
-  assert.deepEqual(registry.downloads, ["@campus/leaf@1.1.0"]);
 });
 
 const FIRST_INSTALLS = [

@@ -45,7 +45,9 @@ toolTest(
       });
 
       await test.step("a first run without a network says what it needs", async () => {
-        const { code, output } = await machine.start(`cd my*; ${OFFLINE} ./flotilla sizing`).ended;
+        // npm's cache would stand in for the network.
+        const script = `export npm_config_cache=$PWD/no-cache; cd my*; ${OFFLINE} ./flotilla sizing`;
+        const { code, output } = await machine.start(script).ended;
 
         assert.equal(code, 1);
         assert.match(output, /\nflotilla: .*the first run needs the network.*\n$/);

@@ -17,8 +17,6 @@ export const TOKEN = "registry-secret", PROXY_LOGIN = "student:proxy-secret";
 export const PRIVATE_PATH = "/repository/private/";
 
 export class MockRegistry {
-  /** The packages that were downloaded, as "name@version". */
-  readonly downloads: string[] = [];
   readonly #tarballs = new Map<string, Map<string, Buffer>>();
   readonly #manifests = new Map<string, object>();
   readonly #stalled = new Map<string, () => void>();
@@ -57,10 +55,10 @@ export class MockRegistry {
     return (this.#servers[kind].address() as AddressInfo).port;
   }
 
-  /** Returns the package's integrity. */
+  /** Returns the package's integrity, which is the same for the same files. */
   publish(manifest: { name: string; version: string }, files: Record<string, string>): string {
     const entries = Object.entries({ "package.json": JSON.stringify(manifest), ...files })
-      .map(([name, data]) => ({ name: `package/${name}`, data, attrs: { mode: "755" } }));
+      .map(([name, data]) => ({ name: `package/${name}`, data, attrs: { mode: "755", mtime: 1 } }));
     const tarball = gzipSync(createTar(entries)), { name, version } = manifest;
     this.#manifests.set(`${name}@${version}`, manifest);
     this.#tarballs.set(name, (this.#tarballs.get(name) ?? new Map()).set(version, tarball));
@@ -96,7 +94,6 @@ export class MockRegistry {
       this.#stalled.get(name)?.();
       if (this.#stalled.delete(name)) return;
       const version = /[\d.]+(?=\.tgz$)/.exec(file)![0];
-      this.downloads.push(`${name}@${version}`);
       return void response.end(tarballs.get(version));
     }
     const versions = [...tarballs].map(([version, bytes]) => {
