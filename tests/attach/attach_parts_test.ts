@@ -255,6 +255,7 @@ Deno.test("the p99 of syncs follows the latest window, and ignores a stray slow 
   assert.equal(p99After(1_000, 20), 48, "too few new syncs");
   assert.equal(p99After(1_200, 20), 1, "the disk has recovered");
   assert.equal(p99After(0, 8), 56, "restarted on a slow disk");
+  assert.equal(p99After(0, 2), 0, "only the two slowest syncs so far");
 });
 
 Deno.test("the newest term determines the leader; a member in a newer term without a leader is believed", () => {

@@ -56,3 +56,14 @@ pageTest(
     await assertShown(verdict, /^If an fsync takes 1 ms, a write takes 71 ms/);
   },
 );
+
+pageTest("choosing a preset replaces the workload that was typed", STILL, async ({ page, url }) => {
+  await open(page, `${url}#/lab?keys=5000`);
+  await press(page, /^Workload/);
+
+  await page.getByLabel("Preset").selectOption("kubernetes");
+
+  await page.waitForURL((address) =>
+    address.hash.includes("workload=kubernetes") && !address.hash.includes("keys=")
+  );
+});

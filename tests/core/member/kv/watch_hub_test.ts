@@ -136,6 +136,17 @@ Deno.test("compaction cancels the watches whose next revision it removes, and no
   assert.deepEqual(texts(takeAll()), ["1: put a=4 @7", "2: put a=4 @7"], "idle watches survive compaction");
 });
 
+Deno.test("compaction at an unread deletion cancels the watch, which would otherwise miss it", () => {
+  const { hub, apply, create, takeAll } = watchedStore();
+  apply(put("a", "1"), remove("a"));
+  accepted(create(watch("a", "", { startRevision: 3 })));
+
+  apply(compact(3));
+  hub.onCompacted(3);
+
+  assert.deepEqual(takeAll().map(({ compactRevision }) => compactRevision), [3]);
+});
+
 Deno.test("ids are separate for each stream, and impossible watches are refused", () => {
   const { hub, store, apply, create, takeAll } = watchedStore();
   const idOf = (request: WatchRequest) => {
