@@ -41,16 +41,10 @@ export class BundledProject {
     return stdout.trim().replace(`${this.root}/`, "");
   }
 
-  /** Runs a file without any cache. */
+  /** Runs a file without any cache. As in the launcher, a bundle cannot import by the project's aliases. */
   run(file: string, ...args: string[]) {
-    return this.#output(Deno.execPath(), [
-      "run",
-      "--no-lock",
-      "--no-code-cache",
-      "--allow-read",
-      file,
-      ...args,
-    ]);
+    const config = file.endsWith(".mjs") ? "--no-config" : "--no-lock";
+    return this.#output(Deno.execPath(), ["run", config, "--no-code-cache", "--allow-read", file, ...args]);
   }
 
   /** When the last bundle was stored. */
