@@ -137,7 +137,7 @@ toolTest(
       const terminal = new Terminal(bench), launcher = await terminal.ready("--members", "2");
       await terminal.ok("pause", "infra1");
 
-      Deno.kill(terminal.processes().find(({ command }) => command.includes("cluster/main"))!.pid, "SIGKILL");
+      Deno.kill(terminal.processes().find(({ command }) => command.includes("/cluster.mjs"))!.pid, "SIGKILL");
 
       await launcher.ended;
       await terminal.assertNothingLeft();
