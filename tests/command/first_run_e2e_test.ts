@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import process from "node:process";
+import { PLATFORM } from "#workers/command/platform.js";
 import { LINUX, toolTest } from "../support/programs.ts";
 import { withBench } from "../support/tools.ts";
 import { Authority } from "../tcp/credentials/certificates.ts";
@@ -192,6 +193,21 @@ campusTest(
     clone.write("clone/node_modules/tool/package.json", '{ "name": "tool", "version": "1.0.0" }');
 
     assert.match((await clone.run("./flotilla test")).output, /\ntool\n$/);
+  },
+);
+
+campusTest(
+  "where npm gets no Deno, the user's own is used, and without one the first run says so",
+  async (campus) => {
+    const { clone, registry } = campus;
+    registry.unpublish(`@deno/${PLATFORM}`);
+    const without = await clone.run("./flotilla build");
+    clone.installDeno();
+
+    const { output } = await clone.run("./flotilla build");
+
+    assert.match(without.output, /\nflotilla: npm left out a package for this system/);
+    assert.equal(output, "leaf 1.0.0, native\n");
   },
 );
 

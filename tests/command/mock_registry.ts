@@ -65,6 +65,10 @@ export class MockRegistry {
     return integrityOf(tarball);
   }
 
+  unpublish(name: string): void {
+    this.#tarballs.delete(name);
+  }
+
   /** Leaves the next download of this package unanswered. Resolves when it is asked for. */
   stall(name: string): Promise<void> {
     return new Promise((resolve) => this.#stalled.set(name, resolve));

@@ -42,7 +42,7 @@ export function requirePackages(group) {
 export function hasPackages(group) {
   if (existsSync(NPM_RECORD)) return hasNpmInstalled(group);
   // Deno's install has no Deno in it.
-  return readText(DENO_RECORD) === denoRecord() && (isTask || externalDeno() !== null);
+  return readText(DENO_RECORD) === denoRecord() && hasOtherDeno();
 }
 
 export function denoRecord() {
@@ -73,9 +73,13 @@ function hasNpmInstalled(group) {
  */
 function isNeeded(path, one, group) {
   if (!path.startsWith("node_modules/")) return false;
-  const isForPage = one.dev === true || path.startsWith("node_modules/@deno/");
-  if (group === "page" && !isForPage) return false;
+  if (path.startsWith("node_modules/@deno/")) return fitsPlatform(one) && !hasOtherDeno();
+  if (group === "page" && !one.dev) return false;
   return !one.optional || fitsPlatform(one);
+}
+
+function hasOtherDeno() {
+  return isTask || externalDeno() !== null;
 }
 
 /** @param {Locked} one */
