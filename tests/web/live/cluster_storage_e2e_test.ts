@@ -177,10 +177,9 @@ browserTest(
         harness.cluster!.speed(speed);
       }, { seed, speed: LIVE_SPEED });
     const canTakeBack = () => page.evaluate(() => harness.cluster!.canTakeBack);
-    /** Crashes and wipes a member while the storage has no free space. */
+    /** Wipes a stopped member while the storage has no free space. */
     const wipe = (name: string) =>
       page.evaluate(async (name) => {
-        await harness.actOn("crash", name);
         await harness.fillStorage();
         await harness.actOn("wipe", name);
       }, name);
@@ -211,6 +210,10 @@ browserTest(
     await startOver(9);
     await settle();
     assert.equal(await canTakeBack(), true);
+    // Both crash first, because a member that votes while the storage is full stops by itself.
+    for (const name of ["infra1", "infra2"]) {
+      await page.evaluate((name) => harness.actOn("crash", name), name);
+    }
     await wipe("infra1");
     assert.equal(await canTakeBack(), false, "the oldest goes first");
     await wipe("infra2");
