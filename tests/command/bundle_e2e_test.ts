@@ -20,6 +20,7 @@ Deno.test("a member starts from a bundle, which is rebuilt when a source file ch
   const { storedAtMs } = project;
   assert.match(entry, /^\.cache\/member\.\w+\/member\.mjs$/);
   assert.equal((await project.run(entry, "x")).stdout, "one, 1\n");
+  assert.equal(await project.currentForNode(), entry);
   assert.equal(await project.entry(), entry);
   assert.equal(project.storedAtMs, storedAtMs, "the same sources need no other bundle");
 
@@ -133,7 +134,7 @@ Deno.test("whatever changes between and during starts, the member runs what its 
     if (isDuringStart) project.write(SOURCE, Deno.readTextFileSync(`${project.root}/${SOURCE}`));
     const starting = isDuringStart ? project.entry() : null;
     // Only chooses a moment of that start. Any moment must give the same result.
-    if (isDuringStart) await delay(prng.below(600));
+    if (isDuringStart) await delay(prng.below(1_600));
     CHANGES[name]!(project, `w${101 + at}`);
     await starting;
 

@@ -1,6 +1,7 @@
 // A project with the real bundler and a member of a few lines.
 
 import { cpSync } from "node:fs";
+import { setTimeout as delay } from "node:timers/promises";
 import { commandNamed } from "#workers/command/commands.js";
 import { pathOf } from "#workers/command/project.js";
 
@@ -37,6 +38,8 @@ export class BundledProject {
 
   /** What the launcher would start, within the project. */
   async entry(): Promise<string> {
+    // A bundle is stored only once the second of its sources' last change is over.
+    await delay(1_050 - Date.now() % 1_000);
     const { stdout } = await this.#output("node", ["print_entry.js", Deno.execPath()]);
     return stdout.trim().replace(`${this.root}/`, "");
   }
@@ -45,6 +48,13 @@ export class BundledProject {
   run(file: string, ...args: string[]) {
     const config = file.endsWith(".mjs") ? "--no-config" : "--no-lock";
     return this.#output(Deno.execPath(), ["run", config, "--no-code-cache", "--allow-read", file, ...args]);
+  }
+
+  /** The bundle that Node finds current, without asking the bundler. */
+  async currentForNode(): Promise<string> {
+    const script =
+      'import("./workers/bundle/stamps.js").then((stamps) => console.log(stamps.bundleUpToDate("member")))';
+    return (await this.#output("node", ["-e", script])).stdout.trim();
   }
 
   /** When the last bundle was stored. */

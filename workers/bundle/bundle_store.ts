@@ -25,9 +25,9 @@ export function storeBundle(name: string, { files, sources }: Bundle): string {
 
   const entry = `${folder}${name}.mjs`;
   const sourceStamps = sources.map((path) => [path, stampOf(path)] as const);
-  // A source that changed after this process began may have been read in its earlier version.
+  // A source that may have changed after this process began can have been read in its earlier version.
   const beganMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
-  if (sourceStamps.some(([, { changedMs }]) => changedMs >= beganMs)) return entry;
+  if (sourceStamps.some(([, { changedBeforeMs }]) => changedBeforeMs > beganMs)) return entry;
 
   const fileStamps = [...files.keys()].map((path) => [folder + path, stampOf(folder + path)] as const);
   const stamps = [...sourceStamps, ...fileStamps].map(([path, { text }]) => [path, text]);

@@ -44,7 +44,8 @@ export function bundleUpToDate(name) {
  */
 export function stampOf(path) {
   const { size, mtimeNs, ctimeNs } = statSync(resolve(ROOT, path), { bigint: true });
-  // Node and Deno agree on whole milliseconds only if both round down.
-  const modifiedMs = mtimeNs / 1_000_000n, changedMs = ctimeNs / 1_000_000n;
-  return { text: `${size} ${modifiedMs} ${changedMs}`, changedMs: Number(changedMs) };
+  // Node and Deno agree only if both round down. Deno reports the change time in whole seconds.
+  const modifiedMs = mtimeNs / 1_000_000n;
+  const changedSecond = Number(ctimeNs / 1_000_000_000n);
+  return { text: `${size} ${modifiedMs} ${changedSecond}`, changedBeforeMs: (changedSecond + 1) * 1000 };
 }
