@@ -12,6 +12,9 @@ export const STEP = "core/step.ts";
 const PRINT_ENTRY = `import { denoArguments } from "./workers/command/deno_arguments.js";
   console.log(denoArguments("member", process.argv[2]).at(-1));`;
 
+const PRINT_CURRENT = `import { bundleUpToDate } from "./workers/bundle/stamps.js";
+  console.log(bundleUpToDate("member"));`;
+
 export class BundledProject {
   readonly root = Deno.realPathSync(Deno.makeTempDirSync({ prefix: "flotilla bundle " }));
 
@@ -52,9 +55,7 @@ export class BundledProject {
 
   /** The bundle that Node finds current, without asking the bundler. */
   async currentForNode(): Promise<string> {
-    const script =
-      'import("./workers/bundle/stamps.js").then((stamps) => console.log(stamps.bundleUpToDate("member")))';
-    return (await this.#output("node", ["-e", script])).stdout.trim();
+    return (await this.#output("node", ["--input-type=module", "-e", PRINT_CURRENT])).stdout.trim();
   }
 
   /** When the last bundle was stored. */
