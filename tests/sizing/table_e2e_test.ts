@@ -68,6 +68,20 @@ browserTest("the table fits every screen without sideways scrolling", "blank", a
   }
 });
 
+browserTest("on a phone, each column of the table has one heading", "blank", async ({ page, url }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${url}fault-tolerance/`);
+
+  const bottoms = await page.locator("[data-tolerance] > table > thead th").evaluateAll((headings) =>
+    headings.map((heading) => heading.getBoundingClientRect())
+      .filter(({ width }) => width > 1)
+      .map(({ bottom }) => Math.round(bottom))
+  );
+
+  assert.deepEqual([bottoms.length, new Set(bottoms).size], [5, 1]);
+  assert.equal(await page.getByText("Each square is").isVisible(), false);
+});
+
 browserTest(
   "the simulation can be cancelled, agrees in every figure, and fills the CSV",
   "blank",

@@ -30,9 +30,7 @@ const strings = $derived(language === "zh" ? tableZh : tableEn);
 const isZoned = $derived(hasZones(description));
 const text = $derived(isZoned ? inZones(strings) : strings);
 const rows = $derived(everySize(description));
-const note = $derived(
-  text.answers.sentences([text.legend, sizeRowsNote(description, text.answers), text.hint]),
-);
+const note = $derived(text.answers.sentences([sizeRowsNote(description, text.answers), text.hint]));
 let isSimulating = $state(false);
 
 function select(size: number): void {
@@ -107,7 +105,7 @@ function select(size: number): void {
       {/each}
     </tbody>
   </table>
-  <div class="text-sm muted mt-8 mb-8">{note}</div>
+  <div class="text-sm muted mt-8 mb-8"><span class="legend">{text.legend}</span> {note}</div>
   <details>
     <summary class="accent-text">{text.measured.title}</summary>
     <EtcdPrices {text} />
@@ -197,7 +195,7 @@ summary {
   border: 0;
   line-height: var(--hit);
 }
-/* Each size takes two lines: its figures, then its picture and verdict. */
+/* Each size takes two lines: its figures, then its placement and verdict. The squares would need a header of their own. */
 @container table (max-width: 639.9px) {
   table,
   thead,
@@ -206,10 +204,14 @@ summary {
   td {
     display: block;
   }
+  .picture,
+  .legend {
+    display: none;
+  }
   thead tr,
   .size {
     display: grid;
-    grid-template-columns: 16% 16% 18% 13% 7% 30%;
+    grid-template-columns: 16% 16% 18% 20% 30%;
     align-items: center;
   }
   .size {
@@ -218,11 +220,12 @@ summary {
   thead tr {
     align-items: end;
   }
-  :is(.count, .figure, .picture, .verdict) {
+  :is(.count, .figure, .verdict) {
     width: auto;
     padding-inline: var(--s-2);
   }
-  .count {
+  .count,
+  .figure {
     grid-row: 1;
   }
   .placement {
@@ -239,36 +242,17 @@ summary {
   button {
     padding-bottom: var(--s-20);
   }
-  thead .picture {
-    padding-bottom: var(--s-2);
-    line-height: var(--lh-md);
-    clip-path: none;
-    white-space: nowrap;
-  }
-  text {
-    font-size: var(--t-lead);
-  }
-  .figure {
-    grid-area: 1 / 4 / 2 / 6;
-  }
   .figure + .figure {
-    grid-column: 6;
     padding-right: var(--s-6);
   }
-  .picture {
-    grid-area: 2 / 2 / 3 / 6;
-    padding: 0;
-    /* The rows' stairs no longer join, so their steps are cut off. */
-    clip-path: inset(1.5px 0 0);
-  }
   .verdict {
-    grid-area: 2 / 4 / 3 / 7;
+    grid-area: 2 / 2 / 3 / 6;
     padding-right: var(--s-6);
     font-size: var(--t-xs);
     line-height: 1.15;
     text-align: right;
   }
-  thead .verdict {
+  thead :is(.placement, .verdict) {
     position: absolute;
     clip-path: inset(50%);
     width: 1px;
