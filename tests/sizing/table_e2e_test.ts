@@ -74,7 +74,7 @@ browserTest("on a phone, each column of the table has one heading", "blank", asy
 
   const bottoms = await page.locator("[data-tolerance] > table > thead th").evaluateAll((headings) =>
     headings.map((heading) => heading.getBoundingClientRect())
-      .filter(({ width }) => width > 1)
+      .filter(({ height }) => height > 10)
       .map(({ bottom }) => Math.round(bottom))
   );
 

@@ -211,7 +211,7 @@ summary {
   thead tr,
   .size {
     display: grid;
-    grid-template-columns: 16% 16% 18% 20% 30%;
+    grid-template-columns: 19% 17% 20% 20% 24%;
     align-items: center;
   }
   .size {
