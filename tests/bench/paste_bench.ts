@@ -1,7 +1,7 @@
 // "Will it start?": the time to a verdict for nine machines, and how it grows with the text around them.
 
 import { checkPaste } from "#core/teaching/setup/check.ts";
-import { correctionOf } from "#core/teaching/setup/corrections.ts";
+import { correctionOf } from "#core/teaching/setup/correction/correction.ts";
 import { correctMembers, FORMS, WRITERS } from "../setup/check/generated.ts";
 
 const ROUND_COUNT = 15;

@@ -20,13 +20,11 @@ export interface Machine {
   leader: Machine | null;
   /** It has been without a majority since its start. */
   hasWaited: boolean;
-  /** Members exchange messages only within one network. */
-  readonly network: number;
 }
 
-/** The running members of this machine's cluster that it can reach. */
-export function runningWith({ clusterId, network }: Machine, all: readonly Machine[]): Machine[] {
-  return all.filter((one) => one.runs && one.clusterId === clusterId && one.network === network);
+/** The running members of this machine's cluster. */
+export function runningWith({ clusterId }: Machine, all: readonly Machine[]): Machine[] {
+  return all.filter((one) => one.runs && one.clusterId === clusterId);
 }
 
 export function hasQuorum(machine: Machine, all: readonly Machine[]): boolean {
@@ -35,7 +33,7 @@ export function hasQuorum(machine: Machine, all: readonly Machine[]): boolean {
 
 /** @param all in the order of their latest starts. */
 export function holdElections(all: readonly Machine[]): void {
-  const groups = Map.groupBy(all.filter(({ runs }) => runs), (one) => `${one.clusterId} ${one.network}`);
+  const groups = Map.groupBy(all.filter(({ runs }) => runs), ({ clusterId }) => clusterId);
   for (const running of groups.values()) {
     const oldest = running[0]!;
     if (!hasQuorum(oldest, all)) {

@@ -83,9 +83,6 @@ export class StartModel {
 
   #latest: string | null = null;
 
-  /** By data directory. A machine that is not listed is in network 0. */
-  readonly networks = new Map<string, number>();
-
   /** Adds a machine with these flags to the table, for the reader to edit and start. */
   offer(argv: readonly string[]): void {
     this.#table.set(dataDirIn(argv), { argv, outcome: null });
@@ -228,19 +225,6 @@ export class StartModel {
     return null;
   }
 
-  /**
-   * Announces a member to the cluster of the machine on this data directory. (etcdctl member add)
-   * @returns whether that cluster had the majority to accept it.
-   */
-  addMember(dataDir: string, peerUrls: readonly string[]): boolean {
-    const all = [...this.#machines.values()], asked = this.#machines.get(dataDir);
-    if (asked === undefined || !hasQuorum(asked, all)) return false;
-    const added = { id: memberIdFor(peerUrls, "", 0), name: "", peerUrls, clientUrls: [], isLearner: false };
-    const members = [...asked.members, added];
-    for (const machine of runningWith(asked, all)) machine.members = members;
-    return true;
-  }
-
   /** Sets the number of members for a token. (PUT …/_config/size) */
   setSize(token: string, size: number): void {
     this.#registries.set(token, { size, entries: this.#registries.get(token)?.entries ?? [] });
@@ -294,7 +278,6 @@ export class StartModel {
       term: 1,
       leader: null,
       hasWaited: false,
-      network: this.networks.get(config.dataDir) ?? 0,
     };
     this.#machines.set(config.dataDir, machine);
     const counts = this.#countsOf(machine);

@@ -4,6 +4,7 @@
 export const FAULT_KINDS = [
   "cut",
   "container",
+  "notYaml",
   "unknownFlag",
   "noValue",
   "strayWord",
@@ -20,9 +21,13 @@ export const FAULT_KINDS = [
   "sameName",
   "portInUse",
   "badList",
+  "nameCommentedOut",
+  "noName",
   "nameNotListed",
+  "defaultList",
   "urlNotListed",
   "urlTwice",
+  "walDir",
   "sharedData",
   "noCluster",
   "joinList",
@@ -34,6 +39,7 @@ export const FAULT_KINDS = [
   "notListening",
   "notPublished",
   "noRoute",
+  "lostFlags",
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -53,4 +59,9 @@ export interface Fault {
 
 export function fault(kind: FaultKind, details: Partial<Fault>): Fault {
   return { kind, flag: "", value: "", other: "", places: [], log: "", ...details };
+}
+
+/** Lower for a fault that stops a start earlier. */
+export function rankOf({ kind }: Fault): number {
+  return FAULT_KINDS.indexOf(kind);
 }

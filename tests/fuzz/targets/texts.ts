@@ -27,8 +27,9 @@ import { parseConfigFile } from "#workers/deno/start/config_file.ts";
 import { parseProcfile } from "#workers/tools/local_cluster/procfile.ts";
 import { readSource } from "#extras/write_raft/jobs/sandbox/marked_source.ts";
 import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
-import { checkPaste, markedLines } from "#core/teaching/setup/check.ts";
-import { correctionOf } from "#core/teaching/setup/corrections.ts";
+import { checkPaste } from "#core/teaching/setup/check.ts";
+import { correctionOf } from "#core/teaching/setup/correction/correction.ts";
+import { bandsOf, markedLines } from "#core/teaching/setup/marks.ts";
 import { CASES } from "../../setup/check/cases.ts";
 import { FORMS, generatedPaste } from "../../setup/check/generated.ts";
 import { mutateBytes } from "../mutate_bytes.ts";
@@ -159,6 +160,9 @@ export const TEXT_TARGETS: readonly Target[] = [
     run: (bytes) => {
       const text = fromUtf8(bytes), check = checkPaste(text);
       for (const line of markedLines(text, check)) assert.ok(line <= text.split(/[\r\n]/).length);
+      for (const band of bandsOf(text, check)) {
+        assert.ok(band.firstLine >= 1 && band.firstLine <= band.lastLine);
+      }
       assert.equal(check.outcome === "unknown", check.doubt !== null);
       assert.notEqual(correctionOf(text, check)?.text, text);
       return check.outcome !== "unknown";

@@ -1,82 +1,94 @@
 // Compares "Will it start?" with etcd: the verdicts and corrections of generated pastes, and the table of flags.
-// With --all, it runs 200 pastes.
+// With --all, it runs 200 pastes. FLOTILLA_FIRST_SEED picks others.
 
 import assert from "node:assert/strict";
 import { FLAGS } from "#core/etcd/flags/flag_table.ts";
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
-import { type Check, checkPaste, serves } from "#core/teaching/setup/check.ts";
-import { correctionOf } from "#core/teaching/setup/corrections.ts";
-import { flagsOf } from "#core/teaching/setup/etcd_flags.ts";
+import { type Check, checkPaste } from "#core/teaching/setup/check.ts";
+import { correctionOf } from "#core/teaching/setup/correction/correction.ts";
+import { flagsOf } from "#core/teaching/setup/member/etcd_flags.ts";
 import { REFERENCE_ETCD, referenceTest } from "../../run/reference_etcd.ts";
 import { programOf, releaseTests } from "../../support/etcd_releases.ts";
 import { has } from "../../support/programs.ts";
 import { install, reportSkipped } from "../../support/skipped.ts";
-import { type Form, FORMS, generatedPaste } from "./generated.ts";
+import { FORMS, type GeneratedPaste, generatedPaste } from "./generated.ts";
+import { afterEdit, byMachine } from "./layout.ts";
 import { type Observed, runOnEtcd } from "./real_etcd.ts";
 import { existsSync } from "node:fs";
 
 const IS_LONG = Deno.args.includes("--all");
 const PASTE_COUNT = IS_LONG ? 200 : FORMS.length;
+const FIRST_SEED = Number(Deno.env.get("FLOTILLA_FIRST_SEED") ?? 0);
 const AT_ONCE = 3;
 
 const ETCD = existsSync(REFERENCE_ETCD) ? REFERENCE_ETCD : programOf("3.5");
-const canRun = ETCD !== null && has("unshare") &&
+const canRun = ETCD !== null && has("unshare") && has("etcdctl") &&
   new Deno.Command("unshare", { args: ["-r", "-n", "-m", "-p", "--fork", "true"] }).outputSync().success;
-const NAME = "etcd does what the check says of generated pastes, and gets further after each correction";
+const NAME = "etcd does what the check says of generated pastes, and no correction harms a cluster";
 if (!canRun) reportSkipped(NAME, `${install("etcd 3.5")}, on Linux with user namespaces`);
 
 Deno.test({ name: NAME, ignore: !canRun }, async () => {
-  const failures: string[] = [], counts: Record<string, number> = {};
-  const count = (what: string) => counts[what] = (counts[what] ?? 0) + 1;
-  let nextSeed = 0, judgedCount = 0;
+  const failures: string[] = [];
+  const counts: Record<string, number> = {};
+  let nextSeed = FIRST_SEED;
+  // The short run goes on until it has seen a member join.
+  const isDone = () => nextSeed >= FIRST_SEED + PASTE_COUNT && (counts.joined! > 0 || failures.length > 0);
 
   await Promise.all(Array.from({ length: AT_ONCE }, async () => {
-    while (judgedCount < PASTE_COUNT) {
-      const seed = nextSeed++, { form, text, mistakes } = generatedPaste(seed), check = checkPaste(text);
-      count(check.outcome);
-      assert.ok(
-        check.outcome !== "unknown" || mistakes.length > 0,
-        `a correct paste has no verdict:\n${text}`,
-      );
-      if (check.outcome === "unknown") continue;
-      judgedCount += 1;
+    while (!isDone()) {
+      const seed = nextSeed++;
+      const paste = generatedPaste(seed);
       try {
-        const before = await compare(form, text, check), correction = correctionOf(text, check);
-        if (correction === null) continue;
-        count("corrected");
-        const after = await compare(form, correction.text, checkPaste(correction.text));
-        assert.ok(
-          check.outcome === "forms" || isProgress(before, after),
-          `no progress with:\n${correction.text}`,
-        );
+        for (const what of await tryPaste(paste)) counts[what] = (counts[what] ?? 0) + 1;
       } catch (error) {
-        failures.push(`seed ${seed}, ${form}, ${mistakes}: ${(error as Error).message}`);
+        failures.push(`seed ${seed}, ${paste.form}, ${paste.mistakes}: ${(error as Error).message}`);
       }
     }
   }));
 
   console.log(counts);
   assert.equal(failures.length, 0, failures.join("\n\n"));
-  assert.ok((counts.unknown ?? 0) <= Math.max(3, PASTE_COUNT / 5) && counts.corrected! > 0);
+  assert.ok((counts.unknown ?? 0) <= Math.max(3, PASTE_COUNT / 5));
 });
 
-async function compare(form: Form, text: string, check: Check): Promise<Observed[]> {
-  const expected = check.members.map((one) => one.pasted.exit ? "exits" : serves(one) ? "serves" : "waits");
-  const observed = await runOnEtcd(ETCD!, form, text, expected);
-  const results = observed.map(({ result }) => result);
-  assert.deepEqual(
-    results,
-    expected,
-    `etcd: ${results}; check: ${expected}\n${observed.map(errorOf).join("\n")}`,
-  );
-  const clusterCount = new Set(observed.map(({ clusterId }) => clusterId).filter(Boolean)).size;
-  assert.equal(check.outcome === "split", clusterCount > 1);
-  check.members.forEach(({ pasted: { exit } }, index) => {
-    assert.ok(
-      observed[index]!.log.includes(exit?.log ?? ""),
-      `expected "${exit?.log}", got ${errorOf(observed[index]!)}`,
-    );
-  });
+/** @returns what it has seen. */
+async function tryPaste(paste: GeneratedPaste): Promise<string[]> {
+  const check = checkPaste(paste.text);
+  const correction = correctionOf(paste.text, check);
+  const hasResult = check.outcome !== "unknown" || check.members.some(({ exit }) => exit !== null);
+  if (!hasResult) return [check.outcome];
+  const before = await compare(paste, check);
+  if (correction === null) return [check.outcome];
+
+  const corrected = checkPaste(correction.text);
+  // A member that has only ever advertised localhost could not be joined before the correction either.
+  const wasJoinable = check.members.every(({ settings }) => settings.has("initial-advertise-peer-urls"));
+  const hasJoiner = corrected.outcome === "forms" && corrected.culprits.length === 0 && wasJoinable;
+  const after = await compare({ ...paste, ...afterEdit(paste, correction.text) }, corrected, hasJoiner);
+  for (const [index, { result }] of before.entries()) {
+    assert.ok(result !== "serves" || after[index]!.result === "serves", `stopped by:\n${correction.text}`);
+  }
+  assert.ok(check.outcome === "forms" || isProgress(before, after), `no progress with:\n${correction.text}`);
+  return [check.outcome, "corrected", ...hasJoiner ? ["joined"] : []];
+}
+
+async function compare(paste: GeneratedPaste, check: Check, hasJoiner = false): Promise<Observed[]> {
+  assert.equal(check.members.length, paste.machineCount);
+  const expected = check.members.map(({ fate, exit }) => fate?.state ?? (exit ? "exits" : "waits"));
+  const all = await runOnEtcd(ETCD!, { form: paste.form, text: byMachine(paste), expected, hasJoiner });
+  const observed = all.slice(0, paste.machineCount);
+  const summary = `etcd: ${all.map(({ result }) => result)}; check: ${expected}\n${
+    all.map(errorOf).join("\n")
+  }`;
+  for (const [index, { fate, exit }] of check.members.entries()) {
+    const { result, log } = observed[index]!;
+    if (fate !== null || exit !== null) assert.equal(result, expected[index], summary);
+    const line = (fate?.state === "exits" ? fate.fault : exit)?.log ?? "";
+    assert.ok(log.includes(line), `expected "${line}"; ${summary}`);
+  }
+  const clusterCount = new Set(all.map(({ clusterId }) => clusterId).filter(Boolean)).size;
+  if (check.outcome !== "unknown") assert.equal(check.outcome === "split", clusterCount > 1);
+  if (hasJoiner) assert.equal(all.at(-1)!.result, "serves", summary);
   return observed;
 }
 

@@ -1,12 +1,13 @@
 // Tests "Will it start?" on pastes whose outcome was measured on etcd.
 
 import assert from "node:assert/strict";
-import { checkPaste, markedLines, serves } from "#core/teaching/setup/check.ts";
-import { correctionOf } from "#core/teaching/setup/corrections.ts";
+import { checkPaste } from "#core/teaching/setup/check.ts";
+import { correctionOf } from "#core/teaching/setup/correction/correction.ts";
+import { markedLines } from "#core/teaching/setup/marks.ts";
 import { EXAMPLE_NAMES, exampleText } from "#web/pages/setup/check/examples.ts";
 import { CASES, summaryOf } from "./cases.ts";
 
-Deno.test("each paste gets etcd's outcome, errors and a line at fault, unless only its prose shows the fault", () => {
+Deno.test("each paste gets etcd's outcome, errors and a line at fault, or no verdict", () => {
   const untold: string[] = [];
   for (const { file, text, outcome, members, lines, missing } of CASES) {
     const check = checkPaste(text);
@@ -14,19 +15,19 @@ Deno.test("each paste gets etcd's outcome, errors and a line at fault, unless on
     if (check.outcome !== outcome) untold.push(`${file} ${summaryOf(text)}`);
     if (check.outcome === "unknown") continue;
     assert.deepEqual(
-      check.members.map((one) => one.pasted.exit ? "exits" : serves(one) ? "serves" : "waits"),
+      check.members.map(({ fate }) => fate!.state),
       members.map(({ result }) => result),
       file,
     );
-    check.members.forEach(({ pasted }, at) =>
-      assert.ok((members[at]!.says ?? "").includes(pasted.exit?.log ?? ""), file)
+    check.members.forEach(({ fate }, at) =>
+      assert.ok((members[at]!.says ?? "").includes(fate!.fault?.log ?? ""), file)
     );
     assert.ok(
       outcome === "forms" || missing || markedLines(text, check).some((line) => lines.includes(line)),
       file,
     );
   }
-  assert.deepEqual(untold, ["42-three-servers-zh.txt unknown address"]);
+  assert.deepEqual(untold, ["42-three-servers-zh.txt unknown address", "63-static-pods.txt unknown form"]);
 });
 
 Deno.test("a correction makes the cluster form, and is not offered where the text supports no value", () => {
@@ -44,9 +45,12 @@ Deno.test("a correction makes the cluster form, and is not offered where the tex
   assert.deepEqual(uncorrected.map(({ file }) => file), [
     "12-build-server.txt",
     "13-wiki-servers.txt",
+    "23-start-script.txt",
     "31-dev-box.txt",
+    "35-shared-blocks.txt",
+    "62-one-disk.txt",
   ]);
-  assert.equal(failing.length, 23);
+  assert.equal(failing.length, 29);
 });
 
 Deno.test("Windows line endings and a byte order mark change neither the verdict nor the lines", () => {

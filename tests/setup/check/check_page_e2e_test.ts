@@ -24,7 +24,8 @@ browserTest(
 
     await page.keyboard.insertText(FAULTY);
     await expect(page.locator(".line.marked")).toBeInViewport();
-    for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+    // Past the nine members and the link to the line.
+    for (const key of [...Array(11).fill("Tab"), "Enter"]) await page.keyboard.press(key);
     await expect(page.getByRole("button", { name: "Undo" })).toBeFocused();
     for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
 
@@ -55,6 +56,38 @@ browserTest(
         await box.evaluate((one) => one.scrollHeight <= one.clientHeight + 1),
         "the marks wrap as the text does",
       );
+    }
+  },
+);
+
+browserTest(
+  "a member's name leads to its band, whose label covers no text",
+  "blank",
+  async ({ page, url }) => {
+    for (const width of [1366, 390]) {
+      await page.setViewportSize({ width, height: 800 });
+      await page.goto(`${url}#/setup/check`);
+      const box = page.locator("[data-config-box]");
+      await box.fill(WRITERS.procfile(correctMembers("procfile", 9)));
+
+      for (const key of [...Array(8).fill("Tab"), "Enter"]) await page.keyboard.press(key);
+
+      await expect(box).toBeFocused();
+      assert.match(await box.evaluate((one) => one.value.slice(one.selectionStart)), /^p7: etcd/);
+      await expect(page.locator("[data-band]").nth(7)).toBeInViewport();
+      const coveredPx = await page.evaluate(() => {
+        const label = document.querySelectorAll("[data-band]")[7]!.getBoundingClientRect();
+        const texts = [...document.querySelectorAll(".line span")].flatMap((
+          span,
+        ) => [...span.getClientRects()]);
+        const below = texts.filter(({ left }) => left < label.right);
+        return Math.max(
+          0,
+          ...below.map(({ top, bottom }) => Math.min(bottom, label.bottom) - Math.max(top, label.top)),
+        );
+      });
+      // A text's box is a little taller than its letters.
+      assert.ok(coveredPx <= 2, `${coveredPx} px at a width of ${width}`);
     }
   },
 );

@@ -59,3 +59,66 @@ pageTest(
     await expect(page.getByRole("combobox")).toHaveValue("3.4");
   },
 );
+
+const FILES = WRITERS.environment(correctMembers("environment", 3)).replace(/^[^#]*/, "");
+const bandsOf = (page: Page) => page.locator("[data-band]").allTextContents();
+
+pageTest(
+  "each member has a band and a result, and its commented-out name is restored",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup/check`);
+
+    await page.getByLabel("Paste each machine’s file.").fill(
+      `My files:\n${FILES.replace('ETCD_NAME="kv1"', "#$&")}`,
+    );
+
+    await expect(verdictOf(page)).toHaveText(
+      "Only partly: kv0 and kv2 form a cluster, but the second member fails to start.",
+    );
+    assert.deepEqual(await bandsOf(page), ["kv0", "no name", "kv2"]);
+    await expect(page.locator("[data-member-result=exits]")).toHaveText(
+      /It exits: its name is not in its list/,
+    );
+
+    await page.getByRole("button", { name: "Apply the correction" }).click();
+
+    await expect(page.getByLabel("Paste each machine’s file.")).toHaveValue(`My files:\n${FILES}`);
+    await page.getByRole("heading", { name: "If it still fails, check these in order" }).waitFor();
+  },
+);
+
+pageTest(
+  "an unclear boundary gets no verdict until the reader has marked it",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup/check`);
+    const touching = FILES.replace(/\n?# machine \d\n/g, "").replace('ETCD_NAME="kv1"\n', "");
+
+    await page.getByLabel("Paste each machine’s file.").fill(touching);
+    await expect(verdictOf(page)).toHaveText(
+      "Cannot tell: it is unclear where one file ends and the next begins.",
+    );
+    await page.getByRole("button", { name: "It begins at line 22" }).click();
+
+    await expect(verdictOf(page)).toHaveAttribute("data-config-outcome", "partly");
+  },
+);
+
+pageTest(
+  "a single file is called sound, and a pasted log comes before a yes",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup/check`);
+    const box = page.getByLabel("Paste each machine’s file.");
+
+    await box.fill(FILES.split("# machine 1")[0]!);
+    await expect(verdictOf(page)).toHaveText(
+      "This file is sound. Cannot tell about the cluster: there is no file for kv1 and kv2.",
+    );
+
+    await box.fill(`${FILES}\nMar 03 09:12:40 kv0 etcd[911]: request cluster ID mismatch (got 1a want 2b)`);
+    await expect(verdictOf(page)).toHaveText(/^\s*The log shows a cluster ID mismatch\./);
+    await expect(page.getByText("ready to serve client requests")).toHaveCount(0);
+  },
+);

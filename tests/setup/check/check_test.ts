@@ -5,7 +5,7 @@ import { planSetup, type SetupForm, TUTORIALS } from "#core/etcd/setup/mod.ts";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { reviewOf } from "#core/etcd/setup/production/review.ts";
 import { checkPaste } from "#core/teaching/setup/check.ts";
-import { correctionOf } from "#core/teaching/setup/corrections.ts";
+import { correctionOf } from "#core/teaching/setup/correction/correction.ts";
 import { encrypted, resized } from "#web/pages/setup/form.ts";
 import { checkedText, kindsOf, startsMembers } from "#web/pages/setup/output.ts";
 import { summaryOf } from "./cases.ts";
@@ -68,6 +68,12 @@ Deno.test("a Procfile with the addresses of several machines is neither written 
   assert.equal(summaryOf(text), "unknown machines");
 });
 
+Deno.test("etcd does not take localhost for 127.0.0.1 when it looks for its own entry", () => {
+  const text = correct("procfile").replace("--initial-advertise-peer-urls http://127.0.0.1:2380", "");
+
+  assert.equal(summaryOf(text), "partly urlNotListed");
+});
+
 Deno.test("nine correct members form a cluster in every form", () => {
   for (const form of FORMS) {
     assert.equal(summaryOf(correct(form, 9)), "forms", form);
@@ -88,25 +94,31 @@ Deno.test("what could change the verdict and is not understood gives no verdict"
   const shell = correct("shell"), compose = correct("compose");
   const pastes: [string, string][] = [
     ["nothing", "Hello, world"],
+    ["nothing", "# etcd\n\netcd"],
+    ["defaultRoute", "etcd --listen-peer-urls http://0.0.0.0:2380"],
+    ["syntax", correct("environment").replace("ETCD_DATA_DIR", "\u00a0$&")],
     ["variable", shell.replace("trial", "$TOKEN")],
     ["variable", shell.replace("kv0 ", "$(hostname) ")],
     ["variable", correct("unit").replace("kv0 ", "%H ")],
-    ["placeholder", shell.replace("kv0 ", "{{ name }} ")],
+    ["form", shell.replace("kv0 ", "{{ name }} ")],
+    ["placeholder", shell.replace("kv0 ", "<your name> ")],
     ["missing", shell.split("# machine 2")[0]!],
     ["twice", shell + shell.split("# machine 2")[1]],
-    ["unread", `${shell}\nsed -i s/trial/other/ start.sh`],
+    ["command", `${shell}\nsed -i s/trial/other/ start.sh`],
     ["unread", `if [ -d data ]; then\n${shell}\nfi`],
-    ["unread", `${shell}\nOn the last one I also pass --listen-peer-urls http://127.0.0.1:2380`],
+    ["outside", `${shell}\nOn the last one I also pass --listen-peer-urls http://127.0.0.1:2380`],
     ["placeholder", correct("environment").replace("ETCD_DATA_DIR", "...\nETCD_DATA_DIR")],
-    ["pairing", correct("yaml").replace(/(?=listen-client)/g, "And for clients:\n")],
+    ["outside", correct("yaml").replace(/(?=listen-client)/g, "And for clients:\n")],
+    ["boundary", correct("yaml", 1).replace("advertise-client", "And for clients:\n$&")],
     ["pairing", `${shell}\netcd --debug prints nothing more`],
     ["comment", correct("environment").replace("ETCD_INITIAL_CLUSTER_STATE", "export $&")],
-    ["syntax", shell.replaceAll(" \\\n", "\n")],
+    ["backslash", shell.replaceAll(" \\\n", "\n")],
     ["file", correct("environment").split("# machine")[0]!],
     ["file", "etcd --config-file /etc/etcd.yml"],
     ["pairing", correct("environment").replace(/EnvironmentFile.*\n/, "")],
     ["comment", correct("environment").replace(/^[^#]*/, "").replace('"kv0"', "kv0 # first")],
     ["image", compose.replaceAll("images.test", "bitnami")],
+    ["image", compose.replaceAll("test/etcd", "test/database").replace(/.*--advertise-client.*\n/g, "")],
     ["setting", compose.replace("    image", "    extra_hosts: [a]\n    image")],
     ["setting", shell.replace("--name", "--force-new-cluster --name")],
     ["resolve", shell.replaceAll("kv0=http://10.7.0.11", "kv0=http://first.test")],

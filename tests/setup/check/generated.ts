@@ -1,7 +1,9 @@
-// Writes a correct cluster in one of the forms that people paste, with seeded mistakes.
+// Writes a correct cluster in one of the forms that people paste, with seeded mistakes. Lines are also dropped,
+// commented out and reordered, and prose stands between the files.
 
 import { Prng } from "#core/base/prng.ts";
 import { envNameOf } from "#core/etcd/flags/flag_table.ts";
+import { laidOut, type Layout } from "./layout.ts";
 
 export const FORMS = ["shell", "environment", "yaml", "unit", "procfile", "docker", "compose"] as const;
 export type Form = (typeof FORMS)[number];
@@ -25,6 +27,7 @@ const MISTAKES: Readonly<Record<string, Mistake>> = {
   "unlisted name": change("name", /^/, "x"),
   "copied name": copy("name"),
   "no name": drop("name"),
+  "no name and no list": (own) => delete own.name && delete own[LIST],
   "copied peer URL": copy(ADVERTISE),
   "copied peer listener": copy(LISTEN),
   "copied client listener": copy("listen-client-urls"),
@@ -62,6 +65,7 @@ const MISTAKES: Readonly<Record<string, Mistake>> = {
   "capital state": set("initial-cluster-state", "New"),
   "slow heartbeat": set("heartbeat-interval", "100"),
   "timeout with a unit": change("election-timeout", /$/, "ms"),
+  "WAL in the data directory": (own) => own["wal-dir"] = own["data-dir"] ?? "wal",
   "misspelt flag": set("snapshot-cuont", "5000"),
   "flag of another release": set("log-package-levels", "etcdserver=INFO"),
 };
@@ -75,24 +79,68 @@ const SLIPS: readonly (readonly [RegExp, string])[] = [
   [/^etcd --name (\S+)/m, "ETCD_NAME=$1 etcd --name $1"],
   [/^ExecStart=\S+$/m, "$& --name=${ETCD_NAME}"],
   [/--initial-cluster-state new/, "$& --enable-pprof true"],
+  [/^(initial-cluster-\w+:) /m, "$1"],
+  [/^ETCD_INITIAL_CLUSTER_STATE.*/m, "$&\u00a0"],
 ];
 
-export function generatedPaste(seed: number): { form: Form; text: string; mistakes: string[] } {
-  const prng = new Prng(seed), form = FORMS[seed % FORMS.length]!;
-  const members = correctMembers(form, prng.pick([2, 3, 3, 3, 3, 4])), mistakes: string[] = [];
-  for (let count = prng.pick([0, 1, 1, 1, 1, 1, 2, 2]); count > 0; count--) {
-    const name = prng.pick(Object.keys(MISTAKES)),
-      only = prng.pick([null, ...members.keys()]),
-      before = structuredClone(members);
-    members.forEach((own, index) =>
-      (only ?? index) === index && MISTAKES[name]!(own, before[(index + 1) % members.length]!, index)
-    );
-    mistakes.push(`${name} (${only ?? "all"})`);
+export interface GeneratedPaste extends Layout {
+  readonly form: Form;
+  readonly machineCount: number;
+  readonly mistakes: readonly string[];
+}
+
+export function generatedPaste(seed: number): GeneratedPaste {
+  const prng = new Prng(seed);
+  const form = FORMS[seed % FORMS.length]!;
+  const members = correctMembers(form, prng.pick([1, 2, 3, 3, 3, 3, 3, 4]));
+  const mistakes: string[] = [];
+  for (let count = prng.pick([0, 0, 1, 1, 1, 1, 2]); count > 0; count--) {
+    mistakes.push(makeMistake(members, prng));
   }
-  const text = WRITERS[form](members), slips = SLIPS.filter(([pattern]) => pattern.test(text));
-  if (slips.length === 0 || prng.below(mistakes.length === 0 ? 2 : 8) > 0) return { form, text, mistakes };
-  const [pattern, replacement] = prng.pick(slips);
-  return { form, text: text.replace(pattern, replacement), mistakes: [...mistakes, `${pattern}`] };
+  if (prng.below(4) === 0) mistakes.push(dropSetting(prng.pick(members), prng));
+
+  let text = WRITERS[form](members.map((own) => prng.below(3) === 0 ? reordered(own, prng) : own));
+  const slips = SLIPS.filter(([pattern]) => pattern.test(text));
+  if (slips.length > 0 && prng.below(mistakes.length === 0 ? 3 : 8) === 0) {
+    const [pattern, replacement] = prng.pick(slips);
+    text = text.replace(pattern, replacement);
+    mistakes.push(`${pattern}`);
+  }
+  const settingLines = [...text.matchAll(SETTING_LINE)];
+  if (settingLines.length > 0 && prng.below(mistakes.length === 0 ? 2 : 5) === 0) {
+    const { index, 0: line } = prng.pick(settingLines);
+    text = `${text.slice(0, index)}#${text.slice(index)}`;
+    mistakes.push(`commented out: ${line}`);
+  }
+  const layout = laidOut(text, { prng, mayTouch: form === "environment" || form === "yaml" });
+  return { ...layout, form, machineCount: members.length, mistakes };
+}
+
+/** The start of a line with one setting, in any of the forms. */
+const SETTING_LINE = /^(?:ETCD_\w+=|[a-z-]+: (?!etcd)| +(?:- )?--[a-z-]+| +-e \w+)/gm;
+
+/** In one member, or in all. */
+function makeMistake(members: Settings[], prng: Prng): string {
+  const name = prng.pick(Object.keys(MISTAKES));
+  const only = prng.pick([null, ...members.keys()]);
+  const before = structuredClone(members);
+  for (const [index, own] of members.entries()) {
+    if (only === null || only === index) MISTAKES[name]!(own, before[(index + 1) % members.length]!, index);
+  }
+  return `${name} (${only ?? "all"})`;
+}
+
+/** The first and the last setting are the likeliest to go, because they blur the file's boundaries. */
+function dropSetting(own: Settings, prng: Prng): string {
+  const flags = Object.keys(own);
+  const flag = prng.pick([flags[0]!, flags.at(-1)!, prng.pick(flags), prng.pick(flags)]);
+  delete own[flag];
+  return `no ${flag}`;
+}
+
+function reordered(own: Settings, prng: Prng): Settings {
+  const ranked = Object.entries(own).map((entry) => ({ entry, rank: prng.below(1_000) }));
+  return Object.fromEntries(ranked.sort((a, b) => a.rank - b.rank).map(({ entry }) => entry));
 }
 
 export function addressOf(index: number): string {

@@ -1,10 +1,11 @@
 // Runs a generated paste on etcd, each machine in a network namespace. None of the check's readers is used: bash
-// reads the commands, etcd its YAML, and the incidents' model of systemd the units.
+// reads the commands and the variables, etcd its YAML, and the incidents' model of systemd the units.
 
 import { parse } from "yaml";
 import { shellWord } from "#core/base/shell_word.ts";
 import { readEnvironmentFile, readUnit, withVariables } from "#core/etcd/services/unit_file.ts";
 import { addressOf, type Form } from "./generated.ts";
+import { MACHINE_HEADING } from "./layout.ts";
 
 export interface Observed {
   result: "serves" | "exits" | "waits";
@@ -17,16 +18,28 @@ export interface Observed {
 const LOST_ELECTIONS = 5;
 const DEADLINE_MS = 60_000;
 
-/** @param expected tells which members to wait for. One that does something else ends the wait too. */
+export interface Trial {
+  readonly form: Form;
+  /** With a heading before each machine's file. */
+  readonly text: string;
+  /** Tells which members to wait for. One that does something else ends the wait too. */
+  readonly expected: readonly string[];
+  /** One more member is added to the first one's cluster, and comes last in the result. */
+  readonly hasJoiner?: boolean;
+}
+
 export async function runOnEtcd(
   etcd: string,
-  form: Form,
-  text: string,
-  expected: readonly string[],
+  { form, text, expected, hasJoiner }: Trial,
 ): Promise<Observed[]> {
-  const folder = await Deno.makeTempDir({ prefix: "flotilla-check-" }), scripts = scriptsOf(form, text);
+  const folder = await Deno.makeTempDir({ prefix: "flotilla-check-" });
+  const pasted = scriptsOf(form, text);
+  const scripts = hasJoiner ? [...pasted, joinerScript(pasted.length, form === "procfile")] : pasted;
   const write = (name: string, content: string) => Deno.writeTextFileSync(`${folder}/${name}`, content);
-  scripts.forEach((script, index) => write(`${index}.sh`, `${PRELUDE}\n${script}\n`));
+  scripts.forEach((script, index) => {
+    const ownFolder = form === "procfile" ? "" : `mkdir m${index} && cd m${index}`;
+    write(`${index}.sh`, `${PRELUDE}\n${ownFolder}\n${script}\n`);
+  });
   write(
     "hosts",
     `127.0.0.1 localhost\n${scripts.map((_, index) => `${addressOf(index)} kv${index}\n`).join("")}`,
@@ -36,13 +49,13 @@ export async function runOnEtcd(
     args: ["-r", "-n", "-m", "-p", "--fork", "--kill-child", "bash", "run.sh"],
     cwd: folder,
     clearEnv: true,
-    env: { PATH: `${Deno.env.get("PATH")}:/usr/sbin:/sbin`, PROGRAM: etcd, GOMAXPROCS: "2" },
+    env: { PATH: `${Deno.env.get("PATH")}:/usr/sbin:/sbin`, PROGRAM: etcd, FOLDER: folder, GOMAXPROCS: "2" },
     stdin: "null",
     stdout: "piped",
   }).spawn();
   const deadline = setTimeout(() => child.kill("SIGKILL"), DEADLINE_MS);
   try {
-    return await observe(child.stdout, expected);
+    return await observe(child.stdout, hasJoiner ? [...expected, "serves"] : expected);
   } finally {
     clearTimeout(deadline);
     try {
@@ -92,20 +105,16 @@ const PRELUDE = `etcd() { "$PROGRAM" "$@"; }
 docker() { shift 4; while [ "$1" = -e ]; do export "$2"; shift 2; done; shift; "$@"; }`;
 
 function scriptsOf(form: Form, text: string): string[] {
-  const [shared = "", ...files] = text.split(/^# machine \d\n/m);
+  const [shared = "", ...files] = text.split(MACHINE_HEADING);
   const command = (words: readonly string[]) => `etcd ${words.slice(1).map(shellWord).join(" ")}`;
-  const service = (unit: string, env: ReadonlyMap<string, string>) => {
-    const words = withVariables(readUnit([{ path: "etcd.service", text: unit }]).commands[0]!, env);
-    return [...[...env].map(([name, value]) => `export ${name}=${shellWord(value)}`), command(words)].join(
-      "\n",
-    );
-  };
+  const service = (unit: string, env: ReadonlyMap<string, string>) =>
+    command(withVariables(readUnit([{ path: "etcd.service", text: unit }]).commands[0]!, env));
   switch (form) {
     case "shell":
     case "docker":
       return files;
     case "environment":
-      return files.map((file) => service(shared, readEnvironmentFile(file)));
+      return files.map((file) => `set -a\n${file}\n${service(shared, readEnvironmentFile(file))}`);
     case "unit":
       return files.map((file) => service(file, new Map()));
     case "yaml":
@@ -117,6 +126,18 @@ function scriptsOf(form: Form, text: string): string[] {
     case "compose":
       return Object.values<{ command: string[] }>(parse(text).services).map((one) => command(one.command));
   }
+}
+
+/** etcd accepts a new member once all the others have been connected for five seconds. */
+function joinerScript(index: number, isOneMachine: boolean): string {
+  const host = isOneMachine ? "127.0.0.1" : addressOf(index);
+  const onFirstMachine = isOneMachine ? "" : "nsenter --net=/run/netns/m0";
+  return `endpoint() { grep -m1 'serving client traffic' "$FOLDER/0.log" | grep -o '"address":"[^"]*' | cut -d'"' -f4; }
+until ${onFirstMachine} etcdctl --endpoints "$(endpoint | sed 's/^\\[::]/127.0.0.1/')" \\
+  member add joiner --peer-urls http://${host}:3380 >added 2>/dev/null; do sleep 1; done
+export $(grep ^ETCD_ added | tr -d '"')
+etcd --listen-peer-urls http://${host}:3380 --peer-auto-tls --heartbeat-interval 50 --election-timeout 250 \\
+  --listen-client-urls http://127.0.0.1:3379 --advertise-client-urls http://127.0.0.1:3379`;
 }
 
 /** Each member starts once the one before it has its ports, so that the later of two loses a shared port. */

@@ -6,6 +6,7 @@ export class Budget {
   #spent = 0;
 
   spend(count: number): void {
-    checkLimit("expansion", this.#spent += count);
+    this.#spent += count;
+    checkLimit("expansion", this.#spent);
   }
 }

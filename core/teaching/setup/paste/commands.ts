@@ -12,60 +12,54 @@ import {
   startsMember,
 } from "./launch.ts";
 import { Shell } from "./shell.ts";
-import { assignmentIn, hasHole, startOf, type Traced } from "./traced.ts";
+import { hasHole, startOf, type Traced } from "./traced.ts";
+import { unwrapped } from "./wrappers.ts";
 
-/** Programs that run their arguments, with those of their options that take a value. */
-const WRAPPERS: ReadonlyMap<string, RegExp> = new Map([
-  ["sudo", /^(?:-[ug]|--user|--group)$/],
-  ["env", /^-u$/],
-  ["nice", /^-n$/],
-  ["ionice", /^-[cn]$/],
-  ...["nohup", "exec", "setsid", "time"].map((name) => [name, /^$/] as const),
-]);
+const CONTAINER_TOOLS = ["docker", "podman", "nerdctl"];
+const SHELLS = ["sh", "bash", "ash", "dash"];
+/** `-c`, also as the last of several options, such as `-ec`. */
+const SCRIPT_OPTION = /^-\w*c$/;
 
 /** Empty if the command starts no member. */
 export function startersOf(command: readonly Traced[], inherited: Environment, origin: Origin): Starter[] {
-  const { words, env } = unwrapped(command, inherited), [program, ...args] = words;
+  const { words, env } = unwrapped({ words: command, env: inherited });
+  const [program, ...args] = words;
   if (program === undefined) return [];
-  const name = baseName(program.text), { budget, depth = 0, ...place } = origin;
+  const depth = origin.depth ?? 0;
   checkLimit("nesting", depth, startOf(program));
-  const isFlotilla = name === "flotilla" && args[0]?.text === "member";
-  if (isEtcd(program.text) || isFlotilla) {
-    const launch = { ...place, args: args.slice(Number(isFlotilla)), env, isFlotilla };
-    return startsMember(launch.args) ? [started(launch)] : [];
+  const inside = { ...origin, depth: depth + 1 };
+  const name = baseName(program.text);
+  if (isEtcd(program.text)) return memberStarters({ args, env, isFlotilla: false }, origin);
+  if (name === "flotilla" && args[0]?.text === "member") {
+    return memberStarters({ args: args.slice(1), env, isFlotilla: true }, origin);
   }
-  const deeper = { ...origin, depth: depth + 1 };
-  if (/^(?:docker|podman|nerdctl)$/.test(name)) {
-    const at = args.findIndex(({ text }) => text !== "container");
-    return /^(?:run|create)$/.test(args[at]?.text ?? "")
-      ? dockerRun(args.slice(at + 1), env, deeper, startersOf)
-      : [];
-  }
-  if (!/^(?:ba|a|da)?sh$/.test(name) || !/^-\w*c$/.test(args[0]?.text ?? "") || args[1] === undefined) {
-    return [];
-  }
-  const starters: Starter[] = [];
-  const isValid = new Shell(budget, env).run(args[1], {
-    command: (inner, innerEnv) => starters.push(...startersOf(inner, innerEnv, deeper)),
-    file: () => {},
-  });
-  if (!isValid && !hasHole(args[1])) throw new CannotTell("syntax", "shell", startOf(args[1]));
-  return starters;
+  if (CONTAINER_TOOLS.includes(name)) return containerStarters(args, env, inside);
+  if (SHELLS.includes(name)) return scriptStarters(args, env, inside);
+  return [];
 }
 
-/** The command that sudo, env and their like run, and its environment. */
-export function unwrapped(command: readonly Traced[], inherited: Environment) {
-  let at = 0, env = new Map(inherited);
-  for (let takesValue; (takesValue = WRAPPERS.get(baseName(command[at]?.text ?? "")));) {
-    const isSudo = baseName(command[at++]!.text) === "sudo";
-    let keepsEnv = !isSudo;
-    for (; command[at]?.text.startsWith("-"); at += takesValue.test(command[at]!.text) ? 2 : 1) {
-      keepsEnv ||= /^-\w*E|^--preserve-env/.test(command[at]!.text);
-    }
-    if (!keepsEnv) env = new Map();
-    for (let variable; command[at] && (variable = assignmentIn(command[at]!)); at++) {
-      env.set(variable.name.text, variable);
-    }
-  }
-  return { words: command.slice(at), env };
+function memberStarters(
+  start: { readonly args: readonly Traced[]; readonly env: Environment; readonly isFlotilla: boolean },
+  { budget: _budget, depth: _depth, ...place }: Origin,
+): Starter[] {
+  return startsMember(start.args) ? [started({ ...place, ...start })] : [];
+}
+
+/** `docker run`, `docker create`, and the same after `docker container`. */
+function containerStarters(args: readonly Traced[], env: Environment, origin: Origin): Starter[] {
+  const [subcommand, ...rest] = args[0]?.text === "container" ? args.slice(1) : args;
+  const createsContainer = subcommand?.text === "run" || subcommand?.text === "create";
+  return createsContainer ? dockerRun(rest, env, origin, startersOf) : [];
+}
+
+/** `sh -c SCRIPT`. */
+function scriptStarters([option, script]: readonly Traced[], env: Environment, origin: Origin): Starter[] {
+  if (script === undefined || !SCRIPT_OPTION.test(option!.text)) return [];
+  const starters: Starter[] = [];
+  const isValid = new Shell(origin.budget, env).run(script, {
+    command: (words, scriptEnv) => starters.push(...startersOf(words, scriptEnv, origin)),
+    file() {},
+  });
+  if (!isValid && !hasHole(script)) throw new CannotTell("syntax", "shell", startOf(script));
+  return starters;
 }

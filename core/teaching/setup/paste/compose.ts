@@ -1,24 +1,26 @@
 // Reads the services of a Compose file that run etcd.
 
-import { CannotTell } from "../cannot_tell.ts";
+import { attemptWithinLimits, CannotTell } from "../cannot_tell.ts";
+import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
-import { commandOf, publishedPorts, volumeOf } from "./docker.ts";
+import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./docker.ts";
 import { shellVariables } from "./environment_file.ts";
-import { type Container, hasSetting, type Starter, type Variable } from "./launch.ts";
+import { type Container, hasSetting, type Starter, unreadable, type Variable } from "./launch.ts";
 import type { Shell } from "./shell.ts";
 import {
-  assignmentIn,
+  endOf,
   hole,
   join,
   known,
-  quotedWords,
   replace,
   slice,
   type Span,
   startOf,
   type Traced,
+  trim,
   untraced,
 } from "./traced.ts";
+import { assignmentIn, quotedWords } from "./words.ts";
 import { childOf, scalarsOf, type YamlMap, type YamlNode } from "./yaml_tree.ts";
 
 /** These change which containers run, or how they find each other. */
@@ -33,15 +35,33 @@ const UNREAD_KEYS = [
   "domainname",
 ];
 
+/** `$$`, `$NAME` or `${NAME:-default}`. */
+const INTERPOLATION = /\$\$|\$\w+|\$\{[^${}]*\}/g;
+const INTERPOLATION_START = /^\$\{?(?<name>\w*)(?<operator>:?-)?/;
+
 /** @param shell has the variables of the `.env` file, if the paste gives them. */
-export function composeStarters(services: YamlMap, whole: Span, shell: Shell): Starter[] {
+export function composeStarters(services: YamlMap, { text, span: whole }: Block, shell: Shell): Starter[] {
   const entries = [...services.entries.values()];
   return entries.flatMap(({ key, node }, index) => {
     if (node.kind !== "map") return [];
     const next = entries[index + 1]?.key;
-    const span = { from: startOf(key), to: next ? startOf(next) - 1 : whole.to };
-    return new Service(node, shell).starters(key.text, span, `${whole.from}`);
+    const span = { from: startOf(key), to: next ? endBefore(text, startOf(next)) : whole.to };
+    const starters = attemptWithinLimits(() =>
+      new Service(node, shell).starters(key.text, span, `${whole.from}`)
+    );
+    if (!(starters instanceof CannotTell)) return starters;
+    // Another program's service may be unreadable too, and does not matter.
+    const values = ["image", "command"].flatMap((one) => scalarsOf(childOf(node, one)));
+    const mayRunEtcd = starters.doubt.kind === "image" ||
+      [key, ...values].some(({ text }) => /etcd/i.test(text));
+    return mayRunEtcd ? [unreadable(span, starters.doubt)] : [];
   });
+}
+
+/** The end of the last word before this offset. */
+function endBefore(file: Traced, offset: number): number {
+  const index = file.at.findIndex((at) => at >= offset);
+  return endOf(trim(slice(file, 0, index)));
 }
 
 class Service {
@@ -68,6 +88,7 @@ class Service {
     const container = {
       ...this.#network(name, project),
       image,
+      mayAddSettings: !this.#node.entries.has("entrypoint") && !ETCD_IMAGE.test(image.text),
       project,
       bareVariables,
       volumes: this.#volumes(),
@@ -102,7 +123,9 @@ class Service {
   }
 
   #environment() {
-    const node = this.#child("environment"), env = new Map<string, Variable>(), bareVariables: Traced[] = [];
+    const node = this.#child("environment");
+    const env = new Map<string, Variable>();
+    const bareVariables: Traced[] = [];
     const pass = (name: Traced) => {
       const variable = this.#shell.variables.get(name.text);
       if (variable) env.set(name.text, variable);
@@ -125,9 +148,11 @@ class Service {
     name: string,
     project: string,
   ): Pick<Container, "name" | "names" | "addresses" | "networks" | "ports"> {
-    const node = this.#child("networks"), attachments = childrenOf(node);
+    const node = this.#child("networks");
+    const attachments = childrenOf(node);
     const inEach = (key: string) => attachments.flatMap((one) => this.#values(key, one)).map(known);
     const named = node?.kind === "map" ? [...node.entries.keys()] : this.#values("networks").map(known);
+    const attached = named.length > 0 ? named : ["default"];
     const mode = this.#values("network_mode").map(known);
     const longPorts = childrenOf(this.#child("ports")).filter(({ kind }) => kind === "map").map((port) =>
       join([...this.#values("published", port), ...this.#values("target", port)], ":")
@@ -140,9 +165,7 @@ class Service {
         ...inEach("aliases"),
       ],
       addresses: inEach("ipv4_address"),
-      networks: mode.length > 0
-        ? mode
-        : (named.length > 0 ? named : ["default"]).map((one) => `${project} ${one}`),
+      networks: mode.length > 0 ? mode : attached.map((one) => `${project} ${one}`),
       ports: [...this.#values("ports"), ...longPorts].flatMap(publishedPorts),
     };
   }
@@ -169,11 +192,12 @@ class Service {
 
   #interpolated(value: Traced): Traced {
     this.#shell.budget.spend(value.text.length + 1);
-    return replace(value, /\$\$|\$\w+|\$\{[^${}]*\}/g, (found) => {
+    return replace(value, INTERPOLATION, (found) => {
       if (found.text === "$$") return slice(found, 1);
-      const [head, name, operator] = /^\$\{?(\w*)(:?-)?/.exec(found.text)!;
+      const start = INTERPOLATION_START.exec(found.text)!;
+      const { name, operator } = start.groups!;
       const variable = this.#shell.variables.get(name!);
-      if (variable === undefined) return operator ? slice(found, head.length, -1) : hole(found);
+      if (variable === undefined) return operator ? slice(found, start[0].length, -1) : hole(found);
       this.#shell.used.add(startOf(variable.name));
       this.#shell.budget.spend(variable.value.text.length);
       return variable.value;

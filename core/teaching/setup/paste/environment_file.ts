@@ -1,59 +1,77 @@
 // A file of variables, as each of its three readers understands it. They differ in quotes and comments.
 
 import { CannotTell } from "../cannot_tell.ts";
-import type { Environment, Variable } from "./launch.ts";
 import type { Budget } from "./budget.ts";
+import type { Environment, Variable } from "./launch.ts";
 import { Shell } from "./shell.ts";
-import {
-  assignmentIn,
-  join,
-  matches,
-  replace,
-  slice,
-  startOf,
-  type Traced,
-  trim,
-  writtenAs,
-} from "./traced.ts";
+import { join, matches, replace, slice, startOf, type Traced, trim, writtenAs } from "./traced.ts";
+import { assignmentIn, ESCAPE, QUOTED } from "./words.ts";
 
-/** Quoted parts, which may span lines, and then the rest of the line. (systemd's parse_env_file_internal) */
-const SYSTEMD_ASSIGNMENT =
-  /^[ \t]*(\w+)[ \t]*=[ \t]*((?:(?:"(?:[^"\\]|\\[^])*"|'[^']*')[ \t]*)*)((?:[^\n\\]|\\[^])*)/dgm;
+// The parts of a line such as `ETCD_NAME = "db" 1`, in order. (systemd's parse_env_file_internal)
+const NAME = String.raw`(?<name>\w+)[ \t]*=[ \t]*`;
+/** Quotes count only at the start of the value, and may span lines. */
+const QUOTED_PARTS = String.raw`(?<quoted>(?:(?:${QUOTED})[ \t]*)*)`;
+const REST_OF_LINE = String.raw`(?<rest>(?:[^\n\\]|${ESCAPE})*)`;
+const OTHER_LINE = String.raw`(?<other>[^\n]+)`;
+const SYSTEMD_LINE = new RegExp(
+  String.raw`^[ \t]*(?:${NAME}${QUOTED_PARTS}${REST_OF_LINE}|${OTHER_LINE})`,
+  "dgm",
+);
+
+const QUOTED_PART = new RegExp(QUOTED, "g");
+const ANY_ESCAPE = new RegExp(ESCAPE, "g");
+/** Between double quotes, a backslash escapes only these characters. */
+const ESCAPE_IN_QUOTES = /\\["\\`$\n]/g;
+const COMMENT_OR_BLANK = /^\s*(?:[#;]|$)/;
 
 /** systemd expands nothing, and keeps a comment after a value as a part of it. */
 export function systemdVariables(file: Traced): Environment {
   const variables = new Map<string, Variable>();
-  const unescaped = (text: Traced, escape: RegExp) =>
-    replace(text, escape, (pair) => slice(pair, pair.text[1] === "\n" ? 2 : 1));
-  for (const { indices } of file.text.matchAll(SYSTEMD_ASSIGNMENT)) {
-    const [name, quoted, rest] = indices!.slice(1).map((range) => slice(file, ...range!)) as [
-      Traced,
-      Traced,
-      Traced,
-    ];
-    if (/^["']/.test(rest.text)) throw new CannotTell("syntax", rest.text[0], startOf(rest));
-    const parts = matches(quoted, /"(?:[^"\\]|\\[^])*"|'[^']*'/g).map((part) =>
-      part.text[0] === "'" ? slice(part, 1, -1) : unescaped(slice(part, 1, -1), /\\["\\`$\n]/g)
-    );
-    const value = join([...parts, unescaped(trim(rest), /\\[^]/g)]);
-    variables.set(name.text, { name, value: writtenAs(value, trim(join([quoted, rest]))) });
+  for (const line of file.text.matchAll(SYSTEMD_LINE)) {
+    const part = (group: string) => slice(file, ...line.indices!.groups![group]!);
+    const other = line.groups!.other;
+    if (other === undefined) {
+      const name = part("name");
+      variables.set(name.text, { name, value: systemdValue(part("quoted"), part("rest")) });
+    } else if (!COMMENT_OR_BLANK.test(other)) {
+      throw new CannotTell("syntax", other, startOf(part("other")));
+    }
   }
   return variables;
 }
 
+function systemdValue(quoted: Traced, rest: Traced): Traced {
+  const isUnclosed = rest.text.startsWith('"') || rest.text.startsWith("'");
+  if (isUnclosed) throw new CannotTell("syntax", rest.text[0], startOf(rest));
+  const parts = matches(quoted, QUOTED_PART).map((part) => {
+    const inside = slice(part, 1, -1);
+    return part.text.startsWith("'") ? inside : replace(inside, ESCAPE_IN_QUOTES, unescaped);
+  });
+  const value = join([...parts, replace(trim(rest), ANY_ESCAPE, unescaped)]);
+  return writtenAs(value, trim(join([quoted, rest])));
+}
+
+/** An escaped line break joins two lines. */
+function unescaped(escape: Traced): Traced {
+  return slice(escape, escape.text === "\\\n" ? 2 : 1);
+}
+
 /** `docker run --env-file` takes the rest of the line as it is, with its quotes. */
 export function dockerVariables(file: Traced): Environment {
-  const variables = matches(file, /\S.*/g).flatMap((line) => assignmentIn(line) ?? []);
+  const lines = matches(file, /\S.*/g);
+  const variables = lines.flatMap((line) => assignmentIn(line) ?? []);
   return new Map(variables.map((variable) => [variable.name.text, variable]));
 }
 
+/** @throws CannotTell if a shell would run any part of the file as a command. */
 export function shellVariables(file: Traced, budget: Budget): Environment {
   const shell = new Shell(budget);
-  const refuse = (at: number) => {
-    throw new CannotTell("syntax", "shell", at);
-  };
-  if (!shell.run(file, { command: ([word]) => refuse(startOf(word!)), file: () => {} })) {
-    refuse(startOf(file));
-  }
+  const isValid = shell.run(file, {
+    command([program]) {
+      throw new CannotTell("syntax", "shell", startOf(program!));
+    },
+    file() {},
+  });
+  if (!isValid) throw new CannotTell("syntax", "shell", startOf(file));
   return shell.variables;
 }

@@ -5,8 +5,8 @@ import { type Command, parse, type SyntaxNode, type Word, type WordPart } from "
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
 import type { Budget } from "./budget.ts";
 import { type Environment, hasSetting, type Variable } from "./launch.ts";
+import { checkNesting } from "./nesting.ts";
 import {
-  assignmentIn,
   decoded,
   hasHole,
   hole,
@@ -19,7 +19,7 @@ import {
   untraced,
   writtenAs,
 } from "./traced.ts";
-import { checkNesting } from "./yaml_tree.ts";
+import { assignmentIn } from "./words.ts";
 
 export interface ShellListener {
   command(words: readonly Traced[], env: Environment): void;
@@ -28,6 +28,14 @@ export interface ShellListener {
 
 /** What a command costs besides its words, so that empty loops end too. */
 const COMMAND_COST = 100;
+/** `\\`, `\$`, an escaped backtick, or a continued line. */
+const ESCAPE_IN_DOCUMENT = /\\(?<escaped>[\\$`])|\\\n/g;
+/** `{1..3}`. */
+const DIGIT_RANGE = /^\{(?<first>\d)\.\.(?<last>\d)\}$/;
+/** A construct that opens directly inside another, as in `do for`. */
+const NESTED_CONSTRUCT = /\b(?:do|then|in)\b(?=\s*(?:for|if|while|until|case)\b)/g;
+/** The `NAME` of each `NAME=value` or `NAME+=value`. */
+const ASSIGNED_NAME = /(?<![\w-])[A-Za-z_]\w*(?=\+?=)/g;
 
 export class Shell {
   readonly variables: Map<string, Variable>;
@@ -43,15 +51,15 @@ export class Shell {
     this.exported = new Set(env.keys());
   }
 
-  /** @returns false, without any effect, if the text is not valid shell. */
+  /** @returns false if the text is not valid shell. Its variables are then unknown. */
   run(source: Traced, listener: ShellListener): boolean {
     checkNesting(source);
-    checkLimit(
-      "nesting",
-      source.text.match(/\b(?:do|then|in)\b(?=\s*(?:for|if|while|until|case)\b)/g)?.length ?? 0,
-    );
+    checkLimit("nesting", matches(source, NESTED_CONSTRUCT).length);
     const script = parse(source.text);
-    if (script.errors?.length) return false;
+    if (script.errors?.length) {
+      this.#forgetVariablesOf(source);
+      return false;
+    }
     for (const statement of script.commands) this.#visit(statement, source, listener);
     return true;
   }
@@ -78,7 +86,8 @@ export class Shell {
         return this.#command(node, source, listener);
       case "For":
         for (const value of (node.wordlist ?? []).flatMap((word) => this.#fields(word, source))) {
-          if (hasHole(value) && !mayMatter(slice(source, node.pos, node.end).text)) return;
+          const loop = slice(source, node.pos, node.end);
+          if (hasHole(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
           known(value);
           this.variables.set(node.name.value, { name: slice(source, node.name.pos, node.name.end), value });
           visit(node.body);
@@ -86,37 +95,37 @@ export class Shell {
         return;
       default: {
         const skipped = slice(source, node.pos, node.end);
-        if (mayMatter(skipped.text)) {
+        this.#forgetVariablesOf(skipped);
+        if (mayStartMember(skipped.text)) {
           throw new CannotTell("unread", skipped.text.split("\n")[0], startOf(skipped));
         }
       }
     }
   }
 
+  /** Text that is not followed may have given its variables any value. */
+  #forgetVariablesOf(skipped: Traced): void {
+    for (const name of matches(skipped, ASSIGNED_NAME)) {
+      this.variables.set(name.text, { name, value: hole(join([untraced("$"), name])) });
+    }
+  }
+
   /** @param piped the command that reads its output. */
   #command(node: Command, source: Traced, listener: ShellListener, piped?: Command): void {
-    const words = this.#words(node, source), [program, ...rest] = words;
+    const words = this.#words(node, source);
+    const [program, ...rest] = words;
     const env = new Map([...this.variables].filter(([name]) => this.exported.has(name)));
     this.budget.spend(this.variables.size);
-    for (const one of node.prefix) {
-      if (one.type !== "Assignment") continue;
-      const name = slice(source, one.pos, one.pos + one.name.length);
-      const before = one.append ? [this.#valueOf(one.name, name)] : [];
-      const value = one.value.type === "Word" && one.index === undefined
-        ? { ...this.#text(one.value, source), ...join([...before, this.#text(one.value, source)]) }
-        : hole(name);
-      (program === undefined ? this.variables : env).set(one.name, { name, value });
-      if (program === undefined && this.#exportsAll) this.exported.add(one.name);
+    for (const variable of this.#assignments(node, source)) {
+      const name = variable.name.text;
+      // Before a program, an assignment is only for that program.
+      if (program !== undefined) env.set(name, variable);
+      else this.variables.set(name, variable);
+      if (program === undefined && this.#exportsAll) this.exported.add(name);
     }
     if (program === undefined || this.#builtIn(program.text, rest)) return;
-    const document = node.redirects.find((one) => one.type === "HereDoc");
-    if (document === undefined) return listener.command(words, env);
-    const { body, delimiter } = document, raw = slice(source, body.pos, body.end);
-    const content = delimiter?.quoted
-      ? raw
-      : body.parts
-      ? join(body.parts.map((part) => this.#part(part, source)))
-      : decoded(raw.text.replace(/\\([\\$`])|\\\n/g, "$1"), raw);
+    const content = this.#hereDocument(node, source);
+    if (content === null) return listener.command(words, env);
     const targets = node.redirects.flatMap((one) =>
       one.type === "Redirect" && one.target ? [one.target] : []
     );
@@ -125,7 +134,34 @@ export class Shell {
       ...words,
       ...(piped ? this.#words(piped, source) : []),
     ];
-    listener.file(named.find(({ text }) => /[./]/.test(text) && text !== "/dev/null")?.text ?? "", content);
+    const path = named.find(({ text }) => /[./]/.test(text) && text !== "/dev/null");
+    listener.file(path?.text ?? "", content);
+  }
+
+  /** One at a time, because each may use the one before it. */
+  *#assignments({ prefix }: Command, source: Traced): Generator<Variable> {
+    for (const one of prefix) {
+      if (one.type !== "Assignment") continue;
+      const name = slice(source, one.pos, one.pos + one.name.length);
+      // Arrays are not followed.
+      if (one.value.type !== "Word" || one.index !== undefined) {
+        yield { name, value: hole(name) };
+        continue;
+      }
+      const before = one.append ? [this.#valueOf(one.name, name)] : [];
+      const added = this.#text(one.value, source);
+      yield { name, value: { ...added, ...join([...before, added]) } };
+    }
+  }
+
+  #hereDocument({ redirects }: Command, source: Traced): Traced | null {
+    const document = redirects.find((one) => one.type === "HereDoc");
+    if (document === undefined) return null;
+    const { body, delimiter } = document;
+    const raw = slice(source, body.pos, body.end);
+    if (delimiter?.quoted) return raw;
+    if (body.parts) return join(body.parts.map((part) => this.#part(part, source)));
+    return decoded(raw.text.replace(ESCAPE_IN_DOCUMENT, "$<escaped>"), raw);
   }
 
   #builtIn(program: string, args: readonly Traced[]): boolean {
@@ -136,7 +172,8 @@ export class Shell {
     } else if (/^(?:export|declare|readonly|local)$/.test(program)) {
       const exports = program === "export" || args.some(({ text }) => text === "-x");
       for (const word of args) {
-        const variable = assignmentIn(word), name = variable?.name.text ?? word.text;
+        const variable = assignmentIn(word);
+        const name = variable?.name.text ?? word.text;
         if (hasHole(word) && variable === null) known(word);
         if (variable !== null) this.variables.set(name, variable);
         if (exports) this.exported.add(name);
@@ -155,9 +192,10 @@ export class Shell {
 
   /** A word after word splitting, which applies to unquoted expansions only. */
   #fields(word: Word, source: Traced): Traced[] {
-    const written = slice(source, word.pos, word.end), range = /^\{(\d)\.\.(\d)\}$/.exec(word.text);
-    if (range !== null) {
-      return [..."0123456789".slice(Number(range[1]), Number(range[2]) + 1)].map(untraced);
+    const written = slice(source, word.pos, word.end);
+    const range = DIGIT_RANGE.exec(word.text)?.groups;
+    if (range !== undefined) {
+      return [..."0123456789".slice(Number(range.first), Number(range.last) + 1)].map(untraced);
     }
     if (word.parts === undefined) return [this.#text(word, source)];
     const fields: Traced[][] = [[]];
@@ -222,7 +260,9 @@ export class Shell {
   }
 }
 
-/** Whether a construct that is not followed may start etcd or set a variable. */
-function mayMatter(text: string): boolean {
-  return hasSetting(text) || /\betcd["']?\s+[-\\$]|\w=|member\s+add/.test(text);
+/** Such as `etcd --name` or `etcd $FLAGS`. */
+const RUNS_ETCD = /\betcd["']?\s+[-\\$]/;
+
+function mayStartMember(text: string): boolean {
+  return hasSetting(text) || RUNS_ETCD.test(text);
 }

@@ -1,80 +1,115 @@
 // What a paste says besides the members' settings: hosts files, DNS records, added members and releases.
 
-import { CannotTell } from "../cannot_tell.ts";
-import { baseName, hasSetting } from "./launch.ts";
-import { known, startOf, type Traced } from "./traced.ts";
+import { isLogLine } from "./logs.ts";
+import { hasSetting } from "./launch.ts";
+import { hasHole, startOf, type Traced } from "./traced.ts";
+
+export interface Surroundings {
+  /** From lines of /etc/hosts. */
+  readonly hosts: readonly HostEntry[];
+  readonly records: readonly SrvRecord[];
+  readonly added: readonly AddedMember[];
+  readonly discoverySize: number | null;
+  readonly releases: readonly NamedRelease[];
+  /** Prose and comments, which may tell of addresses that the settings do not show. */
+  readonly remarks: readonly Traced[];
+}
+
+export interface HostEntry {
+  readonly name: string;
+  readonly address: string;
+  readonly at: number;
+}
+
+export interface SrvRecord {
+  readonly domain: string;
+  readonly peerUrl: string;
+  readonly at: number;
+}
 
 export interface AddedMember {
   readonly peerUrls: readonly string[];
   readonly at: number;
 }
 
-const LOG_LINE = /\d\d:\d\d:\d\d|\{"level"|\betcd(?:main|server)?(?:\[\d+\])?: /;
-export const IPV4 = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
+export interface NamedRelease {
+  /** Such as "3.5". */
+  readonly release: string;
+  readonly at: number;
+}
 
-export class Surroundings {
-  /** From lines of /etc/hosts. */
-  readonly addresses = new Map<string, string>();
-  /** The peer URLs in SRV records, by domain. */
-  readonly records = new Map<string, Set<string>>();
-  readonly added: AddedMember[] = [];
-  discoverySize: number | null = null;
-  /** Such as "3.5", each with the place that names it. */
-  readonly releases = new Map<string, number>();
-  /** Prose and comments, which may tell of addresses that the settings do not show. */
-  readonly remarks: Traced[] = [];
+/** `10.0.1.10 db1 db1.example.com # first` */
+const HOSTS_LINE = /^(?<address>\d{1,3}(?:\.\d{1,3}){3})(?<names>(?:\s+[A-Za-z][\w.-]*)+)\s*(?:#.*)?$/;
+/** `_etcd-server._tcp.example.com. 300 IN SRV 0 0 2380 db1.example.com.` */
+const SRV_LINE =
+  /^_etcd-server(?<ssl>-ssl)?\._tcp\.(?<domain>\S+?)\.?\s.*\bSRV\s+\d+\s+\d+\s+(?<port>\d+)\s+(?<target>\S+?)\.?$/;
+/** `etcd v3.5.9`, `ETCD_VER=v3.4.27` or `etcd-v3.5.9-linux-amd64` */
+const RELEASE =
+  /\betcd(?:[ _-]?(?:ver|version|版本)["']?)?[ :=：/-]{0,3}["']?v?(?<release>[23]\.\d{1,2})(?:\.[\dx]{1,2})?(?![\d.]*\d)/gi;
+/** `…/new?size=3` or `…/_config/size -d value=3` */
+const DISCOVERY_SIZE = /(?:_config\/size\b.*value|\/new\?size)=(?<size>\d{1,2})\b/;
+/** `etcdctl member add db2 --peer-urls=URLS`, or without the flag in the v2 API */
+const MEMBER_ADD = / member add (?:.{0,500}--peer-urls[= ]|\S+ )(?<urls>http\S+)/;
 
-  readProse(line: Traced, isComment: boolean): void {
-    const { text } = line;
-    const record = /^_etcd-server(-ssl)?\._tcp\.(\S+?)\.?\s.*\bSRV\s+\d+\s+\d+\s+(\d+)\s+(\S+?)\.?$/.exec(
-      text,
-    );
-    const hosts = /^(\d{1,3}(?:\.\d{1,3}){3})((?:\s+[A-Za-z][\w.-]*)+)\s*(?:#.*)?$/.exec(text);
-    this.readRelease(line);
-    if (record !== null) {
-      const [, ssl, domain = "", port, target] = record;
-      this.records.set(
-        domain,
-        (this.records.get(domain) ?? new Set()).add(`http${ssl ? "s" : ""}://${target}:${port}`),
-      );
-    } else if (hosts !== null) {
-      for (const name of hosts[2]!.trim().split(/\s+/)) {
-        if ((this.addresses.get(name) ?? hosts[1]) !== hosts[1]) {
-          throw new CannotTell("resolve", name, startOf(line));
-        }
-        this.addresses.set(name, hosts[1]!);
-      }
-    } else if (LOG_LINE.test(text)) return;
-    else if (!isComment && (hasSetting(text) || /^-{1,2}[a-z]+-[a-z]|^ETCD_\w+\s*[=:]/.test(text))) {
-      throw new CannotTell("unread", text, startOf(line));
-    } else if (!hasSetting(text)) this.remarks.push(line);
-  }
+/**
+ * @param remarks the lines of prose and comments.
+ * @param commands the words of each command that starts no member.
+ * @param texts every text that may name a release.
+ */
+export function surroundingsOf(
+  { remarks, commands, texts }: {
+    readonly remarks: readonly Traced[];
+    readonly commands: readonly (readonly Traced[])[];
+    readonly texts: readonly Traced[];
+  },
+): Surroundings {
+  const sizes = commands.flatMap((words) => DISCOVERY_SIZE.exec(lineOf(words))?.groups?.size ?? []);
+  const added = commands.flatMap((words) => addedBy(words) ?? []);
+  return {
+    hosts: remarks.flatMap(hostsIn),
+    records: remarks.flatMap(recordsIn),
+    added: [...Map.groupBy(added, ({ peerUrls }) => peerUrls.join()).values()].map(([first]) => first!),
+    discoverySize: sizes.length > 0 ? Number(sizes.at(-1)) : null,
+    releases: texts.flatMap(releasesIn),
+    remarks: remarks.filter(({ text }) => !isLogLine(text) && !hasSetting(text) && !HOSTS_LINE.test(text)),
+  };
+}
 
-  readRelease(line: Traced): void {
-    const pattern =
-      /\betcd(?:[ _-]?(?:ver|version|版本)["']?)?[ :=：/-]{0,3}["']?v?([23]\.\d{1,2})(?:\.[\dx]{1,2})?(?![\d.]*\d)/gi;
-    for (const [, release] of line.text.matchAll(pattern)) this.releases.set(release!, startOf(line));
-  }
+/** Null for any other command, and for a learner or an unknown URL. */
+export function addedBy(words: readonly Traced[]): AddedMember | null {
+  const line = lineOf(words);
+  const urls = MEMBER_ADD.exec(line)?.groups?.urls;
+  if (
+    urls === undefined || !line.includes("etcdctl") || line.includes("--learner") || hasHole({ text: urls })
+  ) return null;
+  return { peerUrls: urls.split(","), at: startOf(words[0]!) };
+}
 
-  /** A command that starts no member. */
-  readCommand(words: readonly Traced[]): void {
-    const line = words.map(({ text }) => text).join(" "),
-      at = startOf(words[0]!),
-      program = baseName(words[0]!.text);
-    const size = /(?:_config\/size\b.*value|\/new\?size)=(\d{1,2})\b/.exec(line)?.[1];
-    if (size !== undefined) this.discoverySize = Number(size);
-    else if (/etcdctl\b.* member add /.test(line) && !/--learner/.test(line)) {
-      words.forEach(known);
-      const urls = /--peer-urls[= ](\S+)/.exec(line)?.[1] ?? / member add \S+ (http\S+)/.exec(line)?.[1];
-      if (urls === undefined) throw new CannotTell("unread", line, at);
-      if (!this.added.some(({ peerUrls }) => peerUrls.join() === urls)) {
-        this.added.push({ peerUrls: urls.split(","), at });
-      }
-    } else if (
-      (hasSetting(line) && program !== "grep" && !/grpc-proxy|gateway/.test(line)) ||
-      /etcd[cu]tl\b.* (?:member (?:add|remove|update)|snapshot restore)|^sed .*-i|^eval |^iptables .*(?:DROP|REJECT)/
-        .test(line) ||
-      (/^(?:source|\.)$/.test(program) && !/rc$|profile/.test(line))
-    ) throw new CannotTell("unread", line, at);
-  }
+function lineOf(words: readonly Traced[]): string {
+  return words.map(({ text }) => text).join(" ");
+}
+
+function hostsIn(line: Traced): HostEntry[] {
+  const groups = HOSTS_LINE.exec(line.text)?.groups;
+  if (groups === undefined) return [];
+  const names = groups.names!.trim().split(/\s+/);
+  return names.map((name) => ({ name, address: groups.address!, at: startOf(line) }));
+}
+
+function recordsIn(line: Traced): SrvRecord[] {
+  const groups = SRV_LINE.exec(line.text)?.groups;
+  if (groups === undefined) return [];
+  const scheme = groups.ssl ? "https" : "http";
+  return [{
+    domain: groups.domain!,
+    peerUrl: `${scheme}://${groups.target}:${groups.port}`,
+    at: startOf(line),
+  }];
+}
+
+function releasesIn({ text, at }: Traced): NamedRelease[] {
+  return [...text.matchAll(RELEASE)].map((match) => ({
+    release: match.groups!.release!,
+    at: at[match.index]!,
+  }));
 }

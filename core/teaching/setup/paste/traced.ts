@@ -18,6 +18,13 @@ export interface Span {
 
 /** Encloses an expansion whose value the paste does not give. It is a noncharacter, so no text needs it. */
 const HOLE = "\uffff";
+/** Replaces each blank in a hole, so that `$(hostname -s)` stays one word for the next parser. */
+const BLANK_IN_HOLE = "\ufffe";
+
+/** What shells, systemd and YAML skip. Unlike JavaScript, they keep a no-break space. */
+const BLANKS = " \t\r\n";
+/** What a parser drops between two words of a value. */
+const BLANKS_AND_QUOTING = `${BLANKS}"'\\`;
 
 export function trace(text: string): Traced {
   return { text, at: Array.from({ length: text.length }, (_, index) => index) };
@@ -42,52 +49,73 @@ export function join(parts: readonly Traced[], separator = ""): Traced {
 
 export function trim(traced: Traced): Traced {
   const { text } = traced;
-  return slice(traced, text.length - text.trimStart().length, text.trimEnd().length);
+  let from = 0;
+  let to = text.length;
+  while (from < to && BLANKS.includes(text[from]!)) from++;
+  while (from < to && BLANKS.includes(text[to - 1]!)) to--;
+  return slice(traced, from, to);
 }
 
 export function matches(traced: Traced, pattern: RegExp): Traced[] {
-  return [...traced.text.matchAll(pattern)].map(({ 0: found, index }) =>
-    slice(traced, index, index + found.length)
-  );
+  const found = [...traced.text.matchAll(pattern)];
+  return found.map((match) => slice(traced, match.index, match.index + match[0].length));
 }
 
 export function replace(traced: Traced, pattern: RegExp, by: (found: Traced) => Traced): Traced {
   const parts: Traced[] = [];
   let end = 0;
-  for (const { 0: found, index } of traced.text.matchAll(pattern)) {
-    parts.push(slice(traced, end, index), by(slice(traced, index, index + found.length)));
-    end = index + found.length;
+  for (const match of traced.text.matchAll(pattern)) {
+    parts.push(slice(traced, end, match.index));
+    end = match.index + match[0].length;
+    parts.push(by(slice(traced, match.index, end)));
   }
-  return end === 0 ? traced : { ...traced, ...join([...parts, slice(traced, end)]) };
+  if (parts.length === 0) return traced;
+  return { ...traced, ...join([...parts, slice(traced, end)]) };
 }
 
-/** Traces a value that a parser has decoded from this source, by dropping quotes, escapes and indentation. */
+/**
+ * Traces a value that a parser has decoded from this source. Parsers drop quotes, escapes and indentation, so
+ * each character of the value is the next such character of the source.
+ */
 export function decoded(text: string, source: Traced): Traced {
+  const at: number[] = [];
   let next = 0;
-  const at = Array.from({ length: text.length }, (_, index) => {
-    const found = source.text.indexOf(text[index]!, next);
-    if (found < 0 || (text[index] === " " && /[^\s"'\\]/.test(source.text.slice(next, found)))) return -1;
-    next = found + 1;
-    return source.at[found]!;
-  });
+  for (const character of text.split("")) {
+    const found = source.text.indexOf(character, next);
+    const isInSource = found >= 0 && !(character === " " && holdsWord(source.text.slice(next, found)));
+    at.push(isInSource ? source.at[found]! : -1);
+    if (isInSource) next = found + 1;
+  }
   return { text, at };
 }
 
+/** YAML folds a line break into a space. That space must not be traced to one beyond the next word. */
+function holdsWord(skipped: string): boolean {
+  return skipped.split("").some((character) => !BLANKS_AND_QUOTING.includes(character));
+}
+
 export function writtenAs(value: Traced, source: Traced): Traced {
-  const from = startOf(source), last = source.at.findLast((offset) => offset >= 0) ?? -1;
-  return from < 0 || last < from ? value : { ...value, written: { from, to: last + 1 } };
+  const from = startOf(source);
+  const to = endOf(source);
+  return from < 0 || to <= from ? value : { ...value, written: { from, to } };
 }
 
 export function startOf({ at, written }: Traced): number {
   return written?.from ?? at.find((offset) => offset >= 0) ?? -1;
 }
 
-/** Stands for the unknown value of this expansion. It is an error only if something depends on it. */
-export function hole(source: Traced): Traced {
-  return join([untraced(HOLE), source, untraced(HOLE)]);
+export function endOf({ at }: Traced): number {
+  const last = at.findLast((offset) => offset >= 0) ?? -1;
+  return last + 1;
 }
 
-export function hasHole({ text }: Traced): boolean {
+/** Stands for the unknown value of this expansion. It is an error only if something depends on it. */
+export function hole(source: Traced): Traced {
+  const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_HOLE), at: source.at };
+  return join([untraced(HOLE), oneWord, untraced(HOLE)]);
+}
+
+export function hasHole({ text }: Pick<Traced, "text">): boolean {
   return text.includes(HOLE);
 }
 
@@ -95,28 +123,10 @@ export function hasHole({ text }: Traced): boolean {
 export function known(traced: Traced): string {
   const index = traced.text.indexOf(HOLE);
   if (index < 0) return traced.text;
-  throw new CannotTell("variable", traced.text.split(HOLE)[1], traced.at[index + 1]);
+  const expansion = withoutHoles(traced.text.split(HOLE)[1]!);
+  throw new CannotTell("variable", expansion, traced.at[index + 1]);
 }
 
 export function withoutHoles(text: string): string {
-  return text.replaceAll(HOLE, "");
-}
-
-/** Splits at white space outside quotes, and removes the quotes, as systemd and Compose do. */
-export function quotedWords(line: Traced): Traced[] {
-  return matches(line, /(?:[^ \t\n"'\\]|\\[^]|"(?:[^"\\]|\\[^])*"|'[^']*')+|["'\\]/g).map((word) => {
-    if (/^["'\\]$/.test(word.text)) throw new CannotTell("syntax", word.text, startOf(word));
-    const unescaped = (part: Traced) => replace(part, /\\[^]/g, (pair) => slice(pair, 1));
-    const value = replace(word, /\\[^]|"(?:[^"\\]|\\[^])*"|'[^']*'/g, (part) => {
-      if (part.text[0] === "\\") return slice(part, 1);
-      return part.text[0] === '"' ? unescaped(slice(part, 1, -1)) : slice(part, 1, -1);
-    });
-    return writtenAs(value, word);
-  });
-}
-
-/** `NAME=value` as a name and a value; null for any other text. */
-export function assignmentIn(word: Traced): { readonly name: Traced; readonly value: Traced } | null {
-  const length = /^[A-Za-z_]\w*(?==)/.exec(word.text)?.[0].length;
-  return length === undefined ? null : { name: slice(word, 0, length), value: slice(word, length + 1) };
+  return text.replaceAll(HOLE, "").replaceAll(BLANK_IN_HOLE, " ");
 }

@@ -7,18 +7,11 @@ import { startersOf } from "./commands.ts";
 import { systemdVariables } from "./environment_file.ts";
 import { type Environment, hasSetting, isEtcdVariable, type Starter } from "./launch.ts";
 import type { Budget } from "./budget.ts";
-import {
-  assignmentIn,
-  hole,
-  join,
-  quotedWords,
-  replace,
-  slice,
-  startOf,
-  type Traced,
-  trim,
-  untraced,
-} from "./traced.ts";
+import { endOf, hole, join, replace, slice, startOf, type Traced, trim, untraced } from "./traced.ts";
+import { assignmentIn, quotedWords } from "./words.ts";
+
+/** etcd in the program's path or as a word, but not in another program's flag such as `--etcd-servers=…`. */
+const MAY_RUN_ETCD = /^\S*etcd|(?:^|\s)(?!-)\S*etcd/;
 
 /** Null for the unit of another program. */
 export function unitStarter({ text: file, span }: Block, budget: Budget): Starter | null {
@@ -28,7 +21,7 @@ export function unitStarter({ text: file, span }: Block, budget: Budget): Starte
       .map((variable) => [variable.name.text, variable]),
   );
   const line = all("ExecStart").at(-1);
-  if (line === undefined || !/etcd/.test(line.text)) {
+  if (line === undefined || !MAY_RUN_ETCD.test(line.text)) {
     const isPart = hasSetting(file.text) || [...own.keys()].some(isEtcdVariable);
     if (isPart) throw new CannotTell("file", "ExecStart", span.from);
     return null;
@@ -53,25 +46,33 @@ export function unitStarter({ text: file, span }: Block, budget: Budget): Starte
   };
 }
 
+/** `Key=`, with blanks around the sign. */
+const KEY = /^(?<key>\w+)[ \t]*=[ \t]*/;
+const DECIDES_START = /^\s*(?:ExecStart|Environment)/;
+
 function directivesOf(file: Traced) {
   const lists = new Map<string, Traced[]>();
-  let section = "Service", cutAt = -1, end = -1;
+  let section = "Service";
+  let cutAt = -1;
+  let previousEnd = -1;
   for (const { spans } of logicalLines(file.text)) {
     const line = trim(join(spans.map((span) => slice(file, ...span)), " "));
-    const [head, key] = /^(\w+)\s*=\s*/.exec(line.text) ?? [];
+    const match = KEY.exec(line.text);
+    // systemd ignores such a line, which the author cannot have meant.
+    const isIgnored = DECIDES_START.test(line.text) && (match === null || section !== "Service");
+    if (isIgnored) throw new CannotTell("unread", line.text, startOf(line));
     if (line.text.startsWith("[")) section = line.text.slice(1, -1);
-    else if (line.text.startsWith("-") && cutAt < 0) cutAt = end;
-    else if (key !== undefined && section !== "Service" && /^(?:ExecStart|Environment)/.test(key)) {
-      throw new CannotTell("unread", line.text, startOf(line));
-    } else if (key !== undefined) {
-      const value = slice(line, head!.length), list = value.text === "" ? [] : lists.get(key) ?? [];
-      lists.set(key, list);
-      if (value.text !== "") list.push(value);
+    if (line.text.startsWith("-") && cutAt < 0) cutAt = previousEnd;
+    if (match !== null) {
+      const key = match.groups!.key!;
+      const value = slice(line, match[0].length);
+      // An empty value resets the list.
+      lists.set(key, value.text === "" ? [] : [...lists.get(key) ?? [], value]);
     }
-    end = (line.at.at(-1) ?? -2) + 1;
+    previousEnd = endOf(line);
   }
   // Without any backslash, the line breaks are probably those of a window, not of the file.
-  if (cutAt >= 0 && !/\\$/m.test(file.text)) throw new CannotTell("syntax", "\\", cutAt - 1);
+  if (cutAt >= 0 && !/\\$/m.test(file.text)) throw new CannotTell("backslash", "", cutAt - 1);
   return { all: (key: string) => lists.get(key) ?? [], cutAt };
 }
 

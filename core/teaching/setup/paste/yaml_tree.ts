@@ -1,86 +1,117 @@
 // Parses YAML into a tree of traced scalars, with aliases and merge keys resolved. The parser is the package yaml.
 
-import { isAlias, isMap, isScalar, isSeq, parseDocument } from "yaml";
+import { isAlias, isMap, isNode, isScalar, isSeq, parseDocument } from "yaml";
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
-import { decoded, slice, startOf, type Traced, trim, untraced, writtenAs } from "./traced.ts";
+import { checkNesting } from "./nesting.ts";
+import { decoded, matches, slice, startOf, type Traced, trim, untraced, writtenAs } from "./traced.ts";
 
-export type YamlNode = YamlScalar | YamlMap | { readonly kind: "list"; readonly items: readonly YamlNode[] };
+export type YamlNode = YamlScalar | YamlList | YamlMap;
 
-export interface YamlScalar {
+/** Its text is a string's content, or a number or a boolean as it is written. */
+export interface YamlScalar extends Traced {
   readonly kind: "string" | "number" | "bool" | "null";
   readonly value: unknown;
-  readonly text: Traced;
+}
+
+export interface YamlList {
+  readonly kind: "list";
+  readonly items: readonly YamlNode[];
 }
 
 export interface YamlMap {
   readonly kind: "map";
-  readonly entries: ReadonlyMap<string, { readonly key: Traced; readonly node: YamlNode }>;
+  readonly entries: ReadonlyMap<string, YamlEntry>;
 }
+
+export interface YamlEntry {
+  readonly key: Traced;
+  readonly node: YamlNode;
+}
+
+/** The start of an alias, such as `*base`. */
+const ALIAS = /[\s[,]\*\w/g;
+const MERGE_KEY = "<<";
 
 /** etcd and Compose both read YAML 1.1, in which `yes` is a boolean. */
 export function yamlTree(source: Traced): YamlNode {
   checkNesting(source);
-  checkLimit("aliases", source.text.match(/[\s[,]\*\w/g)?.length ?? 0, startOf(source));
+  checkLimit("aliases", matches(source, ALIAS).length, startOf(source));
   const parsed = parseDocument(source.text, { version: "1.1", uniqueKeys: false, prettyErrors: false });
   const [error] = parsed.errors;
   if (error !== undefined) throw new CannotTell("syntax", "YAML", startOf(slice(source, error.pos[0])));
-  const anchors = new Map<string, YamlNode>();
-  const convert = (node: unknown, depth: number): YamlNode => {
-    checkLimit("nesting", depth, startOf(source));
-    if (isAlias(node)) {
-      const target = anchors.get(node.source);
-      if (target !== undefined) return target;
-      throw new CannotTell("variable", `*${node.source}`, source.at[node.range![0]]);
+  return treeOf(parsed.contents, { source, anchors: new Map(), depth: 0 });
+}
+
+interface Context {
+  readonly source: Traced;
+  /** The nodes that have an anchor, so far. */
+  readonly anchors: Map<string, YamlNode>;
+  readonly depth: number;
+}
+
+function treeOf(parsed: unknown, context: Context): YamlNode {
+  const { source, anchors, depth } = context;
+  checkLimit("nesting", depth, startOf(source));
+  if (isAlias(parsed)) {
+    const target = anchors.get(parsed.source);
+    if (target === undefined) {
+      throw new CannotTell("variable", `*${parsed.source}`, source.at[parsed.range![0]]);
     }
-    const converted: YamlNode = isSeq(node)
-      ? { kind: "list", items: node.items.map((item) => convert(item, depth + 1)) }
-      : isMap(node)
-      ? mapOf(node.items.map(({ key, value }) => [convert(key, depth + 1), convert(value, depth + 1)]))
-      : scalarOf(node, source);
-    const anchor = (node as { anchor?: string } | null)?.anchor;
-    if (anchor !== undefined) anchors.set(anchor, converted);
-    return converted;
-  };
-  return convert(parsed.contents, 0);
-}
-
-/** Refuses deep brackets before a recursive parser meets them. */
-export function checkNesting(source: Traced): void {
-  let depth = 0;
-  for (const { 0: found, index } of source.text.matchAll(/[[({]|[\])}]|(?:[-?] +)+/g)) {
-    if (found.length > 1) checkLimit("nesting", found.replaceAll(" ", "").length, source.at[index]);
-    else depth = Math.max(0, depth + ("[({".includes(found) ? 1 : -1));
-    checkLimit("nesting", depth, source.at[index]);
+    return target;
   }
+  const node = nodeOf(parsed, { ...context, depth: depth + 1 });
+  if (isNode(parsed) && parsed.anchor !== undefined) anchors.set(parsed.anchor, node);
+  return node;
 }
 
-function scalarOf(node: unknown, source: Traced): YamlScalar {
-  if (!isScalar(node) || node.value === null) return { kind: "null", value: null, text: untraced("") };
-  const { value } = node, written = trim(slice(source, node.range![0], node.range![1]));
-  const kind = typeof value === "number" ? "number" : typeof value === "boolean" ? "bool" : "string";
-  const body = /^[>|]/.test(written.text) ? slice(written, written.text.indexOf("\n") + 1) : written;
-  const text = typeof value === "string" ? decoded(value, body) : written;
-  // Go's parser has no numbers in base 60, such as 22:22.
-  return {
-    kind: kind === "number" && written.text.includes(":") ? "string" : kind,
-    value,
-    text: writtenAs(text, written),
-  };
-}
-
-function mapOf(pairs: readonly (readonly [YamlNode, YamlNode])[]): YamlMap {
-  const entries = new Map<string, { key: Traced; node: YamlNode }>();
-  for (const [key, node] of pairs) {
-    if (!("text" in key)) continue;
-    if (key.text.text !== "<<") entries.set(key.text.text, { key: key.text, node });
-    else {
-      for (const merged of node.kind === "list" ? node.items : [node]) {
-        if (merged.kind !== "map") continue;
-        for (const [name, entry] of merged.entries) if (!entries.has(name)) entries.set(name, entry);
-      }
+function nodeOf(parsed: unknown, context: Context): YamlNode {
+  if (isSeq(parsed)) return { kind: "list", items: parsed.items.map((item) => treeOf(item, context)) };
+  if (!isMap(parsed)) return scalarOf(parsed, context.source);
+  const entries = new Map<string, YamlEntry>();
+  for (const pair of parsed.items) {
+    const key = treeOf(pair.key, context);
+    const node = treeOf(pair.value, context);
+    if (!isScalarNode(key)) continue;
+    if (key.text !== MERGE_KEY) {
+      entries.set(key.text, { key, node });
+      continue;
+    }
+    for (const [name, entry] of mergedEntries(node)) {
+      if (!entries.has(name)) entries.set(name, entry);
     }
   }
   return { kind: "map", entries };
+}
+
+/** `<<` takes one map, or a list of maps. */
+function mergedEntries(node: YamlNode): [string, YamlEntry][] {
+  const maps = node.kind === "list" ? node.items : [node];
+  return maps.flatMap((map) => map.kind === "map" ? [...map.entries] : []);
+}
+
+function scalarOf(parsed: unknown, source: Traced): YamlScalar {
+  if (!isScalar(parsed) || parsed.value === null) return { kind: "null", value: null, ...untraced("") };
+  const { value } = parsed;
+  const written = trim(slice(source, parsed.range![0], parsed.range![1]));
+  const content = typeof value === "string" ? decoded(value, withoutBlockHeader(written)) : written;
+  return { kind: kindOf(value, written.text), value, ...writtenAs(content, written) };
+}
+
+/** A block scalar begins with a line such as `>-` or `|`. */
+function withoutBlockHeader(written: Traced): Traced {
+  const isBlock = written.text.startsWith(">") || written.text.startsWith("|");
+  return isBlock ? slice(written, written.text.indexOf("\n") + 1) : written;
+}
+
+function kindOf(value: unknown, written: string): YamlScalar["kind"] {
+  if (typeof value === "boolean") return "bool";
+  // Go's parser has no numbers in base 60, such as 22:22.
+  if (typeof value === "number" && !written.includes(":")) return "number";
+  return "string";
+}
+
+export function isScalarNode(node: YamlNode): node is YamlScalar {
+  return node.kind !== "list" && node.kind !== "map";
 }
 
 export function childOf(node: YamlNode | undefined, key: string): YamlNode | undefined {
@@ -89,6 +120,7 @@ export function childOf(node: YamlNode | undefined, key: string): YamlNode | und
 
 /** A scalar, or the scalars of a list. */
 export function scalarsOf(node: YamlNode | undefined): Traced[] {
-  const items = node?.kind === "list" ? node.items : node === undefined ? [] : [node];
-  return items.flatMap((item) => "text" in item && item.kind !== "null" ? [item.text] : []);
+  if (node === undefined) return [];
+  const items = node.kind === "list" ? node.items : [node];
+  return items.filter(isScalarNode).filter(({ kind }) => kind !== "null");
 }

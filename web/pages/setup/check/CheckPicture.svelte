@@ -17,7 +17,7 @@ const SLOT_WIDTH_MIN = { wide: 130, compact: 64 };
 const CHARACTER_WIDTH = { wide: 10, compact: 7.5 };
 let room = $state(0);
 
-const groups = $derived(groupsIn(check));
+const groups = $derived(groupsIn(check, text));
 const count = $derived(groups.flatMap(({ machines }) => machines).length);
 const size = $derived(room < count * SLOT_WIDTH_MIN.wide || page.phone ? "compact" : "wide");
 const width = $derived(Math.max(room, (count + groups.length / 3) * SLOT_WIDTH_MIN.compact));
@@ -42,7 +42,7 @@ const fitted = $derived.by(() => {
 });
 const words = $derived(page.language === "zh" ? startZh : startEn);
 const states = $derived({ ...words.states, ...(check.members.length > 0 && { ready: text.noFile }) });
-const logs = $derived(logsOf(check));
+const logs = $derived(logsOf(check, text));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

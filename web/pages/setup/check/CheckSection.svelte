@@ -2,15 +2,22 @@
 // "Will it start?": checks pasted configurations while they are typed.
 import { tick } from "svelte";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
-import { checkPaste, markedLines } from "#core/teaching/setup/check.ts";
+import { checkPaste } from "#core/teaching/setup/check.ts";
+import { linesAt, markedLines } from "#core/teaching/setup/marks.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import CheckPicture from "./CheckPicture.svelte";
+import DoubtNote from "./DoubtNote.svelte";
 import { checkEn } from "./en.ts";
 import { EXAMPLE_NAMES, exampleText } from "./examples.ts";
 import FaultNote from "./FaultNote.svelte";
+import MemberResults from "./MemberResults.svelte";
+import { labelledBands } from "./names.ts";
+import NextSteps from "./NextSteps.svelte";
+import NotChecked from "./NotChecked.svelte";
 import PasteBox from "./PasteBox.svelte";
 import { pasted } from "./pasted.svelte.ts";
+import { leadsWithClue } from "./scene.ts";
 import { verdictOf } from "./verdict.ts";
 import { checkZh } from "./zh.ts";
 
@@ -21,11 +28,19 @@ let box: PasteBox;
 const isEmpty = $derived(pasted.text.trim() === "");
 const check = $derived(checkPaste(pasted.text, pasted.release));
 const lines = $derived(markedLines(pasted.text, check));
+const bands = $derived(labelledBands(pasted.text, check, text));
+const clue = $derived(leadsWithClue(check) ? check.clue : null);
+const clueLines = $derived(linesAt(pasted.text, clue ? [clue.at] : []));
 const unpicked = $derived(pasted.release === null ? check : checkPaste(pasted.text));
 
 async function revealFault(): Promise<void> {
   await tick();
-  if (lines[0]) box.reveal(lines[0]);
+  box.reveal(lines[0] ?? clueLines[0] ?? bands[0]?.firstLine ?? 1);
+}
+
+async function goTo(line: number): Promise<void> {
+  await tick();
+  box.moveTo(line);
 }
 
 function edit(value: string, isPaste: boolean): void {
@@ -42,11 +57,11 @@ function open(example: string): void {
 </script>
 
 <div class="check columns">
-  <div class="side vstack gap-8 can-shrink">
+  <div class="vstack gap-8 can-shrink">
     <div class="hstack baseline gap-8">
       <p class="grow">
         <label class="text-lg bold" for="config-box">{text.paste}</label>
-        <span class="sub">{text.private}</span>
+        <span class="sub">{text.separator}</span>
       </p>
       {#if !isEmpty}<button type="button" class="btn ghost sm" onclick={() => open("")}>
           {text.clear}
@@ -55,10 +70,12 @@ function open(example: string): void {
     <PasteBox
       bind:this={box}
       value={pasted.text}
-      marked={lines}
+      {bands}
+      marked={[...lines, ...clueLines]}
+      unreadLabel={text.bands.unread}
       placeholder={text.placeholder}
       onedit={edit} />
-    <div class="below vstack gap-8">
+    <div class="vstack gap-8">
       {#if isEmpty}
         <div class="hstack wrap gap-8" role="group" aria-labelledby="config-examples">
           <span class="sub" id="config-examples">{text.example}</span>
@@ -68,22 +85,35 @@ function open(example: string): void {
             </button>
           {/each}
         </div>
-      {:else}
-        <FaultNote {check} {lines} {text} onreveal={(line) => box.reveal(line)} />
       {/if}
+      <p class="sub">{text.private}</p>
     </div>
   </div>
-  <div class="side vstack gap-16 can-shrink">
-    <div role="status" data-config-outcome={check.outcome} data-config-lines={lines.join()}>
-      <h2 class="break-anywhere" class:muted={isEmpty}>
-        <CodeText text={isEmpty ? text.empty : verdictOf(check, text)} />
-      </h2>
-    </div>
-    <div class="rest vstack gap-12">
-      {#if isEmpty || check.members.length > 0}<CheckPicture {check} {text} />{/if}
-      {#if check.assumptions.length > 0}
-        <p class="sub">{text.assumed(check.assumptions.map((one) => text.assumptions[one]))}</p>
+  <div class="vstack gap-16 can-shrink">
+    <div
+      class="vstack gap-8"
+      role="status"
+      data-config-outcome={check.outcome}
+      data-config-lines={lines.join()}>
+      {#if clue}
+        <h2>{text.clues[clue.kind].title}</h2>
+        <p><CodeText text={text.clues[clue.kind].advice} /></p>
+        <p class="bold break-anywhere">
+          <CodeText text={check.outcome === "forms" ? text.verdict.despiteLog : verdictOf(check, text)} />
+        </p>
+      {:else}
+        <h2 class="break-anywhere" class:muted={isEmpty}>
+          <CodeText text={isEmpty ? text.empty : verdictOf(check, text)} />
+        </h2>
       {/if}
+    </div>
+    <div class="vstack gap-12">
+      {#if check.doubt}<DoubtNote doubt={check.doubt} {text} ongo={goTo} />{/if}
+      {#if check.members.length > 0}<MemberResults {check} {text} ongo={goTo} />{/if}
+      <FaultNote {check} {text} onreveal={(line) => box.reveal(line)} ongo={goTo} />
+      {#if check.outcome === "forms" && !clue}<NextSteps {check} {text} />{/if}
+      {#if isEmpty || (check.members[0]?.fate && !clue)}<CheckPicture {check} {text} />{/if}
+      <NotChecked {check} {text} />
       <label class="hstack gap-8">
         <span class="sub nowrap">{text.release}</span>
         <select
@@ -101,8 +131,8 @@ function open(example: string): void {
 
 <style>
 .check {
-  grid-template-columns: repeat(2, minmax(0, 1fr));
-  gap: var(--s-48);
+  grid-template-columns: minmax(0, 7fr) minmax(0, 5fr);
+  gap: var(--s-32);
   align-items: start;
 }
 h2 {
@@ -117,14 +147,6 @@ select {
   .check {
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s-12);
-  }
-  /* In one column, the verdict comes between the box and the fault. */
-  .side {
-    display: contents;
-  }
-  .below,
-  .rest {
-    order: 1;
   }
   h2 {
     font-size: var(--t-xl);

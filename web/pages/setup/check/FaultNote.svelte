@@ -1,29 +1,37 @@
 <script lang="ts">
 // The line at fault, why, and the correction with what it would change.
-import { changesIdentity, correctionOf } from "#core/teaching/setup/corrections.ts";
+import { changesIdentity, correctionOf } from "#core/teaching/setup/correction/correction.ts";
 import type { Check } from "#core/teaching/setup/check.ts";
+import { linesAt } from "#core/teaching/setup/marks.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
 import CopyButton from "#web/kit/CopyButton.svelte";
 import { panelStrings } from "#web/text/panels.ts";
 import { tick } from "svelte";
 import type { CheckStrings } from "./en.ts";
+import { quotable } from "./names.ts";
 import { pasted } from "./pasted.svelte.ts";
 import { changedFile } from "./scene.ts";
-import { reasonOf } from "./verdict.ts";
+import { lineRanges, reasonOf } from "./verdict.ts";
 
 interface Props {
   readonly check: Check;
-  readonly lines: readonly number[];
   readonly text: CheckStrings;
   readonly onreveal: (line: number) => void;
+  readonly ongo: (line: number) => void;
 }
-let { check, lines, text, onreveal }: Props = $props();
+let { check, text, onreveal, ongo }: Props = $props();
 const page = getPage();
-let undoButton: HTMLElement | undefined = $state(),
-  correctButton: HTMLElement | undefined = $state();
+let undoButton: HTMLElement | undefined = $state();
+let correctButton: HTMLElement | undefined = $state();
 
 const PREVIEW_LINES_MAX = 3;
+const lines = $derived(
+  linesAt(
+    pasted.text,
+    check.culprits.flatMap(({ fault }) => fault!.places),
+  ),
+);
 const reason = $derived(reasonOf(check, text));
 const correction = $derived(correctionOf(pasted.text, check, pasted.release));
 const newLines = $derived.by(() => {
@@ -32,7 +40,9 @@ const newLines = $derived.by(() => {
   return [...new Set(added.map((line) => line.trim()))];
 });
 const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
-const isWarning = $derived(check.outcome === "forms" || check.outcome === "unknown");
+const isWarning = $derived(
+  check.outcome === "forms" || (check.outcome === "unknown" && !check.culprits[0]?.exit),
+);
 
 // Each of the two buttons removes itself, so it hands the focus to the other.
 async function correct(): Promise<void> {
@@ -67,27 +77,33 @@ async function undo(): Promise<void> {
 {#if reason !== "" && lines[0]}
   <div class="note fault vstack gap-6 items-left break-anywhere" data-fault>
     <p>
-      <button type="button" class="accent-text bold" onclick={() => onreveal(lines[0]!)}>
+      <button type="button" class="accent-text bold" onclick={() => ongo(lines[0]!)}>
         {(isWarning ? text.warning : text.line)(lines[0])}
       </button>
       {#if lines.length > 1}<span class="sub">
-          {text.alsoLines(
-            lines
-              .slice(1)
-              .toSorted((a, b) => a - b)
-              .join(", "),
-          )}
+          {text.alsoLines(lineRanges(lines.slice(1)))}
         </span>{/if}
     </p>
     <p class="bold text-md"><CodeText text={reason} /></p>
     {#if changesIdentity(check)}<p class="sub">{text.emptyData}</p>{/if}
     {#if correction}
+      <p>{text.evidence[correction.evidence]}</p>
+      {#if correction.newListeners.length > 0}
+        <p>
+          <CodeText
+            text={text.listensMore(
+              text.list(correction.newListeners.map((url) => `\`${quotable(url)}\``)),
+            )} />
+        </p>
+      {/if}
       <button type="button" class="btn primary" bind:this={correctButton} onclick={correct}>
         {text.correct}
       </button>
       {#each newLines.slice(0, PREVIEW_LINES_MAX) as line (line)}<ins class="mono text-code">
           {line}
         </ins>{/each}
+    {:else}
+      <p class="sub">{text.noCorrection}</p>
     {/if}
   </div>
 {/if}

@@ -1,20 +1,32 @@
 <script lang="ts">
-// A text box with line numbers and marked lines. They are drawn on an invisible copy of the text behind it, which
-// wraps in the same way.
+// A text box that shows what was read: a labelled band beside each member's lines, and the other lines dimmed.
+// The text that is seen is a copy behind the box, which wraps in the same way.
 import { LIMITS } from "#core/teaching/setup/cannot_tell.ts";
+import type { LabelledBand } from "./names.ts";
 
 interface Props {
   readonly value: string;
+  readonly bands: readonly LabelledBand[];
   /** Counted from 1. */
   readonly marked: readonly number[];
   readonly placeholder: string;
+  /** The label of the first line that is in no band. */
+  readonly unreadLabel: string;
   readonly onedit: (value: string, isPaste: boolean) => void;
 }
-let { value, marked, placeholder, onedit }: Props = $props();
-let scroller: HTMLElement, box: HTMLTextAreaElement;
+let { value, bands, marked, placeholder, unreadLabel, onedit }: Props = $props();
+let scroller: HTMLElement;
+let box: HTMLTextAreaElement;
 
-const all = $derived(value.length > LIMITS.characters ? [] : value.split("\n"));
-const lines = $derived(all.length > LIMITS.lines ? [] : all);
+const all = $derived(value === "" || value.length > LIMITS.characters ? [] : value.split("\n"));
+const rows = $derived(
+  (all.length > LIMITS.lines ? [] : all).map((text, index) => {
+    const line = index + 1;
+    const band = bands.find(({ firstLine, lastLine }) => firstLine <= line && line <= lastLine);
+    return { text, line, band };
+  }),
+);
+const firstUnread = $derived(rows.find(({ text, band }) => band === undefined && text.trim() !== ""));
 
 export function focus(): void {
   box.focus({ preventScroll: true });
@@ -23,16 +35,32 @@ export function focus(): void {
 /** Scrolls only the box, so that the page stays where it is. */
 export function reveal(line: number): void {
   const row = scroller.querySelector<HTMLElement>(`[data-line="${line}"]`);
-  if (row) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 2;
+  if (row) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 3;
+}
+
+/** Puts the caret at the start of the line. */
+export function moveTo(line: number): void {
+  const offset = all.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+  box.setSelectionRange(offset, offset);
+  focus();
+  scroller.scrollIntoView({ block: "nearest" });
+  reveal(line);
 }
 </script>
 
 <div class="scroller" bind:this={scroller}>
   <div class="layers mono text-code relative">
-    <div aria-hidden="true">
-      {#each lines as line, at (at)}
-        <div class="line" class:marked={marked.includes(at + 1)} data-line={at + 1}>
-          <span>{line || " "}</span>
+    <div aria-hidden="true" translate="no">
+      {#each rows as row (row.line)}
+        <div
+          class="line relative"
+          class:marked={marked.includes(row.line)}
+          class:read={row.band !== undefined}
+          class:shared={row.band?.members.length === 0}
+          class:first={row.band?.firstLine === row.line}
+          data-line={row.line}>
+          {#if row.band?.firstLine === row.line}<b class="label" data-band>{row.band.label}</b>
+          {:else if row === firstUnread}<b class="label">{unreadLabel}</b>{/if}<span>{row.text || " "}</span>
         </div>
       {/each}
     </div>
@@ -42,7 +70,7 @@ export function reveal(line: number): void {
       bind:this={box}
       {value}
       {placeholder}
-      class:scrolls={lines.length === 0}
+      class:has-copy={rows.length > 0}
       spellcheck="false"
       autocomplete="off"
       autocapitalize="off"
@@ -54,7 +82,7 @@ export function reveal(line: number): void {
 
 <style>
 .scroller {
-  height: clamp(200px, 100dvh - 460px, 640px);
+  height: clamp(280px, 100dvh - 330px, 760px);
   overflow: auto;
   border: 1px solid var(--line-strong);
   border-radius: var(--r-md);
@@ -63,9 +91,12 @@ export function reveal(line: number): void {
   outline: 2px solid var(--accent);
 }
 .layers {
-  --gutter: 3.5em;
+  /* From the left: the label, the band, and the line's number. */
+  --label-width: 84px;
+  --gutter: calc(var(--label-width) + 40px);
+  --inset: var(--s-8);
   min-height: 100%;
-  padding-block: var(--s-8);
+  padding-block: var(--inset);
   line-height: 1.65;
 }
 .line,
@@ -75,49 +106,115 @@ textarea {
   word-break: break-all;
   tab-size: 4;
 }
-.line span {
-  visibility: hidden;
+.line {
+  color: var(--ink-3);
+}
+.read {
+  color: var(--ink);
 }
 .line::before {
   content: attr(data-line);
   position: absolute;
   left: 0;
-  width: calc(var(--gutter) - 1em);
+  width: calc(var(--gutter) - var(--s-8));
   color: var(--ink-3);
   text-align: right;
 }
+.read::after {
+  content: "";
+  position: absolute;
+  inset: 0 auto 0 var(--label-width);
+  border-left: 4px solid var(--ink-2);
+}
+.shared::after {
+  border-left-color: var(--line-strong);
+}
+/* Bands that touch stay apart. */
+.first::after {
+  top: 3px;
+}
+.label {
+  position: absolute;
+  left: 0;
+  width: var(--label-width);
+  padding-inline: var(--s-4) var(--s-8);
+  overflow: hidden;
+  font-family: var(--font-ui);
+  text-align: right;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.line:not(.read) .label,
+.shared .label {
+  color: var(--ink-3);
+  font-weight: var(--w-regular);
+}
 .marked {
   background: var(--accent-wash);
-  box-shadow: inset 3px 0 var(--accent);
+  color: var(--ink);
 }
 .marked::before {
   color: var(--ink);
   font-weight: var(--w-bold);
+  text-decoration: underline;
 }
 textarea {
   position: absolute;
   inset: 0;
   width: 100%;
   height: 100%;
-  padding-block: var(--s-8);
-  overflow: hidden;
+  padding-block: var(--inset);
   border: 0;
   outline: 0;
   box-shadow: none;
   background: none;
   color: var(--ink);
+  caret-color: var(--ink);
   font: inherit;
   resize: none;
 }
-textarea.scrolls {
-  overflow: auto;
+.has-copy {
+  overflow: hidden;
+  color: transparent;
+}
+.has-copy::selection {
+  background: color-mix(in srgb, var(--accent) 25%, transparent);
+}
+textarea:placeholder-shown {
+  padding-left: var(--s-12);
 }
 textarea::placeholder {
   word-break: normal;
 }
+/* The system gives the box's own text a colour again, so the copy must go. */
+@media (forced-colors: active) {
+  .line span {
+    visibility: hidden;
+  }
+}
 @media (max-width: 959.9px) {
   .scroller {
-    height: 220px;
+    height: 300px;
+  }
+}
+/* On a phone, the label stands above its band, in the room between two lines. */
+@media (max-width: 799.9px) {
+  .layers {
+    --label-width: 6px;
+    --inset: var(--s-16);
+    line-height: 2.2;
+  }
+  .label {
+    top: -8px;
+    left: var(--label-width);
+    width: auto;
+    max-width: 90%;
+    padding: 0;
+    font-size: var(--t-xs);
+    line-height: 14px;
+  }
+  .first::after {
+    top: 7px;
   }
 }
 </style>

@@ -1,13 +1,16 @@
 // The texts of "Will it start?" in English. `zh.ts` has the same shape.
 
 import { type DoubtKind, LIMITS } from "#core/teaching/setup/cannot_tell.ts";
-import type { Assumption } from "#core/teaching/setup/check.ts";
+import type { Assumption } from "#core/teaching/setup/cluster/assumptions.ts";
+import type { Evidence } from "#core/teaching/setup/correction/proposal.ts";
 import type { FaultKind } from "#core/teaching/setup/fault.ts";
+import type { ClueKind } from "#core/teaching/setup/paste/logs.ts";
 import type { ExampleName } from "./examples.ts";
 
 type Facts = Readonly<Record<"name" | "flag" | "value" | "other", string>>;
 
 const COUNTS = ["", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+const ORDINALS = ["", "first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth"];
 const list = (items: readonly string[]) => new Intl.ListFormat("en-GB").format(items);
 
 const LIMIT_TEXTS: Readonly<Record<string, string>> = {
@@ -20,19 +23,35 @@ const LIMIT_TEXTS: Readonly<Record<string, string>> = {
   members: `${LIMITS.members} members`,
 };
 
+const FORMS: Readonly<Record<string, string>> = {
+  Kubernetes: "Kubernetes manifests",
+  Ansible: "Ansible playbooks",
+  "cloud-init": "cloud-init files",
+  Dockerfile: "Dockerfiles",
+  JSON: "JSON",
+  template: "templates, such as Ansible’s or Helm’s. Paste the files that they produce",
+};
+
 const doubts: Record<DoubtKind, (subject: string) => string> = {
   nothing: () => "No etcd flags found.",
   limit: (limit) => `the text exceeds the limit of ${LIMIT_TEXTS[limit]}.`,
   variable: (name) => `\`${name}\` is not defined here.`,
-  syntax: (what) =>
-    what === "\\"
-      ? "the marked line may lack its backslash, or have a space after it."
-      : "the marked line has a syntax error.",
+  syntax: () => "the marked line has a syntax error.",
+  backslash: () => "the marked line may lack its backslash, or have a space after it.",
+  boundary: () => "it is unclear where one file ends and the next begins.",
+  form: (form) => `this check does not read ${FORMS[form]}.`,
+  outside: (flag) =>
+    `the marked line sets \`${flag}\` outside every member’s file, and may be meant for one.`,
+  command: (program) => `the \`${program}\` command on the marked line may change a member.`,
+  defaultRoute: () =>
+    "without `initial-advertise-peer-urls`, etcd advertises the address of its default route, which is not in the text.",
   unread: () => "the marked line may change the result, and this check does not understand it.",
   placeholder: (text) => `\`${text}\` looks like a placeholder.`,
   file: (path) => `\`${path}\` is needed, and is not in the text.`,
   pairing: () => "the text does not show which command reads which file.",
   comment: (name) => `systemd and a shell read \`${name}\` differently. Paste the unit too.`,
+  inherited: (name) =>
+    `\`${name}\` is exported for an earlier member. On another machine, this one would lack it.`,
   image: (image) => `the result depends on how the image \`${image}\` starts etcd.`,
   release: (release) => `the text names etcd ${release}. Pick one release to check it for.`,
   setting: (flag) => `this check does not model \`${flag}\` as it is set here.`,
@@ -63,19 +82,21 @@ const TYPES: Readonly<Record<string, string>> = {
 
 const faults: Record<FaultKind, (facts: Facts) => string> = {
   cut: () =>
-    "The command ends here, so etcd never gets the flags below. Each line but the last needs a backslash.",
+    "The command ends here, so etcd never gets the flags below. Each line but the last must end in a backslash, with no comment between them.",
   container: ({ name, value, other }) =>
     `Docker cannot publish port ${value} for ${name}, because ${other} has it.`,
+  notYaml: ({ value }) =>
+    `\`${value}\` needs an ASCII colon and then a space, so etcd cannot read the file as YAML.`,
   unknownFlag: ({ flag, other }) => `etcd ${other} has no flag \`--${flag}\`.`,
   noValue: ({ flag }) => `\`--${flag}\` has no value.`,
-  strayWord: ({ value }) =>
-    value.trim() === ""
-      ? "A space follows the backslash, so the command ends on this line."
-      : /^[A-Z]\w+=/.test(value)
-      ? `The backslash pulls \`${value}\` into the command.`
-      : /^(true|false)$/.test(value)
-      ? `A switch takes its value after “=”, so \`${value}\` is a stray word.`
-      : `etcd finds \`${value}\` where it expects a flag.`,
+  strayWord({ value }) {
+    if (value.trim() === "") return "A space follows the backslash, so the command ends on this line.";
+    if (/^[A-Z]\w+=/.test(value)) return `The backslash pulls \`${value}\` into the command.`;
+    if (/^(true|false)$/.test(value)) {
+      return `A switch takes its value after “=”, so \`${value}\` is a stray word.`;
+    }
+    return `etcd finds \`${value}\` where it expects a flag.`;
+  },
   badValue: ({ flag, value, other }) => `\`${flag}\` cannot be \`${value}\`. It takes ${TYPES[other]}.`,
   fileType: ({ flag, other }) => `In the YAML file, \`${flag}\` must be ${TYPES[other]}.`,
   setTwice: ({ flag, value }) =>
@@ -98,19 +119,25 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
       ? `${name} listens on \`${value}\` twice.`
       : `${name} and ${other} both listen on \`${value}\`. Whichever starts later exits.`,
   badList: ({ value }) => `\`${value}\` is not an entry such as \`etcd0=http://10.0.1.10:2380\`.`,
-  nameNotListed: ({ value, other }) =>
-    other.trim() === value
-      ? `The list has a space next to \`${value}\`, which becomes part of the name.`
-      : `This member’s name is \`${value}\`, ${
-        other
-          ? `but \`initial-cluster\` calls its address \`${other}\``
-          : "which `initial-cluster` does not list"
-      }.` +
-        (value.includes("#")
-          ? " systemd keeps a comment after a value as part of it."
-          : /^\{\w+\}$/.test(value)
-          ? " The variable lacks its dollar sign."
-          : ""),
+  nameNotListed({ value, other }) {
+    if (other.trim() === value) {
+      return `The list has a space next to \`${value}\`, which becomes part of the name.`;
+    }
+    const conflict = other
+      ? `but \`initial-cluster\` calls its address \`${other}\``
+      : "which `initial-cluster` does not list";
+    const sentence = `This member’s name is \`${value}\`, ${conflict}.`;
+    if (value.includes("#")) return `${sentence} systemd keeps a comment after a value as part of it.`;
+    return /^\{\w+\}$/.test(value) ? `${sentence} The variable lacks its dollar sign.` : sentence;
+  },
+  nameCommentedOut: () =>
+    "The name is commented out, so etcd calls this member `default`, which its list does not have.",
+  noName: () => "This member has no name, so etcd calls it `default`, which its list does not have.",
+  defaultList: ({ other }) =>
+    `Without a name and a list, etcd lists this member at \`localhost\`, but it advertises \`${other}\`.`,
+  walDir: ({ value }) =>
+    `etcd empties \`${value}\` to create its log there, and so deletes its own data. \`wal-dir\` needs a directory of its own.`,
+  lostFlags: () => "The command ends here, so etcd never gets the flags below.",
   urlNotListed: ({ name, value, other }) =>
     `${name} advertises \`${other}\`, but \`initial-cluster\` lists it at \`${value}\`.`,
   urlTwice: ({ value }) => `\`initial-cluster\` gives \`${value}\` to two members.`,
@@ -134,15 +161,114 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
   loopbackUrl: ({ name, value }) =>
     `${name} advertises \`${value}\`, which leads each of the others to itself.`,
   notListening: ({ name, value, other }) =>
-    `The others dial ${name} at \`${value}\`, but it listens for peers on \`${other}\`.`,
+    `Peers dial ${name} at \`${value}\`, but it listens for peers on \`${other}\`.`,
   notPublished: ({ name, value }) =>
     `The others dial ${name} on the host’s port ${value}, which its container does not publish.`,
   noRoute: ({ name, value }) =>
     `\`${value}\` does not lead to the container of ${name}. Check its network, name and address.`,
 };
 
+const REFUSED = "etcd refuses one of its settings";
+const UNLISTED = "its name is not in its list";
+const UNREACHABLE = "its peers cannot dial it";
+
+/** Each fault in a few words, for a member's line. */
+const summaries: Record<FaultKind, string> = {
+  cut: "its command ends too early",
+  container: "Docker cannot publish its port",
+  notYaml: "its file is not valid YAML",
+  unknownFlag: "it has an unknown flag",
+  noValue: REFUSED,
+  strayWord: "its command has a stray word",
+  badValue: REFUSED,
+  fileType: REFUSED,
+  setTwice: "a setting is both a flag and a variable",
+  bindName: "it cannot listen on a host name",
+  twoMethods: REFUSED,
+  timeouts: "etcd refuses its timeouts",
+  noClientUrl: "it advertises no client URL",
+  noCertificate: "it has no certificate",
+  bareVariable: "it has no certificate",
+  foreignAddress: "it listens on an address that it does not have",
+  sameName: "it is a copy of another member",
+  portInUse: "its port is taken",
+  badList: "etcd cannot read its list",
+  nameCommentedOut: UNLISTED,
+  noName: UNLISTED,
+  nameNotListed: UNLISTED,
+  defaultList: "it has neither a name nor a list",
+  urlNotListed: "its list gives it another URL",
+  urlTwice: "its list has one URL twice",
+  walDir: "its log replaces its data",
+  sharedData: "its data directory is in use",
+  noCluster: "it finds no cluster to join",
+  joinList: "its list is not the cluster’s",
+  noList: "it founds a cluster of its own",
+  notExisting: "it founds a cluster instead of joining",
+  token: "its token is not the others’",
+  list: "its list is not the others’",
+  loopbackUrl: UNREACHABLE,
+  notListening: UNREACHABLE,
+  notPublished: UNREACHABLE,
+  noRoute: UNREACHABLE,
+  lostFlags: "its command ends too early",
+};
+
+const clues: Record<ClueKind, { readonly title: string; readonly advice: string }> = {
+  otherCluster: {
+    title: "The log shows a cluster ID mismatch.",
+    advice:
+      "A member keeps the cluster ID of its first start, whatever its settings say now. Look for old data: stop the member whose ID differs, and give it a new, empty data directory. Keep the old one.",
+  },
+  bootstrapped: {
+    title: "The log shows a member that has lost its data.",
+    advice:
+      "The cluster has seen this member before, and its data directory is now empty. Start it with its old directory. If that is gone, remove the member, add it again, and start it with the state `existing`.",
+  },
+  removed: {
+    title: "The log shows a member that was removed.",
+    advice:
+      "It cannot return with its old data. Add it again, and start it with the state `existing` and a new, empty data directory.",
+  },
+  wrongMembers: {
+    title: "The log shows a list that is not the running cluster’s.",
+    advice: "Run `etcdctl member add` first, and start the new member with the list that it prints.",
+  },
+  permission: {
+    title: "The log shows a file that etcd may not open.",
+    advice: "Check that the user that runs etcd owns the data directory and can read the certificates.",
+  },
+  portTaken: {
+    title: "The log shows a port that is taken.",
+    advice: "Another process has it, often an etcd that its package has started. `ss -ltnp` shows which.",
+  },
+  noAddress: {
+    title: "The log shows an address that the machine does not have.",
+    advice: "Listen on one that `ip address` shows. A cloud’s public address can usually only be advertised.",
+  },
+  certificate: {
+    title: "The log shows a failed TLS handshake.",
+    advice:
+      "Check that both sides use https and trust the same authority, and that each certificate is valid and names its member’s addresses.",
+  },
+  noName: {
+    title: "The log shows a host name that does not resolve.",
+    advice: "Every machine must resolve the name of every member, through DNS or `/etc/hosts`.",
+  },
+  blocked: {
+    title: "The log shows a machine that cannot be reached.",
+    advice: "Check that it is up, and that no firewall blocks the port on the marked line.",
+  },
+  refused: {
+    title: "The log shows a refused connection.",
+    advice:
+      "Nothing listened there, or a firewall rejected the call. That is normal until the member there has started, so read its own log.",
+  },
+};
+
 export const checkEn = {
   paste: "Paste each machine’s file.",
+  separator: "A line of --- separates two files.",
   private: "Nothing leaves this browser tab.",
   placeholder: "Shell commands, ETCD_ variables, YAML, systemd units, a Procfile, docker run or Compose",
   clear: "Clear",
@@ -155,7 +281,60 @@ export const checkEn = {
   } satisfies Record<ExampleName, string>,
   empty: "Paste your files to see whether etcd forms a cluster.",
   list,
+  bands: {
+    unread: "not read",
+    shared: "also read",
+    unnamed: "no name",
+    unclear: "unclear",
+    several: (count: number) => `${count} members`,
+  },
+  unnamed: (place: number, count: number) => count === 1 ? "the member" : `the ${ORDINALS[place]} member`,
+  members: "Members",
+  results: {
+    sound: "Its own settings agree.",
+    flawed: (summary: string) => `It starts, but ${summary}.`,
+    exits: (summary: string) => `It exits: ${summary}.`,
+    unknown: "Cannot tell.",
+    missing: "No file.",
+  },
+  summaries,
+  boundary: {
+    ask:
+      "Where does the next file begin? Mark it with a line of ---. If this is all one file, remove the repeated setting or the text that divides it.",
+    mark: (line: number) => `It begins at line ${line}`,
+  },
+  goTo: (line: number) => `Go to line ${line}`,
+  clues,
+  next: {
+    title: "If it still fails, check these in order",
+    data:
+      "Old data. If a data directory has a `member` folder, etcd ignores the list, the token and the state.",
+    firewall: (ports: string, count: number) =>
+      `The firewall. Each machine must reach the others on ${count === 1 ? "port" : "ports"} ${ports}.`,
+    certificates: "The certificates. Each must name its member’s addresses.",
+    log: "The log. Paste it here, below the files.",
+  },
+  evidence: {
+    writing: "The correction changes only how it is written.",
+    otherFiles: "The correction takes the value on which most files agree.",
+    list: "The correction takes the value that the list gives this member.",
+    ownAddress: "The correction uses the address that the text gives this member.",
+    ownEntries: "The correction builds the list from each member’s own name and URL.",
+    memberAdd: "The correction follows the “member add” in the text.",
+    noFounder: "The text has every listed member, so the correction lets them found the cluster.",
+  } satisfies Record<Evidence, string>,
+  listensMore: (urls: string) => `etcd will then listen on ${urls}, where other machines can reach it.`,
+  noCorrection: "The text does not show a safe value, so there is no correction.",
+  ignored: (names: string, lines: string, count: number) =>
+    `etcd ignores ${names} (${count === 1 ? "line" : "lines"} ${lines}).`,
+  skipped: (lines: string, count: number) =>
+    count === 1
+      ? `Line ${lines} is outside every member, and is assumed to change none.`
+      : `Lines ${lines} are outside every member, and are assumed to change none.`,
   verdict: {
+    despiteLog: "The settings themselves would form one cluster, on empty disks.",
+    soundSoFar: (count: number, why: string) =>
+      `${count === 1 ? "This file is" : "These files are"} sound. Cannot tell about the cluster: ${why}`,
     forms: (count: number, name: string) =>
       count === 1
         ? `Yes: ${name} forms a cluster of one.`
@@ -197,6 +376,7 @@ export const checkEn = {
     certificates: "certificates exist and are valid",
     discovery: "the discovery token is unused and has room for exactly these members",
     absent: "members without a file do not run",
+    otherRelease: "each member’s result holds for the release that is picked below",
     rules: "this release starts as 3.5 does",
   } satisfies Record<Assumption, string>,
 };

@@ -2,54 +2,89 @@
 
 import type { MachineView } from "#core/teaching/lessons/mod.ts";
 import { type Check, type CheckedMember, serves } from "#core/teaching/setup/check.ts";
-import { groupsOf, type MachineGroup } from "../../lessons/start/scene.ts";
+import type { FaultKind } from "#core/teaching/setup/fault.ts";
+import { groupsOf, type MachineGroup, PEER_URL_FLAG } from "../../lessons/start/scene.ts";
+import type { CheckStrings } from "./en.ts";
+import { labelOf } from "./names.ts";
 
 const SLOT_COUNT_MAX = 9;
+const EMPTY_PAGE_NAMES = ["etcd0", "etcd1", "etcd2"];
+const CUT_OFF: readonly FaultKind[] = ["loopbackUrl", "notListening", "notPublished", "noRoute"];
 
 /** Members of one cluster that cannot reach each other get a box each. */
-export function groupsIn({ members, missing }: Check): readonly MachineGroup[] {
-  const absent = (members.length === 0 ? ["etcd0", "etcd1", "etcd2"] : missing).map((name): MachineView => {
-    const urls = members.flatMap(({ pasted }) => pasted.entries.get(name) ?? []);
-    const argv = [`--initial-advertise-peer-urls=${urls[0] ?? ""}`];
-    return { name, dataDir: `no ${name}`, argv, state: "ready", stored: null, isRestart: false, log: [] };
+export function groupsIn({ members, missing }: Check, text: CheckStrings): readonly MachineGroup[] {
+  const views = members.map((member, index) => ({ ...viewOf(member, text), dataDir: `${index}` }));
+  const absent = (members.length === 0 ? EMPTY_PAGE_NAMES : missing).map((name) => {
+    const [url] = members.flatMap(({ entries }) => entries.get(name) ?? []);
+    return notStarted(name, url);
   });
-  const isCutOff = (machine: MachineView) =>
-    machine.state === "waiting" &&
-    members.some(({ view, fault }) =>
-      view === machine && /^(loopbackUrl|notListening|notPublished|noRoute)$/.test(fault?.kind ?? "")
-    );
-  return groupsOf([...members.map(({ view }) => view), ...absent].slice(0, SLOT_COUNT_MAX)).flatMap((group) =>
-    [
-      ...Map.groupBy(group.machines, (machine) => missing.length === 0 && isCutOff(machine) ? machine : null)
-        .values(),
-    ]
-      .map((machines) => ({ ...group, machines }))
-  );
+  const isCutOff = ({ fate, fault }: CheckedMember) =>
+    missing.length === 0 && fate?.state === "waits" && fault !== null && CUT_OFF.includes(fault.kind);
+  const cutOff: MachineView[] = views.filter((_, index) => isCutOff(members[index]!));
+  return groupsOf([...views, ...absent].slice(0, SLOT_COUNT_MAX)).flatMap((group) => {
+    const boxes = Map.groupBy(group.machines, (machine) => cutOff.includes(machine) ? machine : null);
+    return [...boxes.values()].map((machines) => ({ ...group, machines }));
+  });
+}
+
+function notStarted(name: string, peerUrl = ""): MachineView {
+  const argv = [`--${PEER_URL_FLAG}=${peerUrl}`];
+  return { name, dataDir: `no ${name}`, argv, state: "ready", stored: null, isRestart: false, log: [] };
+}
+
+/** Any member of a cluster could win the first election. The picture lets the first one win. */
+function viewOf(member: CheckedMember, text: CheckStrings): MachineView {
+  const [peerUrl] = [...member.listedUrls, ...member.urls[PEER_URL_FLAG]];
+  const view = notStarted(labelOf(member, text), peerUrl?.url);
+  const cluster = member.fate?.cluster;
+  if (!cluster) return { ...view, state: "refused" };
+  const entries = cluster.running.flatMap((one) => [...one.entries]);
+  const stored = {
+    clusterId: cluster.id,
+    term: serves(member) ? 2 : 1,
+    peerUrls: cluster.configuration.flatMap((urls) => urls.split(",")),
+    names: cluster.configuration.map((urls) => entries.find(([, own]) => urls.includes(own[0]!))?.[0] ?? ""),
+  };
+  if (!serves(member)) return { ...view, stored, state: "waiting" };
+  return { ...view, stored, state: cluster.running[0]!.launch === member.launch ? "leader" : "follower" };
 }
 
 /** The part of etcd's log that tells each member's state, with the members that log it. */
 export function logsOf(
-  { members, outcome, release }: Check,
+  check: Check,
+  text: CheckStrings,
 ): { readonly names: string; readonly line: string }[] {
-  const lineOf = (member: CheckedMember) => {
-    if (member.pasted.exit !== null) return member.pasted.exit.log;
-    if (serves(member)) return "ready to serve client requests";
-    return release === "3.5" ? "failed to publish local member to cluster through raft" : "";
+  // A pasted log is better evidence than a predicted one.
+  if (check.outcome === "unknown" || leadsWithClue(check)) return [];
+  const lineOf = ({ fate }: CheckedMember) => {
+    if (fate!.state === "exits") return fate!.fault!.log;
+    if (fate!.state === "serves") return "ready to serve client requests";
+    return check.release === "3.5" ? "failed to publish local member to cluster through raft" : "";
   };
-  return [...Map.groupBy(outcome === "unknown" ? [] : members, lineOf)].filter(([line]) => line !== "")
-    .map(([line, group]) => ({ line, names: group.map(({ view }) => view.name).join(", ") }));
+  const groups = [...Map.groupBy(check.members, lineOf)].filter(([line]) => line !== "");
+  return groups.map(([line, group]) => ({
+    line,
+    names: group.map((member) => labelOf(member, text)).join(", "),
+  }));
 }
+
+/** Where the settings fail, they explain the log. Otherwise the log shows what they cannot. */
+export function leadsWithClue({ clue, outcome }: Check): boolean {
+  return clue !== null && (outcome === "forms" || outcome === "unknown");
+}
+
+const FILE_FORMS = ["unit", "environment", "yaml"];
 
 /** The one member's file in which the two texts differ; null if they differ in several. */
 export function changedFile(before: string, after: string, { members }: Check): string | null {
-  let from = 0, kept = 0;
-  while (from < after.length && before[from] === after[from]) from++;
-  while (
-    kept < Math.min(before.length, after.length) - from && before.at(-1 - kept) === after.at(-1 - kept)
-  ) kept++;
-  const span = members.map(({ pasted }) => pasted.launch).filter(({ form }) =>
-    /^(unit|environment|yaml)$/.test(form)
-  )
-    .find(({ span }) => span.from <= from && after.length - kept <= span.to)?.span;
-  return span ? `${after.slice(span.from, span.to)}\n` : null;
+  const sharedMax = Math.min(before.length, after.length);
+  let startLength = 0;
+  while (startLength < sharedMax && before[startLength] === after[startLength]) startLength++;
+  let endLength = 0;
+  while (startLength + endLength < sharedMax && before.at(-1 - endLength) === after.at(-1 - endLength)) {
+    endLength++;
+  }
+  const files = members.map(({ launch }) => launch).filter(({ form }) => FILE_FORMS.includes(form));
+  const file = files.find(({ span }) => span.from <= startLength && after.length - endLength <= span.to);
+  return file ? `${after.slice(file.span.from, file.span.to)}\n` : null;
 }

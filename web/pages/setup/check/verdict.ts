@@ -1,60 +1,102 @@
-// Phrases a check: the verdict, and the reason under the box.
+// Phrases a check: the verdict, each member's result, and the reason for the first fault.
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
-import { type Check, type CheckedMember, serves } from "#core/teaching/setup/check.ts";
+import type { Doubt } from "#core/teaching/setup/cannot_tell.ts";
+import type { Check, CheckedMember } from "#core/teaching/setup/check.ts";
+import type { Fate } from "#core/teaching/setup/cluster/judge_cluster.ts";
 import type { CheckStrings } from "./en.ts";
+import { nameOf, quotable } from "./names.ts";
 
-const VALUE_LENGTH_MAX = 120;
-
-export function verdictOf(
-  { outcome, members, missing, doubt }: Check,
-  { verdict, doubts, list }: CheckStrings,
-): string {
-  const names = (test: (member: CheckedMember) => boolean) =>
-    members.filter(test).map(({ view }) => quotable(view.name));
-  const exiting = names(({ view }) => view.state === "refused"),
-    waiting = names(({ view }) => view.state === "waiting");
+export function verdictOf(check: Check, text: CheckStrings): string {
+  const { verdict, list } = text;
+  const { members } = check;
+  const namesIn = (state: Fate["state"]) =>
+    members.filter(({ fate }) => fate?.state === state).map((member) => nameOf(member, check, text));
+  const serving = namesIn("serves");
+  const exiting = namesIn("exits");
+  const waiting = namesIn("waits");
   const failures = [
     ...exiting.length > 0 ? [verdict.exit(list(exiting), exiting.length)] : [],
     ...waiting.length > 0 ? [verdict.wait(list(waiting), waiting.length)] : [],
   ];
-  switch (outcome) {
+  switch (check.outcome) {
     case "forms":
-      return verdict.forms(members.length, quotable(members[0]!.view.name));
+      return verdict.forms(members.length, serving[0]!);
     case "partly":
-      return verdict.partly(list(names(serves)), names(serves).length, failures);
-    case "split":
-      return verdict.split(members.filter(({ view }) => view.state === "leader").length);
+      return verdict.partly(list(serving), serving.length, failures);
+    case "split": {
+      const clusters = members.flatMap(({ fate }) => fate?.state === "serves" ? [fate.cluster] : []);
+      return verdict.split(new Set(clusters).size);
+    }
     case "none":
       return verdict.none(failures);
     case "unknown":
-      if (doubt!.kind === "nothing") return doubts.nothing("");
-      return verdict.unknown(
-        doubts[doubt!.kind](
-          doubt!.kind === "missing" ? list(missing.map(quotable)) : quotable(doubt!.subject),
-        ),
-      );
+      return withoutVerdict(check, text);
   }
 }
 
+function withoutVerdict({ doubt, members, missing }: Check, text: CheckStrings): string {
+  if (doubt!.kind === "nothing") return text.doubts.nothing("");
+  if (doubt!.kind !== "missing") return text.verdict.unknown(doubtText(doubt!, text));
+  const why = text.doubts.missing(text.list(missing.map(quotable)));
+  const areSound = members.every(({ fault }) => fault === null);
+  return areSound ? text.verdict.soundSoFar(members.length, why) : text.verdict.unknown(why);
+}
+
+function doubtText({ kind, subject }: Doubt, { doubts }: CheckStrings): string {
+  return doubts[kind](quotable(subject));
+}
+
+export interface MemberResult {
+  readonly kind: "sound" | "flawed" | "exits" | "unknown";
+  readonly sentence: string;
+}
+
+export function resultOf(member: CheckedMember, check: Check, text: CheckStrings): MemberResult {
+  const { exit, fate, fault, doubt } = member;
+  const { results, summaries } = text;
+  if (exit !== null || fate?.state === "exits") {
+    return { kind: "exits", sentence: results.exits(summaries[fault!.kind]) };
+  }
+  if (doubt !== null) {
+    const isInVerdict = doubt.kind === check.doubt?.kind && doubt.subject === check.doubt.subject;
+    return {
+      kind: "unknown",
+      sentence: isInVerdict ? results.unknown : text.verdict.unknown(doubtText(doubt, text)),
+    };
+  }
+  if (fault === null) return { kind: "sound", sentence: results.sound };
+  return { kind: "flawed", sentence: results.flawed(summaries[fault.kind]) };
+}
+
+const LOOKALIKE = /[“”‘’–—，：＝\u00a0\u3000\u200b]/;
+
 /** Empty without a fault. */
-export function reasonOf({ culprits: [first] }: Check, { faults, lookalike }: CheckStrings): string {
+export function reasonOf(check: Check, text: CheckStrings): string {
+  const [first] = check.culprits;
   if (first === undefined) return "";
   const { kind, flag, value, other } = first.fault!;
-  const facts = {
-    name: quotable(first.view.name),
+  const name = nameOf(first, check, text);
+  const reason = text.faults[kind]({
+    name,
     flag: quotable(flag),
     value: quotable(value),
     other: quotable(other),
-  };
-  const stray = /[“”‘’–—，：＝\u00a0\u3000\u200b]/.exec(
-    [flag, value, other, first.pasted.list].map((text) => text.replace(/#.*/, "")).join(),
-  )?.[0];
-  return faults[kind](facts) + (stray === undefined ? "" : lookalike(visible(stray)));
+  });
+  const beginsWithPlace = !first.settings.has("name") && reason.startsWith(name);
+  const sentence = beginsWithPlace ? reason[0]!.toUpperCase() + reason.slice(1) : reason;
+  const withoutComments = [flag, value, other, first.list].map((part) => part.split("#")[0]);
+  const stray = LOOKALIKE.exec(withoutComments.join())?.[0];
+  return stray === undefined ? sentence : sentence + text.lookalike(visible(stray));
 }
 
-/** Backticks mark code in a sentence, so a pasted one must not end it. */
-function quotable(text: string): string {
-  const shown = visible(text.replaceAll("\uffff", "")).replaceAll("`", "ˋ");
-  return shown.length > VALUE_LENGTH_MAX ? `${shown.slice(0, VALUE_LENGTH_MAX)}…` : shown;
+/** Such as "3, 7–9". */
+export function lineRanges(lines: readonly number[]): string {
+  const ranges: number[][] = [];
+  for (const line of lines.toSorted((a, b) => a - b)) {
+    const last = ranges.at(-1);
+    if (last?.at(-1) === line - 1) last.push(line);
+    else ranges.push([line]);
+  }
+  return ranges.map((range) => range.length === 1 ? `${range[0]}` : `${range[0]}–${range.at(-1)}`).join(", ");
 }

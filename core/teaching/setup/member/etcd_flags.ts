@@ -1,7 +1,7 @@
 // The flags that etcd itself defines, with their types. Flotilla's members accept the flags of all releases at
 // once, so their table cannot say what a given etcd refuses. tests/setup/check compares this one with the programs.
 
-import type { SetupRelease } from "../../etcd/setup/form.ts";
+import type { SetupRelease } from "#core/etcd/setup/form.ts";
 
 export type FlagType = "text" | "urls" | "boolean" | "unsigned" | "integer" | "duration";
 type Names = Partial<Record<FlagType, string>>;

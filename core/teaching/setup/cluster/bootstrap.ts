@@ -1,0 +1,119 @@
+// Decides which cluster each running member ends up in. A member with `new` derives its cluster from its own
+// settings. A member with `existing` asks a running cluster, which must have added it. (etcdserver.NewServer)
+
+import { isAddress } from "#core/etcd/start/member_flags.ts";
+import { majorityOf } from "#core/member/raft/quorum.ts";
+import { CannotTell } from "../cannot_tell.ts";
+import { type Fault, fault } from "../fault.ts";
+import { isJoining, LIST, type Member, placeOf, placesOf, STATE, textOf, TOKEN } from "../member/member.ts";
+import { endpointsOf } from "../member/values.ts";
+import type { AddedMember } from "../paste/surroundings.ts";
+
+export interface Cluster {
+  /** Stands for etcd's cluster ID, which is a hash of the same things. */
+  readonly id: string;
+  /** The peer URLs of each member in its configuration, sorted and joined by commas. */
+  readonly configuration: readonly string[];
+  /** Those that run and can talk to each other, in the order of their starts. */
+  readonly running: readonly Member[];
+}
+
+export interface Bootstrap {
+  readonly clusters: readonly Cluster[];
+  /** The members that could not join. */
+  readonly exits: ReadonlyMap<Member, Fault>;
+}
+
+export interface Start {
+  /** The members that have opened their ports. */
+  readonly running: readonly Member[];
+  readonly partitions: ReadonlyMap<Member, number>;
+  /** The `member add` commands, in order. */
+  readonly added: readonly AddedMember[];
+  /** A list names a member that the paste lacks. */
+  readonly isIncomplete: boolean;
+}
+
+export function bootstrap(start: Start): Bootstrap {
+  const founders = start.running.filter((member) => !isJoining(member));
+  let state: Bootstrap = { clusters: foundedBy(founders, start), exits: new Map() };
+  for (const addition of start.added) state = afterAddition(state, addition, start);
+  const uninvited = start.running.filter((member) => isJoining(member) && !isAdded(member, start.added));
+  const refusals = uninvited.map((member) => [member, uninvitedFault(member, state, start)] as const);
+  return { clusters: state.clusters, exits: new Map([...state.exits, ...refusals]) };
+}
+
+export function hasQuorum({ running, configuration }: Cluster): boolean {
+  return running.length >= majorityOf(configuration.length);
+}
+
+export function isAdded({ listedUrls }: Member, added: readonly AddedMember[]): boolean {
+  return added.some(({ peerUrls }) => listedUrls.some(({ url }) => peerUrls.includes(url)));
+}
+
+/** A cluster's ID depends on the URLs in its list, but not on their names or order. */
+export function configurationOf({ entries }: Member): string[] {
+  return [...entries.values()].map((urls) => urls.toSorted().join()).sort();
+}
+
+function tokenOf(member: Member): string {
+  return textOf(member, "discovery") || textOf(member, TOKEN);
+}
+
+function foundedBy(founders: readonly Member[], { partitions }: Start): Cluster[] {
+  const memberIdOf = (member: Member) =>
+    JSON.stringify([tokenOf(member), member.listedUrls, partitions.get(member)]);
+  const twin = [...Map.groupBy(founders, memberIdOf).values()].find((same) => same.length > 1)?.[1];
+  if (twin) throw new CannotTell("twice", twin.name, twin.launch.span.from);
+
+  const clusterIdOf = (member: Member) => JSON.stringify([tokenOf(member), configurationOf(member)]);
+  const groups = Map.groupBy(founders, (member) => `${clusterIdOf(member)} ${partitions.get(member)}`);
+  return [...groups.values()].map((running) => {
+    const first = running[0]!;
+    return { id: clusterIdOf(first), configuration: configurationOf(first), running };
+  });
+}
+
+/** Runs `member add` on the first cluster, and then starts the member that it announces. */
+function afterAddition({ clusters, exits }: Bootstrap, addition: AddedMember, start: Start): Bootstrap {
+  const [asked, ...others] = clusters;
+  const urls = addition.peerUrls.toSorted().join();
+  // etcd refuses to add a member twice, or while another one is absent.
+  const isAccepted = asked !== undefined && asked.running.length === asked.configuration.length &&
+    !asked.configuration.includes(urls);
+  if (!isAccepted) throw new CannotTell("join", "", addition.at);
+
+  const grown = { ...asked, configuration: [...asked.configuration, urls].sort() };
+  const joiner = start.running.find((member) => isJoining(member) && isAdded(member, [addition]));
+  if (joiner === undefined) return { clusters: [grown, ...others], exits };
+  const isConnected = start.partitions.get(joiner) === start.partitions.get(asked.running[0]!);
+  if (!isConnected) throw new CannotTell("join", joiner.name, placeOf(joiner, LIST));
+  const refusal = joinFault(joiner, grown);
+  if (refusal !== null) {
+    return { clusters: [grown, ...others], exits: new Map([...exits, [joiner, refusal]]) };
+  }
+  return { clusters: [{ ...grown, running: [...grown.running, joiner] }, ...others], exits };
+}
+
+/** The joiner's list must be the cluster's configuration. (membership.ValidateClusterAndAssignIDs) */
+function joinFault(joiner: Member, { configuration }: Cluster): Fault | null {
+  const own = configurationOf(joiner);
+  const details = { flag: LIST, places: placesOf(joiner, LIST) };
+  if (own.length !== configuration.length) {
+    return fault("joinList", { ...details, log: "member count is unequal" });
+  }
+  if (own.every((urls) => configuration.includes(urls))) return null;
+  // etcd resolves names before it compares them.
+  const hasNames = endpointsOf([...own, ...configuration].join()).some(({ host }) => !isAddress(host));
+  if (hasNames) throw new CannotTell("join", joiner.name, placeOf(joiner, LIST));
+  return fault("joinList", { ...details, log: "unmatched member while checking PeerURLs" });
+}
+
+function uninvitedFault(member: Member, { clusters }: Bootstrap, { isIncomplete }: Start): Fault {
+  // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
+  if (clusters.some(hasQuorum) || isIncomplete) {
+    throw new CannotTell("join", member.name, placeOf(member, STATE));
+  }
+  const log = clusters.length === 0 ? "cannot fetch cluster info from peer urls" : "";
+  return fault("noCluster", { flag: STATE, places: placesOf(member, STATE), log });
+}

@@ -1,0 +1,63 @@
+// Finds why members that all run do not form one cluster: they disagree, or they cannot reach each other.
+
+import { type Fault, fault } from "../fault.ts";
+import {
+  isJoining,
+  isSet,
+  LIST,
+  lists,
+  type Member,
+  placesOf,
+  STATE,
+  textOf,
+  TOKEN,
+  usesDiscovery,
+} from "../member/member.ts";
+import type { AddedMember } from "../paste/surroundings.ts";
+import { configurationOf, isAdded } from "./bootstrap.ts";
+import { dialFault } from "./dialling.ts";
+import type { Machines } from "./machines.ts";
+
+/** The value that more than half of the members have, and at least two. */
+export function mostCommon(values: readonly string[]): string | undefined {
+  const countOf = (value: string) => values.filter((other) => other === value).length;
+  return values.find((value) => countOf(value) > Math.max(1, values.length / 2));
+}
+
+export function listKey(member: Member): string {
+  return configurationOf(member).join(" ");
+}
+
+/** Why this member derives another cluster ID than the others. */
+export function disagreement(
+  member: Member,
+  members: readonly Member[],
+  added: readonly AddedMember[],
+): Fault | null {
+  if (isJoining(member)) return null;
+  if (isAdded(member, added)) return fault("notExisting", { flag: STATE, places: placesOf(member, STATE) });
+  const founders = members.filter((one) => !isJoining(one) && !isAdded(one, added));
+  if (founders.length < 2) return null;
+  const ofList = { flag: LIST, places: placesOf(member, LIST) };
+  if (!member.settings.has(LIST) && !usesDiscovery(member)) return fault("noList", ofList);
+  const commonList = mostCommon(founders.map(listKey));
+  if (listKey(member) !== commonList) {
+    const other = founders.find((one) => listKey(one) === commonList)?.list ?? "";
+    return fault("list", { ...ofList, value: member.list, other });
+  }
+  const token = textOf(member, TOKEN);
+  const commonToken = mostCommon(founders.map((one) => textOf(one, TOKEN)));
+  if (token === commonToken || isSet(member, "discovery")) return null;
+  return fault("token", {
+    flag: TOKEN,
+    value: token,
+    other: commonToken ?? "",
+    places: placesOf(member, TOKEN),
+  });
+}
+
+/** Why one of the members that list this one cannot dial it. */
+export function unreachability(member: Member, running: readonly Member[], machines: Machines): Fault | null {
+  const callers = running.filter((one) => one !== member && lists(one, member));
+  return callers.map((caller) => dialFault(caller, member, machines)).find(Boolean) ?? null;
+}

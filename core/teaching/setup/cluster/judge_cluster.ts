@@ -1,0 +1,116 @@
+// The third stage: what the members do together, on empty disks.
+
+import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
+import { type Fault, FAULT_KINDS, rankOf } from "../fault.ts";
+import type { Context, JudgedMember } from "../member/judge_member.ts";
+import { advertisedUrls, type Member } from "../member/member.ts";
+import type { Surroundings } from "../paste/surroundings.ts";
+import { type Assumption, assumptionsOf } from "./assumptions.ts";
+import { bootstrap, type Cluster, hasQuorum } from "./bootstrap.ts";
+import { disagreement, unreachability } from "./disagreements.ts";
+import { withDiscoveredLists } from "./discovery.ts";
+import { isInProcessList, machinesOf, refuseRepeats, refuseSpreadProcfile } from "./machines.ts";
+import { requireOneAddressEach, requireOwnAddresses } from "./own_addresses.ts";
+import { partitionsOf } from "./partitions.ts";
+import { earlyExits } from "./ports.ts";
+
+/** All serve as one cluster; one cluster serves without some; several serve apart; none serves. */
+export type Outcome = "forms" | "partly" | "split" | "none" | "unknown";
+
+export interface ClusterVerdict {
+  readonly outcome: Outcome;
+  /** Set exactly if the outcome is unknown. */
+  readonly doubt: Doubt | null;
+  /** One for each member; none if a doubt has stopped the judgement. */
+  readonly fates: readonly Fate[];
+  /** The names of the members that are listed, but not pasted. */
+  readonly missing: readonly string[];
+  readonly assumptions: readonly Assumption[];
+}
+
+export interface Fate {
+  readonly state: "serves" | "waits" | "exits";
+  /** Why it exits or stays apart. For a member that serves, it may be only a warning. */
+  readonly fault: Fault | null;
+  /** Null if it exits. */
+  readonly cluster: Cluster | null;
+  /** The address or name of its machine; empty if it has none. */
+  readonly home: string;
+}
+
+export function noVerdict(why: Doubt): ClusterVerdict {
+  return { outcome: "unknown", doubt: why, fates: [], missing: [], assumptions: [] };
+}
+
+/** @param members none of which has a doubt of its own. */
+export function judgeCluster(
+  members: readonly JudgedMember[],
+  surroundings: Surroundings,
+  context: Context,
+): ClusterVerdict {
+  const verdict = attempt(() =>
+    judge(withDiscoveredLists(members, surroundings, context), surroundings, context)
+  );
+  return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
+}
+
+function judge(
+  members: readonly JudgedMember[],
+  surroundings: Surroundings,
+  { hosts }: Context,
+): ClusterVerdict {
+  const { added } = surroundings;
+  const machines = machinesOf(members, hosts);
+  requireOneAddressEach(members, surroundings, hosts);
+  refuseRepeats(members, machines);
+  refuseSpreadProcfile(members, machines);
+
+  const exits = earlyExits(members, machines);
+  const started = members.filter((member) => !exits.has(member));
+  if (started.length > 0) requireOwnAddresses(members, surroundings, hosts);
+  const missing = missingFrom(members, started);
+  const partitions = partitionsOf(started, machines);
+  const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
+
+  const running = formed.clusters.flatMap((cluster) => cluster.running);
+  const fates = members.map((member): Fate => {
+    const home = machines.homes.get(member)!;
+    const cluster = formed.clusters.find((one) => one.running.includes(member));
+    if (cluster === undefined) {
+      return { state: "exits", fault: exits.get(member) ?? formed.exits.get(member)!, cluster: null, home };
+    }
+    const fault = disagreement(member, members, added) ?? unreachability(member, running, machines);
+    return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, home };
+  });
+
+  const outcome = outcomeOf(fates);
+  const assumptions = assumptionsOf(members, machines);
+  const verdict = { outcome, doubt: null, fates, missing, assumptions };
+  if (missing.length === 0) {
+    const isExplained = outcome === "forms" || fates.some(({ fault }) => fault !== null);
+    return isExplained ? verdict : noVerdict(doubt("join", "", added.at(-1)?.at));
+  }
+  if (holdsWithoutMissing(verdict, members)) return { ...verdict, assumptions: [...assumptions, "absent"] };
+  return { ...verdict, outcome: "unknown", doubt: doubt("missing") };
+}
+
+function missingFrom(members: readonly Member[], started: readonly Member[]): string[] {
+  const names = new Set(members.map(({ name }) => name.trim()));
+  const urls = new Set(members.flatMap(advertisedUrls));
+  const listed = started.flatMap(({ entries }) => [...entries]);
+  const absent = listed.filter(([name, own]) => !names.has(name.trim()) && !own.some((url) => urls.has(url)));
+  return [...new Set(absent.map(([name]) => name.trim()))];
+}
+
+function outcomeOf(fates: readonly Fate[]): Outcome {
+  const serving = fates.filter(({ state }) => state === "serves");
+  if (serving.length === 0) return "none";
+  if (new Set(serving.map(({ cluster }) => cluster)).size > 1) return "split";
+  return serving.length === fates.length ? "forms" : "partly";
+}
+
+/** A member that exits or disagrees needs no others to fail. Success needs a text that shows all that run. */
+function holdsWithoutMissing({ outcome, fates }: ClusterVerdict, members: readonly Member[]): boolean {
+  if (outcome === "forms") return members.every(isInProcessList);
+  return fates.some(({ fault }) => fault !== null && rankOf(fault) <= FAULT_KINDS.indexOf("list"));
+}

@@ -1,0 +1,97 @@
+// Finds a correction for the earliest fault. It needs evidence in the paste, and it is checked like a new paste:
+// the start must get further, and no member may be worse off.
+
+import type { SetupRelease } from "#core/etcd/setup/form.ts";
+import { type Check, checkPaste } from "../check.ts";
+import type { FaultKind } from "../fault.ts";
+import type { Member } from "../member/member.ts";
+import { type Edit, edited, settingEdits } from "./edits.ts";
+import { getsFurther, isHarmless, newListeners } from "./harm.ts";
+import type { Evidence, Proposal } from "./proposal.ts";
+import { commonListProposal, valueProposals } from "./values.ts";
+import { writingProposals } from "./writing.ts";
+
+export interface Correction {
+  /** The whole paste, corrected. */
+  readonly text: string;
+  readonly evidence: Evidence;
+  /** The URLs beyond loopback on which members would newly listen. */
+  readonly newListeners: readonly string[];
+  /** Whether a member that has already run would keep its old identity despite it. */
+  readonly needsEmptyData: boolean;
+}
+
+/** One proposal for each of these members, to be applied together. */
+type Plan = readonly { readonly member: Member; readonly proposal: Proposal }[];
+
+export function correctionOf(
+  text: string,
+  check: Check,
+  picked: SetupRelease | null = null,
+): Correction | null {
+  if (check.culprits.length === 0) return null;
+  let best: { text: string; evidence: Evidence; check: Check } | null = null;
+  for (const [candidate, evidence] of candidatesFor(text, check)) {
+    const after = checkPaste(candidate, picked);
+    if (!isHarmless(check, after) || !getsFurther(best?.check ?? check, after)) continue;
+    best = { text: candidate, evidence, check: after };
+    if (after.culprits.length === 0) break;
+  }
+  if (best === null) return null;
+  return {
+    text: best.text,
+    evidence: best.evidence,
+    newListeners: newListeners(check, best.check),
+    needsEmptyData: changesIdentity(check),
+  };
+}
+
+/** A member that ran with one of these has stored another cluster, or another URL for itself. */
+const IDENTITY_FAULTS: readonly FaultKind[] = [
+  "cut",
+  "urlNotListed",
+  "urlTwice",
+  "noList",
+  "notExisting",
+  "token",
+  "list",
+  "loopbackUrl",
+  "noRoute",
+];
+
+export function changesIdentity({ culprits }: Check): boolean {
+  return culprits.some(({ fault }) => IDENTITY_FAULTS.includes(fault!.kind));
+}
+
+/** Each corrected text with its evidence. The smaller changes come first. */
+function candidatesFor(text: string, check: Check): Map<string, Evidence> {
+  const candidates = new Map<string, Evidence>();
+  for (const plan of plansFor(text, check)) {
+    for (const isInPlace of [false, true]) {
+      const candidate = edited(text, editsOf(text, plan, isInPlace));
+      const isNew = candidate !== null && candidate !== text && !candidates.has(candidate);
+      if (isNew) candidates.set(candidate, plan[0]!.proposal.evidence);
+    }
+  }
+  return candidates;
+}
+
+function plansFor(text: string, check: Check): Plan[] {
+  const { culprits, members, release } = check;
+  const proposals = culprits.map((member) => [
+    ...writingProposals(text, member, release),
+    ...valueProposals(member, check),
+  ]);
+  const forCulprits = proposals[0]!.map((_, index) =>
+    culprits.map((member, at) => ({ member, proposal: proposals[at]![index]! }))
+  );
+  const proposal = commonListProposal(check);
+  return [...forCulprits, members.map((member) => ({ member, proposal }))];
+}
+
+function editsOf(text: string, plan: Plan, isInPlace: boolean): Edit[] {
+  return plan.flatMap(({ member, proposal: { edits = [], values = {} } }) => {
+    const changes = Object.entries(values).map(([flag, value]) => ({ flag, value, isInPlace }));
+    return [...edits, ...changes.flatMap((change) => settingEdits(text, member, change))];
+  });
+}

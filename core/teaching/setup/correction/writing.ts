@@ -1,0 +1,155 @@
+// Proposes corrections that keep what the author meant, and change only how it is written.
+
+import { editDistance, nearestWord } from "#core/base/nearest_word.ts";
+import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
+import type { SetupRelease } from "#core/etcd/setup/form.ts";
+import type { CheckedMember } from "../check.ts";
+import type { Fault } from "../fault.ts";
+import { flagsOf } from "../member/etcd_flags.ts";
+import { LIST, URL_FLAGS } from "../member/member.ts";
+import { valuesOf } from "../paste/launch.ts";
+import { endOf, startOf } from "../paste/traced.ts";
+import { type Edit, insertion, removal } from "./edits.ts";
+import type { Proposal } from "./proposal.ts";
+
+export function writingProposals(text: string, member: CheckedMember, release: SetupRelease): Proposal[] {
+  return [
+    { evidence: "writing", edits: lookalikeEdits(text, member) },
+    { evidence: "writing", edits: syntaxEdits(text, member, release), values: tidiedValues(member) },
+  ];
+}
+
+const ASCII: Readonly<Record<string, string>> = {
+  "“": '"',
+  "”": '"',
+  "‘": "'",
+  "’": "'",
+  "–": "--",
+  "—": "--",
+  "，": ",",
+  "：": ":",
+  "＝": "=",
+  "\u00a0": " ",
+  "\u3000": " ",
+  "\u200b": "",
+};
+
+/** Replaces the typographic characters that a blog or an input method has put into the member's settings. */
+function lookalikeEdits(text: string, { launch }: CheckedMember): Edit[] {
+  const offsets = valuesOf(launch).flatMap(({ at }) => at);
+  return offsets.flatMap((from) => {
+    const ascii = ASCII[text[from] ?? ""];
+    return ascii === undefined ? [] : [{ from, to: from + 1, text: ascii }];
+  });
+}
+
+function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
+  const { kind, flag, value, other, places: [at = 0] } = member.fault!;
+  const readingFaults = member.readingFaults.filter((one) => one.kind === kind);
+  switch (kind) {
+    case "cut":
+    case "lostFlags":
+      return backslashEdits(text, at + 1);
+    case "notYaml":
+      return member.launch.file!.brokenKeys.map((key) => ({
+        from: endOf(key) - 1,
+        to: endOf(key),
+        text: ": ",
+      }));
+    case "unknownFlag":
+      return spellingEdits(text, member, release);
+    case "strayWord":
+      return readingFaults.flatMap((stray) => gapEdits(text, member, stray));
+    case "setTwice":
+      return readingFaults.flatMap((twice) => duplicateEdits(text, member, twice));
+    case "fileType": {
+      const written = member.settings.get(flag)?.value.written;
+      return written ? [{ ...written, text: other === "string" ? `"${value}"` : value }] : [];
+    }
+    case "bareVariable": {
+      const end = at + value.length;
+      return [text[end] === ":" ? insertion(end + 1, ' "true"') : insertion(end, "=true")];
+    }
+    case "nameNotListed": {
+      const lacksDollar = /^\{\w+\}$/.test(value);
+      return lacksDollar ? [insertion(member.settings.get("name")!.value.at[0]!, "$")] : [];
+    }
+    default:
+      return [];
+  }
+}
+
+/** The rest of the line, with a backslash that a space has disabled, and any blank lines after it. */
+const LINE_END = /^[ \t]*\\?\s*(?=\n[ \t]*-)/;
+
+function backslashEdits(text: string, end: number): Edit[] {
+  const gap = LINE_END.exec(text.slice(end))?.[0];
+  if (gap === undefined) return [];
+  const isInHereDocument = /\\\\$/m.test(text);
+  return [{ from: end, to: end + gap.length, text: isInHereDocument ? " \\\\" : " \\" }];
+}
+
+const TYPOS_MAX = 2;
+/** In a shorter flag, two letters make another word: `ca-file` is no slip for `crl-file`. */
+const MISSPELT_LENGTH_MIN = 10;
+
+function spellingEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
+  const { flag, places: [at] } = member.fault!;
+  const hyphenated = flag.replaceAll("_", "-");
+  const meant = flag.length < 100 ? nearestWord(hyphenated, [...flagsOf(release).keys()]) : null;
+  // A flag of another release is no slip.
+  if (meant === null || FLAGS_BY_NAME.has(flag) || member.settings.has(meant)) return [];
+  const typosMax = flag.length < MISSPELT_LENGTH_MIN ? 0 : TYPOS_MAX;
+  const from = text.indexOf(flag, at);
+  const isSlip = from >= 0 && editDistance(hyphenated, meant) <= typosMax;
+  return isSlip ? [{ from, to: from + flag.length, text: meant }] : [];
+}
+
+/** Mends the gap before a word that is no flag. */
+function gapEdits(text: string, { launch: { args } }: CheckedMember, stray: Fault): Edit[] {
+  const { value, other: previousWord } = stray;
+  const to = stray.places[1]!;
+  const from = args[args.findIndex((word) => startOf(word) === to) - 1]?.written?.to;
+  if (from === undefined || to < from) return [];
+  if (value === " ") {
+    const blanks = /^[ \t]*/.exec(text.slice(to + 1))![0];
+    return [{ from: to + 1, to: to + 1 + blanks.length, text: "" }];
+  }
+  if (value === "true" || value === "false") return [{ from, to, text: "=" }];
+  if (/[,=]$/.test(previousWord) || value.startsWith(",")) return [{ from, to, text: "" }];
+  const isDirective = /^[A-Z]\w+=/.test(value);
+  return isDirective ? [{ from, to, text: text.slice(from, to).replace(/[ \t]*\\+/, "") }] : [];
+}
+
+/** Removes a flag that only repeats its variable. */
+function duplicateEdits(text: string, { settings, launch }: CheckedMember, twice: Fault): Edit[] {
+  const { whole, value } = settings.get(twice.flag) ?? {};
+  const isSame = value?.text === launch.env.get(twice.value)?.value.text;
+  return whole && isSame ? [removal(text, whole)] : [];
+}
+
+/** Semicolons or blanks before the next `name=`. */
+const WRONG_SEPARATOR = /[;\s]+(?=[\w-]+=)/g;
+
+function tidiedValues(member: CheckedMember): Record<string, string> {
+  const { kind, flag, value, other } = member.fault!;
+  const withoutComment = value.replace(/\s*#.*/, "").trim();
+  if (kind === "badValue") {
+    return { [flag]: other === "urls" ? tidiedUrls(withoutComment, member) : withoutComment.toLowerCase() };
+  }
+  if (kind === "badList") return { [LIST]: tidiedUrls(member.list.replace(WRONG_SEPARATOR, ","), member) };
+  if (kind === "nameNotListed" && flag === LIST) return { [LIST]: member.list.replace(/\s/g, "") };
+  return {};
+}
+
+/** Matches before the host of `10.0.1.10:2380` or `db1=10.0.1.10:2380`. */
+const BEFORE_BARE_HOST = /(?<=^|=)(?=[\w.-]+:\d+$)/;
+
+/** Removes a final slash or comma, and adds a missing scheme if the member uses only one. */
+function tidiedUrls(list: string, { urls, settings }: CheckedMember): string {
+  const given = URL_FLAGS.filter((flag) => settings.has(flag)).flatMap((flag) => urls[flag]);
+  const schemes = [...new Set(given.map(({ scheme }) => `${scheme}://`))];
+  const scheme = schemes.length === 1 ? schemes[0]! : "";
+  const items = list.split(",").map((item) => item.trim()).filter(Boolean);
+  return items.map((item) => item.replace(/\/$/, "").replace(BEFORE_BARE_HOST, scheme)).join();
+}

@@ -1,0 +1,60 @@
+// Turns the offsets of a check into lines of the paste, counted from 1.
+
+import type { Check } from "./check.ts";
+import type { Span } from "./paste/traced.ts";
+
+export interface Band {
+  readonly firstLine: number;
+  readonly lastLine: number;
+  /** Indexes of the check's members. Empty for lines that several members use, such as one unit for all. */
+  readonly members: readonly number[];
+}
+
+const LINE_BREAK = /\r\n?|\n/g;
+
+/** The line of each offset. */
+export function lineFinder(text: string): (offset: number) => number {
+  const starts = [0, ...[...text.matchAll(LINE_BREAK)].map((match) => match.index + match[0].length)];
+  return (offset) => starts.findLastIndex((start) => start <= offset) + 1;
+}
+
+/** Distinct, and in the order of the offsets. */
+export function linesAt(text: string, offsets: readonly number[]): number[] {
+  return [...new Set(offsets.filter((offset) => offset >= 0).map(lineFinder(text)))];
+}
+
+/** The lines at fault or in doubt. The first is where to show the fault. */
+export function markedLines(text: string, { culprits, doubt }: Check): number[] {
+  return linesAt(text, [...culprits.flatMap(({ fault }) => fault!.places), ...doubt?.places ?? []]);
+}
+
+/** What was read, in the order of the text. Members that come from the same lines, as in a loop, have one band. */
+export function bandsOf(text: string, { members, shared }: Check): Band[] {
+  const lineAt = lineFinder(text);
+  const bandOf = ({ from, to }: Span, own: readonly number[]): Band => ({
+    firstLine: lineAt(from),
+    lastLine: lineAt(Math.max(from, to - 1)),
+    members: own,
+  });
+  const parts = [
+    ...members.map(({ launch }, index) => bandOf(launch.span, [index])),
+    ...shared.map((span) => bandOf(span, [])),
+  ];
+  const bands: Band[] = [];
+  for (const part of parts.sort((a, b) => a.firstLine - b.firstLine)) {
+    const last = bands.at(-1);
+    if (last === undefined || !continues(last, part)) bands.push(part);
+    else bands[bands.length - 1] = merged(last, part);
+  }
+  return bands;
+}
+
+function continues(band: Band, next: Band): boolean {
+  const areShared = band.members.length === 0 && next.members.length === 0;
+  return next.firstLine <= band.lastLine + (areShared ? 1 : 0);
+}
+
+function merged(band: Band, next: Band): Band {
+  const lastLine = Math.max(band.lastLine, next.lastLine);
+  return { firstLine: band.firstLine, lastLine, members: [...band.members, ...next.members] };
+}

@@ -1,0 +1,72 @@
+// How the keys and values of etcd's YAML file correspond to its flags. (embed.configYAML)
+
+import { CannotTell } from "../cannot_tell.ts";
+import type { ConfigFile } from "../paste/launch.ts";
+import { hasHole, startOf, type Traced, untraced } from "../paste/traced.ts";
+import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
+import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
+
+/** Each with the start of its flags' names. */
+const SECTIONS: ReadonlyMap<string, string> = new Map([
+  ["client-transport-security", ""],
+  ["peer-transport-security", "peer-"],
+]);
+const SECTION_KEYS = ["cert-file", "key-file", "client-cert-auth", "trusted-ca-file", "auto-tls"];
+/** etcd reads these too. They matter only to the certificates, which are assumed to be valid. */
+const CERTIFICATE_KEYS = ["allowed-cn", "allowed-hostname", "client-cert-file", "client-key-file"];
+
+/** Each key with its flag, or with null where etcd does not look for it. */
+export function fileEntries({ entries }: ConfigFile): [string | null, YamlEntry][] {
+  return [...entries].flatMap(([name, entry]): [string | null, YamlEntry][] => {
+    const prefix = SECTIONS.get(name);
+    // Go matches the keys without regard to case.
+    const flag = name.toLowerCase();
+    if (prefix === undefined) return [[NOT_FILE_KEYS.has(flag) ? null : flag, entry]];
+    if (entry.node.kind === "null") return [];
+    if (entry.node.kind !== "map") throw new CannotTell("setting", name, startOf(entry.key));
+    const known = [...entry.node.entries].filter(([key]) => !CERTIFICATE_KEYS.includes(key));
+    return known.map(([key, inner]) => [SECTION_KEYS.includes(key) ? prefix + key : null, inner]);
+  });
+}
+
+interface FileSetting {
+  readonly flag: string;
+  readonly type: FlagType;
+  readonly node: YamlNode;
+}
+
+const LISTS = ["log-output", "log-outputs", "cipher-suites"];
+/** Another struct reads these, and may take other types. */
+const LOOSELY_TYPED = ["proxy", "discovery-fallback", "cors", "host-whitelist"];
+const YAML_TYPES = {
+  text: "string",
+  urls: "string",
+  boolean: "bool",
+  unsigned: "number",
+  integer: "number",
+  duration: "number",
+} as const;
+
+/** @throws CannotTell if the node has another type, and etcd may accept it all the same. */
+export function yamlTypeOf({ flag, type, node }: FileSetting, at: number): YamlNode["kind"] {
+  const expected = LISTS.includes(flag) ? "list" : YAML_TYPES[type];
+  const isUnknown = scalarsOf(node).some(hasHole);
+  if (node.kind !== expected && (LOOSELY_TYPED.includes(flag) || isUnknown)) {
+    throw new CannotTell("setting", flag, at);
+  }
+  return expected;
+}
+
+/** An empty string leaves the default, except for these. */
+const MAY_BE_EMPTY = ["initial-cluster-token", "initial-cluster"];
+
+/** The value as its flag would have it; null if the file leaves the default. */
+export function fileValueOf({ flag, type, node }: FileSetting): Traced | null {
+  if (node.kind === "map") return null;
+  if (node.kind === "list") return untraced(scalarsOf(node).map(({ text }) => text).join());
+  if (node.text === "" && !MAY_BE_EMPTY.includes(flag)) return null;
+  if (node.kind === "string" || YAML_TYPES[type] === "string") return node;
+  // YAML has other ways to write a value, such as `yes` and `0x10`.
+  const plain = type === "duration" ? `${node.value}ns` : `${node.value}`;
+  return plain === node.text ? node : { ...node, ...untraced(plain) };
+}

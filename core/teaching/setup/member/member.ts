@@ -1,0 +1,126 @@
+// One pasted member as data: its settings, with etcd's defaults for those that it lacks.
+
+import type { Endpoint } from "#core/etcd/flags/urls.ts";
+import type { Container, Launch } from "../paste/launch.ts";
+import { startOf } from "../paste/traced.ts";
+import type { Settings } from "./settings.ts";
+import { endpointsOf, isTrue } from "./values.ts";
+
+export const ADVERTISE_PEER = "initial-advertise-peer-urls";
+export const ADVERTISE_CLIENT = "advertise-client-urls";
+export const LISTEN_PEER = "listen-peer-urls";
+export const LISTEN_CLIENT = "listen-client-urls";
+export const LIST = "initial-cluster";
+export const TOKEN = "initial-cluster-token";
+export const STATE = "initial-cluster-state";
+
+export const LISTEN_FLAGS = [LISTEN_PEER, LISTEN_CLIENT, "listen-metrics-urls"] as const;
+export const ADVERTISE_FLAGS = [ADVERTISE_PEER, ADVERTISE_CLIENT] as const;
+export const URL_FLAGS = [...ADVERTISE_FLAGS, ...LISTEN_FLAGS] as const;
+export type UrlFlag = (typeof URL_FLAGS)[number];
+
+export const DEFAULT_PEER_URL = "http://localhost:2380";
+export const DEFAULT_LIST = `default=${DEFAULT_PEER_URL}`;
+const DEFAULTS: Readonly<Record<string, string>> = {
+  name: "default",
+  [LISTEN_PEER]: DEFAULT_PEER_URL,
+  [ADVERTISE_PEER]: DEFAULT_PEER_URL,
+  [LISTEN_CLIENT]: "http://localhost:2379",
+  [ADVERTISE_CLIENT]: "http://localhost:2379",
+  [TOKEN]: "etcd-cluster",
+  [STATE]: "new",
+  "heartbeat-interval": "100",
+  "election-timeout": "1000",
+};
+
+export interface Member extends Listing {
+  readonly launch: Launch;
+  readonly settings: Settings;
+  readonly name: string;
+  readonly urls: Readonly<Record<UrlFlag, readonly Endpoint[]>>;
+}
+
+interface Listing {
+  /** The members that it starts with, as the value of --initial-cluster. */
+  readonly list: string;
+  /** The URLs of `list` by name. etcd trims the URLs, but not the names. */
+  readonly entries: ReadonlyMap<string, readonly string[]>;
+  /** Where the others dial it. */
+  readonly listedUrls: readonly Endpoint[];
+}
+
+export function memberOf(launch: Launch, settings: Settings): Member {
+  const name = textOf({ settings }, "name");
+  const urlsByFlag = URL_FLAGS.map((flag) => [flag, endpointsOf(textOf({ settings }, flag))]);
+  const urls = Object.fromEntries(urlsByFlag) as Member["urls"];
+  const given = settings.get(LIST)?.value.text ?? DEFAULT_LIST;
+  // Without a list, a named member founds a cluster of its own. (UpdateDefaultClusterFromName)
+  const isAlone = given === DEFAULT_LIST && name !== "default";
+  const list = isAlone ? ownEntries({ name, urls }) : given;
+  return { launch, settings, name, urls, ...listingOf(list, name) };
+}
+
+export function listingOf(list: string, ownName: string): Listing {
+  const entries = new Map<string, string[]>();
+  for (const entry of list.split(",").filter(Boolean)) {
+    const [name = "", ...url] = entry.split("=");
+    if (!entries.has(name)) entries.set(name, []);
+    entries.get(name)!.push(url.join("=").trim());
+  }
+  return { list, entries, listedUrls: endpointsOf(entries.get(ownName)?.join() ?? "") };
+}
+
+/** Its name and advertised URLs as a part of a list, such as `db1=http://10.0.1.10:2380`. */
+export function ownEntries({ name, urls }: Pick<Member, "name" | "urls">): string {
+  return urls[ADVERTISE_PEER].map(({ url }) => `${name}=${url}`).join();
+}
+
+export function advertisedUrls({ urls }: Member): string[] {
+  return urls[ADVERTISE_PEER].map(({ url }) => url);
+}
+
+/** Whether the first member's list has one of the second one's URLs. */
+export function lists({ entries }: Member, { listedUrls }: Member): boolean {
+  return [...entries.values()].some((urls) => listedUrls.some(({ url }) => urls.includes(url)));
+}
+
+export function textOf({ settings }: Pick<Member, "settings">, flag: string): string {
+  return settings.get(flag)?.value.text ?? DEFAULTS[flag] ?? "";
+}
+
+export function isSet(member: Member, flag: string): boolean {
+  return textOf(member, flag) !== "";
+}
+
+export function isOn(member: Member, flag: string): boolean {
+  return isTrue(textOf(member, flag));
+}
+
+export function isJoining(member: Member): boolean {
+  return textOf(member, STATE) === "existing";
+}
+
+export function usesDiscovery(member: Member): boolean {
+  return isSet(member, "discovery") || isSet(member, "discovery-srv");
+}
+
+export function dataDirOf(member: Member): string {
+  return textOf(member, "data-dir") || `${member.name}.etcd`;
+}
+
+/** The container of a member that has a network of its own. */
+export function isolated({ launch: { container } }: Member): Container | undefined {
+  return container?.networks.includes("host") ? undefined : container;
+}
+
+/** Where these flags and their values are written; the member's name or start if it has none of them. */
+export function placesOf({ settings, launch }: Member, ...flags: readonly string[]): number[] {
+  const given = flags.flatMap((flag) => settings.get(flag) ?? []);
+  const places = given.flatMap(({ source, at, value }) => source === "flag" ? [at] : [at, startOf(value)]);
+  const written = places.filter((at) => at >= 0);
+  return written.length > 0 ? written : [settings.get("name")?.at ?? launch.span.from];
+}
+
+export function placeOf(member: Member, ...flags: readonly string[]): number {
+  return placesOf(member, ...flags)[0]!;
+}

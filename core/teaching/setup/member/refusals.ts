@@ -1,0 +1,157 @@
+// The checks with which etcd refuses settings that it could read, in its order and with its words.
+// (embed.Config.Validate, configurePeerListeners, configureClientListeners)
+
+import { integerOf } from "#core/etcd/flags/integer.ts";
+import { type Endpoint, isBindable, overlap } from "#core/etcd/flags/urls.ts";
+import { CannotTell } from "../cannot_tell.ts";
+import { type Fault, fault } from "../fault.ts";
+import { flagOfVariable } from "../paste/launch.ts";
+import { hasHole, startOf } from "../paste/traced.ts";
+import {
+  ADVERTISE_CLIENT,
+  dataDirOf,
+  DEFAULT_LIST,
+  isOn,
+  isSet,
+  LIST,
+  LISTEN_CLIENT,
+  LISTEN_FLAGS,
+  LISTEN_PEER,
+  type Member,
+  placeOf,
+  placesOf,
+  textOf,
+} from "./member.ts";
+
+const ELECTION_MS_MAX = 50_000;
+
+/** The first reason for which etcd exits before it opens a port. */
+export function configFault(member: Member): Fault | null {
+  return bindNameFault(member) ?? methodFault(member) ?? timeoutFault(member) ?? clientUrlFault(member);
+}
+
+function bindNameFault(member: Member): Fault | null {
+  for (const flag of LISTEN_FLAGS) {
+    const named = member.urls[flag].find((url) => !isBindable(url) && url.host !== "");
+    if (named === undefined) continue;
+    const log = `expected IP in URL for binding (${named.url})`;
+    return fault("bindName", { flag, value: named.host, places: placesOf(member, flag), log });
+  }
+  return null;
+}
+
+function methodFault(member: Member): Fault | null {
+  const given = [LIST, "discovery", "discovery-srv"].filter((flag) => isSet(member, flag));
+  const isDefaultInFile = member.launch.file !== undefined && textOf(member, LIST) === DEFAULT_LIST;
+  if (given.length - Number(isDefaultInFile) < 2) return null;
+  const log = "multiple discovery or bootstrap flags are set";
+  return fault("twoMethods", { flag: given[0]!, other: given[1]!, places: placesOf(member, ...given), log });
+}
+
+function timeoutFault(member: Member): Fault | null {
+  const heartbeatMs = integerOf(textOf(member, "heartbeat-interval")) ?? 0;
+  const electionMs = integerOf(textOf(member, "election-timeout")) ?? 0;
+  const log = timeoutError(heartbeatMs, electionMs);
+  if (log === null) return null;
+  const places = placesOf(member, "heartbeat-interval", "election-timeout");
+  return fault("timeouts", { value: `${electionMs}`, other: `${heartbeatMs}`, places, log });
+}
+
+function timeoutError(heartbeatMs: number, electionMs: number): string | null {
+  const election = `--election-timeout[${electionMs}ms]`;
+  if (heartbeatMs === 0 || electionMs === 0) return "must be >0";
+  if (5 * heartbeatMs > electionMs) {
+    return `${election} should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`;
+  }
+  return electionMs > ELECTION_MS_MAX ? `${election} is too long` : null;
+}
+
+/** The file keeps the default of advertise-client-urls, where flags and variables lose it. */
+function clientUrlFault(member: Member): Fault | null {
+  const { settings, launch } = member;
+  if (launch.file || !settings.has(LISTEN_CLIENT) || settings.has(ADVERTISE_CLIENT)) return null;
+  const mayBeProxy = isSet(member, "discovery") || !["", "off"].includes(textOf(member, "proxy"));
+  if (mayBeProxy) throw new CannotTell("setting", ADVERTISE_CLIENT, placeOf(member, LISTEN_CLIENT));
+  const log = "--advertise-client-urls is required when --listen-client-urls is set explicitly";
+  return fault("noClientUrl", { flag: ADVERTISE_CLIENT, places: placesOf(member, LISTEN_CLIENT), log });
+}
+
+export function certificateFault(member: Member): Fault | null {
+  for (const flag of LISTEN_FLAGS) {
+    const side = flag === LISTEN_PEER ? "peer-" : "";
+    const secure = member.urls[flag].find(({ scheme }) => scheme === "https");
+    const hasAny = isOn(member, `${side}auto-tls`) || isSet(member, `${side}cert-file`) ||
+      isSet(member, `${side}key-file`);
+    if (secure === undefined || hasAny) continue;
+    const log = side
+      ? "KeyFile and CertFile are not presented"
+      : "TLS key/cert (--cert-file, --key-file) must be provided";
+    const bareVariables = member.launch.container?.bareVariables ?? [];
+    const bare = bareVariables.find(({ text }) => flagOfVariable(text) === `${side}auto-tls`);
+    if (bare) return fault("bareVariable", { flag, value: bare.text, places: [startOf(bare)], log });
+    return fault("noCertificate", {
+      flag,
+      value: secure.url,
+      other: side,
+      places: placesOf(member, flag),
+      log,
+    });
+  }
+  return null;
+}
+
+export interface Listener {
+  readonly flag: string;
+  readonly url: Endpoint;
+}
+
+/** In the order in which etcd opens them. */
+export function listenersOf(member: Member): Listener[] {
+  return LISTEN_FLAGS.flatMap((flag) => member.urls[flag].map((url) => ({ flag, url })));
+}
+
+export function portFault(member: Member, { flag, url }: Listener, holder: Member): Fault {
+  const details = { flag, value: `${url.host}:${url.port}`, other: holder.name };
+  return fault("portInUse", {
+    ...details,
+    places: placesOf(member, flag),
+    log: "bind: address already in use",
+  });
+}
+
+/** Two of the member's own listeners need the same port. */
+export function ownPortFault(member: Member): Fault | null {
+  const listeners = listenersOf(member);
+  const second = listeners.find((one, index) =>
+    listeners.slice(0, index).some((other) => collide(one, other))
+  );
+  return second ? portFault(member, second, member) : null;
+}
+
+function collide(one: Listener, other: Listener): boolean {
+  // One client port can serve both http and https.
+  const isShared = one.flag === other.flag && one.flag !== LISTEN_PEER && one.url.host === other.url.host;
+  return overlap(one.url, other.url) && !isShared;
+}
+
+/** etcd empties the WAL directory when it creates the log, so it must not hold the snapshots. (wal.Create) */
+export function walFault(member: Member): Fault | null {
+  const walDir = textOf(member, "wal-dir");
+  if (walDir === "") return null;
+  const wal = partsOf(walDir);
+  const snapshots = [...partsOf(dataDirOf(member)), "member", "snap"];
+  const isAbove = wal.length < snapshots.length && wal.every((part, index) => part === snapshots[index]);
+  const places = placesOf(member, "wal-dir");
+  const isUnclear = wal.length === 0 || wal.includes("..") || hasHole({ text: walDir });
+  if (isUnclear && (isAbove || !walDir.endsWith("wal"))) {
+    throw new CannotTell("setting", "wal-dir", places[0]);
+  }
+  if (!isAbove) return null;
+  const log = "member/snap: no such file or directory";
+  return fault("walDir", { flag: "wal-dir", value: walDir, other: dataDirOf(member), places, log });
+}
+
+/** An absolute path begins with an empty part. */
+function partsOf(path: string): string[] {
+  return path.split("/").filter((part, index) => part !== "." && (part !== "" || index === 0));
+}

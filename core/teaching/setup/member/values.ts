@@ -1,0 +1,63 @@
+// Checks one value as etcd's flag types do. (pkg/flags, types.NewURLs)
+
+import { durationMs } from "#core/etcd/flags/duration.ts";
+import { integerOf } from "#core/etcd/flags/integer.ts";
+import { type Endpoint, parseUrl } from "#core/etcd/flags/urls.ts";
+import { CannotTell } from "../cannot_tell.ts";
+import type { FlagType } from "./etcd_flags.ts";
+
+const TRUE_WORDS = ["1", "t", "T", "true", "TRUE", "True"];
+const FALSE_WORDS = ["0", "f", "F", "false", "FALSE", "False"];
+
+export function isTrue(text: string): boolean {
+  return TRUE_WORDS.includes(text);
+}
+
+/** @throws CannotTell for a URL that is not modelled. */
+export function isValid(
+  { flag, type, text }: { flag: string; type: FlagType; text: string },
+  at: number,
+): boolean {
+  switch (type) {
+    case "text":
+      return flag !== "initial-cluster-state" || text === "new" || text === "existing";
+    case "urls":
+      return text === "" || urlsError(text.split(","), at) === undefined;
+    case "boolean":
+      return isTrue(text) || FALSE_WORDS.includes(text);
+    case "unsigned":
+      return integerOf(text) !== null && /^\d/.test(text);
+    case "integer":
+      return integerOf(text) !== null;
+    case "duration":
+      return durationMs(text.replace(/^-/, "")) !== null;
+  }
+}
+
+/** etcd's error for the first URL that it refuses; empty where Go's URL parser words the error. */
+export function urlsError(urls: readonly string[], at: number): string | undefined {
+  return urls.map((url) => urlError(url.trim(), at)).find((error) => error !== undefined);
+}
+
+/** A socket, or a URL with a user, a query, a fragment or an escape. */
+const UNUSUAL_URL = /^unix\S*$|^http\S*[@?#%]\S*$/;
+/** Such as `http://db1:2380/path`, and also without its port or path. */
+const HTTP_URL = /^https?:\/\/[\w.-]+(?::(?<port>\d+)(?<path>\/\S*)?)?$/;
+const PORT_MAX = 65_535;
+
+function urlError(text: string, at: number): string | undefined {
+  const parts = HTTP_URL.exec(text)?.groups;
+  if (UNUSUAL_URL.test(text) || Number(parts?.port) > PORT_MAX) throw new CannotTell("setting", text, at);
+  const isParsed = !("why" in parseUrl(text));
+  // etcd refuses the final slash that Flotilla allows.
+  if (parts?.path !== undefined || (isParsed && text.endsWith("/"))) return "URL must not contain a path";
+  if (isParsed) return undefined;
+  if (text === "") return "URL scheme must be http, https, unix, or unixs";
+  return parts === undefined ? "" : 'URL address does not have the form "host:port"';
+}
+
+/** The distinct URLs of a list, without those that are not valid. */
+export function endpointsOf(text: string): Endpoint[] {
+  const distinct = new Set(text.split(",").map((url) => url.trim()));
+  return [...distinct].map(parseUrl).filter((url): url is Endpoint => !("why" in url));
+}

@@ -1,0 +1,97 @@
+// Describes the lines outside every member that look like a setting, or that act on a cluster. Whether one of
+// them could change a member is decided once the members are known.
+
+import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
+import { baseName, flagOfVariable, isEtcdVariable } from "./launch.ts";
+import { formOfSetting, type OtherForm } from "./other_forms.ts";
+import { hasHole, startOf, type Traced } from "./traced.ts";
+
+export type Aside = StraySetting | SideCommand;
+
+export interface StraySetting {
+  readonly kind: "setting";
+  readonly flag: string;
+  /** Empty if the line only names or explains the setting. */
+  readonly value: string;
+  readonly form: OtherForm | undefined;
+  readonly at: number;
+}
+
+export interface SideCommand {
+  readonly kind:
+    /** It rewrites a file that may be a member's, or closes a member's port. */
+    | "interferes"
+    /** It rewrites other files. */
+    | "edits"
+    /** It runs text that the paste lacks, in the shell of the commands after it. */
+    | "sources"
+    /** It changes the members or the data of a cluster. */
+    | "operates";
+  readonly program: string;
+  /** The files that it edits. */
+  readonly paths: readonly string[];
+  readonly at: number;
+}
+
+/** A variable, a flag or a key, and the word after it: `ETCD_NAME="db1"`, `--name db1`, `"name": "db1"`. */
+const NAME = String.raw`(?<![\w/.-])(?<dashes>-{0,2})(?<name>ETCD_[A-Z0-9_]+|[a-z][a-z0-9-]{2,60})(?![\w-])`;
+const SIGN_AND_WORD = String.raw`(?=["'\`*]{0,2}(?<sign> ?[=＝:：]| |)\s{0,9}["'\`]?(?<word>[!#-&(-_a-~]*))`;
+const SETTING = new RegExp(NAME + SIGN_AND_WORD, "g");
+/** No other program has these flags. */
+const ONLY_ETCD = /^(?:initial|listen|advertise)-/;
+/** What may stand before the first word of a list item or a table row. */
+const BULLET = /^[\s*•|>`"'-]*$/;
+
+/** Closing quotes, a comma or a backslash. */
+const LINE_END = /["'` ,\\]{1,8}$/;
+const PUNCTUATION_AT_END = /[.,;)\\]{1,8}$/;
+
+/** @param isInCommand the line belongs to another program, which may have flags such as `--data-dir` too. */
+export function settingsIn(line: Traced, isInCommand: boolean): StraySetting[] {
+  const content = line.text.trimEnd().replace(LINE_END, "");
+  const form = formOfSetting(line.text);
+  return [...line.text.matchAll(SETTING)].flatMap((match) => {
+    const { dashes, name = "", sign = "", word = "" } = match.groups!;
+    const isVariable = isEtcdVariable(name);
+    const flag = isVariable ? flagOfVariable(name) : name;
+    if (!FLAGS_BY_NAME.has(flag)) return [];
+    const isFirst = BULLET.test(line.text.slice(0, match.index));
+    const isFlagLike = dashes === "--" || (name.includes("-") && (isFirst || sign.trim() !== ""));
+    if (!isVariable && !ONLY_ETCD.test(flag) && (isInCommand || !isFlagLike)) return [];
+    // An explanation goes on after its first word.
+    const endsLine = content.endsWith(word);
+    const isValue = /[=＝]/.test(sign) || word.includes("://") || word.includes("$") || (isFirst && endsLine);
+    const value = isValue ? word.replace(PUNCTUATION_AT_END, "") : "";
+    return [{ kind: "setting", flag, value, form, at: startOf(line) }];
+  });
+}
+
+const OPERATION = /etcd[cu]tl\b.* (?:member (?:add|remove|update)|snapshot restore)/;
+/** A rule that drops everything, or etcd's ports. */
+const CLOSES_PORT = /(?:-P INPUT|23[78]\d).* (?:DROP|REJECT)/;
+/** Such as `~/.bashrc` and `/etc/profile`. */
+const STARTUP_FILE = /rc$|profile/;
+/** A file in the current folder that may start or configure a member. */
+const LOCAL_SETTINGS_FILE = /^[^/~].*\.(?:sh|env|conf|ya?ml|service)$/;
+
+/** sed's `-i`, also among other options as in `-ri`, or its long form. */
+const IN_PLACE = /^-\w*i|^--in-place/;
+
+/** Null for a command that cannot concern a member. */
+export function sideCommandOf(words: readonly Traced[]): SideCommand | null {
+  const program = baseName(words[0]!.text);
+  const args = words.slice(1).map(({ text }) => text);
+  const line = [program, ...args].join(" ");
+  const command = { program, paths: [], at: startOf(words[0]!) };
+  if (OPERATION.test(line)) return { ...command, kind: "operates" };
+  if (program === "iptables" && CLOSES_PORT.test(line)) return { ...command, kind: "interferes" };
+  if (["source", ".", "eval"].includes(program) && !STARTUP_FILE.test(line)) {
+    return { ...command, kind: "sources" };
+  }
+  const editsInPlace = program === "sed" && args.some((arg) => IN_PLACE.test(arg));
+  if (!editsInPlace) return null;
+  const [_script, ...paths] = args.filter((arg) => !arg.startsWith("-"));
+  const mayBeMembers = /etcd/i.test(line) ||
+    paths.some((path) => LOCAL_SETTINGS_FILE.test(path) || hasHole({ text: path }));
+  return { ...command, paths, kind: mayBeMembers ? "interferes" : "edits" };
+}

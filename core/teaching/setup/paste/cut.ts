@@ -1,0 +1,119 @@
+// The first stage: cuts a paste into members, and says what the other lines are.
+
+import { attempt, CannotTell, checkLimit, type Doubt } from "../cannot_tell.ts";
+import { readingsOf } from "./alternatives.ts";
+import { type Aside, settingsIn, sideCommandOf } from "./asides.ts";
+import { blocksOf } from "./blocks.ts";
+import { Budget } from "./budget.ts";
+import { withInheritanceDoubt } from "./inheritance.ts";
+import { type Launch, valuesOf } from "./launch.ts";
+import { commentedOutIn, isComment, linesOf } from "./lines.ts";
+import { type Clue, clueIn, isLogLine } from "./logs.ts";
+import { launchesOf } from "./pairing.ts";
+import { readBlocks, type Reading } from "./reader.ts";
+import { addedBy, type Surroundings, surroundingsOf } from "./surroundings.ts";
+import { endOf, type Span, startOf, trace, type Traced } from "./traced.ts";
+
+export interface Cut {
+  /** One for each member, in the order of the text. */
+  readonly launches: readonly Launch[];
+  /** The other lines that were read, such as a unit for all machines, or the variables of a script. */
+  readonly shared: readonly Span[];
+  readonly asides: readonly Aside[];
+  readonly surroundings: Surroundings;
+  /** The most telling line of a pasted log. */
+  readonly clue: Clue | null;
+  /** About text that is no member's. */
+  readonly doubts: readonly Doubt[];
+}
+
+export function cutPaste(text: string): Cut {
+  const cut = attempt(() => cutWithinLimits(text));
+  if (!(cut instanceof CannotTell)) return cut;
+  const surroundings = surroundingsOf({ remarks: [], commands: [], texts: [] });
+  return { launches: [], shared: [], asides: [], surroundings, clue: null, doubts: [cut.doubt] };
+}
+
+/** After `# `, a command that goes on in the next line: a here-document, or etcd or Docker with a backslash. */
+const OPENS_DOCUMENT = String.raw`(?:sudo )?(?:cat|tee) .{0,200}<<.{0,200}`;
+const ENDS_IN_BACKSLASH = String.raw`(?:\S{1,80} ){0,3}\S{0,80}(?:etcd|docker run) .{0,2000}\\`;
+const CONTINUED_AFTER_HASH = new RegExp(
+  String.raw`^[ \t]{0,40}# (?:${OPENS_DOCUMENT}|${ENDS_IN_BACKSLASH})\r?\n(?![ \t]*#)`,
+  "m",
+);
+
+/** `#` is root's prompt where such a command goes on without it, or where nothing else starts a member. */
+function cutWithinLimits(text: string): Cut {
+  checkLimit("characters", text.length);
+  const paste = trace(text);
+  const budget = new Budget();
+  if (CONTINUED_AFTER_HASH.test(text)) return cutOf(paste, { isHashPrompt: true, budget });
+  const withComments = cutOf(paste, { isHashPrompt: false, budget });
+  if (withComments.launches.length > 0) return withComments;
+  return cutOf(paste, { isHashPrompt: true, budget });
+}
+
+function cutOf(paste: Traced, { isHashPrompt, budget }: { isHashPrompt: boolean; budget: Budget }): Cut {
+  const readings = readingsOf(blocksOf(paste, isHashPrompt)).map((blocks) => readBlocks(blocks, budget));
+  const found = distinct(readings.map((reading) => launchesOf(reading, budget)));
+  checkLimit("members", found.length);
+  const lines = linesOf(paste);
+  const launches = found.map((launch) => withCommentedOut(withInheritanceDoubt(launch, found), lines));
+  // The readings differ only in variables, so any of them has the rest of the text.
+  const reading = readings[0]!;
+  const surroundings = surroundingsOf(reading);
+
+  const isInMember = (line: Traced) => launches.some(({ span }) => overlaps(span, line));
+  const outside = lines.filter((line) => line.text !== "" && !isInMember(line));
+  const isShared = sharedLineTest(launches, surroundings);
+  const unread = outside.filter((line) => !isShared(line));
+  return {
+    launches,
+    shared: outside.filter(isShared).map((line) => ({ from: startOf(line), to: endOf(line) })),
+    asides: asidesOf(unread, reading),
+    surroundings,
+    clue: clueIn(unread),
+    doubts: reading.doubts,
+  };
+}
+
+/** A member that does not depend on the alternatives is found by every reading, and counts once. */
+function distinct(readings: readonly (readonly Launch[])[]): Launch[] {
+  const keyOf = (launch: Launch) => JSON.stringify([launch.span, valuesOf(launch).map(({ text }) => text)]);
+  const seen = new Set<string>();
+  return readings.flatMap((launches) => {
+    const fresh = launches.filter((launch) => !seen.has(keyOf(launch)));
+    for (const launch of launches) seen.add(keyOf(launch));
+    return fresh;
+  });
+}
+
+function withCommentedOut(launch: Launch, lines: readonly Traced[]): Launch {
+  const own = lines.filter((line) => overlaps(launch.span, line));
+  return { ...launch, commentedOut: own.flatMap((line) => commentedOutIn(line) ?? []) };
+}
+
+function overlaps({ from, to }: Span, line: Traced): boolean {
+  return from < endOf(line) && startOf(line) < to;
+}
+
+function sharedLineTest(launches: readonly Launch[], { hosts, records, added }: Surroundings) {
+  const ofValues = launches.flatMap(valuesOf).flatMap(({ at }) => at);
+  const ofSurroundings = [...hosts, ...records, ...added].map(({ at }) => at);
+  const offsets = new Set([...ofValues, ...ofSurroundings]);
+  const starters = launches.flatMap(({ starter }) => starter ?? []);
+  return (line: Traced) =>
+    line.at.some((at) => offsets.has(at)) || starters.some((span) => overlaps(span, line));
+}
+
+function asidesOf(unread: readonly Traced[], { commands, otherPrograms, inert }: Reading): Aside[] {
+  const lines = unread.filter(({ text }) => !isComment(text) && !isLogLine(text));
+  const settings = lines.flatMap((line) => {
+    const found = settingsIn(line, otherPrograms.some((span) => overlaps(span, line)));
+    const isInert = inert.some((span) => overlaps(span, line));
+    return isInert ? found.map((setting) => ({ ...setting, value: "" })) : found;
+  });
+  const sideCommands = commands.filter((words) => addedBy(words) === null)
+    .flatMap((words) => sideCommandOf(words) ?? []);
+  return [...settings, ...sideCommands].sort((a, b) => a.at - b.at);
+}

@@ -1,0 +1,26 @@
+// Finds templates, redacted addresses and omitted lines, which hide what etcd would really get.
+
+import { type Doubt, doubt } from "../cannot_tell.ts";
+import type { Traced } from "./traced.ts";
+
+const TEMPLATE = /\{\{|\{%/;
+const PLACEHOLDERS = [
+  /(?<!<)<\p{L}[\p{L}\w .-]{0,30}>/u, // <your IP>, but not the here-document in `cat <<EOF > file`
+  /\bx{1,3}\.x{1,3}\b|\.x{1,3}:/i, // 10.0.x.x
+  /\*\*\*/,
+  /\.\.\.|…/,
+];
+const COMMENT = /(?<!\S)#.*/g;
+
+export function placeholderIn({ text, at }: Traced): Doubt | undefined {
+  const code = text.replace(COMMENT, (comment) => " ".repeat(comment.length));
+  const template = TEMPLATE.exec(code);
+  if (template !== null) return doubt("form", "template", at[template.index]);
+  const found = PLACEHOLDERS.map((pattern) => pattern.exec(code)).find((match) => match !== null);
+  return found && doubt("placeholder", found[0], at[found.index]);
+}
+
+/** A line of dots, which stands for lines that were left out. */
+export function isOmission(line: string): boolean {
+  return /^[.…]+$/.test(line);
+}

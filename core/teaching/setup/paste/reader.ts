@@ -1,0 +1,252 @@
+// Reads blocks from top to bottom with one shell, and collects the commands and files in them.
+
+import { attemptWithinLimits, CannotTell, checkLimit, type Doubt, doubt } from "../cannot_tell.ts";
+import { type Block, blocksOf, isRemark } from "./blocks.ts";
+import type { Budget } from "./budget.ts";
+import { startersOf } from "./commands.ts";
+import { composeStarters } from "./compose.ts";
+import { isConfigFile } from "./config_file.ts";
+import {
+  amended,
+  type Environment,
+  hasSetting,
+  isEtcdVariable,
+  type PastedFile,
+  type Starter,
+  unreadable,
+} from "./launch.ts";
+import { formBegunBy } from "./other_forms.ts";
+import { isOmission, placeholderIn } from "./placeholders.ts";
+import { Shell } from "./shell.ts";
+import { matches, type Span, startOf, type Traced } from "./traced.ts";
+import { unitStarter } from "./unit.ts";
+import { unwrapped } from "./wrappers.ts";
+import { childOf, yamlTree } from "./yaml_tree.ts";
+
+export interface Reading {
+  readonly starters: Starter[];
+  readonly variableFiles: PastedFile[];
+  readonly configFiles: PastedFile[];
+  /** The words of each command that starts no member. */
+  readonly commands: (readonly Traced[])[];
+  /** Lines of prose and comments. */
+  readonly remarks: Traced[];
+  /** The texts that may name a release. */
+  readonly texts: Traced[];
+  /** The commands and files of other programs. */
+  readonly otherPrograms: Span[];
+  /** Lines whose settings start nothing, such as a proxy's, a script's own variables, or what `member add` prints. */
+  readonly inert: Span[];
+  /** About text that is no member's. */
+  readonly doubts: Doubt[];
+}
+
+export function readBlocks(blocks: readonly Block[], budget: Budget): Reading {
+  const reader = new Reader(budget);
+  reader.read(blocks, 0);
+  return reader.result();
+}
+
+/** Such as `/etc/default/etcd` or `etcd.conf`. */
+const PATH = /(?<![\w/])(?:\.?\/[\w.@/-]+|[\w-][\w.-]{0,80}\.(?:conf|env|ya?ml))/;
+const RUNS_ETCD = /etcd["']?\s+[-\\]/;
+const LEADING_FLAG = /^\s*--?[a-z]/;
+const VARIABLE_NAME = /(?<=^\s{0,40})ETCD_\w+/gm;
+const PRINTED_BY_MEMBER_ADD = /^ETCD_(?:NAME$|INITIAL_)/;
+/** Commands that may have a member's flags without starting one. */
+const INERT_COMMAND = /^grep |grpc-proxy|gateway|snapshot restore/;
+/** Files whose variables reach a shell or Compose. */
+const LOADED_FILE = /\.(?:env|sh)$/;
+
+class Reader {
+  readonly #reading: Reading = {
+    starters: [],
+    variableFiles: [],
+    configFiles: [],
+    commands: [],
+    remarks: [],
+    texts: [],
+    otherPrograms: [],
+    inert: [],
+    doubts: [],
+  };
+  readonly #shell: Shell;
+  /** The path in the latest heading or command, which the next file probably has. */
+  #path = "";
+  #host = "";
+  /** The command that has just started a member, with the end of its last word. */
+  #previous: { readonly block: Block; readonly end: number } | null = null;
+  #isAfterMemberAdd = false;
+  #isAfterSeparator = false;
+
+  constructor(budget: Budget) {
+    this.#shell = new Shell(budget);
+  }
+
+  result(): Reading {
+    // Variables that a command has expanded belong to a script, and are no file.
+    const isExpanded = (name: Traced) => this.#shell.used.has(startOf(name));
+    const files = this.#reading.variableFiles.filter(({ text }) =>
+      !matches(text, VARIABLE_NAME).some(isExpanded)
+    );
+    // systemd ignores a line with `export`, and a shell passes on only such lines.
+    const exported = [...this.#shell.variables.values()]
+      .find(({ name }) => isEtcdVariable(name.text) && this.#shell.exported.has(name.text));
+    const mixed = exported && doubt("comment", exported.name.text, startOf(exported.name));
+    const expanded = [...this.#shell.used].map((at) => ({ from: at, to: at + 1 }));
+    return {
+      ...this.#reading,
+      inert: [...this.#reading.inert, ...expanded],
+      variableFiles: files.map((file) => ({ ...file, doubt: mixed ?? file.doubt })),
+    };
+  }
+
+  /** @param depth of here-documents. */
+  read(blocks: readonly Block[], depth: number): void {
+    checkLimit("nesting", depth);
+    for (const [index, block] of blocks.entries()) {
+      const failure = attemptWithinLimits(() => this.#readBlock(block, depth));
+      if (failure instanceof CannotTell) this.#recordFailure(block, failure.doubt);
+      if (isOmission(block.text.text)) this.#recordOmission(block, [blocks[index - 1], blocks[index + 1]]);
+      this.#path = this.#pathAfter(block);
+      if (block.kind !== "shell" && block.kind !== "comment") this.#previous = null;
+      if (block.kind === "separator") this.#isAfterSeparator = true;
+    }
+  }
+
+  #readBlock(block: Block, depth: number): void {
+    if (block.kind !== "otherForm" && block.kind !== "unit") this.#reading.texts.push(block.text);
+    switch (block.kind) {
+      case "shell":
+      case "procfile":
+        return this.#readCommand(block, depth);
+      case "variables":
+        return this.#readVariables(block, depth);
+      case "config":
+        if (isConfigFile(block.text)) this.#addFile(this.#reading.configFiles, block);
+        return;
+      case "compose":
+        return this.#readCompose(block);
+      case "unit":
+        return this.#readUnit(block);
+      case "otherForm":
+        return this.#readOtherForm(block);
+      default:
+        this.#reading.remarks.push(block.text);
+    }
+  }
+
+  /** A block with settings is still a member, of which nothing can be told. Any other is only skipped. */
+  #recordFailure({ text, span }: Block, failure: Doubt): void {
+    const isMember = hasSetting(text.text) || RUNS_ETCD.test(text.text) || failure.kind === "image";
+    if (isMember) this.#reading.starters.push(unreadable(span, placeholderIn(text) ?? failure));
+  }
+
+  /** Dots next to a member's settings stand for more of them. */
+  #recordOmission({ text }: Block, neighbours: readonly (Block | undefined)[]): void {
+    const touchesSettings = neighbours.some((one) => one && !isRemark(one) && hasSetting(one.text.text));
+    if (touchesSettings) this.#reading.doubts.push(doubt("placeholder", text.text, startOf(text)));
+  }
+
+  #pathAfter(block: Block): string {
+    const { text } = block.text;
+    const isHeading = isRemark(block) || (block.kind === "shell" && !text.includes("\n"));
+    if (!isHeading || RUNS_ETCD.test(text)) return "";
+    const kept = block.kind === "comment" ? this.#path : "";
+    return PATH.exec(text.slice(0, 200))?.[0] ?? kept;
+  }
+
+  #addStarters(starters: readonly Starter[], doubt: Doubt | undefined): void {
+    for (const starter of starters) {
+      this.#reading.starters.push(doubt === undefined ? starter : amended(starter, { doubt }));
+    }
+    // Launchers of configuration files and repeated units are no members of their own.
+    checkLimit("members", this.#reading.starters.length / 2);
+  }
+
+  #addFile(files: PastedFile[], { text, span, doubt }: Block): void {
+    const isMarked = this.#isAfterSeparator;
+    files.push({ text, span, path: this.#path, isMarked, doubt: placeholderIn(text) ?? doubt });
+    this.#isAfterSeparator = false;
+    // Excerpts are no members either.
+    checkLimit("members", files.length / 4);
+  }
+
+  #readCommand(block: Block, depth: number): void {
+    const isOtherMachine = block.host !== "" && this.#host !== "" && block.host !== this.#host;
+    if (isOtherMachine) this.#shell.exported.clear();
+    this.#host = block.host || this.#host;
+    const isValid = this.#shell.run(block.text, {
+      command: (words, env) => this.#run(block, words, env),
+      file: (path, content) => {
+        this.#path = path;
+        this.read(blocksOf(content, false), depth + 1);
+      },
+    });
+    if (!isValid && RUNS_ETCD.test(block.text.text)) throw new CannotTell("syntax", "shell", block.span.from);
+  }
+
+  #run(block: Block, words: readonly Traced[], env: Environment): void {
+    if (LEADING_FLAG.test(words[0]!.text)) return this.#readLostFlags(block);
+    const { span, host } = block;
+    const form = block.kind === "procfile" ? "procfile" : "shell";
+    const starters = startersOf(words, env, { form, span, host, budget: this.#shell.budget });
+    if (starters.length > 0) {
+      this.#addStarters(starters, placeholderIn(block.text));
+      this.#previous = { block, end: words.at(-1)!.written?.to ?? span.to };
+      return;
+    }
+    this.#previous = null;
+    const command = unwrapped({ words, env }).words;
+    if (command.length === 0) return;
+    const line = command.map(({ text }) => text).join(" ");
+    this.#reading.commands.push(command);
+    this.#reading.otherPrograms.push(span);
+    if (INERT_COMMAND.test(line)) this.#reading.inert.push(span);
+    this.#isAfterMemberAdd = line.includes(" member add ");
+  }
+
+  /** A line that begins with a flag was meant to continue the command before it. */
+  #readLostFlags(block: Block): void {
+    const previous = this.#previous;
+    if (previous === null) return;
+    const last = this.#reading.starters.pop()!;
+    const span = { from: last.span.from, to: block.span.to };
+    // Without any backslash, the line breaks are probably those of a window, not of the command.
+    const isWrapped = !(previous.block.text.text + block.text.text).includes("\\");
+    const change = isWrapped ? { doubt: doubt("backslash", "", previous.end - 1) } : { cutAt: previous.end };
+    this.#reading.starters.push(amended(last, { ...change, span }));
+  }
+
+  #readVariables(block: Block, depth: number): void {
+    const names = matches(block.text, VARIABLE_NAME).map(({ text }) => text);
+    const isPrinted = this.#isAfterMemberAdd && names.every((name) => PRINTED_BY_MEMBER_ADD.test(name));
+    this.#isAfterMemberAdd = false;
+    if (isPrinted) {
+      this.#reading.inert.push(block.span);
+      return;
+    }
+    if (names.some(isEtcdVariable)) this.#addFile(this.#reading.variableFiles, block);
+    if (depth === 0 || LOADED_FILE.test(this.#path)) this.#shell.run(block.text, { command() {}, file() {} });
+  }
+
+  #readCompose(block: Block): void {
+    const services = childOf(yamlTree(block.text), "services");
+    if (services?.kind !== "map") return;
+    this.#addStarters(composeStarters(services, block, this.#shell), undefined);
+    this.#reading.otherPrograms.push(block.span);
+  }
+
+  #readUnit(block: Block): void {
+    const starter = unitStarter(block, this.#shell.budget);
+    if (starter === null) this.#reading.otherPrograms.push(block.span);
+    else this.#addStarters([starter], placeholderIn(block.text) ?? block.doubt);
+  }
+
+  #readOtherForm({ text, span }: Block): void {
+    const form = formBegunBy(text.text.split("\n")[0]!.trim());
+    const mayStartEtcd = hasSetting(text.text) || /\bimage: .*etcd/.test(text.text);
+    if (mayStartEtcd) this.#reading.doubts.push(doubt("form", form, span.from));
+    this.#reading.otherPrograms.push(span);
+  }
+}
