@@ -121,7 +121,7 @@ Deno.test("zones of one region are called zones, unless the visitor has named th
 
 Deno.test("the failure triangle draws each set once, within its block, and solid only left of the stair", () => {
   const squares = (path: string) =>
-    [...path.matchAll(/M([\d.]+) ([\d.]+)h([\d.]+)/g)].map((m) => m.slice(1).map(Number));
+    [...path.matchAll(/M([\d.]+),([\d.]+)h([\d.]+)/g)].map((m) => m.slice(1).map(Number));
   for (const size of SIZES) {
     const [works, stops] = Object.values(triangleRow(size)).map(squares);
 

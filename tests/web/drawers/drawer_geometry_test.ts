@@ -10,7 +10,7 @@ import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import { historyPicture } from "#web/watch/drawers/history_lanes.ts";
 import { keyLanes } from "#web/watch/inspector/key_lanes.ts";
-import { latest, linePath, measure, scaleTop } from "#web/watch/drawers/meters.ts";
+import { latest, measure } from "#web/watch/drawers/meters.ts";
 import {
   countHeartbeats,
   laneSegments,
@@ -139,8 +139,6 @@ Deno.test("meters count by the second, have gaps where there was no leader, and 
   assert.equal(meters.writes[42], null, "a second without a leader is a hole");
   assert.equal(meters.writes[20], 0, "a second with a leader and no write is nothing written");
   assert.deepEqual(meters.elections.map(({ ago, term }) => [ago, term]), [[30, 3]]);
-  assert.equal(scaleTop([3, null, 17]), 20);
-  assert.equal(linePath([1, 1, null, 1], { width: 59, height: 10, top: 1 }).match(/M/g)?.length, 2);
 });
 
 Deno.test("bars are open where the outcome is unknown, and each point of the order lies within its bar", () => {

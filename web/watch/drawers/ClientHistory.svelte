@@ -1,6 +1,7 @@
 <script lang="ts">
 // Shows the client history and whether it is linearizable. It includes the load controls, because the load
 // produces the history.
+import { line } from "d3";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { abbreviate } from "#core/base/abbreviate.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
@@ -216,9 +217,7 @@ const verdictText = $derived.by(() => {
               overX={over.get(op.operation.requestId)}
               onselect={() => page.act(session.player.seek(op.operation.invokedAtMs))} />
           {/each}
-          <path
-            class="thread"
-            d={thread.map(({ x, y }, at) => `${at === 0 ? "M" : "L"}${x.toFixed(1)} ${y}`).join("")} />
+          <path class="thread" d={line()(thread.map(({ x, y }) => [x, y]))} />
           {#each thread as { requestId, x, y } (requestId)}<circle class="point" cx={x} cy={y} r="3" />{/each}
         </g>
       </svg>

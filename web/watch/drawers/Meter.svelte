@@ -1,8 +1,9 @@
 <script lang="ts">
 // Charts one metric over the last minute, with gaps where there was no leader. The previous cluster's curve
 // is drawn faintly behind it.
+import { line, max, scaleLinear } from "d3";
 import { axisWordWidth } from "../log/log_window.ts";
-import { linePath, METER_SECONDS, scaleTop, type Series } from "./meters.ts";
+import { METER_SECONDS, type Series } from "./meters.ts";
 
 interface Props {
   title: string;
@@ -17,11 +18,31 @@ interface Props {
   now: string;
 }
 let { title, value, unit, lines, ghost, outages, outageWord, from, now }: Props = $props();
+
+/** D3 takes this as a hint: a meter has two to four grid lines. */
+const TICK_COUNT = 2;
+
 let width = $state(0);
 let height = $state(0);
 const plot = $derived({ width: Math.max(20, width - 40), height: Math.max(20, height - 30) });
-const top = $derived(scaleTop(...lines.map(({ series }) => series), ...(ghost ? [ghost.series] : [])));
-const x = (ago: number) => plot.width * (1 - Math.min(ago, METER_SECONDS) / METER_SECONDS);
+const highest = $derived(
+  max(
+    [...lines, ...(ghost ? [ghost] : [])].flatMap(({ series }) => series),
+    (one) => one,
+  ),
+);
+/** From seconds before now. */
+const x = $derived(scaleLinear([METER_SECONDS, 0], [0, plot.width]).clamp(true));
+const y = $derived(scaleLinear([0, Math.max(highest ?? 0, 1)], [plot.height, 0]).nice(TICK_COUNT));
+const xOfSample = $derived(scaleLinear([0, METER_SECONDS - 1], [0, plot.width]));
+/** The curve breaks at every second without a value. */
+const curveOf = $derived(
+  line<number | null>()
+    .defined((amount) => amount !== null)
+    .x((_, at) => xOfSample(at))
+    .y((amount) => y(amount!))
+    .digits(1),
+);
 const short = (amount: number) =>
   amount >= 1000 ? `${+(amount / 1000).toFixed(1)}k` : String(+amount.toFixed(1));
 </script>
@@ -40,18 +61,15 @@ const short = (amount: number) =>
               y="-6"
               width={Math.max(2, x(end) - x(start))}
               height={plot.height + 6} />{/each}
-          {#each [0, 0.5, 1] as share (share)}
-            <path class="grid grid-line" d="M0 {plot.height * (1 - share)}H{plot.width}" />
-            <text class="axis" x={width - 2} y={plot.height * (1 - share) + 4} text-anchor="end">
-              {short(top * share)}
-            </text>
+          {#each y.ticks(TICK_COUNT) as tick (tick)}
+            <path class="grid grid-line" d="M0 {y(tick)}H{plot.width}" />
+            <text class="axis" x={width - 2} y={y(tick) + 4} text-anchor="end">{short(tick)}</text>
           {/each}
-          {#if ghost}<path class="line ghost ink-line" d={linePath(ghost.series, { ...plot, top })} />{/if}
-          {#each lines as line (line.name)}<path
+          {#if ghost}<path class="line ghost ink-line" d={curveOf(ghost.series)} />{/if}
+          {#each lines as { name, dashed, series } (name)}<path
               class="line ink-line"
-              class:dashed={line.dashed}
-              d={linePath(line.series, { ...plot, top })} />{/each}
-          <!-- The label is between two ticks of the axis. -->
+              class:dashed
+              d={curveOf(series)} />{/each}
           {#if outages.length > 0 && outageWord !== ""}<text
               class="axis halo"
               x={Math.max(axisWordWidth(outageWord), x(outages[outages.length - 1]![1]) - 4)}

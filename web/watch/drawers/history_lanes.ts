@@ -1,6 +1,7 @@
 // Lays out the client history: a row for each client, and a bar from each request to its response. The
 // linearization is a line (the thread) through one point in each bar.
 
+import { scaleLinear } from "d3";
 import type { ClientOperation } from "#core/cluster/verification/history.ts";
 
 /** An operation and the client that sent it. */
@@ -48,8 +49,7 @@ export function historyPicture(
   );
   const waits = operations.some(({ outcome }) => outcome === "waiting");
   const toMs = Math.max(waits ? nowMs : newest, fromMs + 1);
-  const x = (ms: number) =>
-    ((Math.min(ms, toMs) - fromMs) / (toMs - fromMs)) * Math.max(0, width - BAR_WIDTH_MIN - 12);
+  const x = scaleLinear([fromMs, toMs], [0, Math.max(0, width - BAR_WIDTH_MIN - 12)]).clamp(true);
   const ops = operations.map((operation): OpPicture => {
     const isOpen = operation.outcome === "unknown" || operation.outcome === "waiting";
     const start = x(operation.invokedAtMs);

@@ -126,35 +126,6 @@ export function latest(series: Series): number | null {
   return null;
 }
 
-/** A round number at or above every value: the top of the scale. */
-export function scaleTop(...all: readonly Series[]): number {
-  const highest = Math.max(1, ...all.flatMap((series) => series.map((value) => value ?? 0)));
-  const step = 10 ** Math.floor(Math.log10(highest));
-  return ([1, 2, 4, 5, 10].find((factor) => factor * step >= highest) ?? 10) * step;
-}
-
-/** A line through the values, broken at every hole. */
-export function linePath(
-  series: Series,
-  { width, height, top }: { width: number; height: number; top: number },
-): string {
-  const step = width / (METER_SECONDS - 1);
-  let path = "";
-  let pen = false;
-  series.forEach((value, at) => {
-    if (value === null) {
-      pen = false;
-      return;
-    }
-    const y = height - (Math.min(value, top) / top) * height;
-    path += `${pen ? "L" : "M"}${(at * step).toFixed(1)} ${y.toFixed(1)}`;
-    // A lone value is a dot, drawn as the shortest of lines.
-    if (!pen && (series[at + 1] ?? null) === null) path += "h.01";
-    pen = true;
-  });
-  return path;
-}
-
 function outagesOf({ leaders, nowMs }: RecordedRun): [number, number][] {
   const ago = (ms: number) => Math.min(METER_SECONDS, (nowMs - ms) / 1000);
   return leaders.flatMap(({ atMs, id }, at): [number, number][] => {

@@ -1,5 +1,7 @@
 // The stretches of a run in which nothing changes. A replay on "auto" skips them.
 
+import { bisectRight } from "d3";
+
 /** Real milliseconds, at the speed of a message, that are played after a step and before the next. */
 const AFTER_STEP_MS = 1_000;
 const BEFORE_STEP_MS = 1_200;
@@ -16,7 +18,7 @@ export interface Steps {
 
 /** The moment to skip to; null if something happens around `ms`. */
 export function silenceEndMs({ stepsMs, endMs, calmScale }: Steps, ms: number): number | null {
-  const next = countUntil(stepsMs, ms);
+  const next = bisectRight(stepsMs, ms);
   if (ms < (stepsMs[next - 1] ?? -Infinity) + AFTER_STEP_MS * calmScale) return null;
   const untilMs = next === stepsMs.length ? endMs : stepsMs[next]! - BEFORE_STEP_MS * calmScale;
   return untilMs - ms >= SKIPPED_MS_MIN * calmScale ? untilMs : null;
@@ -25,15 +27,4 @@ export function silenceEndMs({ stepsMs, endMs, calmScale }: Steps, ms: number): 
 /** Whether a replay skips a part of the time between two steps. */
 export function isSilence(gapMs: number, calmScale: number): boolean {
   return gapMs >= (AFTER_STEP_MS + SKIPPED_MS_MIN + BEFORE_STEP_MS) * calmScale;
-}
-
-/** How many of these ascending values are at most `limit`. */
-export function countUntil(values: readonly number[], limit: number): number {
-  let [low, high] = [0, values.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (values[middle]! <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

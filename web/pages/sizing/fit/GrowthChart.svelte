@@ -1,5 +1,6 @@
 <script lang="ts">
 // The database's size over time, against its quota.
+import { area, scaleLinear } from "d3";
 import { printBytes } from "#core/teaching/sizing/model/quantities.ts";
 import type { Workload } from "#core/teaching/sizing/model/workload.ts";
 import type { SizingStrings } from "../en.ts";
@@ -14,15 +15,20 @@ const [LEFT, TOP, BOTTOM] = [56, 24, 24];
 let measuredWidth = $state(0);
 const width = $derived(measuredWidth || 520);
 const height = $derived(Math.min(280, Math.round(0.6 * width)));
-const x = (seconds: number) => LEFT + ((width - LEFT - 1) * seconds) / growth.endSeconds;
-const y = (bytes: number) => height - BOTTOM - ((height - BOTTOM - TOP) * bytes) / growth.topBytes;
-const pathOf = (points: typeof growth.used) =>
-  `M${points.map(({ seconds, bytes }) => `${x(seconds)} ${y(bytes)}`).join("L")}`;
+const x = $derived(scaleLinear([0, growth.endSeconds], [LEFT, width - 1]));
+const y = $derived(scaleLinear([0, growth.topBytes], [height - BOTTOM, TOP]));
+const areaOf = $derived(
+  area<(typeof growth.used)[number]>()
+    .x(({ seconds }) => x(seconds))
+    .y0(y(0))
+    .y1(({ bytes }) => y(bytes)),
+);
+const curveOf = $derived(areaOf.lineY1());
 </script>
 
 <div bind:clientWidth={measuredWidth}>
   <svg class="text-sm" viewBox="0 0 {width} {height}" role="img" aria-label={label}>
-    <path class="area" d="{pathOf(growth.used)}V{y(0)}H{LEFT}Z" />
+    <path class="area" d={areaOf(growth.used)} />
     <path class="rule" d="M{LEFT} {y(0)}H{width}" />
     {#each [0, growth.topBytes / 2, growth.topBytes] as bytes (bytes)}
       <text class="text-xs" x={LEFT - 8} y={y(bytes) + 4} text-anchor="end">
@@ -39,8 +45,8 @@ const pathOf = (points: typeof growth.used) =>
       </text>
     {/each}
     {#if growth.showsQuota}<path class="quota" d="M{LEFT} {y(workload.quotaBytes)}H{width}" />{/if}
-    <path class="uncompacted" d={pathOf(growth.uncompacted)} />
-    <path class="used" d={pathOf(growth.used)} />
+    <path class="uncompacted" d={curveOf(growth.uncompacted)} />
+    <path class="used" d={curveOf(growth.used)} />
     <text x={LEFT} y={y(Math.min(workload.quotaBytes, growth.topBytes)) - 8}>
       <tspan class="bold">{words.quota(quota)}</tspan>&ensp;{growth.showsQuota
         ? words.stopsHere

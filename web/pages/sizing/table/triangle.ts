@@ -2,6 +2,7 @@
 // and in the block one square for each such set of members. The staircase separates the sets that must leave
 // a working cluster from those that cannot.
 
+import { pathRound, scaleLinear } from "d3";
 import { binomial } from "#core/teaching/sizing/formulas.ts";
 import { toleratedFailures } from "#core/member/raft/quorum.ts";
 import { round } from "#web/kit/geometry/angles.ts";
@@ -16,27 +17,30 @@ const SIDE_MAX = 8;
 
 export const TRIANGLE_WIDTH = MARGIN * 2 + BLOCK_WIDTH * 10;
 
-/** Where the block of `downCount` begins. */
-export function blockX(downCount: number): number {
-  return MARGIN + downCount * BLOCK_WIDTH;
-}
+/** From a number of members down to the left edge of its block. */
+export const blockX = scaleLinear([0, 1], [MARGIN, MARGIN + BLOCK_WIDTH]);
 
 /** The squares of one row as SVG paths: the sets that leave a quorum, and those that do not. */
 export function triangleRow(size: number): { readonly works: string; readonly stops: string } {
-  const row = { works: "", stops: "" };
+  const works = pathRound(1);
+  const stops = pathRound(1);
   const side = squareSide(size);
   const edge = round(side - (side > 6 ? 1.6 : side > 4 ? 1.1 : 0.7));
   for (let downCount = 0; downCount <= size; downCount++) {
     const count = binomial(size, downCount);
     const columns = columnsOf(count, side);
     const top = (ROW_HEIGHT - Math.ceil(count / columns) * side) / 2;
+    const squares = downCount <= toleratedFailures(size) ? works : stops;
     for (let at = 0; at < count; at++) {
-      const x = round(blockX(downCount) + (at % columns) * side);
-      const y = round(top + Math.floor(at / columns) * side);
-      row[downCount <= toleratedFailures(size) ? "works" : "stops"] += `M${x} ${y}h${edge}v${edge}h${-edge}Z`;
+      squares.rect(
+        blockX(downCount) + (at % columns) * side,
+        top + Math.floor(at / columns) * side,
+        edge,
+        edge,
+      );
     }
   }
-  return row;
+  return { works: works.toString(), stops: stops.toString() };
 }
 
 /** The largest block of the size, 126 squares for nine, must fit into its cell. */

@@ -2,19 +2,13 @@
 // in which only heartbeats were sent are folded to one width and counted, so that a long wait takes no more
 // room than a short one.
 
-import { ticks } from "d3";
+import { scaleLinear, ticks } from "d3";
 import type { Role } from "#core/member/raft/types.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight, HostedMember } from "#core/cluster/frame/frame.ts";
 import { markOf, type MessageShape } from "#web/kit/geometry/marks.ts";
 
-export interface Fold {
-  readonly fromMs: number;
-  readonly toMs: number;
-  readonly x: number;
-  readonly width: number;
-}
-
+/** A stretch of the ruler. */
 export interface Piece {
   readonly fromMs: number;
   readonly toMs: number;
@@ -27,7 +21,7 @@ export interface TimeRuler {
   readonly fromMs: number;
   readonly toMs: number;
   readonly pieces: readonly Piece[];
-  readonly folds: readonly Fold[];
+  readonly folds: readonly Piece[];
   x(ms: number): number;
   /** The moment at a place. */
   ms(x: number): number;
@@ -83,23 +77,18 @@ export function timeRuler(
     x += own;
     return piece;
   });
-  const share = (value: number, from: number, to: number) => (to <= from ? 0 : (value - from) / (to - from));
+  const scale = scaleLinear([fromMs, ...placed.map((one) => one.toMs)], [
+    0,
+    ...placed.map((one) => one.x + one.width),
+  ]);
   return {
     fromMs,
     toMs,
     pieces: placed.filter(({ folded }) => !folded),
     folds: placed.filter(({ folded }) => folded),
-    x(ms) {
-      const piece = placed.find((one) => ms <= one.toMs) ?? placed[placed.length - 1];
-      return piece === undefined
-        ? 0
-        : piece.x + Math.max(0, share(ms, piece.fromMs, piece.toMs)) * piece.width;
-    },
-    ms(place) {
-      const piece = placed.find((one) => place <= one.x + one.width) ?? placed[placed.length - 1];
-      if (piece === undefined) return fromMs;
-      return piece.fromMs + share(place, piece.x, piece.x + piece.width) * (piece.toMs - piece.fromMs);
-    },
+    // A message in flight can arrive beyond the right end, so only the left one is a limit.
+    x: (ms) => scale(Math.max(ms, fromMs)),
+    ms: scale.invert,
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { axisWordWidth } from "#web/watch/log/log_window.ts";
 import { type Area, overlap } from "#web/kit/geometry/ring_layout.ts";
-import type { Fold, LaneSegment, RayPicture, TimeRuler } from "./space_time.ts";
+import type { LaneSegment, Piece, RayPicture, TimeRuler } from "./space_time.ts";
 
 /** A text that is centred on `x`, has its baseline at `y`, and is turned about that point by `angle` degrees. */
 export interface Label {
@@ -22,7 +22,7 @@ export interface Diagram {
   readonly ticks: readonly number[];
   /** `texts` has the longest wording first. */
   readonly folds:
-    readonly (Fold & { readonly texts: readonly string[]; readonly acked: number; readonly lost: number })[];
+    readonly (Piece & { readonly texts: readonly string[]; readonly acked: number; readonly lost: number })[];
   readonly lanes: readonly { readonly y: number; readonly segments: readonly LaneSegment[] }[];
   readonly rays: readonly { readonly ray: RayPicture; readonly text: string }[];
 }
