@@ -55,3 +55,8 @@ export function lastNumberAt(archive: readonly ClusterEvent[], ms: number): numb
 export function isClockEvent({ event }: ClusterEvent): boolean {
   return event.kind === "operator" && event.verb.endsWith("Clock");
 }
+
+/** Whether the visitor, a client or a script has done this to the cluster. */
+export function isAction(one: ClusterEvent): boolean {
+  return one.event.kind === "operator" && !isClockEvent(one);
+}

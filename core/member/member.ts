@@ -30,6 +30,7 @@ import type { Reason } from "../base/reason.ts";
 import type { DamagedWal } from "./wal/recovery_verdict.ts";
 import { WAL_REASONS } from "./wal/reasons.ts";
 import { RaftFacts } from "./facts/raft_facts.ts";
+import type { LeaseView } from "./view/lease_view.ts";
 
 export type Recovery =
   | { readonly kind: "running"; readonly member: Member; readonly outputs: readonly Output[] }
@@ -378,6 +379,11 @@ export class Member {
   /** Reads this member's own store, however old it is. For checkers; clients use `request`. */
   read(request: RangeRequest): RangeResponse | EtcdError {
     return this.#consensus.machine.kv.range(request);
+  }
+
+  /** Reads the leases without a request, which would become a step of the run. */
+  leaseViews(): readonly LeaseView[] {
+    return this.#service.leaseViews();
   }
 
   /** For checkers, which must not change it. A snapshot from the leader replaces the object. */

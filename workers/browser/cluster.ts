@@ -14,6 +14,7 @@ import type { ClientRequest, ClientResponse, WatchCreate } from "#core/member/io
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 /** The first and the last moment that can be shown. */
 export interface PastSpan {
@@ -38,7 +39,10 @@ export class NotSent extends Failure {}
  * etcd has one.
  */
 export interface ClusterControls {
-  /** Carries out a command. Rejects with the reason when the command would change nothing. */
+  /**
+   * Carries out a command. Rejects with the reason when the command would change nothing. Where time passes by
+   * itself, the commands of one press wait for its last, so that they take effect at one moment.
+   */
   act(command: ClusterCommand, press?: Press): Promise<void>;
   /**
    * Sends a client's request to the member `at` (null: to the leader). Resolves with its response, which can
@@ -75,8 +79,8 @@ export interface ClusterControls {
    */
   startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void>;
   /**
-   * Restores the cluster before the last `startOver` from its own disks, and discards the newer one. Rejects
-   * when there is none to restore. Undefined for clusters without persistent disks.
+   * Restores the cluster before the last `startOver`, with its disks and its past, and discards the newer one.
+   * Rejects when there is none to restore. Undefined for clusters without persistent disks.
    */
   takeBack?(): Promise<void>;
   /** Whether there is a cluster to restore. */
@@ -146,6 +150,8 @@ export interface Cluster extends ClusterControls, ClusterMemory {
   hearClients?(onCall: (call: ClientCall) => void): boolean;
   /** Reads a running member's store without a request, which would become a step of the run. */
   readStore?(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError>;
+  /** The same for a leader's leases. */
+  readLeases?(member: MemberId): Promise<readonly LeaseView[]>;
   /** The IndexedDB database that is a member's disk. Only a live cluster has one. */
   databaseOf?(name: string): string;
   close(): void;

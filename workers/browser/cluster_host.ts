@@ -12,11 +12,12 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { ClusterCommand, TimedAction } from "#core/cluster/actions/actions.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { ClusterFrame, MessageListener } from "#core/cluster/frame/frame.ts";
-import type { ClusterPlan } from "#core/cluster/plan.ts";
+import { type ClusterPlan, TIMING } from "#core/cluster/plan.ts";
 import { HEALTHY_LINKS } from "#core/cluster/actions/link_changes.ts";
 import { operatorEvent, type Press } from "#core/cluster/actions/operator_event.ts";
 import { nextMember } from "#core/cluster/member_list.ts";
 import { AutoSpeed } from "./live/auto_speed.ts";
+import { ClockPacer } from "./live/clock_pacer.ts";
 import { type Cluster, type FirstDisks, type HostingProblem, NotSent, type PastSpan } from "./cluster.ts";
 import { MEMBER_COUNT_MAX } from "#core/cluster/identity.ts";
 import { ClusterRegistry } from "./live/cluster_registry.ts";
@@ -26,7 +27,7 @@ import { readDisk } from "./disk/disk_reader.ts";
 import { EventLog } from "./event_log.ts";
 import { findHostingProblem, hostingProblemOf } from "./hosting_problem.ts";
 import type { NetworkState } from "./live/link_state.ts";
-import { Lifecycle } from "./live/lifecycle.ts";
+import { Lifecycle, type SuspendedCluster } from "./live/lifecycle.ts";
 import { LiveMemory } from "./live/live_memory.ts";
 import type { Batch, MemberHandle } from "./live/member_handle.ts";
 import type { DroppedCounts, TimedEvent } from "./live/member_protocol.ts";
@@ -38,10 +39,20 @@ import { TAB_REASONS } from "./reasons.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { FrameRequest } from "./frame_request.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 export type OpenedCluster =
   | { readonly kind: "open"; readonly cluster: ClusterHost }
   | { readonly kind: "error"; readonly error: HostingProblem };
+
+/** The time and the past of one cluster. Starting over sets them aside, and undoing that brings them back. */
+interface LiveRun {
+  readonly clock: LeadingClock;
+  readonly autoSpeed: AutoSpeed;
+  readonly pacer: ClockPacer;
+  readonly eventLog: EventLog;
+  readonly memory: LiveMemory;
+}
 
 /** How long members wait for the page's first paint, in real milliseconds. */
 const PAINTED_MS_MAX = 500;
@@ -58,21 +69,21 @@ export class ClusterHost implements Cluster {
   readonly #lifecycle: Lifecycle;
   readonly #subscribers = new Set<(frame: ClusterFrame) => void>();
   #onMessages: MessageListener | null = null;
-  readonly #eventLog = new EventLog();
-  #clock: LeadingClock;
-  #autoSpeed: AutoSpeed;
+  #run: LiveRun;
   readonly #memberSet = new MemberSet({
     onNews: (handle, batch) => this.#onMemberUpdate(handle, batch),
     onEvents: (handle, events) => this.#onEvents(handle, events),
+    onProgress: () => this.#run.pacer.update(),
   });
   readonly #actions: LiveActions;
-  #memory = new LiveMemory();
   #returned: ClusterFrame["returned"] = null;
   /** Subscribers have not received the newest frame yet, even if another caller has read it. */
   #hasNewFrame = true;
   readonly #nextFrame = new FrameRequest(() => this.#onAnimationFrame());
   #frame: ClusterFrame | null = null;
   #heldActionMs: number | null = null;
+  /** The commands of a press whose last one is still to come. */
+  #pressed: { readonly id: number; readonly commands: readonly ClusterCommand[] } | null = null;
 
   /**
    * Opens the cluster that is stored in this browser, and resolves when its members have read their disks.
@@ -106,23 +117,26 @@ export class ClusterHost implements Cluster {
       registry: home,
       memberSet: this.#memberSet,
       startCluster: () => this.#startMembers(),
+      suspendCluster: () => this.#suspend(),
       startMember: (handle) => this.#startMember(handle),
       onDisksDeleted: () => this.onDisksDeleted(),
     });
     this.#actions = new LiveActions({
       home,
       memberSet: this.#memberSet,
-      clock: () => this.#clock,
+      clock: () => this.#run.clock,
+      hanging: () => this.#run.pacer.hanging,
+      actionMs: () => this.#actionMs,
+      backdate: (atMs) => this.#holdActionMs(atMs),
       start: (handle) => this.#startMember(handle),
       startEmpty: (handle) => this.#lifecycle.startEmpty(handle),
       wipe: (handle) => this.#lifecycle.wipe(handle),
-      record: (action) => this.#memory.noteAction(this.#latestMs, action),
+      record: (action) => this.#run.memory.noteAction(this.#actionMs, action),
       report: (action, notes) =>
         this.#report({ ...operatorEvent(action, (id) => this.#nameOf(id)), ...notes }),
       changed: () => this.#sendLinks(),
     });
-    this.#autoSpeed = new AutoSpeed(home.cluster.plan.profile, 0);
-    this.#clock = new LeadingClock(this.#autoSpeed.scale);
+    this.#run = this.#newRun();
     document.addEventListener("visibilitychange", this.#onVisibility);
     addEventListener("pagehide", this.#onPageHide);
     this.#nextFrame.now();
@@ -140,28 +154,28 @@ export class ClusterHost implements Cluster {
   readonly kind = "live";
 
   now(): number {
-    return this.#clock.now();
+    return this.#run.clock.now();
   }
 
   get span(): PastSpan | null {
-    const { fromMs, startedMs } = this.#memory;
-    return fromMs === null ? null : { fromMs, startedMs: startedMs ?? fromMs, toMs: this.#clock.now() };
+    const { fromMs, startedMs } = this.#run.memory;
+    return fromMs === null ? null : { fromMs, startedMs: startedMs ?? fromMs, toMs: this.#run.clock.now() };
   }
 
   get archive(): readonly ClusterEvent[] {
-    return this.#eventLog.archive;
+    return this.#run.eventLog.archive;
   }
 
   get settledMs(): number {
-    return this.#eventLog.settledMs;
+    return this.#run.eventLog.settledMs;
   }
 
   async actionsSince(ms: number): Promise<readonly TimedAction[]> {
-    return await this.#memory.actionsSince(ms);
+    return await this.#run.memory.actionsSince(ms);
   }
 
   async frameAt(ms: number): Promise<ClusterFrame> {
-    return await this.#memory.frameAt(ms, this.frame, this.#eventLog.archive);
+    return await this.#run.memory.frameAt(ms, this.frame, this.#run.eventLog.archive);
   }
 
   async branchAt(ms: number, isExact = false): Promise<SimRun> {
@@ -171,11 +185,11 @@ export class ClusterHost implements Cluster {
     const isPresent = !isExact && ms > this.now() - SAME_MOMENT_MS;
     await this.drain();
     const atMs = isPresent ? this.#latestMs : Math.floor(ms);
-    return await this.#memory.branchAt(atMs, { plan, roster }, this.#eventLog.archive);
+    return await this.#run.memory.branchAt(atMs, { plan, roster }, this.#run.eventLog.archive);
   }
 
   async recordedUntil(ms: number): Promise<LivePast | null> {
-    const past = await this.#memory.recordedUntil(ms);
+    const past = await this.#run.memory.recordedUntil(ms);
     return past && { ...past, roster: this.#registry.cluster.roster };
   }
 
@@ -195,7 +209,7 @@ export class ClusterHost implements Cluster {
     document.removeEventListener("visibilitychange", this.#onVisibility);
     removeEventListener("pagehide", this.#onPageHide);
     this.#lifecycle.close();
-    this.#memory.close();
+    this.#run.memory.close();
     this.#subscribers.clear();
   }
 
@@ -203,8 +217,12 @@ export class ClusterHost implements Cluster {
 
   async act(command: ClusterCommand, press?: Press): Promise<void> {
     this.#lifecycle.requireSettled();
+    const earlier = this.#pressed?.id === press?.id ? this.#pressed?.commands : undefined;
+    const commands = [...earlier ?? [], command];
+    this.#pressed = press?.isLast === false ? { id: press.id, commands } : null;
+    if (this.#pressed !== null) return;
     while (this.#actions.crashing !== null) await this.#afterCrash();
-    await this.#actions.act(command, press);
+    await this.#actions.act(commands, press?.id);
   }
 
   async request(at: string | null, request: ClientRequest, quiet = false): Promise<ClientResponse> {
@@ -228,7 +246,11 @@ export class ClusterHost implements Cluster {
   }
 
   async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {
-    return await this.#memory.readStore(member, request);
+    return await this.#run.memory.readStore(member, request);
+  }
+
+  async readLeases(member: MemberId): Promise<readonly LeaseView[]> {
+    return await this.#run.memory.readLeases(member);
   }
 
   async diskImage(name: string): Promise<DiskImage> {
@@ -242,16 +264,16 @@ export class ClusterHost implements Cluster {
   /** Limited to 1/1000 to 1. */
   speed(scale: number): void {
     if (!(scale > 0)) throw new Failure(TAB_REASONS.noSpeed(scale));
-    this.#autoSpeed.choose(scale);
-    this.#sendClock(this.#clock.setScale(scale));
+    this.#run.autoSpeed.choose(scale);
+    this.#sendClock(this.#run.clock.setScale(scale));
   }
 
   pauseClock(): void {
-    this.#changeClock(this.#clock.pause(null), "pauseClock");
+    this.#changeClock(this.#run.clock.pause(null), "pauseClock");
   }
 
   resumeClock(): void {
-    this.#changeClock(this.#clock.resume(), "resumeClock");
+    this.#changeClock(this.#run.clock.resume(), "resumeClock");
   }
 
   async drain(): Promise<void> {
@@ -261,21 +283,23 @@ export class ClusterHost implements Cluster {
   async advance(limitMs: number): Promise<void> {
     await this.#memberSet.started();
     const timersMs = await this.#drain();
-    const dueMs = [...timersMs, ...this.#eventLog.flights.map(({ deliverAtMs }) => deliverAtMs)];
-    this.#sendClock(this.#clock.skipTo(Math.min(limitMs, ...dueMs.filter((ms) => ms > this.now()))));
+    const dueMs = [...timersMs, ...this.#run.eventLog.flights.map(({ deliverAtMs }) => deliverAtMs)];
+    const nextMs = Math.min(limitMs, this.#run.clock.horizonMs, ...dueMs.filter((ms) => ms > this.now()));
+    this.#sendClock(this.#run.clock.skipTo(nextMs));
+    this.#run.pacer.update();
     await this.#drain();
   }
 
   /** Brings the paused clock and all workers to one time. Resolves with the times of their next timers. */
   async #drain(): Promise<readonly number[]> {
     await this.#actions.crashing;
-    for (let round = 1; this.#clock.record.paused; round++) {
-      const { flights } = this.#eventLog, atMs = this.now();
+    for (let round = 1; this.#run.clock.record.paused; round++) {
+      const { flights } = this.#run.eventLog, atMs = this.now();
       const timersMs = await Promise.all(this.#memberSet.all.map((handle) => handle.drain()));
-      this.#sendClock(this.#clock.skipTo(this.#latestMs));
+      this.#sendClock(this.#run.clock.skipTo(this.#latestMs));
       // Within a site, a message arrives in the millisecond in which it is sent.
-      const isQuiet = this.now() === atMs && this.#eventLog.flights === flights;
-      if (this.#eventLog.expire(this.now())) this.#changed();
+      const isQuiet = this.now() === atMs && this.#run.eventLog.flights === flights;
+      if (this.#run.eventLog.expire(this.now())) this.#changed();
       if (isQuiet || round === DRAIN_ROUNDS_MAX) return timersMs;
     }
     return [];
@@ -316,20 +340,53 @@ export class ClusterHost implements Cluster {
   }
 
   #startMembers(): void {
-    const { plan, roster } = this.#registry.cluster;
+    const { roster } = this.#registry.cluster;
     this.#returned = null;
     this.#actions.links = HEALTHY_LINKS;
-    this.#memory.close();
-    this.#memory = new LiveMemory();
-    this.#eventLog.clear();
+    this.#run = this.#newRun();
     this.#heldActionMs = null;
-    this.#autoSpeed = new AutoSpeed(plan.profile, 0);
-    this.#clock = new LeadingClock(this.#autoSpeed.scale);
-    if (document.hidden) this.#clock.pause("hidden");
+    if (document.hidden) this.#run.clock.pause("hidden");
     this.#changed();
     this.#memberSet.setMembers(roster);
     for (const handle of this.#memberSet.all) handle.expect();
     void this.#startExpected();
+  }
+
+  #newRun(): LiveRun {
+    const { profile } = this.#registry.cluster.plan;
+    const autoSpeed = new AutoSpeed(profile, 0);
+    const clock = new LeadingClock(autoSpeed.scale);
+    const pacer = new ClockPacer({
+      clock,
+      timing: TIMING[profile],
+      workers: () => this.#memberSet.all,
+      onNotice: (notice) => this.#extendClock(notice),
+      onHangingChanged: () => this.#changed(),
+    });
+    return { clock, autoSpeed, pacer, eventLog: new EventLog(), memory: new LiveMemory() };
+  }
+
+  async #suspend(): Promise<SuspendedCluster> {
+    const run = this.#run;
+    const wasPaused = run.clock.record.paused;
+    this.#sendClock(wasPaused ? null : run.clock.pause(null));
+    run.memory.suspend();
+    const stopped = await this.#actions.stopAll();
+    const handles = this.#memberSet.all;
+    const { links } = this.#actions;
+    return {
+      resume: (gesture) => {
+        this.#run = run;
+        this.#returned = null;
+        this.#heldActionMs = null;
+        this.#actions.links = links;
+        this.#memberSet.restore(handles);
+        this.#actions.restartAll(stopped, gesture);
+        if (!wasPaused) this.#sendClock(run.clock.resume());
+        this.#changed();
+      },
+      discard: () => run.memory.close(),
+    };
   }
 
   /**
@@ -350,17 +407,17 @@ export class ClusterHost implements Cluster {
       return handle.halt("refused", TAB_REASONS.refusesToStart(REASONS.bootstrapped(handle.info.id)));
     }
     const { plan, incarnation } = this.#registry.cluster;
-    const journal = this.#memory.openJournalPort(handle.info.id);
-    handle.start({ plan, incarnation, clock: this.#clock.notice(), links: this.#linkState() }, journal);
+    const journal = this.#run.memory.openJournalPort(handle.info.id);
+    handle.start({ plan, incarnation, clock: this.#run.clock.notice(), links: this.#linkState() }, journal);
     handle.reportUntil(this.#latestMs);
   }
 
   // --- Clock, links, frames
 
   readonly #onVisibility = (): void => {
-    if (document.hidden) this.#changeClock(this.#clock.pause("hidden"), "pauseClock", "hidden");
-    else if (this.#clock.record.pausedBecause === "hidden") {
-      this.#changeClock(this.#clock.resume(), "resumeClock", "hidden");
+    if (document.hidden) this.#changeClock(this.#run.clock.pause("hidden"), "pauseClock", "hidden");
+    else if (this.#run.clock.record.pausedBecause === "hidden") {
+      this.#changeClock(this.#run.clock.resume(), "resumeClock", "hidden");
     }
   };
 
@@ -376,16 +433,17 @@ export class ClusterHost implements Cluster {
 
   #onAnimationFrame(): void {
     if (this.#lifecycle.isClosed) return;
-    const { notice, late } = this.#clock.frame();
+    const { notice, late } = this.#run.clock.frame();
     if (late) this.#changeClock(notice, "resumeClock", "late");
     else if (notice !== null) {
       this.#memberSet.send((control) => control.setClock(notice));
       // Subscribers get the same frame again, which tells them that only time has passed.
       this.#hasNewFrame = true;
     }
-    this.#memberSet.reportUntil(this.#eventLog.newestMs);
-    if (this.#eventLog.expire(this.#clock.now())) this.#changed();
-    const restMs = this.#clock.restMs(this.#eventLog.flights.map(({ deliverAtMs }) => deliverAtMs));
+    this.#run.pacer.update();
+    this.#memberSet.reportUntil(this.#run.eventLog.newestMs);
+    if (this.#run.eventLog.expire(this.#run.clock.now())) this.#changed();
+    const restMs = this.#run.clock.restMs(this.#run.eventLog.flights.map(({ deliverAtMs }) => deliverAtMs));
     if (restMs !== null) this.#nextFrame.after(restMs);
     if (!this.#hasNewFrame || this.#subscribers.size === 0) return;
     this.#hasNewFrame = false;
@@ -405,10 +463,17 @@ export class ClusterHost implements Cluster {
     this.#changed();
   }
 
+  /** A new horizon alone changes nothing that is drawn. */
+  #extendClock(notice: ClockNotice): void {
+    this.#memberSet.send((control) => control.setClock(notice));
+    if (this.#frame !== null && this.#frame.clock !== notice.record) this.#changed();
+  }
+
   #sendLinks(): void {
     const links = this.#linkState();
     this.#memberSet.send((control) => control.setLinks(links));
-    this.#memory.noteState(this.#actionMs, this.#memberSet.snapshots(), links);
+    this.#run.memory.noteState(this.#actionMs, this.#memberSet.snapshots(), links);
+    this.#run.pacer.update();
     this.#changed();
   }
 
@@ -431,43 +496,48 @@ export class ClusterHost implements Cluster {
     if (why?.kind === "brokePromise" && this.#registry.cluster.roster.some((one) => one.restartedEmpty)) {
       return handle.halt("stopped", REASONS.panicked());
     }
-    this.#eventLog.settle(this.#memberSet.reportedUntilMs);
+    this.#run.eventLog.settle(this.#memberSet.reportedUntilMs);
     if (batch === null) return this.#sendLinks();
-    this.#eventLog.addFlights(batch.flights);
-    this.#eventLog.markLost(batch.lost);
+    this.#run.eventLog.addFlights(batch.flights);
+    this.#run.eventLog.markLost(batch.lost);
     this.#onMessages?.(batch.flights, batch.lost);
     this.#actions.follow(view!);
     const hasLeader = this.#memberSet.leader !== null;
-    if (hasLeader) this.#memory.noteLeader();
-    this.#autoSpeed.observe(hasLeader, this.#clock.now());
-    this.#sendClock(this.#clock.setScale(this.#autoSpeed.scale));
+    if (hasLeader) this.#run.memory.noteLeader();
+    this.#run.autoSpeed.observe(hasLeader, this.#run.clock.now());
+    this.#sendClock(this.#run.clock.setScale(this.#run.autoSpeed.scale));
     this.#changed();
   }
 
   #onEvents({ info }: MemberHandle, events: readonly TimedEvent[]): void {
-    for (const { atMs, event } of events) this.#eventLog.addEvent(atMs, info.id, event);
-    if (this.#eventLog.settle(this.#memberSet.reportedUntilMs) || events.length > 0) this.#changed();
+    for (const { atMs, event } of events) this.#run.eventLog.addEvent(atMs, info.id, event);
+    if (this.#run.eventLog.settle(this.#memberSet.reportedUntilMs) || events.length > 0) this.#changed();
   }
 
   /** Workers' clocks can be ahead of the page's, or behind. An action still follows its past and precedes its effects. */
   #report(event: ClusterEvent["event"]): void {
     const atMs = this.#actionMs;
-    this.#eventLog.addEvent(atMs, null, event);
+    this.#run.eventLog.addEvent(atMs, null, event);
     this.#memberSet.reportUntil(atMs);
-    this.#eventLog.settle(this.#memberSet.reportedUntilMs);
+    this.#run.eventLog.settle(this.#memberSet.reportedUntilMs);
     this.#changed();
   }
 
   /** An action and the change that it makes share one time, even if the clock passes a millisecond between them. */
   get #actionMs(): number {
+    return this.#heldActionMs ?? this.#holdActionMs(this.#latestMs);
+  }
+
+  #holdActionMs(atMs: number): number {
     if (this.#heldActionMs === null) queueMicrotask(() => this.#heldActionMs = null);
-    return this.#heldActionMs ??= this.#latestMs;
+    this.#heldActionMs = atMs;
+    return atMs;
   }
 
   /** The latest millisecond that the page or a worker has reached. */
   get #latestMs(): number {
     const viewsMs = this.#memberSet.all.map(({ viewAtMs }) => viewAtMs);
-    return Math.max(Math.floor(this.#clock.now()), this.#eventLog.newestMs, ...viewsMs);
+    return Math.max(Math.floor(this.#run.clock.now()), this.#run.eventLog.newestMs, ...viewsMs);
   }
 
   #nameOf(id: MemberId): string {
@@ -483,9 +553,9 @@ export class ClusterHost implements Cluster {
   #buildFrame(): ClusterFrame {
     return {
       plan: this.#registry.cluster.plan,
-      clock: this.#clock.record,
+      clock: this.#run.clock.record,
       members: this.#memberSet.snapshots(),
-      flights: this.#eventLog.flights,
+      flights: this.#run.eventLog.flights,
       ...this.#actions.links,
       layout: this.#registry.layout,
       ...(this.#registry.cluster.roster.some((one) => one.restartedEmpty) && { hasLostDisk: true }),
@@ -496,7 +566,8 @@ export class ClusterHost implements Cluster {
         name,
       })),
       nextName: nextMember(this.#registry.cluster.roster)?.name ?? null,
-      events: this.#eventLog.events,
+      ...(this.#run.pacer.hanging.length > 0 && { hanging: this.#run.pacer.hanging }),
+      events: this.#run.eventLog.events,
       returned: this.#returned,
     };
   }

@@ -7,6 +7,8 @@ import { TAB_REASONS } from "./reasons.ts";
 export const RECORD_SECONDS_MAX = 8;
 /** For work that grows with the data or needs a download: reading a disk, starting a worker, a replay. */
 export const WORK_SECONDS_MAX = 30;
+/** A running worker that does not respond for this long hangs. */
+export const HANG_SECONDS = 5;
 
 /**
  * Calls `onMissed` unless the returned function is called first. Seconds are counted one by one, so the time

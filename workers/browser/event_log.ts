@@ -95,13 +95,6 @@ export class EventLog {
     }
     return this.#flights.length < count;
   }
-
-  clear(): void {
-    this.#events = [];
-    this.#archive.length = 0;
-    this.#settledMs = -Infinity;
-    this.#flights = [];
-  }
 }
 
 /** Inserts an event by its time, which is nearly always at the end. */

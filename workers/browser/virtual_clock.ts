@@ -6,6 +6,8 @@
 // virtual time stops, for the page and the workers, without a message. So the members do not run on unseen in
 // a hidden tab, on a sleeping laptop, or while the page is stopped in a debugger. Missed time is never caught
 // up. When the page runs again, it begins a new record where the lease ended.
+//
+// Virtual time also stops at the horizon, which keeps it close to the slowest worker (`live/clock_pacer.ts`).
 
 import { assert } from "#core/base/assert.ts";
 import type { ClockRecord } from "#core/cluster/frame/frame.ts";
@@ -30,6 +32,8 @@ export interface ClockNotice {
   readonly record: ClockRecord;
   /** Real time, on the page's clock, at which virtual time stops. */
   readonly leaseUntilMs: number;
+  /** Virtual time at which the clock stops, even within the lease. */
+  readonly horizonMs: number;
   /** Real time, on the page's clock, at which this was sent. */
   readonly sentAtMs: number;
 }
@@ -42,10 +46,13 @@ export function realNow(): number {
   return performance.timeOrigin + performance.now();
 }
 
-/** Virtual time at a real time, from the record alone. */
-export function virtualAt(record: ClockRecord, realMs: number): number {
+/** Virtual time at a real time. It passes neither the end of the lease nor the horizon. */
+function virtualAt({ record, leaseUntilMs, horizonMs }: ClockNotice, realMs: number): number {
   if (record.paused) return record.virtualOriginMs;
-  return record.virtualOriginMs + Math.max(0, realMs - record.realOriginMs) * record.scale;
+  const elapsedMs = (Math.min(realMs, leaseUntilMs) - record.realOriginMs) * record.scale;
+  const untilHorizonMs = horizonMs - record.virtualOriginMs;
+  if (elapsedMs >= untilHorizonMs) return Math.max(horizonMs, record.virtualOriginMs);
+  return record.virtualOriginMs + Math.max(0, elapsedMs);
 }
 
 /**
@@ -55,6 +62,7 @@ export function virtualAt(record: ClockRecord, realMs: number): number {
 export class LeadingClock {
   #record: ClockRecord;
   #leaseUntilMs: number;
+  #horizonMs = Infinity;
   readonly #realNow: () => number;
 
   /**
@@ -72,12 +80,33 @@ export class LeadingClock {
     return this.#record;
   }
 
+  get horizonMs(): number {
+    return this.#horizonMs;
+  }
+
   now(): number {
-    return virtualAt(this.#record, Math.min(this.#realNow(), this.#leaseUntilMs));
+    const notice = this.notice();
+    return virtualAt(notice, notice.sentAtMs);
   }
 
   notice(): ClockNotice {
-    return { record: this.#record, leaseUntilMs: this.#leaseUntilMs, sentAtMs: this.#realNow() };
+    return {
+      record: this.#record,
+      leaseUntilMs: this.#leaseUntilMs,
+      horizonMs: this.#horizonMs,
+      sentAtMs: this.#realNow(),
+    };
+  }
+
+  /** Lets the clock run up to this time. If it has stopped at the previous horizon, it continues from there. */
+  setHorizon(horizonMs: number): ClockNotice | null {
+    const { paused } = this.#record;
+    // After the end of the lease, only an animation frame starts the clock again.
+    if (!paused && this.#realNow() > this.#leaseUntilMs) return null;
+    const nowMs = this.now();
+    if (!paused && nowMs >= this.#horizonMs) this.#begin({});
+    this.#horizonMs = Math.max(horizonMs, nowMs);
+    return this.notice();
   }
 
   /** @param scale virtual seconds per real second, limited to SCALE_MIN to `scaleMax`. */
@@ -184,18 +213,17 @@ export class FollowingClock {
    * slower clock. Timers go by it, so that a message does not arrive while the page still draws it in flight.
    */
   pageNow(): number {
-    const realMs = Math.min(this.#realNow() - this.#skewMs, this.#notice.leaseUntilMs);
-    return virtualAt(this.#notice.record, realMs);
+    return virtualAt(this.#notice, this.#realNow() - this.#skewMs);
   }
 
   /**
    * Real milliseconds until the page's time reaches `virtualMs`; 0 when it already has. Null when the clock
-   * is paused or the current lease ends before. The caller must then ask again after the next notice.
+   * is paused or will stop before. The caller must then ask again after the next notice.
    */
   realMsUntil(virtualMs: number): number | null {
     if (this.pageNow() >= virtualMs) return 0;
-    const { record, leaseUntilMs } = this.#notice;
-    if (record.paused) return null;
+    const { record, leaseUntilMs, horizonMs } = this.#notice;
+    if (record.paused || virtualMs > horizonMs) return null;
     const atMs = record.realOriginMs + (virtualMs - record.virtualOriginMs) / record.scale;
     return atMs > leaseUntilMs ? null : Math.max(0, atMs - (this.#realNow() - this.#skewMs));
   }

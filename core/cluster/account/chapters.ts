@@ -1,4 +1,4 @@
-// The chapters of a run: one for each section of its account, unless a scenario groups its actions into acts.
+// The chapters of a run: one for each action in its account, unless a scenario groups its actions into acts.
 
 import type { Section } from "./lines.ts";
 
@@ -18,6 +18,7 @@ export function chaptersOf(sections: readonly Section[], actStartsMs: readonly n
     const { id, atMs, isScripted } = section, last = chapters.at(-1);
     const act = isScripted ? actStartsMs.findLastIndex((ms) => ms <= atMs) : -1;
     if (act >= 0 && last?.act === act) last.sections.push(section);
+    else if (act < 0 && section.continues && last) last.sections.push(section);
     // What a scenario does before its first act is part of its start.
     else if (act < 0 && isScripted && actStartsMs.length > 0 && last) last.sections.push(section);
     else chapters.push({ id, atMs, sections: [section], act: act < 0 ? null : act });

@@ -13,6 +13,12 @@ const OBSERVATIONS = [
   ...["handedOver", "needsLogin", "wrote", "writeFailed", "read", "readFailed", "deleted", "deleteFailed"],
 ];
 
+/** An action can repeat these for several members or links, under one heading. */
+const REPEATED_VERBS = [
+  ...["cut", "mend", "link", "crash", "restart", "pause", "resume", "elect"],
+  ...["alignTimers", "spreadTimers", "startOver", "takeBack"],
+];
+
 interface Action {
   readonly verb: string;
   readonly pressId: number | undefined;
@@ -47,15 +53,14 @@ export class Faults {
       this.#ledger.retitle({ kind: "other", verb: event.verb, names });
       return true;
     }
-    const verb = event.verb.replace(" one way", "");
+    const verb = gestureOf(event) ?? event.verb.replace(" one way", "");
     const earlier = this.#action?.pressId === press?.id ? this.#action : null;
     // A partition that replaces another begins by healing it.
     if (press && earlier?.verb === "heal" && verb === "cut") this.#action = { ...earlier, verb, events: [] };
-    else if (
-      earlier?.verb !== verb || !/^(cut|mend|crash|restart|pause|resume|elect|link|.*Timers)$/.test(verb)
-    ) {
+    else if (earlier?.verb !== verb || !REPEATED_VERBS.includes(verb)) {
+      const continues = (press !== undefined && earlier !== null) || this.#startsAddedMember(event);
       this.end();
-      const section = this.#ledger.begin({ kind: "other", verb: event.verb, names });
+      const section = this.#ledger.begin({ kind: "other", verb: event.verb, names }, continues);
       const { nowMs: atMs } = this.#ledger, { leader } = this.#cluster;
       this.#action = {
         verb,
@@ -71,6 +76,7 @@ export class Faults {
     action.events.push(event);
     if (facts) this.#cluster.act(facts);
     this.#ledger.retitle(this.#headingOf(action));
+    this.#ledger.redate();
     const isFault = ["cut", "partition", "crash", "pause"].includes(verb);
     const verdict = isFault && press?.isLast !== false ? this.#verdict() : null;
     if (verdict === null) this.#ledger.withdraw(action.verdict);
@@ -92,6 +98,13 @@ export class Faults {
     this.#action = null;
   }
 
+  /** Adding a member is a request and then, without another press, the member's start. */
+  #startsAddedMember({ facts, press }: OperatorEvent): boolean {
+    if (facts?.kind !== "join" || press !== undefined) return false;
+    const { heading } = this.#ledger.sections.at(-1)!;
+    return heading.kind === "request" && heading.request.kind === "add";
+  }
+
   #headingOf({ verb, events, leader }: Action): Heading {
     const first: Heading = { kind: "other", verb: events[0]!.verb, names: events[0]!.names };
     switch (verb) {
@@ -104,7 +117,9 @@ export class Faults {
         return { kind: verb, members, leader };
       }
       case "heal":
-        return { kind: "heal" };
+      case "startOver":
+      case "takeBack":
+        return { kind: verb };
       case "mend":
         if (this.#cluster.isComplete && this.#cluster.links.cuts.length === 0) return { kind: "heal" };
         return events.length > 1 ? { kind: verb, links: events.flatMap(linksIn) } : first;
@@ -153,6 +168,10 @@ export class Faults {
     const reachesAll = config.voters.every((voter) => cluster.obstacle(leader, voter) !== "cut");
     return plan.rules !== "etcd" && reachesAll ? { kind: "heldOff", member: leader, tally } : null;
   }
+}
+
+function gestureOf({ facts }: OperatorEvent): string | undefined {
+  return facts?.kind === "crash" || facts?.kind === "restart" ? facts.gesture : undefined;
 }
 
 function linksIn({ facts }: OperatorEvent): Extract<Heading, { kind: "cut" | "mend" }>["links"] {

@@ -1,6 +1,7 @@
 // Holds the sections of an account in time order, within limits. Sections and lines are replaced instead of
 // changed, so a reader can keep and compare them.
 
+import { fateOf, isWrite } from "./fates.ts";
 import type { Commit, Heading, Line, Outcome, Section } from "./lines.ts";
 
 /** Requests have a limit of their own, so that a load generator does not push out the elections. */
@@ -42,9 +43,17 @@ export class Ledger {
     return this.#places.has(id);
   }
 
-  begin(heading: Heading): number {
+  /** @param continues the section is a further part of the action before it. */
+  begin(heading: Heading, continues = false): number {
     const id = this.current = this.#nextId++;
-    this.#store({ id, atMs: this.nowMs, heading, lines: [], ...(this.isScripted && { isScripted: true }) });
+    this.#store({
+      id,
+      atMs: this.nowMs,
+      heading,
+      lines: [],
+      ...(this.isScripted && { isScripted: true }),
+      ...(continues && { continues }),
+    });
     const isRequest = heading.kind === "request";
     const ids = isRequest ? this.#requestIds : this.#actionIds;
     if (ids.push(id) > (isRequest ? REQUEST_COUNT_MAX : ACTION_COUNT_MAX)) this.#drop(ids.shift()!);
@@ -54,6 +63,21 @@ export class Ledger {
   /** Replaces the current heading, while one action is carried out in several parts. */
   retitle(heading: Heading): void {
     this.#store({ ...this.#sections.get(this.current)!, heading });
+  }
+
+  /** Older recordings spread an action's parts over several milliseconds. Its moment is that of the last. */
+  redate(): void {
+    this.#store({ ...this.#sections.get(this.current)!, atMs: this.nowMs });
+  }
+
+  /** Records what a request's outcome so far means, if that has changed. */
+  noteFate({ section: id, summary }: NonNullable<Line["request"]>, outcome: Outcome): void {
+    const section = this.#sections.get(id);
+    if (section === undefined) return;
+    const { fates = [] } = section;
+    const fate = fateOf(outcome, isWrite(summary));
+    if (fates.at(-1)?.fate.kind === fate.kind) return;
+    this.#store({ ...section, fates: [...fates, { atMs: this.nowMs, fate }] });
   }
 
   noteEntry(id: number, appended: Pick<Commit, "leader" | "entry">): void {
@@ -103,6 +127,7 @@ export class Ledger {
     const { id, request, isOpen } = content;
     const isApart = request !== undefined && request.section !== (place ?? this.current);
     const line = { ...content, atMs: this.nowMs, ...(isApart && { isApart }) };
+    if (request !== undefined) this.noteFate(request, line.outcome);
     if (!this.#places.has(id) || !isOpen || this.newest?.id === id) this.newest = line;
     this.#change(id, () => place === undefined ? [] : [line]);
     if (place !== undefined) return;

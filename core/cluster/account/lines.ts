@@ -14,6 +14,10 @@ export interface Section {
   readonly lines: readonly Line[];
   /** Its action comes from a script or a recording, and not from this visitor. */
   readonly isScripted?: true;
+  /** It is a further part of the action before it, such as the restart of a reboot. */
+  readonly continues?: true;
+  /** Under a request's heading: each change of its fate, in order. */
+  readonly fates?: readonly { readonly atMs: number; readonly fate: Fate }[];
   /** Under a write's heading: its entry, once a leader has appended it. */
   readonly appended?: Pick<Commit, "leader" | "entry"> & { readonly atMs: number };
 }
@@ -35,6 +39,8 @@ export type Heading =
     readonly links: readonly { readonly from: MemberId; readonly to: MemberId; readonly isOneWay: boolean }[];
   }
   | { readonly kind: "heal" }
+  /** Another cluster replaced this one, and that was undone. */
+  | { readonly kind: "startOver" | "takeBack" }
   /** Any other action or observation, in the words of its event. */
   | { readonly kind: "other"; readonly verb: string; readonly names: readonly string[] };
 
@@ -202,6 +208,20 @@ export type RequestOutcome =
   | ({ readonly kind: "uncommitted" } & Commit)
   | { readonly kind: "refused"; readonly member: MemberId; readonly error: string; readonly tally: Tally }
   | { readonly kind: "transferred"; readonly member: MemberId; readonly wasLeader: boolean };
+
+/** What has become of a request, in a word. */
+export type Fate =
+  /** No verdict yet. A write stays open after a timeout for as long as it can still be committed. */
+  | { readonly kind: "open" }
+  | { readonly kind: "committed" }
+  /** The write is in no log, and on its way to none. */
+  | { readonly kind: "lost" }
+  | { readonly kind: "refused" }
+  /** The client got no response, and nothing more is known. */
+  | { readonly kind: "unanswered" }
+  /** A handover or a change of the members. */
+  | { readonly kind: "done" }
+  | Pick<Extract<Outcome, { kind: "read" }>, "kind" | "key" | "found"> & { readonly isStale: boolean };
 
 /** How far a request without a response has come. */
 export type Progress =

@@ -7,6 +7,7 @@ import type { EventFacts, RequestFacts, RequestSummary } from "../../member/fact
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { OperatorEvent } from "../actions/operator_event.ts";
 import { EntryCopies } from "./entry_copies.ts";
+import { isWrite } from "./fates.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";
 import type { MembershipChange, Obstacle, Outcome, Progress, Tally } from "./lines.ts";
@@ -137,8 +138,7 @@ export class Requests {
       if (isSame) this.#open.delete(request);
     }
     line ??= this.#newSection({ member, summary: facts.summary });
-    const isWrite = ["put", "delete", "command"].includes(facts.summary.kind);
-    const copies = isWrite ? new EntryCopies(facts.entryId, this.#cluster) : null;
+    const copies = isWrite(facts.summary) ? new EntryCopies(facts.entryId, this.#cluster) : null;
     const unanswered = { obstacle: null, confirmation: null, change: null, isAnswered: false };
     const request = { ...facts, member, requestId, line, copies, ...unanswered };
     this.#open.add(request);
@@ -180,6 +180,8 @@ export class Requests {
 
   #tellSpread(request: Request): void {
     const spread = request.copies!.spread(this.#cluster.config ?? request.config)!;
+    // The write may have reached a log only after its client gave up.
+    this.#ledger.noteFate(request.line.request!, { kind: "uncommitted", ...spread });
     if (request.hadMajority || spread.tally.count < (spread.tally.needed ?? Infinity)) return;
     request.hadMajority = true;
     if (spread.laterTerm !== null) {

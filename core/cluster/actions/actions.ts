@@ -7,9 +7,12 @@ import type { LinkSettings } from "../network/links.ts";
 import type { LayoutAction } from "../sites/sites.ts";
 
 export type OperatorAction =
-  /** Power failure: data that was not reported durable can be lost, and the write in flight can be torn. */
-  | { readonly kind: "crash"; readonly member: MemberId }
-  | { readonly kind: "restart"; readonly member: MemberId }
+  /**
+   * Power failure: data that was not reported durable can be lost, and the write in flight can be torn.
+   * `gesture` is set when the members stop because another cluster replaces theirs, and when that is undone.
+   */
+  | { readonly kind: "crash"; readonly member: MemberId; readonly gesture?: "startOver" }
+  | { readonly kind: "restart"; readonly member: MemberId; readonly gesture?: "takeBack" }
   /**
    * Restarts the member with --force-new-cluster, as etcd does it: the member drops the entries that it does
    * not know to be committed, and becomes a cluster of one. From then on the run has two histories, and

@@ -161,6 +161,20 @@ export function outsiders({ forced, members }: ClusterFrame): readonly HostedMem
   return listed?.length ? members.filter(({ id }) => !listed.some((one) => one.id === id)) : [];
 }
 
+/** Whether the cluster has agreed to remove this member. It can run on for a while before it learns that. */
+export function isRemoved(
+  { members, forced }: Pick<ClusterFrame, "members" | "forced">,
+  id: MemberId,
+): boolean {
+  // A forced restart lists the others as removed, but they never agreed to that: they are `outsiders`.
+  return forced === undefined && members.some(({ view }) => view?.removed.includes(id));
+}
+
+/** The members without those that were removed. */
+export function currentMembers(frame: ClusterFrame): readonly HostedMember[] {
+  return frame.members.filter(({ id }) => !isRemoved(frame, id));
+}
+
 /** Whether this leader cannot commit: a later term has replaced it, or too few voters can respond to it. */
 export function isStale(frame: ClusterFrame, member: HostedMember): boolean {
   if (!isUp(member) || member.view!.role !== "leader") return false;

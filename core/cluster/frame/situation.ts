@@ -6,6 +6,7 @@ import type { ClusterFrame } from "./frame.ts";
 import { answersTo, failureMarginOf, isVoter, isWhole, quorumIn, type QuorumLoss } from "./quorum.ts";
 import {
   connectivity,
+  currentMembers,
   isStale,
   isUp,
   leaderOf,
@@ -90,7 +91,13 @@ export function situationOf(frame: ClusterFrame): Situation {
   const leader = workingLeader(frame);
   if (leader?.view) {
     const reach = holders.length < voterCount ? { count: holders.length, of: voterCount } : null;
-    return { kind: "leads", name: leader.name, term: leader.view.term, size: members.length, reach };
+    return {
+      kind: "leads",
+      name: leader.name,
+      term: leader.view.term,
+      size: currentMembers(frame).length,
+      reach,
+    };
   }
   const next = nextToTimeOut(frame);
   if (next !== null) return { kind: "waiting", next: next.member.name };

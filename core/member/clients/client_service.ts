@@ -40,6 +40,7 @@ import { Responder } from "./responder.ts";
 import { WatchAdmission } from "./watch_admission.ts";
 import { WatchServer, type WatchServerOptions, type WatchServerState } from "./watch_server.ts";
 import { requestFacts } from "../facts/request_facts.ts";
+import { type LeaseView, leaseViews } from "../view/lease_view.ts";
 
 /** A response may be this much larger than a request: etcd's grpcOverheadBytes. */
 const RESPONSE_OVERHEAD_BYTES = 512 * 1024;
@@ -475,6 +476,12 @@ export class ClientService implements ConsensusListener {
   }
 
   // --- Leases
+
+  /** Only the leader knows how long a lease has left, so other members have none to show. */
+  leaseViews(): readonly LeaseView[] {
+    const { machine, elapsedTicks } = this.#consensus;
+    return this.#leases.leads ? leaseViews(machine.kv, this.#leases.times, elapsedTicks) : [];
+  }
 
   /**
    * Proposes to revoke expired leases. A lease ends when that entry is applied, at the same index on all

@@ -62,6 +62,8 @@ export interface EventFacts {
     readonly config: ConfState;
     /** What a read found: how many keys, and the beginning of the first value. */
     readonly found?: { readonly count: number; readonly value: string | null };
+    /** The response is part of a watch's stream. */
+    readonly isWatch?: true;
   };
 }
 

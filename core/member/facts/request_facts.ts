@@ -23,6 +23,7 @@ export function responseFacts(
   answer: ClientResult | EtcdError,
 ): EventFacts["responded"] {
   const facts = { applied: machine.applied, leader: raft.leader, config: raft.config };
+  if (answer.kind === "watch") return { ...facts, isWatch: true };
   if (answer.kind !== "range") return facts;
   const [first] = answer.kvs;
   return { ...facts, found: { count: answer.count, value: first ? shortText(first.value) : null } };

@@ -95,7 +95,10 @@ function picture({ host: { frame: { plan, members } } }: SimulatedTab) {
 
 function assertWorkersMatch({ host, workers }: SimulatedTab): void {
   const running = host.frame.members.filter(({ state }) => state === "running").map(({ name }) => name);
-  assert.deepEqual(workers.filter((name, at) => at > 0 || name !== "historian"), running.sort());
+  const members = workers.filter((name) => name !== "historian");
+  assert.deepEqual(members, running.sort());
+  // A cluster that can be taken back keeps its history.
+  assert(workers.length - members.length <= (host.canTakeBack ? 2 : 1), `${workers}`);
   assert.deepEqual(host.frame.members.filter(({ why }) => /worker|disk|broke/.test(why?.kind ?? "")), []);
 }
 

@@ -54,33 +54,30 @@ async function search(seed: number, check: (frame: ClusterFrame) => void): Promi
   }
 }
 
-for (const fault of ["stalled", "paused"]) {
-  Deno.test(`the picture goes on while a follower is ${fault}`, async () => {
-    for (let seed = 1; seed <= 8; seed++) {
-      using tab = new SimulatedTab(seed);
-      await tab.load();
-      await tab.untilLed();
-      const { host, loop } = tab;
-      const viewOf = (role: string) => host.frame.members.find(({ view }) => view!.role === role)!.view!;
-      // The fault strikes as soon as the leader has an acknowledgement from this follower.
-      const { id, name } = viewOf("follower"), { lastIndex } = viewOf("leader");
-      const write = tab.put("first");
-      await loop.until(
-        "an acknowledgement",
-        () => viewOf("leader").progress.some(({ peer, match }) => peer === id && match > lastIndex),
-      );
-      if (fault === "stalled") tab.stall(name, 60_000);
-      else await host.act({ kind: "pause", member: id });
-      const startMs = loop.nowMs;
+Deno.test("the picture goes on while a follower is paused", async () => {
+  for (let seed = 1; seed <= 8; seed++) {
+    using tab = new SimulatedTab(seed);
+    await tab.load();
+    await tab.untilLed();
+    const { host, loop } = tab;
+    const viewOf = (role: string) => host.frame.members.find(({ view }) => view!.role === role)!.view!;
+    // The fault strikes as soon as the leader has an acknowledgement from this follower.
+    const { id } = viewOf("follower"), { lastIndex } = viewOf("leader");
+    const write = tab.put("first");
+    await loop.until(
+      "an acknowledgement",
+      () => viewOf("leader").progress.some(({ peer, match }) => peer === id && match > lastIndex),
+    );
+    await host.act({ kind: "pause", member: id });
+    const startMs = loop.nowMs;
 
-      await loop.settle(write);
-      assert(await loop.settle(tab.put("second")));
-      await loop.until("both keys", () => viewOf("leader").keyCount === 2);
+    await loop.settle(write);
+    assert(await loop.settle(tab.put("second")));
+    await loop.until("both keys", () => viewOf("leader").keyCount === 2);
 
-      assert(loop.nowMs - startMs < 1_000, `seed ${seed}: ${loop.nowMs - startMs} ms`);
-    }
-  });
-}
+    assert(loop.nowMs - startMs < 1_000, `seed ${seed}: ${loop.nowMs - startMs} ms`);
+  }
+});
 
 Deno.test("a crash waits for the reports that its last state depends on, however late they are", async () => {
   using tab = new SimulatedTab(1);
@@ -90,12 +87,14 @@ Deno.test("a crash waits for the reports that its last state depends on, however
   host.subscribe((frame) => assert.deepEqual(impossibilities(frame), []));
   tab.delayReports(members.find(({ view }) => view!.role === "leader")!.name, 8_000);
   tab.put("k").catch(() => {});
+  // The clock stops for the leader soon, but not before its entry has reached the followers.
   await loop.pass(200);
 
   const { id } = members.find(({ view }) => view!.role === "follower")!;
   await loop.settle(host.act({ kind: "crash", member: id }));
 
-  assert.equal(host.frame.members.find((member) => member.id === id)!.view!.keyCount, 1);
+  const { log } = host.frame.members.find((member) => member.id === id)!.view!;
+  assert(log.some(({ label }) => label === "k=v"));
 });
 
 /** What this frame shows that no run of Raft leads to. */

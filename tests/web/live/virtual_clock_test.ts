@@ -202,19 +202,17 @@ Deno.test("timers fire in the order of virtual time, at any speed, and not while
   assert.deepEqual(acted, ["first", "second", "third"]);
 });
 
-Deno.test("after a sleep a timer fires once, not once for each missed tick, and continues at its interval", () => {
+Deno.test("virtual time stops at the horizon, and continues from there when the horizon moves", () => {
   const time = new HandTime();
-  const clock = { pageNow: () => time.realMs, realMsUntil: (ms: number) => Math.max(0, ms - time.realMs) };
-  const agenda = new VirtualTimers(clock, time);
-  const startMs = time.realMs;
-  const ticksAtMs: number[] = [];
-  agenda.every(30, startMs + 30, () => ticksAtMs.push(time.realMs - startMs));
+  const page = new LeadingClock(1, time.read);
+  const worker = new FollowingClock(page.setHorizon(60)!, time.read);
 
-  time.pass(60);
-  time.sleep(100_000);
-  time.pass(60);
+  time.realMs += 400;
+  assert.deepEqual([page.now(), worker.now(), worker.realMsUntil(61)], [60, 60, null]);
+  worker.apply(page.setHorizon(120)!);
+  time.realMs += 10;
 
-  assert.deepEqual(ticksAtMs, [30, 60, 100_060, 100_090, 100_120]);
+  assert.deepEqual([page.now(), worker.now()], [70, 70]);
 });
 
 Deno.test("frozen timers do not fire until they are resumed, then those that are due fire in order", () => {

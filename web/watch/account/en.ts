@@ -4,6 +4,7 @@ import { byKind } from "#core/base/by_kind.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type {
   Election,
+  Fate,
   Heading,
   Line,
   MinorityCampaigns,
@@ -30,6 +31,7 @@ import {
 export const accountEn: AccountWords = {
   heading,
   line: (one, names) => [one.isApart ? `${subject(one.request!, names)}: ` : [], line(one, names)].flat(),
+  fate,
   why,
   part,
   labels: {
@@ -58,7 +60,7 @@ const VERBS = {
 
 const STARTS = {
   nothing: "The cluster started.",
-  disks: "The cluster restarted from its disks. A reload empties this list.",
+  disks: "The cluster restarted from its disks.",
   midway: "The recording starts here.",
 };
 
@@ -137,6 +139,10 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
       );
     case "heal":
       return by("You healed the network.", "The network was healed.");
+    case "startOver":
+      return by("You started over with a new cluster.", "A new cluster replaced this one.");
+    case "takeBack":
+      return `${by("You undid that", "That was undone")}: the members restarted from their disks.`;
     case "other":
       return OBSERVED[heading.verb]?.(...heading.names) ?? null;
     default: {
@@ -169,6 +175,28 @@ function request(summary: RequestSummary, { at, who }: { at: string; who: string
     promote: ({ member }) => `${who} asked ${at} to promote ${n.one(member)}.`,
     transfer: ({ member }) => `${who} asked ${at} to hand over to ${n.one(member)}.`,
   }, summary);
+}
+
+const FATES = {
+  open: "still open",
+  committed: "committed",
+  lost: "lost",
+  refused: "refused",
+  unanswered: "no answer",
+  done: "done",
+};
+
+function fate(fate: Fate): string {
+  if (fate.kind !== "read") return FATES[fate.kind];
+  return valueRead(fate) + (fate.isStale ? ", stale" : "");
+}
+
+function valueRead({ key, found }: Extract<Fate, { kind: "read" }>): string {
+  if (found === null) return "answered";
+  if (found.count === 0) return "not found";
+  return key!.endsWith("*") || found.value === null
+    ? plural(found.count, "key", "keys")
+    : `got ${found.value}`;
 }
 
 /** Names a request whose outcome stands under a later heading. */

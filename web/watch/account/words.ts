@@ -3,7 +3,7 @@
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { Reason } from "#core/base/reason.ts";
-import type { Heading, Line, Outcome, Parts } from "#core/cluster/account/lines.ts";
+import type { Fate, Heading, Line, Outcome, Parts } from "#core/cluster/account/lines.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { Rich } from "#web/text/rich.ts";
 
@@ -21,6 +21,8 @@ export interface AccountWords {
    */
   heading(heading: Heading, names: Names, isScripted?: boolean): string | null;
   line(line: Line, names: Names): Rich;
+  /** A word or two beside a request's heading. */
+  fate(fate: Fate): string;
   /** The paragraph under "Why?". */
   why(outcome: Outcome, names: Names): string;
   /** What follows a member's name in the table under it. */

@@ -3,6 +3,7 @@
 import { byKind } from "#core/base/by_kind.ts";
 import type {
   Election,
+  Fate,
   Heading,
   Line,
   MinorityCampaigns,
@@ -30,6 +31,7 @@ export const accountZh: AccountWords = {
   heading,
   line: (one, names) =>
     [one.isApart ? `${subject(one.request!, names)}的结果：` : [], line(one, names)].flat(),
+  fate,
   why,
   part,
   labels: {
@@ -60,7 +62,7 @@ const SCRIPTED_VERBS = {
 
 const STARTS = {
   nothing: "集群启动了。",
-  disks: "集群从磁盘重新启动了。刷新页面会清空这份记录。",
+  disks: "集群从磁盘重新启动了。",
   midway: "记录从这里开始。",
 };
 
@@ -128,6 +130,10 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
       return by(`你让 ${n.all(heading.members)} 发起了选举。`, `${n.all(heading.members)} 被要求发起选举。`);
     case "heal":
       return by("你恢复了网络。", "网络恢复了。");
+    case "startOver":
+      return by("你换了一个新集群，重新开始。", "新集群取代了这个集群。");
+    case "takeBack":
+      return `${by("你撤销了这一步", "这一步被撤销")}：各成员从磁盘重新启动。`;
     case "other":
       return OBSERVED[heading.verb]?.(...heading.names) ?? null;
     default: {
@@ -153,6 +159,26 @@ function request(summary: RequestSummary, at: string, n: Names): string {
     promote: ({ member }) => `请求 ${at} 提升 ${n.one(member)}。`,
     transfer: ({ member }) => `请求 ${at} 把领导权移交给 ${n.one(member)}。`,
   }, summary);
+}
+
+const FATES = {
+  open: "尚无定论",
+  committed: "已提交",
+  lost: "已丢失",
+  refused: "被拒绝",
+  unanswered: "没有响应",
+  done: "已完成",
+};
+
+function fate(fate: Fate): string {
+  if (fate.kind !== "read") return FATES[fate.kind];
+  return valueRead(fate) + (fate.isStale ? "，已过期" : "");
+}
+
+function valueRead({ key, found }: Extract<Fate, { kind: "read" }>): string {
+  if (found === null) return "已响应";
+  if (found.count === 0) return "不存在";
+  return key!.endsWith("*") || found.value === null ? `${found.count} 个键` : `读到 ${found.value}`;
 }
 
 /** Names a request whose outcome stands under a later heading. */

@@ -9,8 +9,11 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { SLOW_SYNC_MS } from "#core/cluster/behaviour.ts";
 
 export class FaultyDisk implements Disk {
-  /** Whether the real disk is at work. That takes real time, and goes on while the clock is paused. */
-  isWriting = false;
+  /**
+   * When the real disk began its write; null while it is idle. A write takes real time, and goes on while the
+   * clock is paused.
+   */
+  writingSinceMs: number | null = null;
   readonly #disk: Disk;
   readonly #agenda: Pick<VirtualTimers, "at">;
   readonly #now: () => number;
@@ -38,9 +41,9 @@ export class FaultyDisk implements Disk {
     // The text of ENOSPC, as etcd logs it before it stops.
     if (full && !discardsDraft) return later(() => onFailed(REASONS.noSpace()));
     const begin = () => {
-      this.isWriting = true;
+      this.writingSinceMs = this.#now();
       this.#disk.write(discardsDraft ? withoutDraft(write) : write, (isDraftDiscarded) => {
-        this.isWriting = false;
+        this.writingSinceMs = null;
         onWritten(discardsDraft || isDraftDiscarded);
       }, onFailed);
     };

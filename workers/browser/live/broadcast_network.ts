@@ -67,6 +67,8 @@ export interface BroadcastNetworkOptions
   /** Reports the member's state before messages leave. Returns the number of batches reported so far. */
   readonly report: () => number;
   readonly onFrame: (frame: Uint8Array, cause: Cause | undefined) => void;
+  /** The echo for which ticks were waiting has arrived. */
+  readonly onEcho: () => void;
   /** A message was sent, or was stopped at the sender. */
   readonly onFlight: (flight: Flight) => void;
   /** A message in flight was lost. */
@@ -99,6 +101,7 @@ export class BroadcastNetwork implements Network {
   #strangerCount = 0;
   #overflowCount = 0;
   #silentTicks = 0;
+  #awaitsEcho = false;
   #silentPeers: SilentPeers = {};
 
   constructor(options: BroadcastNetworkOptions) {
@@ -123,13 +126,15 @@ export class BroadcastNetwork implements Network {
 
   /**
    * Whether the next tick may fire. A busy browser can stall all channels for longer than an election
-   * timeout. So a member that receives nothing posts an echo to its own inbox, and skips ticks until a
-   * message arrives.
+   * timeout. So a member that receives nothing posts an echo to its own inbox with each tick, and the next tick
+   * waits for it. By then, every frame that was posted before the echo has arrived too.
    */
   admitsTick(): boolean {
+    if (this.#awaitsEcho || this.#closed) return false;
     this.#silentTicks += 1;
-    if (this.#silentTicks % SILENT_TICKS_MAX === 0 && !this.#closed) this.#toSelf.postMessage(ECHO);
-    return this.#silentTicks <= SILENT_TICKS_MAX;
+    this.#awaitsEcho = this.#silentTicks >= SILENT_TICKS_MAX;
+    if (this.#awaitsEcho) this.#toSelf.postMessage(ECHO);
+    return true;
   }
 
   setLinks(links: NetworkState): void {
@@ -273,8 +278,12 @@ export class BroadcastNetwork implements Network {
   }
 
   #receive(data: unknown): void {
+    if (this.#closed) return;
+    if (data === ECHO) {
+      this.#awaitsEcho = false;
+      return this.#options.onEcho();
+    }
     this.#silentTicks = 0;
-    if (this.#closed || data === ECHO) return;
     const envelope = this.#asEnvelope(data);
     if (envelope === null) {
       this.#strangerCount += 1;

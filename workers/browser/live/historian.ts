@@ -20,6 +20,7 @@ import {
   type MemberInputs,
   type PastMoment,
 } from "#core/cluster/recording/member_history.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 /** How long to wait for a member that is busy or just stopping, in real milliseconds. */
 const ANSWER_MS_MAX = 5_000;
@@ -49,6 +50,7 @@ export interface HistorianControl {
   inputsUntil(ms: number): MemberInputs | null;
   /** Reads the store of a member's newest start; null if there was none. */
   readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError | null;
+  readLeases(member: MemberId): readonly LeaseView[];
 }
 
 /** A start of a member, and the calls that wait until it has reported everything, in order. */
@@ -139,6 +141,10 @@ export class Historian implements HistorianControl {
 
   readStore(member: MemberId, request: RangeRequest): RangeResponse | EtcdError | null {
     return withOwnBytes(this.#history.journal.lifeAt(member, Infinity)?.head.read(request) ?? null);
+  }
+
+  readLeases(member: MemberId): readonly LeaseView[] {
+    return this.#history.journal.lifeAt(member, Infinity)?.head.leaseViews() ?? [];
   }
 }
 

@@ -36,6 +36,10 @@ export class HistorianClient {
     this.#isClosed = true;
     this.#worker?.terminate();
     for (const [, port] of this.#waitingPorts.splice(0)) port.close();
+    this.rejectPending();
+  }
+
+  rejectPending(): void {
     for (const reject of this.#pendingRejects) reject(new Failure(TAB_REASONS.closed()));
   }
 

@@ -19,9 +19,18 @@ export interface LifecycleHost {
   readonly memberSet: MemberSet;
   /** Starts the registry's cluster, with a new clock and an empty history. */
   readonly startCluster: () => void;
+  /** Stops the clock and the members, and returns what it takes to continue later. */
+  readonly suspendCluster: () => Promise<SuspendedCluster>;
   readonly startMember: (handle: MemberHandle) => void;
   /** Called when a new cluster has replaced the one whose disks the browser deleted. */
   readonly onDisksDeleted: () => void;
+}
+
+/** A cluster whose members have stopped, with its clock and its history. */
+export interface SuspendedCluster {
+  /** Restarts its members. The registry must have this cluster again by then. */
+  resume(gesture?: "takeBack"): void;
+  discard(): void;
 }
 
 export class Lifecycle {
@@ -29,6 +38,8 @@ export class Lifecycle {
   #queue: Promise<unknown> = Promise.resolve();
   /** Queued or running tasks that may replace the cluster. */
   #replacementCount = 0;
+  /** The cluster that `takeBack` restores. */
+  #previous: SuspendedCluster | null = null;
   #isClosed = false;
 
   constructor(host: LifecycleHost) {
@@ -63,15 +74,23 @@ export class Lifecycle {
   }
 
   startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    const { registry } = this.#host;
-    return this.#enqueueReplacement(() => this.#replace(() => registry.replace(newCluster(plan), disks)));
+    const { registry, startCluster } = this.#host;
+    return this.#enqueueReplacement(async () => {
+      const replaced = await this.#replace(() => registry.replace(newCluster(plan), disks));
+      this.#keepPrevious(replaced);
+      startCluster();
+    });
   }
 
   takeBack(): Promise<void> {
     const { registry } = this.#host;
     return this.#enqueueReplacement(async () => {
       if (!registry.canTakeBack) throw new Failure(TAB_REASONS.formerGone());
-      await this.#replace(() => registry.takeBack());
+      const replaced = await this.#replace(() => registry.takeBack());
+      replaced.discard();
+      const previous = this.#previous!;
+      this.#previous = null;
+      previous.resume("takeBack");
     });
   }
 
@@ -121,37 +140,48 @@ export class Lifecycle {
   close(): void {
     this.#isClosed = true;
     this.#host.memberSet.halt();
+    this.#previous?.discard();
     this.#host.registry.close();
   }
 
   /** Members without their disks would break Raft's guarantees, so a new cluster takes their place. */
   #checkStorage(): void {
-    const { registry, memberSet, startCluster, onDisksDeleted } = this.#host;
+    const { registry, memberSet, startCluster, suspendCluster, onDisksDeleted } = this.#host;
     const haltAll = (why: Reason) => memberSet.halt(TAB_REASONS.diskFailed(why));
     this.#enqueueReplacement(async () => {
       if (await registry.isStored()) return;
       haltAll(TAB_REASONS.storageEmptied());
       await registry.replace(newCluster(livePlan(registry.cluster.plan)));
       registry.forgetPrevious();
+      this.#keepPrevious(await suspendCluster());
       this.#requireOpen();
       startCluster();
       onDisksDeleted();
     }).catch((error: unknown) => haltAll(describeStorageError(error)));
   }
 
-  /** @param store makes another cluster the stored one. If it rejects, the old cluster runs again. */
-  async #replace(store: () => Promise<void>): Promise<void> {
-    const { memberSet, startCluster, startMember } = this.#host;
-    const running = memberSet.all.filter(({ state }) => state !== "stopped" && state !== "refused");
-    memberSet.halt();
+  /**
+   * @param store makes another cluster the stored one. If it rejects, the old cluster runs again.
+   * @returns the old cluster.
+   */
+  async #replace(store: () => Promise<void>): Promise<SuspendedCluster> {
+    const suspended = await this.#host.suspendCluster();
+    this.#requireOpen();
     try {
       await store();
     } catch (error) {
-      if (!this.#isClosed) memberSet.all.filter((handle) => running.includes(handle)).forEach(startMember);
+      if (!this.#isClosed) suspended.resume();
       throw error;
     }
     this.#requireOpen();
-    startCluster();
+    return suspended;
+  }
+
+  /** Keeps the history of a replaced cluster if its disks were kept. */
+  #keepPrevious(replaced: SuspendedCluster): void {
+    this.#previous?.discard();
+    this.#previous = this.#host.registry.canTakeBack ? replaced : null;
+    if (this.#previous === null) replaced.discard();
   }
 
   #enqueueReplacement(task: () => Promise<void>): Promise<void> {

@@ -11,7 +11,7 @@ import { clientUrlsOf } from "#core/cluster/identity.ts";
 import {
   type ClusterLinks,
   HEALTHY_LINKS,
-  isLinkAction,
+  type LinkAction,
   linksAfter,
 } from "#core/cluster/actions/link_changes.ts";
 import { type ListedMember, newcomers } from "#core/cluster/member_list.ts";
@@ -23,6 +23,8 @@ import type { ClientRequest, ClientResponse, MemberInfo } from "#core/member/io.
 import type { MemberView } from "#core/member/view/view.ts";
 import { NotSent } from "../cluster.ts";
 import type { ClusterRegistry } from "./cluster_registry.ts";
+import { type CommandGroup, type CrashAction, groupsOf, isAwaited } from "./command_groups.ts";
+import { HANG_SECONDS } from "../deadline.ts";
 import { diskName } from "./cluster_store.ts";
 import type { MemberSet } from "./member_set.ts";
 import { additionTo, leaderRequest, requireLeader, validateDelay } from "../leader_requests.ts";
@@ -38,6 +40,12 @@ export interface LiveActionsHost {
   readonly home: ClusterRegistry;
   readonly memberSet: MemberSet;
   readonly clock: () => LeadingClock;
+  /** The members for which the clock has long been waiting. */
+  readonly hanging: () => readonly MemberId[];
+  /** The time of an action that is carried out now. */
+  readonly actionMs: () => number;
+  /** Gives this earlier time to what is recorded and reported in the rest of this task. */
+  readonly backdate: (atMs: number) => void;
   /** Starts the worker of a member that has none. */
   readonly start: (handle: MemberHandle) => void;
   readonly startEmpty: (handle: MemberHandle) => Promise<void>;
@@ -50,6 +58,12 @@ export interface LiveActionsHost {
   readonly changed: () => void;
 }
 
+/** A worker that is known to hang gets only this long to confirm its crash. */
+const HANGING_CRASH_SECONDS_MAX = 1;
+
+/** The press that a command belongs to, if the visitor gave it. */
+type PressOf = (command: ClusterCommand) => Press | undefined;
+
 export class LiveActions {
   readonly #host: LiveActionsHost;
   links: ClusterLinks = HEALTHY_LINKS;
@@ -60,17 +74,102 @@ export class LiveActions {
     this.#host = host;
   }
 
-  /** @throws Error with a plain sentence when the command would change nothing. */
-  async act(command: ClusterCommand, press?: Press): Promise<void> {
-    const { memberSet } = this.#host;
-    validateDelay(command);
-    if (isLinkAction(command)) {
-      const members = memberSet.all.map(({ info }) => info.id);
-      const base = { ...linkDelaysOf(this.#host.home.cluster.plan), lossPerMille: 0, duplicatePerMille: 0 };
-      this.#recordAndReport(command, { press });
-      this.links = linksAfter(this.links, command, { members, base });
-      return this.#host.changed();
+  /**
+   * Carries out the commands of one action. Faults and repairs among them take effect at one moment.
+   * @param pressId set for an action of the visitor.
+   * @throws Error with a plain sentence when a command would change nothing.
+   */
+  async act(commands: readonly ClusterCommand[], pressId?: number): Promise<void> {
+    commands.forEach(validateDelay);
+    const pressOf: PressOf = (command) =>
+      pressId === undefined ? undefined : { id: pressId, isLast: command === commands.at(-1) };
+    let begun: Promise<unknown>[] = [];
+    for (const group of groupsOf(commands)) {
+      begun.push(this.#actOnGroup(group, pressOf));
+      if (!isAwaited(group)) continue;
+      await Promise.all(begun);
+      begun = [];
     }
+    await Promise.all(begun);
+  }
+
+  /**
+   * Crashes all members that run, because another cluster is about to replace theirs.
+   * @returns these members.
+   */
+  async stopAll(): Promise<readonly MemberHandle[]> {
+    while (this.crashing !== null) await this.crashing;
+    const running = this.#host.memberSet.all.filter(({ state }) =>
+      state !== "stopped" && state !== "refused"
+    );
+    const crashes = running.map((
+      { info },
+    ) => ({ kind: "crash", member: info.id, gesture: "startOver" } as const));
+    await this.#crash(crashes, () => undefined);
+    return running;
+  }
+
+  /** Starts the members that `stopAll` has stopped, except those that were removed. */
+  restartAll(stopped: readonly MemberHandle[], gesture?: "takeBack"): void {
+    for (const handle of stopped.filter((one) => this.#host.memberSet.all.includes(one))) {
+      this.#recordAndReport({ kind: "restart", member: handle.info.id, ...(gesture && { gesture }) }, {});
+      this.#host.start(handle);
+    }
+  }
+
+  async #actOnGroup(group: CommandGroup, pressOf: PressOf): Promise<void> {
+    switch (group.kind) {
+      case "links":
+        return this.#changeLinks(group.commands, pressOf);
+      case "crashes":
+        return await this.#crashLocal(group.commands, pressOf);
+      case "single":
+        return await this.#actOnce(group.command, pressOf(group.command));
+    }
+  }
+
+  #changeLinks(actions: readonly LinkAction[], pressOf: PressOf): void {
+    const { home, memberSet, changed } = this.#host;
+    const members = memberSet.all.map(({ info }) => info.id);
+    const base = { ...linkDelaysOf(home.cluster.plan), lossPerMille: 0, duplicatePerMille: 0 };
+    for (const action of actions) {
+      this.#recordAndReport(action, { press: pressOf(action) });
+      this.links = linksAfter(this.links, action, { members, base });
+    }
+    changed();
+  }
+
+  async #crashLocal(actions: readonly CrashAction[], pressOf: PressOf): Promise<void> {
+    const handles = actions.map(({ member }) => this.#localMember(member));
+    const stopped = handles.find(({ state }) => state === "stopped");
+    if (stopped !== undefined) throw new Failure(REASONS.notRunning(stopped.name));
+    await this.#crash(actions, pressOf);
+    for (const handle of handles) void this.#readStopped(handle);
+  }
+
+  /**
+   * The clock does not wait for a crashing worker, so a busy one can confirm after its peers have missed it. The
+   * crash is therefore dated at the worker's last report, which comes before those effects.
+   */
+  #crash(actions: readonly CrashAction[], pressOf: PressOf): Promise<void> {
+    const { memberSet, hanging, actionMs, backdate } = this.#host;
+    const handles = actions.map(({ member }) => memberSet.withId(member));
+    const askedMs = actionMs();
+    const secondsMax = ({ info }: MemberHandle) =>
+      hanging().includes(info.id) ? HANGING_CRASH_SECONDS_MAX : HANG_SECONDS;
+    const lastReportsMs = Promise.all(handles.map((handle) => handle.cutPower(secondsMax(handle))));
+    this.crashing = lastReportsMs.then((timesMs) => {
+      this.crashing = null;
+      backdate(Math.max(askedMs, ...timesMs));
+      for (const action of actions) this.#recordAndReport(action, { press: pressOf(action) });
+      // A member that has failed meanwhile keeps its reason.
+      for (const handle of handles) if (handle.state !== "stopped") handle.halt("stopped", null);
+    });
+    return this.crashing;
+  }
+
+  async #actOnce(command: ClusterCommand, press: Press | undefined): Promise<void> {
+    const { memberSet } = this.#host;
     switch (command.kind) {
       case "transfer":
       case "remove":
@@ -101,7 +200,6 @@ export class LiveActions {
         return await this.#requestOrThrow(this.#localMember(command.member), command.request);
       case "join":
         throw new Failure(TAB_REASONS.joinsWhenAdded());
-      case "crash":
       case "restart":
       case "pause":
       case "resume":
@@ -125,13 +223,6 @@ export class LiveActions {
     const { name, state } = handle;
     const isDown = state === "stopped" || state === "refused";
     switch (action.kind) {
-      case "crash":
-        if (state === "stopped") throw new Failure(REASONS.notRunning(name));
-        await (this.crashing = handle.crash().then(() => {
-          this.crashing = null;
-          this.#recordAndReport(action, { press });
-        }));
-        return void this.#readStopped(handle);
       case "restart":
         if (!isDown) throw new Failure(TAB_REASONS.runsAlready(name));
         this.#host.record(handle.why?.kind === "notStarted" ? joinOf(handle.member) : action);
@@ -221,9 +312,8 @@ export class LiveActions {
     // Recorded before the cuts, which name the member.
     if (handle.state === "stopped") this.#host.record(joinOf(handle.member));
     const members = memberSet.all.map(({ info: { id }, name }) => ({ id, name, state: "running" }));
-    for (const b of cutOffFrom({ layout: home.layout, members, cuts: this.links.cuts }, name)) {
-      await this.act({ kind: "cutBoth", a: handle.info.id, b });
-    }
+    const unreachable = cutOffFrom({ layout: home.layout, members, cuts: this.links.cuts }, name);
+    await this.act(unreachable.map((b) => ({ kind: "cutBoth", a: handle.info.id, b })));
     // The member is listed before the response arrives, so it may have been started meanwhile.
     if (handle.state === "stopped") {
       await this.#start(handle, { kind: "join", info: handle.info, members: [] });

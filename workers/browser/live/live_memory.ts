@@ -20,6 +20,7 @@ import { TAB_REASONS } from "../reasons.ts";
 import { StatusLog, statusOf } from "#core/cluster/recording/status_log.ts";
 import type { LivePast } from "#core/cluster/recording/format.ts";
 import type { MemberInputs } from "#core/cluster/recording/member_history.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 const ACTION_COUNT_MAX = 5_000;
 /** How often the page asks how far back the journals reach, in real milliseconds. */
@@ -49,6 +50,11 @@ export class LiveMemory {
     if (this.#starting !== null) clearTimeout(this.#starting);
     if (this.#spanPollTimer !== null) clearInterval(this.#spanPollTimer);
     this.#historian.close();
+  }
+
+  /** Ends the questions that wait for an answer, because another cluster is about to replace this one. */
+  suspend(): void {
+    this.#historian.rejectPending();
   }
 
   /** Virtual time of the oldest moment that can be shown; null until all members have started, or the historian has. */
@@ -87,7 +93,9 @@ export class LiveMemory {
   }
 
   noteState(atMs: number, members: readonly HostedMember[], { cuts, troubles, layout }: NetworkState): void {
-    this.#statuses.add({ atMs, members: members.map(statusOf), links: { cuts, troubles, layout } });
+    // A crash is dated back, and another member may have changed its state since.
+    const sinceMs = Math.max(atMs, this.#statuses.at(Infinity)?.atMs ?? 0);
+    this.#statuses.add({ atMs: sinceMs, members: members.map(statusOf), links: { cuts, troubles, layout } });
     if (this.startedMs !== null || members.some(({ state }) => state === "running")) this.#fromMs ??= atMs;
   }
 
@@ -130,6 +138,10 @@ export class LiveMemory {
     );
     if (answer === null) throw new Failure(TAB_REASONS.tooEarly());
     return answer;
+  }
+
+  async readLeases(member: MemberId): Promise<readonly LeaseView[]> {
+    return await this.#ask((control) => control.readLeases(member));
   }
 
   async recordedUntil(ms: number): Promise<Omit<LivePast, "roster"> | null> {

@@ -19,12 +19,13 @@ import {
   type MemberControl,
   type MemberReport,
   type MemberStart,
+  type ProgressReport,
   type Reply,
   startKey,
   type TimedEvent,
 } from "./member_protocol.ts";
 import { CANCELLED } from "#core/member/trace.ts";
-import { startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
+import { HANG_SECONDS, startDeadline, WORK_SECONDS_MAX } from "../deadline.ts";
 import { applyViewChange } from "./view_change.ts";
 import { TAB_REASONS, workerError } from "../reasons.ts";
 import { Failure, type Reason } from "#core/base/reason.ts";
@@ -37,10 +38,9 @@ export interface MemberWatcher {
   onNews(handle: MemberHandle, batch: Batch | null): void;
   /** Called before any client gets a response that these events led to. */
   onEvents(handle: MemberHandle, events: readonly TimedEvent[]): void;
+  /** Called when a member's `dueMs` has grown. */
+  onProgress(): void;
 }
-
-/** A worker that does not end its stream within this time is stuck, and is terminated without it. */
-const STOP_SECONDS_MAX = 5;
 
 interface Client {
   onReply(reply: Reply): void;
@@ -71,6 +71,9 @@ interface LiveWorker {
   askedUntilMs: number;
   /** Whether an event has told why the member stopped. */
   hasToldStop: boolean;
+  /** As in its latest `ProgressReport`. */
+  dueMs: number;
+  isCrashing: boolean;
 }
 
 export class MemberHandle {
@@ -201,13 +204,19 @@ export class MemberHandle {
       reportedUntilMs: 0,
       askedUntilMs: 0,
       hasToldStop: false,
+      dueMs: 0,
+      isCrashing: false,
     };
     this.#live = live;
-    reports.onmessage = (event: MessageEvent<MemberReport>) => {
+    reports.onmessage = ({ data: report }: MessageEvent<MemberReport | ProgressReport>) => {
       if (this.#live !== live) return;
-      if (!["events", "drained"].includes(event.data.kind)) endDeadline();
-      if (event.data.kind === "stopped") live.finished.resolve();
-      live.stream.push(event.data);
+      if (report.kind === "progress") {
+        live.dueMs = report.dueMs;
+        return this.#watcher.onProgress();
+      }
+      if (!["events", "drained"].includes(report.kind)) endDeadline();
+      if (report.kind === "stopped") live.finished.resolve();
+      live.stream.push(report);
     };
     // The worker's script could not be loaded, or an error was not caught in it.
     worker.onerror = (event) => {
@@ -233,6 +242,15 @@ export class MemberHandle {
     return this.isReachable && this.#live !== null ? this.#live.reportedUntilMs : Infinity;
   }
 
+  /**
+   * The time of the member's oldest unfinished work. Infinity while it is starting, paused, crashing or stopped,
+   * because the clock does not wait for it then.
+   */
+  get dueMs(): number {
+    const live = this.#live;
+    return this.#state !== "running" || live === null || live.isCrashing ? Infinity : live.dueMs;
+  }
+
   /** Asks for all events until this time. It also keeps the effects of later calls from being dated earlier. */
   reportUntil(atMs: number): void {
     const live = this.#live;
@@ -247,19 +265,24 @@ export class MemberHandle {
     if (this.#live === null || !this.isReachable) return Promise.resolve(Infinity);
     this.#live.draining.push(resolve);
     this.send((control) => control.drain());
-    return promise.finally(startDeadline(STOP_SECONDS_MAX, () => resolve(Infinity)));
+    return promise.finally(startDeadline(HANG_SECONDS, () => resolve(Infinity)));
   }
 
   /**
-   * Stops the member wherever it is, as a power failure does. A terminated worker could not mark the end of
-   * its reports, so it is told first.
+   * Stops the worker wherever it is, as a power failure does. A terminated worker could not mark the end of its
+   * reports, so it is told first. The member keeps its state until `halt`, so that several can stop together.
+   * @param secondsMax how long the worker has to confirm, before it is terminated without its last reports.
+   * @returns the time of its last report.
    */
-  async crash(): Promise<void> {
+  async cutPower(secondsMax: number): Promise<number> {
     const live = this.#live;
-    if (live === null) return this.halt("stopped", null);
+    if (live === null) return 0;
+    live.isCrashing = true;
+    this.#watcher.onProgress();
     this.send((control) => control.stop("crash"));
-    await live.finished.promise.finally(startDeadline(STOP_SECONDS_MAX, () => this.halt("stopped", null)));
+    await live.finished.promise.finally(startDeadline(secondsMax, () => terminate(live)));
     await live.ended.promise;
+    return Math.max(live.reportedUntilMs, this.#viewAtMs);
   }
 
   /** Ends the worker at once, if there is one. Reports that are still on their way are lost. */
@@ -267,13 +290,7 @@ export class MemberHandle {
     const live = this.#live;
     this.#live = null;
     if (live !== null) {
-      live.worker.terminate();
-      live.reports.close();
-      live.stream.close();
-      live.endDeadline();
-      live.finished.resolve();
-      live.ended.resolve();
-      for (const resolve of live.draining) resolve(Infinity);
+      terminate(live);
       if (why !== null && !live.hasToldStop) {
         const event = { kind: "stopped", why: { kind: "other", text: why.text } } as const;
         this.#watcher.onEvents(this, [{ atMs: live.reportedUntilMs, event }]);
@@ -372,8 +389,10 @@ export class MemberHandle {
       case "elsewhere":
         return this.#set("elsewhere", TAB_REASONS.runsElsewhere(this.name));
       case "refused":
+        return this.halt("refused", report.why);
       case "stopped":
-        return this.halt(report.kind, report.why);
+        // After a crash, the caller of `cutPower` halts the member.
+        return report.why === null ? terminate(live) : this.halt("stopped", report.why);
     }
   }
 
@@ -408,4 +427,14 @@ export class MemberHandle {
     this.#why = why;
     this.#watcher.onNews(this, null);
   }
+}
+
+function terminate(live: LiveWorker): void {
+  live.worker.terminate();
+  live.reports.close();
+  live.stream.close();
+  live.endDeadline();
+  live.finished.resolve();
+  live.ended.resolve();
+  for (const resolve of live.draining) resolve(Infinity);
 }

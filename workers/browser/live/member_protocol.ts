@@ -84,6 +84,12 @@ export function startKey(member: MemberId, startId: number): string {
 
 export type MemberReport = ReportContent & { readonly causes?: Causes };
 
+/** The member has finished all its ticks and writes before this time. It paces the clock, and is not drawn. */
+export interface ProgressReport {
+  readonly kind: "progress";
+  readonly dueMs: number;
+}
+
 type ReportContent =
   /** Another worker holds this member's lock. This one waits for it. */
   | { readonly kind: "elsewhere" }

@@ -14,6 +14,7 @@ import { MemberRecorder } from "#core/member/journal/member_recorder.ts";
 import { LogDeduplicator } from "#core/member/shared_values/log_deduplicator.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import { diffView } from "./view_change.ts";
+import { Ticks } from "./ticks.ts";
 import { VirtualTimers } from "./virtual_timers.ts";
 import { BroadcastNetwork } from "./broadcast_network.ts";
 import { type DiskFault, type Flight, HEALTHY_DISK } from "#core/cluster/frame/frame.ts";
@@ -26,6 +27,7 @@ import type {
   MemberControl,
   MemberReport,
   MemberStart,
+  ProgressReport,
   Reply,
   TimedEvent,
 } from "./member_protocol.ts";
@@ -42,6 +44,8 @@ import { liveOptions, seedFrom } from "#core/cluster/recording/live_options.ts";
 const REPORT_MS = 16;
 /** A worker that was just terminated can hold the lock for this long. */
 const LOCK_GRACE_MS = 1_000;
+/** The page hears of progress in steps of at least this many virtual milliseconds, however often the disk writes. */
+const PROGRESS_MS_MIN = 10;
 const SENT: readonly Output["kind"][] = ["send", "peerRequest", "peerResponse", "respond"];
 
 /** A running member and its parts. */
@@ -52,6 +56,7 @@ interface Running {
   readonly driver: MemberDriver;
   readonly network: BroadcastNetwork;
   readonly agenda: VirtualTimers;
+  readonly ticks: Ticks;
   readonly disk: FaultyDisk;
 }
 
@@ -74,6 +79,7 @@ export class MemberRuntime implements MemberControl {
   readonly #askIds = new Map<number, number>();
   #reportTimer: ReturnType<typeof setTimeout> | null = null;
   #batchCount = 0;
+  #reportedDueMs = -Infinity;
   /** The causes of the messages that were delivered since the last report. */
   #causes: Record<string, number> | undefined;
   /** Batches that the page has not confirmed yet. While there are any, only a message causes another. */
@@ -143,8 +149,10 @@ export class MemberRuntime implements MemberControl {
   #answerDrain(): void {
     if (this.#drainCount === 0) return;
     const nextMs = this.#running?.agenda.nextMs ?? Infinity;
-    // The timer or the write calls this again.
-    if (nextMs <= this.#clock!.pageNow() || this.#running?.disk.isWriting) return;
+    const isWriting = typeof this.#running?.disk.writingSinceMs === "number";
+    // The timer, the write or the echo calls this again.
+    if (nextMs <= this.#clock!.pageNow() || isWriting || this.#running?.ticks.isHeld) return;
+    this.#reportProgress();
     this.#reportEvents();
     this.#report();
     for (; this.#drainCount > 0; this.#drainCount--) this.#post({ kind: "drained", nextMs });
@@ -239,12 +247,19 @@ export class MemberRuntime implements MemberControl {
       onStopped: (reason) => this.#end({ kind: "stopped", why: describeReason(reason) }),
     }, outputs);
     if (driver.stopped) return;
-    this.#running = { member, log: new LogDeduplicator(member), recorder, driver, network, agenda, disk };
     // Members that tick at the same instant would campaign at the same instant, so each has its own phase.
     const phaseMs = seedFrom("phase", start.plan.seed, start.member.place) % options.timing.tickMs;
-    agenda.every(options.timing.tickMs, this.#nowMs + 1 + phaseMs, () => {
-      if (network.admitsTick()) driver.tick();
+    const ticks = new Ticks({
+      timing: options.timing,
+      firstAtMs: this.#nowMs + 1 + phaseMs,
+      clock: this.#clock!,
+      agenda,
+      network,
+      onTick: () => driver.tick(),
     });
+    const log = new LogDeduplicator(member);
+    this.#running = { member, log, recorder, driver, network, agenda, ticks, disk };
+    this.#reportProgress();
     this.#report();
   }
 
@@ -270,6 +285,10 @@ export class MemberRuntime implements MemberControl {
       onFrame: (frame, cause) => {
         if (cause) (this.#causes ??= {})[cause.start] = cause.batchCount;
         this.#running?.driver.deliver(frame);
+      },
+      onEcho: () => {
+        this.#running?.ticks.release();
+        this.#answerDrain();
       },
       onFlight: (flight) => this.#note(this.#flights, flight),
       onLost: (messageId) => this.#note(this.#lost, messageId),
@@ -320,9 +339,20 @@ export class MemberRuntime implements MemberControl {
       } else {
         flush();
         this.#reportSoon();
+        // The step's messages leave in a microtask too, and the clock must not move on before they have.
+        queueMicrotask(() => this.#reportProgress());
       }
       this.#answerDrain();
     });
+  }
+
+  #reportProgress(): void {
+    if (this.#running === null) return;
+    const { ticks, disk } = this.#running;
+    const dueMs = Math.min(ticks.dueMs, disk.writingSinceMs ?? Infinity);
+    if (dueMs < this.#reportedDueMs + PROGRESS_MS_MIN) return;
+    this.#reportedDueMs = dueMs;
+    this.#reports!.postMessage({ kind: "progress", dueMs } satisfies ProgressReport);
   }
 
   #note<T>(list: T[], item: T): void {

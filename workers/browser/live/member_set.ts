@@ -93,6 +93,11 @@ export class MemberSet {
     this.#handles = roster.filter(({ removed }) => !removed).map((member) => this.#handleFor(member));
   }
 
+  /** Brings back the members that `setMembers` has replaced. */
+  restore(handles: readonly MemberHandle[]): void {
+    this.#handles = handles;
+  }
+
   /** Adds a member without a worker. */
   join(member: ListedMember): MemberHandle {
     const handle = this.#handleFor(member);
@@ -152,6 +157,7 @@ export class MemberSet {
         if (batch === null) this.#onStarts.forEach((check) => check());
       },
       onEvents: (handle, events) => this.#handles.includes(handle) && this.#watcher.onEvents(handle, events),
+      onProgress: () => this.#watcher.onProgress(),
     });
   }
 }

@@ -49,22 +49,6 @@ export class VirtualTimers {
     if (this.#items.peek()!.number === this.#nextNumber - 1) this.#setTimer();
   }
 
-  /**
-   * Calls `act` every `periodMs`. When it is late, it calls once and counts on from then. A worker that slept
-   * must not run all missed ticks at once, because that would start elections.
-   */
-  every(periodMs: number, firstAtMs: number, act: () => void): void {
-    this.at(firstAtMs, () => {
-      const nextMs = firstAtMs + periodMs;
-      this.every(
-        periodMs,
-        nextMs > this.#clock.pageNow() ? nextMs : Math.floor(this.#clock.pageNow()) + periodMs,
-        act,
-      );
-      act();
-    });
-  }
-
   /** Infinity while the timers are frozen. */
   get nextMs(): number {
     return this.#isFrozen ? Infinity : this.#items.peek()?.atMs ?? Infinity;

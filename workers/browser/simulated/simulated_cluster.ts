@@ -27,6 +27,7 @@ import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 
 /**
  * Highest number of milliseconds that one animation frame plays; at a speed above real time, that many times
@@ -337,6 +338,10 @@ export class SimulatedCluster implements Cluster {
 
   async readStore(member: MemberId, request: RangeRequest): Promise<RangeResponse | EtcdError> {
     return this.#run.sim.member(member).member!.read(request);
+  }
+
+  async readLeases(member: MemberId): Promise<readonly LeaseView[]> {
+    return this.#run.sim.member(member).member?.leaseViews() ?? [];
   }
 
   async diskImage(name: string): Promise<DiskImage> {

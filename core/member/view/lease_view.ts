@@ -1,0 +1,29 @@
+// A leader's leases as the page shows them.
+
+import { keyText } from "../../base/printed_key.ts";
+import type { LeaseTimes } from "../clients/lease_times.ts";
+import type { KvStore } from "../kv/kv_store.ts";
+
+export interface LeaseView {
+  readonly id: string;
+  readonly secondsLeft: number;
+  readonly grantedSeconds: number;
+  readonly keys: readonly string[];
+}
+
+const LEASE_COUNT_MAX = 6;
+
+/** The leases that end next, the first one first. */
+export function leaseViews(kv: KvStore, times: LeaseTimes, tick: number): readonly LeaseView[] {
+  return kv.leases()
+    .map((lease) => ({ lease, secondsLeft: times.secondsLeft(lease, tick) }))
+    .filter(({ secondsLeft }) => secondsLeft >= 0)
+    .sort((a, b) => a.secondsLeft - b.secondsLeft)
+    .slice(0, LEASE_COUNT_MAX)
+    .map(({ lease, secondsLeft }) => ({
+      id: lease.id,
+      secondsLeft,
+      grantedSeconds: times.ttlOf(lease),
+      keys: kv.leaseKeys(lease.id).map(keyText),
+    }));
+}

@@ -1,0 +1,62 @@
+// The ticks of a live member. A worker that is late makes up for the ticks that it has missed, so a leader on a
+// busy machine sends as many heartbeats as its followers expect.
+
+import type { Timing } from "#core/member/options.ts";
+import type { FollowingClock } from "../virtual_clock.ts";
+import type { BroadcastNetwork } from "./broadcast_network.ts";
+import { lagMsMaxOf } from "./lag.ts";
+import type { VirtualTimers } from "./virtual_timers.ts";
+
+export interface TicksOptions {
+  readonly timing: Timing;
+  readonly firstAtMs: number;
+  readonly clock: Pick<FollowingClock, "pageNow">;
+  readonly agenda: Pick<VirtualTimers, "at">;
+  readonly network: Pick<BroadcastNetwork, "admitsTick">;
+  readonly onTick: () => void;
+}
+
+export class Ticks {
+  readonly #options: TicksOptions;
+  #dueMs: number;
+  #isHeld = false;
+
+  constructor(options: TicksOptions) {
+    this.#options = options;
+    this.#dueMs = options.firstAtMs;
+    this.#schedule();
+  }
+
+  /** The time of the next tick. */
+  get dueMs(): number {
+    return this.#dueMs;
+  }
+
+  /** Whether a tick is due, and waits for messages that the browser may be holding back. */
+  get isHeld(): boolean {
+    return this.#isHeld;
+  }
+
+  /** Lets a held tick fire, after the messages that were due before it. */
+  release(): void {
+    if (!this.#isHeld) return;
+    this.#isHeld = false;
+    this.#schedule();
+  }
+
+  #schedule(): void {
+    this.#options.agenda.at(this.#dueMs, () => this.#fire());
+  }
+
+  #fire(): void {
+    const { timing, clock, network, onTick } = this.#options;
+    this.#isHeld = !network.admitsTick();
+    if (this.#isHeld) return;
+    const nowMs = Math.floor(clock.pageNow());
+    // The clock gets this far ahead only of a paused member, which loses its ticks as a stopped process does.
+    const wasPaused = nowMs - this.#dueMs > lagMsMaxOf(timing) + timing.tickMs;
+    this.#dueMs = (wasPaused ? nowMs : this.#dueMs) + timing.tickMs;
+    this.#schedule();
+    onTick();
+  }
+}
