@@ -34,9 +34,9 @@ pageTest(
     await expect(page.locator("[data-silence]")).not.toHaveCount(0);
     // Chapters 5 and 6 begin at the same moment.
     for (
-      const [number, caption] of [[8, /healed/], [2, /writes x/], [5, /writes x|cut/], [6, /writes x/], [
+      const [number, caption] of [[8, /healed/], [2, /wrote x/], [5, /wrote x|cut/], [6, /wrote x/], [
         4,
-        /restarts/,
+        /restarted/,
       ]]
     ) {
       await page.locator(`[data-chapter="${number}"]`).click();
@@ -72,8 +72,8 @@ pageTest(
   "blank",
   async ({ page, url }) => {
     await page.goto(url + LECTURE);
-    await expect(headlineOf(page).locator("h2")).toHaveText(/crashes/);
-    await expect(page.getByText(/infra\d crashes/)).toHaveCount(1);
+    await expect(headlineOf(page).locator("h2")).toHaveText(/crashed/);
+    await expect(page.locator("[data-step]")).toHaveCount(1);
 
     await page.locator("[data-clock]").click();
 

@@ -13,9 +13,19 @@ declare const flotilla: FlotillaConsole;
 /** Runs `read` with a blank tab, which opens a shared link. */
 type WithReader = (read: (reader: Page) => Promise<void>) => Promise<void>;
 
+/** What a browser and a tab in this process do differently. */
+interface Walker {
+  readonly withReader: WithReader;
+  /** Keeps each worker busy in turn. */
+  delayWorkers(busyMs: number): Promise<void>;
+}
+
 const nowOf = (page: Page) => page.evaluate(() => Math.floor(flotilla.run().nowMs));
 /** A button that is off says why when it is pressed. */
 const press = (page: Page, tool: string) => page.locator(`[data-tool=${tool}]`).click({ force: true });
+
+const chaptersOf = (page: Page) =>
+  page.locator("[data-section]").evaluateAll((all) => all.map((one) => one.getAttribute("data-section")));
 
 const storyOf = (page: Page) =>
   page.evaluate(() => [
@@ -30,11 +40,49 @@ const storyOf = (page: Page) =>
   ]);
 
 /** Each begins and ends paused, in the present. */
-const MOVES: Record<string, (page: Page, prng: Prng, withReader: WithReader) => Promise<unknown>> = {
+const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<unknown>> = {
   write: (page) => press(page, "write").then(() => step(page, "ArrowRight")),
   crash: (page) => press(page, "crash").then(() => step(page, ".")),
   partition: (page, prng) => page.keyboard.press(prng.pick(["i", "h"])).then(() => step(page, "ArrowRight")),
   add: (page) => page.keyboard.press("+").then(() => step(page, "PageDown")),
+  async resize(page, prng) {
+    await page.locator(`[data-resize=${prng.pick(["add", "remove"])}]`).click({ force: true });
+    await playFor(page, 1_500);
+    await page.keyboard.press("Escape");
+  },
+  async startOverAndUndo(page) {
+    await page.locator("[data-placement]").click();
+    await page.getByRole("button", { name: "Start over" }).click();
+    await assertShown(() => chaptersOf(page), ["start"]);
+    await page.locator("[data-tool=undo][aria-disabled=false]").click();
+    await page.locator("[data-section]").nth(1).waitFor();
+    await playFor(page, 600);
+  },
+  async panels(page) {
+    const stateOf = () =>
+      page.evaluate(() => [flotilla.run().letter, flotilla.run().nowMs, flotilla.members()]);
+    const before = await stateOf();
+    await page.keyboard.press("1");
+    for (const tab of await page.locator(".inspector [role=tab]").all()) await tab.click();
+    await page.keyboard.press("Escape");
+    for (const key of ["s", "v", "m", "l"]) {
+      await page.keyboard.press(key);
+      await page.locator(".drawer").first().waitFor();
+      await page.keyboard.press(key);
+    }
+    assert.deepEqual(await stateOf(), before);
+  },
+  async delayWorkers(page, _prng, { delayWorkers }) {
+    await page.keyboard.press("h");
+    await page.keyboard.press("b");
+    await playFor(page, 1_500);
+    const before = await storyOf(page);
+    const isSteady = await page.evaluate(() => flotilla.members().every(({ leader }) => leader !== null));
+    await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+    await delayWorkers(800);
+    await playFor(page, 100);
+    if (isSteady) assert.deepEqual(await storyOf(page), before);
+  },
   async undo(page) {
     if (await page.locator("[data-tool=undo][aria-disabled=true]").count() > 0) return;
     const letter = await page.evaluate(() => flotilla.run().letter);
@@ -69,7 +117,7 @@ const MOVES: Record<string, (page: Page, prng: Prng, withReader: WithReader) => 
     await pause(page);
     await goLive(page);
   },
-  async share(page, _prng, withReader) {
+  async share(page, _prng, { withReader }) {
     await page.getByRole("button", { name: "Share", exact: true }).click();
     const link = await page.locator("[data-run-link]").inputValue();
     await page.keyboard.press("Escape");
@@ -86,25 +134,41 @@ const MOVES: Record<string, (page: Page, prng: Prng, withReader: WithReader) => 
     await pressChapter(page, prng);
     await goLive(page);
   },
-  async shareThePast(page, prng, withReader) {
+  async shareThePast(page, prng, walker) {
     await step(page, "ArrowLeft");
-    await MOVES.share(page, prng, withReader);
+    await MOVES.share(page, prng, walker);
     await goLive(page);
   },
   async reload(page) {
+    const before = await chaptersOf(page);
+    await page.locator("[data-last-run=kept]").waitFor({ state: "attached" });
     await page.reload();
+    await page.getByRole("button", { name: "Open your last run" }).click();
+    await assertShown(() => chaptersOf(page), before);
+    await page.getByRole("button", { name: "Back to your cluster" }).click();
     await begin(page);
   },
 };
 
-export async function walkPage(page: Page, seed: number, withReader: WithReader): Promise<void> {
+export async function walkPage(page: Page, seed: number, walker: Walker): Promise<void> {
   const prng = new Prng(seed), names = Object.keys(MOVES);
   await page.getByRole("button", { name: "Skip the intro" }).click();
   await begin(page);
 
-  const moves = Array.from({ length: 10 }, () => prng.pick(names));
+  const move = async (name: string) => {
+    const before = await chaptersOf(page);
+    await MOVES[name](page, prng, walker);
+    // A reload checks the run that it keeps, and Undo leaves an action behind on purpose.
+    if (name !== "reload" && name !== "undo") {
+      assert.deepEqual((await chaptersOf(page)).slice(0, before.length), before);
+    }
+  };
+
+  // Every move once, in a random order.
+  const moves = names.map((name) => ({ name, place: prng.nextUint32() })).sort((a, b) => a.place - b.place)
+    .map(({ name }) => name);
   for (const [at, name] of [...moves, "chapter", "shareThePast", "share"].entries()) {
-    await MOVES[name](page, prng, withReader).catch((cause) => {
+    await move(name).catch((cause) => {
       throw new Error(`${name}, after ${moves.slice(0, at).join(", ")}`, { cause });
     });
   }
@@ -113,6 +177,15 @@ export async function walkPage(page: Page, seed: number, withReader: WithReader)
 async function pause(page: Page): Promise<void> {
   if (await page.locator("[data-clock=running]").count() > 0) await page.locator("[data-clock]").click();
   await page.locator("[data-clock=paused]").waitFor();
+}
+
+async function playFor(page: Page, ms: number): Promise<void> {
+  const untilMs = await nowOf(page) + ms;
+  await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
+  await page.waitForFunction((untilMs) => flotilla.run().nowMs > untilMs, untilMs);
+  await page.locator("[data-clock=running]").waitFor();
+  await pause(page);
+  await page.evaluate(() => flotilla.speed(1 / 8));
 }
 
 async function pressChapter(page: Page, prng: Prng): Promise<void> {

@@ -3,10 +3,21 @@
 import { pageTest } from "../support/in_process.ts";
 import { walkPage } from "./page_walk.ts";
 
+async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise<void> {
+  for (const worker of workers) {
+    worker.stalledUntilMs = loop.nowMs + busyMs;
+    await loop.pass(busyMs + 300);
+  }
+}
+
 for (let seed = 1; seed <= 4; seed++) {
   pageTest(
     `the player's buttons and keys keep their rules, seed ${seed}`,
     { opens: "site", seed },
-    ({ page, asAnotherVisitor }) => walkPage(page, seed, asAnotherVisitor),
+    ({ page, asAnotherVisitor }) =>
+      walkPage(page, seed, {
+        withReader: asAnotherVisitor,
+        delayWorkers: (busyMs) => delayWorkers(page, busyMs),
+      }),
   );
 }

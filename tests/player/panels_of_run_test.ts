@@ -1,11 +1,12 @@
 /// <reference lib="dom" />
 // The panels show the run on the stage, and keep nothing of the run before it.
 
+import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
-import { openPlayground, openRun, steadyLeader } from "../support/watch_steps.ts";
+import { openPlayground, openRun, proposeSize, steadyLeader } from "../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -21,13 +22,13 @@ pageTest(
     await page.waitForFunction(() => flotilla.members().length === 4);
     const question = page.getByRole("alertdialog");
 
-    await page.getByRole("button", { name: "Fewer members" }).click();
+    await proposeSize(page, 3);
     await question.filter({ hasText: "new one of 3?" }).waitFor();
     await page.getByRole("combobox", { name: "Rules" }).selectOption("textbook teaching");
 
-    await question.filter({ hasText: "new one of 3?" }).waitFor();
-    await page.getByRole("button", { name: "More members" }).click();
-    await question.filter({ hasText: "(textbook Raft)?" }).waitFor();
+    await question.filter({ hasText: "new one of 3?" }).getByRole("button", { name: "Start over" }).click();
+    await page.waitForFunction(() => flotilla.run().kind === "live" && flotilla.members().length === 3);
+    assert.equal(await page.getByRole("combobox", { name: "Rules" }).inputValue(), "textbook teaching");
   },
 );
 

@@ -45,7 +45,7 @@ export const BASIC_PRESSES = [
   "share",
   "reload",
 ] as const;
-const PRESSES = [...BASIC_PRESSES, "chapter", "sharePast"] as const;
+const PRESSES = [...BASIC_PRESSES, "chapter", "sharePast", "delayWorkers", "startOverAndUndo"] as const;
 
 export async function walk(
   seed: number,
@@ -205,6 +205,46 @@ class Visitor {
 
   async undo(): Promise<void> {
     await this.#act(() => this.#operator.undo());
+  }
+
+  /** In a cluster without faults, busy workers cause no campaign. */
+  async delayWorkers(): Promise<void> {
+    const { player } = this, { loop } = this.#tab;
+    if (player.kind !== "live") return;
+    player.resume();
+    player.setSpeed(1);
+    this.#forgetFrom(this.ms);
+    // Whatever earlier actions have caused is over by then.
+    await loop.pass(1_500);
+    const { members, cuts } = player.frame, fromMs = this.ms;
+    const isSteady = cuts.length === 0 &&
+      members.every(({ state, view }) => state === "running" && view!.leader !== null);
+    for (const { name } of members) {
+      this.#tab.stall(name, 800);
+      await loop.pass(1_000);
+    }
+    const campaigns = player.archive.filter(({ atMs, event }) => atMs > fromMs && event.kind === "role");
+    if (isSteady) assert.deepEqual(campaigns, []);
+  }
+
+  /** No chapter is lost. */
+  async startOverAndUndo(): Promise<void> {
+    await this.#hold();
+    const { player } = this, { runs, lane } = player, { loop } = this.#tab;
+    if (runs.lanes[0]!.cluster.kind !== "live") return;
+    const headings = () => accountOf(player.lane).sections.map(({ heading }) => heading);
+    const before = headings(), seen = new Map(this.#seen), endMs = Math.floor(player.span!.toMs);
+    player.goLive();
+    await loop.settle(runs.startOver({ ...player.frame.plan, size: 2 }));
+    await loop.pass(this.prng.pick([0, 50, 600]));
+
+    await loop.settle(runs.takeBack());
+
+    await loop.pass(450);
+    assert.equal(player.lane, lane);
+    assert.deepEqual(headings().slice(0, before.length), before);
+    this.#seen.clear();
+    for (const [atMs, picture] of seen) if (atMs < endMs) this.#seen.set(atMs, picture);
   }
 
   /** A moment looks the same live, by seeking, and from a link. The reader may then take over. */

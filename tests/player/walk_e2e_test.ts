@@ -9,9 +9,19 @@ for (let seed = 1; seed <= (IS_LONG_FORM ? 100 : 1); seed++) {
     `the player's buttons and keys keep their rules on live workers, seed ${seed}`,
     "site",
     ({ page, context }) =>
-      walkPage(page, seed, async (read) => {
-        await using reader = await context.newPage();
-        await read(reader);
+      walkPage(page, seed, {
+        async withReader(read) {
+          await using reader = await context.newPage();
+          await read(reader);
+        },
+        async delayWorkers(busyMs) {
+          for (const worker of page.workers()) {
+            await worker.evaluate((busyMs) => {
+              const untilMs = Date.now() + busyMs;
+              while (Date.now() < untilMs);
+            }, busyMs);
+          }
+        },
       }),
   );
 }

@@ -12,6 +12,7 @@ const SAFETY_SEARCHES = [
   "tests/simulator/seeds_slow_test.ts",
   "tests/tcp/disk/power_loss_slow_test.ts",
   "tests/web/live/lifecycle_slow_test.ts",
+  "tests/player/kept_lecture_slow_test.ts",
 ];
 
 /** Real processes that must lose no write, answer as etcd does, and let no stranger in. */

@@ -12,10 +12,7 @@ declare const axe: {
   ): Promise<{ violations: { id: string; nodes: { html: string; failureSummary: string }[] }[] }>;
 };
 
-/**
- * The clock's speed for live members. An election timeout then takes about a second. At full speed it takes
- * 300 ms, and a busy machine can stall a worker for that long.
- */
+/** The clock's speed for live members. An election timeout then takes about a second, so a test can act within one. */
 export const LIVE_SPEED = 1 / 3;
 
 /**
@@ -45,7 +42,7 @@ export async function waitForAllMembers(page: Page): Promise<void> {
 }
 
 /**
- * Slows the clock until a busy machine cannot cause an election, and waits until all members follow one leader.
+ * Slows the clock, and waits until all members follow one leader.
  * @returns its name.
  */
 export async function steadyLeader(page: Page): Promise<string> {
@@ -85,6 +82,19 @@ export async function openRun(page: Page, url: string, size = 3): Promise<void> 
   await page.evaluate(() => (flotilla.speed(1), flotilla.resumeClock()));
   await page.locator("[data-clock=running]").waitFor({ state: "attached" });
   await waitForAllMembers(page);
+}
+
+/** Asks for a new cluster of this size, in the command palette. It waits for a confirmation. */
+export async function proposeSize(page: Page, size: number): Promise<void> {
+  await page.keyboard.press("ControlOrMeta+k");
+  await page.getByRole("dialog").getByRole("combobox").fill(`${size} members`);
+  await page.getByRole("option", { name: RegExp(`\\b${size} members`) }).first().click();
+}
+
+/** Opens the form for other keys than x. */
+export async function openKeyForm(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Write through which member?" }).click();
+  await page.getByRole("menuitem", { name: /^Another key/ }).click();
 }
 
 /**

@@ -59,7 +59,7 @@ pageTest(
     await page.evaluate(() => flotilla.speed(1));
     await page.locator(`[data-role=leader]:not([data-member=${first}])`).waitFor();
     await page.evaluate(() => flotilla.speed(1 / 8));
-    await page.getByRole("button", { name: "Make it five" }).waitFor();
+    await page.getByRole("link", { name: "Learn how it works" }).waitFor();
     await page.getByRole("heading", { name: "The cluster is not." }).waitFor();
     await page.getByRole("button", { name: `Bring ${first} back` }).waitFor();
     await page.keyboard.press("x");

@@ -35,7 +35,7 @@ browserTest(
     await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
     await page.locator(`[data-role=leader]:not([data-member=${first}])`).waitFor();
     await page.evaluate(() => flotilla.speed(1 / 8));
-    await page.getByRole("button", { name: "Make it five" }).waitFor();
+    await page.getByRole("link", { name: "Learn how it works" }).waitFor();
     const heading = page.getByRole("heading", { name: "The cluster is not." });
     assert(
       (await heading.boundingBox())!.y >= (await page.locator("main").boundingBox())!.y,

@@ -4,6 +4,7 @@
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
+import { RunChapters } from "../watch/account/run_chapters.svelte.ts";
 import { stepHeadline } from "../watch/headline/headline.ts";
 import LogMatrix from "../watch/log/LogMatrix.svelte";
 import SpeedControl from "../watch/player/SpeedControl.svelte";
@@ -23,7 +24,7 @@ import Transport from "../watch/player/Transport.svelte";
 import ActionMenu from "../watch/actions/ActionMenu.svelte";
 import { postToParent, watchVisibility } from "./messages.ts";
 import { siteAddress } from "./addresses.ts";
-import type { Subject } from "./subject.ts";
+import { playSubject, type Subject } from "./subject.ts";
 import Lazy from "../kit/Lazy.svelte";
 import WhatHappened from "../watch/account/WhatHappened.svelte";
 
@@ -39,6 +40,10 @@ interface Props {
 let { session, subject, error, starts, text }: Props = $props();
 // svelte-ignore state_referenced_locally
 const page = setPage(setSession(session).page);
+
+// svelte-ignore state_referenced_locally
+const chapters = new RunChapters(session);
+const step = $derived(stepHeadline(session.step, chapters.sentence, page.text));
 
 const paused = $derived(session.frame.clock.paused);
 /** The introduction is shown until the clock first runs. */
@@ -127,22 +132,19 @@ $effect(() => {
       {#if subject.hasCluster}<button
           type="button"
           class="btn primary mt-4 no-shrink"
-          onclick={() => page.act(session.player.play())}>
-          <Icon name="play" size={14} />{text.run}
+          onclick={() => page.act(playSubject(session, subject))}>
+          <Icon name="play" size={14} />{subject.isAtEnd ? page.text.runs.fromStart : text.run}
         </button>{/if}
-      {#if session.sharing.opened}<button
+      {#if session.sharing.opened && !subject.isAtEnd}<button
           type="button"
           class="btn no-shrink"
           onclick={() => page.act(session.player.playFromStart())}>
           {page.text.runs.fromStart}
         </button>{/if}
     {:else}
-      <div class="state no-shrink" aria-live={session.step ? "polite" : "off"}>
-        <p class="caption phrases size-md" data-step={session.step ? "" : undefined}>
-          <RichText
-            rich={session.step
-              ? stepHeadline(session.step.description, page.text)
-              : page.text.situation(situationOf(session.frame))} />
+      <div class="state no-shrink" aria-live={step ? "polite" : "off"}>
+        <p class="caption phrases size-md" data-step={step ? "" : undefined}>
+          <RichText rich={step ?? page.text.situation(situationOf(session.frame))} />
         </p>
       </div>
       {#if room.hasChapters}<WhatHappened />{:else}<div class="second"><WhatHappened isBrief /></div>{/if}

@@ -12,7 +12,7 @@ import { Settings } from "../app/settings.svelte.ts";
 import { embedEn } from "./en.ts";
 import { embedZh } from "./zh.ts";
 import EmbedPage from "./EmbedPage.svelte";
-import { openSubject, type Subject } from "./subject.ts";
+import { openSubject, playSubject, type Subject } from "./subject.ts";
 import "../kit/style/kit.css";
 import { reasonOf } from "#core/base/reason.ts";
 
@@ -36,7 +36,7 @@ export async function startEmbed(): Promise<void> {
   }
   session.player.runs.compare(null);
   const starts = address.searchParams.get("play") === "1";
-  if (starts) session.page.act(session.player.play());
+  if (starts) session.page.act(playSubject(session, subject));
   else session.player.pause();
   const target = document.getElementById("app")!;
   target.replaceChildren();

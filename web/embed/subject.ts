@@ -2,6 +2,7 @@
 // step. The page that owns it puts it on the stage, paused.
 
 import { brokenRuleOf } from "#core/cluster/broken_rules.ts";
+import { isAction } from "#core/cluster/events.ts";
 import type { Place } from "../app/router.ts";
 import type { Session } from "../watch/session.svelte.ts";
 import type { EmbedStrings } from "./en.ts";
@@ -16,6 +17,12 @@ export interface Subject {
   readonly message: string;
   /** A lesson's step may ask a question that needs no cluster. */
   readonly hasCluster: boolean;
+  /** A recording with actions that was shared at its end, so that all there is to see lies in its past. */
+  readonly isAtEnd?: boolean;
+}
+
+export function playSubject({ player }: Session, subject: Subject | null): Promise<void> {
+  return subject?.isAtEnd && !player.isPast ? player.playFromStart() : player.play();
 }
 
 /**
@@ -33,9 +40,12 @@ export async function openSubject(session: Session, place: Place, text: EmbedStr
   const moment = place.query.get("m");
   if (moment !== null) return await describeMoment(session, moment);
   const isFresh = !["c", "j", "at"].some((part) => place.query.has(part));
-  return isFresh
-    ? { title: text.cluster(session.members.length), message: text.clusterSays, hasCluster: true }
-    : { title: text.shared, message: text.sharedSays, hasCluster: true };
+  if (isFresh) {
+    return { title: text.cluster(session.members.length), message: text.clusterSays, hasCluster: true };
+  }
+  const { player } = session;
+  const isAtEnd = !player.isPast && !player.lane.cluster.hasFuture && player.archive.some(isAction);
+  return { title: text.shared, message: text.sharedSays, hasCluster: true, isAtEnd };
 }
 
 async function openQuery(session: Session, query: URLSearchParams, text: EmbedStrings): Promise<void> {

@@ -3,6 +3,7 @@
 
 import { isChord, shortcutKey } from "./shortcuts.ts";
 import type { Attachment } from "svelte/attachments";
+import { on } from "svelte/events";
 
 const TEXT_FIELDS =
   "textarea, input:not([type=checkbox], [type=radio], [type=range], [type=file], [type=button], [type=submit])";
@@ -59,6 +60,20 @@ export function releaseFocus(event: Event): void {
   const active = document.activeElement;
   if (isDoneByMouse(event) && (active instanceof HTMLElement || active instanceof SVGElement)) active.blur();
 }
+
+/**
+ * Like `releaseFocus`, for a list. Browsers mark a list as `:focus-visible` even after mouse use, so this notes
+ * how it was opened.
+ */
+export const releasesFocusAfterChoice: Attachment<HTMLSelectElement> = (list) => {
+  let isByPointer = false;
+  const stops = [
+    on(list, "pointerdown", () => isByPointer = true),
+    on(list, "keydown", () => isByPointer = false),
+    on(list, "change", () => isByPointer && list.blur()),
+  ];
+  return () => stops.forEach((stop) => stop());
+};
 
 /**
  * While an input method composes text, its keys must not also submit a line or close a dialog. Safari ends

@@ -91,21 +91,30 @@ export const en = {
   },
   top: {
     members: (size: number): string => (size === 1 ? "member" : "members"),
-    fewer: "Fewer members",
-    more: "More members",
-    sites: "Place the members in sites",
-    startOverAsk: (size: number) => `Replace this cluster with a new one of ${size}? You can undo this.`,
-    /** The same two questions when a lesson's cluster is on the stage. */
-    anotherSizeAsk: (size: number) =>
-      `Replace this cluster with a new one of ${size}? Your own cluster is kept.`,
-    otherRulesAsk: (rules: string) => `Start a new cluster (${rules})? Your own cluster is kept.`,
+    fewer: "Remove a member",
+    more: "Add a member",
+    remove: (name: string) => `Remove ${name}`,
+    sites: "Start over, or place the members in sites",
+    refused: {
+      add: "The cluster refused: it adds a voter only while all its voters are up and connected.",
+      remove:
+        "The cluster refused: without that member, too few connected voters would be left for a quorum.",
+    },
+    notChanged: (why: string) => `The change was not confirmed (${why}).`,
+    startOverAsk: (size: number) => `Replace this cluster with a new one of ${size}?`,
+    /** What becomes of the visitor's cluster. It is kept while a lesson's cluster is on the stage. */
+    afterStartOver: {
+      canUndo: "You can undo this.",
+      kept: "Your own cluster is kept.",
+      gone: "This run will be gone.",
+    },
     /** The two clocks that a cluster can be built with. */
     clocks: { teaching: "short timeouts", etcd: "etcd’s timeouts" },
     clocksTitle: {
       teaching: "Heartbeat every 60 ms, election timeout 180 to 330 ms: easy to watch",
       etcd: "Heartbeat every 100 ms, election timeout 1 to 2 s, as in etcd",
     },
-    rulesAsk: (rules: string) => `Start a new cluster (${rules})? You can undo this.`,
+    rulesAsk: (rules: string) => `Start a new cluster (${rules})?`,
     startOver: "Start over",
     keep: "Keep this one",
     rules: "Rules",

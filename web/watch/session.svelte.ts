@@ -19,7 +19,13 @@ import type { ClientRequests } from "./clients/client_requests.svelte.ts";
 import { KeyClient } from "./clients/key_client.svelte.ts";
 import { Operator } from "./actions/operator.svelte.ts";
 import { Proxy } from "./clients/proxy.svelte.ts";
-import { type Connectivity, demandMember, leaderOf, timingOf } from "#core/cluster/frame/reading.ts";
+import {
+  type Connectivity,
+  currentMembers,
+  demandMember,
+  leaderOf,
+  timingOf,
+} from "#core/cluster/frame/reading.ts";
 import { reportHostFailure, reportSimulated } from "./hosting_notices.ts";
 import type { OwnCluster } from "./own_cluster.ts";
 import type { Page } from "../app/page.svelte.ts";
@@ -36,6 +42,7 @@ import type { Story } from "./story/story.ts";
 import { Panels, setPanels } from "./panels.svelte.ts";
 import { Selection, setSelection } from "./selection.svelte.ts";
 import { RunMonitor } from "./player/run_monitor.svelte.ts";
+import { LastRun } from "./share/last_run.svelte.ts";
 import { Sharing } from "./share/sharing.svelte.ts";
 import { type Caption, captionOf } from "./player/caption.ts";
 import { latestChanges } from "./player/steps.ts";
@@ -43,6 +50,12 @@ import { requestsIn } from "./clients/recorded_requests.ts";
 
 /** Starts the visitor's own cluster. */
 export type OpenCluster = (onDisksDeleted: () => void) => Promise<OwnCluster>;
+
+export interface Proposal {
+  readonly plan: ClusterPlan;
+  /** Why the running cluster could not make the change itself. */
+  readonly why: (() => string) | undefined;
+}
 
 /** Above this speed messages are too fast to follow, so links become thicker instead. */
 const FLIGHT_SCALE_MAX = 1 / 9;
@@ -70,6 +83,7 @@ export class Session {
   readonly player: Player;
   readonly monitor: RunMonitor;
   readonly sharing: Sharing;
+  readonly lastRun: LastRun;
   readonly stage: Stage;
   readonly selection: Selection = new Selection(this);
   readonly panels: Panels = new Panels(this);
@@ -90,8 +104,8 @@ export class Session {
   /** Why the visitor's own cluster does not start. */
   error: Error | null = $state.raw(null);
   story: Story | null = $state.raw(null);
-  /** The plan of a new cluster that waits for confirmation, because it replaces this one. */
-  proposedPlan: ClusterPlan | null = $state.raw(null);
+  /** A new cluster that waits for confirmation, because it replaces this one. */
+  proposal: Proposal | null = $state.raw(null);
   /** The frame that components draw. It and everything derived from it change together, at each redraw. */
   frame: ClusterFrame;
   /** The frame that the log matrix draws: it catches up with `frame` ten times a second. */
@@ -174,6 +188,7 @@ export class Session {
     this.clock = $state.raw(player.frame.clock);
     this.monitor = new RunMonitor(player, page);
     this.sharing = new Sharing(player, page);
+    this.lastRun = new LastRun(player, page);
     player.onEnter = (lane) => this.#entered(lane);
     player.onControl = () => this.touched();
     this.stage = new Stage(player, () => this.#resetTools());
@@ -286,11 +301,6 @@ export class Session {
     this.#isFull = isFull;
   }
 
-  /** Sends a request that the page needs for itself. It is not recorded in the clients' history. */
-  requestUnrecorded(at: string | null, request: ClientRequest): Promise<ClientResponse> {
-    return this.player.request(at, request, true);
-  }
-
   watch(...watched: Parameters<Cluster["watch"]>): () => void {
     return this.player.watch(...watched);
   }
@@ -298,14 +308,15 @@ export class Session {
   // --- another cluster
 
   /** Proposes a new cluster with this change, for the visitor to confirm. Unconfirmed changes accumulate. */
-  proposePlan(change: Partial<ClusterPlan>): void {
+  proposePlan(change: Partial<ClusterPlan>, why?: Proposal["why"]): void {
     this.touched();
-    const { plan, members } = this.#newest;
+    const { plan } = this.#newest;
+    const members = currentMembers(this.#newest);
     // Members may have been added since the cluster began.
     const own = members.length === plan.size ? plan : changedPlan(plan, { size: members.length });
-    const asked = changedPlan(this.proposedPlan ?? own, change);
+    const asked = changedPlan(this.proposal?.plan ?? own, change);
     const isOther = asked.size !== own.size || asked.rules !== own.rules || asked.profile !== own.profile;
-    this.proposedPlan = isOther ? asked : null;
+    this.proposal = isOther ? { plan: asked, why } : null;
   }
 
   /** Navigates to the playground and replaces the visitor's cluster with a new one of this size. */
@@ -322,10 +333,10 @@ export class Session {
     const { handle } = this.stage;
     await handle.wait(this.startOwnCluster());
     const last = { size: this.#newest.members.length, meters: this.drawers.measure(this.now()) };
-    this.proposedPlan = null;
+    this.proposal = null;
     this.player.goLive();
     await handle.wait(begin());
-    this.drawers.reset(last, this.player.frame.members.length);
+    this.drawers.reset(last, this.player.runs.lanes[0]!.cluster.frame.members.length);
   }
 
   /**
@@ -334,7 +345,7 @@ export class Session {
    */
   #entered(lane: Lane): void {
     this.#hasEntered = true;
-    this.proposedPlan = null;
+    this.proposal = null;
     this.panels.menu = null;
     this.panels.reportOpen = false;
     this.drawers.message = null;
@@ -376,6 +387,7 @@ export class Session {
     if (problem !== undefined) reportSimulated(this.page, problem);
     const hasReturned = frame.returned !== null;
     if (hasReturned || problem === "otherTab") this.firstRun.phase = "done";
+    if (hasReturned) void this.lastRun.load();
     const wasVacant = this.isVacant;
     this.stage.adopt(opened.cluster);
     if (!wasVacant) return;
@@ -439,6 +451,7 @@ export class Session {
       this.#recordFirstViews(frame);
       reportHostFailure(this.page, { before, after: frame });
       this.firstRun.take(frame);
+      this.lastRun.saveSoon();
       this.drawers.handleFrame(this.player.lane, frame);
       if (this.monitor.handleFrame(frame).some(({ key }) => key === "action")) this.panels.reportOpen = false;
     }

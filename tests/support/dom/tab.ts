@@ -60,6 +60,7 @@ export class Tab {
   /** What the page sees as `globalThis`. */
   globals!: Globals;
   readonly #site: Site;
+  readonly #workers: Realm[] = [];
   #device: Device;
   readonly #shared: Globals;
   readonly #localStorage = new Storage();
@@ -146,9 +147,15 @@ export class Tab {
     if (link && !event.defaultPrevented) this.history.navigate(link.getAttribute("href")!);
   }
 
+  /** The workers that have not been terminated. */
+  get workers(): readonly Realm[] {
+    return this.#workers.filter(({ isAlive }) => isAlive);
+  }
+
   #startWorker(path: string): Port {
     const { loop } = this, realm = new Realm(), outside = new Port(loop), inside = outside.entangle();
     loop.realm.onEnd.push(() => realm.end());
+    this.#workers.push(realm);
     const globals = withSelf({
       ...this.#shared,
       location: this.globals.location,

@@ -7,7 +7,7 @@ import type { Locator, Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
-import { LIVE_SPEED, openRun } from "../../support/watch_steps.ts";
+import { LIVE_SPEED, openKeyForm, openRun } from "../../support/watch_steps.ts";
 
 declare const flotilla: FlotillaConsole;
 
@@ -55,7 +55,9 @@ browserTest("text typed while a form is loading does not act on the cluster", "s
   const stopped = () =>
     page.evaluate(() => flotilla.members().filter(({ role }) => role === "stopped").map(({ name }) => name));
 
-  await typeEarly(/KeysPanel/, page.getByRole("button", { name: /^Write a key/ }));
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  await page.getByRole("button", { name: "Write through which member?" }).click();
+  await typeEarly(/KeysPanel/, page.getByRole("menuitem", { name: /^Another key/ }));
   const key = page.getByLabel("Key", { exact: true });
   await key.waitFor();
   await page.keyboard.type("s");
@@ -136,7 +138,8 @@ browserTest(
   async ({ page }) => {
     await page.getByRole("button", { name: /^Crash the leader/ }).click();
     await page.evaluate((speed) => flotilla.speed(speed), LIVE_SPEED);
-    await page.getByRole("button", { name: /^Write a key/ }).click();
+    await page.getByRole("button", { name: "Open", exact: true }).click();
+    await openKeyForm(page);
     const value = page.getByRole("textbox", { name: "Value" });
     await value.fill("4");
     await page.waitForFunction(() => flotilla.leader() !== null);

@@ -10,7 +10,7 @@ function watchParts() {
   const firstRun = { active: false }, questions = { asked: null, close: () => questions.asked = null };
   const panels = new Panels({ selection, drawers, firstRun, touched() {} });
   const page = { settings: { singleKeys: true } }, player = { isPast: false };
-  return { selection, drawers, firstRun, questions, panels, page, player, proposedPlan: null };
+  return { selection, drawers, firstRun, questions, panels, page, player, proposal: null };
 }
 
 function partsTest(name: string, run: (parts: ReturnType<typeof watchParts>) => void): void {

@@ -9,6 +9,7 @@ import { readCourse } from "#lessons/course.ts";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { browserTest } from "../../support/browser.ts";
 import { expect } from "../../support/shown.ts";
+import { openKeyForm } from "../../support/watch_steps.ts";
 import { waitForPhase } from "../../lessons/page_steps.ts";
 import { committed } from "../app/slow_pages.ts";
 
@@ -42,7 +43,8 @@ interface Hands {
 const MOUSE: Hands = {
   crash: (page) => page.getByRole("button", { name: /^Crash the leader/ }).click(),
   async write(page) {
-    await page.getByRole("button", { name: /^Write a key/ }).click();
+    await page.getByRole("button", { name: "Open", exact: true }).click();
+    await openKeyForm(page);
     await page.keyboard.type("x");
     await page.getByRole("textbox", { name: "Value" }).click();
     await page.keyboard.type("7");

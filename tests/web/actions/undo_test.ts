@@ -66,8 +66,9 @@ pageTest(
   async ({ page }) => {
     await openPlayground(page);
     await page.evaluate(() => flotilla.put("kept", "yes"));
-    await page.getByRole("button", { name: "More members" }).click();
-    await page.getByRole("alertdialog").getByRole("button", { name: "Start over" }).click();
+    await page.locator("[data-placement]").click();
+    await page.locator("[data-placement-form] [name=sites]").fill("4");
+    await page.getByRole("button", { name: "Start over" }).click();
     await page.waitForFunction(() => flotilla.members().length === 4 && flotilla.leader() !== null);
     assert.equal(await page.evaluate(() => flotilla.get("kept")), null);
 

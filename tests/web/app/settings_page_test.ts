@@ -6,7 +6,7 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { pageTest } from "../../support/in_process.ts";
 import { headlineOf } from "../../support/page_parts.ts";
 import { expect } from "../../support/shown.ts";
-import { openPlayground } from "../../support/watch_steps.ts";
+import { openPlayground, proposeSize } from "../../support/watch_steps.ts";
 import { waitForLeader } from "../page_steps.ts";
 
 declare const flotilla: FlotillaConsole;
@@ -42,7 +42,7 @@ pageTest(
 pageTest("another size begins another cluster after a confirmation", "site", async ({ page }) => {
   await openPlayground(page);
 
-  for (let size = 4; size <= 9; size++) await page.getByRole("button", { name: "More members" }).click();
+  await proposeSize(page, 9);
   await expect(page.locator("[data-member]"), "nothing is thrown away before a yes").toHaveCount(3);
   await page.getByRole("alertdialog").getByRole("button", { name: "Start over" }).click();
 

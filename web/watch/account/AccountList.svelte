@@ -9,6 +9,8 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import Spoken from "#web/kit/Spoken.svelte";
 import { plain } from "#web/text/rich.ts";
+import { closedByEscape } from "#web/kit/escape.ts";
+import FateMark from "./FateMark.svelte";
 import { phrasing } from "./phrasing.ts";
 import { foldRequests, mainLines } from "./rows.ts";
 import type { TitledChapter } from "./run_chapters.svelte.ts";
@@ -127,6 +129,13 @@ function toggleWhy({ id }: Line): void {
   openedId = id === openedId ? null : id;
 }
 
+/** The focus must not vanish with the explanation. */
+function closeWhy(): void {
+  const line = list?.querySelector(`[data-line="${openedId}"]`);
+  if (line?.contains(document.activeElement)) line.querySelector<HTMLElement>(".why")?.focus();
+  openedId = null;
+}
+
 function noteScroll({
   currentTarget: { scrollTop, scrollHeight, clientHeight },
 }: {
@@ -154,7 +163,9 @@ function noteScroll({
         {isShown ? words.labels.hide : words.labels.why}
       </button>
     </p>
-    {#if isShown}<div bind:clientHeight={openedHeight}><Why {line} {words} {names} /></div>{/if}
+    {#if isShown}<div bind:clientHeight={openedHeight} {@attach closedByEscape(closeWhy)}>
+        <Why {line} {words} {names} />
+      </div>{/if}
   </li>
 {/snippet}
 
@@ -187,7 +198,13 @@ function noteScroll({
           class:ahead={row.at > current}
           data-section={row.act === null ? row.sections[0]!.heading.kind : "act"}>
           <p class="row heading">
-            {#snippet heading()}<span class="number">{row.at + 1}</span> <b>{row.title}</b>{/snippet}
+            {#snippet heading()}
+              <span class="number">{row.at + 1}</span>
+              <span>
+                <b>{row.title}</b>
+                {#if row.act === null}<FateMark section={row.sections[0]!} {shownMs} {words} />{/if}
+              </span>
+            {/snippet}
             {#if onchapter}
               <button
                 type="button"
@@ -219,7 +236,7 @@ function noteScroll({
                   class="row muted"
                   class:later={section.atMs > shownMs || section.id > last!.id}
                   hidden={shown !== null}>
-                  {title(section)}
+                  <span>{title(section)} <FateMark {section} {shownMs} {words} /></span>
                 </li>
               {/if}
               {#each section.lines as line (line.id)}{@render item(

@@ -4,11 +4,15 @@ import { getPage } from "#web/app/page.svelte.ts";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import { getSession } from "../session.svelte.ts";
+import FateMark from "./FateMark.svelte";
+import { phrasing } from "./phrasing.ts";
 import RunAccount from "./RunAccount.svelte";
 import { RunChapters } from "./run_chapters.svelte.ts";
 
 const page = getPage();
-const chapters = new RunChapters(getSession());
+const session = getSession();
+const chapters = new RunChapters(session);
+const { words } = $derived(phrasing(page, chapters.nameOf));
 const chapter = $derived(chapters.all[chapters.current]);
 let isOpen = $state(false);
 </script>
@@ -27,6 +31,9 @@ let isOpen = $state(false);
     </span>
   {/if}
   <b class="grow break-anywhere">{chapter?.title ?? page.text.watch.account}</b>
+  {#if chapter?.act === null}
+    <FateMark section={chapter.sections[0]!} shownMs={session.player.pastMs ?? Infinity} {words} />
+  {/if}
   <Icon name="down" />
 </button>
 {#if isOpen}

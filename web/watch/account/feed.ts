@@ -38,7 +38,10 @@ export function sectionsAhead(run: RecordedRun): readonly Section[] {
   if (!sectionsToCome.has(run)) {
     const builder = new AccountBuilder(cluster.frame.plan, feedOf(run).origin);
     for (const event of [...cluster.archive, ...cluster.eventsAhead?.() ?? []]) builder.take(event);
-    sectionsToCome.set(run, builder.account.sections.map((section) => ({ ...section, lines: [] })));
+    sectionsToCome.set(
+      run,
+      builder.account.sections.map((section) => ({ ...section, lines: [], fates: [] })),
+    );
   }
   const lastId = accountOf(run).sections.at(-1)?.id ?? 0;
   return sectionsToCome.get(run)!.filter(({ id }) => id > lastId);

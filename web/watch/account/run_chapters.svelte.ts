@@ -48,6 +48,18 @@ export class RunChapters {
     return chapterAt(this.all, ms, panels.chapterId);
   });
 
+  /** While the playhead rests on an action: its sentence, which is the headline then. */
+  readonly sentence: string | null = $derived.by(() => {
+    const { page, player, panels, clock, step } = this.#session;
+    if (!clock.paused || (!player.isPast && player.lastStep !== "change")) return null;
+    const chapter = this.all[this.current];
+    if (chapter?.id === panels.chapterId && this.#isAtStartOf(chapter)) return chapter.title;
+    if (step?.description.key !== "action") return null;
+    const action = chapter?.sections.findLast(({ atMs }) => atMs === step.event.atMs);
+    if (action === undefined || action.heading.kind === "start") return null;
+    return phrasing(page, this.nameOf).title(action);
+  });
+
   constructor(session: Session) {
     this.#session = session;
   }
@@ -63,6 +75,13 @@ export class RunChapters {
     panels.chapterId = id;
     page.act(player.pauseAt(Math.ceil(atMs)));
   };
+
+  #isAtStartOf({ atMs }: Chapter): boolean {
+    const { player } = this.#session;
+    // The first chapter can begin before the first moment that can be shown.
+    const startMs = Math.max(Math.ceil(atMs), player.span?.fromMs ?? 0);
+    return Math.floor(player.pastMs ?? this.#presentMs) === Math.floor(startMs);
+  }
 
   get #presentMs(): number {
     return Math.max(this.#session.player.span?.toMs ?? 0, this.#sections.at(-1)?.atMs ?? 0);

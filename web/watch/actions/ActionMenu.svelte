@@ -2,7 +2,7 @@
 // The actions for a member or a link, each with the matching command for a real cluster. On a phone the same
 // list is a sheet at the bottom. A disabled action keeps its place, with its reason under it.
 import { tick } from "svelte";
-import { drawnRole, memberByName } from "#core/cluster/frame/reading.ts";
+import { memberByName } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
@@ -19,6 +19,7 @@ import Lazy from "#web/kit/Lazy.svelte";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { choiceRows, suitsStory } from "./watch_menus.ts";
 import { startLogRepair, startPartitionStory } from "../story/start.ts";
+import { roleWordOf } from "../stage/role_word.ts";
 
 const page = getPage();
 const session = getSession();
@@ -40,7 +41,10 @@ const content = $derived.by(() => {
     if (!member) return null;
     return {
       title: menu.name,
-      rest: page.text.pair(page.text.roles[drawnRole(member)], page.text.termWord(member.view?.term ?? 0)),
+      rest: page.text.pair(
+        roleWordOf(session.frame, member, page.text),
+        page.text.termWord(member.view?.term ?? 0),
+      ),
       items: itemsOf(memberRows(member)),
     };
   }

@@ -3,12 +3,13 @@
 // before it discards the disks.
 import type { ProfileName, RulesName } from "#core/cluster/plan.ts";
 import { getSession } from "../session.svelte.ts";
+import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
 const session = getSession();
 const text = $derived(page.text.top);
-const plan = $derived(session.proposedPlan ?? session.frame.plan);
+const plan = $derived(session.proposal?.plan ?? session.frame.plan);
 // The paper's rules are listed only for a run that already uses them.
 const RULES = $derived<readonly RulesName[]>(
   plan.rules === "paper" ? ["paper", "etcd", "textbook"] : ["etcd", "textbook"],
@@ -30,7 +31,12 @@ function choose(event: Event & { currentTarget: HTMLSelectElement }): void {
   title="{text.rulesTitle[plan.rules]}. {text.clocksTitle[plan.profile]}.">
   <span class="small-label">{text.rules}</span>
   <span class="fit-select" data-text={named(plan.rules, plan.profile)}>
-    <select class="bare-select" aria-label={text.rules} value="{plan.rules} {plan.profile}" onchange={choose}>
+    <select
+      class="bare-select"
+      {@attach releasesFocusAfterChoice}
+      aria-label={text.rules}
+      value="{plan.rules} {plan.profile}"
+      onchange={choose}>
       {#each CLOCKS as profile (profile)}
         <optgroup label={text.clocksTitle[profile]}>
           {#each RULES as rules (rules)}<option value="{rules} {profile}">

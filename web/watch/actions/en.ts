@@ -54,7 +54,7 @@ export const actionsEn = {
       lastVoter: "Not now: this is the only voter.",
       tooFew: (count: number) => `Not now: this needs ${count} members.`,
       whole: "Not now: no link is cut.",
-      noName: "Not now: all nine names are used. Start over for a new cluster.",
+      noName: "Not now: all nine names are used.",
       notCut: "Not now: this link is not cut.",
       everyone: "Not now: all members are selected.",
       apart: "Not now: they are already isolated.",

@@ -34,7 +34,7 @@ export function pressKey(event: KeyboardEvent, session: Session): boolean {
   // Ignore auto-repeat, or a long press would crash a member and restart it. Space counts as handled so that
   // it does not scroll.
   if (event.repeat && !REPEATING_KEYS.has(key)) return event.key === " ";
-  if (event.key === "Escape") return close(session) || pressTimeKey(event, session) || deselect(session);
+  if (event.key === "Escape") return close(session) || deselect(session);
   if (key.length === 1 && !session.page.settings.singleKeys) return false;
   // The keys are meant for the form, even while it is still loading.
   if (session.panels.menu?.kind === "placement") return false;
@@ -65,8 +65,15 @@ export function isSingleKey(event: KeyboardEvent, page: Page): boolean {
 function isTyping(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof Element)) return false;
+  if (target.matches("input[type=range], select.bare-select")) return isNavigationKey(event);
   if (target.closest("input:not([type=checkbox]), select, textarea, [contenteditable]")) return true;
   return event.key === " " && target.closest("button, [role=button], [role=tab], input") !== null;
+}
+
+/** Sliders and the short lists around the stage need these keys, but no letters. */
+function isNavigationKey(event: KeyboardEvent): boolean {
+  const key = shortcutKey(event);
+  return key === " " || (key.length > 1 && key !== "Escape");
 }
 
 /** Returns `false` when the key has no effect at the moment. */
@@ -193,7 +200,7 @@ function close(session: Session): boolean {
   else if (session.questions.asked !== null) session.questions.close();
   else if (session.drawers.message !== null) session.drawers.message = null;
   else if (session.panels.helpOpen) session.panels.helpOpen = false;
-  else if (session.proposedPlan !== null) session.proposedPlan = null;
+  else if (session.proposal !== null) session.proposal = null;
   else if (session.panels.tool === "knife") session.panels.tool = "select";
   else if (session.selection.followed !== null) session.selection.followed = null;
   else return false;

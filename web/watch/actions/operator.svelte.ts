@@ -91,10 +91,7 @@ export class Operator {
       abortable(this.#player.act(command, { id, isLast: at === commands.length - 1 }), signal);
     const run = async () => {
       try {
-        // Timers are set and campaigns begin at one instant, without waiting for each worker in turn.
-        const together = commands.findLastIndex(({ kind }) => kind !== "pin" && kind !== "elect") + 1;
-        for (const [at, command] of commands.slice(0, together).entries()) await send(command, at);
-        await Promise.all(commands.slice(together).map((command, at) => send(command, together + at)));
+        for (const [at, command] of commands.entries()) await send(command, at);
       } finally {
         // An action that began a branch was not done to this run.
         if (this.#player.lane !== lane) {

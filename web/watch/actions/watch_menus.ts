@@ -2,10 +2,10 @@
 
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { quorumIn } from "#core/cluster/frame/quorum.ts";
-import { drawnRole } from "#core/cluster/frame/reading.ts";
 import type { Strings } from "#web/text/en.ts";
 import type { ActionRow } from "./action_table.ts";
 import { memberActions } from "./member_actions.ts";
+import { roleWordOf } from "../stage/role_word.ts";
 
 /** One row for each member, taken from the member's own menu. */
 export function choiceRows(
@@ -22,7 +22,7 @@ export function choiceRows(
         slot: member.name,
         key: null,
         label: (row.verb === "restart" ? text.watch.restart : labels[kind])(member.name),
-        equivalentCommand: text.roles[drawnRole(member)],
+        equivalentCommand: roleWordOf(frame, member, text),
       }))
   );
   if (kind !== "read") return rows;

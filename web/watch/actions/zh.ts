@@ -54,7 +54,7 @@ export const actionsZh: typeof actionsEn = {
       lastVoter: "不可用：这是唯一有投票权的成员。",
       tooFew: (count) => `不可用：需要 ${count} 个成员。`,
       whole: "不可用：没有被切断的连接。",
-      noName: "不可用：九个名字都用过了。请重新开始一个集群。",
+      noName: "不可用：九个名字都用过了。",
       notCut: "不可用：这条连接是通的。",
       everyone: "不可用：已选中全部成员。",
       apart: "不可用：它们已经被隔离。",

@@ -117,8 +117,10 @@ export class Drawers {
    */
   reset(last: MetersBefore, size: number): void {
     if (last.size !== size && hasCurves(last.meters)) this.before = last;
-    this.recorder.reset();
-    this.clientRequests.reset();
+    // The visitor's own cluster has the first lane, which need not be on the stage.
+    const own = this.#lanes.get(0);
+    own?.recorder.reset();
+    own?.clientRequests.reset();
     this.message = null;
   }
 }

@@ -4,7 +4,9 @@
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import RichText from "#web/kit/RichText.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
+import { HANG_SECONDS } from "#workers/browser/deadline.ts";
 import { getSession } from "../session.svelte.ts";
+import { RunChapters } from "../account/run_chapters.svelte.ts";
 import { longWaitOf } from "../player/auto_pace.ts";
 import { headlineOf, stepHeadline } from "./headline.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
@@ -17,6 +19,11 @@ const session = getSession();
 const { hidesQuorum = false } = $derived(session.stage.overlay);
 const { lines, detail } = $derived.by(
   withStableIdentity(() => headlineOf(session.frame, page.text, hidesQuorum)),
+);
+const chapters = new RunChapters(session);
+const step = $derived(stepHeadline(session.step, chapters.sentence, page.text));
+const hanging = $derived(
+  session.player.isPast ? undefined : session.members.find(({ id }) => session.frame.hanging?.includes(id)),
 );
 const sites = $derived(hidesQuorum ? null : siteViewFor(session.topology));
 const { paused, pausedBecause } = $derived(session.clock);
@@ -38,11 +45,11 @@ const note = $derived.by(() => {
 
 <div class="headline no-shrink" class:wide={isWide} data-headline>
   <div aria-live="polite">
-    {#if session.step}<h2 class="caption phrases break-anywhere" data-step>
-        <RichText rich={stepHeadline(session.step.description, page.text)} />
+    {#if step}<h2 class="caption phrases break-anywhere" data-step>
+        <RichText rich={step} />
       </h2>{/if}
   </div>
-  {#if !session.step}
+  {#if !step}
     <h2 class="caption phrases break-anywhere">
       {#each lines as line, at (at)}<span><RichText rich={line} />{" "}</span>{/each}
     </h2>
@@ -59,7 +66,17 @@ const note = $derived.by(() => {
       </p>{/if}
   {/if}
   {#if session.frame.past?.agrees === false}<p class="warn mt-4">{page.text.runs.disagreesHere}</p>{/if}
-  {#if wait}
+  {#if hanging}
+    <p class="warn hstack wrap gap-8 mt-4" role="alert" data-hanging>
+      <span>{page.text.stage.hangs(hanging.name, HANG_SECONDS)}</span>
+      <button
+        type="button"
+        class="btn sm"
+        onclick={() => page.act(session.operator.actOn("crash", hanging.name))}>
+        {page.text.watch.crash(hanging.name)}
+      </button>
+    </p>
+  {:else if wait}
     <p class="wait small-label hstack wrap gap-8 mt-4">
       <span>{page.text.wait(wait.for, wait.seconds)}</span>
       <button type="button" class="btn sm" onclick={() => session.player.setSpeed("auto")}>

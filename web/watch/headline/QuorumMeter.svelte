@@ -19,9 +19,14 @@ const siteLine = $derived.by(
   withStableIdentity(() => sites?.quorumLine(session.frame, fact, page.language) ?? null),
 );
 
-/** A degraded cluster has a short form, for a bar that has no room for the names. */
-const isAtRisk = $derived(
-  siteLine === null && !fact.whole && fact.lostBecause !== "starting" && !session.firstRun.active,
+/** With more pips than this, a laptop's bar has no room for the long sentence in Chinese. */
+const ROOMY_SIZE_MAX = 6;
+/** A degraded or a large cluster has a short form, for a bar that has no room for more. */
+const hasShortForm = $derived(
+  siteLine === null &&
+    (!fact.whole || fact.size > ROOMY_SIZE_MAX) &&
+    fact.lostBecause !== "starting" &&
+    !session.firstRun.active,
 );
 
 interface Pip {
@@ -99,7 +104,7 @@ const capsules = $derived.by(() => {
   {:else if short && !fact.isJoint}
     <b>{page.text.quorumShort(fact.needed, fact.size)}</b>
   {:else}
-    {#if isAtRisk}<span class="brief words wrap" aria-hidden="true">
+    {#if hasShortForm}<span class="brief words wrap" aria-hidden="true">
         <RichText rich={page.text.quorumHolders(fact)} />
       </span>{/if}
     <span class="words hstack stretch wrap"><RichText rich={siteLine ?? page.text.quorum(fact)} /></span>

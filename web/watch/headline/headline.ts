@@ -3,6 +3,7 @@
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { sidesOf, situationOf, twoLeadersOf } from "#core/cluster/frame/situation.ts";
 import type { Description } from "#core/cluster/sentences/sentences.ts";
+import type { Caption } from "../player/caption.ts";
 import type { Strings } from "#web/text/en.ts";
 import { type Rich, splitAfterSentence, termChip } from "#web/text/rich.ts";
 import { workingLeader } from "#core/cluster/frame/reading.ts";
@@ -38,8 +39,17 @@ export function headlineOf(
   };
 }
 
+/**
+ * The headline while the playhead rests on a step; null otherwise.
+ * @param action the sentence of the action that the step is about, if it is about one.
+ */
+export function stepHeadline(step: Caption | null, action: string | null, text: Strings): Rich | null {
+  if (action !== null) return [action];
+  return step && withTermChip(step.description, text);
+}
+
 /** A step's sentence, with its term in that term's colour. */
-export function stepHeadline(description: Description, { sentence, termWord }: Strings): Rich {
+function withTermChip(description: Description, { sentence, termWord }: Strings): Rich {
   const text = sentence(description), term = "term" in description.values ? description.values.term : null;
   const at = typeof term === "number" ? text.search(RegExp(`${termWord(term)}(?!\\d)`)) : -1;
   if (typeof term !== "number" || at < 0) return [text];

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The panel with the selected member's details. It is docked beside the stage so that both are visible.
-import { discOf, drawnRole, leaderProblem } from "#core/cluster/frame/reading.ts";
+import { discOf, leaderProblem } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
@@ -10,6 +10,7 @@ import IconButton from "#web/kit/IconButton.svelte";
 import ActionGrid from "../actions/ActionGrid.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getPanels, type PanelName } from "../panels.svelte.ts";
+import { roleWordOf } from "../stage/role_word.ts";
 
 const page = getPage();
 const session = getSession();
@@ -25,9 +26,10 @@ const isShort = $derived(width < WIDE && height < HIGH && session.player.runs.st
 const text = $derived(page.text.inspector);
 const member = $derived(selection.inspected);
 const problem = $derived(member && leaderProblem(session.frame, member));
-const role = $derived(
-  member === null ? "" : problem === null ? page.text.roles[drawnRole(member)] : page.text.stage[problem],
-);
+const role = $derived.by(() => {
+  if (member === null) return "";
+  return problem === null ? roleWordOf(session.frame, member, page.text) : page.text.stage[problem];
+});
 
 function close(): void {
   panels.inspectorOpen = false;

@@ -1,12 +1,11 @@
 <script lang="ts">
 // The keys of one member: their revisions, the answer that a read would get, leases and watches; and a small
 // client.
-import { isEtcdError } from "#core/base/etcd_error.ts";
+import type { LeaseView } from "#core/member/view/lease_view.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { KeyWatch } from "./key_watch.svelte.ts";
 import { isUp, workingLeader } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
-import { keyText } from "#core/base/printed_key.ts";
 import { panelStrings } from "#web/text/panels.ts";
 import KeyForm from "./KeyForm.svelte";
 import LeaseRing from "./LeaseRing.svelte";
@@ -24,9 +23,7 @@ const LEASES_MS = 1_000;
 
 const watch = new KeyWatch(session);
 let selected: string | null = $state(null);
-let leases: readonly { id: string; left: number; granted: number; keys: readonly string[] }[] = $state.raw(
-  [],
-);
+let leases: readonly LeaseView[] = $state.raw([]);
 
 const name = $derived(member.name);
 const up = $derived(isUp(member));
@@ -38,7 +35,7 @@ const shownKey = $derived(selected ?? watch.versions[watch.versions.length - 1]?
 const own = $derived(watch.versions.filter(({ key }) => key === shownKey));
 
 /**
- * A request to a member would change the course of a recorded run: the panel sends none until the recording
+ * A watch would change the course of a recorded run: the panel opens none until the recording
  * has ended.
  */
 const recorded = $derived.by(() => {
@@ -50,10 +47,7 @@ $effect(() => {
   // Read so that the effect runs again for another run: its keys differ, though its members have the same
   // names.
   void session.player.lane;
-  return () => {
-    watch.end();
-    leases = [];
-  };
+  return () => watch.end();
 });
 $effect(() => {
   void session.player.lane;
@@ -73,28 +67,24 @@ const terms = $derived.by(() => {
   return byRevision;
 });
 
-async function readLeases(at: string): Promise<void> {
-  const list = await session.requestUnrecorded(at, { kind: "leaseLeases" });
-  if (isEtcdError(list) || list.result.kind !== "leaseLeases") return;
-  const read = await Promise.all(
-    list.result.ids.slice(0, 6).map(async (id) => {
-      const answer = await session.requestUnrecorded(at, { kind: "leaseTimeToLive", id, keys: true });
-      if (isEtcdError(answer) || answer.result.kind !== "leaseTimeToLive" || answer.result.ttl < 0) return [];
-      const { ttl, grantedTtl, keys } = answer.result;
-      return [{ id, left: ttl, granted: grantedTtl, keys: keys.map(keyText) }];
-    }),
-  );
-  leases = read.flat();
-}
+const leaderId = $derived(leader?.id);
 $effect(() => {
-  const at = leader?.name;
-  if (at === undefined || recorded) return;
-  const refresh = () => {
-    if (!session.frame.clock.paused) readLeases(at).catch(() => {});
+  const { cluster } = session.player.lane;
+  const id = leaderId;
+  // Only the present's leases can be read.
+  if (id === undefined || session.player.isPast) return;
+  let isCurrent = true;
+  const refresh = async () => {
+    const read = await cluster.readLeases?.(id).catch(() => null);
+    if (read && isCurrent) leases = read;
   };
-  refresh();
+  void refresh();
   const timer = setInterval(refresh, LEASES_MS);
-  return () => clearInterval(timer);
+  return () => {
+    isCurrent = false;
+    clearInterval(timer);
+    leases = [];
+  };
 });
 </script>
 
@@ -137,10 +127,10 @@ $effect(() => {
 {/if}
 {#each leases as lease (lease.id)}
   <section class="lease panel-section hstack gap-12">
-    <LeaseRing left={lease.left} granted={lease.granted} />
+    <LeaseRing left={lease.secondsLeft} granted={lease.grantedSeconds} />
     <div>
-      <b>{text.leaseLeft(lease.left, lease.granted)}</b> <span class="mono sub">{lease.id}</span><br /><span
-        class="sub">
+      <b>{text.leaseLeft(lease.secondsLeft, lease.grantedSeconds)}</b>
+      <span class="mono sub">{lease.id}</span><br /><span class="sub">
         {lease.keys.length === 0 ? text.leaseHoldsNone : text.leaseHolds(lease.keys.join(", "))}
       </span>
     </div>

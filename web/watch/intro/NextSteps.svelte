@@ -1,22 +1,14 @@
 <script lang="ts">
-// Suggests what to try after the first visit's election.
+// The three ways on from the first visit's election: play, partition, learn.
 import { hashOf } from "#web/app/router.ts";
-import { changedPlan } from "#core/cluster/plan.ts";
 import { getSession } from "../session.svelte.ts";
-import { getPanels } from "../panels.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { startPartitionStory } from "../story/start.ts";
 
 const page = getPage();
 const session = getSession();
-const panels = getPanels();
 const text = $derived(page.text.firstRun.next);
-
-function grow(): void {
-  session.firstRun.leave();
-  page.act(session.operator.startOver(changedPlan(session.frame.plan, { size: 5 })));
-}
 </script>
 
 <ul class="next plain-list mt-24 ruled-strong">
@@ -25,29 +17,14 @@ function grow(): void {
     <button type="button" class="btn primary" onclick={() => session.firstRun.leave()}>{text.open}</button>
   </li>
   <li>
-    <a class="row" href={hashOf("learn", undefined, ["1"])} onclick={() => session.firstRun.leave()}>
-      <span><b>{text.learn[0]}</b><small>{text.learn[1]}</small></span><Icon name="next" />
-    </a>
-  </li>
-  <li>
-    <a class="row" href={hashOf("learn", undefined, ["tolerance"])} onclick={() => session.firstRun.leave()}>
-      <span><b>{page.text.firstRun.sizes}</b><small>{text.sizes}</small></span><Icon name="next" />
-    </a>
-  </li>
-  <li>
     <button type="button" class="row" onclick={() => page.act(startPartitionStory(session))}>
       <span><b>{text.partition[0]}</b><small>{text.partition[1]}</small></span><Icon name="next" />
     </button>
   </li>
   <li>
-    <button type="button" class="row" onclick={() => panels.showKeys()}>
-      <span><b>{text.write[0]}</b><small>{text.write[1]}</small></span><Icon name="next" />
-    </button>
-  </li>
-  <li>
-    <button type="button" class="row" onclick={grow}>
-      <span><b>{text.grow[0]}</b><small>{text.grow[1]}</small></span><Icon name="next" />
-    </button>
+    <a class="row" href={hashOf("learn", undefined, ["1"])} onclick={() => session.firstRun.leave()}>
+      <span><b>{text.learn[0]}</b><small>{text.learn[1]}</small></span><Icon name="next" />
+    </a>
   </li>
 </ul>
 

@@ -42,9 +42,6 @@ export const introEn = {
       break: ["Break it yourself", "crashes, pauses, partitions"],
       learn: ["Learn how it works", "lesson 1: five minutes, on a cluster like this"],
       partition: ["Cause a partition", "and write to both sides, step by step"],
-      write: ["Write a key", "and watch it replicate to a quorum"],
-      grow: ["Make it five", "a new cluster that survives two failures"],
-      sizes: "ten minutes on how many to run, and where",
       open: "Open",
     },
     notes: {

@@ -48,8 +48,8 @@ export class FirstRun {
     // The first-visit layout only fits three members.
     if (frame.members.length > 0 && frame.members.length !== MEMBER_COUNT) return this.leave();
     if (this.phase === "before") {
-      const crash = frame.events.findLast((one) =>
-        one.event.kind === "operator" && one.event.verb === "crash"
+      const crash = frame.events.findLast(({ event }) =>
+        event.kind === "operator" && event.facts?.kind === "crash" && event.facts.gesture === undefined
       );
       if (crash?.event.kind === "operator" && leaderOf(frame) === null) {
         this.phase = "gone";

@@ -103,7 +103,11 @@ const form = $derived(
             <ActionBar />
           </Boundary>{/if}
         {#if !first}<Boundary>
-            <LogMatrix hasCard={!hasColumn} form={isWide ? "beside" : undefined} showsCounts={allControls} />
+            <LogMatrix
+              isExplained={hasColumn && !source}
+              hasCard={!hasColumn}
+              form={isWide ? "beside" : undefined}
+              showsCounts={allControls} />
           </Boundary>{/if}
       </div>
     {/if}

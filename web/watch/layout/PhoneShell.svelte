@@ -41,6 +41,7 @@ const {
   ChapterBar,
   EventTrack,
   Headline,
+  LastRunOffer,
   LazyPanel,
   LogMatrix,
   MemberStepper,
@@ -133,6 +134,7 @@ const primary = $derived.by(() => {
     {#if tab === "lesson"}
       <Boundary>{@render lesson?.()}</Boundary>
     {:else if isWatching}
+      <LastRunOffer />
       {#if session.story}<StoryStep story={session.story} />
       {:else if panels.reportOpen}<Lazy load={() => import("../intro/ReplayReport.svelte")}>
           {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
@@ -143,7 +145,11 @@ const primary = $derived.by(() => {
       {#if session.story}<WhatHappened />
       {:else}<div class="log no-shrink">
           <Boundary>
-            <LogMatrix form="brief" hasCard={!card} showsCounts={page.settings.allControls} />
+            <LogMatrix
+              form="brief"
+              isExplained={!lesson && !source}
+              hasCard={!card}
+              showsCounts={page.settings.allControls} />
           </Boundary>
         </div>{/if}
       {#if hasChapters}<div class="no-shrink"><WhatHappened isBrief /></div>{/if}
@@ -183,7 +189,7 @@ const primary = $derived.by(() => {
         </div>
       {/if}
     {:else if tab === "log"}
-      <Boundary><LogMatrix compact /></Boundary>
+      <Boundary><LogMatrix compact isExplained={!source} /></Boundary>
     {:else if source}
       <Boundary>{@render source.panel()}</Boundary>
     {:else if tab === "member" && member}

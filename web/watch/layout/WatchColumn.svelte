@@ -7,6 +7,7 @@ import LogCard from "../log/LogCard.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
 import Headline from "../headline/Headline.svelte";
 import { accountOf } from "../account/feed.ts";
+import LastRunOffer from "../share/LastRunOffer.svelte";
 import OpenedRun from "../share/OpenedRun.svelte";
 import StoryStep from "../story/StoryStep.svelte";
 import EtcdLinks from "./EtcdLinks.svelte";
@@ -46,6 +47,7 @@ const isRecording = $derived(
       {#if isRecording}<span>{page.text.runs.inRecording}</span>{/if}
     </h2>
     <OpenedRun />
+    <LastRunOffer />
   </div>
   <WhatHappened />
   {#if source}{@render source.footnote()}{:else if !page.settings.allControls && !session.story}<EtcdLinks />{/if}

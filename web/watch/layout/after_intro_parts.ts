@@ -10,6 +10,7 @@ import DrawerTabs from "../drawers/DrawerTabs.svelte";
 import EventTrack from "../player/EventTrack.svelte";
 import Headline from "../headline/Headline.svelte";
 import Inspector from "../inspector/Inspector.svelte";
+import LastRunOffer from "../share/LastRunOffer.svelte";
 import LazyPanel from "../inspector/LazyPanel.svelte";
 import LogMatrix from "../log/LogMatrix.svelte";
 import MemberStepper from "../actions/MemberStepper.svelte";
@@ -34,6 +35,7 @@ export default {
   EventTrack,
   Headline,
   Inspector,
+  LastRunOffer,
   LazyPanel,
   LogMatrix,
   MemberStepper,

@@ -1,11 +1,14 @@
 <script lang="ts">
-// The buttons that choose the part of the logs that is shown. A phone also has its legend here.
+// The buttons that choose the part of the logs that is shown. Where the legend has no room, one opens it.
 import { getPage } from "#web/app/page.svelte.ts";
 import Icon from "#web/kit/Icon.svelte";
 import LogLegend from "./LogLegend.svelte";
 
 interface Props {
   compact: boolean;
+  /** The log stands beside the stage, and has its buttons under it. */
+  isBeside: boolean;
+  hasLegend: boolean;
   /** The index of the last bootstrap entry, or 0 if there is nothing to fold. */
   startIndex: number;
   folded: boolean;
@@ -14,26 +17,20 @@ interface Props {
   onearlier: (() => void) | null;
   onnewest: (() => void) | null;
 }
-let { compact, startIndex, folded, onfold, onearlier, onnewest }: Props = $props();
+let { compact, isBeside, hasLegend, startIndex, folded, onfold, onearlier, onnewest }: Props = $props();
 
 const page = getPage();
 const text = $derived(page.text.matrix);
 const look = $derived(compact ? "btn sm" : "ibtn");
+const wordLook = $derived(isBeside ? "btn sm ghost" : look);
 let legendOpen = $state(false);
 </script>
 
-<div class="acts hstack gap-2" class:compact>
+<div class="acts hstack gap-2" class:compact class:beside={isBeside}>
   {#if startIndex > 0}
     {@const label = folded ? text.unfold(startIndex) : text.fold(startIndex)}
-    <button
-      type="button"
-      class={look}
-      aria-label={label}
-      title={label}
-      aria-pressed={folded}
-      data-fold
-      onclick={onfold}>
-      {#if compact}{folded ? text.unfoldShort : text.foldShort}{:else}<Icon
+    <button type="button" class={wordLook} aria-label={label} title={label} data-fold onclick={onfold}>
+      {#if compact || isBeside}{folded ? text.unfoldShort : text.foldShort}{:else}<Icon
           name={folded ? "plus" : "minus"}
           size={14} />{/if}
     </button>
@@ -52,18 +49,18 @@ let legendOpen = $state(false);
       {#if compact}{text.newest}{:else}<Icon name="next" />{/if}
     </button>
   {/if}
-  {#if compact}
+  {#if hasLegend}
     <span class="grow"></span>
     <button
       type="button"
-      class="btn sm"
+      class={wordLook}
       aria-expanded={legendOpen}
       onclick={() => (legendOpen = !legendOpen)}>
       {text.edges}<Icon name="down" />
     </button>
   {/if}
 </div>
-{#if compact && legendOpen}<div class="under">
+{#if hasLegend && legendOpen}<div class="under">
     <LogLegend row />
   </div>{/if}
 
@@ -78,6 +75,11 @@ let legendOpen = $state(false);
 }
 .ibtn:disabled {
   opacity: 0.35;
+}
+.beside {
+  position: static;
+  flex: none;
+  padding: var(--s-4) var(--s-4) 0;
 }
 .compact {
   position: static;

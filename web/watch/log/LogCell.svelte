@@ -2,7 +2,7 @@
 // One member's copy of one entry. The hue is the entry's term. The edge shows how safe the entry is, as far
 // as that member's own state shows it.
 import type { LogCell } from "#core/member/view/view.ts";
-import { fitLabel } from "./log_window.ts";
+import { fitLabel, fitName } from "./log_window.ts";
 
 interface Props {
   cell: LogCell;
@@ -37,7 +37,8 @@ const CHAR = 6.7;
 const full = $derived(cell.safety === "committed" || cell.safety === "applied");
 const termText = $derived(String(cell.term));
 const opX = $derived(x + 11 + termText.length * 7);
-const op = $derived(fitLabel(label, Math.max(Math.floor((x + width - 3 - opX) / CHAR), 2)));
+const fit = $derived(cell.kind === "normal" ? fitLabel : fitName);
+const op = $derived(fit(label, Math.max(Math.floor((x + width - 3 - opX) / CHAR), 2)));
 const right = $derived(x + width - INSET);
 const bottom = $derived(y + height - INSET);
 </script>

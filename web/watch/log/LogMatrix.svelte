@@ -1,6 +1,7 @@
 <script lang="ts">
 // The log matrix shows every member's log as a row, and whether each entry is in memory, on disk, committed
 // or applied.
+import { scaleLinear } from "d3";
 import {
   assignRingPositions,
   columnHeads,
@@ -27,6 +28,7 @@ import { entryWords } from "./entry_words.ts";
 import DiskCount from "./DiskCount.svelte";
 import LogButtons from "./LogButtons.svelte";
 import LogCard from "./LogCard.svelte";
+import LogKey from "./LogKey.svelte";
 import LogLegend from "./LogLegend.svelte";
 import LogSlot from "./LogSlot.svelte";
 import LogTable from "./LogTable.svelte";
@@ -35,6 +37,7 @@ import ReportedRow from "./ReportedRow.svelte";
 import RowName from "./RowName.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import RepairMarks from "./RepairMarks.svelte";
+import { roleWordOf } from "../stage/role_word.ts";
 
 interface Props {
   /** For a narrow page that scrolls. */
@@ -43,10 +46,19 @@ interface Props {
   form?: "beside" | "brief" | undefined;
   /** Whether each column counts the disks that hold its entry. */
   showsCounts?: boolean;
+  /** Whether a line under the rows says what their numbers are. */
+  isExplained?: boolean;
   run?: string;
   hasCard?: boolean;
 }
-let { compact = false, form, showsCounts = true, run, hasCard = run === undefined }: Props = $props();
+let {
+  compact = false,
+  form,
+  showsCounts = true,
+  isExplained = false,
+  run,
+  hasCard = run === undefined,
+}: Props = $props();
 const uid = $props.id();
 
 const FADING_MAX = 3;
@@ -56,6 +68,8 @@ const ZOOM_MAX = 1.5;
 const NARROW_CELL_WIDTH_MIN = 60;
 /** Beside the stage, in pixels: the buttons under the rows, and the legend under those. */
 const [BUTTONS_HEIGHT, LEGEND_HEIGHT] = [36, 76];
+/** The key takes two lines beside the stage, and one under it. */
+const KEY_LINE_HEIGHT = 18;
 
 const page = getPage();
 const session = getSession();
@@ -152,6 +166,10 @@ const shownWindow = $derived.by(
 /** Whether the block before the first column represents exactly the bootstrap entries. */
 const isStartBlock = $derived(folded && shownWindow.first === startIndex + 1);
 const back = $derived(shownWindow.back);
+const earlierEntries = $derived.by(() => {
+  if (isStartBlock) return "setup";
+  return back.at > 0 ? "scrolled" : "dropped";
+});
 
 /** Rows are grouped by partition, so that one divider separates two sides. */
 const { groups } = $derived(session.connectivity);
@@ -160,7 +178,9 @@ const top = $derived(!hasEntries ? 12 : !showsCounts ? (isNarrow ? 28 : 36) : co
 const indexY = $derived(top - (showsCounts ? 23 : 12));
 const pitch = $derived.by(() => {
   if (compact || form === "brief") return compact ? 42 : 30;
-  const below = form ? BUTTONS_HEIGHT + (legendBelow ? LEGEND_HEIGHT : 0) : 0;
+  const keyHeight = isExplained ? KEY_LINE_HEIGHT * (form ? 2 : 1) : 0;
+  const buttonsHeight = form ? BUTTONS_HEIGHT : 0;
+  const below = keyHeight + buttonsHeight + (legendBelow ? LEGEND_HEIGHT : 0);
   const fitting = ((Math.max(box.height, 180) - below) / zoom - top - 10 - wallCount * 8) / members.length;
   return Math.max(24, Math.min(form ? 54 : 36, fitting));
 });
@@ -189,7 +209,9 @@ const marks = $derived(
 const cellsX = $derived(nameWidth + blockWidth + (blockWidth > 0 ? 8 : 0));
 /** Columns have fixed places on a strip. The strip moves under the window when the log grows. */
 const origin = $derived(columnOrigin(shownWindow));
-const stripX = $derived(cellsX - (shownWindow.first - origin + shownWindow.shift) * cellWidth);
+/** From a log index to the left edge of its column on that strip. */
+const xOf = $derived(scaleLinear([origin, origin + 1], [0, cellWidth]));
+const stripX = $derived(cellsX - xOf(shownWindow.first + shownWindow.shift));
 
 const rowWidth = $derived(cellsX - nameWidth + columnCount * cellWidth);
 /** A bar ends in the column of its index. Without columns, its length has no meaning. */
@@ -219,12 +241,13 @@ const rows = $derived.by(
       const wallBefore = walls > 0 && groups[walls]!.indexes[0] === index;
       const y = top + 4 + order.indexOf(index) * pitch + walls * 8;
       const mark = marks.find((one) => one.peer === member.id);
-      const columnX = (column: number) => (shownWindow.first - origin + column) * cellWidth;
+      const columnX = (column: number) => xOf(shownWindow.first + column);
       return {
         id: member.id,
         name: member.name,
         report: member.report,
         barWidth: member.report?.log?.beyond ? barWidthOf(member.view!.applied) : 0,
+        role: member.report?.role ?? roleWordOf(frame, member, page.text),
         disc: discOf(member),
         wallBefore,
         /** A log that ends left of the window has fewer entries there than the others. */
@@ -235,7 +258,7 @@ const rows = $derived.by(
           : assignRingPositions(rowSlots(views[index] ?? null, shownWindow), columnCount + 1).map((slot) => ({
               ...slot,
               name: member.name,
-              x: (slot.index - origin) * cellWidth,
+              x: xOf(slot.index),
               y,
               width: cellWidth - 4,
               height: cellHeight,
@@ -379,7 +402,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
               <RowName
                 name={row.name}
                 disc={row.disc}
-                role={row.report?.role}
+                role={row.role}
                 y={row.y}
                 width={nameWidth - indent}
                 height={cellHeight}
@@ -432,7 +455,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 isAtLeast={hasGaps}
                 isCounted={session.logFrame.forced === undefined && !session.logFrame.hasLostDisk}
                 showsCount={showsCounts}
-                x={(head.index - origin) * cellWidth}
+                x={xOf(head.index)}
                 y={top}
                 width={cellWidth}
                 followed={selection.followed?.index === head.index}
@@ -446,7 +469,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                 {/each}
                 <ReplacedCells
                   log={members.find(({ name }) => name === row.name)?.view?.log ?? []}
-                  xOf={(index) => (index - origin) * cellWidth}
+                  {xOf}
                   y={row.y}
                   width={cellWidth - 4}
                   height={cellHeight}
@@ -469,7 +492,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
                   isOccupied={slots.some(
                     ({ index, kind, isComing }) => index === next && (kind !== "empty" || isComing),
                   )}
-                  xOf={(index) => (index - origin) * cellWidth}
+                  {xOf}
                   {y}
                   height={cellHeight} />{/each}
             </g>
@@ -478,16 +501,20 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
       </svg>
     </div>
   </div>
+  {#if isExplained && hasEntries}<LogKey first={shownWindow.first} earlier={earlierEntries} />{/if}
   {#if legendBeside}<div class="legend"><LogLegend /></div>{/if}
   {#if hasCard}<LogCard compact={isNarrow} />{/if}
   {#if hasEntries && form !== "brief" && (compact || back.max > 0 || startIndex > 0)}
     <LogButtons
       {compact}
+      isBeside={form === "beside"}
+      hasLegend={compact || (form === "beside" && isExplained && !legendBelow)}
       {startIndex}
       {folded}
       onfold={() => {
+        // Beside the stage, few columns fit, so the entries that are asked for would stay out of sight.
+        anchor = folded && form === "beside" ? 1 : null;
         foldChosen = !folded;
-        anchor = null;
       }}
       onearlier={back.at > 0 ? () => scrollByColumns(1 - columnCount) : null}
       onnewest={anchor === null ? null : () => (anchor = null)} />
@@ -535,11 +562,18 @@ svg {
   flex-direction: column;
   justify-content: center;
 }
-.beside > :global(.acts) {
-  position: static;
-  flex: none;
-  justify-content: flex-end;
-  padding-right: var(--s-8);
+.matrix > :global(.key) {
+  padding: 0 var(--s-12);
+}
+.brief > :global(.key) {
+  padding: 0 0 var(--s-8);
+}
+/* Under the stage, the rows scroll above the key. */
+.ruled:not(.compact) > :global(.key) {
+  position: absolute;
+  inset: auto 0 0;
+  padding: var(--s-2) var(--s-20);
+  background: var(--panel);
 }
 .below {
   padding: 0 var(--s-12);

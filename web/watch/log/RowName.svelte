@@ -2,15 +2,13 @@
 // The beginning of a member's row: its disc, name and role, so that the row can be read by itself.
 import type { Disc } from "#core/cluster/frame/reading.ts";
 import { fitLabel } from "./log_window.ts";
-import { getPage } from "#web/app/page.svelte.ts";
 import { getSelection } from "../selection.svelte.ts";
 import SmallDisc from "#web/kit/SmallDisc.svelte";
 
 interface Props {
   name: string;
   disc: Disc;
-  /** The role text of an attached member. Defaults to the disc's role. */
-  role: string | undefined;
+  role: string;
   y: number;
   width: number;
   height: number;
@@ -18,9 +16,7 @@ interface Props {
 }
 let { name, disc, role, y, width, height, compact }: Props = $props();
 
-const page = getPage();
 const selection = getSelection();
-const word = $derived(role ?? page.text.roles[disc.role]);
 </script>
 
 {#if selection.name === name}
@@ -35,8 +31,8 @@ const word = $derived(role ?? page.text.roles[disc.role]);
 <SmallDisc {disc} x={compact ? 22 : 29} y={y + height / 2} radius={compact ? 10.5 : 8.5} />
 <text x={compact ? 36 : 45} y={y + height / 2 + 4.5}>
   <tspan class="name extra-bold" font-size={compact ? 12 : 13}>{fitLabel(name, compact ? 7 : 11)}</tspan>
-  {#if !compact}<tspan class="role size-xs" class:long={word.length > 9} dx={word.length > 9 ? 4 : 6}>
-      {word}
+  {#if !compact}<tspan class="role size-xs" class:long={role.length > 9} dx={role.length > 9 ? 4 : 6}>
+      {role}
     </tspan>{/if}
 </text>
 

@@ -5,6 +5,13 @@ export const logEn = {
     label: "Log matrix",
     index: "index",
     onDisk: "on disk",
+    key: (earlier: string) =>
+      `Each column is a log index, and the number in a cell is that entry’s term. ${earlier}`,
+    before: {
+      setup: (last: number) => `Entries 1 to ${last} only set up the cluster.`,
+      scrolled: (last: number) => `Entries up to ${last} are further left.`,
+      dropped: (last: number) => `Entries up to ${last} are too old to show.`,
+    },
     legendTitle: "One member’s copy of an entry",
     memory: "in memory only",
     disk: "on its disk",

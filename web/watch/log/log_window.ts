@@ -226,6 +226,12 @@ export function fitLabel(label: string, unitsMax: number): string {
   return fitting === chars.length ? label : chars.slice(0, Math.max(fitting - 1, 1)).join("") + "…";
 }
 
+/** Like `fitLabel`, but keeps the last character, which tells the members' names apart: "−in…6". */
+export function fitName(label: string, unitsMax: number): string {
+  if (fitLabel(label, unitsMax) === label) return label;
+  return fitLabel(label, unitsMax - 1) + [...label].at(-1)!;
+}
+
 /**
  * Fits a text on one line, or on two that break after a comma, colon or middle dot. The second may be
  * truncated.

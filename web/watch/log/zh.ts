@@ -7,6 +7,12 @@ export const logZh: typeof logEn = {
     label: "日志矩阵",
     index: "索引",
     onDisk: "写入磁盘",
+    key: (earlier) => `每一列是一个日志索引，格子里的数字是该条目的任期。${earlier}`,
+    before: {
+      setup: (last) => `第 1 至 ${last} 条只用来建立集群。`,
+      scrolled: (last) => `第 ${last} 条及更早的在左边。`,
+      dropped: (last) => `第 ${last} 条及更早的太旧，不再显示。`,
+    },
     legendTitle: "某个成员的一条日志",
     memory: "只在内存",
     disk: "已落盘",

@@ -2,6 +2,7 @@
 // The speed of the cluster's clock: automatic, or between 1/1000 and 1, from a list or on a logarithmic slider.
 import { SPEED_STOPS, speedToTravel, travelToSpeed } from "./speeds.ts";
 import { getSession } from "../session.svelte.ts";
+import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 /** `isBrief`: the list alone. */
@@ -23,6 +24,7 @@ const stops = $derived([...new Set([...SPEED_STOPS, ...(isAutoSpeed ? [] : [scal
     <span class="small-label">{text.speed}</span>
     <select
       class="bare-select"
+      {@attach releasesFocusAfterChoice}
       aria-label={text.slider}
       title={text.autoTitle}
       value={isAutoSpeed ? "auto" : String(scale)}

@@ -2,6 +2,7 @@
 // A breakpoint by event: the clock stops when it happens.
 import { getSession } from "../session.svelte.ts";
 import { STOP_NAMES, type StopName } from "./run_monitor.svelte.ts";
+import { releasesFocusAfterChoice } from "#web/kit/typing.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -13,6 +14,7 @@ const text = $derived(page.text.runs);
   <span class="small-label">{text.stopAt}</span>
   <select
     class="bare-select"
+    {@attach releasesFocusAfterChoice}
     value={session.monitor.stopAt}
     onchange={(event) => (session.monitor.stopAt = event.currentTarget.value as StopName)}>
     {#each STOP_NAMES as name (name)}<option value={name}>{text.stops[name]}</option>{/each}

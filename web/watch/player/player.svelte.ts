@@ -6,7 +6,7 @@ import type { DiskImage } from "#core/base/disk.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import { type ClusterCommand, type FrameFate, needsSimulator } from "#core/cluster/actions/actions.ts";
-import type { ClusterEvent } from "#core/cluster/events.ts";
+import { type ClusterEvent, isAction } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import type { Press } from "#core/cluster/actions/operator_event.ts";
 import type { Cluster, PastSpan } from "#workers/browser/cluster.ts";
@@ -136,8 +136,11 @@ export class Player {
     if (this.isPast && await this.#playhead.playTo(ms)) await this.#playhead.seek(ms);
   }
 
+  /** Skips the set-up before the first leader, unless an action came earlier or the run has nothing else. */
   async playFromStart(): Promise<void> {
-    await this.seek(-Infinity);
+    const firstLeaderMs = timeLineOf(this.lane).spans[0]?.fromMs ?? Infinity;
+    const firstActionMs = this.archive.find(isAction)?.atMs ?? -Infinity;
+    await this.seek(firstLeaderMs < firstActionMs ? Math.ceil(firstLeaderMs) : -Infinity);
     await this.play();
   }
 

@@ -46,6 +46,15 @@ export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   isPaused(): boolean;
 }
 
+interface FormerRuns {
+  readonly own: Lane;
+  /** Its branches, and the runs that were opened beside it. */
+  readonly others: readonly Lane[];
+  /** The one that was on the stage, and the `signal` of that time. */
+  readonly shown: Lane;
+  readonly signal: AbortSignal;
+}
+
 /**
  * Beyond this many lanes, the oldest is closed, preferably one without branches. The first lane stays.
  * A closed lane remains the `parent` of its branches, because it holds their past.
@@ -56,7 +65,7 @@ export class Runs {
   lanes: readonly Lane[] = $state.raw([]);
   lane: Lane = $state.raw(null as unknown as Lane);
   /** Called when the own cluster has started over. Another page may have the stage by then. */
-  onRenew: (cluster: Cluster) => void = (cluster) => this.replaceOwn(cluster);
+  onRenew: (cluster: Cluster, lane?: Lane) => void = (cluster, lane) => this.replaceOwn(cluster, lane);
   /** The lane that is shown beside the one on the stage. */
   beside: Lane | null = $state.raw(null);
   /** That lane runs another implementation. It differs at once, so there is no point of divergence. */
@@ -68,6 +77,8 @@ export class Runs {
 
   /** Paused runs of a page that the visitor may return to. */
   #parked: readonly Lane[] = [];
+  /** The runs that starting over has replaced. They wait, paused, for as long as that can be undone. */
+  #former: FormerRuns | null = null;
   readonly #onEnter: (lane: Lane) => void;
   /** Aborted when the own cluster is replaced, which cancels pending branches. */
   #generation = new AbortController();
@@ -135,10 +146,12 @@ export class Runs {
     this.#enter(lane);
   }
 
-  /** Gives the first lane a new cluster. It waits, paused, while another run is on the stage. */
-  replaceOwn(cluster: Cluster): Lane {
+  /**
+   * Gives the first lane a new cluster. It waits, paused, while another run is on the stage.
+   * @param next the lane that this cluster had before, if it is coming back.
+   */
+  replaceOwn(cluster: Cluster, next: Lane = { ...this.lanes[0]!, cluster }): Lane {
     const first = this.lanes[0]!;
-    const next = { ...first, cluster };
     this.lanes = this.lanes.with(0, next);
     if (this.lane === first) this.#enter(next);
     else cluster.pauseClock();
@@ -192,7 +205,10 @@ export class Runs {
   }
 
   #add(cluster: Cluster, of: Partial<Omit<Lane, "id" | "letter" | "cluster">> = {}): Lane {
-    const id = Math.max(-1, ...[...this.lanes, ...this.#parked].map(({ id }) => id)) + 1;
+    // Branches of the own cluster are closed before the former lanes return, so they can reuse those IDs.
+    const isOwnBranch = of.parent != null && rootOf(of.parent).id === 0;
+    const former = isOwnBranch ? [] : this.#former?.others ?? [];
+    const id = Math.max(-1, ...[...this.lanes, ...this.#parked, ...former].map(({ id }) => id)) + 1;
     const letter = String.fromCharCode(65 + id % 26);
     const lane = { id, letter, cluster, stageOwner: null, parent: null, branchedAtMs: 0, startMs: 0, ...of };
     this.lanes = [...this.lanes, lane];
@@ -221,41 +237,75 @@ export class Runs {
     this.#onEnter(lane);
   }
 
+  /** Replaces the page's own cluster, which gets a new lane. All other lanes go with the old one. */
   async startOver(plan: ClusterPlan, disks?: FirstDisks): Promise<void> {
-    await this.#renew((first) => first.startOver(plan, disks));
+    const { lane: shown, signal } = this;
+    const { cluster } = this.lanes[0]!;
+    const others = this.lanes.slice(1);
+    this.#removeLanes(others);
+    try {
+      await cluster.startOver(plan, disks);
+    } catch (error) {
+      this.#bringBack({ own: this.lanes[0]!, others, shown, signal });
+      throw error;
+    }
+    this.#closeFormer();
+    this.#former = { own: this.lanes[0]!, others, shown, signal };
+    if (!this.canTakeBack) this.#closeFormer();
+    cluster.resumeClock();
+    this.onRenew(cluster);
   }
 
   get canTakeBack(): boolean {
     return this.lanes[0]!.cluster.canTakeBack ?? false;
   }
 
+  /** Undoes `startOver`: the old cluster and its lanes return, with all their chapters. */
   async takeBack(): Promise<void> {
-    await this.#renew(async (first) => await first.takeBack?.());
-  }
-
-  /**
-   * Replaces the page's own cluster. All other lanes are closed, because they belong to the old cluster, and
-   * the new cluster gets a new lane.
-   */
-  async #renew(begin: (first: Cluster) => Promise<void>): Promise<void> {
-    const first = this.lanes[0]!;
+    const { cluster } = this.lanes[0]!;
     this.#closeLanes(this.lanes.slice(1));
-    await begin(first.cluster);
-    first.cluster.resumeClock();
-    this.onRenew(first.cluster);
+    await cluster.takeBack?.();
+    const former = this.#former;
+    this.#former = null;
+    cluster.resumeClock();
+    this.onRenew(cluster, former?.own);
+    if (former !== null) this.#bringBack(former);
   }
 
   /** Called when the own cluster has started over by itself. Its branches go, and other pages' runs stay. */
   ownWasReplaced(): void {
     const first = this.lanes[0]!;
+    this.#closeFormer();
     this.#closeLanes(this.lanes.filter((lane) => lane !== first && rootOf(lane) === first));
     this.onRenew(first.cluster);
   }
 
+  #bringBack({ own, others, shown, signal }: FormerRuns): void {
+    // A run that a page has opened ends with that page's hold on the stage.
+    const kept = others.filter((lane) =>
+      rootOf(lane).id === 0 ? rootOf(lane) === own : signal === this.signal
+    );
+    for (const lane of others) if (!kept.includes(lane)) lane.cluster.close();
+    this.lanes = [...this.lanes, ...kept];
+    if (this.lane !== own || !kept.includes(shown)) return;
+    this.show(shown);
+    shown.cluster.resumeClock();
+  }
+
+  #closeFormer(): void {
+    for (const { cluster } of this.#former?.others ?? []) cluster.close();
+    this.#former = null;
+  }
+
   #closeLanes(gone: readonly Lane[]): void {
+    this.#removeLanes(gone);
+    for (const { cluster } of gone) cluster.close();
+  }
+
+  #removeLanes(gone: readonly Lane[]): void {
     this.#generation.abort();
     this.#generation = new AbortController();
-    for (const { cluster } of gone) cluster.close();
+    for (const { cluster } of gone) cluster.pauseClock();
     this.lanes = this.lanes.filter((lane) => !gone.includes(lane));
     this.beside = null;
     if (gone.includes(this.lane)) this.#enter(this.lanes[0]!);

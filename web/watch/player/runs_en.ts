@@ -17,6 +17,19 @@ export const runsEn = {
   inRecording: "in this recording",
   ownCluster: "Your cluster",
   backToOwn: "Back to your cluster",
+  lastRun: {
+    open: "Open your last run",
+    lacksEnd: "It grew too long, so its end was not kept.",
+    wasNotKept: {
+      tooLong: "Your last run was too long to keep.",
+      noRoom: "The browser had no room to keep your last run.",
+    },
+    isNotKept: {
+      tooLong:
+        "This run is now too long to keep: a reload loses its newest chapters. Share can save it as a file.",
+      noRoom: "The browser has no room to keep this run, so a reload loses it. Share can save it as a file.",
+    },
+  },
   disagreesHere: "The replay of this moment differs from what was recorded.",
   branch: "Branch here",
   lanes: "Runs",

@@ -13,6 +13,18 @@ export const runsZh: typeof runsEn = {
   inRecording: "（录制的运行）",
   ownCluster: "你的集群",
   backToOwn: "回到你的集群",
+  lastRun: {
+    open: "打开上一次的运行",
+    lacksEnd: "它太长了，结尾部分没有保留。",
+    wasNotKept: {
+      tooLong: "上一次的运行太长，没有保留。",
+      noRoom: "浏览器空间不足，上一次的运行没有保留。",
+    },
+    isNotKept: {
+      tooLong: "这次运行已经太长：刷新页面会丢失最新的章节。可以通过“分享”把它存成文件。",
+      noRoom: "浏览器空间不足：刷新页面会丢失这次运行。可以通过“分享”把它存成文件。",
+    },
+  },
   disagreesHere: "此刻的重放与当时的记录不同。",
   branch: "从这里分支",
   lanes: "运行",

@@ -1,6 +1,7 @@
 // The steps of a run: the moments at which something visible changes.
 
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
+import { CANCELLED } from "#core/member/trace.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 
 export type SteppedRun = Pick<Cluster, "archive" | "unnumbered">;
@@ -16,7 +17,6 @@ const VISIBLE_KINDS: ReadonlySet<ClusterEvent["event"]["kind"]> = new Set(
     "committed",
     "probe",
     "snapshot",
-    "responded",
     "recovered",
     "stopped",
   ] as const,
@@ -48,7 +48,8 @@ export function latestChanges(run: SteppedRun, ms: number): readonly ClusterEven
 
 export function isVisible(one: ClusterEvent): boolean {
   const { event } = one;
-  return event.kind === "operator"
-    ? !isClockEvent(one) && !HIDDEN_VERBS.has(event.verb)
-    : VISIBLE_KINDS.has(event.kind);
+  if (event.kind === "operator") return !isClockEvent(one) && !HIDDEN_VERBS.has(event.verb);
+  // A panel opens and cancels watches while the visitor only looks.
+  if (event.kind === "responded") return event.outcome !== CANCELLED && !event.facts?.isWatch;
+  return VISIBLE_KINDS.has(event.kind);
 }

@@ -37,10 +37,6 @@ export function pressTimeKey(event: KeyboardEvent, session: Session): boolean {
     case "f":
       page.act(player.branch());
       return true;
-    case "Escape":
-      if (!player.isPast) return false;
-      player.goLive();
-      return true;
     default:
       return false;
   }

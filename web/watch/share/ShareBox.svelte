@@ -1,6 +1,7 @@
 <script lang="ts">
 // The seed that identifies this run, and the ways to share it: a link to this moment, a file to save, and a
 // file to open.
+import { openFile } from "./open_file.ts";
 import { getSession } from "../session.svelte.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import Icon from "#web/kit/Icon.svelte";
@@ -33,14 +34,8 @@ function close(): void {
   session.sharing.shown = null;
 }
 
-async function openFile(file: File): Promise<void> {
-  const { handle } = session.stage;
-  const [{ loadRun }, { readRunText }] = await Promise.all([
-    import("./open_run.ts"),
-    import("../player/run_modules.ts"),
-  ]);
-  const stageRun = await handle.wait(loadRun(readRunText(await file.text())));
-  stageRun(session, handle);
+async function openChosen(file: File): Promise<void> {
+  await openFile(session, file.text());
   open = false;
 }
 </script>
@@ -137,7 +132,7 @@ async function openFile(file: File): Promise<void> {
       <FilePicker
         accept=".json,application/json"
         bind:this={picker}
-        onfile={(file) => page.act(openFile(file))} />
+        onfile={(file) => page.act(openChosen(file))} />
     </div>
   {/if}
 </div>

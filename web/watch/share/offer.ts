@@ -71,7 +71,7 @@ function fitting(url: string, holds: RunLink["holds"]): RunLink | null {
 }
 
 /** Needs no copy of the cluster, but misses what was written before a member's latest start. */
-function hasWrittenTooMuch({ members }: ClusterFrame): boolean {
+export function hasWrittenTooMuch({ members }: ClusterFrame): boolean {
   return members.some(({ view }) => (view?.disk.writtenBytes ?? 0) > DATA_BYTES_MAX);
 }
 

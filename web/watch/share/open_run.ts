@@ -7,6 +7,7 @@ import {
   codeIn,
   type Opening,
   openRun,
+  readRunText,
   type RunFile,
   type RunReading,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
@@ -54,6 +55,10 @@ export async function loadRun(reading: RunReading, hasConsent = false): Promise<
     if (file.playheadMs !== undefined) page.act(player.seek(file.playheadMs));
     return lane;
   };
+}
+
+export function loadRunText(text: string): Promise<StageRun> {
+  return loadRun(readRunText(text));
 }
 
 /** Null for a recording whose digest is right, but whose content no cluster could have produced. */

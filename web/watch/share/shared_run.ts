@@ -6,7 +6,7 @@ import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
 import { fileOf, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import type { Player } from "../player/player.svelte.ts";
-import { rootOf } from "../player/runs.svelte.ts";
+import { type Lane, rootOf } from "../player/runs.svelte.ts";
 
 export interface SharedRun {
   /** The run at the end of the file. */
@@ -20,32 +20,42 @@ export interface ShareOptions {
   /** Leaves out all that comes after the playhead. */
   readonly endsAtPlayhead?: boolean;
   /** Is shown parts of the recording while it is written. When it returns false, the recording is left out. */
-  readonly fits?: (part: unknown) => Promise<boolean>;
+  readonly fits?: (part: { readonly delays: readonly unknown[] }) => Promise<boolean>;
 }
 
 export async function sharedRun(
   player: Player,
   { endsAtPlayhead = false, fits }: ShareOptions = {},
 ): Promise<SharedRun> {
-  const { lane } = player, { cluster } = lane, root = rootOf(lane).cluster;
+  const { lane } = player, { cluster } = lane;
   const playheadMs = player.isPast && !endsAtPlayhead ? Math.floor(player.now()) : null;
   return await player.whileStill(async () => {
     const run = await player.branchAt(endsAtPlayhead ? player.now() : cluster.now());
-    const file = {
-      ...fileOf(run),
-      ...pressesIn(run, cluster.archive),
+    const later = {
       ...(cluster.hasFuture && !endsAtPlayhead && { actions: await cluster.actionsSince(0) }),
       ...(playheadMs !== null && playheadMs < run.nowMs && { playheadMs }),
     };
-    if (run.from === null || root.recordedUntil === undefined) return { run, file, isWhole: true };
-    const endMs = run.from.queue.nowMs;
-    const events = root.archive.filter((one) =>
-      one.atMs <= endMs && one.number <= run.eventsBefore && !isClockEvent(one)
-    );
-    const past = await root.recordedUntil(endMs);
-    const live = past && await recordingOf({ ...past, plan: run.plan, events, endMs }, fits);
-    return { run, file: { ...file, ...(live && { live }) }, isWhole: live !== null };
+    const { file, isWhole } = await laneFile(lane, run, fits);
+    return { run, file: { ...file, ...later }, isWhole };
   });
+}
+
+/** @param run a copy of the lane's run, at the moment at which the file ends. */
+export async function laneFile(
+  lane: Lane,
+  run: SimRun,
+  fits: ShareOptions["fits"],
+): Promise<Pick<SharedRun, "file" | "isWhole">> {
+  const root = rootOf(lane).cluster;
+  const file = { ...fileOf(run), ...pressesIn(run, lane.cluster.archive) };
+  if (run.from === null || root.recordedUntil === undefined) return { file, isWhole: true };
+  const endMs = run.from.queue.nowMs;
+  const events = root.archive.filter((one) =>
+    one.atMs <= endMs && one.number <= run.eventsBefore && !isClockEvent(one)
+  );
+  const past = await root.recordedUntil(endMs);
+  const live = past && await recordingOf({ ...past, plan: run.plan, events, endMs }, fits);
+  return { file: { ...file, ...(live && { live }) }, isWhole: live !== null };
 }
 
 async function recordingOf(
@@ -54,7 +64,7 @@ async function recordingOf(
 ): Promise<Required<RecordedPart>["live"] | null> {
   // The messages' delays cannot be computed, so they take much of a recording, and are known without a replay.
   const delays = source.flights.map(({ sentAtMs, deliverAtMs }) => Math.ceil(deliverAtMs - sentAtMs));
-  if (await fits?.(delays) === false) return null;
+  if (await fits?.({ delays }) === false) return null;
   const writing = writeRecording(source);
   for (let slice = writing.next();; slice = writing.next()) {
     if (slice.done) return slice.value;

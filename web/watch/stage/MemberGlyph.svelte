@@ -7,6 +7,7 @@ import type { RingLayout, StageForm } from "#web/kit/geometry/ring_layout.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import {
   drawnRole,
+  isRemoved,
   isStale,
   leaderProblem,
   memberNameOf,
@@ -24,6 +25,7 @@ import MemberLabel from "./MemberLabel.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
 import AppliedValue from "./AppliedValue.svelte";
+import { roleWordOf } from "./role_word.ts";
 
 interface Props {
   member: HostedMember;
@@ -89,16 +91,13 @@ const starting = $derived(member.state === "starting");
 const problem = $derived(leaderProblem(session.frame, member));
 /** A forced restart has left it out of the new cluster. A leader among such members keeps its role. */
 const isOutside = $derived(role !== "leader" && outsiders(session.frame).some(({ id }) => id === member.id));
-const roleWord = $derived(
-  report?.role ??
-    (isOutside
-      ? text.stage.outside
-      : problem !== null
-        ? text.stage[problem]
-        : starting
-          ? text.stage.starting
-          : text.roles[role]),
-);
+const wasRemoved = $derived(isRemoved(session.frame, member.id));
+const roleWord = $derived.by(() => {
+  if (report !== undefined) return report.role;
+  if (isOutside) return text.stage.outside;
+  if (problem !== null && !wasRemoved) return text.stage[problem];
+  return starting ? text.stage.starting : roleWordOf(session.frame, member, text);
+});
 
 const note = $derived.by((): string | null => {
   if (report !== undefined) return report.notes[0] ?? null;
@@ -265,6 +264,7 @@ function keydown(event: KeyboardEvent & { currentTarget: SVGGElement }): void {
 {/if}
 <!-- The label is outside the button: the button is the disc, so that both have the same centre. -->
 <MemberLabel
+  isRemoved={wasRemoved}
   {place}
   discRadius={r}
   scale={k}

@@ -14,11 +14,25 @@ interface Props {
   note: string | null;
   /** Shown below the note, if the note has its own line. */
   secondNote?: string | undefined;
+  /** Its name is struck through, which shows even where the role has no room. */
+  isRemoved?: boolean;
   crowded: boolean;
   /** The centre of the ring. */
   centreX: number;
 }
-let { place, discRadius, scale, form, name, role, note, secondNote, crowded, centreX }: Props = $props();
+let {
+  place,
+  discRadius,
+  scale,
+  form,
+  name,
+  role,
+  note,
+  secondNote,
+  isRemoved = false,
+  crowded,
+  centreX,
+}: Props = $props();
 
 const SIZES = {
   desktop: { name: 15, role: 14, note: 13 },
@@ -113,7 +127,9 @@ const isRoleFirst = $derived(crowded && withRole && !tall && !place.inSite && pl
   <g class="member-label halo click-through" text-anchor={anchor} aria-hidden="true">
     <text x={round(x)} y={round(y)}>
       {#if isRoleFirst}<tspan class="member-role" font-size={size.role}>{role}</tspan>{/if}
-      <tspan class="member-name" font-size={size.name} dx={isRoleFirst ? 7 : null}>{name}</tspan>
+      <tspan class="member-name" class:removed={isRemoved} font-size={size.name} dx={isRoleFirst ? 7 : null}>
+        {name}
+      </tspan>
       {#if withRole && !tall && !isRoleFirst}<tspan class="member-role" font-size={size.role} dx="7">
           {role}
         </tspan>{/if}
@@ -138,6 +154,9 @@ const isRoleFirst = $derived(crowded && withRole && !tall && !place.inSite && pl
 {/if}
 
 <style>
+.removed {
+  text-decoration: line-through;
+}
 .halo {
   stroke-width: 3px;
 }

@@ -24,6 +24,7 @@ export const stageEn = {
     linkLabel: (a: string, b: string) => `Link between ${a} and ${b}`,
     inSite: (site: string) => `in site ${site}`,
     outside: "outside",
+    removed: "removed",
     you: "you",
     stale: "leader, stale",
     noMajority: "leader, no quorum",
@@ -49,6 +50,8 @@ export const stageEn = {
     paused: "Paused",
     resume: "Resume",
     onlyPicturePaused: "Only the picture is paused. The cluster keeps running.",
+    hangs: (name: string, seconds: number) =>
+      `The worker of ${name} hangs: it has made no progress for over ${seconds} seconds. The clock is waiting for it.`,
     pausedBecause: {
       hidden: "Paused while this tab was hidden",
       late: "Paused: this computer was asleep or overloaded",

@@ -93,7 +93,7 @@ export class Stage {
   constructor(player: Player, onHandover: () => void) {
     this.#player = player;
     this.#onHandover = onHandover;
-    player.runs.onRenew = (cluster) => this.adopt(cluster);
+    player.runs.onRenew = (cluster, lane) => this.adopt(cluster, lane);
     this.handle = $state.raw(new StageHandle(player, null));
   }
 
@@ -139,8 +139,8 @@ export class Stage {
    * Installs the visitor's own cluster once it has started. It is paused if another run has the stage by
    * then.
    */
-  adopt(cluster: Cluster): void {
-    const lane = this.#player.runs.replaceOwn(cluster);
+  adopt(cluster: Cluster, formerLane?: Lane): void {
+    const lane = this.#player.runs.replaceOwn(cluster, formerLane);
     if (lane !== this.#player.lane) this.#suspended.add(lane);
     else if (this.#scope?.aborted) this.rest();
   }

@@ -13,7 +13,7 @@ import {
 import { placeLabels } from "./space_time_labels.ts";
 import type { MessageShape } from "#web/kit/geometry/marks.ts";
 import { carries } from "#web/watch/log/followed_entry.ts";
-import { drawnRole, timingOf } from "#core/cluster/frame/reading.ts";
+import { timingOf } from "#core/cluster/frame/reading.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import { getSelection } from "#web/watch/selection.svelte.ts";
 import { untrack } from "svelte";
@@ -23,6 +23,7 @@ import MemberLane from "./MemberLane.svelte";
 import Ray from "./Ray.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { droppedFrom } from "#workers/browser/event_log.ts";
+import { roleWordOf } from "../../stage/role_word.ts";
 
 interface Props {
   /** Overrides the ShiViz export, which by default uses the recorder's data. */
@@ -243,7 +244,7 @@ function hide(name: string): void {
               class="name hstack wrap"
               title={text.hide(member.name)}
               onclick={() => hide(member.name)}>
-              <b>{member.name}</b><span class="sub">{page.text.roles[drawnRole(member)]}</span>
+              <b>{member.name}</b><span class="sub">{roleWordOf(session.frame, member, page.text)}</span>
             </button>
           </foreignObject>
           <g transform="translate({NAME_WIDTH} 0)">
