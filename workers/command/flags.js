@@ -26,7 +26,14 @@ import { closest } from "./suggest.js";
  * @property {Flags} flags
  * @property {number} [operandsMax] how many arguments it takes besides flags; none by default
  * @property {boolean} [takesProgram] the words after `--` are another program's command line
+ * @property {(words: readonly CommandWord[]) => void} [checkOrder] throws a UsageError for words in a misleading order
  * @property {string} [notes] the end of the help, such as the exit codes
+ */
+
+/**
+ * A flag with its value ("option"), or an operand ("positional").
+ *
+ * @typedef {{ kind: string, name?: string, value?: string | undefined }} CommandWord
  */
 
 /**
@@ -74,7 +81,7 @@ export function expect(isValid, problem) {
  * @returns {Arguments<Flags>}
  * @throws {UsageError}
  */
-export function parseCommand({ flags, operandsMax = 0, takesProgram = false }, args) {
+export function parseCommand({ flags, operandsMax = 0, takesProgram = false, checkOrder }, args) {
   const end = takesProgram ? args.indexOf("--") : -1;
   const table = Object.entries(flags);
   const { tokens, positionals: operands } = parseArgs({
@@ -95,6 +102,7 @@ export function parseCommand({ flags, operandsMax = 0, takesProgram = false }, a
     if (flag === undefined) throw unknownFlag(args[token.index] ?? "", Object.keys(flags));
     values[token.name] = readValue(flag, token);
   }
+  checkOrder?.(tokens);
   expect(operands.length <= operandsMax, `unexpected argument "${operands[operandsMax]}"`);
   return {
     flags: /** @type {Arguments<Flags>["flags"]} */ (values),

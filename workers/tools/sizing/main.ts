@@ -4,6 +4,7 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { Failure, phrased } from "#core/base/reason.ts";
 import { PLACEMENT_REASONS_ZH } from "#core/cluster/sites/placement_reasons.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
+import { noticesFor } from "#core/teaching/sizing/answers/notices.ts";
 import { ANSWER_ZH } from "#core/teaching/sizing/answers/zh.ts";
 import {
   describeText,
@@ -12,6 +13,7 @@ import {
   WORKLOAD_FIELDS,
 } from "#core/teaching/sizing/model/description.ts";
 import { parseDurationMs } from "#core/teaching/sizing/model/quantities.ts";
+import type { CommandWord } from "../../command/flags.js";
 import { type Paint, paintFor } from "../cli/paint.ts";
 import { type ArgumentsOf, defineCommand, expect, LANG_FLAG, runTool, UsageError } from "../cli/tool.ts";
 import { descriptionJson, sizesJson } from "./json.ts";
@@ -32,11 +34,12 @@ you leave out is assumed. Without arguments, prints the fault tolerance table fo
 PLACEMENT lists the members per site: 2+2+1, or fra=2,ams=2,lon=1 with names. L marks learners: 3+1L has one in a
 second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 sites.`,
   operandsMax: Infinity,
+  checkOrder,
   flags: {
     rtt: {
       value: "LIST",
       help: "round trips in ms, such as A-B=2,A-C=30,B-C=30,local=0.5; local is inside a site. " +
-        "One value is for all pairs: a number, zones (2) or regions (70). " +
+        "One value is for all pairs: a number, zones (2) or regions (70); it does not spread the members. " +
         "Unless given, local is 0.5, A-B is 2 and all others are 30, or as near to that as the given ones allow",
     },
     leader: { value: "SITE", help: "the site of the leader before any failure (default: the first)" },
@@ -83,6 +86,19 @@ second site, and 2,1L+2+1 has one in the first. The limits are 9 members and 5 s
     "predicted (slow writes and long pauses are only counted); 2 invalid command line",
 });
 
+/** Refuses the two ways to split a list of round trips: the rest would join the placement, or replace the beginning. */
+function checkOrder(words: readonly CommandWord[]): void {
+  const isChinese = words.some(({ name, value }) => name === "lang" && value?.toLowerCase() === "zh");
+  const text = isChinese ? TEXTS.zh : TEXTS.en;
+  const placementAt = words.findIndex(({ kind }) => kind === "positional");
+  const stray = words.find(({ kind, value = "" }, at) =>
+    kind === "positional" && at > placementAt && words[at - 1]!.kind === "option" && /\d/.test(value)
+  );
+  expect(stray === undefined, text.strayNumber(stray?.value ?? ""));
+  const replaced = words.filter(({ name }) => name === "rtt").slice(0, -1);
+  expect(!replaced.some(({ value }) => value?.includes("=")), text.repeatedRoundTrips);
+}
+
 /** @throws UsageError */
 export function sizing({ flags, operands }: ArgumentsOf<typeof SIZING>, paint: Paint): string {
   const text = TEXTS[flags.lang];
@@ -128,6 +144,7 @@ async function runForReal(args: ArgumentsOf<typeof SIZING>): Promise<number> {
   const { ClusterError } = await import("../local_cluster/local_cluster.ts");
   try {
     if (flags.measure === null) {
+      if (!flags.json) noticesFor(description, text, "survive").forEach((notice) => console.log(notice));
       return await (await import("./verify_report.ts")).verify(description, text, flags);
     }
     const seconds = (parseDurationMs(flags.measure) ?? 0) / 1e3;

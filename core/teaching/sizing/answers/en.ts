@@ -29,6 +29,9 @@ export const ANSWER_EN = {
   sentences: (parts: readonly (string | false)[]) => parts.filter(Boolean).join(" "),
   questions: { survive: "What does it survive?", fast: "How fast is it?", fit: "Will it fit?" },
   strayUnit: (unit: string) => `Write a quantity without a space or in quotes, like 2${unit} or "2 ${unit}".`,
+  strayNumber: (word: string) =>
+    `"${word}" belongs neither to the placement nor to a flag. A flag takes one word, like --rtt A-B=2,A-C=30.`,
+  repeatedRoundTrips: "Give all round trips in one flag, like --rtt A-B=2,A-C=30.",
   invalid: {
     "leader": "Name a site that has a voter, like A.",
     "disk": "Choose a kind of disk, like ssd, cloud or hard.",
@@ -109,6 +112,26 @@ export const ANSWER_EN = {
       `Check the round trips: ${a}–${b} takes much longer than the detour through ${via}.`,
     farThirdSite: (site: string, ms: number) =>
       `Site ${site} is assumed to be ${ms} ms away. If the sites are in one region, set the round trips to “zones”.`,
+    oneSite: (spread: string) =>
+      `These answers are for one site, whose members can all fail together: round trips do not spread them. For separate zones or regions, write the members per site: ${spread}.`,
+    countAsSite: (name: string) =>
+      `“${name}” is read as the name of a site. Write the members per site, like 2+2+1, or 3+1L with a learner.`,
+    pairAsSite: (name: string) =>
+      `“${name}” is read as the name of a site. If it is a round trip, join it to the others with a comma.`,
+    membersAsSites: (count: number) =>
+      `These names look like members, but each is read as a site that fails by itself. If they share one site, write ${count}.`,
+    sizesAsSites: (placement: string, count: number) =>
+      `This is read as ${placement}: one cluster of ${count} members. To compare sizes, leave out the placement.`,
+    roundTripSeconds: (ms: number, ifSeconds: number) =>
+      `A round trip between sites is read as ${ms} ms. If that figure is in seconds, as in etcd’s metrics, write ${ifSeconds}.`,
+    roundTripMicroseconds: (ms: number, ifMicroseconds: number) =>
+      `A round trip is read as ${ms} ms, more than it takes around the world. If that figure is in microseconds, write ${ifMicroseconds}.`,
+    wideSite: (ms: number) =>
+      `The round trip within a site is read as ${ms} ms. Members that far apart belong in separate sites.`,
+    fsyncMicroseconds: (ms: number, ifMicroseconds: number) =>
+      `The fsync time is read as ${ms} ms. If that figure is in microseconds, as fio prints it, write ${ifMicroseconds}ms.`,
+    retentionMinutes: (minutes: number) =>
+      `The history limit is read as ${minutes} min. For a month, write 30d; for a million revisions, 1000000revisions.`,
     noOtherSite:
       "Round trips between sites have no effect on a cluster in one site. Set the one within the site.",
     everyPairNamed: "The general round trip has no effect, because every pair of sites has its own.",

@@ -7,15 +7,14 @@ import { neededBytesOf } from "../model/capacity.ts";
 import { type Description, type FieldName, statedValue } from "../model/description.ts";
 import { footprintOf } from "../model/footprint.ts";
 import { assumedRoundTripsMs } from "../model/guesses.ts";
-import { plainText, printBytes, rounded } from "../model/quantities.ts";
+import { printBytes } from "../model/quantities.ts";
 import { implausiblePair } from "../model/round_trips.ts";
 import { OLDER_RELEASE, totalWritesPerSecond } from "../model/workload.ts";
 import type { AnswerStrings } from "./en.ts";
+import { isMeantToSpread, misreadFsync, misreadPlacement, misreadRetention } from "./misreadings.ts";
 
 type Words = AnswerStrings["notices"];
 
-/** etcd's histogram is in seconds. Without a unit, a number below this was probably copied from it. */
-const PLAUSIBLE_FSYNC_MS_MIN = 0.3;
 /** "us-east-1" of AWS or "europe-west3" of Google Cloud, with or without a zone's letter behind it. */
 const CLOUD_REGION = /^[a-z]+-(?:north|south|east|west|central)+-?\d+/i;
 
@@ -47,12 +46,14 @@ function placementNotices(description: Description, words: Words) {
       ? roundTrips.has("local") && roundTrips.get("all") !== placement.roundTripsMs[0]![0]
       : sitePairs(sites.length).every((pair) => roundTrips.has(pair.join("-"))));
   return [
+    ...misreadPlacement(description, words),
     implausible !== undefined && words.implausible(implausible),
     looksLikeRegions && assumedRoundTripsMs(description).length > 0 &&
     words.regionNames(DISTANCES_MS.regions),
     looksLikeZones && !looksLikeRegions && roundTrips.size === 0 &&
     words.farThirdSite(sites[2]!.name, placement.roundTripsMs[0]![2]!),
-    sites.length === 1 && (roundTrips.has("0-1") || isAllOverridden) && words.noOtherSite,
+    sites.length === 1 && !isMeantToSpread(description) && (roundTrips.has("0-1") || isAllOverridden) &&
+    words.noOtherSite,
     sites.length > 1 && isAllOverridden && words.everyPairNamed,
     isOnePerSite && roundTrips.has("local") && words.noNeighbour,
     sites.length === 1 && statedValue(stated, "leader") !== null && words.onlySite,
@@ -60,11 +61,10 @@ function placementNotices(description: Description, words: Words) {
   ];
 }
 
-function speedNotices({ stated, disk, fsyncMs, uptime }: Description, words: Words) {
-  const lacksUnit = disk === null && /\d$/.test(plainText(stated.fields.fsync!));
+function speedNotices(description: Description, words: Words) {
+  const { stated, disk, uptime } = description;
   return [
-    lacksUnit && fsyncMs > 0 && fsyncMs < PLAUSIBLE_FSYNC_MS_MIN &&
-    words.fsyncUnit(fsyncMs, rounded(1e3 * fsyncMs, 6)),
+    misreadFsync(description, words),
     disk === null && statedValue(stated, "disk") !== null && words.diskOverridden,
     (statedValue(stated, "up") ?? 0) > uptime.site && words.uptimeCapped,
   ];
@@ -88,6 +88,7 @@ function workloadNotices(description: Description, words: Words) {
     todayBytes !== null && !usesToday && words.sizeUnused,
     todayBytes !== null && usesToday &&
     neededBytesOf({ ...workload, retention: "kubernetes" }) > 1.1 * todayBytes && words.sizeTooSmall,
+    misreadRetention(description, words),
     has("retention") && totalWritesPerSecond(workload) === 0 && words.noHistory,
   ];
 }

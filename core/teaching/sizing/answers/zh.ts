@@ -26,6 +26,9 @@ export const ANSWER_ZH: AnswerStrings = {
   sentences: (parts) => parts.filter(Boolean).join(""),
   questions: { survive: "能容忍哪些故障？", fast: "有多快？", fit: "装得下吗？" },
   strayUnit: (unit) => `数字和单位之间不要留空格，或者加上引号，例如 2${unit} 或 "2 ${unit}"。`,
+  strayNumber: (word) =>
+    `“${word}”既不属于部署方案，也不属于任何选项。每个选项只带一个值，例如 --rtt A-B=2,A-C=30。`,
+  repeatedRoundTrips: "请把所有往返时延写在同一个选项里，例如 --rtt A-B=2,A-C=30。",
   invalid: {
     "leader": "请填写一个有投票成员的站点，例如 A。",
     "disk": "请选择磁盘类型，例如 ssd、cloud 或 hard。",
@@ -97,6 +100,23 @@ export const ANSWER_ZH: AnswerStrings = {
     implausible: ([a, b, via]) => `请核对往返时延：${a}–${b} 直连比绕道 ${via} 还慢得多。`,
     farThirdSite: (site, ms) =>
       `这里假设站点 ${site} 远在 ${ms} ms 之外。如果各站点在同一地域，请把往返时延设为“同地域可用区”（zones）。`,
+    oneSite: (spread) =>
+      `以下结论针对单个站点，其中的成员可能同时故障；设置往返时延并不会把它们分开。要分布到多个可用区或地域，请写出每个站点的成员数：${spread}。`,
+    countAsSite: (name) => `“${name}”被当成了站点名。请写出每个站点的成员数，例如 2+2+1；带学习者则写 3+1L。`,
+    pairAsSite: (name) => `“${name}”被当成了站点名。如果它是往返时延，请用逗号把它和其他往返时延连在一起。`,
+    membersAsSites: (count) =>
+      `这些名字像是成员名，但每个都被当成了独立的站点。如果它们在同一个站点，请写 ${count}。`,
+    sizesAsSites: (placement, count) =>
+      `这被理解为 ${placement}，即一个有 ${count} 个成员的集群。想比较不同规模，请不要填部署方案。`,
+    roundTripSeconds: (ms, ifSeconds) =>
+      `站点之间的往返时延按 ${ms} ms 计算。etcd 的指标以秒为单位，如果数值来自那里，请填 ${ifSeconds}。`,
+    roundTripMicroseconds: (ms, ifMicroseconds) =>
+      `往返时延按 ${ms} ms 计算，比绕地球一圈还久。如果数值的单位是微秒，请填 ${ifMicroseconds}。`,
+    wideSite: (ms) => `站点内部的往返时延按 ${ms} ms 计算。相距这么远的成员，应当写成不同的站点。`,
+    fsyncMicroseconds: (ms, ifMicroseconds) =>
+      `fsync 耗时按 ${ms} ms 计算。fio 常以微秒为单位，如果数值来自那里，请填 ${ifMicroseconds}ms。`,
+    retentionMinutes: (minutes) =>
+      `历史保留时间按 ${minutes} 分钟计算。一个月请写 30d，一百万个修订版本请写 1000000revisions。`,
     noOtherSite: "集群只有一个站点，站点之间的往返时延对它不起作用。请设置站点内部的往返时延。",
     everyPairNamed: "每对站点都单独指定了往返时延，统一的那个值不起作用。",
     noNeighbour: "每个站点都只有一个成员，写入用不到站点内部的往返时延。",

@@ -25,6 +25,8 @@ import { PRESETS, presetWorkload, type Retention, type Workload } from "./worklo
 /** The user's input, before defaults are applied. */
 export interface Stated {
   readonly sites: readonly Site[];
+  /** The words from which a terminal's sites were read. */
+  readonly typedSites?: string;
   readonly roundTrips: StatedRoundTrips;
   /** As typed. A field that cannot be read counts as missing; `invalidFields` finds those. */
   readonly fields: Fields;
@@ -156,7 +158,7 @@ export function describeText(
   const { sites } = parsed.ok ? parsed.placement : fail(parsed.error);
   const trips = readRoundTrips(fields.rtt ?? "", placementOf(sites));
   const roundTrips = roundTripsMeant(placement, trips.ok ? trips.stated : fail(trips.error));
-  return describe({ sites, roundTrips, fields });
+  return describe({ sites, typedSites: placement, roundTrips, fields });
 }
 
 /** Three members in three zones. The lesson, the guide and Sizing all start from it, so their figures agree. */
@@ -165,8 +167,11 @@ export function usualCluster(fields: Fields = {}): Description {
 }
 
 /** The same network, leader, disk and workload with other members. Sites correspond by position. */
-export function withSites({ stated, leader }: Description, sites: readonly Site[]): Description {
-  return describe({ ...stated, sites, fields: { ...stated.fields, leader: sites[leader]?.name ?? null } });
+export function withSites(
+  { stated: { roundTrips, fields }, leader }: Description,
+  sites: readonly Site[],
+): Description {
+  return describe({ sites, roundTrips, fields: { ...fields, leader: sites[leader]?.name ?? null } });
 }
 
 /** Null if the field is assumed. */

@@ -31,7 +31,7 @@ export function roundTripsMeant(placementText: string, stated: StatedRoundTrips)
   if (stated.size > 0) return stated;
   const ending = placementText.slice(-40).normalize("NFKC");
   if (/\d\s*(?:zones?|azs?|个?可用区)\s*$/i.test(ending)) return ASSUMED.zones;
-  return /\d\s*(?:regions|个?地域)\s*$/i.test(ending) ? ASSUMED.regions : stated;
+  return /\d\s*(?:regions?|个?地域)\s*$/i.test(ending) ? ASSUMED.regions : stated;
 }
 
 /** Each missing round trip gets the value nearest to its default that keeps the triangle inequality. */
