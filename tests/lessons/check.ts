@@ -2,7 +2,7 @@
 // missing, by file and line: a language, a solution, a condition that never becomes true or is true from the
 // start, a step that is too long, a word without an explanation, a wrong answer without a text. With
 // --rewrite, scenario.txt and solution.txt are updated with the actual output of their commands. `--play`
-// finishes the lessons in a browser instead, through their buttons (tests/lessons/play_lessons.ts).
+// finishes the lessons in a browser instead, through their buttons (tests/lessons/playthrough/play_lessons.ts).
 
 import { writeFileSync } from "node:fs";
 import process from "node:process";
@@ -47,7 +47,7 @@ const course = readCourse(
   slugs.filter((slug) => wanted.length === 0 || wanted.some((word) => slug.includes(word))),
 );
 if (options.play) {
-  const { playLessons } = await import("./play_lessons.ts");
+  const { playLessons } = await import("./playthrough/play_lessons.ts");
   process.exit(await playLessons(course.lessons, options) === 0 ? 0 : 1);
 }
 for (const { file, line, message } of course.problems) printError(`lessons/${file}:${line}: ${message}`);

@@ -8,7 +8,10 @@ import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 
 declare const flotilla: FlotillaConsole;
 
-/** Opens a step at twenty times real time, and answers its questions correctly. */
+/**
+ * Opens a step at twenty times real time, and answers its questions correctly. It does that with all controls, so
+ * that the answer starts no play.
+ */
 export async function startStep(
   page: Page,
   url: string,
@@ -18,15 +21,23 @@ export async function startStep(
   await page.goto(`${url}${lessonHash(lesson, id)}`);
   await page.waitForSelector(`[data-lesson="${lesson.slug}"][data-step="${id}"]`);
   await page.evaluate(() => flotilla.speed(20));
+  const toggle = page.getByRole("switch");
+  const isFocused = !await toggle.isChecked();
+  if (isFocused) await toggle.click();
   await answer(page, lesson.steps.find((step) => step.id === id)!);
   await waitForPhase(page, "running");
+  if (isFocused) await toggle.click();
 }
 
 export async function answer(page: Page, step: LessonStep): Promise<void> {
   for (const { id, kind, right } of step.predictions) {
     const field = page.locator(`[data-prediction="${id}"]`);
+    if (kind === "choice") {
+      await field.locator(`button[data-option="${right[0]}"]`).click();
+      continue;
+    }
     for (const [at, value] of right.entries()) {
-      if (kind === "choice" || kind === "ticks") await field.locator(`input[value="${value}"]`).check();
+      if (kind === "ticks") await field.locator(`input[value="${value}"]`).check();
       else if (kind !== "order") await field.locator("input").nth(at).fill(String(value));
       else {
         while (await field.locator("li").nth(at).getAttribute("data-option") !== value) {

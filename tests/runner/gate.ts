@@ -54,7 +54,7 @@ const THREE_USES = [
   "tests/web/accessibility/watch_e2e_test.ts",
   "tests/web/layout/pictures_e2e_test.ts",
   "tests/web/app/weight_e2e_test.ts",
-  "tests/lessons/every_lesson_e2e_test.ts",
+  "tests/lessons/playthrough/every_lesson_e2e_test.ts",
   "tests/sizing/sizing_page_e2e_test.ts",
   "tests/join/live_view_e2e_test.ts",
 ];
@@ -62,7 +62,7 @@ const THREE_USES = [
 /** The samples of released runs, links and progress are in the quick tier. */
 const RELEASED_DATA = [
   "tests/core/cluster/timeline/replay_slow_test.ts",
-  "tests/lessons/lessons_slow_test.ts",
+  "tests/lessons/course/lessons_slow_test.ts",
   "tests/run/behaviour_slow_test.ts",
   "tests/tcp/against_etcd/etcd_data_dir_e2e_test.ts",
   "tests/tcp/against_etcd/snapshot_e2e_test.ts",

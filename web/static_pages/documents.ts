@@ -213,7 +213,7 @@ function sizeChoiceBlocks(language: Language): PlainBlock[] {
 }
 
 function stepBlocks(
-  { id, texts, predictions }: LessonStep,
+  { id, texts, predictions, moves }: LessonStep,
   language: Language,
   say: Translate,
 ): PlainBlock[] {
@@ -240,7 +240,7 @@ function stepBlocks(
     { kind: "heading", id, text: title },
     ...before,
     ...background,
-    ...(questions.length > 0 ? questions : [tasks]),
+    ...(questions.length > 0 || moves !== null ? questions : [tasks]),
     folded,
   ];
 }

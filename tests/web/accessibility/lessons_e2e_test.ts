@@ -7,12 +7,9 @@ import { closingExam } from "#core/teaching/lessons/exam/closing_exam.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash, lessonNamed } from "#web/addresses/lessons.ts";
 import { learnEn } from "#web/pages/lessons/en.ts";
-import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
-import { answer, showAllControls, startStep, waitForPhase } from "../../lessons/page_steps.ts";
+import { answer, showAllControls, waitForPhase } from "../../lessons/page_steps.ts";
 import { browserTest } from "../../support/browser.ts";
 import { violationsOf } from "../../support/watch_steps.ts";
-
-declare const flotilla: FlotillaConsole;
 
 const { lessons } = readCourse();
 const lessonCalled = (name: string) => lessonNamed(lessons, name)!;
@@ -29,22 +26,22 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
   await waitForPhase(page, "asking");
   await checkAxe(page);
   await page.getByRole("link", { name: "Three members, one leader" }).click();
-  await page.locator("[data-prediction=next] input[value=A]").check();
-  await page.locator("[data-guess=next]").click();
-  await waitForPhase(page, "running");
-  await page.evaluate(() => (flotilla.speed(1), flotilla.crash(flotilla.leader()!)));
+  await page.locator("[data-prediction=next] [data-option=A]").click();
   await page.locator("[data-verdict=next][data-right=false]").waitFor();
   await checkAxe(page);
 
   await page.goto(`${url}#/learn/commit/keep`);
   await page.getByRole("button", { name: "infra5: Campaign" }).press("Enter");
-  await page.locator("[data-vote=olderLog]").first().waitFor();
+  await page.locator("[data-vote=longer]").first().waitFor();
   await checkAxe(page);
 
-  await startStep(page, url, lessonCalled("tolerance"));
-  for (const goal of ["crash", "write"]) await page.locator(`[data-goal=${goal}]`).click();
-  await page.locator("[data-sizes]").getByText("✓ works").first().waitFor();
-  await page.locator("[data-act=show]").click();
+  await page.goto(`${url}#/learn/tolerance`);
+  await page.getByRole("button", { name: "infra1: Crash" }).click();
+  await checkAxe(page);
+
+  await page.goto(`${url}#/learn/tolerance/zones`);
+  await page.getByRole("button", { name: "Four members" }).click();
+  await page.locator("[data-goal=write]").click();
   await waitForPhase(page, "revealed");
   await checkAxe(page);
 

@@ -56,10 +56,7 @@ const MOUSE: Hands = {
     await link.first().click();
   },
   open: (page, link) => page.locator(link).first().click(),
-  async guess(page, place) {
-    await page.locator("fieldset:not(:disabled) label").nth(place).click();
-    await page.locator("[data-guess]").click();
-  },
+  guess: (page, place) => page.locator("button[data-option]").nth(place).click(),
   act: (page) => page.locator("[data-goal]").click(),
   next: (page) => page.locator("[data-act=next]").click(),
   async check(page, code) {
@@ -86,8 +83,7 @@ const KEYS: Hands = {
   },
   async guess(page, place) {
     await page.keyboard.press("Enter");
-    if (place === 0) await page.keyboard.press("Space");
-    for (let down = 0; down < place; down++) await page.keyboard.press("ArrowDown");
+    for (let tab = 0; tab < place; tab++) await page.keyboard.press("Tab");
     await page.keyboard.press("Enter");
   },
   act: (page) => page.keyboard.press("Enter"),
@@ -150,8 +146,7 @@ async function journey(page: Page, hands: Hands): Promise<void> {
     await committed(page);
     await page.evaluate(() => flotilla.speed(1));
     await hands.guess(page, at % 3);
-    await waitForPhase(page, "running");
-    for (const goal of goals) {
+    for (const goal of goals.slice(1)) {
       await expect(page.locator(`[data-goal="${goal.id}"]`)).toBeFocused();
       await hands.act(page);
     }

@@ -114,14 +114,8 @@ const JOURNEYS: Readonly<Record<string, (visitor: Visitor) => Promise<void>>> = 
   },
 
   async "a lesson takes a guess and plays its step"(visitor) {
-    await visitor.go("#/learn/8");
-    await visitor.until("all guesses", () => {
-      for (const control of ["[data-prediction] input[value=B]", "[data-guess]"]) {
-        for (const one of document.querySelectorAll<HTMLElement>(control)) one.click();
-      }
-      return document.querySelector("[data-lesson][data-phase=running]") !== null;
-    });
-    await visitor.click("[data-act=show]");
+    await visitor.go("#/learn/8/etcd");
+    await visitor.click("button[data-option=B]");
     await visitor.until("the step's end", () => {
       flotilla.speed(20);
       return document.querySelector("[data-lesson][data-phase=revealed]") !== null;

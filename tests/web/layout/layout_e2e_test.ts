@@ -27,7 +27,7 @@ const PLACES: readonly (readonly [name: string, open: (page: Page, size: number)
     await page.evaluate((size) => (location.hash = `#/run?s=7c1f&n=${size}&p=teach&r=etcd&at=100`), size);
   }],
   ["a lesson", async (page, size) => {
-    await page.evaluate(() => (location.hash = "#/learn/election/trial"));
+    await page.evaluate(() => (location.hash = "#/learn/prevote/trial"));
     await page.waitForFunction(() => flotilla.run().kind === "run");
     await page.evaluate((size) => flotilla.startOver({ size }), size);
   }],

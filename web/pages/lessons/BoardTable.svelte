@@ -1,18 +1,14 @@
 <script lang="ts">
-// Shows a step's interactive exercise: placing linearization points, partitioning members or losing a write. The
+// Shows a step's interactive exercise: placing linearization points or partitioning members. The
 // solution is reported to the lesson as a page action.
 import { LIST_CHANGES } from "#core/teaching/puzzles/lists.ts";
-import { WRITES } from "#core/teaching/puzzles/lose_write.ts";
 import { HISTORIES } from "#core/teaching/puzzles/points.ts";
 import ListsBoard from "../../puzzles/ListsBoard.svelte";
 import PointsBoard from "../../puzzles/PointsBoard.svelte";
 import PointsPicture from "../../puzzles/PointsPicture.svelte";
-import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
-import LoseWriteBoard from "./lose_write/LoseWriteBoard.svelte";
 
-let { lessonSession, text }: { readonly lessonSession: LessonSession; readonly text: LearnStrings } =
-  $props();
+let { lessonSession }: { readonly lessonSession: LessonSession } = $props();
 const { step, phase } = $derived(lessonSession.view);
 const board = $derived((step ?? lessonSession.lesson.steps.at(-1)!).board);
 const isShown = $derived(phase === "revealed");
@@ -21,12 +17,7 @@ const onsolved = (answer: string) => lessonSession.reportPageAction([board!.kind
 
 {#if board !== null && board.kind !== "history"}
   {#key `${board.name} ${lessonSession.setUpCount}`}
-    {#if board.kind === "write"}<LoseWriteBoard
-        setting={WRITES[board.name]!}
-        {isShown}
-        {onsolved}
-        text={text.loseWrite} />
-    {:else if phase === "asking"}
+    {#if phase === "asking"}
       {#if board.kind === "points"}<PointsPicture history={HISTORIES[board.name]!} points={null} />{:else}<div
           inert>
           <ListsBoard change={LIST_CHANGES[board.name]!} />

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The button for the step's next action. If finding that action is the exercise, a hint button comes first.
+// The button for the step's next action. If finding that action is the exercise, it waits for the hint.
 import { pageToVisit } from "#core/teaching/lessons/mod.ts";
 import InlineText from "../../kit/prose/InlineText.svelte";
 import { setupHash } from "../setup/sections.ts";
@@ -15,7 +15,7 @@ const page = getPage();
 const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
 </script>
 
-{#if step && goal}
+{#if step && goal && (lessonSession.playing || !lessonSession.awaitsHint)}
   {@const { goals, hint } = step.texts[page.language]}
   {@const targetPage = pageToVisit(goal)}
   <div class="goal vstack gap-4 text-center">
@@ -28,15 +28,6 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
         {@attach takesFocus}>
         {text.hurry}
       </button>
-    {:else if lessonSession.awaitsHint}
-      <button
-        type="button"
-        class="btn primary big"
-        data-act="hint"
-        onclick={() => lessonSession.hint()}
-        {@attach takesFocus}>
-        {text.hint}
-      </button>
     {:else if targetPage === "attach" || targetPage === "setup"}
       <a
         class="btn primary big"
@@ -48,7 +39,8 @@ const { step, goal, reachedCount, hasStrayed } = $derived(lessonSession.view);
     {:else}
       <button
         type="button"
-        class="btn primary big"
+        class="btn big"
+        class:primary={hint.length === 0}
         data-goal={goal.id}
         onclick={() => page.act(lessonSession.press())}
         {@attach takesFocus}>

@@ -51,7 +51,7 @@ function onkeydown(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
   if (event.key === "Enter" && event.target instanceof Element && event.target.matches("[data-lesson] h1")) {
     event.preventDefault();
-    document.querySelector<HTMLElement>("[data-prediction] :enabled, .btn.primary.big")?.focus();
+    document.querySelector<HTMLElement>("[data-prediction] :enabled, .btn.primary.big, [data-move]")?.focus();
   } else if (
     shortcutKey(event) === "n" &&
     isSingleKey(event, page) &&
@@ -88,7 +88,7 @@ function onkeydown(event: KeyboardEvent): void {
       {text.newCluster}
     </p>{/if}
   {#if step === null && lesson.sizes.length > 0}<SizeChoice {lesson} {text} />
-  {:else if step === null && lesson.slug === OWN_CLUSTER}<PathEnd {text} />
+  {:else if step === null && lesson.slug === OWN_CLUSTER}<PathEnd {lesson} {text} />
   {:else if step === null}<LessonEnd {lessonSession} {text} />
   {:else}{#key step}<StepColumn {lessonSession} {step} {text} />{/key}{/if}
   {#if isDocked}

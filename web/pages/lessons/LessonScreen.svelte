@@ -17,6 +17,7 @@ import GoalButton from "./GoalButton.svelte";
 import LessonPanel from "./LessonPanel.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
 import type { LessonTable } from "./lesson_table.ts";
+import MovesPicture from "./moves/MovesPicture.svelte";
 import ClusterPicture from "./picture/ClusterPicture.svelte";
 import ProxyPicture from "./ProxyPicture.svelte";
 import StartPicture from "./start/StartPicture.svelte";
@@ -77,7 +78,7 @@ const hasTimeline = $derived(
         <section class="figure flex-column can-shrink" aria-label={text.table[table ?? "cluster"]}>
           {#if table !== "nothing"}
             <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-            <div class="drawing scrolls" tabindex={table === null ? undefined : 0}>
+            <div class="drawing scrolls" tabindex={table === null || table === "moves" ? undefined : 0}>
               {#if table === null}
                 <ClusterPicture {lessonSession} step={step!} {text} />
                 {#if hasProxy && view.phase !== "asking"}<ProxyPicture
@@ -94,7 +95,8 @@ const hasTimeline = $derived(
                 <Lazy load={() => import("../sizing/table/FaultToleranceTable.svelte")}>
                   {#snippet children(Table)}<Table language={page.language} opened={5} />{/snippet}
                 </Lazy>
-              {:else if table === "board"}<BoardTable {lessonSession} {text} />
+              {:else if table === "moves"}<MovesPicture {lessonSession} {step} {text} />
+              {:else if table === "board"}<BoardTable {lessonSession} />
               {:else}{@const Table = TABLES[table]}<Table {lessonSession} {text} />{/if}
             </div>
           {/if}
@@ -179,6 +181,18 @@ main {
   main:not(.alone, .done) .figure {
     order: -1;
     min-height: 60px;
+  }
+  /* The goal stands above the picture, and the buttons that go on stand below it. */
+  main[data-table="moves"] {
+    gap: 0;
+    padding-block: var(--s-8) 0;
+  }
+  [data-table="moves"] > :global(.lesson) {
+    display: contents;
+  }
+  main[data-table="moves"] .figure {
+    flex: 1 0 auto;
+    order: 1;
   }
   .done .figure {
     flex: none;

@@ -13,12 +13,14 @@ const shown = $derived(
     block.kind === "code" ? { ...block, text: block.text.replaceAll("./flotilla", () => COMMAND) } : block,
   ),
 );
+const firstCommandAt = $derived(blocks.findIndex(({ kind }) => kind === "code"));
 </script>
 
+<Blocks blocks={shown.slice(0, firstCommandAt)} />
 {#if !IS_INSTALLED}
   <details class="mb-8">
     <summary class="accent-text size-md">{text.getFlotilla}</summary>
     <GetFlotilla />
   </details>
 {/if}
-<Blocks blocks={shown} />
+<Blocks blocks={shown.slice(firstCommandAt)} />

@@ -1,30 +1,41 @@
 <script lang="ts">
-// The end of the path: the answer of each of its lessons, and where to go from here.
+// The end of the path: the answer of each of its lessons, the command that runs the reader's design, and where
+// to go from here.
 import { course } from "virtual:lessons";
-import { COURSE_PATH } from "#core/teaching/lessons/mod.ts";
+import { COURSE_PATH, type Lesson } from "#core/teaching/lessons/mod.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { hashOf } from "#web/app/router.ts";
 import { setupHash } from "../setup/sections.ts";
 import type { LearnStrings } from "./en.ts";
+import OwnCommands from "./OwnCommands.svelte";
 import { takesFocus } from "./takes_focus.ts";
 
-let { text }: { readonly text: LearnStrings } = $props();
+interface Props {
+  /** The last lesson, with the reader's design. */
+  readonly lesson: Lesson;
+  readonly text: LearnStrings;
+}
+let { lesson, text }: Props = $props();
 const page = getPage();
 const path = course.lessons.filter(({ slug }) => COURSE_PATH.slice(0, -1).includes(slug));
+const command = $derived(lesson.steps[0]!.texts[page.language].after.find(({ kind }) => kind === "code")!);
 </script>
 
+<div class="prose text-md">
+  <OwnCommands blocks={[{ kind: "paragraph", text: [text.runDesign] }, command]} {text} />
+</div>
 <h1 class="column-title" tabindex="-1" {@attach takesFocus}>{text.pathFinished}</h1>
 <ul class="plain-list mt-8 {page.phone ? 'text-sm' : 'text-md'}" data-takeaways>
-  {#each path as lesson (lesson.slug)}
-    {@const { question, answer } = lesson.texts[page.language]}
+  {#each path as earlier (earlier.slug)}
+    {@const { question, answer } = earlier.texts[page.language]}
     <li class="ruled-row">
-      <a class="quiet-link sub" href={lessonHash(lesson)}>{question}</a>
+      <a class="quiet-link sub" href={lessonHash(earlier)}>{question}</a>
       <p class="bold">{answer}</p>
     </li>
   {/each}
 </ul>
-<p class="hstack wrap gap-12 mt-16">
+<p class="onward hstack wrap gap-12 on-panel">
   <a class="btn primary big" href={hashOf("learn")}>{text.beyond}</a>
   <a class="btn big" href={setupHash("machines")}>{text.ways.setup}</a>
 </p>
@@ -32,5 +43,10 @@ const path = course.lessons.filter(({ slug }) => COURSE_PATH.slice(0, -1).includ
 <style>
 li {
   display: block;
+}
+.onward {
+  position: sticky;
+  bottom: calc(-1 * var(--s-12));
+  padding-block: var(--s-8) var(--s-12);
 }
 </style>

@@ -19,6 +19,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import ExplainedWord from "./ExplainedWord.svelte";
 import type { LessonSession } from "./lesson_session.svelte.ts";
+import MoveActions from "./moves/MoveActions.svelte";
 import Question from "./question/Question.svelte";
 import StepStory from "./StepStory.svelte";
 import { takesFocus } from "./takes_focus.ts";
@@ -44,6 +45,8 @@ const predictions = $derived(
 /** Questions are asked one at a time. */
 const open = $derived(predictions.find(({ id }) => view.said[id] === undefined));
 let draft: PredictionAnswer = $derived(open?.kind === "order" ? open.options : []);
+/** The reader has to find the action, so no button takes the focus. */
+const isExercise = $derived(step.moves !== null || words.hint.length > 0);
 let isIncomplete = $state(false);
 let wantsMore = $state(false);
 const isUnfolded = $derived(wantsMore && phase === "revealed");
@@ -65,13 +68,18 @@ const announcement = $derived(
 function change(said: PredictionAnswer): void {
   draft = said;
   isIncomplete = false;
+  if (open?.kind === "choice") submit();
 }
 
-function submit(event: SubmitEvent): void {
-  event.preventDefault();
+function submit(event?: SubmitEvent): void {
+  event?.preventDefault();
   if (open === undefined) return;
   isIncomplete = draft.length === 0 || !isValidAnswer(open, draft);
-  if (!isIncomplete) lessonSession.commit(open.id, draft);
+  if (isIncomplete) return;
+  lessonSession.commit(open.id, draft);
+  // Clusters that stand side by side have no controls of their own.
+  const isByHand = page.settings.allControls && lesson.sizes.length === 0;
+  if (!isByHand) page.act(lessonSession.start());
 }
 
 function goOn(): void {
@@ -96,10 +104,11 @@ const isCrowded = $derived(
   class="room hstack stretch clips"
   class:reads={open}
   class:unfolded={isUnfolded}
+  class:free={step.moves !== null}
   class:asks={predictions.length > 0}>
   <div class="flex-column grow can-shrink">
     {#key open?.id}
-      <h1 class="balanced" tabindex="-1" {@attach open && takesFocus}>
+      <h1 class="balanced" tabindex="-1" {@attach (open || isExercise) && takesFocus}>
         {phase === "revealed" ? words.takeaway : words.title}
       </h1>
     {/key}
@@ -112,7 +121,7 @@ const isCrowded = $derived(
     {#if explain.shown}<ExplainedWord term={explain.shown} {text} />{/if}
   </div>
 </div>
-<form class="vstack gap-12 no-shrink {phase}" onsubmit={submit}>
+<form class="vstack gap-12 no-shrink {phase}" class:free={step.moves !== null} onsubmit={submit}>
   {#each isUnfolded ? [] : open ? [open] : predictions as prediction (prediction.id)}
     <Question
       {prediction}
@@ -126,8 +135,9 @@ const isCrowded = $derived(
   {#if isIncomplete && open}<p class="warn" role="alert">
       {open.options.length > 0 ? text.chooseFirst : text.numberFirst}
     </p>{/if}
+  {#if phase === "running" && view.attempt}<MoveActions {lessonSession} attempt={view.attempt} {text} />{/if}
   <div class="actions hstack gap-20">
-    {#if open}
+    {#if open && open.kind !== "choice"}
       <button type="submit" class="btn primary big" data-guess={open.id}>
         {open === predictions.at(-1) ? text.commit : text.nextQuestion}
       </button>
@@ -145,9 +155,15 @@ const isCrowded = $derived(
       </button>
       <button type="button" class="minor" data-act="again" onclick={tryAgain}>{text.tryAgain}</button>
     {:else if lessonSession.canShow}
-      <button type="button" class="minor" data-act="show" onclick={() => page.act(lessonSession.showMe())}>
-        {text.showMe}
-      </button>
+      {#if lessonSession.awaitsHint}
+        <button type="button" class="minor" data-act="hint" onclick={() => lessonSession.hint()}>
+          {text.hint}
+        </button>
+      {:else}
+        <button type="button" class="minor" data-act="show" onclick={() => page.act(lessonSession.showMe())}>
+          {text.showMe}
+        </button>
+      {/if}
       <button type="button" class="minor" data-act="reset" onclick={() => lessonSession.reset()}>
         {text.reset}
       </button>
@@ -192,13 +208,16 @@ h1:lang(zh) {
 .revealed {
   --option-pad: var(--s-8);
 }
-.minor {
+.actions:not(:has(*)) {
+  display: none;
+}
+form :global(.minor) {
   min-height: 44px;
   color: var(--accent);
   font-size: var(--option-size);
   white-space: nowrap;
 }
-.minor:hover {
+form :global(.minor:hover) {
   text-decoration: underline;
 }
 @media (max-width: 799.9px) {
@@ -213,6 +232,20 @@ h1:lang(zh) {
   }
   .unfolded {
     height: 55dvh;
+  }
+  .room.free {
+    flex: none;
+    height: auto;
+    margin-bottom: 0;
+  }
+  form.free {
+    position: sticky;
+    bottom: 0;
+    z-index: 1;
+    order: 2;
+    gap: 0;
+    padding-block: var(--s-4) var(--s-8);
+    background: var(--panel);
   }
   .story {
     line-height: 1.45;

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The text above a step's question: its story, then what to do, and in the end the takeaway with its
 // explanation.
-import { withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
+import { upToFirstCommand, withoutYes } from "#core/teaching/lessons/course/lesson_prose.ts";
 import { evidenceForStep } from "#core/teaching/lessons/evidence/mod.ts";
 import { etcdCommandOf, type LessonStep, OWN_CLUSTER, pageToVisit } from "#core/teaching/lessons/mod.ts";
 import { guideAddress } from "../../addresses/lessons.ts";
@@ -34,17 +34,19 @@ const now = $derived.by(() => {
   if (view.hasStrayed) return text.strayed;
   return words.meanwhile[step.goals[view.reachedCount - 1]?.id ?? ""] ?? "";
 });
-/** After its first paragraph, this story is a recipe, which stays useful while the step runs and after it. */
+/** This explanation is a recipe. It shows its first command too. */
 const isOwnCluster = $derived(lesson.slug === OWN_CLUSTER);
+/** The answer has started this action, so the reader has not seen its button. */
+const started = $derived.by(() => {
+  const isFirst = view.reachedCount + Number(lessonSession.playing) === 1;
+  return isFirst && step.predictions.length > 0 && !view.hasStrayed
+    ? words.goals[step.goals[0]!.id]
+    : undefined;
+});
 const needsFlotilla = $derived(
   words.before.some((one) => one.kind === "code" && one.text.includes("./flotilla")),
 );
 const command = $derived(view.goal && !lessonSession.awaitsHint ? etcdCommandOf(view.goal) : null);
-
-/** The reader may have scrolled down through the recipe. */
-function revealNarration(narration: HTMLElement): void {
-  if (now) narration.scrollIntoView({ block: "nearest" });
-}
 </script>
 
 {#snippet background()}
@@ -62,10 +64,9 @@ function revealNarration(narration: HTMLElement): void {
       {text.returned(lessonSession.returned.memberCount, lessonSession.returned.entryCount)}
     </p>
   {/if}
-  <Blocks blocks={words.after.slice(0, 1)} />
+  {#if isOwnCluster}<OwnCommands blocks={isUnfolded ? words.after : upToFirstCommand(words.after)} {text} />
+  {:else}<Blocks blocks={isUnfolded ? words.after : words.after.slice(0, 1)} />{/if}
   {#if isUnfolded}
-    {#if isOwnCluster}<OwnCommands blocks={words.before.slice(1)} {text} />{/if}
-    <Blocks blocks={words.after.slice(1)} />
     {#if step.board?.kind === "history"}
       <Lazy load={() => import("../../puzzles/OwnPoints.svelte")}>
         {#snippet children(OwnPoints)}<OwnPoints key={step.board!.name} />{/snippet}
@@ -93,13 +94,11 @@ function revealNarration(narration: HTMLElement): void {
   <div class:not-on-phone={!isUnfolded}>
     <Evidence evidence={evidenceForStep(lesson.slug, step.id)} {language} />
   </div>
-{:else if isOwnCluster}
-  <p class="ink-text" class:mb-8={now} role="status" data-narration {@attach revealNarration}>{now}</p>
-  {#if !now}<Blocks blocks={words.before.slice(0, 1)} />{/if}
-  <OwnCommands blocks={words.before.slice(1)} {text} />
-  {@render background()}
 {:else if view.phase === "running" && (view.reachedCount > 0 || (step.predictions.length > 0 && lessonSession.canShow))}
-  <p class="ink-text" class:mb-8={now} role="status" data-narration>{now}</p>
+  <p class="ink-text" class:mb-8={now} role="status" data-narration>
+    {#if started}<b class="action">{started}</b>{/if}
+    {now}
+  </p>
   <!-- The label keeps the story from contradicting a picture that has moved on. -->
   {#if now && words.before.length > 0}<p class="small-label">{text.premise}</p>{/if}
   <div class:text-md={now} data-premise><Blocks blocks={words.before} /></div>
@@ -109,3 +108,9 @@ function revealNarration(narration: HTMLElement): void {
   {#if view.hasCluster && words.hint.length > 0}<p class="mb-8">{text.findIt}</p>{/if}
   {@render background()}
 {/if}
+
+<style>
+.action {
+  display: block;
+}
+</style>

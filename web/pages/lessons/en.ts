@@ -2,7 +2,7 @@
 // each lesson is in the lesson's folder.
 
 import { extraLabels } from "#web/app/extras.ts";
-import { loseWriteEn } from "./lose_write/en.ts";
+import { movesEn } from "./moves/en.ts";
 import { yourTurnEn } from "./your_turn/en.ts";
 import { sizesEn } from "./sizes/en.ts";
 import { startEn } from "./start/en.ts";
@@ -12,7 +12,7 @@ export type Caption = readonly [fact: string, meaning: string];
 
 export const learnEn = {
   title: "Watch a cluster, size it, then run a real one",
-  lede: "In each lesson you predict what a cluster will do, then try it and find out.",
+  lede: "In each lesson you predict what a cluster will do, or try to break it yourself.",
   progress: (done: number, all: number) => `${done} of ${all}`,
   kept: "Progress is saved in this browser. (Safari deletes saved data after a week without a visit.)",
   notKept: (why: string) => `Your progress cannot be saved: ${why}. Everything else works.`,
@@ -78,7 +78,7 @@ export const learnEn = {
   orderUp: (what: string) => `Move up: ${what}`,
   orderDown: (what: string) => `Move down: ${what}`,
   number: "A whole number",
-  hint: "Give me a hint",
+  hint: "Hint",
   findIt: "Select a member to act on it. To cut single links, turn on All controls.",
   premise: "How this step began",
   strayed: "You are trying something of your own.",
@@ -104,6 +104,7 @@ export const learnEn = {
   finish: "Finish",
   finished: "What you have learned",
   pathFinished: "What you now know",
+  runDesign: "Run your design as real processes:",
   recap: (part: string) => `Earlier in “${part}”`,
   again: "Start the lesson again",
   nextLesson: "Next lesson",
@@ -115,6 +116,7 @@ export const learnEn = {
     empty: "empty",
     distance: (ms: number, site: string) => `${ms} ms from ${site}`,
     running: "running",
+    isolated: "isolated",
     refused: "won't start",
     wiped: "empty disk",
     removed: "removed",
@@ -137,7 +139,8 @@ export const learnEn = {
     alarm: "NOSPACE alarm",
     file: (kib: number) => `file ${kib} KiB`,
     inUse: (kib: number) => `in use ${kib} KiB`,
-    logKey: "Log entries. t2: from term 2. Solid: known to be committed.",
+    logKey: "Logs on disk. t2: term 2. Dashed: not known to be committed.",
+    saving: "saving…",
     snapshot: "snapshot",
     entry: (label: string, term: number, state: "writing" | "stored" | "committed") =>
       `${label} (term ${term}${
@@ -223,10 +226,11 @@ export const learnEn = {
     starts: "Machines to start",
     sizes: "Clusters side by side",
     board: "Exercise",
+    moves: "The cluster",
   },
   machines: startEn,
   sizes: sizesEn,
-  loseWrite: loseWriteEn,
+  moves: movesEn,
   yourTurn: yourTurnEn,
   /** Clients that watch a key, with and without a proxy. */
   crowd: {

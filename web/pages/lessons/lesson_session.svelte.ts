@@ -1,6 +1,7 @@
 // A lesson on the page. The clock runs only while a goal plays, so every reader gets the run that the step's
 // text describes. A reader may do anything else too: then the clock runs freely, and the next button first
-// rebuilds the scripted run. So no action leads to a dead end.
+// rebuilds the scripted run. So no action leads to a dead end. In a step with free moves, the reader's turns take
+// the place of the script.
 
 import {
   clusterBeginsAt,
@@ -39,6 +40,7 @@ import type { LessonView } from "./lesson_view.ts";
 import { reloadPage, watchForReturn } from "./page_reload.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { SizeComparison } from "#core/teaching/lessons/course/size_comparison.ts";
+import { Attempt, type Turn, withoutLastMove } from "#core/teaching/lessons/moves/attempt.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** "Show me" rests this long on each result before it presses the next button. */
@@ -62,6 +64,7 @@ export class LessonSession implements StageOwner {
   readonly #player: CommandPlayer;
   readonly #pace: GoalPace;
   readonly #closed = new AbortController();
+  #attempt: Attempt | null = null;
   #isHinted = $state(false);
   #outcomes: readonly (Outcome | null)[] = [];
   #latest: Outcome | null = null;
@@ -116,7 +119,10 @@ export class LessonSession implements StageOwner {
     const asked = steps.findIndex(({ id }) => id === stepId);
     if (asked >= 0 && asked !== this.#run.stepIndex) this.#run.goTo(asked);
     if (this.#run.phase === "done") this.#run.goTo(0);
-    this.#rebuild(this.#run.phase === "revealed" ? this.#run.step!.goals.length : 0);
+    const isRevealed = this.#run.phase === "revealed";
+    this.#rebuild(isRevealed ? this.#run.step!.goals.length : 0);
+    // The reader's own moves are not stored.
+    if (isRevealed) this.#followAdvice();
     // The visitor's own cluster starts with the lesson, so that it has written its disks before the reload.
     if (!steps.some(({ goals }) => goals.some((goal) => pageToVisit(goal) === "page"))) return;
     this.#session.page.act(
@@ -131,6 +137,11 @@ export class LessonSession implements StageOwner {
     if (!this.#run.commit(prediction, answer)) return;
     if (this.#run.hasStrayed) this.reset();
     else this.#publish();
+  }
+
+  /** Presses the first button for a reader who has just answered, unless there is something to find or to visit. */
+  async start(): Promise<void> {
+    if (this.canShow && !this.awaitsHint) await this.press();
   }
 
   next(): void {
@@ -157,9 +168,10 @@ export class LessonSession implements StageOwner {
     this.#closed.abort();
   }
 
-  /** Builds the step's scripted run at once, up to the end of this many goals. */
-  #rebuild(goalCount: number): void {
+  /** Builds the step's run at once, up to the end of this many goals, or of these turns. */
+  #rebuild(goalCount: number, turns: readonly Turn[] = []): void {
     this.#stop();
+    this.#attempt = null;
     const { steps } = this.lesson;
     const place = Math.min(this.#run.stepIndex, steps.length - 1);
     const before = this.#stage.lanes;
@@ -180,17 +192,65 @@ export class LessonSession implements StageOwner {
       this.#stage.scripted(() => commands.forEach((command) => this.#stage.runner.run(command)));
       this.#endGoal();
     }
+    if (this.#run.step?.moves) this.#beginAttempt(turns);
     this.#session.questions.close();
     this.#stage.present();
     this.#stage.drop(before);
     this.#pauseUntilNextAction();
   }
 
+  // --- Free moves
+
+  #beginAttempt(turns: readonly Turn[]): void {
+    const stage = this.#stage;
+    const settings = { step: this.#run.step!, sizes: this.lesson.sizes, runner: stage.runner };
+    this.#attempt = stage.scripted(() => new Attempt({ ...settings, readAccount: () => stage.account }));
+    for (const turn of turns) this.#takeAtOnce(turn);
+  }
+
+  take(turn: Turn): void {
+    if (!this.#attempt?.canTake(turn)) return;
+    const { turns, isRefusal } = this.#attempt.state;
+    // The conclusion of an impossible goal describes a refusal, so the picture has to show one.
+    if (turn === "concede" && !isRefusal) {
+      this.#rebuild(0);
+      this.#followAdvice();
+      return;
+    }
+    if (this.#run.hasStrayed || this.#nowMs !== this.#pausedAtMs) this.#rebuild(0, turns);
+    this.#takeAtOnce(turn);
+    this.#showAttempt();
+  }
+
+  undo(): void {
+    this.#rebuild(0, withoutLastMove(this.#attempt!.state.turns));
+  }
+
+  #followAdvice(): void {
+    if (this.#attempt === null) return;
+    while (this.#attempt.state.advice !== null) this.#takeAtOnce(this.#attempt.state.advice);
+    this.#showAttempt();
+  }
+
+  #takeAtOnce(turn: Turn): void {
+    const attempt = this.#attempt!;
+    this.#stage.scripted(() => attempt.take(turn));
+    if (attempt.state.stage === "reached") this.#run.conclude();
+  }
+
+  /** A turn can replace the cluster with one of the next size. */
+  #showAttempt(): void {
+    this.#stage.present();
+    this.#stage.drop(this.#stage.lanes.slice(0, -1));
+    this.#pauseUntilNextAction();
+  }
+
   // --- Goals
 
-  /** The step's buttons are hidden until the reader asks for its hint. */
+  /** The step's buttons, or its "Show me", are hidden until the reader asks for its hint. */
   get awaitsHint(): boolean {
-    return !this.#isHinted && (this.view.step?.texts.en.hint.length ?? 0) > 0;
+    const { step } = this.view;
+    return !this.#isHinted && step !== null && (step.moves !== null || step.texts.en.hint.length > 0);
   }
 
   hint(): void {
@@ -334,7 +394,7 @@ export class LessonSession implements StageOwner {
     const { player } = this.#session;
     const lane = this.#stage.lanes.at(-1);
     if (lane !== undefined) player.show(lane);
-    else if (this.#stage.cluster !== null) this.#rebuild(this.#run.reachedCount);
+    else if (this.#stage.cluster !== null) this.#rebuild(this.#run.reachedCount, this.#attempt?.state.turns);
     if (player.isPast) player.goLive();
   }
 
@@ -366,6 +426,7 @@ export class LessonSession implements StageOwner {
     this.figures.observe(moment);
     this.#pace.observe(moment);
     this.#run.observe(moment);
+    this.#attempt?.observe(moment);
     if (!isFromReader || this.playing) return;
     const { phase, hasStrayed, latest } = this.view;
     if (phase !== this.#run.phase || hasStrayed !== this.#run.hasStrayed || latest !== this.#latest) {
@@ -411,6 +472,7 @@ export class LessonSession implements StageOwner {
       hasStrayed,
       said: this.#run.progress().said,
       reveals: this.#run.reveals(),
+      attempt: this.#attempt?.state ?? null,
       outcomes: this.#outcomes,
       latest: this.#latest,
       run: this.#stage.cluster?.frame.run,

@@ -10,10 +10,12 @@ import {
   RunReporter,
   ScenarioRunner,
 } from "#core/teaching/lessons/mod.ts";
+import type { Account } from "#core/cluster/account/account.ts";
 import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { type RunListener, type RunOrigin, SimRun } from "#core/cluster/timeline/run.ts";
 import type { Cluster } from "#workers/browser/cluster.ts";
 import { SimulatedCluster } from "#workers/browser/simulated/simulated_cluster.ts";
+import { accountOf, type RecordedRun as AccountedRun } from "#web/watch/account/feed.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import type { Lane, StageOwner } from "#web/watch/player/runs.svelte.ts";
 import type { StageHandle } from "#web/watch/stage/stage.svelte.ts";
@@ -30,6 +32,7 @@ export class LessonStage {
   #handle: StageHandle | null = null;
   #runner: ScenarioRunner;
   #cluster: SimulatedCluster | null = null;
+  #recorded: AccountedRun | null = null;
   /** The run that the next cluster repeats; null for a cluster that starts from its plan. */
   #repeated: RunOrigin | null = null;
   /** Virtual time at which the experiment of this step began, for a cluster that existed before. */
@@ -57,6 +60,11 @@ export class LessonStage {
   get lanes(): readonly Lane[] {
     const { session, stageOwner } = this.#settings;
     return session.player.runs.lanes.filter((lane) => lane.stageOwner === stageOwner);
+  }
+
+  /** "What happened" on the newest cluster, whether or not it is on the stage. */
+  get account(): Account {
+    return accountOf(this.#recorded!);
   }
 
   acquire(signal: AbortSignal): StageHandle {
@@ -142,6 +150,7 @@ export class LessonStage {
             combineListeners(listener, flushAfterRestart(reporter)),
           )
         );
+        this.#recorded = { cluster: this.#cluster, parent: null };
         this.#cluster.pauseClock();
         // A pace that the reader chose is kept.
         if (!session.player.isAutoSpeed) this.#cluster.speed(session.player.frame.clock.scale);

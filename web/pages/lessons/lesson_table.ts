@@ -4,12 +4,13 @@ import { type Lesson, pageToVisit, parseScenario } from "#core/teaching/lessons/
 
 /**
  * The kind of panel: "starts" starts members by hand, "sizes" has several clusters side by side,
- * and "board" is a puzzle. "nothing" is for a step whose commands are typed elsewhere.
+ * "moves" is the cluster with free moves, and "board" is a puzzle. "nothing" is for a step whose commands are typed elsewhere.
  */
-export type LessonTable = "starts" | "sizes" | "board" | "nothing";
+export type LessonTable = "starts" | "sizes" | "moves" | "board" | "nothing";
 
 /** Returns null for a step with a cluster. An index past the end gives the last step's panel. */
 export function tableOf(lesson: Lesson, stepIndex: number): LessonTable | null {
+  if (lesson.steps[stepIndex]?.moves) return "moves";
   if (lesson.sizes.length > 0) return "sizes";
   const { board, goals } = lesson.steps[stepIndex] ?? lesson.steps.at(-1)!;
   if (board !== null && board.kind !== "history") return "board";

@@ -1,6 +1,7 @@
 // The state that a lesson shows: plain data, created anew after each change.
 
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
 import type {
   Goal,
   LessonPhase,
@@ -20,6 +21,8 @@ export interface LessonView {
   /** The next button, and how many came before it. */
   readonly goal: Goal | null;
   readonly reachedCount: number;
+  /** In a step with free moves: where they have led. */
+  readonly attempt: AttemptState | null;
   /** What a client saw at the end of each goal that was reached, and since the most recent action. */
   readonly outcomes: readonly (Outcome | null)[];
   readonly latest: Outcome | null;

@@ -3,13 +3,13 @@
 import { extraLabels } from "#web/app/extras.ts";
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
-import { loseWriteZh } from "./lose_write/zh.ts";
+import { movesZh } from "./moves/zh.ts";
 import { yourTurnZh } from "./your_turn/zh.ts";
 import { sizesZh } from "./sizes/zh.ts";
 
 export const learnZh: LearnStrings = {
   title: "观察、规划、运行集群",
-  lede: "每一课都先请你预测集群会怎么做，再动手验证。",
+  lede: "每一课都请你先预测集群会怎么做，或者亲手把它弄坏。",
   progress: (done, all) => `${done} / ${all}`,
   kept: "保存在这个浏览器里。Safari 会在一周未访问后清除它。",
   notKept: () => "浏览器不让保存进度（可能是隐私模式，或空间已满）。其余功能照常。",
@@ -73,7 +73,7 @@ export const learnZh: LearnStrings = {
   orderUp: (what) => `上移：${what}`,
   orderDown: (what) => `下移：${what}`,
   number: "一个整数",
-  hint: "给点提示",
+  hint: "提示",
   findIt: "点击成员即可操作。要切断单条连接，请打开“全部控件”。",
   premise: "这一步的起点",
   strayed: "你在自己动手尝试。",
@@ -97,6 +97,7 @@ export const learnZh: LearnStrings = {
   finish: "完成这一课",
   finished: "这一课的要点",
   pathFinished: "现在你已经知道",
+  runDesign: "用真实进程运行你的方案：",
   recap: (part) => `回顾：${part}`,
   again: "从头再来一遍",
   nextLesson: "下一课",
@@ -108,6 +109,7 @@ export const learnZh: LearnStrings = {
     empty: "还没有成员",
     distance: (ms, site) => `距 ${site}：${ms} ms`,
     running: "运行中",
+    isolated: "被隔离",
     refused: "拒绝启动",
     wiped: "磁盘已清空",
     removed: "已移除",
@@ -129,7 +131,8 @@ export const learnZh: LearnStrings = {
     alarm: "NOSPACE 告警",
     file: (kib) => `文件 ${kib} KiB`,
     inUse: (kib) => `已用 ${kib} KiB`,
-    logKey: "日志条目。t2 表示写于任期 2，实线表示成员知道它已提交。",
+    logKey: "磁盘上的日志。t2 即任期 2；虚线：尚不知是否已提交。",
+    saving: "写盘中…",
     snapshot: "快照",
     entry: (label, term, state) =>
       `${label}（任期 ${term}${{ writing: "，尚未落盘", stored: "", committed: "，已提交" }[state]}）`,
@@ -196,10 +199,11 @@ export const learnZh: LearnStrings = {
     starts: "要启动的机器",
     sizes: "并排的集群",
     board: "动手试试",
+    moves: "集群",
   },
   machines: startZh,
   sizes: sizesZh,
-  loseWrite: loseWriteZh,
+  moves: movesZh,
   yourTurn: yourTurnZh,
   crowd: {
     proxy: "代理",

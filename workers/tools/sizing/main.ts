@@ -122,7 +122,8 @@ function descriptionOf({ flags, operands }: Omit<ArgumentsOf<typeof SIZING>, "pr
   expect(unit === undefined, TEXTS[flags.lang].strayUnit(unit ?? ""));
   try {
     // Without quotes, the shell passes "2 2 1" as three words. A workload alone gets the usual three members.
-    const description = describeText(operands.length > 0 ? operands.join(" ") : "3", flags);
+    const typedSites = operands.length > 0 ? operands.join(" ") : "3";
+    const description = describeText(typedSites, flags);
     const problems = invalidFields(description.stated).map((name) =>
       `--${name}: ${TEXTS[flags.lang].invalid[name]}`
     );
@@ -131,7 +132,7 @@ function descriptionOf({ flags, operands }: Omit<ArgumentsOf<typeof SIZING>, "pr
       flags.scale === null || description.workload.preset !== "general",
       "--scale needs a preset, like --workload kubernetes",
     );
-    return description;
+    return { ...description, stated: { ...description.stated, typedSites } };
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     throw new UsageError(phrased(error.reason, flags.lang === "zh" ? PLACEMENT_REASONS_ZH : {}));

@@ -2,11 +2,17 @@
 // one.
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
-import type { ClientOperation } from "#core/cluster/verification/history.ts";
-import { toleratedFailures } from "#core/member/raft/quorum.ts";
 import { leaderIn, type LessonMoment } from "../course/lesson_events.ts";
 import { isLeaderCrash, trackLeader } from "./elections.ts";
-import { completedOperation, type ConditionMonitor, eventOfKind, isOk, isWrite, when } from "./parts.ts";
+import {
+  completedOperation,
+  type ConditionMonitor,
+  eventOfKind,
+  isOk,
+  isWrite,
+  until,
+  when,
+} from "./parts.ts";
 
 /**
  * An entry must stay uncommitted this long for the reader to see it wait. An ordinary write commits sooner.
@@ -84,27 +90,23 @@ export function* openEntryEnds([wanted]: readonly string[]): ConditionMonitor {
   }
 }
 
-export function* tolerance([size]: readonly string[]): ConditionMonitor {
-  const members = Number(size);
-  const tolerated = toleratedFailures(members);
-  let clusterNumber = 0;
-  let reached = 0;
-  const phases: readonly ((write: ClientOperation, down: number) => boolean)[] = [
-    (write, down) => down === tolerated && isOk(write),
-    (write, down) => down === tolerated + 1 && !isOk(write),
-  ];
-  while (reached < phases.length) {
-    const moment: LessonMoment = yield `${reached}/${phases.length}`;
-    const { cluster } = moment;
-    if (!cluster || cluster.members.length !== members) continue;
-    if (cluster.number !== clusterNumber) {
-      clusterNumber = cluster.number;
-      reached = 0;
+export function* openEntryErased(): ConditionMonitor {
+  const holderIn = ({ cluster }: LessonMoment) =>
+    cluster && leaderIn(cluster) === null
+      ? cluster.members.find(({ lastIndex, commit }) => lastIndex > commit)
+      : undefined;
+  const start = yield* until((moment) => holderIn(moment) !== undefined);
+  const holder = holderIn(start)!;
+  const index = holder.lastIndex;
+  const term = holder.termAt(index);
+  /** A stopped member cannot show its log, so it counts as it was last seen. */
+  const seenWithout = new Set<MemberId>();
+  while (seenWithout.size < start.cluster!.members.length) {
+    const { cluster }: LessonMoment = yield undefined;
+    for (const member of cluster?.members.filter(({ state }) => state === "running") ?? []) {
+      if (member.termAt(index) === term) seenWithout.delete(member.id);
+      else seenWithout.add(member.id);
     }
-    const write = completedOperation(moment);
-    if (!write || !isWrite(write.request)) continue;
-    const down = cluster.members.filter(({ state }) => state !== "running").length;
-    if (phases[reached]!(write, down)) reached += 1;
   }
 }
 

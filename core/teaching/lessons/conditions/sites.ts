@@ -25,17 +25,10 @@ export function isSiteDown({ members }: ClusterNow, site: string): boolean {
   return own.length > 0 && own.every(({ state }) => state === "stopped");
 }
 
-/**
- * Whether each link between two sites passes this test; without `b`, each link between `a` and the others.
- */
-export function everyLink(
-  { members, isCut }: ClusterNow,
-  [a, b]: readonly string[],
-  passes: (isCut: boolean) => boolean,
-): boolean {
-  const far = members.filter(({ site }) => b === undefined ? site !== a : site === b);
-  return members.filter(({ site }) => site === a)
-    .every(({ id }) => far.every((other) => passes(isCut(id, other.id)) && passes(isCut(other.id, id))));
+function hasCutLink({ members, isCut }: ClusterNow, site: string): boolean {
+  const far = members.filter((member) => member.site !== site);
+  return members.filter((member) => member.site === site)
+    .some(({ id }) => far.some((other) => isCut(id, other.id) || isCut(other.id, id)));
 }
 
 function isWritten(moment: LessonMoment): boolean {
@@ -44,10 +37,6 @@ function isWritten(moment: LessonMoment): boolean {
 }
 
 export const writeWithout = when((moment, [site]) => isWritten(moment) && isSiteDown(moment.cluster!, site!));
-
-export const writeWithCut = when((moment, sites) =>
-  isWritten(moment) && everyLink(moment.cluster!, sites, (isCut) => isCut)
-);
 
 export const stopsWithout = when(({ cluster }, [site]) =>
   cluster !== null && isSiteDown(cluster, site!) && leaderIn(cluster) === null &&
@@ -82,5 +71,5 @@ export function* splitBrain(): ConditionMonitor {
 export const shutOut = when(({ cluster }, [site]) => {
   const own = cluster?.members.filter((member) => member.site === site) ?? [];
   return own.some(({ state }) => state === "stopped") && !own.some(({ role }) => role === "leader") &&
-    everyLink(cluster!, [site!], (isCut) => !isCut);
+    !hasCutLink(cluster!, site!);
 });

@@ -30,14 +30,6 @@ export const proxyKilled = when((moment) =>
 
 export const proxyFailedOver = when((moment) => eventOfKind(moment, "proxy")?.what === "turned");
 
-export function* watching([count]: readonly string[]): ConditionMonitor {
-  let created = 0;
-  while (created < Number(count)) {
-    const moment: LessonMoment = yield `${created}/${count}`;
-    if (eventOfKind(moment, "watch")?.what === "created") created += 1;
-  }
-}
-
 export function* expired([prefix]: readonly string[]): ConditionMonitor {
   /** Clients' requests that delete keys, by number, with their latest outcome. */
   const asked = new Map<number, ClientOperation>();

@@ -43,6 +43,8 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "write-via <role> : a member in this role is asked to write, and confirms it": commits.writeVia,
   "open-entry kept|replaced : what becomes of an entry that was uncommitted at its leader's crash":
     commits.openEntryEnds,
+  "open-entry-erased : an entry that a leader left uncommitted is gone from every disk, stopped or not":
+    commits.openEntryErased,
   "log-repaired : entries of a follower are replaced by its leader's": when((moment) =>
     eventOfKind(moment, "trace")?.event.kind === "overwritten"
   ),
@@ -59,8 +61,6 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
     safety.oldEntryCommitted,
 
   // --- sizes
-  "tolerance <size> : a write succeeds with the most members down that this size survives, and fails with one more":
-    commits.tolerance,
   "years <size> <hours> <percent> : measured over at least so many hours, within so much of the formula":
     commits.years,
   "write-fails": commits.writeFails,
@@ -79,7 +79,6 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
 
   // --- sites
   "write-without <site> : a write succeeds while this site is down": sites.writeWithout,
-  "write-with-cut <site> <site> : a write succeeds while their link is cut": sites.writeWithCut,
   "stops-without <site> : this site is down, no member leads, and none reaches a quorum": sites.stopsWithout,
   "leader-at <site>": sites.leaderAt,
   "read-gives <key> <value> : a linearizable read returns this": sites.readGives,
@@ -134,7 +133,6 @@ const CONDITIONS: Readonly<Record<string, (words: readonly string[]) => Conditio
   "gathered <count> : so many watches behind a proxy, few at the cluster": watching.watchesCoalesced,
   "proxy-killed : the proxy is gone and the cluster has its leader": watching.proxyKilled,
   "proxy-turned : the proxy turned from a failing member to another": watching.proxyFailedOver,
-  "watching <count> : so many watches were created at members": watching.watching,
   "expired <prefix> : a watch is told of a deletion that no client asked for": watching.expired,
   "compare-fails : a transaction's comparison does not hold": watching.compareFails,
   "replayed <count> : a watch is told so many changes that were made before it": watching.replayed,

@@ -1,6 +1,7 @@
 // A lesson as plain data: its questions, the conditions that must become true on the cluster, and the texts
 // in each language. `readLesson` makes it from a folder of text files; `LessonRun` runs it.
 
+import type { MoveRules } from "../moves/moves.ts";
 import type { ParsedCommand } from "../parse.ts";
 import type { Language } from "#core/base/language.ts";
 
@@ -63,12 +64,12 @@ export interface LessonCondition {
 }
 
 /**
- * An interactive exercise. `points`, `lists` and `write` replace the cluster view with the named puzzle from
+ * An interactive exercise. `points` and `lists` replace the cluster view with the named puzzle from
  * core/teaching/puzzles. `history` appears after the answer, and shows the reader's own requests for the key
  * `name`.
  */
 export interface Board {
-  readonly kind: "points" | "lists" | "write" | "history";
+  readonly kind: "points" | "lists" | "history";
   readonly name: string;
 }
 
@@ -90,8 +91,16 @@ export interface LessonStep {
   readonly board: Board | null;
   readonly predictions: readonly Prediction[];
   readonly conditions: readonly LessonCondition[];
+  /** Empty in a step with free moves. */
   readonly goals: readonly Goal[];
-  readonly shows: ShownLogs | { readonly kind: "database" } | null;
+  /** The reader meets the step's one condition with these moves; null in a scripted step. */
+  readonly moves: MoveRules | null;
+  readonly shows:
+    | ShownLogs
+    /** With free moves: the logs from this index to their ends. */
+    | { readonly kind: "ends"; readonly from: number }
+    | { readonly kind: "database" }
+    | null;
   /** The lesson can be finished without this step. */
   readonly optional: boolean;
   /** The picture shows each member's vote. */
@@ -124,6 +133,8 @@ export interface StepText {
   readonly meanwhile: Readonly<Record<string, string>>;
   /** Where finding the action is the exercise, the buttons wait behind this hint. Otherwise empty. */
   readonly hint: readonly Inline[];
+  /** With free moves: a hint for each move that can be the next one, and for "concede". */
+  readonly moveHints: Readonly<Record<string, string>>;
   /** Labels on the final picture, by what they point at: `n1,n2`, `leader`, a site, or `all`. */
   readonly evidence: Readonly<Record<string, string>>;
   /** In a lesson with `sizes`: the heading of the row that a goal adds to the table. */

@@ -1,8 +1,9 @@
 // Parses `lesson.txt`, the language-independent structure of a lesson.
 
 import { LIST_CHANGES } from "../../puzzles/lists.ts";
-import { WRITES } from "../../puzzles/lose_write.ts";
 import { HISTORIES } from "../../puzzles/points.ts";
+import { GUIDES } from "../moves/guides.ts";
+import { MOVE_KINDS, type MoveRules } from "../moves/moves.ts";
 import { suggestion } from "../scenario_error.ts";
 import { conditionError } from "./condition_table.ts";
 import {
@@ -38,6 +39,7 @@ const LINE_WORDS = [
   "done",
   "show",
   "board",
+  "moves",
   "optional",
   "inserted",
 ];
@@ -47,6 +49,7 @@ export interface PlannedStep {
   readonly predictions: Prediction[];
   readonly conditions: LessonCondition[];
   board: Board | null;
+  moves: MoveRules | null;
   shows: LessonStep["shows"];
   optional: boolean;
   showsBallot: boolean;
@@ -141,6 +144,7 @@ function emptyStep(id: string): PlannedStep {
     predictions: [],
     conditions: [],
     board: null,
+    moves: null,
     shows: null,
     optional: false,
     showsBallot: false,
@@ -156,6 +160,7 @@ function readStepSetting(
   fail: (message: string) => void,
 ): void {
   if (word === "board") step.board = readBoard(rest, fail);
+  else if (word === "moves") step.moves = readMoves(rest, fail);
   else if (word === "inserted") step.isInserted = true;
   else if (word === "optional") step.optional = true;
   else if (word !== "show") fail(`"${word}" is not understood${suggestion(word, LINE_WORDS)}`);
@@ -175,12 +180,37 @@ function checkPlan(plan: Plan, deciders: readonly Decider[], problems: Problem[]
       problems.push({ line, message: `no condition of this step is called ${id}` });
     }
   }
+  for (const step of plan.steps) {
+    const message = step.moves && freeStepError(step);
+    if (message) problems.push({ line: 1, message: `step ${step.id} has moves, so ${message}` });
+  }
   for (const need of plan.needs) {
     const isUsed = plan.steps.some(({ conditions }) => conditions.some(({ pending }) => pending === need));
     if (!isUsed) {
       problems.push({ line: 1, message: `nothing is pending for "${need}": take it out of needs:` });
     }
   }
+}
+
+function freeStepError({ predictions, conditions }: PlannedStep): string | null {
+  if (predictions.length > 0) return "it cannot ask for a prediction";
+  const isGuided = conditions.length === 1 && Object.hasOwn(GUIDES, conditions[0]!.words[0]!);
+  return isGuided ? null : `it needs exactly one of these conditions: ${Object.keys(GUIDES).join(", ")}`;
+}
+
+/** `fail cut then-write one-failure` */
+function readMoves(words: readonly string[], fail: (message: string) => void): MoveRules {
+  const known = [...MOVE_KINDS, "then-write", "one-failure"];
+  for (const word of words.filter((word) => !known.includes(word))) {
+    fail(`there is no move "${word}"${suggestion(word, known)}`);
+  }
+  const kinds = MOVE_KINDS.filter((kind) => words.includes(kind));
+  if (kinds.length === 0) fail(`expected moves with some of ${MOVE_KINDS.join(", ")}`);
+  return {
+    kinds,
+    writesAfterMove: words.includes("then-write"),
+    isOneFailure: words.includes("one-failure"),
+  };
 }
 
 /** `half choice A B C = C by cut` */
@@ -211,19 +241,22 @@ function readPrediction(words: readonly string[], fail: (message: string) => voi
 
 function readBoard([kind, name = ""]: readonly string[], fail: (message: string) => void): Board | null {
   if (kind === "history" && name !== "") return { kind, name };
-  const names = Object.keys(kind === "points" ? HISTORIES : kind === "write" ? WRITES : LIST_CHANGES);
-  const isPuzzle = kind === "points" || kind === "lists" || kind === "write";
+  const names = Object.keys(kind === "points" ? HISTORIES : LIST_CHANGES);
+  const isPuzzle = kind === "points" || kind === "lists";
   if (isPuzzle && names.includes(name)) return { kind, name };
-  fail(`expected board points|lists|write <name> or board history <key>${suggestion(name, names)}`);
+  fail(`expected board points|lists <name> or board history <key>${suggestion(name, names)}`);
   return null;
 }
 
 function readShown(text: string, fail: (message: string) => void): LessonStep["shows"] {
   if (text === "writes" || text === "database") return { kind: text };
+  // "logs 13-"
+  const openFrom = /^logs (?<from>\d+)-$/.exec(text)?.groups?.["from"];
+  if (openFrom !== undefined) return { kind: "ends", from: Number(openFrom) };
   const [, from = 0, to = 0] = /^logs (\d+)-(\d+)$/.exec(text)?.map(Number) ?? [];
   if (from >= 1 && from <= to && to - from < SHOWN_ENTRIES_MAX) return { kind: "logs", from, to };
   fail(
-    `expected show ballot, show version, show servers, show writes, show database, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
+    `expected show ballot, show version, show servers, show writes, show database, show logs <first>-, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
   );
   return null;
 }

@@ -154,6 +154,11 @@ export function proseOf(blocks: readonly Block[]): readonly (readonly Inline[])[
   });
 }
 
+/** The beginning of a recipe. */
+export function upToFirstCommand(blocks: readonly Block[]): readonly Block[] {
+  return blocks.slice(0, blocks.findIndex(({ kind }) => kind === "code") + 1);
+}
+
 /**
  * The length of a text in the unit of its language's limit: words, or characters with a Latin word counted as
  * one.

@@ -54,7 +54,12 @@ export function readLesson(
   const solutions = within("solution.txt", (text, found) => readSections(text, ids, "solution.txt", found));
   const goals = within(
     "solution.txt",
-    (_, found) => new Map(ids.map((id) => [id, checkedGoals(id, solutions.get(id) ?? "", found)])),
+    (_, found) =>
+      new Map(
+        plan.steps.map((
+          { id, moves },
+        ) => [id, moves ? [] : checkedGoals(id, solutions.get(id) ?? "", found)]),
+      ),
   );
   const words = Object.fromEntries(
     LANGUAGES.map((language) => [

@@ -206,6 +206,11 @@ export class LessonRun {
     this.#hasStrayed = true;
   }
 
+  /** Ends a step with free moves. Its attempt decides when, because it may take several clusters. */
+  conclude(): void {
+    this.#revealed = true;
+  }
+
   /**
    * Checks an event that no goal button caused. Call it before `observe`.
    * @returns whether the reader performed the current goal's action, which begins that goal.
@@ -287,7 +292,7 @@ export class LessonRun {
 
   /** A reader who finds another way to meet the conditions need not reach the goals. */
   #maybeReveal(): void {
-    if (this.phase !== "running" || this.#isGoalOpen) return;
+    if (this.phase !== "running" || this.#isGoalOpen || this.step!.moves !== null) return;
     const possible = this.step!.conditions.filter(({ pending, impossible }) =>
       pending === null && !impossible
     );

@@ -9,6 +9,7 @@ import {
   type PredictionText,
   type StepText,
 } from "./lesson.ts";
+import { GUIDES } from "../moves/guides.ts";
 import type { Plan, PlannedStep } from "./lesson_plan.ts";
 import {
   CHARACTERS_MAX,
@@ -98,6 +99,8 @@ function readStepText(
   const labels = readLabels(parts, context.goals.get(step.id)!, problems);
   const hintText = itemsOf(parts.optional("hint"), problems);
   const hint = unlinked(hintText.rest, hintText.restLine);
+  compareKeys(hintText.items, hintKeys(step), "hint", hintText.restLine, problems);
+  const moveHints = mapItems(hintText.items, ({ text, line }) => plainText(unlinked(text, line)));
   const afterPart = required("after");
   const after = blocks(afterPart);
 
@@ -131,7 +134,14 @@ function readStepText(
   for (const { what, line, length } of lengths) {
     if (length > max) problems.push({ line, message: `${what} has ${length} ${unit}, ${max} at most` });
   }
-  return { title: section.title, before, background, predictions, hint, after, ...labels };
+  return { title: section.title, before, background, predictions, hint, moveHints, after, ...labels };
+}
+
+/** The turns that a step with free moves can advise. */
+function hintKeys({ moves, conditions: [condition] }: PlannedStep): readonly string[] {
+  if (moves === null || condition === undefined) return [];
+  const verbs = GUIDES[condition.words[0]!]?.verbs ?? [];
+  return condition.impossible ? [...verbs, "concede"] : verbs;
 }
 
 /** Two labels fit side by side on a phone. */
@@ -140,7 +150,7 @@ const EVIDENCE_COUNT_MAX = 2;
 /** The short texts of a step, which have no links or marks. */
 function readLabels(parts: StepParts, goals: readonly Goal[], problems: Problem[]) {
   const label = ({ text, line }: Line) => plainText(parseInline(text, line, problems));
-  const todo = parts.required("do");
+  const todo = goals.length > 0 ? parts.required("do") : parts.optional("do");
   const buttons = itemsOf(todo, problems).items;
   compareKeys(buttons, goals.map(({ id }) => id), "goal", todo.line, problems);
   const evidence = itemsOf(parts.optional("evidence"), problems).items;

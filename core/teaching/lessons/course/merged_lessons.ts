@@ -44,6 +44,7 @@ function moved(
 
 export const MOVED_STEPS: readonly MovedStep[] = [
   ...moved({ from: "04-tolerance", into: "09-crash", next: "half" }, { revive: 2 }),
+  ...moved({ from: "02-election", into: "28-prevote", next: "retry" }, { prevote: 3, trial: null }),
   ...moved({ from: "03-commit", into: "25-log-repair", next: "lose" }, { paused: null, repair: 3 }),
   ...moved({ from: "20-two-sites", into: "26-forced-recovery", next: "three" }, {
     force: 2,

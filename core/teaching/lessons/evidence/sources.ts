@@ -79,7 +79,8 @@ const PROXMOX: Source = {
 /** By the lesson's name in addresses: its folder without the number. */
 export const LESSON_SOURCES: Readonly<Record<string, readonly Source[]>> = {
   "meet-the-crew": [FAILURES],
-  "election": [thesis("3.4, §9.6")],
+  "election": [thesis("3.4")],
+  "prevote": [thesis("9.6")],
   "commit": [thesis("3.5, §3.6.1")],
   "log-repair": [thesis("3.5")],
   "tolerance": [FAQ, FAILURES],

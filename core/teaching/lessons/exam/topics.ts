@@ -3,7 +3,7 @@
 export const TOPICS = {
   figure8: "16-figure-8",
   ownTerm: "16-figure-8",
-  preVote: "02-election",
+  preVote: "28-prevote",
   reads: "08-stale-leader",
   linearizable: "17-linearizable",
   snapshot: "09-crash",

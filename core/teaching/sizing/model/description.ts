@@ -158,7 +158,7 @@ export function describeText(
   const { sites } = parsed.ok ? parsed.placement : fail(parsed.error);
   const trips = readRoundTrips(fields.rtt ?? "", placementOf(sites));
   const roundTrips = roundTripsMeant(placement, trips.ok ? trips.stated : fail(trips.error));
-  return describe({ sites, typedSites: placement, roundTrips, fields });
+  return describe({ sites, roundTrips, fields });
 }
 
 /** Three members in three zones. The lesson, the guide and Sizing all start from it, so their figures agree. */

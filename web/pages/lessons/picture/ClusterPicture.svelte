@@ -1,26 +1,22 @@
 <script lang="ts">
 // The picture of a step with a cluster: a caption, the members, and under them the next action or the
 // evidence.
-import { splitLeaders } from "#core/cluster/frame/reading.ts";
-import { roundTripMs } from "#core/cluster/sites/sites.ts";
 import { type LessonStep, optionOf, targetsOf } from "#core/teaching/lessons/mod.ts";
-import { MediaQuery } from "svelte/reactivity";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
-import { getPanels } from "#web/watch/panels.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import GoalButton from "../GoalButton.svelte";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import { outcomeWords, serversCaption, stateCaption } from "./caption.ts";
-import { groupsOf, memberCalled, type MemberGroup } from "./groups.ts";
+import { entriesOf, groupsOf, indexesOf, memberCalled } from "./groups.ts";
+import { isCompactAt } from "./compact.ts";
+import MemberRow from "./MemberRow.svelte";
 import Pointer from "./Pointer.svelte";
 import RowDatabases from "./RowDatabases.svelte";
-import RowLinks from "./RowLinks.svelte";
 import RowLogs from "./RowLogs.svelte";
-import RowMember from "./RowMember.svelte";
-import { labelColumns, middleOf, rowLayout, type Span } from "./row_layout.ts";
+import { INDEX_WIDTH, labelColumns, middleOf, placesOf, rowLayout, type Span } from "./row_layout.ts";
 import { accountOf } from "#web/watch/account/feed.ts";
-import { latestBallot, voteOf } from "./ballot.ts";
+import { latestBallot } from "./ballot.ts";
 import BallotLines from "./BallotLines.svelte";
 
 interface Props {
@@ -31,13 +27,7 @@ interface Props {
 let { lessonSession, step, text }: Props = $props();
 const page = getPage();
 const session = getSession();
-const panels = getPanels();
 
-const WIDE_WIDTH_MIN = 520;
-/** A compact box that is narrower has room for the site's name only. */
-const NOTE_WIDTH_MIN = 120;
-const INDEX_WIDTH = 18;
-const low = new MediaQuery("max-height: 619.9px");
 let width = $state(0);
 
 const { frame } = $derived(session);
@@ -51,18 +41,13 @@ const layout = $derived(
     {
       left: step.shows?.kind === "logs" ? INDEX_WIDTH : 0,
       right: width,
-      isCompact: width < WIDE_WIDTH_MIN || page.phone || low.current,
+      isCompact: isCompactAt(width, page),
       lineCount:
         step.showsBallot || frame.plan.literal || frame.members.some(({ disk }) => disk?.slowMs) ? 3 : 2,
     },
   ),
 );
-const placed = $derived(
-  groups.flatMap(({ members, site }, group) =>
-    members.map((member, at) => ({ member, site, x: layout.boxes[group]!.xs[at]! })),
-  ),
-);
-const xs = $derived(new Map(placed.map(({ member, x }) => [member.id, x])));
+const xs = $derived(placesOf(groups, layout));
 const isPresent = $derived(!session.player.isPast);
 const ballot = $derived(
   step.showsBallot ? (void frame, latestBallot(accountOf(session.player.lane), startMs)) : [],
@@ -105,17 +90,6 @@ function spanOf(words: readonly string[]): Span | null {
   });
   return found.length === 0 ? null : { left: Math.min(...found), right: Math.max(...found) };
 }
-
-function noteOn({ site, state }: MemberGroup): string {
-  if (state !== "quorum") return text.picture[state];
-  const first = groups[0]!.site!;
-  return site === first ? "" : text.picture.distance(roundTripMs(frame.layout!, first, site!), first);
-}
-
-function openSiteMenu(site: string, button: HTMLElement): void {
-  const { left, bottom } = button.getBoundingClientRect();
-  panels.openMenu({ kind: "site", a: site, x: left, y: bottom });
-}
 </script>
 
 <div class="picture flex-column" class:compact={layout.isCompact} bind:clientWidth={width}>
@@ -124,47 +98,14 @@ function openSiteMenu(site: string, button: HTMLElement): void {
     <b>{fact}</b> <span class="muted">{meaning}</span>
   </p>
   {#if width > 0}
-    <div class="relative">
-      {#each groups as group, at (at)}
-        {@const { left, right } = layout.boxes[at]!}
-        <div
-          class="box {group.state}"
-          class:split={splitLeaders(frame).some((one) => group.members.includes(one))}
-          style:left="{left}px"
-          style:width="{right - left}px">
-          {#if group.site !== null}
-            <button
-              type="button"
-              class="hstack wrap baseline"
-              aria-haspopup="menu"
-              data-site={group.site}
-              disabled={group.state === "empty"}
-              onclick={(event) => openSiteMenu(group.site!, event.currentTarget)}>
-              <b class="nowrap">{text.picture.site(group.site)}</b>
-              {#if !layout.isCompact || right - left >= NOTE_WIDTH_MIN}<span class="muted nowrap">
-                  {noteOn(group)}
-                </span>{/if}
-            </button>
-          {/if}
-        </div>
-      {/each}
-      <svg class="relative click-through full-width" height={layout.height}>
-        <RowLinks {groups} {xs} {layout} text={text.picture} />
-        {#each placed as { member, site, x } (member.id)}<RowMember
-            vote={isPresent ? voteOf(ballot, member.id) : null}
-            isPlain={step.showsServers}
-            {member}
-            {site}
-            {x}
-            {layout}
-            text={text.picture} />{/each}
-      </svg>
-    </div>
+    <MemberRow {groups} {layout} ballot={isPresent ? ballot : []} isPlain={step.showsServers} {text} />
     {#if step.shows?.kind === "database"}
       {#if isPresent}<RowDatabases {lessonSession} {xs} {layout} text={text.picture} />{/if}
-    {:else if step.shows?.kind === "logs" || (step.shows && phase === "revealed")}
+    {:else if step.shows?.kind === "logs" || (step.shows?.kind === "writes" && phase === "revealed")}
+      {@const shown = step.shows}
       <RowLogs
-        shown={step.shows}
+        columns={frame.members.map((member) => ({ ...member, cells: entriesOf(member, shown) }))}
+        indexes={shown.kind === "logs" ? indexesOf(shown) : null}
         acknowledged={lessonSession.figures.acknowledged}
         {xs}
         {layout}
@@ -210,37 +151,6 @@ function openSiteMenu(site: string, button: HTMLElement): void {
   width: 100%;
   font-size: var(--t-sm);
 }
-.box {
-  position: absolute;
-  inset-block: 0;
-  border: 1px solid var(--line-strong);
-  border-radius: var(--r-lg);
-  transition: background var(--d-slow);
-}
-.quorum {
-  border-color: var(--water-line);
-  background: var(--water);
-}
-.split {
-  border-color: var(--violation);
-  background: var(--violation-wash);
-}
-.down {
-  background: var(--page);
-}
-.empty {
-  border-style: dashed;
-}
-.box button {
-  column-gap: var(--s-6);
-  padding: var(--s-12) 0 0 var(--s-12);
-}
-.box span {
-  font-size: var(--t-md);
-}
-svg :global(.member) {
-  pointer-events: auto;
-}
 .label {
   padding: var(--s-4) var(--s-6) 0;
 }
@@ -248,12 +158,6 @@ svg :global(.member) {
   --reach: 16px;
   font-size: var(--t-sm);
   line-height: 17px;
-}
-.compact .box button {
-  padding: var(--s-6) 0 var(--s-2) var(--s-6);
-}
-.compact .box span {
-  font-size: var(--t-mark);
 }
 @media (max-width: 799.9px) {
   .caption {

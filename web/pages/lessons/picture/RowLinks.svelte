@@ -12,9 +12,11 @@ interface Props {
   readonly groups: readonly MemberGroup[];
   readonly xs: ReadonlyMap<MemberId, number>;
   readonly layout: RowLayout;
+  /** These have a wall around them, so their cut links are not drawn. */
+  readonly isolated: readonly MemberId[];
   readonly text: LearnStrings["picture"];
 }
-let { groups, xs, layout, text }: Props = $props();
+let { groups, xs, layout, isolated, text }: Props = $props();
 const session = getSession();
 const { frame } = $derived(session);
 const scale = $derived(layout.isCompact ? 0.65 : 1);
@@ -37,6 +39,7 @@ const links = $derived.by(() => {
     placed.slice(at + 1).flatMap((b) => {
       if (walls.slice(a.group, b.group).includes(true) || (b.group === a.group + 1 && breaks[a.group]))
         return [];
+      if (isolated.includes(a.id) || isolated.includes(b.id)) return [];
       const cutCount = Number(isCut(a.id, b.id)) + Number(isCut(b.id, a.id));
       const isLed =
         frame.layout === undefined &&

@@ -1,5 +1,5 @@
 <script lang="ts">
-// One member in a lesson's picture. Pressing it opens the same menu as in the playground.
+// One member in a lesson's picture. Pressing it can open the same menu as in the playground.
 import DiscFace from "#web/kit/DiscFace.svelte";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { listsOf } from "#core/cluster/frame/quorum.ts";
@@ -23,10 +23,12 @@ interface Props {
   readonly vote: Vote | null;
   /** Drawn as a server with its data, without a role or a term. */
   readonly isPlain: boolean;
+  readonly isIsolated: boolean;
+  readonly hasMenu: boolean;
   readonly layout: RowLayout;
   readonly text: LearnStrings["picture"];
 }
-let { member, site, x, vote, isPlain, layout, text }: Props = $props();
+let { member, site, x, vote, isPlain, isIsolated, hasMenu, layout, text }: Props = $props();
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
@@ -46,13 +48,16 @@ const data = $derived(
 const isStopped = $derived(role === "stopped");
 const term = $derived(view?.term ?? 0);
 const ring = $derived(radius * 1.22);
+/** With free moves, there is no menu, and no time passes while the reader looks. */
+const hasTimer = $derived(hasMenu && !isPlain && !isStopped && outline !== "leader" && outline !== "learner");
 const status = $derived.by(() => {
   if (member.state === "refused") return text.refused;
   if (member.wiped) return text.wiped;
   if (member.why?.text === REASONS.removed().text) return text.removed;
   if (member.why?.text === REASONS.notStarted().text) return text.notStarted;
   if (isPlain && !isStopped) return text.running;
-  if (role === "candidate") return text.votes(view!.votes.filter(({ granted }) => granted).length);
+  if (isIsolated && !isStopped) return text.isolated;
+  if (role === "candidate" && hasMenu) return text.votes(view!.votes.filter(({ granted }) => granted).length);
   return role === "pre-candidate" ? text.timedOut : page.text.roles[role];
 });
 /** Under the paper's rules, members can disagree about who votes. */
@@ -96,6 +101,15 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
   const { right, top } = event.currentTarget.getBoundingClientRect();
   panels.openMenu({ kind: "member", name, x: right, y: top });
 }
+
+const menuButton = {
+  role: "button",
+  tabindex: 0,
+  "aria-haspopup": "menu",
+  onclick: openMenu,
+  oncontextmenu: openMenu,
+  onkeydown: openMenu,
+} as const;
 </script>
 
 <g
@@ -103,19 +117,15 @@ function openMenu(event: Event & { currentTarget: SVGGElement }): void {
   class:compact={isCompact}
   style:transform="translate({x}px, {layout.y}px)">
   <g
-    class="member clickable"
-    role="button"
-    tabindex="0"
-    aria-haspopup="menu"
+    class="member"
+    class:clickable={hasMenu}
     aria-label={label}
     data-member={name}
     data-role={role}
     data-term={term}
-    onclick={openMenu}
-    oncontextmenu={openMenu}
-    onkeydown={openMenu}>
+    {...hasMenu ? menuButton : { role: "img" }}>
     <circle class={selection.name === name ? "selected-halo" : "hit"} r={Math.max(radius * 1.35, 22)} />
-    {#if view && !isPlain && !isStopped && outline !== "leader" && outline !== "learner"}
+    {#if view && hasTimer}
       <circle class="timer-track" r={ring} stroke-width={radius / 9} />
       <path
         class="timer-arc"

@@ -27,8 +27,11 @@ export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): 
     return [text.stopped, isJoint ? text.joint : text.votes(Math.max(0, ...reach), needed)];
   }
   if (stale) return [text.cutOff(stale.name), text.cannotCommit];
-  const candidates = running.filter(({ view }) => view!.role === "candidate").map(({ name }) => name);
-  if (candidates.length > 0) return [text.noLeader, text.campaign(candidates)];
+  const candidates = running.filter(({ view }) => view!.role === "candidate");
+  // A candidate of an older term has only not heard yet that its election is over.
+  const newestTerm = Math.max(...candidates.map(({ view }) => view!.term));
+  const rivals = candidates.filter(({ view }) => view!.term === newestTerm).map(({ name }) => name);
+  if (rivals.length > 0) return [text.noLeader, text.campaign(rivals)];
   return [text.noLeader, lostBecause === null ? text.timers : text.stopped];
 }
 

@@ -1,5 +1,6 @@
 // What a lesson's picture shows of a frame: the groups of members, and the entries under each member.
 
+import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { linkState } from "#core/cluster/network/links.ts";
 import { quorumIn } from "#core/cluster/frame/quorum.ts";
@@ -55,6 +56,14 @@ export function memberCalled(frame: ClusterFrame, word: string): HostedMember | 
   return frame.members.find((member) => member.name === longName(word) || drawnRole(member) === word);
 }
 
+export interface LogColumn {
+  readonly id: MemberId;
+  readonly name: string;
+  readonly cells: ReturnType<typeof entriesOf>;
+  /** The entry because of which the member refused its vote. */
+  readonly deciding?: LogIndex | undefined;
+}
+
 const WRITE_COUNT_MAX = 3;
 
 /** One item for each row under the member. */
@@ -64,11 +73,13 @@ export function entriesOf(
 ): readonly (LogCell | "snapshot" | null)[] {
   const log = view?.log ?? [];
   if (shown.kind === "writes") return log.filter(({ label }) => label.includes("=")).slice(-WRITE_COUNT_MAX);
-  return Array.from({ length: shown.to - shown.from + 1 }, (_, row) => {
-    const index = shown.from + row;
-    return log.find((cell) => cell.index === index) ??
-      (index <= (view?.snapshotIndex ?? 0) ? "snapshot" : null);
-  });
+  return indexesOf(shown).map((index) =>
+    log.find((cell) => cell.index === index) ?? (index <= (view?.snapshotIndex ?? 0) ? "snapshot" : null)
+  );
+}
+
+export function indexesOf({ from, to }: Extract<ShownLogs, { kind: "logs" }>): readonly LogIndex[] {
+  return Array.from({ length: to - from + 1 }, (_, row) => from + row);
 }
 
 /**

@@ -1,7 +1,12 @@
 // A lesson draws its members in one row, so that logs, buttons and labels can stand right under them.
 // Boxes group the members by site, or by side of a partition. Messages travel on arcs above the row.
 
+import type { MemberId } from "#core/base/ids.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
+import type { MemberGroup } from "./groups.ts";
+
+/** The room for the indexes of log entries, at the left of the row. */
+export const INDEX_WIDTH = 18;
 
 export interface Span {
   readonly left: number;
@@ -44,6 +49,16 @@ export function rowLayout(
   const radius = Math.min(radiusMax, slotWidth * 0.33);
   const height = head + 2 * radiusMax + lineCount * lineHeight + foot;
   return { isCompact, boxes, slotWidth, radius, y: head + radiusMax, lineHeight, height };
+}
+
+/** The x of each member. */
+export function placesOf(
+  groups: readonly MemberGroup[],
+  { boxes }: RowLayout,
+): ReadonlyMap<MemberId, number> {
+  return new Map(
+    groups.flatMap(({ members }, group) => members.map(({ id }, at) => [id, boxes[group]!.xs[at]!])),
+  );
 }
 
 export function middleOf({ left, right }: Span): number {

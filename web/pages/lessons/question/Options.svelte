@@ -36,7 +36,12 @@ function remark(isRight: boolean, isMine: boolean): string {
   {#each options as option (option)}
     {@const isMine = said.includes(option)}
     {@const isRight = isRevealed && right.includes(option)}
-    {#if onchange || !isBrief || isMine || isRight}
+    {#if onchange && kind === "choice"}
+      <!-- Not a radio button: an arrow key would give the answer. -->
+      <button type="button" class="option open choice" data-option={option} onclick={() => choose(option)}>
+        <InlineText text={words.options[option]!} plain />
+      </button>
+    {:else if onchange || !isBrief || isMine || isRight}
       <svelte:element
         this={isRevealed ? "div" : "label"}
         class="option columns middle"
@@ -94,6 +99,12 @@ small {
 }
 .open {
   cursor: pointer;
+}
+.choice {
+  min-height: 44px;
+  color: var(--accent);
+  font-weight: var(--w-medium);
+  text-align: left;
 }
 .open:hover {
   background: var(--hover);

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Clusters of several sizes side by side. Under them, a table gains a row with each result.
-import { majorityOf } from "#core/member/raft/quorum.ts";
+import { majorityOf, toleratedFailures } from "#core/member/raft/quorum.ts";
 import type { SizeResult } from "#core/teaching/lessons/course/size_comparison.ts";
 import { ANSWER_EN } from "#core/teaching/sizing/answers/en.ts";
 import { downtimeText } from "#core/teaching/sizing/answers/speed.ts";
@@ -80,12 +80,13 @@ function lookOf(result: SizeResult | undefined): "works" | "stops" | null {
     </tr>
   </thead>
   <tbody>
-    <!-- Before the first result, the quorum would give the answer away. -->
-    <tr class="result" class:earlier={stepIndex > 0}>
+    <tr class="result earlier">
       <th scope="row">{words.quorum}</th>
-      {#each lesson.sizes as size (size)}<td>
-          {rows[0]?.results ? words.share(majorityOf(size), size) : "?"}
-        </td>{/each}
+      {#each lesson.sizes as size (size)}<td>{words.share(majorityOf(size), size)}</td>{/each}
+    </tr>
+    <tr class="result earlier">
+      <th scope="row">{words.tolerated}</th>
+      {#each lesson.sizes as size (size)}<td>{toleratedFailures(size)}</td>{/each}
     </tr>
     {#each rows as { label, isCurrent, results } (label)}
       <tr class="result" class:current={isCurrent} class:earlier={!isCurrent}>

@@ -211,7 +211,7 @@ summary {
   thead tr,
   .size {
     display: grid;
-    grid-template-columns: 19% 17% 20% 20% 24%;
+    grid-template-columns: 18.5% 16.5% 19% 19.5% 26.5%;
     align-items: center;
   }
   .size {

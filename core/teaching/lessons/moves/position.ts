@@ -1,0 +1,60 @@
+// A cluster between two moves: all that decides the outcome of the next one, and all that the picture draws.
+
+import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
+import type { LogPosition } from "#core/member/raft/log_position.ts";
+import type { LogCell } from "#core/member/view/view.ts";
+
+export interface MemberPosition {
+  readonly id: MemberId;
+  readonly name: string;
+  /** Null in a cluster without sites. */
+  readonly site: string | null;
+  readonly isRunning: boolean;
+  readonly isIsolated: boolean;
+  readonly isLeader: boolean;
+  readonly term: Term;
+  /** For a stopped member, the log on its disk. */
+  readonly log: readonly LogCell[];
+}
+
+export interface Position {
+  readonly members: readonly MemberPosition[];
+  /** Whether the link between the two sites is cut. */
+  readonly isLinkCut: boolean;
+}
+
+export function isConnected({ isRunning, isIsolated }: MemberPosition): boolean {
+  return isRunning && !isIsolated;
+}
+
+export function holds({ log }: MemberPosition, { index, term }: LogPosition): boolean {
+  return log.some((cell) => cell.index === index && cell.term === term);
+}
+
+/** The newest entry that a client wrote. */
+export function lastWriteOf({ log }: MemberPosition): LogCell | undefined {
+  return log.findLast(({ kind, internal }) => kind === "normal" && internal === undefined);
+}
+
+/** The newest entry that a client wrote, in any log. */
+export function newestWriteIn({ members }: Position): LogCell | undefined {
+  const writes = members.flatMap((member) => lastWriteOf(member) ?? []);
+  return writes.toSorted((a, b) => a.index - b.index).at(-1);
+}
+
+/** With more rows than this, the logs are folded. */
+const UNFOLDED_ROWS_MAX = 4;
+
+/**
+ * The rows in which the logs are drawn, from the index `first` on. Null stands for folded rows. A log's last entry
+ * decides its votes and its last write decides its reads, so those are never folded.
+ */
+export function logRows({ members }: Position, first: LogIndex): readonly (LogIndex | null)[] {
+  const ends = members.map(({ log }) => log.at(-1)!.index);
+  const last = Math.max(...ends);
+  const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  if (indexes.length <= UNFOLDED_ROWS_MAX) return indexes;
+  const deciding = new Set([...ends, ...members.map((member) => lastWriteOf(member)?.index)]);
+  const rows = indexes.map((index) => deciding.has(index) ? index : null);
+  return rows.filter((row, at) => row !== null || rows[at - 1] !== null);
+}

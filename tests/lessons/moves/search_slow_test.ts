@@ -1,0 +1,39 @@
+// Every short sequence of moves on each goal, and some long random ones.
+
+import assert from "node:assert/strict";
+import { Prng } from "#core/base/prng.ts";
+import { GOALS, PlayedGoal } from "./played_goal.ts";
+import { obeyHints, search, takeJudged } from "./search.ts";
+
+/** How many moves the search makes, and the stages at which they can end. */
+const SEARCHES = {
+  "commit/lose": [3, ["open", "outOfReach", "reached"]],
+  "commit/keep": [3, ["open"]],
+  "stale-leader/two": [3, ["open", "reached"]],
+  "tolerance/stairs": [7, ["open", "reached"]],
+  "two-sites/larger": [4, ["open", "reached"]],
+};
+const WALK_COUNT = 8;
+const WALK_LENGTH = 25;
+
+for (const name of GOALS.keys()) {
+  Deno.test(`${name}: no short sequence of moves leads to a false sentence or a dead end`, () => {
+    const [moveCount, stages] = SEARCHES[name];
+
+    assert.deepEqual(search(name, moveCount).stages, stages);
+  });
+
+  Deno.test(`${name}: nor does a long random one`, () => {
+    for (let seed = 1; seed <= WALK_COUNT; seed++) {
+      const prng = new Prng(seed);
+      const goal = new PlayedGoal(name);
+
+      while (goal.state.advice !== null && goal.state.turns.length < WALK_LENGTH) {
+        const possible = goal.state.offers.filter(({ isPossible }) => isPossible);
+        takeJudged(goal, possible.length > 0 ? possible[prng.below(possible.length)].move : "continue");
+      }
+
+      obeyHints(name, goal);
+    }
+  });
+}

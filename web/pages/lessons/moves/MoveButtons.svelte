@@ -1,0 +1,99 @@
+<script lang="ts">
+// The free moves, each under the member, site or link that it acts on.
+import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
+import type { Move, Offer } from "#core/teaching/lessons/moves/moves.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import type { RowLayout } from "../picture/row_layout.ts";
+import type { MoveStrings } from "./en.ts";
+
+interface Props {
+  readonly attempt: AttemptState;
+  readonly layout: RowLayout;
+  readonly text: MoveStrings;
+  readonly onmove: (move: Move) => void;
+}
+let { attempt, layout, text, onmove }: Props = $props();
+const page = getPage();
+const { offers, position, turns, stage } = $derived(attempt);
+const left = $derived(layout.boxes[0]!.xs[0]! - layout.slotWidth / 2);
+const siteOffers = $derived(offers.filter(({ kind }) => kind === "fail"));
+const linkOffer = $derived(offers.find(({ kind }) => kind === "cut"));
+
+/** The button that had the focus is gone after "Continue" or "Undo". The member of the latest move gets it back. */
+function regainsFocus(buttons: HTMLElement): void {
+  if (stage !== "open" || document.activeElement !== document.body) return;
+  const latest = turns.findLast((turn) => typeof turn !== "string");
+  const own = buttons.querySelector<HTMLElement>(`[data-server="${latest?.target}"] button`);
+  (own ?? buttons.querySelector("button"))?.focus({ preventScroll: true });
+}
+</script>
+
+{#snippet button({ move, isPossible }: Offer, name?: string)}
+  {@const label = text.verbs[move.verb](move.target)}
+  <!-- An impossible move keeps its place and its focus. -->
+  <button
+    type="button"
+    class="btn"
+    aria-label={name && page.text.about(name, label)}
+    aria-disabled={!isPossible}
+    data-move={move.verb}
+    onclick={() => onmove(move)}>
+    {label}
+  </button>
+{/snippet}
+
+<div class="moves vstack gap-4 mt-4" class:compact={layout.isCompact} {@attach regainsFocus}>
+  {#if offers.length > siteOffers.length + Number(linkOffer !== undefined)}
+    <div class="row" style:margin-left="{left}px">
+      {#each position.members as { name } (name)}
+        <div class="member vstack gap-4" style:width="{layout.slotWidth}px" data-server={name}>
+          {#each offers.filter(({ move }) => move.target === name) as offer (offer.kind)}
+            {@render button(offer, name)}
+          {/each}
+        </div>
+      {/each}
+    </div>
+  {/if}
+  {#if siteOffers.length > 0}
+    <div class="row spread">
+      {#each siteOffers as offer, at (offer.move.target)}
+        {@const box = layout.boxes[at]!}
+        <div class="vstack" style:width="{box.right - box.left}px">{@render button(offer)}</div>
+      {/each}
+    </div>
+  {/if}
+  {#if linkOffer}{@render button(linkOffer)}{/if}
+</div>
+
+<style>
+.row {
+  display: flex;
+}
+.spread {
+  justify-content: space-between;
+}
+.member {
+  grid-template-columns: minmax(0, 1fr);
+  padding-inline: var(--s-2);
+}
+.btn {
+  height: 40px;
+  padding: 0;
+  font-size: var(--t-md);
+  line-height: 1.1;
+  text-align: center;
+  white-space: normal;
+}
+/* On a touch screen, the hover stays after a tap, and would make the move look impossible. */
+@media (hover: none) {
+  .moves .btn[data-move][aria-disabled="false"]:hover {
+    background: var(--panel);
+  }
+}
+.compact .member .btn {
+  font-size: min(var(--t-sm), 3.1vw);
+}
+.compact .member .btn[data-move$="read"] {
+  font-size: min(var(--t-sm), 2.9vw);
+}
+</style>

@@ -1,0 +1,50 @@
+<script lang="ts">
+// Each member's answer to a campaign, under its log.
+import type { Election } from "#core/cluster/account/lines.ts";
+import type { Position } from "#core/teaching/lessons/moves/position.ts";
+import { getPage } from "#web/app/page.svelte.ts";
+import type { RowLayout } from "../picture/row_layout.ts";
+import type { MoveStrings } from "./en.ts";
+import { voteLabelOf } from "./votes.ts";
+
+interface Props {
+  readonly election: Election;
+  readonly position: Position;
+  readonly layout: RowLayout;
+  readonly text: MoveStrings;
+}
+let { election, position, layout, text }: Props = $props();
+const page = getPage();
+const left = $derived(layout.boxes[0]!.xs[0]! - layout.slotWidth / 2);
+</script>
+
+<ul class="plain-list hstack align-top text-center" style:margin-left="{left}px">
+  {#each position.members as { id, name } (id)}
+    {@const label = voteLabelOf(
+      election.tally.parts.find(({ member }) => member === id)!,
+      election,
+    )}
+    <li
+      class="ballot"
+      class:refusal={label === "longer" || label === "laterTerm"}
+      style:width="{layout.slotWidth}px"
+      data-vote={label}>
+      <span class="visually-hidden">{page.text.about(name, "")}</span>{text.votes[label]}
+    </li>
+  {/each}
+</ul>
+
+<style>
+ul {
+  gap: 0;
+}
+li {
+  padding: var(--s-2);
+  font-size: 0.9em;
+  line-height: 1.2;
+}
+.refusal {
+  color: var(--accent);
+  font-weight: var(--w-bold);
+}
+</style>

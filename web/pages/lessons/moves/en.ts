@@ -1,0 +1,64 @@
+// The texts of a step with free moves, beside those of "What happened". zh.ts has the same shape.
+
+import type { Verb } from "#core/teaching/lessons/moves/moves.ts";
+import type { Refusal, VoteLabel } from "./votes.ts";
+
+export const movesEn = {
+  /** The buttons. A site's button gets the site's name. */
+  verbs: {
+    crash: () => "Crash",
+    restart: () => "Restart",
+    isolate: () => "Isolate",
+    rejoin: () => "Rejoin",
+    campaign: () => "Campaign",
+    write: () => "Write",
+    read: () => "Default read",
+    "serializable-read": () => "Serializable read",
+    fail: (site) => `Fail site ${site}`,
+    repair: (site) => `Repair site ${site}`,
+    cut: () => "Cut the link between them",
+    mend: () => "Repair the link",
+  } as Readonly<Record<Verb, (target: string) => string>>,
+  undo: "Undo",
+  continue: "Continue",
+  concede: "It cannot be done",
+  votes: {
+    itself: "votes for itself",
+    yes: "yes",
+    longer: "no: my log is longer",
+    laterTerm: "no: my last term is higher",
+    silent: "no reply",
+  } as Readonly<Record<VoteLabel, string>>,
+  done: {
+    rejoin: (name: string) => `You reconnected ${name}.`,
+    fail: (site: string) => `Site ${site} is down.`,
+    repair: (site: string) => `Site ${site} is back.`,
+    cut: () => "The link is cut.",
+    mend: () => "The link is repaired.",
+  },
+  refused: (voters: string, { candidate, why }: { candidate: string; why: Refusal }) =>
+    why === "longer"
+      ? `${voters} refused: ${candidate}’s log ends in the same term, but is shorter.`
+      : `${voters} refused: ${candidate}’s log ends in a lower term.`,
+  unreached: (voters: string) => `Its request did not reach ${voters}.`,
+  notNeeded: "It did not have to wait for the other votes.",
+  lacking: ({ write, count, needed }: { write: string; count: number; needed: number }) =>
+    `A winner needs ${needed} votes, and only ${count} ${count === 1 ? "log lacks" : "logs lack"} ${write}.`,
+  sendsNext: (leader: string) =>
+    `Next, ${leader} adds an empty entry, as every new leader does, and sends its log.`,
+  sent: (leader: string) => `${leader} sent its log to every member that it reaches.`,
+  copies: (write: string, holders: string) => `${write} is still on ${holders}.`,
+  erased: (write: string) => `${write} is gone from every disk.`,
+  outOfReach: (write: string) => `${write} is committed now, so it can no longer be erased.`,
+  committedBy: (leader: string) => `${leader} had it when it won, and copied it to a majority.`,
+  written: (write: string) => `The write ${write} succeeded.`,
+  timedOut: { write: "The write timed out.", read: "The read timed out." },
+  noQuorum: (member: string, { count, all, needed }: { count: number; all: number; needed: number }) =>
+    count === 1
+      ? `${member} reaches no other member, and a quorum is ${needed} of ${all}.`
+      : `${member} is in a group of only ${count}, and a quorum is ${needed} of ${all}.`,
+  ownQuorum: (site: string) => `Site ${site} is a majority by itself.`,
+  repairsFirst: "Another failure repairs this one first.",
+};
+
+export type MoveStrings = typeof movesEn;
