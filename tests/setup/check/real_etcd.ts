@@ -17,6 +17,8 @@ export interface Observed {
 /** A member counts as waiting after it has lost this many elections with all the others settled. */
 const LOST_ELECTIONS = 5;
 const DEADLINE_MS = 60_000;
+/** etcd logs JSON, which escapes quotes and backslashes. */
+const JSON_ESCAPE = /\\(?<character>["\\])/g;
 
 export interface Trial {
   readonly form: Form;
@@ -79,7 +81,7 @@ async function observe(output: ReadableStream<Uint8Array>, expected: readonly st
     rest = lines.pop()!;
     for (const line of lines) {
       const member = members[Number(line[0])]!;
-      member.log += `${line.replaceAll('\\"', '"')}\n`;
+      member.log += `${line.replace(JSON_ESCAPE, "$<character>")}\n`;
       if (line.endsWith(" EXITED")) member.result = "exits";
       else if (line.includes('"published local member')) {
         Object.assign(member, { result: "serves", clusterId: /"cluster-id":"(\w+)"/.exec(line)![1] });
