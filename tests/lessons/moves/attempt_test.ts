@@ -30,7 +30,7 @@ Deno.test("a leader's empty entry is drawn where it makes a voter refuse a log w
 });
 
 Deno.test("long logs are folded, but never at a log's last entry or last write", () => {
-  const goal = new PlayedGoal("commit/keep");
+  const goal = new PlayedGoal("commit/keep").take("restart 1");
 
   for (const member of [2, 3, 2, 3]) goal.take(`campaign ${member}`, "continue");
 
