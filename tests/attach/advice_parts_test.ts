@@ -33,14 +33,26 @@ function situation(states: string, changes: Changes = {}): Situation {
   const readings = [...states.toLowerCase()].flatMap((letter, at): Reading[] => {
     const status: Status = {
       header: { clusterId: "c", memberId: `${at + 1}`, revision: 7, term: 2 },
-      ...{ version: "3.5.16", dbBytes: 10, dbBytesInUse: 10, term: 2, index: 9, applied: 9 },
-      ...{ leader: letter === "c" ? null : "1", isLearner: listed[at]!.isLearner, errors: [] },
+      version: "3.5.16",
+      dbBytes: 10,
+      dbBytesInUse: 10,
+      term: 2,
+      index: 9,
+      applied: 9,
+      leader: letter === "c" ? null : "1",
+      isLearner: listed[at]!.isLearner,
+      errors: [],
       ...changes.status?.(at),
     };
     const error = letter === "s" ? { kind: "silent", why: "unreachable" } as const : null;
     return "nu".includes(letter) ? [] : [{
-      ...{ endpoint: `http://10.0.0.${at + 1}:2379`, status, error, answers: error === null },
-      ...{ figures: null, isBalanced: false, ...changes.reading?.(at) },
+      endpoint: `http://10.0.0.${at + 1}:2379`,
+      status,
+      error,
+      answers: error === null,
+      figures: null,
+      isBalanced: false,
+      ...changes.reading?.(at),
     }];
   });
   return situationOf({ listed, readings, foreign: [], user: changes.user ?? null });

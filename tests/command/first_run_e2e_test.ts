@@ -34,7 +34,10 @@ function campusTest(name: string, body: (campus: Campus) => Promise<void>): void
       clone.write("global/etc/npmrc", `registry=${plain}`);
       try {
         await body({
-          ...{ clone, registry, plain, ca: authority.file },
+          clone,
+          registry,
+          plain,
+          ca: authority.file,
           proxy: `http://${PROXY_LOGIN}@127.0.0.1:${registry.port("proxy")}`,
           secure: `https://127.0.0.1:${registry.port("https")}/`,
           // This port speaks no TLS.

@@ -22,7 +22,13 @@ function isStopped(report, hearsLeader = false) {
   }]);
   const members = cluster.members.map((one) => ({ ...one, clientUrls: ["http://localhost:2379"] }));
   return diagnose({
-    ...{ flags, id: own.id, isRestart: true, leader: "overdue", isStalled: false, callers: [], hearsLeader },
+    flags,
+    id: own.id,
+    isRestart: true,
+    leader: "overdue",
+    isStalled: false,
+    callers: [],
+    hearsLeader,
     stored: { ...cluster, members, hasRemovals: false },
     holdings: { revision: 2, details: { ...details, id: own.id, keyCount: 1, applied: 9, lastIndex: 9 } },
     answers: new Map(answers),

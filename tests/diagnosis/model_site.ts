@@ -90,9 +90,12 @@ export class ModelSite implements Site {
   newAddress(name: string) {
     const host = `http://10.0.0.${++this.#count % 250}`, [client, peer] = [`${host}:2379`, `${host}:2380`];
     return {
-      ...{ name, "election-timeout": `${100 * ELECTION_TICKS}` },
-      ...{ "listen-client-urls": client, "advertise-client-urls": client },
-      ...{ "listen-peer-urls": peer, "initial-advertise-peer-urls": peer },
+      name,
+      "election-timeout": `${100 * ELECTION_TICKS}`,
+      "listen-client-urls": client,
+      "advertise-client-urls": client,
+      "listen-peer-urls": peer,
+      "initial-advertise-peer-urls": peer,
     };
   }
 
@@ -132,14 +135,12 @@ export class ModelSite implements Site {
     const recovery = Member.recover(options, image);
     if (recovery.kind === "refused") return recovery;
     const process = {
-      ...{
-        machine,
-        url: urlOf(machine),
-        config,
-        options,
-        member: recovery.member,
-        isRestart: identity !== null,
-      },
+      machine,
+      url: urlOf(machine),
+      config,
+      options,
+      member: recovery.member,
+      isRestart: identity !== null,
       serial: ++this.#startCount,
       slowUntilTick: this.#tickCount + (this.#hasSlowLinks ? this.#prng.below(6 * ELECTION_TICKS) : 0),
     } as Process;
@@ -311,7 +312,10 @@ export class ModelSite implements Site {
       );
     const onCheck = () => void (this.#hasWokenGate = true);
     process.gate = new HistoryGate({
-      ...{ member: process.member, options: process.options, network: network as never, peers: { probeAll } },
+      member: process.member,
+      options: process.options,
+      network: network as never,
+      peers: { probeAll },
       nowMs: () => this.#tickCount * TICK_MS,
       // Each check begins by awaiting this.
       get replayed() {
@@ -395,7 +399,10 @@ export class ModelSite implements Site {
       clusterOf(one).members.some(({ peerUrls }) => peerUrls.includes(ownUrl))
     ).map(({ options: { clusterId }, url: peerUrl }) => ({ clusterId, peerUrl }));
     const known = {
-      ...{ flags, id: member.id, isRestart, callers },
+      flags,
+      id: member.id,
+      isRestart,
+      callers,
       stored: { ...clusterOf(process), hasRemovals: member.machine.members.removed.length > 0 },
       leader: member.leader === null ? "awaited" : "known",
     } as const;

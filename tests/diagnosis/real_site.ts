@@ -29,9 +29,13 @@ export class RealSite implements Site {
   newAddress(name: string) {
     const [client, peer] = freePorts(1)[0]!.map((port) => `http://127.0.0.1:${port}`) as [string, string];
     return {
-      ...{ name, "log-format": "json", "log-level": "debug" },
-      ...{ "listen-client-urls": client, "advertise-client-urls": client },
-      ...{ "listen-peer-urls": peer, "initial-advertise-peer-urls": peer },
+      name,
+      "log-format": "json",
+      "log-level": "debug",
+      "listen-client-urls": client,
+      "advertise-client-urls": client,
+      "listen-peer-urls": peer,
+      "initial-advertise-peer-urls": peer,
     };
   }
 
@@ -94,7 +98,10 @@ export class RealSite implements Site {
       ? linesOf(run, /"diagnosis"|"fatal"/).filter(lastWords).slice(0, 1)
       : checksOf(run).at(-1)?.findings ?? [];
     return Promise.resolve(lines.map(({ diagnosis = "refused", mistake = true, msg, ways = [] }) => ({
-      ...{ kind: diagnosis, isMistake: mistake, text: msg, ways },
+      kind: diagnosis,
+      isMistake: mistake,
+      text: msg,
+      ways,
     })));
   }
 

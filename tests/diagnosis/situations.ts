@@ -12,9 +12,12 @@ const list = (...numbers: number[]) => numbers.map((number) => `n${number}=${pee
 
 function flags(more: Record<string, string> = {}) {
   return configOf({
-    ...{ name: "n1", "initial-cluster": list(1, 2, 3) },
-    ...{ "initial-advertise-peer-urls": peer(1), "listen-peer-urls": peer(1) },
-    ...{ "advertise-client-urls": "http://10.0.0.1:2379", "listen-client-urls": "http://10.0.0.1:2379" },
+    name: "n1",
+    "initial-cluster": list(1, 2, 3),
+    "initial-advertise-peer-urls": peer(1),
+    "listen-peer-urls": peer(1),
+    "advertise-client-urls": "http://10.0.0.1:2379",
+    "listen-client-urls": "http://10.0.0.1:2379",
     ...more,
   });
 }
@@ -84,7 +87,12 @@ const MOVED = flags({ "initial-advertise-peer-urls": peer(9), "listen-peer-urls"
 function seen(answers: readonly PeerAnswer[], more: Partial<Evidence> = {}): Evidence {
   const { stored = THREE } = more;
   return {
-    ...{ flags: flags(), stored, holdings: keys(5), isRestart: true, isStalled: false, callers: [] },
+    flags: flags(),
+    stored,
+    holdings: keys(5),
+    isRestart: true,
+    isStalled: false,
+    callers: [],
     id: (stored.members.find(({ name }) => name === "n1") ?? THREE.members[0]!).id,
     leader: "awaited",
     answers: new Map(answers.map((answer, at) => [peer([2, 3, 1][at]!), answer])),
@@ -150,7 +158,8 @@ export const SITUATIONS: Readonly<Record<string, readonly Finding[]>> = {
   "Two new members have different tokens": says([member(OTHER_FRESH, keys(0)), DOWN], NEW),
   "n1 has another token than an empty majority": says(both(member(OTHER_FRESH, keys(0))), NEW),
   "n1's token was corrected too late": says(both(member(OTHER_FRESH, keys(0))), {
-    ...{ ...NEW, isRestart: true },
+    ...NEW,
+    isRestart: true,
     flags: flags({ "initial-cluster-token": "other" }),
   }),
   "n3 has another token than the working cluster": says([UP, member(OTHER_FRESH, keys(0))], WORKS),
@@ -172,7 +181,9 @@ export const SITUATIONS: Readonly<Record<string, readonly Finding[]>> = {
     { ...WORKS, stored: alone("n1"), holdings: keys(0, true) },
   ),
   "n1 ran beside n2 without advertising its own port, and now lists both": says([], {
-    ...{ ...WORKS, stored: alone("n1"), holdings: keys(0, true) },
+    ...WORKS,
+    stored: alone("n1"),
+    holdings: keys(0, true),
     flags: configOf({
       name: "n1",
       "listen-peer-urls": peer(1),

@@ -7,7 +7,9 @@ function state(text: string): ClusterState {
   const words = text.split(" "), idOf = (word: string) => memberId(word[0]!.padStart(16, "0"));
   const marked = (sign: string) => words.filter((word) => word.includes(sign)).map(idOf);
   const members = words.map((word) => ({
-    ...{ id: idOf(word), peerUrls: [], clientUrls: [] },
+    id: idOf(word),
+    peerUrls: [],
+    clientUrls: [],
     name: word.includes("?") ? "" : word[0]!,
     isLearner: word.includes("L"),
   }));

@@ -178,8 +178,12 @@ releaseTests(
 Deno.test("a restart that comes after Ctrl-C starts no process", () =>
   withBench(async (bench) => {
     const cluster = localClusterOf(placementOf([1]), {
-      ...{ etcd: null, firstPort: freePortRange(3), folder: bench.root, flags: [] },
-      ...{ write: () => {}, isColoured: false },
+      etcd: null,
+      firstPort: freePortRange(3),
+      folder: bench.root,
+      flags: [],
+      write: () => {},
+      isColoured: false,
     });
     bench.keep({ kill: () => cluster.close() });
     await cluster.close();

@@ -57,7 +57,11 @@ export async function runStorm(
   const record: StormRecord = {
     base: await addBallast(cluster),
     dropsCompactedDeletions: cluster.emulated === "3.4" || etcd !== null,
-    ...{ operations: [], watches: [], leases: [], sizes: [], hashes: [] },
+    operations: [],
+    watches: [],
+    leases: [],
+    sizes: [],
+    hashes: [],
   };
   const session = new Session(record, {
     endpoints: Array.from({ length: members }, (_, at) => cluster.endpoint(at)),
@@ -87,7 +91,11 @@ export async function runStorm(
 
   const violations = checkRecord(record), problem = failure ?? violations[0]?.text.slice(0, 600);
   return {
-    ...{ seed, record, violations, counts: counts(), faults: faultCounts },
+    seed,
+    record,
+    violations,
+    counts: counts(),
+    faults: faultCounts,
     longestOutageMs: session.longestOutageMs,
     warnings: warningsIn(cluster.etcdLines),
     verdict: problem ?? "linearizable",

@@ -100,7 +100,7 @@ async function startAsConfigured(
   const ports = { clientPort: openPort(), httpPort: openPort(), metricsPort: openPort() };
   const network = new PeerHttp(secrets.peerTls, special.entriesEveryMs, config.release);
   network.limitHosts(config.hostWhitelist, config.advertisePeerUrls);
-  const start: Start = { ...{ config, log, special, places, isFirst, network, ports }, ...secrets };
+  const start: Start = { config, log, special, places, isFirst, network, ports, ...secrets };
 
   const opened = await openStored(start, content === "etcd");
   const started = opened.kind === "opened" ? await runStored(start, opened) : opened;
@@ -190,7 +190,8 @@ async function runStored(
   const { config, log, special, isFirst, network, ports, clientTls, peerTls, tokens } = start;
   const options = {
     ...memberOptions(config, {
-      ...{ identity, first },
+      identity,
+      first,
       seed: crypto.getRandomValues(new Uint32Array(1))[0]!,
       startId: newStartId(),
     }),
@@ -220,7 +221,15 @@ async function runStored(
   if (forgotten !== null) log.warn("etcdmain", forgotten);
   const isRestart = identity !== null, namesUsers = clientTls?.namesUsers ?? false;
   return runMember({
-    ...{ config, log, network, peerTls, namesUsers, tokens, disk, options, isRestart },
+    config,
+    log,
+    network,
+    peerTls,
+    namesUsers,
+    tokens,
+    disk,
+    options,
+    isRestart,
     tracesByDefault: special.tracesByDefault ?? false,
     reader: special.reader,
     ...ports,

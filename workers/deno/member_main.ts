@@ -176,7 +176,10 @@ async function startAndRemember(how: Run & Start, args: readonly string[]): Prom
     configFor: (release) => parse(args, release) as MemberConfig,
     tracesByDefault: !isStatic,
     reader: {
-      ...{ isTerminal, usesShorthand, createdAtMs, isFounder: usesShorthand && !joins },
+      isTerminal,
+      usesShorthand,
+      createdAtMs,
+      isFounder: usesShorthand && !joins,
       onStray: () => markStart(dataDir, "isStray"),
       startLines: (members) =>
         usesShorthand || isTerminal ? startLines(members, usesShorthand ? clientUrls[0] : undefined) : [],

@@ -82,7 +82,10 @@ export function runMember(parts: MemberParts): RunningMember {
   memberLog.onStep(parts.outputs);
   let isStopped = false, lastHandOver: HandOver | null = null;
   const peers = new PeerData({
-    ...{ member, options, tls: parts.peerTls, peerUrls: config.advertisePeerUrls },
+    member,
+    options,
+    tls: parts.peerTls,
+    peerUrls: config.advertisePeerUrls,
     createdAtMs: parts.reader?.createdAtMs,
     isCutOff: (url) => parts.network.isCutOff(url),
     hashAt: (revision) => {
@@ -94,7 +97,9 @@ export function runMember(parts: MemberParts): RunningMember {
   const replay = watchReplay(parts);
   const gate = new HistoryGate({ ...parts, peers, replayed: replay.done, nowMs: () => performance.now() });
   const driver: MemberDriver = connect(parts, {
-    ...{ versions, peers, gate },
+    versions,
+    peers,
+    gate,
     onMessage: (message) => lastHandOver = handOverIn(message, member.leader) ?? lastHandOver,
     onStep: (inputs, outputs) => {
       replay.check();
@@ -114,7 +119,8 @@ export function runMember(parts: MemberParts): RunningMember {
   }
   const watch = new ClusterWatch({ ...parts, peers, gate, onEnded }), serving = Promise.withResolvers<void>();
   const published = waitUntilPublished({
-    ...{ ...parts, driver },
+    ...parts,
+    driver,
     serve: () => {
       if (!isWatched) services.serveClients();
       watch.onServing();

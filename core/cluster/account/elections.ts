@@ -179,7 +179,11 @@ export class Elections {
     if (this.#minority && this.#minority.outcome.isPreVote !== isPreVote) this.closeLines();
     const { members = [], count = 0, firstTerm = term, lastTerm = term } = this.#minority?.outcome ?? {};
     const outcome: MinorityCampaigns = {
-      ...{ kind: "minority", member, isPreVote, tally, count: count + 1 },
+      kind: "minority",
+      member,
+      isPreVote,
+      tally,
+      count: count + 1,
       members: [...new Set([...members, member])],
       firstTerm: Math.min(firstTerm, term),
       lastTerm: Math.max(lastTerm, term),

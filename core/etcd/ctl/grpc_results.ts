@@ -46,7 +46,10 @@ export function watch(response: rpc.WatchResponse): ClientResult {
     watchId: Number(response.watchId),
     revision: revisionOf(header),
     compactRevision: Number(response.compactRevision),
-    ...{ created, cancelled: canceled, cancelReason, fragment },
+    created,
+    cancelled: canceled,
+    cancelReason,
+    fragment,
     events: response.events.map(({ type, kv, prevKv }) => ({
       kind: type === Event_EventType.PUT ? "put" : "delete",
       kv: keyValue(kv!),
@@ -91,7 +94,9 @@ export function status(response: rpc.StatusResponse): ClientResult {
   const { version, leader, isLearner, errors } = response;
   return {
     kind: "status",
-    ...{ version, isLearner, errors },
+    version,
+    isLearner,
+    errors,
     dbSizeBytes: Number(response.dbSize),
     dbSizeInUseBytes: Number(response.dbSizeInUse),
     leader: leader === 0n ? null : memberId(leader),

@@ -21,7 +21,11 @@ export function diagnoseMachine(machine: Machine, all: readonly Machine[]): LogL
   const strangers = running.filter((one) => one.clusterId !== clusterId);
   const hasMajority = hasQuorum(machine, all);
   const findings = diagnose({
-    ...{ id, flags, isRestart, holdings: NO_KEYS, isStalled: false },
+    id,
+    flags,
+    isRestart,
+    holdings: NO_KEYS,
+    isStalled: false,
     stored: { clusterId, members, hasRemovals: false },
     leader: hasMajority ? "known" : machine.leader ? "lost" : "awaited",
     answers: new Map(urlsOf(members).map((url) => [url, answerAt(url)])),

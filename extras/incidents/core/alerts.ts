@@ -153,14 +153,12 @@ export function alertOutcome({ rule, values }: AlertSeries, run: Run): AlertOutc
   // Each value is taken at the end of its second.
   const atMs = fromMs + 1_000 * (second + 1), noticedMs = outageAtMs(run);
   return {
-    ...{
-      kind: "fires",
-      atMs,
-      forMinutes,
-      value: values[second]!,
-      earlyMs: noticedMs - atMs,
-      isFromStart: second === 0,
-    },
+    kind: "fires",
+    atMs,
+    forMinutes,
+    value: values[second]!,
+    earlyMs: noticedMs - atMs,
+    isFromStart: second === 0,
     worstBefore: worstOf(values.slice(0, Math.floor((noticedMs - fromMs) / 1_000))),
   };
 }

@@ -319,8 +319,15 @@ class WatchCache {
     cancel = etcd.stream({ kind: "watch", requireLeader: true }, {
       kind: "create",
       create: {
-        ...{ key, rangeEnd: prefixEnd(key), watchId: 0, startRevision: this.#revision + 1 },
-        ...{ prevKv: false, noPut: false, noDelete: false, progressNotify: false, fragment: false },
+        key,
+        rangeEnd: prefixEnd(key),
+        watchId: 0,
+        startRevision: this.#revision + 1,
+        prevKv: false,
+        noPut: false,
+        noDelete: false,
+        progressNotify: false,
+        fragment: false,
       },
     }, (response, last) => {
       if (isOver || this.#isClosed) return;

@@ -221,8 +221,13 @@ export class Drill {
     const line = `vi ${path.slice(path.lastIndexOf("/") + 1)}`;
     this.#print("typed", line, machine);
     this.#commands = [...this.#commands, {
-      ...{ input, lineId: this.#nextLineId - 1, atMs: nowMs, machine, line },
-      ...{ endedAtMs: nowMs, status: 0 },
+      input,
+      lineId: this.#nextLineId - 1,
+      atMs: nowMs,
+      machine,
+      line,
+      endedAtMs: nowMs,
+      status: 0,
     }];
   }
 
@@ -236,8 +241,13 @@ export class Drill {
     const place = this.#commands.length;
     const { machine } = this.#world;
     this.#commands = [...this.#commands, {
-      ...{ input, lineId: this.#nextLineId - 1, atMs: this.nowMs, machine: machine.name, line: line.trim() },
-      ...{ endedAtMs: null, status: null },
+      input,
+      lineId: this.#nextLineId - 1,
+      atMs: this.nowMs,
+      machine: machine.name,
+      line: line.trim(),
+      endedAtMs: null,
+      status: null,
     }];
     this.#start(line, (status) => {
       this.#commands = this.#commands.with(place, {

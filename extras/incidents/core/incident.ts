@@ -108,7 +108,14 @@ interface Draft {
 export function readIncident(text: string, file = "incident.txt"): Incident {
   const draft: Draft = {
     clockMs: 9 * 60 * MINUTE_MS,
-    ...{ names: [], spare: [], apps: [], hosts: [], needs: null, alert: null, flags: [], before: [] },
+    names: [],
+    spare: [],
+    apps: [],
+    hosts: [],
+    needs: null,
+    alert: null,
+    flags: [],
+    before: [],
     clients: { writesPerSecond: 4, readsPerSecond: 8, endpoints: [], areCached: false, prefix: "orders/" },
     solved: [{ kind: "writes" }, { kind: "reads" }],
   };

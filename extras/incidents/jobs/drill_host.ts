@@ -61,12 +61,14 @@ export class DrillHost {
         return this.sendState();
       case "complete":
         return this.#send({
-          ...{ kind: "completion", line: request.line },
+          kind: "completion",
+          line: request.line,
           completion: completeShellLine(request.line, drill),
         });
       case "report":
         return this.#send({
-          ...{ kind: "report", report: buildReport(drill, request.slug, request.help) },
+          kind: "report",
+          report: buildReport(drill, request.slug, request.help),
           inputs: drill.inputs,
         });
       case "goBack":
@@ -142,10 +144,16 @@ export class DrillHost {
 function stateOf(drill: Drill, ring: DrillState["ring"]): DrillState {
   const { nowMs, openedAtMs, troubleAtMs, solvedAtMs, isBusy, readsLine, editing } = drill;
   return {
-    ...{ nowMs, openedAtMs, troubleAtMs, solvedAtMs, isBusy, readsLine },
+    nowMs,
+    openedAtMs,
+    troubleAtMs,
+    solvedAtMs,
+    isBusy,
+    readsLine,
     machine: drill.machine.name,
     editing: editing && {
-      ...{ machine: editing.machine, path: editing.path },
+      machine: editing.machine,
+      path: editing.path,
       text: drill.site.machine(editing.machine)!.readText(editing.path),
     },
     machines: drill.site.machines.map(machineState),
@@ -182,7 +190,10 @@ function machineState({ name, address, isOn, services }: Machine): MachineState 
   const started = unit?.starts.at(-1)?.command;
   const isOld = state === "runs" && started !== undefined && commandText(started) !== command;
   return {
-    ...{ name, address, service, state },
+    name,
+    address,
+    service,
+    state,
     unitPath: unit?.path ?? "",
     unit: unit?.texts[0]?.text ?? "",
     startLines: command.split("\n"),

@@ -39,12 +39,10 @@ export class AttachedDrill {
       const status = etcd?.isServing ? this.#statusOf(etcd) : null;
       if (status !== null) this.#statuses.set(endpoint, status);
       return {
-        ...{
-          endpoint,
-          status: this.#statuses.get(endpoint) ?? null,
-          answers: status !== null,
-          isBalanced: false,
-        },
+        endpoint,
+        status: this.#statuses.get(endpoint) ?? null,
+        answers: status !== null,
+        isBalanced: false,
         error: status === null ? { kind: "silent", why: "unreachable" } : null,
         figures: etcd &&
           {
@@ -128,12 +126,19 @@ export class AttachedDrill {
     const { member, clusterId } = etcd;
     return status && {
       header: {
-        ...{ clusterId: shortId(clusterId), memberId: shortId(member.id) },
-        ...{ revision: member.machine.kv.revision, term: status.raftTerm },
+        clusterId: shortId(clusterId),
+        memberId: shortId(member.id),
+        revision: member.machine.kv.revision,
+        term: status.raftTerm,
       },
-      ...{ version: status.version, dbBytes: status.dbSizeBytes, dbBytesInUse: status.dbSizeInUseBytes },
-      ...{ term: status.raftTerm, index: status.raftIndex, applied: status.raftAppliedIndex },
-      ...{ isLearner: status.isLearner, errors: status.errors },
+      version: status.version,
+      dbBytes: status.dbSizeBytes,
+      dbBytesInUse: status.dbSizeInUseBytes,
+      term: status.raftTerm,
+      index: status.raftIndex,
+      applied: status.raftAppliedIndex,
+      isLearner: status.isLearner,
+      errors: status.errors,
       leader: status.leader === null ? null : shortId(status.leader),
     };
   }

@@ -14,8 +14,14 @@ import { run } from "./typing.ts";
 
 const NOW = Date.UTC(2026, 0, 31, 9, 14, 6) / 1_000;
 const CERTIFICATE: Certificate = {
-  ...{ kind: "certificate", subject: "CN = infra1", issuer: "CN = etcd-ca", key: "a", signedBy: "b" },
-  ...{ notBefore: NOW - 60, notAfter: NOW + 60, addresses: ["10.0.1.10"] },
+  kind: "certificate",
+  subject: "CN = infra1",
+  issuer: "CN = etcd-ca",
+  key: "a",
+  signedBy: "b",
+  notBefore: NOW - 60,
+  notAfter: NOW + 60,
+  addresses: ["10.0.1.10"],
 };
 const AUTHORITY: Certificate = { ...CERTIFICATE, key: "b", signedBy: "b" };
 

@@ -100,7 +100,9 @@ async function real(bench: Bench, incident: Incident, local: (text: string) => s
     const prefix = line.includes("--endpoints") ? "unset ETCDCTL_ENDPOINTS; " : "";
     const { stdout } = await new Deno.Command("sh", {
       args: ["-c", `exec 2>&1; ${prefix}${line}`],
-      ...{ cwd: folder, env, stdin: "null" },
+      cwd: folder,
+      env,
+      stdin: "null",
     }).output();
     return new TextDecoder().decode(stdout);
   };
@@ -167,7 +169,8 @@ toolTest([LINUX, "etcd", "etcdctl"], "a drill's etcdctl prints what the real one
       ...plain,
       machines: plain.machines.map((machine, place) => ({
         ...machine,
-        ...{ address: `127.0.1.1${place}`, flags: machine.flags!.map(local) },
+        address: `127.0.1.1${place}`,
+        flags: machine.flags!.map(local),
       })),
     };
     const clusters = [simulated(incident, local), await real(bench, incident, local)];

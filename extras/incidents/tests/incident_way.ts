@@ -51,7 +51,12 @@ export async function playHere(
   const [etcd = OWN_ETCD, newEtcd] = programs;
   const env = { PATH: Deno.env.get("PATH")!, HOME: Deno.env.get("HOME")!, DENO: Deno.execPath() };
   const drill = RealDrill.open({
-    ...{ incident, etcd, newEtcd, env, onProgress: () => {}, onSolved: () => {} },
+    incident,
+    etcd,
+    newEtcd,
+    env,
+    onProgress: () => {},
+    onSolved: () => {},
     restore: etcd === OWN_ETCD ? OWN_RESTORE : null,
   });
   if ("message" in drill) throw new Error(`${drill.message}; ${drill.remedy}`);

@@ -121,8 +121,11 @@ Deno.test("etcdctl in a drill is the one beside its etcd, and never reaches this
         args: ["-c", etcdctl!, "etcdctl", ...args],
         clearEnv: true,
         env: {
-          ...{ FLOTILLA_ADDRESS: "127.0.1.10", FLOTILLA_DRILL: folder, FLOTILLA_TOOLS: tools },
-          ...{ ETCDCTL_ENDPOINTS: endpoints, PATH: `${folder}/path` },
+          FLOTILLA_ADDRESS: "127.0.1.10",
+          FLOTILLA_DRILL: folder,
+          FLOTILLA_TOOLS: tools,
+          ETCDCTL_ENDPOINTS: endpoints,
+          PATH: `${folder}/path`,
         },
       }).outputSync();
       return new TextDecoder().decode(stdout).trim();

@@ -105,8 +105,12 @@ Deno.test("a rule fires at the first value beyond its threshold, and a drill wit
 
   assert.deepEqual(outcome(0.1, null, 0.85, 0.9, 0.95, 1), {
     forMinutes: 10,
-    ...{ kind: "fires", atMs: 13_000, value: 0.85 },
-    ...{ earlyMs: 2_000, isFromStart: false, worstBefore: 0.95 },
+    kind: "fires",
+    atMs: 13_000,
+    value: 0.85,
+    earlyMs: 2_000,
+    isFromStart: false,
+    worstBefore: 0.95,
   });
   assert.deepEqual([outcome(0.2, 0.8), outcome(null)], [{ kind: "silent", worst: 0.8 }, {
     kind: "notMeasured",

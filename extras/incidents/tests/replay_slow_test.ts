@@ -19,7 +19,10 @@ function stateOf(drill: Drill): unknown {
     health: structuredClone(drill.health),
     solvedAtMs: drill.solvedAtMs,
     machines: drill.site.machines.map(({ name, logLines, services, etcd, files }) => ({
-      ...{ name, unit: services.get("etcd")?.unit.texts, log: [...logLines], files: files.list("/srv/etcd") },
+      name,
+      unit: services.get("etcd")?.unit.texts,
+      log: [...logLines],
+      files: files.list("/srv/etcd"),
       member: etcd === null ? null : [etcd.member.term, etcd.member.commit, etcd.member.machine.kv.revision],
     })),
   };

@@ -54,7 +54,9 @@ export class Control {
           if (!reader.signal.aborted) stream.enqueue(`${JSON.stringify(answer)}\n`);
         };
         const status = await this.#run(program, {
-          ...{ machine, args, gone: reader.signal },
+          machine,
+          args,
+          gone: reader.signal,
           out: (out) => send({ out }),
           error: (error) => send({ error }),
         });

@@ -87,10 +87,13 @@ export class MemberLink implements Server {
       ]);
       const header = headerOf(status.header);
       return {
-        ...{ id: header.memberId, clusterId: header.clusterId, term: Number(status.raftTerm) },
+        id: header.memberId,
+        clusterId: header.clusterId,
+        term: Number(status.raftTerm),
         commit: Number(status.raftIndex),
         leads: status.leader === idToUint64(header.memberId),
-        ...{ isServing: true, isBusy: false },
+        isServing: true,
+        isBusy: false,
         voters: members.filter(({ isLearner }) => !isLearner).map(({ ID }) => memberId(uint64ToId(ID))),
         hasAlarm: status.errors.some((error) => /NOSPACE|CORRUPT/.test(error)),
       };

@@ -61,7 +61,9 @@ export class ProcessService {
    */
   asService(about: string, isServing: () => boolean): Service {
     return {
-      ...{ about, unit: this.unit, state: () => this.#state },
+      about,
+      unit: this.unit,
+      state: () => this.#state,
       start: (done) => void this.start(isServing).then(done),
       stop: (done) => void this.stop().then(done),
       kill: (done) => void this.kill().then(done),

@@ -50,7 +50,10 @@ export function machinePrograms(site: RealDatacenter): Readonly<Record<string, P
     return Number(found.length === 0);
   });
   return {
-    ...{ systemctl: shared(systemctl), journalctl: shared(journalctl), pgrep, pidof: pgrep },
+    systemctl: shared(systemctl),
+    journalctl: shared(journalctl),
+    pgrep,
+    pidof: pgrep,
     dmesg: shared(({ machine }) => printLines(machine.kernelLines.map(({ at, text }) => `[${at}] ${text}`))),
     ...site.peerSwitch === null ? {} : { ping: shared(ping), nc: shared(nc) },
   };

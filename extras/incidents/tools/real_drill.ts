@@ -209,7 +209,10 @@ export class RealDrill {
     const commands = noted.map(({ machine, beganAt, endedAt, status, line }) => ({
       atMs: Math.max(this.#openedAtMs, beganAt * SECOND_MS - beganAtMs),
       endedAtMs: Math.max(this.#openedAtMs, endedAt * SECOND_MS - beganAtMs),
-      ...{ machine, line, status, output: null },
+      machine,
+      line,
+      status,
+      output: null,
     }));
     const midnight = new Date(this.#beganAt).setHours(0, 0, 0, 0);
     return {

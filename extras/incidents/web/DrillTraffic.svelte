@@ -43,7 +43,9 @@ const bands = $derived(
         tallies.map((tally) => tally[`${kind}${what}`]),
       );
     return {
-      ...{ kind, rate, top },
+      kind,
+      rate,
+      top,
       service: serviceStatus(tallies, kind, rate),
       answered: levelPath(levels("Answered"), top + BAND, BAND, rate),
       lost: levelPath(levels("Lost"), top, -BAND, rate),

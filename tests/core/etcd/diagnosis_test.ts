@@ -30,7 +30,12 @@ function evidenceOf(...answers: readonly (PeerAnswer["kind"] | "stranger")[]): E
   const flags = flagsOf(answers.length + 1), ours = listedMembers(flags)!;
   const theirs = listedMembers(flagsOf(answers.length + 1, "theirs"))!;
   return {
-    ...{ flags, id: ours.self, isRestart: false, callers: [], isStalled: false, holdings: NO_KEYS },
+    flags,
+    id: ours.self,
+    isRestart: false,
+    callers: [],
+    isStalled: false,
+    holdings: NO_KEYS,
     leader: "awaited",
     stored: { ...ours, hasRemovals: false },
     answers: new Map(

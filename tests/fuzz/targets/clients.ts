@@ -48,8 +48,16 @@ function example(message: DescMessage, depth = 0): Record<string, unknown> {
 
 /** By protobuf's numbers of scalar types. */
 const SAMPLES: Readonly<Record<number, unknown>> = {
-  ...{ 3: 5n, 4: 5n, 6: 5n, 16: 5n, 18: 5n },
-  ...{ 5: 3, 13: 3, 8: true, 9: "text", 12: utf8("bytes") },
+  3: 5n,
+  4: 5n,
+  6: 5n,
+  16: 5n,
+  18: 5n,
+  5: 3,
+  13: 3,
+  8: true,
+  9: "text",
+  12: utf8("bytes"),
 };
 
 /** | which method:1 | message | */

@@ -109,19 +109,35 @@ const LOG_REQUESTS: readonly LogRequest[] = [
 
 const PEER_REQUESTS: readonly (PeerRequest | PeerResponse)[] = [
   {
-    ...{ from: A, to: B, startId: 1, requestNumber: 2, kind: "peerRequest" },
+    from: A,
+    to: B,
+    startId: 1,
+    requestNumber: 2,
+    kind: "peerRequest",
     request: { kind: "leaseKeepAlive", id: "000000000000000a" },
   },
   {
-    ...{ from: A, to: B, startId: 1, requestNumber: 3, kind: "peerRequest" },
+    from: A,
+    to: B,
+    startId: 1,
+    requestNumber: 3,
+    kind: "peerRequest",
     request: { kind: "memberPromote", member: B },
   },
   {
-    ...{ from: B, to: A, startId: 1, requestNumber: 4, kind: "peerResponse" },
+    from: B,
+    to: A,
+    startId: 1,
+    requestNumber: 4,
+    kind: "peerResponse",
     response: { kind: "leaseTimeToLive", id: "000000000000000a", ttl: 5, grantedTtl: 60, keys: [utf8("k")] },
   },
   {
-    ...{ from: B, to: A, startId: 1, requestNumber: 5, kind: "peerResponse" },
+    from: B,
+    to: A,
+    startId: 1,
+    requestNumber: 5,
+    kind: "peerResponse",
     response: {
       kind: "members",
       members: [{ id: A, name: "n", peerUrls: ["http://x:1"], clientUrls: [], isLearner: false }],

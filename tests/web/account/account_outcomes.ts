@@ -27,7 +27,13 @@ const COMMIT = {
 };
 const LOSS = { entry, leader: B, decider: later, member: A, how: "discarded" } as const;
 const ELECTION = {
-  ...{ member: A, term: 3, firstTerm: 3, count: 1, isPreVote: false, last: entry, preVoters: [] },
+  member: A,
+  term: 3,
+  firstTerm: 3,
+  count: 1,
+  isPreVote: false,
+  last: entry,
+  preVoters: [],
   cause: { kind: "timer", waitedMs: 210 },
   tally: tally("ownVote", "unanswered", "replyLost"),
 } as const;
@@ -60,7 +66,8 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
       result: { kind: "split", rivals: [B] },
     },
     {
-      ...{ ...ELECTION, isPreVote: true },
+      ...ELECTION,
+      isPreVote: true,
       tally: tally("ownVote", { kind: "newerLog", last: { index: 10, term: 2 } }, {
         kind: "hasLeader",
         other: B,
@@ -92,7 +99,11 @@ export const OUTCOMES: { readonly [One in Outcome as One["kind"]]: readonly Omit
   ],
   notStarted: [{ member: A, why: verbatim("REASON") }],
   discard: [true, false].map((isSafe) => ({
-    ...{ member: A, first: 9, last: 10, writes: ["x=2"], isSafe },
+    member: A,
+    first: 9,
+    last: 10,
+    writes: ["x=2"],
+    isSafe,
     conflict: { leader: B, oldTerm: 2, newTerm: 3 },
   })),
   catchUp: [{ ...CATCH_UP, first: 9, absence: "down" }, {

@@ -171,8 +171,14 @@ Deno.test("a branch keeps a message that has been in flight for seconds", () => 
     digest: 0,
   }));
   const flight = {
-    ...{ messageId: `${from!.id}/0/1`, kind: "preVote", from: from!.id, to: to!.id },
-    ...{ sentAtMs: 300, deliverAtMs: 9_000, dropped: false, reject: false },
+    messageId: `${from!.id}/0/1`,
+    kind: "preVote",
+    from: from!.id,
+    to: to!.id,
+    sentAtMs: 300,
+    deliverAtMs: 9_000,
+    dropped: false,
+    reject: false,
     summary: { term: 2, index: 2, entryCount: 0, commit: 0 },
   };
   tell(port, { kind: "page", steps, flights: [flight], lost: [] });

@@ -49,17 +49,14 @@ export class FaultControl {
       network.faults.replace(faults);
     }
     const report: FaultReport = {
-      ...{
-        id: member.id,
-        clusterId: this.#parts.options.clusterId,
-        leader: member.leader,
-        term: member.term,
-      },
-      ...{
-        members,
-        connected: peers.filter((id) => network.stateOf(id) === "up"),
-        ...network.faults.present,
-      },
+      id: member.id,
+      clusterId: this.#parts.options.clusterId,
+      leader: member.leader,
+      term: member.term,
+
+      members,
+      connected: peers.filter((id) => network.stateOf(id) === "up"),
+      ...network.faults.present,
     };
     response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify(report));
   }

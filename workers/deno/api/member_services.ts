@@ -70,7 +70,11 @@ export class MemberServices {
     const { bcryptCost, maxRequestBytes } = config;
     this.#parts = parts;
     this.#api = new ApiHost({
-      ...{ driver, member, bcryptCost, tokens, release: config.release },
+      driver,
+      member,
+      bcryptCost,
+      tokens,
+      release: config.release,
       callCounts: new GrpcCallCounts(config.recent.hasExtensiveMetrics),
       hasPeersOfEtcd34: () => network.hasPeersOfEtcd34,
     });
@@ -89,12 +93,18 @@ export class MemberServices {
       : null;
     this.#faults = new FaultControl(parts, isByDefault);
     const metrics = {
-      ...{ api: this.#api, member, network, disk: parts.disk, ...state },
+      api: this.#api,
+      member,
+      network,
+      disk: parts.disk,
+      ...state,
       quotaBytes: options.quotaBackendBytes,
       startedAtSeconds: Date.now() / 1000,
     };
     this.#pages = {
-      ...{ driver, member, versions: state.versions },
+      driver,
+      member,
+      versions: state.versions,
       metricsPage: metricsPage(metrics),
     };
   }

@@ -158,7 +158,8 @@ export class ClusterWatch {
       answer.kind === "member" &&
       (linked.get(url)?.kind !== "otherMember" || showsRemoval(answer, { peerUrls: [url] }, known));
     return {
-      ...{ ...known, holdings },
+      ...known,
+      holdings,
       leader: this.#leader(),
       isStalled: performance.now() - this.#hadMajorityAtMs > STALLED_MS,
       hearsLeader: members.some((peer) => network.hasLed(peer.id, flags.electionMs)),

@@ -130,7 +130,9 @@ export class HistoryGate {
       answers = new Map([...await peers.probeAll(urlsOf(others)), ...answers]);
     }
     const evidence = {
-      ...{ id: member.id, answers, holdings: holdingsOf(member) },
+      id: member.id,
+      answers,
+      holdings: holdingsOf(member),
       stored: { clusterId, members, hasRemovals: false },
       leader: member.leader === null ? "awaited" : "known",
     } as const;

@@ -71,17 +71,25 @@ export class HandCluster {
     const newestTerm = Math.max(...this.#local.map(({ term }) => term));
     const leader = this.#local.find(({ term, leader }) => term === newestTerm && leader !== null)?.leader;
     const members = this.#members.map(({ id, clientUrls, isLearner }) => ({
-      ...{ name: this.#nameOf(id), process: this.#nameOf(id), site: "A", clientUrl: clientUrls[0] ?? "" },
+      name: this.#nameOf(id),
+      process: this.#nameOf(id),
+      site: "A",
+      clientUrl: clientUrls[0] ?? "",
       running: this.#local.some((one) => one.id === id || one.connected.includes(id)),
-      ...{ paused: false, isLearner },
+      paused: false,
+      isLearner,
     })).sort((a, b) => a.name < b.name ? -1 : 1);
     return {
       members,
       cuts: links.flatMap(({ cuts }) => cuts),
       delays: links.flatMap(({ troubles }) => troubles),
       layout: { sites: [{ name: "A", members: members.map(({ name }) => name) }], roundTrips: [] },
-      ...{ hasRelays: false, isByHand: true, leader: leader ? this.#nameOf(leader) : null },
-      ...{ nextName: null, wiped: [], unmanaged: [] },
+      hasRelays: false,
+      isByHand: true,
+      leader: leader ? this.#nameOf(leader) : null,
+      nextName: null,
+      wiped: [],
+      unmanaged: [],
     };
   }
 

@@ -181,7 +181,11 @@ export class Datacenter implements ClientEnvironment, ClusterView {
     return this.#processes.map((etcd): MemberReport => {
       const { id, term, commit, leads, machine } = etcd.member;
       return {
-        ...{ id, clusterId: etcd.clusterId, term, commit, leads },
+        id,
+        clusterId: etcd.clusterId,
+        term,
+        commit,
+        leads,
         isServing: etcd.isServing,
         isBusy: etcd.isBusy,
         voters: machine.members.list().filter(({ isLearner }) => !isLearner).map((member) => member.id),

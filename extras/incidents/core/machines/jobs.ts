@@ -69,7 +69,10 @@ export function addJob(name: JobName, machine: Machine, site: Datacenter): void 
     done();
   };
   const service: Service = {
-    ...{ about, unit, stop, kill: stop },
+    about,
+    unit,
+    stop,
+    kill: stop,
     state: () => `${variables === null ? "inactive (dead)" : "active (running)"} since ${changedAt}`,
     start(done) {
       const command = unit.start(time.nowMs);

@@ -82,7 +82,11 @@ export function buildReport(drill: Drill, incident: string, help: DrillHelp): Dr
     solvedAtMs,
     lost: countLosses(clients),
     commands: commands.map(({ atMs, machine, line, endedAtMs, status, lineId }, place) => ({
-      ...{ atMs, machine, line, endedAtMs, status },
+      atMs,
+      machine,
+      line,
+      endedAtMs,
+      status,
       output: outputOf(drill, lineId, commands[place + 1]?.lineId ?? Infinity),
     })),
     help,

@@ -23,7 +23,10 @@ export function* awk(call: ProgramCall): ProgramRun {
   );
   const state: AwkState = {
     variables: new Map(Object.entries({ FS: unescaped(value("F") ?? " "), OFS: " ", ORS: "\n", NR: 0 })),
-    ...{ arrays: new Map(), fields: [""], output: "", steps: 0 },
+    arrays: new Map(),
+    fields: [""],
+    output: "",
+    steps: 0,
   };
   for (const [name, one] of given) state.variables.set(name, one);
   try {

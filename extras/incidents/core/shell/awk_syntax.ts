@@ -77,12 +77,19 @@ const OPERATORS: Readonly<Record<string, (a: Expression, b: Expression) => Value
   "&&": (a, b) => isTrue(a()) && isTrue(b()),
   "~": (a, b) => regExpOf(b).test(textOfValue(a())),
   "!~": (a, b) => !regExpOf(b).test(textOfValue(a())),
-  ...{ "<": (a, b) => compared(a(), b()) < 0, "<=": (a, b) => compared(a(), b()) <= 0 },
-  ...{ ">": (a, b) => compared(a(), b()) > 0, ">=": (a, b) => compared(a(), b()) >= 0 },
-  ...{ "==": (a, b) => compared(a(), b()) === 0, "!=": (a, b) => compared(a(), b()) !== 0 },
+  "<": (a, b) => compared(a(), b()) < 0,
+  "<=": (a, b) => compared(a(), b()) <= 0,
+  ">": (a, b) => compared(a(), b()) > 0,
+  ">=": (a, b) => compared(a(), b()) >= 0,
+  "==": (a, b) => compared(a(), b()) === 0,
+  "!=": (a, b) => compared(a(), b()) !== 0,
   "": (a, b) => bounded(textOfValue(a()) + textOfValue(b())),
-  ...{ "+": numeric((a, b) => a + b), "-": numeric((a, b) => a - b), "*": numeric((a, b) => a * b) },
-  ...{ "/": numeric((a, b) => a / b), "%": numeric((a, b) => a % b), "^": numeric((a, b) => a ** b) },
+  "+": numeric((a, b) => a + b),
+  "-": numeric((a, b) => a - b),
+  "*": numeric((a, b) => a * b),
+  "/": numeric((a, b) => a / b),
+  "%": numeric((a, b) => a % b),
+  "^": numeric((a, b) => a ** b),
 };
 
 /** Binary operators, lowest precedence first. Adjacent terms without an operator are concatenated. */
@@ -399,9 +406,13 @@ class AwkReader {
       return count;
     };
     const functions: Record<string, () => Value> = {
-      ...{ sub: replace(""), gsub: replace("g"), sprintf: () => sprintf(args.map((one) => one())) },
-      ...{ toupper: () => text(a).toUpperCase(), tolower: () => text(a).toLowerCase() },
-      ...{ int: () => Math.trunc(numberOf(a())), index: () => text(a).indexOf(text(b)) + 1 },
+      sub: replace(""),
+      gsub: replace("g"),
+      sprintf: () => sprintf(args.map((one) => one())),
+      toupper: () => text(a).toUpperCase(),
+      tolower: () => text(a).toLowerCase(),
+      int: () => Math.trunc(numberOf(a())),
+      index: () => text(a).indexOf(text(b)) + 1,
       length: () => state.arrays.get(a.name)?.size ?? text(a).length,
       substr: () => text(a).slice(Math.max(0, numberOf(b()) - 1)).slice(0, c && Math.max(0, numberOf(c()))),
       match: () => {

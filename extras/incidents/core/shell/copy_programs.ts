@@ -112,5 +112,9 @@ function* tar({ machine: { files }, world, args: [first = "", ...more] }: Progra
 }
 
 export const COPY_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ cp: copier("cp"), mv: copier("mv"), scp: copier("scp"), rsync: copier("rsync"), tar },
+  cp: copier("cp"),
+  mv: copier("mv"),
+  scp: copier("scp"),
+  rsync: copier("rsync"),
+  tar,
 };

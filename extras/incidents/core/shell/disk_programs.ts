@@ -147,7 +147,13 @@ function* fuser(call: ProgramCall): ProgramRun {
 }
 
 export const DISK_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ df, iostat, iotop, fio, dd, lsof, fuser },
+  df,
+  iostat,
+  iotop,
+  fio,
+  dd,
+  lsof,
+  fuser,
   lsblk: () =>
     print(
       table([["NAME", "SIZE", "TYPE", "MOUNTPOINTS"], ["vda", "20G", "disk"], [

@@ -195,8 +195,10 @@ function* restore({ machine: { files }, world }: ProgramCall, args: readonly str
   const log = createLogger(world);
   const member = `${config.dataDir}/member`;
   const places = {
-    ...{ path: file, "wal-dir": `${member}/wal` },
-    ...{ "data-dir": config.dataDir, "snap-dir": `${member}/snap` },
+    path: file,
+    "wal-dir": `${member}/wal`,
+    "data-dir": config.dataDir,
+    "snap-dir": `${member}/snap`,
   };
   yield* log("snapshot/v3_snapshot.go:296", "restoring snapshot", places);
   const bytes = files.read(pathIn(world, file));

@@ -164,16 +164,22 @@ function variable(
 ): string | undefined {
   if (/^[1-9]/.test(name)) return args[Number(name) - 1];
   const given = new Map(Object.entries({
-    ...{ "@": args.join(" "), "*": args.join(" "), "#": `${args.length}`, "?": "0" },
-    ...{
-      "0": "bash",
-      $: "20113",
-      "!": JOB_PID,
-      UID: "0",
-      SECONDS: `${Math.floor(time.nowMs / 1_000)}`,
-      RANDOM: `${time.nowMs * 7_919 % 32_768}`,
-    },
-    ...{ HOSTNAME: machine.name, PWD: folder, HOME, USER: "root", PATH: "/usr/local/bin:/usr/bin" },
+    "@": args.join(" "),
+    "*": args.join(" "),
+    "#": `${args.length}`,
+    "?": "0",
+
+    "0": "bash",
+    $: "20113",
+    "!": JOB_PID,
+    UID: "0",
+    SECONDS: `${Math.floor(time.nowMs / 1_000)}`,
+    RANDOM: `${time.nowMs * 7_919 % 32_768}`,
+    HOSTNAME: machine.name,
+    PWD: folder,
+    HOME,
+    USER: "root",
+    PATH: "/usr/local/bin:/usr/bin",
   }));
   return variables.get(name) ?? variables.get(`${name}[0]`) ?? given.get(name);
 }
@@ -258,16 +264,22 @@ function* applyOperation(
 }
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number | boolean>> = {
-  ...{
-    "+": (a, b) => a + b,
-    "-": (a, b) => a - b,
-    "*": (a, b) => a * b,
-    "/": (a, b) => a / b,
-    "%": (a, b) => a % b,
-  },
-  ...{ "<": (a, b) => a < b, ">": (a, b) => a > b, "<=": (a, b) => a <= b, ">=": (a, b) => a >= b },
-  ...{ "==": (a, b) => a === b, "!=": (a, b) => a !== b, "**": (a, b) => a ** b, "<<": (a, b) => a * 2 ** b },
-  ...{ "&&": (a, b) => a !== 0 && b !== 0, "||": (a, b) => a !== 0 || b !== 0, "=": (_, b) => b },
+  "+": (a, b) => a + b,
+  "-": (a, b) => a - b,
+  "*": (a, b) => a * b,
+  "/": (a, b) => a / b,
+  "%": (a, b) => a % b,
+  "<": (a, b) => a < b,
+  ">": (a, b) => a > b,
+  "<=": (a, b) => a <= b,
+  ">=": (a, b) => a >= b,
+  "==": (a, b) => a === b,
+  "!=": (a, b) => a !== b,
+  "**": (a, b) => a ** b,
+  "<<": (a, b) => a * 2 ** b,
+  "&&": (a, b) => a !== 0 && b !== 0,
+  "||": (a, b) => a !== 0 || b !== 0,
+  "=": (_, b) => b,
 };
 
 export function* calculate(node: ArithmeticExpression | undefined, scope: Scope): ShellRun {

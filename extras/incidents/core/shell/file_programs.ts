@@ -198,7 +198,10 @@ function* stat({ machine: { files }, world, args }: ProgramCall): ProgramRun {
     const whole = pathIn(world, path), isFolder = files.isFolder(whole);
     if (!files.exists(whole)) return yield* fail(`stat: cannot statx '${path}': ${MISSING}`);
     const parts: Record<string, unknown> = {
-      ...{ n: path, s: isFolder ? 4096 : files.sizeBytes(whole), U: "root", G: "root" },
+      n: path,
+      s: isFolder ? 4096 : files.sizeBytes(whole),
+      U: "root",
+      G: "root",
       ...isFolder ? { F: "directory", a: 700 } : { F: "regular file", a: 644 },
     };
     const format = value("c", "format") ?? "  File: %n\n  Size: %s\t%F\nAccess: (0%a)  Uid: %U  Gid: %G";
@@ -235,12 +238,23 @@ function owner(program: string): Program {
 }
 
 export const FILE_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ ls, find, du, rm, mkdir, touch, tree, chown: owner("chown"), chmod: owner("chmod") },
-  ...{ truncate: resizer("truncate"), fallocate: resizer("fallocate") },
+  ls,
+  find,
+  du,
+  rm,
+  mkdir,
+  touch,
+  tree,
+  chown: owner("chown"),
+  chmod: owner("chmod"),
+  truncate: resizer("truncate"),
+  fallocate: resizer("fallocate"),
   ll: (call) => ls({ ...call, args: ["-l", ...call.args] }),
   sha256sum: (call) => checksum(call, "sha256sum", sha256),
   md5sum: (call) => checksum(call, "md5sum", md5),
-  ...{ stat, readlink: wholePaths, realpath: wholePaths },
+  stat,
+  readlink: wholePaths,
+  realpath: wholePaths,
   rmdir: ({ world, args, run }) =>
     eachOperand(
       args.length === 0 ? [""] : args,

@@ -260,16 +260,21 @@ function isHealthy({ member: { leader, machine: { alarms } } }: EtcdProcess): bo
 }
 
 export const NETWORK_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ ping: ping<Machine>, nc: nc<Machine>, telnet: nc<Machine>, curl, ss, ip, iptables },
-  ...{
-    traceroute,
-    tracepath: traceroute,
-    mtr: traceroute,
-    getent: lookUp,
-    host: lookUp,
-    dig: lookUp,
-    nslookup: lookUp,
-  },
+  ping: ping<Machine>,
+  nc: nc<Machine>,
+  telnet: nc<Machine>,
+  curl,
+  ss,
+  ip,
+  iptables,
+
+  traceroute,
+  tracepath: traceroute,
+  mtr: traceroute,
+  getent: lookUp,
+  host: lookUp,
+  dig: lookUp,
+  nslookup: lookUp,
   netstat: (call) => ss(call, true),
   wget: (call) => curl({ ...call, args: call.args.map((arg) => arg.replace(/^-q?O/, "-o")) }),
   arp: (call) => ip({ ...call, args: ["neigh"] }),

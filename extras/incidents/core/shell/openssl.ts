@@ -81,7 +81,11 @@ function* request({ machine, world }: ProgramCall, { values, has }: Options): Pr
   }
   const text = has("x509")
     ? pemText({
-      ...{ kind: "certificate", subject, issuer: subject, key, signedBy: key },
+      kind: "certificate",
+      subject,
+      issuer: subject,
+      key,
+      signedBy: key,
       ...extensions,
       ...validity(values, world),
     })
@@ -108,7 +112,10 @@ function* sign({ machine, world }: ProgramCall, { values }: Options): ProgramRun
   const copied = values.get("copy_extensions")?.startsWith("copy") ? asked : null;
   const usages = own.usages ?? copied?.usages;
   const certificate: Certificate = {
-    ...{ kind: "certificate", subject: asked.subject, issuer: authority.subject, key: asked.key },
+    kind: "certificate",
+    subject: asked.subject,
+    issuer: authority.subject,
+    key: asked.key,
     signedBy: key.key,
     ...validity(values, world),
     addresses: [...own.addresses, ...copied?.addresses ?? []],

@@ -1,8 +1,14 @@
 // The patterns of the shell, of grep and of sed, as regular expressions.
 
 const CLASSES: Readonly<Record<string, string>> = {
-  ...{ digit: "0-9", xdigit: "0-9A-Fa-f", alpha: "A-Za-z", alnum: "0-9A-Za-z" },
-  ...{ upper: "A-Z", lower: "a-z", space: "\\s", blank: " \\t" },
+  digit: "0-9",
+  xdigit: "0-9A-Fa-f",
+  alpha: "A-Za-z",
+  alnum: "0-9A-Za-z",
+  upper: "A-Z",
+  lower: "a-z",
+  space: "\\s",
+  blank: " \\t",
 };
 
 export function escapedPattern(text: string): string {

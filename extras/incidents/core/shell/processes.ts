@@ -26,21 +26,23 @@ export function processesOf({ services, etcd, cronJobs }: Machine): readonly Pro
     if (command === undefined || !isActive(one)) return [];
     const own = service === "etcd" ? etcd : null;
     return [{
-      ...{ service, pid: 812 + 1_000 * at + 7 * one.unit.starts.length, end: (how, done) => one[how](done) },
-      ...{ name: command.program.split("/").at(-1)!, command: [command.program, ...command.argv].join(" ") },
-      ...{ bytes: own?.memoryBytes ?? 24 * MIB, isWaiting: own?.isBusy ?? false },
+      service,
+      pid: 812 + 1_000 * at + 7 * one.unit.starts.length,
+      end: (how, done) => one[how](done),
+      name: command.program.split("/").at(-1)!,
+      command: [command.program, ...command.argv].join(" "),
+      bytes: own?.memoryBytes ?? 24 * MIB,
+      isWaiting: own?.isBusy ?? false,
     }];
   });
   const ofCron = cronJobs.flatMap(({ command, running }, at) =>
     [...running].slice(0, 1).map((job): Process => ({
-      ...{
-        service: "cron",
-        pid: 20_114 + at,
-        name: command.split(" ")[0]!,
-        command,
-        bytes: 18 * MIB,
-        isWaiting: false,
-      },
+      service: "cron",
+      pid: 20_114 + at,
+      name: command.split(" ")[0]!,
+      command,
+      bytes: 18 * MIB,
+      isWaiting: false,
       end(_, done) {
         job.interrupt();
         done();

@@ -55,8 +55,16 @@ export interface ShellWorld {
 
 export function newWorld(site: Datacenter, machine: Machine): ShellWorld {
   return {
-    ...{ site, machine, clients: null, folder: HOME, history: [], logins: [], jobs: new Set() },
-    ...{ variables: new Map(), functions: new Map(), aliases: new Map() },
+    site,
+    machine,
+    clients: null,
+    folder: HOME,
+    history: [],
+    logins: [],
+    jobs: new Set(),
+    variables: new Map(),
+    functions: new Map(),
+    aliases: new Map(),
   };
 }
 

@@ -21,19 +21,26 @@ const editor: Program = function* ({ world, machine, args }) {
 };
 
 export const PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ ...FILE_PROGRAMS, ...COPY_PROGRAMS, ...TEXT_PROGRAMS, ...NETWORK_PROGRAMS, ...SYSTEM_PROGRAMS },
+  ...FILE_PROGRAMS,
+  ...COPY_PROGRAMS,
+  ...TEXT_PROGRAMS,
+  ...NETWORK_PROGRAMS,
+  ...SYSTEM_PROGRAMS,
   ...DISK_PROGRAMS,
-  ...{
-    etcd,
-    etcdctl: etcdTool("etcdctl"),
-    etcdutl: etcdTool("etcdutl"),
-    systemctl,
-    "systemd-analyze": systemdAnalyze,
-    journalctl,
-    openssl,
-    kubectl,
-  },
-  ...{ vi: editor, vim: editor, nano: editor, emacs: editor, ed: editor },
+
+  etcd,
+  etcdctl: etcdTool("etcdctl"),
+  etcdutl: etcdTool("etcdutl"),
+  systemctl,
+  "systemd-analyze": systemdAnalyze,
+  journalctl,
+  openssl,
+  kubectl,
+  vi: editor,
+  vim: editor,
+  nano: editor,
+  emacs: editor,
+  ed: editor,
   service: ({ args: [name = "", verb = "status"], run }) => run(["systemctl", verb, name]),
 };
 

@@ -70,7 +70,9 @@ function commandsOf(script: string, isExtended: boolean): readonly Command[] | n
         group !== undefined ? `$${group}` : character === "n" ? "\n" : character ?? "$&",
     );
     commands.push({
-      ...{ verb: plain ?? adds ?? "s", pattern, prints: switches.includes("p") },
+      verb: plain ?? adds ?? "s",
+      pattern,
+      prints: switches.includes("p"),
       applies: (...line) => within(...line) === (not === ""),
       text: adds === undefined
         ? replacement

@@ -102,7 +102,8 @@ function* inSubshell(run: ShellRun, world: ShellWorld): ShellRun {
 function scopeOf(context: ShellContext): Scope {
   const { world, args } = context;
   return {
-    ...{ world, args },
+    world,
+    args,
     *output(statements) {
       const { text, status } = yield* collected(
         inSubshell(runStatements(statements, deeper(context)), world),

@@ -182,8 +182,18 @@ function date({ world: { site: { time } }, args }: ProgramCall): ProgramRun {
 }
 
 export const SYSTEM_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{ free, vmstat, top, htop: top, ps, pgrep, pidof: pgrep, crontab, date },
-  ...{ kill: killer(false), pkill: killer(true), killall: killer(true) },
+  free,
+  vmstat,
+  top,
+  htop: top,
+  ps,
+  pgrep,
+  pidof: pgrep,
+  crontab,
+  date,
+  kill: killer(false),
+  pkill: killer(true),
+  killall: killer(true),
   w: (call) => print(`${uptimeText(call)}\nUSER TTY\nroot pts/0`),
   who: () => print("root pts/0"),
   last: () => print("root pts/0 still logged in"),

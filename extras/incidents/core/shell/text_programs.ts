@@ -69,8 +69,14 @@ function* readableText(call: ProgramCall, program: string, files: readonly strin
 }
 
 const LONG_OF_GREP = new Map(Object.entries({
-  ...{ "--ignore-case": "-i", "--invert-match": "-v", "--count": "-c", "--only-matching": "-o" },
-  ...{ "--extended-regexp": "-E", "--recursive": "-r", "--quiet": "-q", "--line-number": "-n" },
+  "--ignore-case": "-i",
+  "--invert-match": "-v",
+  "--count": "-c",
+  "--only-matching": "-o",
+  "--extended-regexp": "-E",
+  "--recursive": "-r",
+  "--quiet": "-q",
+  "--line-number": "-n",
 }));
 
 function* grep(call: ProgramCall): ProgramRun {
@@ -352,25 +358,23 @@ const wc = filter("wc", "", (lines, { has, rest }) => {
 });
 
 export const TEXT_PROGRAMS: Readonly<Record<string, Program>> = {
-  ...{
-    cat,
-    less: cat,
-    more: cat,
-    grep,
-    sed,
-    awk,
-    jq,
-    tee,
-    printf,
-    tr,
-    diff,
-    cmp,
-    base64,
-    cut,
-    sort,
-    uniq,
-    wc,
-  },
+  cat,
+  less: cat,
+  more: cat,
+  grep,
+  sed,
+  awk,
+  jq,
+  tee,
+  printf,
+  tr,
+  diff,
+  cmp,
+  base64,
+  cut,
+  sort,
+  uniq,
+  wc,
   egrep: (call) => grep({ ...call, args: ["-E", ...call.args] }),
   fgrep: (call) => grep({ ...call, args: ["-F", ...call.args] }),
   head: ends("head", (count) => [0, Number(count)]),

@@ -45,8 +45,24 @@ export function timeText(format: string, seconds: number): string {
   const [Y, m, d, H, M, S] = new Date(1_000 * seconds).toJSON().split(/\D/);
   const [a, , b] = new Date(1_000 * seconds).toUTCString().split(/,? /);
   const parts: Record<string, unknown> = {
-    ...{ Y, m, d, H, M, S, a, b, y: Y!.slice(2), e: `${Number(d)}`.padStart(2), s: seconds, "%": "%" },
-    ...{ F: `${Y}-${m}-${d}`, T: `${H}:${M}:${S}`, R: `${H}:${M}`, Z: "UTC", z: "+0000", N: "000000000" },
+    Y,
+    m,
+    d,
+    H,
+    M,
+    S,
+    a,
+    b,
+    y: Y!.slice(2),
+    e: `${Number(d)}`.padStart(2),
+    s: seconds,
+    "%": "%",
+    F: `${Y}-${m}-${d}`,
+    T: `${H}:${M}:${S}`,
+    R: `${H}:${M}`,
+    Z: "UTC",
+    z: "+0000",
+    N: "000000000",
   };
   return format.replace(/%([\w%])/g, (all, name) => `${parts[name] ?? all}`);
 }

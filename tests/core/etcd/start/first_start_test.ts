@@ -8,8 +8,11 @@ import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 /** Member 3 joins as the second learner. */
 function join(...flags: string[]) {
   const members = [1, 2, 3].map((n) => ({
-    ...{ id: memberIdOf(n), name: `m${n}`, peerUrls: [`http://10.0.0.${n}:2380`] },
-    ...{ clientUrls: [], isLearner: n > 1 },
+    id: memberIdOf(n),
+    name: `m${n}`,
+    peerUrls: [`http://10.0.0.${n}:2380`],
+    clientUrls: [],
+    isLearner: n > 1,
   }));
   const config = parseCommandLine(["--name=m3", ...flags], new Map());
   assert(config.kind === "config");

@@ -49,7 +49,11 @@ export function mayStop(id: HexId, situation: Situation, findings: Findings): St
     const newest = Math.max(...working.map(({ status }) => status.applied ?? 0));
     const behind = others.filter(({ status }) => newest - (status.applied ?? newest) > FAR_BEHIND);
     return {
-      ...{ kind: "yes", left: others.length, needed, leads: leader === id, isFull: alarms.has("NOSPACE") },
+      kind: "yes",
+      left: others.length,
+      needed,
+      leads: leader === id,
+      isFull: alarms.has("NOSPACE"),
       // With members to spare, writes need not wait for one that is behind.
       behind: others.length - behind.length >= needed ? null : behind[0]!.label,
     };

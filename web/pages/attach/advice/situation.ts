@@ -73,7 +73,11 @@ export function situationOf({ listed, readings, foreign, user, hasRunner = false
   return {
     isByHand: !hasRunner && releases.length > 0 && releases.every(({ trace }) => trace),
     isFlotilla: releases.length > 0 && releases.every(({ flotilla }) => flotilla !== null),
-    ...{ members, leader, working, user, foreign },
+    members,
+    leader,
+    working,
+    user,
+    foreign,
     absent: voters.filter(({ id }) => !working.some((one) => one.id === id)),
     quorum: majorityOf(voters.length),
     alarms: new Set(statuses.flatMap(alarmsOf)),

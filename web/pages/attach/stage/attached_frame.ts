@@ -68,7 +68,15 @@ function viewOf(node: AttachedNode, attachment: Attachment): MemberView | null {
   const { role, term, commit, applied, firstIndex, lastIndex, durableIndex, timer, log, heard } = glance;
   return {
     ...unknown,
-    ...{ role, term, commit, applied, firstIndex, lastIndex, durableIndex, timer, log },
+    role,
+    term,
+    commit,
+    applied,
+    firstIndex,
+    lastIndex,
+    durableIndex,
+    timer,
+    log,
     // Entries older than the reported ones are drawn as if they were in a snapshot.
     snapshotIndex: Math.min((log[0]?.index ?? firstIndex) - 1, durableIndex),
     // An election takes only milliseconds, so its votes stay visible for a few seconds.
