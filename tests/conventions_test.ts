@@ -37,6 +37,10 @@ Deno.test("letter shortcuts come from shortcutKey, because event.key depends on 
   assert.deepEqual(matching(PAGE_FILES, /event\.key(?:\.to(?:Lower|Upper)Case| [!=]== "\w")/), []);
 });
 
+Deno.test("an object lists its fields itself, and does not pack them into spread literals", () => {
+  assert.deepEqual(matching(ALL_FILES, /^\s*\.\.\.\{( \w|$)/m), []);
+});
+
 // Node runs the JavaScript files as they are, and some tasks run them without the project's configuration.
 Deno.test("an import of TypeScript that would climb three folders uses an alias, such as #core/", () => {
   assert.deepEqual(matching(ALL_FILES, /\bfrom "(\.\.\/){3}.*\.(ts|svelte)"/), []);

@@ -1,11 +1,12 @@
-// Functions fit on a screen, so that each can be read as one thought. A longer one has its reason in a
-// comment before it that begins with "Long:", for example a table in the form of a switch.
+// A function has few enough steps to be read as one thought. A longer one has its reason in a comment before it
+// that begins with "Long:", for example a table in the form of a switch. Statements are counted, not lines, so
+// that packing code gains nothing.
 
 import assert from "node:assert/strict";
 import ts from "typescript";
 
 const ROOT = new URL("../", import.meta.url);
-const LINES_MAX = 70;
+const STATEMENTS_MAX = 65;
 
 async function* sources(folder: string): AsyncGenerator<{ readonly path: string; readonly text: string }> {
   for await (const entry of Deno.readDir(new URL(folder, ROOT))) {
@@ -30,7 +31,16 @@ function scriptsOf(text: string): string {
   return code;
 }
 
-/** Functions of more than 70 lines without a reason, as "path:line name, N lines". */
+/** Includes those of nested blocks and functions. */
+function statementCountOf(node: ts.Node): number {
+  let count = ts.isStatement(node) && !ts.isBlock(node) ? 1 : 0;
+  ts.forEachChild(node, (child) => {
+    count += statementCountOf(child);
+  });
+  return count;
+}
+
+/** The long functions without a reason, as "path:line name, N statements". */
 function longFunctions(path: string, text: string): string[] {
   const code = path.endsWith(".svelte") ? scriptsOf(text) : text;
   const file = ts.createSourceFile(path.replace(/svelte$/, "ts"), code, ts.ScriptTarget.Latest, true);
@@ -39,12 +49,12 @@ function longFunctions(path: string, text: string): string[] {
   const visit = (node: ts.Node): void => {
     if (ts.isFunctionLike(node) && "body" in node && node.body) {
       const first = lineOf(node.getStart(file));
-      const lineCount = lineOf(node.end) - first + 1;
+      const count = statementCountOf(node.body);
       const statement = ts.findAncestor(node, (around) =>
         ts.isStatement(around) || ts.isClassElement(around)) ?? node;
       const before = code.slice(statement.getFullStart(), statement.getStart(file));
-      if (lineCount > LINES_MAX && !/^\s*(\/\/|\/?\*+) Long: /m.test(before)) {
-        found.push(`${path}:${first} ${node.name?.getText(file) ?? "function"}, ${lineCount} lines`);
+      if (count > STATEMENTS_MAX && !/^\s*(\/\/|\/?\*+) Long: /m.test(before)) {
+        found.push(`${path}:${first} ${node.name?.getText(file) ?? "function"}, ${count} statements`);
       }
     }
     ts.forEachChild(node, visit);
@@ -53,7 +63,7 @@ function longFunctions(path: string, text: string): string[] {
   return found;
 }
 
-Deno.test("a function fits on a screen, or a comment before it says why not", async () => {
+Deno.test("a function has few statements, or a comment before it says why not", async () => {
   const found: string[] = [];
   let fileCount = 0;
   for (const folder of ["core", "workers", "web", "extras"]) {
@@ -68,11 +78,11 @@ Deno.test("a function fits on a screen, or a comment before it says why not", as
 });
 
 Deno.test("a long function is found in a module and in a component, unless it has a reason", () => {
-  const long = `function long() {\n${"  step();\n".repeat(LINES_MAX)}}\n`;
+  const long = `function long() {\n${"  step();\n".repeat(STATEMENTS_MAX + 1)}}\n`;
 
-  assert.deepEqual(longFunctions("a.ts", long), ["a.ts:1 long, 72 lines"]);
+  assert.deepEqual(longFunctions("a.ts", long), ["a.ts:1 long, 66 statements"]);
   assert.deepEqual(longFunctions("a.svelte", `<p>\n</p><script>\n${long}</script>`), [
-    "a.svelte:3 long, 72 lines",
+    "a.svelte:3 long, 66 statements",
   ]);
   assert.deepEqual(longFunctions("a.ts", `// Long: a table.\n${long}`), []);
 });
