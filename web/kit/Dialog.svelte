@@ -7,11 +7,14 @@ let {
   title,
   close,
   text,
+  isWide = false,
   children,
 }: {
   title: string;
   close: () => void;
   text: { readonly close: string };
+  /** For lines of code. */
+  isWide?: boolean;
   children: Snippet;
 } = $props();
 
@@ -25,6 +28,7 @@ function modal(dialog: HTMLDialogElement) {
 <!-- The page's shortcuts must not act behind the dialog. -->
 <dialog
   class="text-md ink-text"
+  class:wide={isWide}
   aria-label={title}
   onclose={close}
   onkeydown={(event) => event.stopPropagation()}
@@ -51,6 +55,11 @@ dialog {
   background: var(--raised);
   box-shadow: var(--shadow-3);
   max-height: none;
+}
+@media (min-width: 800px) {
+  dialog.wide {
+    width: 880px;
+  }
 }
 dialog > div {
   max-height: calc(100dvh - 2 * var(--s-48));

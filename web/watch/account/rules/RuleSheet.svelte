@@ -1,7 +1,7 @@
 <script lang="ts">
 // The rules behind an outcome, each with its source in the literature and the code that the members run.
 import code from "virtual:rule-code";
-import IconButton from "#web/kit/IconButton.svelte";
+import Dialog from "#web/kit/Dialog.svelte";
 import { hashOf } from "#web/app/router.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
@@ -14,23 +14,10 @@ let { rules, title, onclose }: { rules: readonly RuleName[]; title: string; oncl
 const page = getPage();
 const { plan, reported } = getSession().frame;
 const text = $derived(page.language === "zh" ? rulesZh : rulesEn);
-let dialog: HTMLDialogElement;
 </script>
 
-<!-- The stage's shortcuts must not act behind the dialog. -->
-<dialog
-  class="float"
-  aria-label={title}
-  bind:this={dialog}
-  {onclose}
-  onkeydown={(event) => event.stopPropagation()}
-  onclick={({ target }) => target === dialog && dialog.close()}
-  {@attach (node) => node.showModal()}>
-  <div class="content text-md">
-    <div class="hstack spread">
-      <h2 class="text-xl">{title}</h2>
-      <IconButton icon="close" label={page.text.inspector.close} onclick={() => dialog.close()} />
-    </div>
+<Dialog {title} close={onclose} text={page.text.inspector} isWide>
+  <div>
     {#if reported || plan.broken || plan.learner}<p class="sub">{text.otherCode}</p>{/if}
     {#each rules as name (name)}
       {@const rule: Rule = RULES[name]}
@@ -50,19 +37,9 @@ let dialog: HTMLDialogElement;
         </p>{/if}
     {/each}
   </div>
-</dialog>
+</Dialog>
 
 <style>
-dialog {
-  width: 880px;
-  max-width: calc(100vw - 16px);
-  margin: auto;
-  padding: 0;
-  color: var(--ink);
-}
-.content {
-  padding: var(--s-16) var(--s-20) var(--s-20);
-}
 pre {
   padding: var(--s-8) var(--s-12);
   border-radius: var(--r-md);
