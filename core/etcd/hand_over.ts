@@ -7,13 +7,14 @@ import type { Message } from "../member/raft/message.ts";
 export interface HandOver {
   readonly from: MemberId;
   readonly to: MemberId;
-  /** In which `to` campaigns. */
+  /** The term in which the successor campaigns. */
   readonly term: Term;
 }
 
 /**
- * The successor is told to campaign, and it tells the others why it does.
- * @param leader the receiver's, before it handles the message.
+ * Two messages show a transfer: the leader sends "timeoutNow" to its successor, and the successor's vote requests
+ * carry the context "CampaignTransfer".
+ * @param leader the leader that the receiver knows before it handles the message.
  */
 export function handOverIn(message: Message, leader: MemberId | null): HandOver | null {
   const { kind, from, to, term } = message;

@@ -1,4 +1,6 @@
 // Keeps a clone's bundles. Each has a folder that never changes, so a running command can load its parts later.
+// A manifest names a command's current bundle, and holds a stamp (size and time) of each file that went into it,
+// by which the launcher notices an edit.
 
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -13,7 +15,7 @@ const FILE_CLOCK_LAG_MS = 20;
 export interface Bundle {
   /** The contents, by their paths within the bundle. */
   readonly files: ReadonlyMap<string, Uint8Array | string>;
-  /** All that has made it. */
+  /** The paths of all files that it was built from. */
   readonly sources: readonly string[];
 }
 
@@ -25,7 +27,8 @@ export function storeBundle(name: string, { files, sources }: Bundle): string {
 
   const entry = `${folder}${name}.mjs`;
   const sourceStamps = sources.map((path) => [path, stampOf(path)] as const);
-  // A source that may have changed after this process began can have been read in its earlier version.
+  // A source that was edited during the build may be in the bundle in its old version. Without a new manifest,
+  // the next command builds again.
   const beganMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
   if (sourceStamps.some(([, { changedBeforeMs }]) => changedBeforeMs > beganMs)) return entry;
 
@@ -42,7 +45,7 @@ function hashOf(files: Bundle["files"]): string {
   return hash.digest("hex").slice(0, 16);
 }
 
-/** A folder's time of modification says when it was last the current bundle. */
+/** Marks the bundle that is being replaced as used until now, and removes those that have long been unused. */
 function removeOldBundles(name: string): void {
   const current = currentFolder(name);
   if (current !== null && existsSync(current)) Deno.utimeSync(current, new Date(), new Date());
@@ -63,7 +66,7 @@ function currentFolder(name: string): string | null {
   }
 }
 
-/** Another process may be reading the file. */
+/** Replaces the file in one step, because another process may be reading it. */
 function replaceFile(path: string, content: Uint8Array | string): void {
   Deno.mkdirSync(dirname(path), { recursive: true });
   Deno.writeFileSync(

@@ -1,4 +1,4 @@
-// What a command's bundle holds besides its imports, in a clone and in the package.
+// The entry points of a command's bundle, and the files (assets) that are copied into it unchanged.
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
@@ -18,11 +18,11 @@ export function copyAssets(assets: readonly Assets[], prefix: string): Plugin {
     name: "assets",
     generateBundle() {
       // Two commands may need the same file.
-      const sources = new Map(
-        assets.flatMap(({ folder, files }) =>
-          listFolder(folder).filter((path) => files.test(path)).map((path) => [path, `${folder}/${path}`])
-        ),
-      );
+      const sources = new Map<string, string>();
+      for (const { folder, files } of assets) {
+        const wanted = listFolder(folder).filter((path) => files.test(path));
+        for (const path of wanted) sources.set(path, `${folder}/${path}`);
+      }
       for (const [path, source] of sources) {
         this.emitFile({ type: "asset", fileName: prefix + path, source: readFileSync(ROOT + source) });
       }
@@ -30,7 +30,7 @@ export function copyAssets(assets: readonly Assets[], prefix: string): Plugin {
   };
 }
 
-/** The assets' folders with all that they hold, so that a new file is noticed too. */
+/** The paths to watch for changes. The folders are included, so that a new file is noticed too. */
 export function assetSources(assets: readonly Assets[]): readonly string[] {
   return assets.flatMap(({ folder }) => [folder, ...listFolder(folder).map((path) => `${folder}/${path}`)]);
 }

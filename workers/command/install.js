@@ -1,6 +1,7 @@
 // @ts-check
 // `install.js GROUP` installs a clone's packages from its lockfiles. npm does that wherever it can, so that its
-// registry, proxy, CA and login apply. A task uses Deno, unless npm has made node_modules.
+// registry, proxy, CA and login apply. Under `deno task`, Deno does it, unless npm has made node_modules.
+// Each installer leaves a record (`NPM_RECORD`, `DENO_RECORD`), by which packages.js sees a complete install.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -69,10 +70,11 @@ async function installWithNpm(group) {
   await tryRegistry();
   const wantsTools = group === "tests" || existsSync(TEST_TOOLS);
   const workspaces = wantsTools ? ["--workspaces", "--include-workspace-root"] : ["--workspaces=false"];
-  // npm would take a package that an interrupted install has unpacked in part for a whole one.
-  for (const path of lacksOnlyTools ? uninstalledPaths() : []) rmSync(path, { recursive: true, force: true });
-  // `npm ci` empties node_modules, which a running `npm start` would not survive.
-  await runNpm([lacksOnlyTools ? "install" : "ci", ...workspaces]);
+  if (!lacksOnlyTools) return await runNpm(["ci", ...workspaces]);
+  // An interrupted install can leave a package half unpacked, and npm would take it for a whole one.
+  for (const path of uninstalledPaths()) rmSync(path, { recursive: true, force: true });
+  // `npm ci` would empty node_modules, which a running `npm start` would not survive.
+  await runNpm(["install", ...workspaces]);
 }
 
 /**
@@ -124,7 +126,9 @@ async function run(program, args) {
   let output = "";
   child.stderr.setEncoding("utf8").on("data", (text) => {
     output += text;
-    showProgress(`  ${new Set(output.match(/[^/]+\.tgz\b/g)).size} packages`);
+    // Both installers name each archive that they download, such as d3-7.9.0.tgz.
+    const archives = new Set(output.match(/[^/]+\.tgz\b/g));
+    showProgress(`  ${archives.size} packages`);
   });
   const [code] = await once(child, "close");
   showProgress("");

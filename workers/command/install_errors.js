@@ -27,10 +27,13 @@ function adviceFor(code) {
 
 /** @param {string} output of `deno install`, whose error ends with its innermost cause */
 export function denoError(output) {
-  const error = output.slice(Math.max(0, output.search(/^error/m))).split("Stack backtrace:")[0] ?? "";
+  const errorStart = Math.max(0, output.search(/^error/m));
+  const [error = ""] = output.slice(errorStart).split("Stack backtrace:");
   const lastLine = error.trim().split("\n").at(-1) ?? "";
-  // Drops the line's number or "error:", and the login in a URL.
-  const cause = lastLine.replace(/^\s*((\d+|error): )?/, "").replace(/\/\/[^/\s]*@/g, "//");
+  // For example "    2: connection refused", or "error: no such package".
+  const withoutLabel = lastLine.replace(/^\s*((\d+|error): )?/, "");
+  // https://user:password@host becomes https://host.
+  const cause = withoutLabel.replace(/\/\/[^/\s]*@/g, "//");
   const advice = /https?:\/\//.test(error)
     ? "; Deno needs the network, and HTTPS_PROXY or DENO_CERT if yours has a proxy or a CA"
     : "";

@@ -60,24 +60,27 @@ export function uninstalledPaths() {
 function hasNpmInstalled(group) {
   const installed = packagesIn(NPM_RECORD);
   const locked = Object.entries(packagesIn(pathOf("package-lock.json")));
-  return locked.length > 0 && locked.every(([path, one]) => {
-    if (path in installed) return installed[path]?.version === one.version && existsSync(pathOf(path));
-    return !isNeeded(path, one, group);
+  return locked.length > 0 && locked.every(([path, entry]) => {
+    if (path in installed) return installed[path]?.version === entry.version && existsSync(pathOf(path));
+    return !isNeeded(path, entry, group);
   });
 }
 
 /**
  * @param {string} path
- * @param {Locked} one
+ * @param {Locked} entry
  * @param {Group} group
  */
-function isNeeded(path, one, group) {
+function isNeeded(path, entry, group) {
+  // The lockfile also lists the project and its workspace.
   if (!path.startsWith("node_modules/")) return false;
-  if (path.startsWith("node_modules/@deno/")) return fitsPlatform(one) && !hasOtherDeno();
-  if (group === "page" && !one.dev) return false;
-  return !one.optional || fitsPlatform(one);
+  if (path.startsWith("node_modules/@deno/")) return fitsPlatform(entry) && !hasOtherDeno();
+  // The page's packages are the project's devDependencies. The others belong to the test tools' workspace.
+  if (group === "page" && !entry.dev) return false;
+  return !entry.optional || fitsPlatform(entry);
 }
 
+/** Whether Deno is available without its npm package. */
 function hasOtherDeno() {
   return isTask || externalDeno() !== null;
 }

@@ -45,12 +45,13 @@ export function dispatcher(table, { handle, policy, onRefused, onFailure = conso
     catchInListeners(response, fail);
     const { socket } = request;
     response.on("close", () => {
-      // A client that sends its whole body before it reads would wait for ever if nothing took the rest.
+      // A client that sends its whole body before it reads would wait for ever if the rest were not read.
       if (request.destroyed && !request.complete) socket.destroy();
       else request.resume();
     });
     const answer = async () => {
       const admitted = admit(table, request, policy?.());
+      // A refusal has a status instead of a path.
       if ("path" in admitted) return await handle({ ...admitted, request, response, fail });
       onRefused?.(admitted, request, response);
       if (!response.writableEnded) sendRefusal(response, admitted);
@@ -60,7 +61,8 @@ export function dispatcher(table, { handle, policy, onRefused, onFailure = conso
 }
 
 /**
- * Handlers also work in listeners of "data", "end" and "close", which run after the handler has returned.
+ * A handler's listeners of "data", "end" and "close" run after it has returned, so their errors are caught where
+ * the stream emits its events.
  *
  * @param {import("node:events").EventEmitter} stream
  * @param {(error: unknown) => void} fail

@@ -15,8 +15,18 @@ const OBSERVATIONS = [
 
 /** An action can repeat these for several members or links, under one heading. */
 const REPEATED_VERBS = [
-  ...["cut", "mend", "link", "crash", "restart", "pause", "resume", "elect"],
-  ...["alignTimers", "spreadTimers", "startOver", "takeBack"],
+  "cut",
+  "mend",
+  "link",
+  "crash",
+  "restart",
+  "pause",
+  "resume",
+  "elect",
+  "alignTimers",
+  "spreadTimers",
+  "startOver",
+  "takeBack",
 ];
 
 interface Action {

@@ -35,6 +35,7 @@ export class SlotClients {
   }
 
   ask(driver: MemberDriver, { requestId, request }: SimEvent & { kind: "request" }): void {
+    // The driver can respond before it has returned the request's number.
     let driverRequestId = 0;
     let isOver = false;
     driverRequestId = driver.request(request, (response, last) => {
@@ -44,6 +45,7 @@ export class SlotClients {
     if (!isOver) this.#facts.requests.set(driverRequestId, requestId);
   }
 
+  /** A client sends a message on its stream ("say"), has read some responses ("taken"), or gives up. */
   onStreamEvent(driver: MemberDriver, event: SimEvent & { kind: "say" | "taken" | "cancel" }): void {
     const { requests } = this.#facts;
     for (const [driverRequestId, requestId] of requests) {
@@ -63,10 +65,8 @@ export class SlotClients {
   /** The requests without a response, including those that arrived while the member was paused. */
   get waiting(): readonly number[] {
     const { requests, held } = this.#facts;
-    return [
-      ...requests.values(),
-      ...held.flatMap((event) => event.kind === "request" ? event.requestId : []),
-    ];
+    const heldIds = held.filter((event) => event.kind === "request").map(({ requestId }) => requestId);
+    return [...requests.values(), ...heldIds];
   }
 
   /** These clients lose their connection. The result of their requests stays unknown. */

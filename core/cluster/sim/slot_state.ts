@@ -1,5 +1,5 @@
-// What the parts of a member's slot share: the cluster around it, and the facts that outlast a start. Saved runs
-// hold those facts, so their names are part of the format.
+// A slot is a member's place in the simulator, like a machine: it stays while the member crashes and restarts.
+// Its parts share the cluster around it, and the facts that outlast a start. Saved runs hold those facts, so their names are part of the format.
 
 import type { ClusterId, MemberId } from "../../base/ids.ts";
 import type { Prng } from "../../base/prng.ts";
@@ -59,6 +59,7 @@ export interface SlotFacts {
   /** Number of this member's start. Events that were planned for an earlier start do nothing. */
   start: number;
   tickEveryMs: number;
+  /** How long a write takes. */
   diskDelayMs: { readonly min: number; readonly max: number };
   /** Events that arrived while the member was paused, in order. */
   held: SimEvent[];
@@ -79,9 +80,9 @@ export interface SlotFacts {
   damaged: boolean;
   /** It has run on a wiped disk. */
   restartedEmpty?: true;
-  /** `why` as data, where the disk cannot tell it. */
+  /** Why the member exited, if that cannot be derived from its disk. */
   exit?: Reason;
-  /** Left out while there are none. */
+  /** Peers with an open connection that has gone silent. Left out while there are none. */
   silentPeers?: SilentPeers;
   /** Its disk refuses writes. */
   full: boolean;

@@ -83,7 +83,10 @@ export class SlotStorage {
     if (facts.shelf === undefined) return REASONS.noDiskKept(facts.info.name);
     // The member has not run since the wipe, so the old disk still holds every vote and entry.
     this.#disk = SimDisk.restore(facts.shelf.disk);
-    Object.assign(facts, { damaged: facts.shelf.damaged, wiped: false, state: "stopped", why: null });
+    facts.damaged = facts.shelf.damaged;
+    facts.wiped = false;
+    facts.state = "stopped";
+    facts.why = null;
     delete facts.shelf;
     return null;
   }
@@ -92,7 +95,7 @@ export class SlotStorage {
     return this.#facts.state === "running" || this.#facts.state === "paused";
   }
 
-  /** A write ends with an event in the queue, so that a keyframe holds it. */
+  /** The disk as the member uses it. A write ends with an event in the queue, which a saved state includes. */
   port(): Disk {
     return {
       write: (write) => this.#begin(write),
@@ -105,6 +108,8 @@ export class SlotStorage {
     const { prng, queue } = this.#host;
     const { info: { id: member }, start, diskDelayMs, full, isTight } = this.#facts;
     const { writeId } = write;
+    // A draft is a snapshot file that is still being written. Without room, it is discarded and the member
+    // carries on, unless the disk is full and the same write also holds something else.
     const isDraftDiscarded = full ? addsOnlyToDraft(write) : isTight && addsToDraft(write);
     this.#disk.begin(isDraftDiscarded ? withoutDraft(write) : write);
     const delayMs = prng.between(diskDelayMs.min, diskDelayMs.max);

@@ -62,7 +62,6 @@ export function certificateProblem(facts: CertificateFacts, usage: Usage, now: s
   return authority.validTo < now ? { kind: "authorityExpired", detail: authority.validTo } : null;
 }
 
-// Long: one row for each problem.
 /**
  * In the cause, "it" is the side that is refused.
  * @param side.checker names the side that refuses.

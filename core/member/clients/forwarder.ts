@@ -45,7 +45,8 @@ export class Forwarder {
   /** Repeats the requests that have no response, and serves them itself if this member leads by now. */
   tick(): void {
     const { consensus: { raft, ticks, leads }, pending, forwarded, serveHere } = this.#parts;
-    for (const requestId of forwarded.overdue(ticks - this.#options.timing.electionTicks, raft.leader)) {
+    const sentBeforeTick = ticks - this.#options.timing.electionTicks;
+    for (const requestId of forwarded.overdue(sentBeforeTick, raft.leader)) {
       // The first promotion may have succeeded. A second one would be refused, because the member votes
       // already.
       if (pending.get(requestId)?.request.kind !== "memberPromote") forwarded.markUnsent(requestId);
@@ -72,21 +73,22 @@ export class Forwarder {
     const { consensus: { raft, ticks }, pending, forwarded, outbox } = this.#parts;
     if (raft.leader === null || raft.leader === this.#options.id) return;
     const route = forwarded.send(requestId, raft.leader, ticks);
+    // A lease's keys can be too many for one message. This member then reads them from its own store.
     const asked = pending.get(requestId)?.readsKeysHere ? { ...request, keys: false } : request;
     outbox.push({ ...route, kind: "peerRequest", request: asked });
   }
 
   #serve(message: PeerRequest): void {
     const { consensus, forwarded, local, responder, serveHere } = this.#parts;
-    const number = forwarded.receive(message);
-    if (number === null) return;
+    const requestId = forwarded.receive(message);
+    if (requestId === null) return;
     const { request } = message;
     // The forwarding member has checked its client's permissions.
     const credentials: Credentials = { kind: "member" };
-    if (!consensus.leads) responder.send(number, ETCD_ERRORS.notLeader, true);
+    if (!consensus.leads) responder.send(requestId, ETCD_ERRORS.notLeader, true);
     else if (isQuorumQuery(request)) {
-      responder.respond(number, local.answerLocally(request, credentials) ?? { kind: "done" });
-    } else serveHere(number, request, credentials);
+      responder.respond(requestId, local.answerLocally(request, credentials) ?? { kind: "done" });
+    } else serveHere(requestId, request, credentials);
   }
 
   #onResponse(message: PeerResponse): void {
@@ -99,10 +101,12 @@ export class Forwarder {
     forwarded.remove(requestNumber);
     const asked = pending.take(requestNumber);
     if (!asked) return;
+    // The leader has approved a membership change, which this member proposes itself.
     if (response.kind === "done") return submit(asked);
     if (asked.readsKeysHere && response.kind === "leaseTimeToLive" && response.ttl >= 0) {
       return responder.respond(requestNumber, local.keysOfLease(response));
     }
+    // A renewal reports the revision of the member that the client asked.
     const answer = response.kind === "leaseKeepAlive" ? { ...response, revision: asked.revision } : response;
     responder.send(requestNumber, answer, true);
   }

@@ -12,7 +12,7 @@ import { PhysicalCompactions, type PhysicalCompactionsState } from "./physical_c
 import type { ReadQueue } from "./read_queue.ts";
 import type { Responder } from "./responder.ts";
 
-/** etcd passes on the system's error too. */
+/** Like etcd's, this message ends with the operating system's error. */
 const NO_ROOM = otherError(
   "the defragmented database does not fit beside the old one: no space left on device",
 );
@@ -71,12 +71,14 @@ export class Maintenance {
       return responder.respond(requestId, { kind: "done" });
     }
     if (predates(this.#options, "sizeFollowsLog")) return this.#defragmentations.begin(requestId);
+    // The member first catches up with the leader, as for a linearizable read, so that it frees all that has
+    // been compacted. It waits for at most an election timeout, and not at all without a leader.
     const waitTicks = raft.leader === null ? 0 : this.#options.timing.electionTicks;
     this.#defragmentations.awaitCatchUp(requestId, ticks + waitTicks);
     reads.add(requestId);
   }
 
-  /** The read index of a request that is not pending has been applied. */
+  /** The member has caught up for the defragmentation that this request asked for. */
   onCaughtUp(requestId: number): void {
     this.#defragmentations.onCaughtUp(requestId);
   }
@@ -92,6 +94,7 @@ export class Maintenance {
     this.#compactions.remove(requestId);
   }
 
+  /** Begins the defragmentations that have waited too long for the member to catch up. */
   tick(): void {
     for (const requestId of this.#defragmentations.overdue()) {
       this.#parts.reads.remove(requestId);

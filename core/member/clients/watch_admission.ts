@@ -41,8 +41,8 @@ export class WatchAdmission {
 
   #refusalOf(requestId: number, { key, rangeEnd }: WatchCreate): EtcdError | null {
     const { consensus, watches, local } = this.#parts;
-    const info = local.authInfoOf(watches.credentialsOf(requestId));
-    if ("kind" in info) return info;
-    return consensus.machine.auth.refusalOfRead(info, key, rangeEnd);
+    const userOrError = local.authInfoOf(watches.credentialsOf(requestId));
+    if ("kind" in userOrError) return userOrError;
+    return consensus.machine.auth.refusalOfRead(userOrError, key, rangeEnd);
   }
 }

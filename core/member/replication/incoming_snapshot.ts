@@ -1,7 +1,7 @@
 // A leader's snapshot goes to the disk before Raft sees its message, as in etcd. Raft cannot give back a
 // snapshot that it has accepted, whereas one that did not fit is only a lost message.
 //
-//   intercept ─▶ write ─▶ (disk) ─▶ onWritten ─▶ Raft ─▶ Ready: only the mark is still to be written
+//   intercept ─▶ write ─▶ (disk) ─▶ onWritten ─▶ Raft ─▶ the log records that the snapshot is installed
 //                            └────▶ onDiscarded: the leader sends another
 
 import type { Message } from "../raft/message.ts";
@@ -93,7 +93,10 @@ export class IncomingSnapshot {
     return message;
   }
 
-  /** Any other snapshot may have the name of a file that this member needs, so it must not be written. */
+  /**
+   * Whether Raft would install this snapshot. Only then is it written, because another could overwrite a file of
+   * the same name that this member needs.
+   */
   #replacesLog({ term, snapshot: { meta } }: SnapshotMessage): boolean {
     const { raft } = this.#parts;
     return term >= raft.term && meta.index > raft.commit && raft.termAt(meta.index) !== meta.term;

@@ -21,7 +21,6 @@ const withYou = (seats: readonly Seat[], own: Seat): string =>
   listed(["you", ...seats.filter((seat) => seat !== own).sort().map(seatName)]);
 const OTHER_LEADER = "whether the others have elected a new leader";
 
-// Long: one case for each question.
 function wording(question: Question): Wording {
   const { term, log, seat } = question;
   switch (question.kind) {

@@ -10,7 +10,6 @@ const withYou = (seats: readonly Seat[], own: Seat): string =>
   ["你", ...seats.filter((seat) => seat !== own).sort().map(seatName)].join("、");
 const OTHER_LEADER = "其他成员是否已选出新的领导者";
 
-// Long: one case for each question.
 function wording(question: Question): Wording {
   const { term, log, seat } = question;
   switch (question.kind) {

@@ -11,7 +11,7 @@ export async function type(page: Page, line: string, printed: string | RegExp): 
   await page.locator("[role=log] label", { hasText: "$" }).waitFor();
 }
 
-/** Presses a button as somebody without a mouse does. */
+/** Presses a button with the keyboard. */
 export async function press(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name }).first().focus();
   await page.keyboard.press("Enter");

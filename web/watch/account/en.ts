@@ -221,7 +221,6 @@ const share = ({ count, parts }: Tally, noun: string) =>
 const entries = (first: number, last: number) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-// Long: one entry for each kind of outcome.
 function line(line: Line, n: Names): Rich | string {
   return byKind<Outcome, [], Rich | string>({
     election: (one) => election(one, n),

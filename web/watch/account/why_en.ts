@@ -50,7 +50,6 @@ const position = ({ index, term }: LogPosition) => `entry ${index}, term ${term}
 const quorum = ({ needed, parts }: Tally) =>
   needed === null ? "a majority of both configurations" : `${needed} of ${parts.length}`;
 
-// Long: one entry for each kind of outcome.
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),

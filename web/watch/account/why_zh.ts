@@ -50,7 +50,6 @@ const position = ({ index, term }: LogPosition) => `任期 ${term} 的第 ${inde
 const quorum = ({ needed, parts }: Tally) =>
   needed === null ? "新旧配置各自的多数派" : `多数派（${parts.length} 个中的 ${needed} 个）`;
 
-// Long: one entry for each kind of outcome.
 export function why(outcome: Outcome, n: Names): string {
   return byKind({
     election: (one) => election(one, n),

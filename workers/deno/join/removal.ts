@@ -8,8 +8,9 @@ const ANSWER_MS_MAX = 2_000;
 const GONE = 410;
 
 /**
- * Every bare member founds a cluster with the same ID, so a list without this member proves nothing. A cluster that
- * has removed it says so when it asks for its stream. (rafthttp: streamHandler)
+ * A member list without this member proves nothing: all members that start without flags found clusters with the
+ * same ID, so the peer may belong to another one. Only a cluster that has removed the member answers a request for
+ * its message stream with "410 Gone". (etcd, rafthttp: streamHandler)
  */
 export async function wasRemoved(id: MemberId, peerUrls: readonly string[]): Promise<boolean> {
   const saysRemoved = async (url: string) => {
@@ -23,5 +24,6 @@ export async function wasRemoved(id: MemberId, peerUrls: readonly string[]): Pro
     });
     return answer.kind === "response" && answer.status === GONE;
   };
-  return (await Promise.all([...new Set(peerUrls)].map(saysRemoved))).includes(true);
+  const answers = await Promise.all([...new Set(peerUrls)].map(saysRemoved));
+  return answers.includes(true);
 }

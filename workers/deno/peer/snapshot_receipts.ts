@@ -1,5 +1,5 @@
-// Tells the transfer of a leader's snapshot whether the member has stored it. As in etcd, the response waits for
-// the disk: the leader sends the entries that follow only after a success, and another snapshot after a failure.
+// Lets the HTTP request that brings a leader's snapshot wait until the member has stored it, as in etcd:
+// the leader sends the entries that follow only after a success, and another snapshot after a failure.
 
 import type { Input, Output } from "#core/member/io.ts";
 import type { Member } from "#core/member/member.ts";
@@ -27,14 +27,17 @@ export class SnapshotReceipts {
     return new Promise((resolve) => this.#transfers.add({ message, resolve, isHandled: false }));
   }
 
+  /** Call this after each step of the member. It ends the transfers that are stored, or have failed. */
   onStep(inputs: readonly Input[], outputs: readonly Output[]): void {
     if (this.#transfers.size === 0) return;
+    // A snapshot of the member's own has no sender.
     const hasFailed = outputs.some((output) => output.kind === "snapshotFailed" && output.from !== null);
     for (const transfer of this.#transfers) {
       transfer.isHandled ||= inputs.some((input) =>
         input.kind === "receive" && input.message === transfer.message
       );
-      if (!transfer.isHandled || (this.#member.isStoringSnapshot && !hasFailed)) continue;
+      const isOver = hasFailed || !this.#member.isStoringSnapshot;
+      if (!transfer.isHandled || !isOver) continue;
       this.#transfers.delete(transfer);
       transfer.resolve(!hasFailed);
     }

@@ -1,4 +1,6 @@
-// Decides what a start takes from the member's record, what it leaves there, and what it must warn of.
+// A member remembers the flags that were typed for it, in `member/start.json`. This decides what a start writes
+// to that record, and what it must warn of. "Ambient" settings come from ETCD_* variables or a configuration file,
+// and are never remembered.
 
 import { singleLine } from "#core/base/plain_text.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
@@ -30,64 +32,86 @@ export function settingsOf({ flags, ambient }: Pick<Start, "flags" | "ambient">)
 }
 
 export function startWarnings(start: Start): string[] {
-  const { config: { name, dataDir }, earlier, isTyped, isCompleted } = start;
-  if (earlier === null) return [];
-  const settings = settingsOf(start), path = startPathIn(dataDir), warnings: string[] = [];
-  const lacking = lackingFlags(earlier.closedBy, settings).map((flag) => `--${flag}`);
-  if (lacking.length > 0) {
-    const silencer = isTyped ? ` To leave it open and forget its remembered flags, delete ${path}.` : "";
-    warnings.push(
-      `${shownName(name)} starts without ${listed(lacking, "and")}, which restricted access to it before. ` +
-        `To close it again, add ${
-          lacking.length > 1 ? "these settings" : "that setting"
-        } and restart it.${silencer}`,
-    );
-  }
-  const join = "join" in settings ? undefined : earlier.flags.join;
-  const unused = flagText({ ...(join && { join }), ...flagsToKeep(earlier.flags, settings) });
-  if (!isCompleted && unused !== "") {
-    const why = isTyped ? "A start with ETCD_* variables" : "A service, or a start without a terminal,";
-    warnings.push(
-      `Not applied from an earlier start: ${unused}. ${why} gets only its present settings. ` +
-        `Add what you need to them, or delete ${path} to forget the rest.`,
-    );
-  }
-  return warnings.map(singleLine);
+  if (start.earlier === null) return [];
+  const warnings = [
+    lostRestrictionWarning(start, start.earlier),
+    unappliedFlagsWarning(start, start.earlier),
+  ];
+  return warnings.filter((warning) => warning !== null).map(singleLine);
 }
 
-/** No value in it comes from the environment or from a configuration file. */
+function lostRestrictionWarning(start: Start, earlier: StartRecord): string | null {
+  const { name, dataDir } = start.config;
+  const lacking = lackingFlags(earlier.closedBy, settingsOf(start)).map((flag) => `--${flag}`);
+  if (lacking.length === 0) return null;
+  const them = lacking.length > 1 ? "these settings" : "that setting";
+  const howToSilence = ` To leave it open and forget its remembered flags, delete ${startPathIn(dataDir)}.`;
+  return `${shownName(name)} starts without ${
+    listed(lacking, "and")
+  }, which restricted access to it before. ` +
+    `To close it again, add ${them} and restart it.${start.isTyped ? howToSilence : ""}`;
+}
+
+function unappliedFlagsWarning(start: Start, earlier: StartRecord): string | null {
+  if (start.isCompleted) return null;
+  const settings = settingsOf(start);
+  const join = "join" in settings ? undefined : earlier.flags.join;
+  const unapplied = flagText({ ...(join && { join }), ...flagsToKeep(earlier.flags, settings) });
+  if (unapplied === "") return null;
+  const kindOfStart = start.isTyped
+    ? "A start with ETCD_* variables"
+    : "A service, or a start without a terminal,";
+  return `Not applied from an earlier start: ${unapplied}. ${kindOfStart} gets only its present settings. ` +
+    `Add what you need to them, or delete ${startPathIn(start.config.dataDir)} to forget the rest.`;
+}
+
+/** The record that this start leaves. No value in it is ambient. */
 export function recordOf(start: Start): Omit<StartRecord, "createdAtMs"> {
-  const { config, earlier, flags, ambient, isTyped } = start, settings = settingsOf(start);
-  const isAmbient = (...names: string[]) =>
-    "config-file" in ambient || names.some((name) => name in ambient && !(name in flags));
-  const remembered = flagsAfter(start), lasting = flagsToRemember(settings);
-  const isNamed = !isAmbient("name") && (isTyped || "name" in flags);
-  const usualName = isAmbient("name") ? null : config.name;
+  const { config, earlier, isTyped } = start;
+  const settings = settingsOf(start);
+  const remembered = rememberedFlags(start);
   // A person may miss the warning among the lines of the log, so it is repeated until the flag is given.
   const stillLacking = isTyped ? lackingFlags(earlier?.closedBy ?? [], settings) : [];
+  const hasAmbientClientUrls = isAmbient(start, ["advertise-client-urls", "listen-client-urls"]);
+  const hasAmbientPeerUrls = isAmbient(start, ["initial-advertise-peer-urls", "listen-peer-urls"]);
   return {
-    name: isNamed ? config.name : earlier?.name ?? usualName,
+    name: rememberedName(start),
     flags: remembered,
-    needsSettings: Object.keys({ ...lasting, ...remembered }).some((name) =>
-      lasting[name] !== remembered[name]
-    ),
+    // The remembered flags alone would not repeat this start.
+    needsSettings: differ(remembered, flagsToRemember(settings)),
     closedBy: [...closingFlagsIn(settings), ...stillLacking],
-    clientUrls: isAmbient("advertise-client-urls", "listen-client-urls") ? [] : config.advertiseClientUrls,
-    peerUrls: isAmbient("initial-advertise-peer-urls", "listen-peer-urls") ? [] : config.advertisePeerUrls,
+    clientUrls: hasAmbientClientUrls ? [] : config.advertiseClientUrls,
+    peerUrls: hasAmbientPeerUrls ? [] : config.advertisePeerUrls,
     isRemoved: false,
     isStray: false,
   };
 }
 
-function flagsAfter({ flags, ambient, earlier, isTyped }: Start): FlagValues {
-  // Format 1 also holds values from the environment. These are the ones that can be recognised.
-  const before = Object.fromEntries(
-    Object.entries(earlier?.flags ?? {}).filter(([name, value]) => ambient[name] !== value),
-  );
+/** Whether any of these settings comes from a variable or a configuration file. */
+function isAmbient({ flags, ambient }: Start, names: readonly string[]): boolean {
+  return "config-file" in ambient || names.some((name) => name in ambient && !(name in flags));
+}
+
+function rememberedName(start: Start): string | null {
+  const { config, earlier, flags, isTyped } = start;
+  if (isAmbient(start, ["name"])) return earlier?.name ?? null;
+  // The default name of a service does not replace one that a person has given.
+  const isChosen = isTyped || "name" in flags;
+  return isChosen ? config.name : earlier?.name ?? config.name;
+}
+
+function rememberedFlags({ flags, ambient, earlier, isTyped }: Start): FlagValues {
+  // A record of format 1 also holds ambient values. Those that are still set can be recognised, and are dropped.
+  const earlierFlags = Object.entries(earlier?.flags ?? {});
+  const before = Object.fromEntries(earlierFlags.filter(([name, value]) => ambient[name] !== value));
   if (!isTyped) return before;
+  // A full command line of etcd's replaces all that was remembered.
   if (hasClusterFlags(flags) && !("join" in flags)) return flagsToRemember(flags);
-  return flagsToRemember({
-    ...without(before, "host" in flags || "join" in flags ? URL_FLAGS : []),
-    ...flags,
-  });
+  // --host and --join choose the URLs anew.
+  const outdated = "host" in flags || "join" in flags ? URL_FLAGS : [];
+  return flagsToRemember({ ...without(before, outdated), ...flags });
+}
+
+function differ(a: FlagValues, b: FlagValues): boolean {
+  return Object.keys({ ...a, ...b }).some((name) => a[name] !== b[name]);
 }

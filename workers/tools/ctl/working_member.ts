@@ -11,6 +11,7 @@ import { Responses } from "../../deno/client/responses.ts";
 import { askPeer } from "../../deno/peer/ask_peer.ts";
 import { membersInFolder, USUAL_CLIENT_URLS } from "../../deno/restart/folder.ts";
 
+/** The user is waiting for the error message meanwhile. */
 const ANSWER_MS_MAX = 3_000;
 const URL_COUNT_MAX = 32;
 
@@ -33,41 +34,60 @@ export async function findWorkingMember(
   failedUrl: string,
   { isAnswering, options }: { readonly isAnswering: boolean; readonly options: tls.ConnectionOptions },
 ): Promise<WorkingMember | null> {
-  const firstAmong = async (urls: readonly string[], isMeant = (_: Report) => true) => {
-    const others = [...new Set(urls)].filter((url) => /^https?:/.test(url) && !shareUrl([url], [failedUrl]));
-    const reports = others.slice(0, URL_COUNT_MAX).map((url) => reportAt(url, options));
-    // In their order, so that the same member is named each time.
-    for await (const report of reports) if (report.isWorking && isMeant(report)) return report;
-    return null;
-  };
+  const firstWorking = (urls: readonly string[], isWanted?: (report: Report) => boolean) =>
+    firstWorkingAmong(urls.filter((url) => !shareUrl([url], [failedUrl])), { options, isWanted });
   const failed = isAnswering ? await reportAt(failedUrl, options) : null;
-  // Then the request was only slow.
+  // The member works, so the request was only slow.
   if (failed?.isWorking) return null;
-  if (failed?.members.length) {
-    return await firstAmong(failed.members.flatMap(({ clientUrls }) => clientUrls).sort());
-  }
-  const held = membersInFolder().filter(({ isRemoved, start }) => !isRemoved && !start?.isStray);
-  const urls = [
-    ...held.flatMap(({ clientUrls }) => clientUrls),
-    ...held.flatMap(({ cluster }) => cluster ?? []),
-  ];
-  const listsFailed = ({ members }: Report) =>
+  const peerUrls = failed?.members.flatMap(({ clientUrls }) => clientUrls) ?? [];
+  if (failed?.members.length) return await firstWorking(peerUrls.sort());
+  const inFolder = await firstWorking(clientUrlsInFolder());
+  if (inFolder !== null) return inFolder;
+  const listsFailedPort = ({ members }: Report) =>
     members.some(({ clientUrls }) => clientUrls.map(portIn).includes(portIn(failedUrl)));
-  return await firstAmong(urls) ?? await firstAmong(USUAL_CLIENT_URLS, listsFailed);
+  return await firstWorking(USUAL_CLIENT_URLS, listsFailedPort);
+}
+
+/** The URLs of the members with data in this folder, and then those that they remember of their peers. */
+function clientUrlsInFolder(): readonly string[] {
+  const members = membersInFolder().filter(({ isRemoved, start }) => !isRemoved && !start?.isStray);
+  const ownUrls = members.flatMap(({ clientUrls }) => clientUrls);
+  const clusterUrls = members.flatMap(({ cluster }) => cluster ?? []);
+  return [...ownUrls, ...clusterUrls];
+}
+
+interface Search {
+  readonly options: tls.ConnectionOptions;
+  readonly isWanted: ((report: Report) => boolean) | undefined;
+}
+
+/** Asks all at once, but reads the answers in order, so that the same member is named each time. */
+async function firstWorkingAmong(
+  urls: readonly string[],
+  { options, isWanted = () => true }: Search,
+): Promise<Report | null> {
+  const httpUrls = [...new Set(urls)].filter((url) => url.startsWith("http:") || url.startsWith("https:"));
+  const reports = httpUrls.slice(0, URL_COUNT_MAX).map((url) => reportAt(url, options));
+  for await (const report of reports) {
+    if (report.isWorking && isWanted(report)) return report;
+  }
+  return null;
 }
 
 async function reportAt(url: string, options: tls.ConnectionOptions): Promise<Report> {
   const [members, isHealthy] = await Promise.all([membersAt(url, options), isHealthyAt(url, options)]);
   const isAt = ({ clientUrls }: Pick<MemberInfo, "clientUrls">) => shareUrl(clientUrls, [url]);
   const listed = members.find(isAt);
-  const name = (listed ?? membersInFolder().find((one) => !one.isRemoved && isAt(one)))?.name ?? url;
-  return { name, url, members, isWorking: isHealthy && !listed?.isLearner };
+  const known = listed ?? membersInFolder().find((member) => !member.isRemoved && isAt(member));
+  return { name: known?.name ?? url, url, members, isWorking: isHealthy && !listed?.isLearner };
 }
 
 /** Empty if no member answers there, or if it requires a login. */
 async function membersAt(url: string, options: tls.ConnectionOptions): Promise<readonly MemberInfo[]> {
-  const channel = channelTo(url, options), call = callOf({ kind: "memberList", linearizable: false });
-  const list = await new Responses(channel, call).only(performance.now() + ANSWER_MS_MAX);
+  const channel = channelTo(url, options);
+  const call = callOf({ kind: "memberList", linearizable: false });
+  const deadlineMs = performance.now() + ANSWER_MS_MAX;
+  const list = await new Responses(channel, call).only(deadlineMs);
   channel.close();
   return list.kind === "answer" ? resultOf(list.answer, "members").members : [];
 }

@@ -13,24 +13,28 @@ type Member = LocalStatus["members"][number];
 
 /** Empty unless the cuts divide the cluster. A line that starts with two spaces is a command. */
 export function sideLines({ members, cuts, leader }: LocalStatus): string[] {
-  const voters = members.filter(({ isLearner }) => !isLearner), needed = majorityOf(voters.length);
   const groups = sidesAmong(members.map(({ name }) => name as MemberId), cuts);
   if (groups.length < 2) return [];
+  const voters = members.filter(({ isLearner }) => !isLearner);
+  const upVoters = voters.filter(mayBeUp);
+  const sides = groups.map((names) => upVoters.filter(({ name }) => names.includes(name as MemberId)));
   // The minority comes first: by the time that its write has timed out, the majority has a leader.
-  const sides = groups.map((names) =>
-    voters.filter((one) => names.includes(one.name as MemberId) && mayBeUp(one))
-  )
-    .filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
-  return sides.flatMap((side) => {
-    const names = listed(side.map(({ name }) => shownName(name)), "and");
-    const count = `${names} ${side.length > 1 ? "are" : "is"} ${side.length} of ${voters.length} voters`;
-    const write = `  ${ctlCommand(side.map(({ clientUrl }) => clientUrl))} put hello`;
-    if (side.length < needed) {
-      return ["", `${count}, a minority. A write there times out:`, `${write} minority`];
-    }
-    const when = side.some(({ name }) => name === leader) ? "" : ", once they have elected a leader";
-    return ["", `${count}, a majority. A write there succeeds${when}:`, `${write} majority`];
-  });
+  const smallestFirst = sides.filter((side) => side.length > 0).sort((a, b) => a.length - b.length);
+  return smallestFirst.flatMap((side) => linesOfSide(side, { voterCount: voters.length, leader }));
+}
+
+function linesOfSide(
+  side: readonly Member[],
+  { voterCount, leader }: { readonly voterCount: number; readonly leader: LocalStatus["leader"] },
+): string[] {
+  const names = listed(side.map(({ name }) => shownName(name)), "and");
+  const count = `${names} ${side.length > 1 ? "are" : "is"} ${side.length} of ${voterCount} voters`;
+  const write = `  ${ctlCommand(side.map(({ clientUrl }) => clientUrl))} put hello`;
+  if (side.length < majorityOf(voterCount)) {
+    return ["", `${count}, a minority. A write there times out:`, `${write} minority`];
+  }
+  const when = side.some(({ name }) => name === leader) ? "" : ", once they have elected a leader";
+  return ["", `${count}, a majority. A write there succeeds${when}:`, `${write} majority`];
 }
 
 /** Behind a cut, a member on another machine cannot be told from a stopped one. */

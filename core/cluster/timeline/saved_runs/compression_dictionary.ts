@@ -43,7 +43,6 @@ export const BASELINE_EVENT = {
   start: 1,
 };
 
-// Long: one value.
 /**
  * @param members the initial members.
  * @param ids their ids, in order.

@@ -44,7 +44,6 @@ function limited(alert: Alert, sign: Limit["sign"], threshold: number): Alert & 
   return { ...alert, expr: `${alert.expr} ${sign} ${threshold}`, sign, threshold };
 }
 
-/** Long: a table. */
 export function alertsOf(timeouts: SetupForm["timeouts"]) {
   const { heartbeatMs, electionMs } = timeouts ?? { heartbeatMs: 100, electionMs: 1000 };
   const size = `etcd_mvcc_db_total_size_in_bytes{${ETCD}}`;

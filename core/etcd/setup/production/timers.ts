@@ -115,7 +115,6 @@ exit $status
 `;
 }
 
-/** Long: one script. */
 function snapshot(deployment: Deployment): string {
   const statusCommand = snapshotCommand(deployment, "status");
   return `. ${MEMBER_SETTINGS}
@@ -188,7 +187,6 @@ echo "$PWD/$file is saved and verified."
 `;
 }
 
-/** Long: one script. */
 function defragmentation({ machines }: Deployment): string {
   const members = machines.map(({ clientUrl }) => clientUrl).join(" ");
   return `. ${MEMBER_SETTINGS}

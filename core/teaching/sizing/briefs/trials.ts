@@ -1,25 +1,25 @@
 // Tests a design against each need of its brief, by the worst failure that the need covers.
 
-import { placedMembers } from "#core/cluster/sites/placement.ts";
+import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
 import { firstVoterIn, type Loss, type Outage, writesContinue } from "../losses.ts";
 import { writeLatencyMs } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";
 import type { Brief, LatencyLimit, Need } from "./brief.ts";
 
-/** A line of a brief. "none" stands in for the needs of a brief that has none. */
+/** One line of a brief, which is the exercise's list of requirements. "none" stands in for the needs of a brief that has none. */
 export type Requirement = Need | "none" | "latency";
 
-/** Members are indexes into `placedMembers`, and sites into the description's. */
+/** A requirement's worst failure, and its result. Members are indexes into `placedMembers`, and sites into the description's. */
 export interface Trial {
   readonly requirement: Requirement;
   readonly loss: Loss;
-  /** It leads until the failure. */
+  /** The member that is the leader when the failure happens. */
   readonly leader: number;
   /** The member that is first stopped for an upgrade, if any. */
   readonly upgraded: number | null;
-  /** The members that fail then. */
+  /** The members that fail. */
   readonly failed: readonly number[];
-  /** Both together. */
+  /** All members that are down at once: the upgraded one and the failed ones. */
   readonly outage: Outage;
   readonly result: "holds" | "stops" | "slow";
   /** Null if the brief sets no limit for this failure, or if writes stop. */
@@ -27,30 +27,25 @@ export interface Trial {
 }
 
 export function requirementsOf({ needs, latency }: Brief): readonly Requirement[] {
-  return [...needs.length > 0 ? needs : ["none"] as const, ...latency ? ["latency"] as const : []];
+  const failures: readonly Requirement[] = needs.length > 0 ? needs : ["none"];
+  return latency ? [...failures, "latency"] : failures;
 }
 
 export function trialOf(brief: Brief, description: Description, requirement: Requirement): Trial {
   if (requirement === "latency") return slowestTrial(brief.latency!, description);
-  const { placement, placement: { sites } } = description;
-  const members = placedMembers(placement).map(({ site }, index) => ({ site, index }));
-  const site = sites.findIndex(({ voters }) => voters === Math.max(...sites.map(({ voters }) => voters)));
+  const { placement } = description;
+  const members = indexedMembers(placement);
+  const site = largestSiteOf(placement);
   const hitsSite = requirement === "site" || requirement === "site+member";
   // The failure takes the leader along, unless the brief says where the leader is.
-  const leader = firstVoterIn(placement, hitsSite && brief.latency === null ? site : description.leader);
-  const failed = hitsSite
-    ? members.filter((member) => member.site === site).map(({ index }) => index)
-    : requirement === "none"
-    ? []
-    : [leader];
+  const leaderSite = hitsSite && brief.latency === null ? site : description.leader;
+  const leader = firstVoterIn(placement, leaderSite);
+  const siteMembers = members.filter((member) => member.site === site).map(({ index }) => index);
+  const singleFailure = requirement === "none" ? [] : [leader];
+  const failed = hitsSite ? siteMembers : singleFailure;
   const hasUpgrade = requirement === "two-members" || requirement === "site+member";
-  const spared = members.filter(({ index }) => hasUpgrade && !failed.includes(index));
-  // If possible, the upgrade leaves its site a running member.
-  const followers = spared.filter(({ index }) => index !== leader);
-  const paired = followers.findLast((one) =>
-    spared.some((other) => other !== one && other.site === one.site)
-  );
-  const upgraded = (paired ?? followers.at(-1) ?? spared[0])?.index ?? null;
+  const survivors = members.filter(({ index }) => !failed.includes(index));
+  const upgraded = hasUpgrade ? memberToUpgrade(survivors, leader) : null;
   const outage = { down: upgraded === null ? failed : [upgraded, ...failed], cut: null };
   return {
     requirement,
@@ -64,22 +59,51 @@ export function trialOf(brief: Brief, description: Description, requirement: Req
   };
 }
 
+interface IndexedMember {
+  readonly index: number;
+  readonly site: number;
+}
+
+function indexedMembers(placement: Placement): readonly IndexedMember[] {
+  return placedMembers(placement).map(({ site }, index) => ({ site, index }));
+}
+
+/** The first of the sites with the most voters. */
+function largestSiteOf({ sites }: Placement): number {
+  const voterCounts = sites.map(({ voters }) => voters);
+  return voterCounts.indexOf(Math.max(...voterCounts));
+}
+
+/** Prefers a follower, and of those one that leaves its site another running member. */
+function memberToUpgrade(survivors: readonly IndexedMember[], leader: number): number | null {
+  const followers = survivors.filter(({ index }) => index !== leader);
+  const hasNeighbour = (member: IndexedMember) =>
+    survivors.some((other) => other !== member && other.site === member.site);
+  const chosen = followers.findLast(hasNeighbour) ?? followers.at(-1) ?? survivors[0];
+  return chosen?.index ?? null;
+}
+
 /** A design that is too slow with every member up is shown without an upgrade. */
 function slowestTrial({ coversUpgrades, writeMsMax }: LatencyLimit, description: Description): Trial {
   const { placement, leader: site } = description;
   const leader = firstVoterIn(placement, site);
-  const timed = (upgraded: number | null): Trial => {
+  const trialWithout = (upgraded: number | null): Trial => {
     const outage = { down: upgraded === null ? [] : [upgraded], cut: null };
     const writeMs = writeLatencyMs(description, { outage, leader: site, site });
-    const result = writeMs === null ? "stops" : writeMs > writeMsMax ? "slow" : "holds";
     const loss = { kind: upgraded === null ? "none" : "member" } as const;
+    const result = resultOf(writeMs, writeMsMax);
     return { requirement: "latency", loss, leader, upgraded, failed: [], outage, result, writeMs };
   };
-  const healthy = timed(null);
+  const healthy = trialWithout(null);
   if (!coversUpgrades || healthy.result !== "holds") return healthy;
-  const distanceOf = ({ site: other }: { site: number }) => placement.roundTripsMs[site]![other]!;
-  // The quorum misses the nearest follower most.
-  const [nearest] = placedMembers(placement).map((member, index) => ({ ...member, index }))
-    .filter(({ index }) => index !== leader).sort((a, b) => distanceOf(a) - distanceOf(b));
-  return nearest === undefined ? healthy : timed(nearest.index);
+  const distanceOf = (member: IndexedMember) => placement.roundTripsMs[site]![member.site]!;
+  const followers = indexedMembers(placement).filter(({ index }) => index !== leader);
+  // Writes slow down most when the nearest follower is down.
+  const [nearest] = followers.sort((a, b) => distanceOf(a) - distanceOf(b));
+  return nearest === undefined ? healthy : trialWithout(nearest.index);
+}
+
+function resultOf(writeMs: number | null, writeMsMax: number): Trial["result"] {
+  if (writeMs === null) return "stops";
+  return writeMs > writeMsMax ? "slow" : "holds";
 }

@@ -17,68 +17,70 @@ const words = getWords();
 const text = $derived(words.text);
 const { control, loginProblem } = $derived(attachment);
 /** Client URLs of the members that `cluster start` manages. It knows why one of them does not respond. */
-const managed = $derived(control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? []);
+const managedUrls = $derived(control?.runner?.members.map(({ clientUrl }) => clientUrl) ?? []);
 
+/** What the operator should do about the cluster's state. */
 const duties = $derived(attachment.adviser.duties);
 
-function showSteps(): void {
+function openDuties(): void {
   attachment.pane = "duties";
   panels.inspectorOpen = true;
   panels.phoneTab = "keys";
 }
 
-const errors = $derived(
-  attachment.endpoints.flatMap(({ endpoint, error }) => {
-    const node = attachment.nodes.find((one) => one.endpoint === endpoint);
-    if (attachment.foreign.some((one) => one.endpoint === endpoint)) {
-      return [{ endpoint, message: text.foreignCluster(hostOf(endpoint)), hint: null }];
-    }
-    // The ring already labels a listed member that is merely unreachable.
-    if (error === null || (error.kind === "silent" && error.why === "unreachable" && node?.id !== null)) {
-      return [];
-    }
-    if (
-      error.kind === "refused"
-        ? loginProblem !== null
-        : managed.includes(endpoint) && ["timeout", "unreachable"].includes(error.why)
-    )
-      return [];
-    const message =
-      error.kind === "refused"
-        ? text.refused(hostOf(endpoint), error.message)
-        : text.silence(error.why, hostOf(endpoint), location.origin);
-    const unreachable = error.kind === "silent" && error.why === "unreachable";
-    return [
-      {
-        endpoint,
-        message,
-        hint: unreachable && endpoint.startsWith("https:") ? text.certificate(endpoint) : null,
-      },
-    ];
-  }),
-);
+type Endpoint = (typeof attachment.endpoints)[number];
+
+interface EndpointProblem {
+  readonly endpoint: string;
+  readonly message: string;
+  readonly hint?: string;
+}
+
+const problems = $derived(attachment.endpoints.flatMap((endpoint) => problemOf(endpoint) ?? []));
+
+/** Null if the endpoint works, or another part of the page already explains why it does not. */
+function problemOf({ endpoint, error }: Endpoint): EndpointProblem | null {
+  const host = hostOf(endpoint);
+  const isForeign = attachment.foreign.some((one) => one.endpoint === endpoint);
+  if (isForeign) return { endpoint, message: text.foreignCluster(host) };
+  if (error === null) return null;
+  if (error.kind === "refused") {
+    // The login form explains a refused login.
+    return loginProblem === null ? { endpoint, message: text.refused(host, error.message) } : null;
+  }
+  const isUnreachable = error.why === "unreachable";
+  // The ring labels a listed member that is merely unreachable.
+  const isListed = attachment.nodes.find((node) => node.endpoint === endpoint)?.id !== null;
+  if (isUnreachable && isListed) return null;
+  if (managedUrls.includes(endpoint) && (isUnreachable || error.why === "timeout")) return null;
+  const message = text.silence(error.why, host, location.origin);
+  // A browser reports an untrusted certificate as a failed connection.
+  const mayLackTrust = isUnreachable && endpoint.startsWith("https:");
+  return mayLackTrust ? { endpoint, message, hint: text.certificate(endpoint) } : { endpoint, message };
+}
+
+function retry(endpoint: string): void {
+  attachment.endpoints.find((one) => one.endpoint === endpoint)?.retry();
+}
 </script>
 
 <div class="notes vstack gap-8 items-left no-shrink">
   {#if isBehind}<p class="now small-label bold">{text.present.notes}</p>{/if}
-  {#each duties as advice, at (at)}
-    <div class="duty full-width on-panel" role="alert" data-duty={advice.kind}>
-      <p class="cap phrases text-md bold">{text.duties.head(advice)}</p>
-      <p class="cap2 mb-8 text-sm mt-4 sub">{text.duties.why(advice)}</p>
-      <button type="button" class="btn sm" onclick={showSteps}>{text.duties.show}</button>
+  {#each duties as duty, at (at)}
+    <div class="duty full-width on-panel" role="alert" data-duty={duty.kind}>
+      <p class="phrases text-md bold">{text.duties.head(duty)}</p>
+      <p class="mb-8 text-sm mt-4 sub">{text.duties.why(duty)}</p>
+      <button type="button" class="btn sm" onclick={openDuties}>{text.duties.show}</button>
     </div>
   {/each}
   {#if loginProblem}<LoginForm problem={loginProblem} />{/if}
   {#if control}<InjectedFaults {control} />{/if}
   <SlowDiskNote />
-  {#each errors as { endpoint, message, hint } (endpoint)}
+  {#each problems as { endpoint, message, hint } (endpoint)}
     <p class="warn break-anywhere" role="alert">
       <CodeText text={message} />{#if hint}
         {hint}{/if}
-      <button
-        type="button"
-        class="again in-text"
-        onclick={() => attachment.endpoints.find((one) => one.endpoint === endpoint)?.retry()}>
+      <button type="button" class="again in-text" onclick={() => retry(endpoint)}>
         {text.retry}
       </button>
     </p>
