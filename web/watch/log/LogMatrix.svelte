@@ -70,6 +70,8 @@ const NARROW_CELL_WIDTH_MIN = 60;
 const [BUTTONS_HEIGHT, LEGEND_HEIGHT] = [36, 76];
 /** The key takes two lines beside the stage, and one under it. */
 const KEY_LINE_HEIGHT = 18;
+/** From one row to the next, in pixels. Rows that do not fit at this distance scroll. */
+const PITCH_MIN = 24;
 
 const page = getPage();
 const session = getSession();
@@ -176,13 +178,18 @@ const { groups } = $derived(session.connectivity);
 const wallCount = $derived(Math.max(groups.length - 1, 0));
 const top = $derived(!hasEntries ? 12 : !showsCounts ? (isNarrow ? 28 : 36) : compact ? 50 : 44);
 const indexY = $derived(top - (showsCounts ? 23 : 12));
+/** Under the stage, the rows come first: the key takes no room that they need. */
+const hasKey = $derived.by(() => {
+  const rowsHeightMin = top + 10 + members.length * PITCH_MIN + wallCount * 8;
+  return isExplained && hasEntries && (isNarrow || rowsHeightMin + KEY_LINE_HEIGHT <= box.height);
+});
 const pitch = $derived.by(() => {
   if (compact || form === "brief") return compact ? 42 : 30;
-  const keyHeight = isExplained ? KEY_LINE_HEIGHT * (form ? 2 : 1) : 0;
+  const keyHeight = hasKey ? KEY_LINE_HEIGHT * (form ? 2 : 1) : 0;
   const buttonsHeight = form ? BUTTONS_HEIGHT : 0;
   const below = keyHeight + buttonsHeight + (legendBelow ? LEGEND_HEIGHT : 0);
   const fitting = ((Math.max(box.height, 180) - below) / zoom - top - 10 - wallCount * 8) / members.length;
-  return Math.max(24, Math.min(form ? 54 : 36, fitting));
+  return Math.max(PITCH_MIN, Math.min(form ? 54 : 36, fitting));
 });
 const cellHeight = $derived(
   compact ? 32 : form === "beside" ? Math.min(36, pitch * 0.7) : Math.min(26, pitch - 7),
@@ -501,7 +508,7 @@ function handleArrowKey(event: KeyboardEvent & { currentTarget: Element }): void
       </svg>
     </div>
   </div>
-  {#if isExplained && hasEntries}<LogKey first={shownWindow.first} earlier={earlierEntries} />{/if}
+  {#if hasKey}<LogKey first={shownWindow.first} earlier={earlierEntries} />{/if}
   {#if legendBeside}<div class="legend"><LogLegend /></div>{/if}
   {#if hasCard}<LogCard compact={isNarrow} />{/if}
   {#if hasEntries && form !== "brief" && (compact || back.max > 0 || startIndex > 0)}
@@ -569,11 +576,16 @@ svg {
   padding: 0 0 var(--s-8);
 }
 /* Under the stage, the rows scroll above the key. */
+.ruled:not(.compact) {
+  display: grid;
+  grid-template-rows: minmax(0, 1fr) auto;
+}
+.ruled:not(.compact) > .drawing {
+  grid-row: 1 / 2;
+}
 .ruled:not(.compact) > :global(.key) {
-  position: absolute;
-  inset: auto 0 0;
+  grid-row: 2;
   padding: var(--s-2) var(--s-20);
-  background: var(--panel);
 }
 .below {
   padding: 0 var(--s-12);
