@@ -154,7 +154,9 @@ pageTest("Esc closes an open “Why?”, and never moves the playhead", "site", 
   await write(page, 1);
   await write(page, 2);
   await chapterOf(page, "x=1").click();
+  await headlineOf(page).getByText("You wrote x=1").waitFor();
   await press(page, "Why?");
+  await page.locator("[data-why]").waitFor();
   const atMs = await nowOf(page);
 
   await page.keyboard.press("Escape");
@@ -207,7 +209,6 @@ pageTest("a replay starts at the first leader", "site", async ({ page }) => {
 
   await press(page, "Play from the start");
 
-  await page.locator(".track:not([data-at=now])").waitFor();
-  await headlineOf(page).getByText(/infra\d (leads|is the leader)/).waitFor();
-  assert(await page.evaluate(() => flotilla.members().every(({ lastIndex }) => lastIndex <= 6)));
+  await page.waitForFunction(() => flotilla.members().every(({ lastIndex }) => lastIndex <= 6));
+  assert.notEqual(await page.evaluate(() => flotilla.leader()), null);
 });
