@@ -381,8 +381,8 @@ browserTest("a browser that delivers messages late causes no election", "harness
       })
     ),
   );
-  const untilMs = await page.evaluate(() => harness.cluster!.now()) + 1_500;
-  await page.waitForFunction((untilMs) => harness.cluster!.now() > untilMs, untilMs);
+  // The clock waits for the messages. This is several election timeouts at full speed.
+  await page.waitForTimeout(1_500);
   await Promise.all(releases.map((release) => release.evaluate((release) => release())));
 
   const after = await waitForLeader(page);
