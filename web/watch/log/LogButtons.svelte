@@ -29,7 +29,13 @@ let legendOpen = $state(false);
 <div class="acts hstack gap-2" class:compact class:beside={isBeside}>
   {#if startIndex > 0}
     {@const label = folded ? text.unfold(startIndex) : text.fold(startIndex)}
-    <button type="button" class={wordLook} aria-label={compact || isBeside ? null : label} title={label} data-fold onclick={onfold}>
+    <button
+      type="button"
+      class={wordLook}
+      aria-label={compact || isBeside ? null : label}
+      title={label}
+      data-fold
+      onclick={onfold}>
       {#if compact || isBeside}{folded ? text.unfoldShort : text.foldShort}{:else}<Icon
           name={folded ? "plus" : "minus"}
           size={14} />{/if}
