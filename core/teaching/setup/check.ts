@@ -45,10 +45,8 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
 
   const judged = cut.launches.map((launch) => judgeMember(launch, context));
 
-  const { intruders = [], harmless = [] } = Object.groupBy(
-    cut.asides,
-    (aside) => couldChangeMember(aside, judged) ? "intruders" : "harmless",
-  );
+  const intruders = cut.asides.filter((aside) => couldChangeMember(aside, judged));
+  const harmless = cut.asides.filter((aside) => !intruders.includes(aside));
   const omissions = cut.doubts.filter(({ kind }) => kind === "placeholder");
   const sharedDoubt = omissions[0] ?? intruders.map(doubtAbout)[0] ?? releaseDoubt;
   const why = firstDoubt(judged, cut.doubts) ?? sharedDoubt;

@@ -65,3 +65,18 @@ export function fault(kind: FaultKind, details: Partial<Fault>): Fault {
 export function rankOf({ kind }: Fault): number {
   return FAULT_KINDS.indexOf(kind);
 }
+
+/** Whether etcd gets as far as its ports before it exits with this fault. Their certificates are loaded first. */
+export function opensPorts(exit: Fault): boolean {
+  return rankOf(exit) >= FAULT_KINDS.indexOf("noCertificate");
+}
+
+/** Whether this fault stops or separates a member whichever others run. The later kinds are about reaching them. */
+export function failsWhoeverRuns(found: Fault): boolean {
+  return rankOf(found) <= FAULT_KINDS.indexOf("list");
+}
+
+/** For a fault that is certain, although etcd may exit with the line of another. */
+export function withoutLogLine(found: Fault): Fault {
+  return { ...found, log: "" };
+}

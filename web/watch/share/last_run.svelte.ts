@@ -1,5 +1,5 @@
-// Keeps the run on the stage for the next visit, and loads the one from the visit before. A page cannot store
-// anything while it unloads, so the run is stored soon after each change of its account.
+// Keeps the shown run for the next visit, and loads the one from the visit before. A page cannot store anything
+// while it unloads, so the run is stored soon after each change of its account (the list "What happened").
 
 import type { Account } from "#core/cluster/account/account.ts";
 import type { KeepLimit, StoredRun } from "#workers/browser/last_run_store.ts";
@@ -26,7 +26,7 @@ export class LastRun {
   #kept: KeptRun | null = $state.raw(null);
   /** Recordings in a row that were incomplete. */
   #incompleteCount = 0;
-  #isDue = false;
+  #isSavePending = false;
   #restMs = 0;
   readonly #player: Player;
   readonly #page: Page;
@@ -36,50 +36,52 @@ export class LastRun {
     this.#page = page;
   }
 
-  /** Why the run on the stage will not be whole after a reload. */
+  /** Why the shown run will not be whole after a reload. */
   get limit(): KeepLimit | null {
     return this.#kept?.lane === this.#player.lane ? this.#kept.limit : null;
   }
 
-  /** Whether a reload would find the run on the stage as it is now, as far as it can be kept. */
+  /** Whether a reload would find the shown run as it is now, as far as it can be kept. */
   isUpToDate(account: Account): boolean {
     return this.#kept?.lane === this.#player.lane && this.#kept.version === versionOf(account);
   }
 
   async load(): Promise<void> {
-    // If the download fails, there is no offer, and nothing else is affected.
+    // If the download fails, the earlier run is not offered, and nothing else is affected.
     const store = await import("#workers/browser/last_run_store.ts").catch(() => null);
     this.earlier = await store?.loadLastRun() ?? null;
   }
 
-  /** Call this with each frame of the present. */
+  /** Call this whenever the running cluster has a new frame. */
   saveSoon(): void {
-    if (this.#isDue || !this.#isOwnPlayground) return;
-    this.#isDue = true;
+    if (this.#isSavePending || !this.#isOwnPlayground) return;
+    this.#isSavePending = true;
     setTimeout(async () => {
       const startMs = performance.now();
       // A failure, such as members that are still starting, is tried again at the next frame.
-      const isDone = await this.#save().catch(() => true);
+      const next = await this.#save().catch(() => "waitForFrame");
       this.#restMs = (performance.now() - startMs) * REST_FACTOR;
-      this.#isDue = false;
-      if (!isDone) this.saveSoon();
+      this.#isSavePending = false;
+      if (next === "lookAgain") this.saveSoon();
     }, Math.max(DELAY_MS, this.#restMs));
   }
 
   /** Lessons and links have addresses of their own, and only the tab with the saved cluster stores its run. */
   get #isOwnPlayground(): boolean {
     const { runs } = this.#player;
-    return this.#page.router.place.pageName === "playground" && runs.stageOwner === null &&
-      runs.lanes[0]!.cluster.kind === "live";
+    const isPlayground = this.#page.router.place.pageName === "playground";
+    const showsOwnRun = runs.stageOwner === null;
+    const hasSavedCluster = runs.lanes[0]!.cluster.kind === "live";
+    return isPlayground && showsOwnRun && hasSavedCluster;
   }
 
-  /** @returns false if it has to look again, even without another frame. */
-  async #save(): Promise<boolean> {
+  /** After an attempt it looks again, because the run may have changed meanwhile and a paused one sends no frames. */
+  async #save(): Promise<"lookAgain" | "waitForFrame"> {
     const { accountOf } = await import("../account/feed.ts");
-    if (!this.#isOwnPlayground || this.limit === "tooLong") return true;
+    if (!this.#isOwnPlayground || this.limit === "tooLong") return "waitForFrame";
     const { lane } = this.#player;
     const account = accountOf(lane);
-    if (!hasOwnAction(account) || this.isUpToDate(account)) return true;
+    if (!hasOwnAction(account) || this.isUpToDate(account)) return "waitForFrame";
     const { keepRun } = await import("./keep_run.ts");
     const kept = await keepRun(lane, {
       changedMs: Math.max(account.sections.at(-1)!.atMs, account.newest?.atMs ?? 0),
@@ -90,11 +92,11 @@ export class LastRun {
     if (kept !== "incomplete" && kept !== "tooEarly") {
       this.#kept = { ...kept, lane, version: versionOf(account) };
     }
-    return false;
+    return "lookAgain";
   }
 }
 
-/** An open line that only counts its repetitions is no reason to store the run again. */
+/** Changes with each new chapter or line, but not when the last line only counts another repetition. */
 function versionOf({ sections, newest }: Account): string {
   return [sections.at(-1)?.id, sections.at(-1)?.atMs, newest?.id, newest?.isOpen].join();
 }

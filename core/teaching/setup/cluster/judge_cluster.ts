@@ -1,7 +1,7 @@
 // The third stage: what the members do together, on empty disks.
 
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { type Fault, FAULT_KINDS, rankOf } from "../fault.ts";
+import { failsWhoeverRuns, type Fault } from "../fault.ts";
 import type { Context, JudgedMember } from "../member/judge_member.ts";
 import { advertisedUrls, type Member } from "../member/member.ts";
 import type { Surroundings } from "../paste/surroundings.ts";
@@ -9,13 +9,21 @@ import { type Assumption, assumptionsOf } from "./assumptions.ts";
 import { bootstrap, type Cluster, hasQuorum } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
 import { withDiscoveredLists } from "./discovery.ts";
-import { isInProcessList, machinesOf, refuseRepeats, refuseSpreadProcfile } from "./machines.ts";
+import { isInProcessList, machinesOf, requireNoRepeats, requireProcfileOnOneMachine } from "./machines.ts";
 import { requireOneAddressEach, requireOwnAddresses } from "./own_addresses.ts";
 import { partitionsOf } from "./partitions.ts";
 import { earlyExits } from "./ports.ts";
 
-/** All serve as one cluster; one cluster serves without some; several serve apart; none serves. */
-export type Outcome = "forms" | "partly" | "split" | "none" | "unknown";
+export type Outcome =
+  /** All members serve as one cluster. */
+  | "forms"
+  /** One cluster serves, without some of the members. */
+  | "partly"
+  /** Several clusters serve apart. */
+  | "split"
+  /** No member serves. */
+  | "none"
+  | "unknown";
 
 export interface ClusterVerdict {
   readonly outcome: Outcome;
@@ -54,16 +62,18 @@ export function judgeCluster(
   return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
 }
 
+/** @throws CannotTell from each `require…`, where the paste leaves open what runs on which machine. */
 function judge(
   members: readonly JudgedMember[],
   surroundings: Surroundings,
   { hosts }: Context,
 ): ClusterVerdict {
+  // The members that a `member add` in the paste announces.
   const { added } = surroundings;
   const machines = machinesOf(members, hosts);
   requireOneAddressEach(members, surroundings, hosts);
-  refuseRepeats(members, machines);
-  refuseSpreadProcfile(members, machines);
+  requireNoRepeats(members, machines);
+  requireProcfileOnOneMachine(members, machines);
 
   const exits = earlyExits(members, machines);
   const started = members.filter((member) => !exits.has(member));
@@ -87,6 +97,7 @@ function judge(
   const assumptions = assumptionsOf(members, machines);
   const verdict = { outcome, doubt: null, fates, missing, assumptions };
   if (missing.length === 0) {
+    // A failure without a fault means that members join a running cluster, whose state the paste does not show.
     const isExplained = outcome === "forms" || fates.some(({ fault }) => fault !== null);
     return isExplained ? verdict : noVerdict(doubt("join", "", added.at(-1)?.at));
   }
@@ -94,11 +105,14 @@ function judge(
   return { ...verdict, outcome: "unknown", doubt: doubt("missing") };
 }
 
+/** The names in `initial-cluster` that match no pasted member, by name or by URL. */
 function missingFrom(members: readonly Member[], started: readonly Member[]): string[] {
   const names = new Set(members.map(({ name }) => name.trim()));
   const urls = new Set(members.flatMap(advertisedUrls));
   const listed = started.flatMap(({ entries }) => [...entries]);
-  const absent = listed.filter(([name, own]) => !names.has(name.trim()) && !own.some((url) => urls.has(url)));
+  const absent = listed.filter(([name, peerUrls]) =>
+    !names.has(name.trim()) && !peerUrls.some((url) => urls.has(url))
+  );
   return [...new Set(absent.map(([name]) => name.trim()))];
 }
 
@@ -109,8 +123,11 @@ function outcomeOf(fates: readonly Fate[]): Outcome {
   return serving.length === fates.length ? "forms" : "partly";
 }
 
-/** A member that exits or disagrees needs no others to fail. Success needs a text that shows all that run. */
+/**
+ * Whether the verdict stands although listed members are not pasted. A success does only in a listing of
+ * processes, which shows that the others do not run.
+ */
 function holdsWithoutMissing({ outcome, fates }: ClusterVerdict, members: readonly Member[]): boolean {
   if (outcome === "forms") return members.every(isInProcessList);
-  return fates.some(({ fault }) => fault !== null && rankOf(fault) <= FAULT_KINDS.indexOf("list"));
+  return fates.some(({ fault }) => fault !== null && failsWhoeverRuns(fault));
 }

@@ -44,7 +44,7 @@ export function requireOneMachine(member: Member, { homes }: Machines): void {
 }
 
 /** A member that appears twice, beyond what the list has room for, is probably a second attempt. */
-export function refuseRepeats(members: readonly Member[], machines: Machines): void {
+export function requireNoRepeats(members: readonly Member[], machines: Machines): void {
   const size = Math.max(...members.map(({ entries }) => entries.size));
   if (members.length <= size) return;
   for (const [index, member] of members.entries()) {
@@ -57,7 +57,7 @@ export function refuseRepeats(members: readonly Member[], machines: Machines): v
 }
 
 /** With several addresses, a Procfile may be one file or one for each machine. */
-export function refuseSpreadProcfile(members: readonly Member[], machines: Machines): void {
+export function requireProcfileOnOneMachine(members: readonly Member[], machines: Machines): void {
   const processes = members.filter(({ launch }) => launch.form === "procfile" && !launch.host);
   const apart = processes.find((one) => !shareMachine(one, processes[0]!, machines));
   if (apart) throw new CannotTell("machines", apart.name, apart.launch.span.from);

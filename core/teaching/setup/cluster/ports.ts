@@ -4,9 +4,9 @@
 import { overlap } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { attempt, CannotTell } from "../cannot_tell.ts";
-import { type Fault, fault } from "../fault.ts";
+import { type Fault, fault, opensPorts } from "../fault.ts";
 import { isLocal, resolved } from "../member/hosts.ts";
-import { type JudgedMember, likelierFault, opensPorts } from "../member/judge_member.ts";
+import { type JudgedMember, likelierFault } from "../member/judge_member.ts";
 import {
   ADVERTISE_FLAGS,
   dataDirOf,

@@ -44,7 +44,7 @@ function lookalikeEdits(text: string, { launch }: CheckedMember): Edit[] {
 }
 
 function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
-  const { kind, flag, value, other, places: [at = 0] } = member.fault!;
+  const { kind, flag, value, other: expectedType, places: [at = 0] } = member.fault!;
   const readingFaults = member.readingFaults.filter((one) => one.kind === kind);
   switch (kind) {
     case "cut":
@@ -64,7 +64,7 @@ function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease)
       return readingFaults.flatMap((twice) => duplicateEdits(text, member, twice));
     case "fileType": {
       const written = member.settings.get(flag)?.value.written;
-      return written ? [{ ...written, text: other === "string" ? `"${value}"` : value }] : [];
+      return written ? [{ ...written, text: expectedType === "string" ? `"${value}"` : value }] : [];
     }
     case "bareVariable": {
       const end = at + value.length;
@@ -82,21 +82,26 @@ function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease)
 /** The rest of the line, with a backslash that a space has disabled, and any blank lines after it. */
 const LINE_END = /^[ \t]*\\?\s*(?=\n[ \t]*-)/;
 
+/** A here-document doubles the backslash that continues a line. */
+const DOUBLED_BACKSLASH = /\\\\$/m;
+
 function backslashEdits(text: string, end: number): Edit[] {
   const gap = LINE_END.exec(text.slice(end))?.[0];
   if (gap === undefined) return [];
-  const isInHereDocument = /\\\\$/m.test(text);
+  const isInHereDocument = DOUBLED_BACKSLASH.test(text);
   return [{ from: end, to: end + gap.length, text: isInHereDocument ? " \\\\" : " \\" }];
 }
 
 const TYPOS_MAX = 2;
 /** In a shorter flag, two letters make another word: `ca-file` is no slip for `crl-file`. */
 const MISSPELT_LENGTH_MIN = 10;
+/** No flag is this long, and comparing such a word with each would be slow. */
+const FLAG_LENGTH_MAX = 100;
 
 function spellingEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
   const { flag, places: [at] } = member.fault!;
   const hyphenated = flag.replaceAll("_", "-");
-  const meant = flag.length < 100 ? nearestWord(hyphenated, [...flagsOf(release).keys()]) : null;
+  const meant = flag.length < FLAG_LENGTH_MAX ? nearestWord(hyphenated, [...flagsOf(release).keys()]) : null;
   // A flag of another release is no slip.
   if (meant === null || FLAGS_BY_NAME.has(flag) || member.settings.has(meant)) return [];
   const typosMax = flag.length < MISSPELT_LENGTH_MIN ? 0 : TYPOS_MAX;
@@ -105,20 +110,34 @@ function spellingEdits(text: string, member: CheckedMember, release: SetupReleas
   return isSlip ? [{ from, to: from + flag.length, text: meant }] : [];
 }
 
+/** A line of a unit file, such as `Restart=always`. */
+const DIRECTIVE = /^[A-Z]\w+=/;
+const CONTINUATION = /[ \t]*\\+/;
+const LEADING_BLANKS = /^[ \t]*/;
+
 /** Mends the gap before a word that is no flag. */
 function gapEdits(text: string, { launch: { args } }: CheckedMember, stray: Fault): Edit[] {
-  const { value, other: previousWord } = stray;
-  const to = stray.places[1]!;
-  const from = args[args.findIndex((word) => startOf(word) === to) - 1]?.written?.to;
-  if (from === undefined || to < from) return [];
-  if (value === " ") {
-    const blanks = /^[ \t]*/.exec(text.slice(to + 1))![0];
-    return [{ from: to + 1, to: to + 1 + blanks.length, text: "" }];
+  const { value: word, other: previousWord } = stray;
+  const wordStart = stray.places[1]!;
+  const index = args.findIndex((one) => startOf(one) === wordStart);
+  const previousEnd = args[index - 1]?.written?.to;
+  if (previousEnd === undefined || wordStart < previousEnd) return [];
+  const gap = { from: previousEnd, to: wordStart };
+
+  // Blanks after a backslash: the shell reads the first as a word, and the line does not continue.
+  if (word === " ") {
+    const from = wordStart + 1;
+    const blanks = LEADING_BLANKS.exec(text.slice(from))![0];
+    return [{ from, to: from + blanks.length, text: "" }];
   }
-  if (value === "true" || value === "false") return [{ from, to, text: "=" }];
-  if (/[,=]$/.test(previousWord) || value.startsWith(",")) return [{ from, to, text: "" }];
-  const isDirective = /^[A-Z]\w+=/.test(value);
-  return isDirective ? [{ from, to, text: text.slice(from, to).replace(/[ \t]*\\+/, "") }] : [];
+  // `--client-cert-auth true` becomes `--client-cert-auth=true`.
+  if (word === "true" || word === "false") return [{ ...gap, text: "=" }];
+  // `a=URL, b=URL` and `--name= a` lose their space.
+  const splitsValue = previousWord.endsWith(",") || previousWord.endsWith("=") || word.startsWith(",");
+  if (splitsValue) return [{ ...gap, text: "" }];
+  // A backslash after the last flag has pulled in the next line of the unit.
+  if (DIRECTIVE.test(word)) return [{ ...gap, text: text.slice(gap.from, gap.to).replace(CONTINUATION, "") }];
+  return [];
 }
 
 /** Removes a flag that only repeats its variable. */
@@ -132,10 +151,13 @@ function duplicateEdits(text: string, { settings, launch }: CheckedMember, twice
 const WRONG_SEPARATOR = /[;\s]+(?=[\w-]+=)/g;
 
 function tidiedValues(member: CheckedMember): Record<string, string> {
-  const { kind, flag, value, other } = member.fault!;
+  const { kind, flag, value, other: expectedType } = member.fault!;
   const withoutComment = value.replace(/\s*#.*/, "").trim();
   if (kind === "badValue") {
-    return { [flag]: other === "urls" ? tidiedUrls(withoutComment, member) : withoutComment.toLowerCase() };
+    const tidied = expectedType === "urls"
+      ? tidiedUrls(withoutComment, member)
+      : withoutComment.toLowerCase();
+    return { [flag]: tidied };
   }
   if (kind === "badList") return { [LIST]: tidiedUrls(member.list.replace(WRONG_SEPARATOR, ","), member) };
   if (kind === "nameNotListed" && flag === LIST) return { [LIST]: member.list.replace(/\s/g, "") };

@@ -47,11 +47,11 @@ const RISKY_SWITCHES =
   experimental-enable-lease-checkpoint-persist experimental-enable-distributed-tracing`.split(/\s+/);
 
 /** @throws CannotTell */
-export function refuseUnmodelled(member: Member, release: SetupRelease): void {
+export function requireModelled(member: Member, release: SetupRelease): void {
   for (const [flag, { value, at }] of member.settings) {
     if (!isHarmless(flag, value.text, release)) throw new CannotTell("setting", flag, at);
   }
-  refuseOddCertificates(member);
+  requireUsualCertificates(member);
   for (const flag of URL_FLAGS) {
     const isOdd = member.urls[flag].some(({ host, port }) =>
       host === "" || port === 0 || /^fe80/i.test(host)
@@ -91,7 +91,7 @@ function isAcceptedCipherList(text: string): boolean {
 }
 
 /** A certificate without its key, or two rules for the peers' names. */
-function refuseOddCertificates(member: Member): void {
+function requireUsualCertificates(member: Member): void {
   for (const side of ["", "peer-", "client-", "peer-client-"]) {
     const pair = [`${side}cert-file`, `${side}key-file`];
     const givenCount = pair.filter((flag) => isSet(member, flag)).length;

@@ -84,7 +84,7 @@ class Service {
       if (isMember) throw new CannotTell("image", image.text || name, span.from);
       return [];
     }
-    this.#refuseUnread();
+    this.#requireReadable();
     const container = {
       ...this.#network(name, project),
       image,
@@ -104,7 +104,7 @@ class Service {
     }];
   }
 
-  #refuseUnread(): void {
+  #requireReadable(): void {
     const waitsForHealth = childrenOf(this.#child("depends_on")).some((one) =>
       scalarsOf(childOf(one, "condition")).some(({ text }) => text !== "service_started")
     );
@@ -198,7 +198,7 @@ class Service {
       const { name, operator } = start.groups!;
       const variable = this.#shell.variables.get(name!);
       if (variable === undefined) return operator ? slice(found, start[0].length, -1) : hole(found);
-      this.#shell.used.add(startOf(variable.name));
+      this.#shell.expandedOffsets.add(startOf(variable.name));
       this.#shell.budget.spend(variable.value.text.length);
       return variable.value;
     });

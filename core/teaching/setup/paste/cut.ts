@@ -30,7 +30,7 @@ export interface Cut {
 export function cutPaste(text: string): Cut {
   const cut = attempt(() => cutWithinLimits(text));
   if (!(cut instanceof CannotTell)) return cut;
-  const surroundings = surroundingsOf({ remarks: [], commands: [], texts: [] });
+  const surroundings = surroundingsOf({ remarks: [], commands: [], releaseHints: [] });
   return { launches: [], shared: [], asides: [], surroundings, clue: null, doubts: [cut.doubt] };
 }
 

@@ -1,4 +1,5 @@
-// Reads blocks from top to bottom with one shell, and collects the commands and files in them.
+// Reads blocks from top to bottom with one shell, and collects the commands and files in them. A starter is
+// whatever runs etcd: a command, a unit or a Compose service. A later step pairs starters and files into members.
 
 import { attemptWithinLimits, CannotTell, checkLimit, type Doubt, doubt } from "../cannot_tell.ts";
 import { type Block, blocksOf, isRemark } from "./blocks.ts";
@@ -32,7 +33,7 @@ export interface Reading {
   /** Lines of prose and comments. */
   readonly remarks: Traced[];
   /** The texts that may name a release. */
-  readonly texts: Traced[];
+  readonly releaseHints: Traced[];
   /** The commands and files of other programs. */
   readonly otherPrograms: Span[];
   /** Lines whose settings start nothing, such as a proxy's, a script's own variables, or what `member add` prints. */
@@ -49,14 +50,24 @@ export function readBlocks(blocks: readonly Block[], budget: Budget): Reading {
 
 /** Such as `/etc/default/etcd` or `etcd.conf`. */
 const PATH = /(?<![\w/])(?:\.?\/[\w.@/-]+|[\w-][\w.-]{0,80}\.(?:conf|env|ya?ml))/;
+/** A heading names its file within this many characters. */
+const HEADING_LENGTH_MAX = 200;
+/** `etcd --name …` or `etcd \`. */
 const RUNS_ETCD = /etcd["']?\s+[-\\]/;
 const LEADING_FLAG = /^\s*--?[a-z]/;
+/** `ETCD_NAME` at the start of a line. The bound on the indentation keeps the search linear. */
 const VARIABLE_NAME = /(?<=^\s{0,40})ETCD_\w+/gm;
+/** `etcdctl member add` prints `ETCD_NAME` and three `ETCD_INITIAL_…` variables. */
 const PRINTED_BY_MEMBER_ADD = /^ETCD_(?:NAME$|INITIAL_)/;
 /** Commands that may have a member's flags without starting one. */
 const INERT_COMMAND = /^grep |grpc-proxy|gateway|snapshot restore/;
 /** Files whose variables reach a shell or Compose. */
 const LOADED_FILE = /\.(?:env|sh)$/;
+
+/** A guide may show a member's unit twice, or a unit beside the command that it runs. */
+const STARTERS_PER_MEMBER_MAX = 2;
+/** A guide may quote a member's file in several parts. */
+const FILES_PER_MEMBER_MAX = 4;
 
 class Reader {
   readonly #reading: Reading = {
@@ -65,7 +76,7 @@ class Reader {
     configFiles: [],
     commands: [],
     remarks: [],
-    texts: [],
+    releaseHints: [],
     otherPrograms: [],
     inert: [],
     doubts: [],
@@ -73,10 +84,13 @@ class Reader {
   readonly #shell: Shell;
   /** The path in the latest heading or command, which the next file probably has. */
   #path = "";
+  /** The machine in the latest prompt that named one. */
   #host = "";
   /** The command that has just started a member, with the end of its last word. */
   #previous: { readonly block: Block; readonly end: number } | null = null;
+  /** From a `member add` to the next command or block of variables, which may be its output. */
   #isAfterMemberAdd = false;
+  /** From a line such as `---` to the next file, whose beginning it marks. */
   #isAfterSeparator = false;
 
   constructor(budget: Budget) {
@@ -84,21 +98,30 @@ class Reader {
   }
 
   result(): Reading {
+    const { expandedOffsets } = this.#shell;
     // Variables that a command has expanded belong to a script, and are no file.
-    const isExpanded = (name: Traced) => this.#shell.used.has(startOf(name));
+    const isExpanded = (name: Traced) => expandedOffsets.has(startOf(name));
     const files = this.#reading.variableFiles.filter(({ text }) =>
       !matches(text, VARIABLE_NAME).some(isExpanded)
     );
-    // systemd ignores a line with `export`, and a shell passes on only such lines.
-    const exported = [...this.#shell.variables.values()]
-      .find(({ name }) => isEtcdVariable(name.text) && this.#shell.exported.has(name.text));
-    const mixed = exported && doubt("comment", exported.name.text, startOf(exported.name));
-    const expanded = [...this.#shell.used].map((at) => ({ from: at, to: at + 1 }));
+    const expanded = [...expandedOffsets].map((at) => ({ from: at, to: at + 1 }));
+    const exportDoubt = this.#exportDoubt();
     return {
       ...this.#reading,
       inert: [...this.#reading.inert, ...expanded],
-      variableFiles: files.map((file) => ({ ...file, doubt: mixed ?? file.doubt })),
+      variableFiles: files.map((file) => ({ ...file, doubt: exportDoubt ?? file.doubt })),
     };
+  }
+
+  /**
+   * `export ETCD_NAME=a` beside plain `ETCD_…=` lines leaves open which of them reach etcd: systemd ignores a line
+   * with `export`, and a shell passes on only such lines. So the doubt applies to every file of variables.
+   */
+  #exportDoubt(): Doubt | undefined {
+    const { variables, exported } = this.#shell;
+    const names = [...variables.values()].map(({ name }) => name);
+    const name = names.find(({ text }) => isEtcdVariable(text) && exported.has(text));
+    return name && doubt("comment", name.text, startOf(name));
   }
 
   /** @param depth of here-documents. */
@@ -115,7 +138,7 @@ class Reader {
   }
 
   #readBlock(block: Block, depth: number): void {
-    if (block.kind !== "otherForm" && block.kind !== "unit") this.#reading.texts.push(block.text);
+    if (block.kind !== "otherForm" && block.kind !== "unit") this.#reading.releaseHints.push(block.text);
     switch (block.kind) {
       case "shell":
       case "procfile":
@@ -153,23 +176,21 @@ class Reader {
     const isHeading = isRemark(block) || (block.kind === "shell" && !text.includes("\n"));
     if (!isHeading || RUNS_ETCD.test(text)) return "";
     const kept = block.kind === "comment" ? this.#path : "";
-    return PATH.exec(text.slice(0, 200))?.[0] ?? kept;
+    return PATH.exec(text.slice(0, HEADING_LENGTH_MAX))?.[0] ?? kept;
   }
 
   #addStarters(starters: readonly Starter[], doubt: Doubt | undefined): void {
     for (const starter of starters) {
       this.#reading.starters.push(doubt === undefined ? starter : amended(starter, { doubt }));
     }
-    // Launchers of configuration files and repeated units are no members of their own.
-    checkLimit("members", this.#reading.starters.length / 2);
+    checkLimit("members", this.#reading.starters.length / STARTERS_PER_MEMBER_MAX);
   }
 
   #addFile(files: PastedFile[], { text, span, doubt }: Block): void {
     const isMarked = this.#isAfterSeparator;
     files.push({ text, span, path: this.#path, isMarked, doubt: placeholderIn(text) ?? doubt });
     this.#isAfterSeparator = false;
-    // Excerpts are no members either.
-    checkLimit("members", files.length / 4);
+    checkLimit("members", files.length / FILES_PER_MEMBER_MAX);
   }
 
   #readCommand(block: Block, depth: number): void {
@@ -227,7 +248,9 @@ class Reader {
       return;
     }
     if (names.some(isEtcdVariable)) this.#addFile(this.#reading.variableFiles, block);
-    if (depth === 0 || LOADED_FILE.test(this.#path)) this.#shell.run(block.text, { command() {}, file() {} });
+    // Later commands can expand these variables, unless a here-document only writes them to some other file.
+    const reachesShell = depth === 0 || LOADED_FILE.test(this.#path);
+    if (reachesShell) this.#shell.run(block.text, { command() {}, file() {} });
   }
 
   #readCompose(block: Block): void {

@@ -41,7 +41,7 @@ export class Shell {
   readonly variables: Map<string, Variable>;
   readonly exported: Set<string>;
   /** The offsets of the assignments whose values have been expanded. */
-  readonly used = new Set<number>();
+  readonly expandedOffsets = new Set<number>();
   readonly budget: Budget;
   #exportsAll = false;
 
@@ -254,7 +254,7 @@ export class Shell {
   #valueOf(name: string, written: Traced): Traced {
     const variable = this.variables.get(name);
     if (variable === undefined) return hole(written);
-    this.used.add(startOf(variable.name));
+    this.expandedOffsets.add(startOf(variable.name));
     this.budget.spend(variable.value.text.length);
     return variable.value;
   }

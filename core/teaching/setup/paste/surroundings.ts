@@ -54,13 +54,13 @@ const MEMBER_ADD = / member add (?:.{0,500}--peer-urls[= ]|\S+ )(?<urls>http\S+)
 /**
  * @param remarks the lines of prose and comments.
  * @param commands the words of each command that starts no member.
- * @param texts every text that may name a release.
+ * @param releaseHints every text that may name a release.
  */
 export function surroundingsOf(
-  { remarks, commands, texts }: {
+  { remarks, commands, releaseHints }: {
     readonly remarks: readonly Traced[];
     readonly commands: readonly (readonly Traced[])[];
-    readonly texts: readonly Traced[];
+    readonly releaseHints: readonly Traced[];
   },
 ): Surroundings {
   const sizes = commands.flatMap((words) => DISCOVERY_SIZE.exec(lineOf(words))?.groups?.size ?? []);
@@ -70,7 +70,7 @@ export function surroundingsOf(
     records: remarks.flatMap(recordsIn),
     added: [...Map.groupBy(added, ({ peerUrls }) => peerUrls.join()).values()].map(([first]) => first!),
     discoverySize: sizes.length > 0 ? Number(sizes.at(-1)) : null,
-    releases: texts.flatMap(releasesIn),
+    releases: releaseHints.flatMap(releasesIn),
     remarks: remarks.filter(({ text }) => !isLogLine(text) && !hasSetting(text) && !HOSTS_LINE.test(text)),
   };
 }

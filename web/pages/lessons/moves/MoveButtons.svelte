@@ -15,15 +15,16 @@ interface Props {
 let { attempt, layout, text, onmove }: Props = $props();
 const page = getPage();
 const { offers, position, turns, stage } = $derived(attempt);
-const left = $derived(layout.boxes[0]!.xs[0]! - layout.slotWidth / 2);
+const memberOffers = $derived(offers.filter(({ kind }) => kind !== "fail" && kind !== "cut"));
+/** In the order of the layout's boxes, one for each site. */
 const siteOffers = $derived(offers.filter(({ kind }) => kind === "fail"));
 const linkOffer = $derived(offers.find(({ kind }) => kind === "cut"));
 
 /** The button that had the focus is gone after "Continue" or "Undo". The member of the latest move gets it back. */
 function regainsFocus(buttons: HTMLElement): void {
   if (stage !== "open" || document.activeElement !== document.body) return;
-  const latest = turns.findLast((turn) => typeof turn !== "string");
-  const own = buttons.querySelector<HTMLElement>(`[data-server="${latest?.target}"] button`);
+  const latestMove = turns.findLast((turn) => turn !== "continue" && turn !== "concede");
+  const own = buttons.querySelector<HTMLElement>(`[data-server="${latestMove?.target}"] button`);
   (own ?? buttons.querySelector("button"))?.focus({ preventScroll: true });
 }
 </script>
@@ -43,8 +44,8 @@ function regainsFocus(buttons: HTMLElement): void {
 {/snippet}
 
 <div class="moves vstack gap-4 mt-4" class:compact={layout.isCompact} {@attach regainsFocus}>
-  {#if offers.length > siteOffers.length + Number(linkOffer !== undefined)}
-    <div class="row" style:margin-left="{left}px">
+  {#if memberOffers.length > 0}
+    <div class="row" style:margin-left="{layout.firstSlotLeft}px">
       {#each position.members as { name } (name)}
         <div class="member vstack gap-4" style:width="{layout.slotWidth}px" data-server={name}>
           {#each offers.filter(({ move }) => move.target === name) as offer (offer.kind)}

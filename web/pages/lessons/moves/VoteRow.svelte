@@ -15,10 +15,9 @@ interface Props {
 }
 let { election, position, layout, text }: Props = $props();
 const page = getPage();
-const left = $derived(layout.boxes[0]!.xs[0]! - layout.slotWidth / 2);
 </script>
 
-<ul class="plain-list hstack align-top text-center" style:margin-left="{left}px">
+<ul class="plain-list hstack align-top text-center" style:margin-left="{layout.firstSlotLeft}px">
   {#each position.members as { id, name } (id)}
     {@const label = voteLabelOf(
       election.tally.parts.find(({ member }) => member === id)!,

@@ -18,6 +18,8 @@ export interface RowLayout {
   /** For each group: its box, and the x of each member in it. */
   readonly boxes: readonly (Span & { readonly xs: readonly number[] })[];
   readonly slotWidth: number;
+  /** The left edge of the first member's slot. */
+  readonly firstSlotLeft: number;
   readonly radius: number;
   /** The y of the members' centres. */
   readonly y: number;
@@ -48,7 +50,8 @@ export function rowLayout(
   });
   const radius = Math.min(radiusMax, slotWidth * 0.33);
   const height = head + 2 * radiusMax + lineCount * lineHeight + foot;
-  return { isCompact, boxes, slotWidth, radius, y: head + radiusMax, lineHeight, height };
+  const firstSlotLeft = (boxes[0]?.xs[0] ?? 0) - slotWidth / 2;
+  return { isCompact, boxes, slotWidth, firstSlotLeft, radius, y: head + radiusMax, lineHeight, height };
 }
 
 /** The x of each member. */
