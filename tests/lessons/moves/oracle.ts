@@ -111,7 +111,7 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
   ],
   [/^The link is cut\.$/, (_, { now }) => now.groupOf("infra1").length === 3],
   [/^The link is repaired\.$/, (_, { now }) => now.groupOf("infra1").length === 5],
-  [/^Another failure repairs this one first\.$/, (_, { now }) => now.groupOf("infra1").length < 5],
+  [/^Choosing another failure undoes this one\.$/, (_, { now }) => now.groupOf("infra1").length < 5],
 
   // --- Elections
   [

@@ -58,7 +58,7 @@ export const movesEn = {
       ? `${member} reaches no other member, and a quorum is ${needed} of ${all}.`
       : `${member} is in a group of only ${count}, and a quorum is ${needed} of ${all}.`,
   ownQuorum: (site: string) => `Site ${site} is a majority by itself.`,
-  repairsFirst: "Another failure repairs this one first.",
+  repairsFirst: "Choosing another failure undoes this one.",
 };
 
 export type MoveStrings = typeof movesEn;
