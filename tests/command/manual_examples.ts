@@ -16,6 +16,8 @@ interface Context {
   readonly separately?: true;
   /** Exit code 1 is a verdict on the student's code. */
   readonly mayFail?: true;
+  /** The line with this text must exit with code 1, as the manual says. */
+  readonly failing?: string;
   readonly input?: string;
   /** Why the block does not run here. */
   readonly skip?: string;
@@ -45,6 +47,7 @@ const CONTEXTS: readonly Context[] = [
   {
     has: "./flotilla cluster run",
     before: ["cd ../clone", ...MEMBERS.map((line) => `./${line}`)],
+    failing: "put hello minority",
     after: START_OVER,
   },
   { has: "./flotilla member", before: ["cd ../clone"], after: START_OVER },
@@ -179,7 +182,7 @@ export function manualExamples() {
   });
 }
 
-function step(printed: string, { mayFail, input, values }: Partial<Context>): string {
+function step(printed: string, { mayFail, failing, input, values }: Partial<Context>): string {
   const line = printed.replace(/\b[A-Z_]+\b/g, (word) => values?.[word] ?? word);
   const [isServer, ready] = SERVERS.find(([command]) => command.test(line)) ?? [];
   if (isServer && ready === null) return `${line} &`;
@@ -189,5 +192,6 @@ function step(printed: string, { mayFail, input, values }: Partial<Context>): st
   }
   // A password is asked for twice, on a terminal.
   if (input !== undefined) return `printf '${input}\\n${input}\\n' | script -qec '${line}' /dev/null`;
+  if (failing !== undefined && line.includes(failing)) return `{ ${line}; } && exit 1 || [ $? = 1 ] || exit`;
   return `{ ${line}; } || ${mayFail ? "[ $? = 1 ] || " : ""}exit`;
 }
