@@ -158,7 +158,7 @@ export interface ClusterFrame {
   readonly hasLostDisk?: true;
   /** Members that were removed and have stopped. Events can still name them. */
   readonly former?: readonly { readonly id: MemberId; readonly name: string }[];
-  /** Live members whose workers have long been silent. The clock waits for them. */
+  /** Live members with a worker that has reported no progress for several seconds. The clock stands until it does. */
   readonly hanging?: readonly MemberId[];
   /** Name of the next member; null when no name is left. */
   readonly nextName?: string | null;

@@ -83,7 +83,7 @@ function firstDoubt(members: readonly JudgedMember[], ofText: readonly Doubt[]):
   return doubts.find(({ kind }) => kind === "boundary") ?? doubts[0] ?? null;
 }
 
-/** An outside line may mend a fault, or be the rest of a file. A whole and sound file is sound as it is written. */
+/** An outside line may fix a fault, or be the rest of a file. A whole and sound file is sound as it is written. */
 function staysSound({ exit, warning, settings }: JudgedMember, intruders: readonly Aside[]): boolean {
   const lacksSome = intruders.some((aside) => aside.kind === "setting" && !settings.has(aside.flag));
   return exit === null && warning === null && (settings.has(LIST) || !lacksSome);

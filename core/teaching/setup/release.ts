@@ -8,7 +8,7 @@ import type { NamedRelease } from "./paste/surroundings.ts";
 import { startOf } from "./paste/traced.ts";
 
 export interface ReleaseChoice {
-  /** The release whose rules apply. */
+  /** The etcd release that the paste is checked against. */
   readonly release: SetupRelease;
   readonly isNamed: boolean;
   /** Set if the text names several releases, or one whose rules are not known. */

@@ -185,7 +185,8 @@ const hasKey = $derived.by(() => {
 });
 const pitch = $derived.by(() => {
   if (compact || form === "brief") return compact ? 42 : 30;
-  const keyHeight = hasKey ? KEY_LINE_HEIGHT * (form ? 2 : 1) : 0;
+  const keyLineCount = form ? 2 : 1;
+  const keyHeight = hasKey ? keyLineCount * KEY_LINE_HEIGHT : 0;
   const buttonsHeight = form ? BUTTONS_HEIGHT : 0;
   const below = keyHeight + buttonsHeight + (legendBelow ? LEGEND_HEIGHT : 0);
   const fitting = ((Math.max(box.height, 180) - below) / zoom - top - 10 - wallCount * 8) / members.length;

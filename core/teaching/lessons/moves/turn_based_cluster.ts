@@ -123,8 +123,8 @@ export class TurnBasedCluster {
   }
 
   /**
-   * A candidate whose term is behind would be turned away for that alone. So it first times out unheard, until its
-   * next term is new to every running member. Then only the logs decide the votes.
+   * A vote request with an old term is rejected regardless of the log. So the candidate first times out while cut
+   * off, until its next term is higher than that of every running member. Then only the logs decide the votes.
    */
   #campaign(name: string): void {
     const { members } = this.position();

@@ -97,7 +97,7 @@ function judge(
   const assumptions = assumptionsOf(members, machines);
   const verdict = { outcome, doubt: null, fates, missing, assumptions };
   if (missing.length === 0) {
-    // A failure without a fault means that members join a running cluster, whose state the paste does not show.
+    // A failure without a fault means a join to a running cluster, and the paste does not show its state.
     const isExplained = outcome === "forms" || fates.some(({ fault }) => fault !== null);
     return isExplained ? verdict : noVerdict(doubt("join", "", added.at(-1)?.at));
   }

@@ -115,7 +115,7 @@ const DIRECTIVE = /^[A-Z]\w+=/;
 const CONTINUATION = /[ \t]*\\+/;
 const LEADING_BLANKS = /^[ \t]*/;
 
-/** Mends the gap before a word that is no flag. */
+/** Fixes the gap before a word that is no flag. */
 function gapEdits(text: string, { launch: { args } }: CheckedMember, stray: Fault): Edit[] {
   const { value: word, other: previousWord } = stray;
   const wordStart = stray.places[1]!;

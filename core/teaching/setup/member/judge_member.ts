@@ -84,7 +84,7 @@ function doubtIfFlotillaMayAccept(judgement: Judgement, { isFlotilla }: Launch):
   return { ...SOUND, doubt: doubt("setting", exit.flag, exit.places[0]) };
 }
 
-/** The faults that an added setting would mend. */
+/** The faults that an added setting would fix. */
 const ABSENCES: readonly FaultKind[] = ["noClientUrl", "noCertificate", "noName", "defaultList"];
 
 function doubtIfImageMayAddSetting(judgement: Judgement, { container }: Launch): Judgement {

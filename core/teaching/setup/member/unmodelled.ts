@@ -17,7 +17,7 @@ import {
 } from "./member.ts";
 import { isTrue } from "./values.ts";
 
-/** Text settings whose effect on a start is modelled, or that have none. */
+/** Text settings that are modelled, or that have no effect on a start. */
 const UNDERSTOOD = `name initial-cluster initial-cluster-state initial-cluster-token discovery discovery-srv
   host-whitelist data-dir wal-dir`.split(/\s+/);
 /** Certificates are assumed to be valid: `peer-cert-file`, `peer-cert-allowed-cn` and their like. */

@@ -36,7 +36,7 @@ export interface Reading {
   readonly releaseHints: Traced[];
   /** The commands and files of other programs. */
   readonly otherPrograms: Span[];
-  /** Lines whose settings start nothing, such as a proxy's, a script's own variables, or what `member add` prints. */
+  /** Settings that start no member: a proxy's flags, a script's variables, or the output of `member add`. */
   readonly inert: Span[];
   /** About text that is no member's. */
   readonly doubts: Doubt[];
@@ -61,7 +61,7 @@ const VARIABLE_NAME = /(?<=^\s{0,40})ETCD_\w+/gm;
 const PRINTED_BY_MEMBER_ADD = /^ETCD_(?:NAME$|INITIAL_)/;
 /** Commands that may have a member's flags without starting one. */
 const INERT_COMMAND = /^grep |grpc-proxy|gateway|snapshot restore/;
-/** Files whose variables reach a shell or Compose. */
+/** Files that a shell or Compose loads variables from. */
 const LOADED_FILE = /\.(?:env|sh)$/;
 
 /** A guide may show a member's unit twice, or a unit beside the command that it runs. */
@@ -90,7 +90,7 @@ class Reader {
   #previous: { readonly block: Block; readonly end: number } | null = null;
   /** From a `member add` to the next command or block of variables, which may be its output. */
   #isAfterMemberAdd = false;
-  /** From a line such as `---` to the next file, whose beginning it marks. */
+  /** Set by a separator line such as `---`, and cleared by the next file. */
   #isAfterSeparator = false;
 
   constructor(budget: Budget) {
