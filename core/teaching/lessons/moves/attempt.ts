@@ -1,8 +1,10 @@
-// One attempt at a goal with free moves. It is a list of turns: to undo one, the others are taken again.
+// Some lesson steps set a goal, such as "erase this write", and let the reader choose moves freely: crash a member,
+// start an election, and so on. An `Attempt` plays those moves on a simulated cluster and tracks the progress
+// towards the goal. It has no undo of its own: the caller replays the earlier turns on a new attempt.
 //
 //   open ── a move ──▶ open | reached | outOfReach
 //     │ └── a campaign that is won ──▶ vote ── continue ──▶ open | reached | outOfReach
-//     └──── the goal is met, and a size is left ──▶ round ── continue ──▶ open
+//     └──── the goal is met, and a size is left ──▶ sizeDone ── continue ──▶ open
 
 import { assert } from "#core/base/assert.ts";
 import type { Account } from "#core/cluster/account/account.ts";
@@ -23,14 +25,25 @@ import { TurnBasedCluster } from "./turn_based_cluster.ts";
 /** "concede" is the reader's verdict that the goal is impossible. */
 export type Turn = Move | "continue" | "concede";
 
-export type AttemptStage = "open" | "vote" | "round" | "outOfReach" | "reached";
+export type AttemptStage =
+  /** The reader can make a move. */
+  | "open"
+  /** A candidate has just won. The cluster is paused, so that the reader can study the votes. */
+  | "vote"
+  /** The goal is met on this cluster, and a cluster of another size comes next. */
+  | "sizeDone"
+  /** No further move can meet the goal. */
+  | "outOfReach"
+  /** The goal is met, or the reader has rightly conceded that it is impossible. */
+  | "reached";
 
-/** What the latest turn did, in the facts of "What happened". */
+/** What the latest turn did. */
 export interface Report {
   /** Null for what a new leader does after its election. */
   readonly move: Move | null;
   /** The vote on a campaign. */
   readonly ballot: ElectionLine | null;
+  /** The lines that the turn added to the account, the event list that the page shows as "What happened". */
   readonly lines: readonly Line[];
 }
 
@@ -42,12 +55,13 @@ export interface AttemptState {
   readonly offers: readonly Offer[];
   /** Null before the first move on a cluster. */
   readonly report: Report | null;
-  /** The write that the reader is to erase. */
+  /** The write that the reader is to erase; null for other goals. */
   readonly write: LogCell | null;
-  /** With a budget of one failure: the repair that comes before the next failure. */
+  /** Where only one failure is allowed at a time: the move that will undo the current one before the next. */
   readonly repair: Move | null;
-  /** The report is of a candidate without that write, and a member with it has refused its vote. */
+  /** Whether the latest move was a campaign by a member without `write`, and a member with it refused its vote. */
   readonly isRefusal: boolean;
+  /** Whether Raft rules the goal out, so that the step ends when the reader concedes. */
   readonly isImpossible: boolean;
   /** The goal is impossible, and the reader has seen a vote that shows why. */
   readonly canConcede: boolean;
@@ -61,7 +75,7 @@ export interface AttemptSettings {
   readonly step: LessonStep;
   /** The goal is played on a cluster of each of these sizes in turn; empty for one cluster. */
   readonly sizes: readonly number[];
-  /** It has played the step's set-up. Its moments must be passed to `observe`. */
+  /** A runner that has played the step's set-up. The caller passes each of its events to `observe`. */
   readonly runner: ScenarioRunner;
   /** The account of the runner's newest cluster. */
   readonly readAccount: () => Account;
@@ -75,6 +89,7 @@ export class Attempt {
   readonly #turns: Turn[] = [];
   readonly #downCounts: number[] = [];
   #cluster: TurnBasedCluster;
+  /** A generator that receives the cluster's events, and finishes once the goal is met. */
   #monitor: ConditionMonitor;
   #isMet = false;
   #repair: Move | null = null;
@@ -85,7 +100,8 @@ export class Attempt {
     const { moves, conditions: [condition] } = settings.step;
     this.#settings = settings;
     this.#rules = moves!;
-    this.#guide = GUIDES[condition!.words[0]!]!;
+    const conditionName = condition!.words[0]!;
+    this.#guide = GUIDES[conditionName]!;
     this.#monitor = this.#openCondition();
     this.#cluster = new TurnBasedCluster(settings.runner, this.#rules);
     const position = this.#cluster.position();
@@ -98,12 +114,13 @@ export class Attempt {
   }
 
   observe(moment: LessonMoment): void {
-    this.#isMet ||= this.#monitor.next(moment).done === true;
+    if (this.#isMet) return;
+    this.#isMet = this.#monitor.next(moment).done === true;
   }
 
   canTake(turn: Turn): boolean {
     const { stage, offers, canConcede } = this.#state;
-    if (turn === "continue") return stage === "vote" || stage === "round";
+    if (turn === "continue") return stage === "vote" || stage === "sizeDone";
     if (turn === "concede") return canConcede;
     return offers.some(({ move, isPossible }) =>
       isPossible && move.verb === turn.verb && move.target === turn.target
@@ -114,13 +131,14 @@ export class Attempt {
     assert(this.canTake(turn), `${JSON.stringify(turn)} is not offered`);
     this.#turns.push(turn);
     if (turn === "concede") this.#state = this.#stateAt({ ...this.#state, stage: "reached" });
-    else if (this.#state.stage === "round") this.#startNextSize();
+    else if (this.#state.stage === "sizeDone") this.#startNextSize();
     else this.#play(turn === "continue" ? null : turn);
   }
 
   #startNextSize(): void {
     const { step, sizes, runner } = this.#settings;
-    const setUp = resized(step.setUp, sizes[this.#downCounts.length]!);
+    const finishedSizeCount = this.#downCounts.length;
+    const setUp = resized(step.setUp, sizes[finishedSizeCount]!);
     for (const { command } of parseScenario(setUp)) runner.run(command);
     this.#cluster = new TurnBasedCluster(runner, this.#rules);
     this.#monitor = this.#openCondition();
@@ -131,6 +149,7 @@ export class Attempt {
   #openCondition(): ConditionMonitor {
     const { step, runner } = this.#settings;
     const monitor = openCondition(step.conditions[0]!.words);
+    // A "look" is no event: it only shows the monitor the cluster as it is before the first move.
     monitor.next({ number: 0, atMs: 0, cluster: clusterNow(runner.cluster!, 0), what: { kind: "look" } });
     return monitor;
   }
@@ -139,7 +158,7 @@ export class Attempt {
   #play(move: Move | null): void {
     const { readAccount } = this.#settings;
     const before = this.#state.position;
-    if (move && this.#rules.isOneFailure) this.#spendFailure(move);
+    if (move && this.#rules.isOneFailure) this.#keepToOneFailure(move);
     const fromMs = this.#cluster.nowMs;
     const earlierIds = new Set(linesOf(readAccount()).map(({ id }) => id));
 
@@ -156,14 +175,16 @@ export class Attempt {
     }
     const candidate = after.members.find(({ name }) => name === move.target)!;
     const ballot = account.campaigns.find(({ outcome }) => outcome.member === candidate.id)!;
-    // The winner has already appended its empty entry, which no voter saw.
-    const members = after.members.map((member, at) => ({ ...member, log: before.members[at]!.log }));
+    // Show the logs from before the campaign: a winner has already appended its empty entry, which no voter saw.
+    const members = after.members.map((member, index) => ({ ...member, log: before.members[index]!.log }));
     this.#endTurn({ ...after, members }, { move, ballot, lines });
   }
 
-  #spendFailure(move: Move): void {
+  /** If this move is a failure, repairs the previous one first. */
+  #keepToOneFailure(move: Move): void {
     const repair = repairOf(move);
-    if (repair && this.#repair) this.#cluster.make(this.#repair);
+    const isFailure = repair !== null;
+    if (isFailure && this.#repair) this.#cluster.make(this.#repair);
     this.#repair = repair;
   }
 
@@ -171,30 +192,31 @@ export class Attempt {
     const { step, sizes } = this.#settings;
     const isWon = report.ballot?.outcome.result.kind === "won";
     if (step.conditions[0]!.impossible) {
-      this.#canConcede ||= isWon || isRefusedFor(this.#write!, { position, report });
+      this.#canConcede ||= isWon || isRefusedByHolderOf(this.#write!, { position, report });
     }
     let stage: AttemptStage = "open";
     if (isWon) stage = "vote";
     else if (this.#guide.isOutOfReach?.(position, this.#write!)) stage = "outOfReach";
     else if (this.#isMet) {
-      this.#downCounts.push(position.members.filter(({ isRunning }) => !isRunning).length);
-      stage = this.#downCounts.length < sizes.length ? "round" : "reached";
+      const stopped = position.members.filter(({ isRunning }) => !isRunning);
+      this.#downCounts.push(stopped.length);
+      const isSizeLeft = this.#downCounts.length < sizes.length;
+      stage = isSizeLeft ? "sizeDone" : "reached";
     }
     this.#state = this.#stateAt({ stage, position, report });
   }
 
   #stateAt({ stage, position, report }: Pick<AttemptState, "stage" | "position" | "report">): AttemptState {
     const isOpen = stage === "open";
+    const offers = offersIn(position, this.#rules);
     return {
       stage,
       position,
       report,
       turns: [...this.#turns],
-      offers: offersIn(position, this.#rules).map((offer) =>
-        isOpen ? offer : { ...offer, isPossible: false }
-      ),
+      offers: isOpen ? offers : offers.map((offer) => ({ ...offer, isPossible: false })),
       write: this.#write,
-      isRefusal: this.#write !== null && isRefusedFor(this.#write, { position, report }),
+      isRefusal: this.#write !== null && isRefusedByHolderOf(this.#write, { position, report }),
       repair: this.#repair,
       isImpossible: this.#settings.step.conditions[0]!.impossible,
       canConcede: isOpen && this.#canConcede,
@@ -204,7 +226,7 @@ export class Attempt {
   }
 
   #adviceAt(stage: AttemptStage, position: Position): Turn | null {
-    if (stage === "vote" || stage === "round") return "continue";
+    if (stage === "vote" || stage === "sizeDone") return "continue";
     if (stage !== "open") return null;
     return this.#canConcede ? "concede" : this.#guide.nextMove(position, this.#write!);
   }
@@ -212,18 +234,25 @@ export class Attempt {
 
 /** The turns before the reader's latest move. */
 export function withoutLastMove(turns: readonly Turn[]): readonly Turn[] {
-  return turns.slice(0, Math.max(0, turns.findLastIndex((turn) => typeof turn !== "string")));
+  const lastMoveIndex = turns.findLastIndex(isMove);
+  return lastMoveIndex === -1 ? [] : turns.slice(0, lastMoveIndex);
 }
 
-function isRefusedFor(
+export function isMove(turn: Turn): turn is Move {
+  return turn !== "continue" && turn !== "concede";
+}
+
+/** Whether the report is of a candidate without this write, which a member with the write refused. */
+function isRefusedByHolderOf(
   write: LogCell,
   { position, report }: Pick<AttemptState, "position" | "report">,
 ): boolean {
   if (!report?.ballot) return false;
   const { member: candidate, tally } = report.ballot.outcome;
   const holders = position.members.filter((member) => holds(member, write)).map(({ id }) => id);
-  return !holders.includes(candidate) &&
-    tally.parts.some(({ member, kind }) => kind === "newerLog" && holders.includes(member));
+  if (holders.includes(candidate)) return false;
+  const refusals = tally.parts.filter(({ kind }) => kind === "newerLog");
+  return refusals.some(({ member }) => holders.includes(member));
 }
 
 function linesOf({ sections }: Account): readonly Line[] {

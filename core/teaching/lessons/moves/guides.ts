@@ -1,5 +1,5 @@
-// For each condition that can be a goal with free moves: the move that leads towards it from any position. Hints
-// describe that move, and "Show me" makes it.
+// Solves the lesson steps in which the reader chooses moves freely to reach a goal. For each goal, a guide finds
+// a move that leads towards it from any state of the cluster. The hint describes that move, and "Show me" makes it.
 
 import { compareLogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
@@ -13,10 +13,11 @@ export interface Guide {
   /** The goal is to erase the newest write of the set-up, which the functions get as `write`. */
   readonly isAboutWrite: boolean;
   nextMove(position: Position, write: LogCell): Move;
+  /** Whether the reader's moves have made the goal impossible. */
   isOutOfReach?(position: Position, write: LogCell): boolean;
 }
 
-/** By the name of the condition. */
+/** The key is the name of the condition that states the goal in lesson.txt. */
 export const GUIDES: Readonly<Record<string, Guide>> = {
   "open-entry-erased": {
     verbs: ["campaign", "restart", "rejoin"],
@@ -37,7 +38,7 @@ export const GUIDES: Readonly<Record<string, Guide>> = {
   "write-fails": {
     verbs: ["crash"],
     isAboutWrite: false,
-    nextMove: ({ members }) => on("crash", members.findLast(({ isRunning }) => isRunning)!),
+    nextMove: crashLastRunning,
   },
   "stops-without": {
     verbs: ["fail"],
@@ -46,63 +47,78 @@ export const GUIDES: Readonly<Record<string, Guide>> = {
   },
 };
 
-function on(verb: Verb, { name }: MemberPosition): Move {
+function moveOn(verb: Verb, { name }: MemberPosition): Move {
   return { verb, target: name };
 }
 
 function isCommitted({ members }: Position, { index, term }: LogCell): boolean {
-  const copies = members.flatMap(({ log }) =>
-    log.filter((cell) => cell.index === index && cell.term === term)
-  );
+  const entries = members.flatMap(({ log }) => log);
+  const copies = entries.filter((cell) => cell.index === index && cell.term === term);
   return copies.some(({ safety }) => safety === "committed" || safety === "applied");
 }
 
-/** A leader without the write has to reach every disk that has it. */
+/** To erase the write, a member without it has to become leader, and then reach every member that has it. */
 function towardsErasing({ members }: Position, write: LogCell): Move {
+  const holders = members.filter((member) => holds(member, write));
+  const others = members.filter((member) => !holds(member, write));
   const connected = members.filter(isConnected);
+
   const newestTerm = Math.max(...connected.map(({ term }) => term));
-  if (connected.some(({ isLeader, term }) => isLeader && term === newestTerm)) {
-    return bringBack(members.filter((member) => holds(member, write)));
-  }
-  const winner = connected.find((member) =>
-    !holds(member, write) && !member.isLeader && votesFor(member, connected) >= majorityOf(members.length)
-  );
-  if (winner) return on("campaign", winner);
-  return bringBack([...members.filter((member) => !holds(member, write)), ...members]);
+  const hasLeader = connected.some(({ isLeader, term }) => isLeader && term === newestTerm);
+  if (hasLeader) return bringBack(holders);
+
+  const candidates = others.filter((member) => isConnected(member) && !member.isLeader);
+  const winner = candidates.find((member) => votesFor(member, connected) >= majorityOf(members.length));
+  if (winner) return moveOn("campaign", winner);
+  // No candidate has enough voters yet. Members without the write come first, as they can also be candidates.
+  return bringBack([...others, ...holders]);
 }
 
-/** A member with the write has to hear a candidate without it. */
+/**
+ * A committed write cannot be erased. To see why, the reader has to let a candidate without the write ask a member
+ * with it for a vote.
+ */
 function towardsRefusal({ members }: Position, write: LogCell): Move {
   const holders = members.filter((member) => holds(member, write));
   const others = members.filter((member) => !holds(member, write));
   const candidate = others.find(isConnected);
   if (candidate === undefined) return bringBack(others);
-  return holders.some(isConnected) ? on("campaign", candidate) : bringBack(holders);
+  return holders.some(isConnected) ? moveOn("campaign", candidate) : bringBack(holders);
 }
 
-/** One member has to miss a write that a majority commits. */
+/** For a stale read, one member has to miss a write that a majority commits. */
 function towardsStaleRead(position: Position): Move {
   const { members } = position;
-  const behind = members.find((member) => !holds(member, newestWriteIn(position)!));
-  if (behind) return on("serializable-read", behind);
+  const newestWrite = newestWriteIn(position)!;
+  const behind = members.find((member) => !holds(member, newestWrite));
+  if (behind) return moveOn("serializable-read", behind);
   const connected = members.filter(isConnected);
-  if (connected.length === members.length) return on("isolate", members.at(-1)!);
-  return connected.length < majorityOf(members.length) ? bringBack(members) : on("write", connected[0]!);
+  if (connected.length === members.length) return moveOn("isolate", members.at(-1)!);
+  const hasQuorum = connected.length >= majorityOf(members.length);
+  return hasQuorum ? moveOn("write", connected[0]!) : bringBack(members);
+}
+
+function crashLastRunning({ members }: Position): Move {
+  const lastRunning = members.findLast(({ isRunning }) => isRunning)!;
+  return moveOn("crash", lastRunning);
 }
 
 function failLargestSite({ members }: Position): Move {
-  const sites = [...Map.groupBy(members, ({ site }) => site!)];
-  const [site] = sites.toSorted(([, a], [, b]) => b.length - a.length)[0]!;
+  const membersBySite = Map.groupBy(members, ({ site }) => site!);
+  const largestFirst = [...membersBySite].toSorted(([, a], [, b]) => b.length - a.length);
+  const [site] = largestFirst[0]!;
   return { verb: "fail", target: site };
 }
 
 /** Repairs the first of these members that is stopped or isolated. */
 function bringBack(members: readonly MemberPosition[]): Move {
   const absent = members.find((member) => !isConnected(member))!;
-  return on(absent.isRunning ? "rejoin" : "restart", absent);
+  return moveOn(absent.isRunning ? "rejoin" : "restart", absent);
 }
 
-/** The election restriction. (§5.4.1) */
+/** The election restriction: a member votes only for a log that is at least as up to date as its own. (§5.4.1) */
 function votesFor(candidate: MemberPosition, voters: readonly MemberPosition[]): number {
-  return voters.filter(({ log }) => compareLogPosition(log.at(-1)!, candidate.log.at(-1)!) <= 0).length;
+  const candidateLast = candidate.log.at(-1)!;
+  const granting = voters.filter(({ log }) => compareLogPosition(log.at(-1)!, candidateLast) <= 0);
+  return granting.length;
 }

@@ -1,4 +1,5 @@
-// The free moves of a step, and which of them a position offers.
+// The moves that a lesson step can let the reader choose freely, such as crashing a member or starting an election,
+// and which of them are possible in a given state of the cluster.
 
 import type { MemberPosition, Position } from "./position.ts";
 
@@ -16,6 +17,7 @@ export const MOVE_KINDS = [
 
 export type MoveKind = typeof MOVE_KINDS[number];
 
+/** Each failure, and the verb that reverses it. `fail` stops a whole site, and `cut` the link between two sites. */
 export const REPAIRS = { crash: "restart", isolate: "rejoin", fail: "repair", cut: "mend" } as const;
 
 export type Verb = MoveKind | typeof REPAIRS[keyof typeof REPAIRS];
@@ -43,25 +45,32 @@ export interface Offer {
 
 export function offersIn(position: Position, { kinds }: MoveRules): readonly Offer[] {
   return kinds.flatMap((kind): readonly Offer[] => {
-    if (kind === "cut") return [toggle(kind, { target: "", isBroken: position.isLinkCut })];
-    if (kind !== "fail") return position.members.map((member) => memberOffer(kind, member));
-    return [...Map.groupBy(position.members, ({ site }) => site!)].map(([site, members]) =>
-      toggle(kind, { target: site, isBroken: members.every(({ isRunning }) => !isRunning) })
-    );
+    if (kind === "cut") return [failureOrRepair(kind, { target: "", isBroken: position.isLinkCut })];
+    if (kind === "fail") return siteOffers(position);
+    return position.members.map((member) => memberOffer(kind, member));
+  });
+}
+
+function siteOffers({ members }: Position): readonly Offer[] {
+  const membersBySite = Map.groupBy(members, ({ site }) => site!);
+  return [...membersBySite].map(([site, siteMembers]) => {
+    const isDown = siteMembers.every(({ isRunning }) => !isRunning);
+    return failureOrRepair("fail", { target: site, isBroken: isDown });
   });
 }
 
 function memberOffer(kind: Exclude<MoveKind, "fail" | "cut">, member: MemberPosition): Offer {
   const { name: target, isRunning, isIsolated, isLeader } = member;
-  if (kind === "crash") return toggle(kind, { target, isBroken: !isRunning });
+  if (kind === "crash") return failureOrRepair(kind, { target, isBroken: !isRunning });
   if (kind === "isolate") {
-    return { ...toggle(kind, { target, isBroken: isIsolated }), isPossible: isRunning || isIsolated };
+    const offer = failureOrRepair(kind, { target, isBroken: isIsolated });
+    return { ...offer, isPossible: isRunning || isIsolated };
   }
   const isPointless = kind === "campaign" && isLeader;
   return { kind, move: { verb: kind, target }, isPossible: isRunning && !isPointless };
 }
 
-function toggle(
+function failureOrRepair(
   kind: keyof typeof REPAIRS,
   { target, isBroken }: { readonly target: string; readonly isBroken: boolean },
 ): Offer {

@@ -1,4 +1,5 @@
-// A cluster between two moves: all that decides the outcome of the next one, and all that the picture draws.
+// A position, as in a board game, is the state of a lesson's cluster between two of the reader's moves. It has all
+// that decides the outcome of the next move, and all that the lesson's picture draws.
 
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
@@ -31,7 +32,7 @@ export function holds({ log }: MemberPosition, { index, term }: LogPosition): bo
   return log.some((cell) => cell.index === index && cell.term === term);
 }
 
-/** The newest entry that a client wrote. */
+/** The newest entry in this member's log that a client wrote. */
 export function lastWriteOf({ log }: MemberPosition): LogCell | undefined {
   return log.findLast(({ kind, internal }) => kind === "normal" && internal === undefined);
 }
@@ -46,15 +47,18 @@ export function newestWriteIn({ members }: Position): LogCell | undefined {
 const UNFOLDED_ROWS_MAX = 4;
 
 /**
- * The rows in which the logs are drawn, from the index `first` on. Null stands for folded rows. A log's last entry
- * decides its votes and its last write decides its reads, so those are never folded.
+ * The log index of each row that the picture draws, from `first` on. Null stands for a run of folded (hidden) rows.
+ * A log's last entry decides its votes and its last write decides its reads, so those are never folded.
  */
 export function logRows({ members }: Position, first: LogIndex): readonly (LogIndex | null)[] {
-  const ends = members.map(({ log }) => log.at(-1)!.index);
-  const last = Math.max(...ends);
-  const indexes = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+  const lastIndexes = members.map(({ log }) => log.at(-1)!.index);
+  const rowCount = Math.max(...lastIndexes) - first + 1;
+  const indexes = Array.from({ length: rowCount }, (_, row) => first + row);
   if (indexes.length <= UNFOLDED_ROWS_MAX) return indexes;
-  const deciding = new Set([...ends, ...members.map((member) => lastWriteOf(member)?.index)]);
-  const rows = indexes.map((index) => deciding.has(index) ? index : null);
-  return rows.filter((row, at) => row !== null || rows[at - 1] !== null);
+
+  const lastWriteIndexes = members.map((member) => lastWriteOf(member)?.index);
+  const shown = new Set([...lastIndexes, ...lastWriteIndexes]);
+  const rows = indexes.map((index) => shown.has(index) ? index : null);
+  // Consecutive folded rows become one.
+  return rows.filter((index, row) => index !== null || rows[row - 1] !== null);
 }

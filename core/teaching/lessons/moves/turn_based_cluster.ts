@@ -1,5 +1,5 @@
-// Makes free moves on a lesson's cluster. Each move runs until the cluster has come to rest, and no time passes
-// between two moves.
+// Carries out the reader's moves on a lesson's simulated cluster, as commands of the scenario language. Each move
+// runs until the cluster has come to rest, and no time passes between two moves.
 
 import type { MemberId } from "#core/base/ids.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
@@ -18,15 +18,18 @@ const KEY = "x";
 const EXCHANGE_MS = 200;
 /** Enough for a leader without a quorum to step down, and for a majority to elect another. */
 const FAILOVER_MS = 1_500;
+/** A tick interval so long that the member's clock is in effect stopped. */
 const STOPPED_TICK_MS = 1e9;
+/** With the first heartbeat a leader finds the followers to repair, and the second tells them of the commit. */
+const SETTLING_HEARTBEAT_COUNT = 2;
 
 export class TurnBasedCluster {
   readonly #runner: ScenarioRunner;
   readonly #cluster: ScriptCluster;
-  /** Where the reader starts the elections, no timeout may take that move away. */
+  /** In a step where the reader starts the elections, no election timeout may start one first. */
   readonly #areClocksStopped: boolean;
   readonly #isolated = new Set<string>();
-  /** A stopped member has no view, and the view of a running one has only the end of a long log. */
+  /** Each log as last seen. The simulator reports none for a stopped member, and only the end of a long one. */
   readonly #logs = new Map<MemberId, readonly LogCell[]>();
 
   /** @param runner has played the step's set-up, on a replayable run. */
@@ -34,7 +37,11 @@ export class TurnBasedCluster {
     this.#runner = runner;
     this.#cluster = runner.cluster!;
     this.#areClocksStopped = kinds.includes("campaign");
-    for (const member of this.#areClocksStopped ? this.#cluster.members() : []) {
+    if (this.#areClocksStopped) this.#stopClocks();
+  }
+
+  #stopClocks(): void {
+    for (const member of this.#cluster.members()) {
       this.#cluster.act({ kind: "clock", member, tickEveryMs: STOPPED_TICK_MS });
     }
   }
@@ -52,11 +59,10 @@ export class TurnBasedCluster {
   }
 
   #positionOf(id: MemberId): MemberPosition {
-    const { sim, run } = this.#cluster;
+    const { sim } = this.#cluster;
     const { name } = sim.member(id).info;
     const view = sim.view(id);
-    const known = this.#logs.get(id) ?? (view ?? lastViewOf(run.moment!(), id)!.view).log;
-    const log = view ? [...known.filter(({ index }) => index < view.log[0]!.index), ...view.log] : known;
+    const log = this.#wholeLogOf(id);
     this.#logs.set(id, log);
     return {
       id,
@@ -68,6 +74,16 @@ export class TurnBasedCluster {
       term: view?.term ?? 0,
       log,
     };
+  }
+
+  #wholeLogOf(id: MemberId): readonly LogCell[] {
+    const { sim, run } = this.#cluster;
+    const view = sim.view(id);
+    const remembered = this.#logs.get(id);
+    // A member that the set-up stopped has never been seen here, so its log comes from the run's history.
+    if (view === null) return remembered ?? lastViewOf(run.moment!(), id)!.view.log;
+    const beforeView = (remembered ?? []).filter(({ index }) => index < view.log[0]!.index);
+    return [...beforeView, ...view.log];
   }
 
   /** A campaign that is won stops at the deciding vote. `settle` then plays what the new leader does. */
@@ -102,20 +118,24 @@ export class TurnBasedCluster {
   }
 
   /**
-   * Raises the value by one.
-   * @param member by default the leader or, without one, the first member that runs.
+   * Puts the next number into the key: x=2 after x=1.
+   * @param member receives the request. By default it is the leader or, without one, the first member that runs.
    */
   write(member?: string): void {
-    const [, value = 0] = newestWriteIn(this.position())?.label.split("=") ?? [];
-    this.#request(`put ${KEY} ${Number(value) + 1} ${member ? `at=${member}` : ""}`);
+    const newestLabel = newestWriteIn(this.position())?.label;
+    const newestValue = Number(newestLabel?.split("=")[1] ?? 0);
+    const destination = member ? `at=${member}` : "";
+    this.#request(`put ${KEY} ${newestValue + 1} ${destination}`);
   }
 
+  /** Runs the cluster until it has come to rest. */
   settle(): void {
     if (!this.#areClocksStopped) return this.#run(`run for=${FAILOVER_MS}ms`);
-    // With the first heartbeat a leader finds the followers to repair, and the second tells them of the commit.
+    // A leader whose clock is stopped sends no heartbeat, so its clock is moved forward by hand.
     const { sim } = this.#cluster;
-    for (let beat = 0; beat < 2; beat++) {
-      for (const member of this.#cluster.running().filter((id) => sim.view(id)!.role === "leader")) {
+    for (let heartbeat = 0; heartbeat < SETTLING_HEARTBEAT_COUNT; heartbeat++) {
+      const leaders = this.#cluster.running().filter((id) => sim.view(id)!.role === "leader");
+      for (const member of leaders) {
         this.#cluster.act({ kind: "leap", member, ticks: sim.plan.timing.heartbeatTicks });
       }
       this.#run(`run for=${EXCHANGE_MS}ms`);
@@ -129,7 +149,8 @@ export class TurnBasedCluster {
   #campaign(name: string): void {
     const { members } = this.position();
     const { id, term } = members.find((member) => member.name === name)!;
-    const missedTermCount = Math.max(...members.map((member) => member.term)) - term;
+    const newestTerm = Math.max(...members.map((member) => member.term));
+    const missedTermCount = newestTerm - term;
     if (missedTermCount > 0) {
       this.#run(this.#partition(new Set([...this.#isolated, name])));
       for (let missed = 0; missed < missedTermCount; missed++) {
@@ -143,12 +164,13 @@ export class TurnBasedCluster {
     run.runUntil(() => sim.view(id)!.role === "leader", EXCHANGE_MS);
   }
 
-  /** The command that cuts these members off from all others, and connects the rest. */
+  /** The command that cuts each of these members off and connects the rest, such as "partition n1 | n2,n3". */
   #partition(isolated: ReadonlySet<string>): string {
     if (isolated.size === 0) return "heal";
     const names = this.#cluster.members().map((id) => this.#cluster.sim.member(id).info.name);
     const connected = names.filter((name) => !isolated.has(name)).join(",");
-    return `partition ${[...isolated, connected].filter(Boolean).join(" | ")}`;
+    const sides = [...isolated, connected].filter((side) => side !== "");
+    return `partition ${sides.join(" | ")}`;
   }
 
   #change(command: string): void {

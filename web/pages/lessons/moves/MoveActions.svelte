@@ -1,6 +1,7 @@
 <script lang="ts">
-// The controls of a step with free moves that are not moves. Help is quiet, and the large button only continues.
-import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
+// The controls of a lesson step in which the reader chooses moves freely: undo, reset, the hint, conceding and
+// continuing. The moves themselves are in MoveButtons.svelte. Help is drawn small, so that the reader tries first.
+import { type AttemptState, isMove } from "#core/teaching/lessons/moves/attempt.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
@@ -14,15 +15,22 @@ interface Props {
 let { lessonSession, attempt, text }: Props = $props();
 const page = getPage();
 const { stage, advice, turns, canConcede } = $derived(attempt);
+/** Describes the advised turn. Null until the reader asks for it. */
 const hint = $derived.by(() => {
   if (stage !== "open" || advice === null || lessonSession.awaitsHint) return null;
   const { moveHints } = lessonSession.view.step!.texts[page.language];
-  return moveHints[typeof advice === "string" ? advice : advice.verb];
+  return moveHints[isMove(advice) ? advice.verb : advice];
 });
 const isUntouched = $derived(turns.length === 0);
+
+/** The first press shows the hint, and the next one takes the turn that it describes. */
+function help(): void {
+  if (hint) lessonSession.take(advice!);
+  else lessonSession.hint();
+}
 </script>
 
-{#snippet back(look: string)}
+{#snippet undoAndReset(look: string)}
   <button
     type="button"
     class={look}
@@ -44,15 +52,15 @@ const isUntouched = $derived(turns.length === 0);
 
 <p class="hint sub" role="status" data-hint>{hint}</p>
 <div class="hstack wrap">
-  {#if stage === "outOfReach"}{@render back("btn big grow")}
-  {:else}{@render back("minor")}{/if}
+  <!-- Once the goal is out of reach, going back is the only way on. -->
+  {#if stage === "outOfReach"}
+    {@render undoAndReset("btn big grow")}
+  {:else}
+    {@render undoAndReset("minor")}
+  {/if}
   {#if stage === "open"}
-    <!-- One element for both, so that it keeps the focus. -->
-    <button
-      type="button"
-      class="minor"
-      data-act={hint ? "show" : "hint"}
-      onclick={() => (hint ? lessonSession.take(advice!) : lessonSession.hint())}>
+    <!-- "Hint" and "Show me" are one element, so that it keeps the focus. -->
+    <button type="button" class="minor" data-act={hint ? "show" : "hint"} onclick={help}>
       {hint ? text.showMe : text.hint}
     </button>
     {#if canConcede}

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The free moves, each under the member, site or link that it acts on.
-import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
+// A button for each move that a lesson step offers the reader, under the member, site or link that it acts on.
+import { type AttemptState, isMove } from "#core/teaching/lessons/moves/attempt.ts";
 import type { Move, Offer } from "#core/teaching/lessons/moves/moves.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { RowLayout } from "../picture/row_layout.ts";
@@ -20,22 +20,27 @@ const memberOffers = $derived(offers.filter(({ kind }) => kind !== "fail" && kin
 const siteOffers = $derived(offers.filter(({ kind }) => kind === "fail"));
 const linkOffer = $derived(offers.find(({ kind }) => kind === "cut"));
 
+function offersFor(memberName: string): readonly Offer[] {
+  return offers.filter(({ move }) => move.target === memberName);
+}
+
 /** The button that had the focus is gone after "Continue" or "Undo". The member of the latest move gets it back. */
 function regainsFocus(buttons: HTMLElement): void {
   if (stage !== "open" || document.activeElement !== document.body) return;
-  const latestMove = turns.findLast((turn) => turn !== "continue" && turn !== "concede");
-  const own = buttons.querySelector<HTMLElement>(`[data-server="${latestMove?.target}"] button`);
-  (own ?? buttons.querySelector("button"))?.focus({ preventScroll: true });
+  const latestMove = turns.findLast(isMove);
+  const memberButton = buttons.querySelector<HTMLElement>(`[data-server="${latestMove?.target}"] button`);
+  const focusTarget = memberButton ?? buttons.querySelector("button");
+  focusTarget?.focus({ preventScroll: true });
 }
 </script>
 
-{#snippet button({ move, isPossible }: Offer, name?: string)}
+{#snippet button({ move, isPossible }: Offer, memberName?: string)}
   {@const label = text.verbs[move.verb](move.target)}
   <!-- An impossible move keeps its place and its focus. -->
   <button
     type="button"
     class="btn"
-    aria-label={name && page.text.about(name, label)}
+    aria-label={memberName && page.text.about(memberName, label)}
     aria-disabled={!isPossible}
     data-move={move.verb}
     onclick={() => onmove(move)}>
@@ -48,7 +53,7 @@ function regainsFocus(buttons: HTMLElement): void {
     <div class="row" style:margin-left="{layout.firstSlotLeft}px">
       {#each position.members as { name } (name)}
         <div class="member vstack gap-4" style:width="{layout.slotWidth}px" data-server={name}>
-          {#each offers.filter(({ move }) => move.target === name) as offer (offer.kind)}
+          {#each offersFor(name) as offer (offer.kind)}
             {@render button(offer, name)}
           {/each}
         </div>
@@ -57,8 +62,8 @@ function regainsFocus(buttons: HTMLElement): void {
   {/if}
   {#if siteOffers.length > 0}
     <div class="row spread">
-      {#each siteOffers as offer, at (offer.move.target)}
-        {@const box = layout.boxes[at]!}
+      {#each siteOffers as offer, siteIndex (offer.move.target)}
+        {@const box = layout.boxes[siteIndex]!}
         <div class="vstack" style:width="{box.right - box.left}px">{@render button(offer)}</div>
       {/each}
     </div>

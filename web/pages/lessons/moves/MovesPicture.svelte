@@ -1,6 +1,6 @@
 <script lang="ts">
-// The picture of a step with free moves: the members with their logs, the moves or the votes under them, and the
-// result of the latest move.
+// The picture of a lesson step in which the reader chooses moves freely. It shows the members with their logs, the
+// move buttons or the votes under them, and the result of the latest move.
 import type { LessonStep } from "#core/teaching/lessons/mod.ts";
 import { logRows } from "#core/teaching/lessons/moves/position.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -33,9 +33,10 @@ const { frame } = $derived(session);
 const { lesson, view } = $derived(lessonSession);
 const attempt = $derived(view.attempt!);
 const { position, report, stage } = $derived(attempt);
-/** The frame follows a move by one animation frame. */
-const isBehind = $derived(frame.run?.hash !== view.run?.hash);
+/** `frame`, the drawn state of the cluster, catches up with a move one animation frame later. */
+const isFrameBehind = $derived(frame.run?.hash !== view.run?.hash);
 const hasAllMembers = $derived(frame.members.length === position.members.length);
+const showsMoves = $derived(stage !== "vote" && stage !== "reached");
 
 /** Without sites, the members stay in one box and in their order, so that no button moves. */
 const groups = $derived.by(() => {
@@ -44,19 +45,25 @@ const groups = $derived.by(() => {
   const hasQuorum = found.some(({ state }) => state === "quorum");
   return [{ site: null, members: frame.members, state: hasQuorum ? "quorum" : "noQuorum" } as const];
 });
+/** The log index of each row under the members. Null in a step that shows no logs. */
 const indexes = $derived(step.shows?.kind === "ends" ? logRows(position, step.shows.from) : null);
-const layout = $derived(
-  rowLayout(
-    groups.map(({ members }) => members.length),
-    { left: indexes ? INDEX_WIDTH : 0, right: width, isCompact: isCompactAt(width, page), lineCount: 2 },
-  ),
-);
+const layout = $derived.by(() => {
+  const memberCounts = groups.map(({ members }) => members.length);
+  return rowLayout(memberCounts, {
+    left: indexes ? INDEX_WIDTH : 0,
+    right: width,
+    isCompact: isCompactAt(width, page),
+    lineCount: 2,
+  });
+});
+/** The x coordinate of each member. */
 const xs = $derived(placesOf(groups, layout));
 const isolated = $derived(position.members.filter(({ isIsolated }) => isIsolated).map(({ id }) => id));
 const [result, ...reasons] = $derived.by(() => {
   const nameOf = (id: string) => position.members.find((member) => member.id === id)!.name;
   return explain(attempt, { ...phrasing(page, nameOf), text: text.moves });
 });
+const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 
 function keepInView(caption: HTMLElement): void {
   if (report !== null) caption.scrollIntoView({ block: "nearest" });
@@ -82,18 +89,22 @@ function keepInView(caption: HTMLElement): void {
         {layout}
         text={text.picture} />
     {/if}
-    {#if report?.ballot}<VoteRow
-        election={report.ballot.outcome}
-        {position}
-        {layout}
-        text={text.moves} />{/if}
-    {#if stage !== "vote" && stage !== "reached"}
+    {#if report?.ballot}
+      <VoteRow election={report.ballot.outcome} {position} {layout} text={text.moves} />
+    {/if}
+    {#if showsMoves}
       <MoveButtons {attempt} {layout} text={text.moves} onmove={(move) => lessonSession.take(move)} />
     {/if}
   {/if}
-  <p class="caption" class:said={result} role="status" aria-busy={isBehind} data-caption {@attach keepInView}>
+  <p
+    class="caption"
+    class:said={result}
+    role="status"
+    aria-busy={isFrameBehind}
+    data-caption
+    {@attach keepInView}>
     <b>{result}</b>
-    {reasons.join(page.language === "zh" ? "" : " ")}
+    {reasons.join(sentenceSeparator)}
   </p>
   {#if lesson.sizes.length > 0}<ToleranceRows sizes={lesson.sizes} {attempt} text={text.sizes} />{/if}
 </div>

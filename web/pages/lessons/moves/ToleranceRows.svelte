@@ -1,5 +1,6 @@
 <script lang="ts">
-// The rows of the fault tolerance table that the reader fills in, one for each size on which writes have stopped.
+// A fault tolerance table, with a row for each cluster size. The reader fills in a row by crashing members of a
+// cluster of that size until writes stop.
 import type { AttemptState } from "#core/teaching/lessons/moves/attempt.ts";
 import type { LearnStrings } from "../en.ts";
 
@@ -20,15 +21,17 @@ let { sizes, attempt, text }: Props = $props();
     </tr>
   </thead>
   <tbody>
-    {#each sizes as size, at (size)}
-      {@const crashCount = attempt.downCounts[at]}
+    {#each sizes as size, row (size)}
+      {@const crashCount = attempt.downCounts[row]}
       <tr class:current={size === attempt.position.members.length}>
         <th scope="row">{size}</th>
         {#if crashCount === undefined}<td>?</td><td>?</td><td>?</td>
         {:else}
+          {@const toleratedCount = crashCount - 1}
+          {@const quorum = size - toleratedCount}
           <td>{crashCount}</td>
-          <td>{crashCount - 1}</td>
-          <td>{text.share(size - crashCount + 1, size)}</td>
+          <td>{toleratedCount}</td>
+          <td>{text.share(quorum, size)}</td>
         {/if}
       </tr>
     {/each}

@@ -1,11 +1,12 @@
 <script lang="ts">
 // Each member's answer to a campaign, under its log.
+import type { MemberId } from "#core/base/ids.ts";
 import type { Election } from "#core/cluster/account/lines.ts";
 import type { Position } from "#core/teaching/lessons/moves/position.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { RowLayout } from "../picture/row_layout.ts";
 import type { MoveStrings } from "./en.ts";
-import { voteLabelOf } from "./votes.ts";
+import { type VoteLabel, voteLabelOf } from "./votes.ts";
 
 interface Props {
   readonly election: Election;
@@ -15,14 +16,16 @@ interface Props {
 }
 let { election, position, layout, text }: Props = $props();
 const page = getPage();
+
+function voteOf(voter: MemberId): VoteLabel {
+  const answer = election.tally.parts.find(({ member }) => member === voter)!;
+  return voteLabelOf(answer, election);
+}
 </script>
 
 <ul class="plain-list hstack align-top text-center" style:margin-left="{layout.firstSlotLeft}px">
   {#each position.members as { id, name } (id)}
-    {@const label = voteLabelOf(
-      election.tally.parts.find(({ member }) => member === id)!,
-      election,
-    )}
+    {@const label = voteOf(id)}
     <li
       class="ballot"
       class:refusal={label === "longer" || label === "laterTerm"}

@@ -1,6 +1,7 @@
-// The result of the latest free move, and its reasons. All of them come from that move's lines in "What happened".
+// Writes the caption that tells the reader of a lesson what their latest move did, and why. The facts come from the
+// lines that the move added to the account, the event list that the page shows as "What happened".
 
-import type { ElectionLine, Line } from "#core/cluster/account/lines.ts";
+import type { ElectionLine, Line, Parts } from "#core/cluster/account/lines.ts";
 import type { AttemptState, Report } from "#core/teaching/lessons/moves/attempt.ts";
 import type { Move } from "#core/teaching/lessons/moves/moves.ts";
 import { holds, type Position } from "#core/teaching/lessons/moves/position.ts";
@@ -9,107 +10,126 @@ import { plain } from "#web/text/rich.ts";
 import type { MoveStrings } from "./en.ts";
 import { type VoteLabel, voteLabelOf } from "./votes.ts";
 
-/** The result, and then its reasons. */
+/** Sentences: first the result, and then its reasons. */
 export type Explanation = readonly string[];
 
-interface Voice extends Pick<Phrasing, "words" | "names"> {
+/** The texts in the reader's language. `words` phrases the account's lines, and `names` names members. */
+interface Wording extends Pick<Phrasing, "words" | "names"> {
   readonly text: MoveStrings;
 }
 
-export function explain(state: AttemptState, voice: Voice): Explanation {
-  const { report, position } = state;
-  if (report === null) return [];
-  if (report.ballot !== null) return explainVote(report.ballot, state, voice);
-  if (state.write !== null) return explainFate(report, state, voice);
-  const action = actionOf(report.move!, position, voice);
-  const response = report.lines.find(({ request }) => request !== undefined);
-  if (response === undefined) return [action!, ...newsIn(report, voice)];
-
-  const [result, ...reasons] = explainResponse(response, position, voice);
-  // A missing quorum is reason enough for a failure. A success can need an election first.
-  const news = response.outcome.kind === "failed" ? [] : newsIn(report, voice);
-  const isRepairDue = state.repair !== null && state.stage === "open";
-  const warning = isRepairDue ? voice.text.repairsFirst : null;
-  return [result!, action, ...news, ...reasons, warning].filter((sentence) => sentence !== null);
+/** What the sentences are made from: the attempt after a move, and the texts. */
+interface Context extends Wording {
+  readonly state: AttemptState;
 }
 
-function explainVote(ballot: ElectionLine, state: AttemptState, voice: Voice): Explanation {
-  const { words, names, text } = voice;
-  const { outcome, outcome: { tally } } = ballot;
-  const isWon = outcome.result.kind === "won";
-  const votersThat = (label: VoteLabel) =>
-    tally.parts.filter((part) => voteLabelOf(part, outcome) === label).map(({ member }) => member);
+export function explain(state: AttemptState, wording: Wording): Explanation {
+  const { report } = state;
+  if (report === null) return [];
+  const context = { ...wording, state };
+  if (report.ballot !== null) return explainVote(report.ballot, context);
+  if (state.write !== null) return explainWriteToErase(report, context);
+  const action = describeMove(report.move!, context);
+  const response = report.lines.find(({ request }) => request !== undefined);
+  if (response === undefined) return [action!, ...sideEffectsIn(report, context)];
 
-  // With its clock stopped, a candidate without a majority would go on asking for ever.
-  const ended = isWon ? outcome : { ...outcome, result: { kind: "lost" } } as const;
-  const sentences = [plain(words.line({ ...ballot, outcome: ended }, names))];
+  const [result, ...reasons] = explainResponse(response, context);
+  // A missing quorum is reason enough for a failure. A success can need an election first.
+  const sideEffects = response.outcome.kind === "failed" ? [] : sideEffectsIn(report, context);
+  const isRepairDue = state.repair !== null && state.stage === "open";
+  const warning = isRepairDue ? wording.text.repairsFirst : null;
+  return [result!, action, ...sideEffects, ...reasons, warning].filter((sentence) => sentence !== null);
+}
+
+function explainVote(ballot: ElectionLine, context: Context): Explanation {
+  const { state, words, names, text } = context;
+  const election = ballot.outcome;
+  const { tally } = election;
+  const candidate = names.one(election.member);
+  const isWon = election.result.kind === "won";
+  const votersWith = (label: VoteLabel) => {
+    const answers = tally.parts.filter((answer) => voteLabelOf(answer, election) === label);
+    return answers.map(({ member }) => member);
+  };
+
+  // With its clock stopped, a candidate without a majority never times out, so its election is told as lost.
+  const ended = isWon ? election : { ...election, result: { kind: "lost" } } as const;
+  const result = words.line({ ...ballot, outcome: ended }, names);
+  const sentences = [plain(result)];
   for (const why of ["longer", "laterTerm"] as const) {
-    const voters = votersThat(why);
-    if (voters.length > 0) {
-      sentences.push(text.refused(names.all(voters), { candidate: names.one(outcome.member), why }));
-    }
+    const voters = votersWith(why);
+    if (voters.length > 0) sentences.push(text.refused(names.all(voters), { candidate, why }));
   }
   if (isWon) {
-    if (tally.parts.some(({ kind }) => kind === "replyLate")) sentences.push(text.notNeeded);
-    return [...sentences, text.sendsNext(names.one(outcome.member))];
+    const hasLateVotes = tally.parts.some(({ kind }) => kind === "replyLate");
+    if (hasLateVotes) sentences.push(text.notNeeded);
+    return [...sentences, text.sendsNext(candidate)];
   }
+
+  const silent = votersWith("silent");
   if (state.isRefusal && state.isImpossible) {
-    const count = state.position.members.filter((member) => !holds(member, state.write!)).length;
-    sentences.push(text.lacking({ write: state.write!.label, count, needed: tally.needed! }));
-  } else if (votersThat("silent").length > 0) sentences.push(text.unreached(names.all(votersThat("silent"))));
-  return [...sentences, ...newsIn(state.report!, voice)];
+    const write = state.write!;
+    const lacking = state.position.members.filter((member) => !holds(member, write));
+    sentences.push(text.lacking({ write: write.label, count: lacking.length, needed: tally.needed! }));
+  } else if (silent.length > 0) {
+    sentences.push(text.unreached(names.all(silent)));
+  }
+  return [...sentences, ...sideEffectsIn(state.report!, context)];
 }
 
 /** What became of the write that the reader is to erase. */
-function explainFate(report: Report, { stage, position, write }: AttemptState, voice: Voice): Explanation {
-  const { names, text } = voice;
-  const { label } = write!;
-  const leader = position.members.filter(({ isLeader }) => isLeader).toSorted((a, b) => b.term - a.term)[0];
-  if (stage === "outOfReach") return [text.outOfReach(label), text.committedBy(leader!.name)];
-  const action = report.move ? actionOf(report.move, position, voice)! : text.sent(leader!.name);
-  const news = newsIn(report, voice);
-  const holders = position.members.filter((member) => holds(member, write!)).map(({ id }) => id);
-  if (holders.length === 0) return [text.erased(label), action, ...news];
-  return [action, ...news, text.copies(label, names.all(holders))];
+function explainWriteToErase(report: Report, context: Context): Explanation {
+  const { state, names, text } = context;
+  const { members } = state.position;
+  const write = state.write!;
+  // An isolated leader of an earlier term may not have stepped down yet.
+  const leaders = members.filter(({ isLeader }) => isLeader);
+  const [newestLeader] = leaders.toSorted((a, b) => b.term - a.term);
+  if (state.stage === "outOfReach") {
+    return [text.outOfReach(write.label), text.committedBy(newestLeader!.name)];
+  }
+
+  const action = report.move ? describeMove(report.move, context)! : text.sent(newestLeader!.name);
+  const sideEffects = sideEffectsIn(report, context);
+  const holders = members.filter((member) => holds(member, write)).map(({ id }) => id);
+  if (holders.length === 0) return [text.erased(write.label), action, ...sideEffects];
+  return [action, ...sideEffects, text.copies(write.label, names.all(holders))];
 }
 
-function explainResponse(line: Line, { members }: Position, { words, names, text }: Voice): Explanation {
+/** How a client's read or write ended. */
+function explainResponse(line: Line, { state, words, names, text }: Context): Explanation {
   const { outcome } = line;
   const { summary } = line.request!;
-  const told = plain(words.line(line, names));
-  if (outcome.kind === "read") return [told, words.why(outcome, names)];
+  const lineText = plain(words.line(line, names));
   if (outcome.kind === "committed" && summary.kind === "put") {
-    const stored = outcome.commit!.tally.parts.filter(({ kind }) => kind === "stored");
-    const sites = new Set(stored.map(({ member }) => members.find(({ id }) => id === member)!.site));
-    const [site] = sites;
-    const isOneSite = sites.size === 1 && site;
-    return [
-      text.written(`${summary.key}=${summary.value}`),
-      told,
-      ...isOneSite ? [text.ownQuorum(site)] : [],
-    ];
+    const sentences = [text.written(`${summary.key}=${summary.value}`), lineText];
+    const site = onlySiteThatStored(outcome.commit!.tally.parts, state.position);
+    return site ? [...sentences, text.ownQuorum(site)] : sentences;
   }
-  if (outcome.kind !== "failed" || outcome.progress.kind !== "noLeader") {
-    return [told, words.why(outcome, names)];
+  if (outcome.kind === "failed" && outcome.progress.kind === "noLeader") {
+    const { member, tally } = outcome.progress;
+    const counts = { count: tally.count, all: tally.parts.length, needed: tally.needed! };
+    const timedOut = summary.kind === "read" ? text.timedOut.read : text.timedOut.write;
+    return [timedOut, text.noQuorum(names.one(member), counts)];
   }
-  const { member, tally: { count, parts, needed } } = outcome.progress;
-  return [
-    text.timedOut[summary.kind === "read" ? "read" : "write"],
-    text.noQuorum(names.one(member), { count, all: parts.length, needed: needed! }),
-  ];
+  return [lineText, words.why(outcome, names)];
 }
 
-/** Null for a move that its own lines describe. */
-function actionOf(
-  { verb, target }: Move,
-  { members }: Position,
-  { words, names, text }: Voice,
-): string | null {
+/** The site of the members that stored an entry, if they are all at one. */
+function onlySiteThatStored(answers: Parts, { members }: Position): string | null {
+  const stored = answers.filter(({ kind }) => kind === "stored");
+  const sites = new Set(stored.map(({ member }) => members.find(({ id }) => id === member)!.site));
+  const [site = null] = sites;
+  return sites.size === 1 ? site : null;
+}
+
+/** Null for a campaign or a request, which has a line of its own in the account. */
+function describeMove({ verb, target }: Move, { state, words, names, text }: Context): string | null {
   switch (verb) {
     case "crash":
     case "restart":
     case "isolate": {
-      const { id } = members.find(({ name }) => name === target)!;
+      const { id } = state.position.members.find(({ name }) => name === target)!;
       return words.heading({ kind: verb, members: [id], leader: null }, names);
     }
     case "rejoin":
@@ -124,9 +144,11 @@ function actionOf(
 }
 
 /** The changes of leader and the overwritten entries. */
-function newsIn({ lines, ballot }: Report, { words, names }: Voice): readonly string[] {
-  const isNews = ({ outcome }: Line) =>
-    outcome.kind === "stepDown" || outcome.kind === "discard" ||
-    (ballot === null && outcome.kind === "election" && outcome.result.kind === "won");
-  return lines.filter(isNews).map((line) => plain(words.line(line, names)));
+function sideEffectsIn({ lines, ballot }: Report, { words, names }: Wording): readonly string[] {
+  const isSideEffect = ({ outcome }: Line) => {
+    // After a campaign, the election is the result and not a side effect.
+    if (outcome.kind === "election") return ballot === null && outcome.result.kind === "won";
+    return outcome.kind === "stepDown" || outcome.kind === "discard";
+  };
+  return lines.filter(isSideEffect).map((line) => plain(words.line(line, names)));
 }

@@ -1,4 +1,4 @@
-// Each member's answer to a campaign, from the facts of its line in "What happened".
+// Reduces a member's recorded answer to a vote request to one of the few labels that a lesson shows.
 
 import type { Election, Parts } from "#core/cluster/account/lines.ts";
 
@@ -7,15 +7,16 @@ export type Refusal = "longer" | "laterTerm";
 
 export type VoteLabel = "itself" | "yes" | Refusal | "silent";
 
-export function voteLabelOf(part: Parts[number], { last }: Election): VoteLabel {
-  switch (part.kind) {
+export function voteLabelOf(answer: Parts[number], election: Election): VoteLabel {
+  switch (answer.kind) {
     case "ownVote":
       return "itself";
     case "granted":
     case "replyLate":
       return "yes";
     case "newerLog":
-      return part.last.term > last.term ? "laterTerm" : "longer";
+      // `last` is the last entry in the voter's log, and in the candidate's.
+      return answer.last.term > election.last.term ? "laterTerm" : "longer";
     default:
       return "silent";
   }

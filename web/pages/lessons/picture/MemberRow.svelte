@@ -1,5 +1,6 @@
 <script lang="ts">
-// The members of a lesson's picture, in their boxes, with the network between them.
+// Draws a lesson's members in one row, with the network between them. A box surrounds each group of members: a
+// site, or one side of a partition.
 import type { MemberId } from "#core/base/ids.ts";
 import type { ElectionLine } from "#core/cluster/account/lines.ts";
 import { splitLeaders } from "#core/cluster/frame/reading.ts";
@@ -18,10 +19,11 @@ interface Props {
   readonly layout: RowLayout;
   /** The votes to show under the members. */
   readonly ballot?: readonly ElectionLine[];
+  /** Whether members are drawn as servers with their data, without roles or terms. */
   readonly isPlain?: boolean;
   /** Whether members and sites open the playground's menus. */
   readonly hasMenus?: boolean;
-  /** Members that keep their place in the row, inside a wall of their own. */
+  /** Members that are cut off, but keep their place in the row. Each gets a dashed outline. */
   readonly isolated?: readonly MemberId[];
   readonly text: LearnStrings;
 }
@@ -29,17 +31,26 @@ let { groups, layout, ballot = [], isPlain = false, hasMenus = true, isolated = 
 const session = getSession();
 const panels = getPanels();
 
-/** A compact box that is narrower has room for the site's name only. */
+/** In the compact layout, a box that is narrower than this has room for the site's name only. */
 const NOTE_WIDTH_MIN = 120;
 
 const { frame } = $derived(session);
+/** The x coordinate of each member. */
 const xs = $derived(placesOf(groups, layout));
-const placed = $derived(groups.flatMap(({ members, site }) => members.map((member) => ({ member, site }))));
+const membersWithSites = $derived(
+  groups.flatMap(({ members, site }) => members.map((member) => ({ member, site }))),
+);
 
+/** The note beside a site's name: why it does not serve, or else its round-trip time to the first site. */
 function noteOn({ site, state }: MemberGroup): string {
   if (state !== "quorum") return text.picture[state];
-  const first = groups[0]!.site!;
-  return site === first ? "" : text.picture.distance(roundTripMs(frame.layout!, first, site!), first);
+  const firstSite = groups[0]!.site!;
+  if (site === firstSite) return "";
+  return text.picture.distance(roundTripMs(frame.layout!, firstSite, site!), firstSite);
+}
+
+function hasSplitBrainLeader({ members }: MemberGroup): boolean {
+  return splitLeaders(frame).some((leader) => members.includes(leader));
 }
 
 function openSiteMenu(site: string, button: HTMLElement): void {
@@ -54,11 +65,11 @@ function openSiteMenu(site: string, button: HTMLElement): void {
 {/snippet}
 
 <div class="relative" class:compact={layout.isCompact}>
-  {#each groups as group, at (at)}
-    {@const { left, right } = layout.boxes[at]!}
+  {#each groups as group, groupIndex (groupIndex)}
+    {@const { left, right } = layout.boxes[groupIndex]!}
     <div
       class="box {group.state}"
-      class:split={splitLeaders(frame).some((one) => group.members.includes(one))}
+      class:split={hasSplitBrainLeader(group)}
       style:left="{left}px"
       style:width="{right - left}px">
       {#if group.site !== null && hasMenus}
@@ -85,7 +96,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
   {/each}
   <svg class="relative click-through full-width" height={layout.height}>
     <RowLinks {groups} {xs} {layout} {isolated} text={text.picture} />
-    {#each placed as { member, site } (member.id)}
+    {#each membersWithSites as { member, site } (member.id)}
       <RowMember
         vote={voteOf(ballot, member.id)}
         isIsolated={isolated.includes(member.id)}
