@@ -81,6 +81,7 @@ pageTest(
 
     await page.getByRole("heading", { name: "majorities overlap" }).waitFor();
     await says(page, "infra2 and infra3 refused");
+    await page.getByText("An example, not your own moves").waitFor();
   },
 );
 

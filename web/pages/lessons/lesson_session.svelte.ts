@@ -58,6 +58,8 @@ export class LessonSession implements StageOwner {
   setUpCount = $state(0);
   /** What the visitor's own cluster read from its disks after a reload. */
   returned: ClusterFrame["returned"] = $state.raw(null);
+  /** The free moves in the picture are the guide's, and not the reader's own. */
+  showsExample = $state(false);
   readonly #session: Session;
   readonly #run: LessonRun;
   readonly #stage: LessonStage;
@@ -172,6 +174,7 @@ export class LessonSession implements StageOwner {
   #rebuild(goalCount: number, turns: readonly Turn[] = []): void {
     this.#stop();
     this.#attempt = null;
+    this.showsExample = false;
     const { steps } = this.lesson;
     const place = Math.min(this.#run.stepIndex, steps.length - 1);
     const before = this.#stage.lanes;
@@ -228,6 +231,7 @@ export class LessonSession implements StageOwner {
 
   #followAdvice(): void {
     if (this.#attempt === null) return;
+    this.showsExample = true;
     while (this.#attempt.state.advice !== null) this.#takeAtOnce(this.#attempt.state.advice);
     this.#showAttempt();
   }

@@ -77,6 +77,8 @@ function keepInView(caption: HTMLElement): void {
   bind:clientWidth={width}>
   {#if view.isNewCluster && attempt.turns.length === 0}
     <p class="fresh accent-text bold" data-new-cluster>{text.newCluster}</p>
+  {:else if lessonSession.showsExample}
+    <p class="fresh accent-text bold">{text.moves.example}</p>
   {/if}
   {#if width > 0 && hasAllMembers}
     <MemberRow {groups} {layout} {isolated} hasMenus={false} {text} />

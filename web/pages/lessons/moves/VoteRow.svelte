@@ -42,7 +42,7 @@ ul {
 }
 li {
   padding: var(--s-2);
-  font-size: 0.9em;
+  font-size: min(0.9em, var(--t-md));
   line-height: 1.2;
 }
 .refusal {

@@ -22,6 +22,7 @@ export const movesEn = {
   undo: "Undo",
   continue: "Continue",
   concede: "It cannot be done",
+  example: "An example, not your own moves",
   votes: {
     itself: "votes for itself",
     yes: "yes",

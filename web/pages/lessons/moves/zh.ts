@@ -20,6 +20,7 @@ export const movesZh: MoveStrings = {
   undo: "撤销",
   continue: "继续",
   concede: "这做不到",
+  example: "这是示例，不是你的操作",
   votes: {
     itself: "投给自己",
     yes: "同意",
