@@ -8,6 +8,7 @@ import { accountOf } from "#web/watch/account/feed.ts";
 import { clusterActions } from "#web/watch/actions/action_table.ts";
 import { Player } from "#web/watch/player/player.svelte.ts";
 import { en } from "#web/text/en.ts";
+import { MemberRuntime } from "#workers/browser/live/member_runtime.ts";
 import { SimulatedTab } from "../support/simulated_tab/tab.ts";
 
 const rowOf = (verb: string) => (frame: ClusterFrame) =>
@@ -53,6 +54,27 @@ Deno.test("partitions, a heal and a site's failure each take effect at one momen
     const fork = await loop.settle(host.branchAt(atMs, true));
     assert.equal(fork.sim.network.cuts().length, after.cutCount);
   }
+});
+
+Deno.test("no worker ever sees half of a partition", async () => {
+  using tab = new SimulatedTab(1);
+  await tab.load({ size: 5 });
+  await tab.untilLed();
+  const { host, loop } = tab, commands = rowOf("leaderInMinority")(host.frame);
+  const { setLinks } = MemberRuntime.prototype, seenCutCounts = new Set<number>();
+  MemberRuntime.prototype.setLinks = function (links) {
+    seenCutCounts.add(links.cuts.length);
+    setLinks.call(this, links);
+  };
+  using _ = { [Symbol.dispose]: () => MemberRuntime.prototype.setLinks = setLinks };
+
+  for (const command of commands) {
+    await loop.settle(host.act(command, { id: 0, isLast: command === commands.at(-1) }));
+  }
+  await loop.pass(100);
+
+  assert(commands.length > 1);
+  assert.deepEqual([...seenCutCounts], [host.frame.cuts.length]);
 });
 
 Deno.test("a split vote, a reboot and an added member are one chapter each", async () => {
