@@ -574,7 +574,7 @@ svg {
   padding: 0 var(--s-12);
 }
 .brief > :global(.key) {
-  padding: 0 0 var(--s-8);
+  padding: 0 0 var(--s-8) var(--s-8);
 }
 /* Under the stage, the rows scroll above the key. */
 .ruled:not(.compact) {
