@@ -141,7 +141,7 @@ Deno.test("the verdict says what stops writes, in both languages", () => {
         /不能失去站点 A/,
       ],
       ["2+2", /^Stops if either site A or site B fails\. In return/, /两个站点都有副本/],
-      ["3+1L", /learner in B does not vote/, /B 的 learner/],
+      ["3+1L", /learner in B does not vote/, /B 的学习者/],
       ["2+2+1", /any two members, or any one site\. If site A or B fails, .* 30 ms/, /至少需要 30 ms/],
       ["3+3+3", /any four members, or any one site plus one member/, /加 1 个成员/],
     ] as const

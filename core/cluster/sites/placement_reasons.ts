@@ -30,13 +30,12 @@ export type PlacementPhrases = typeof ENGLISH;
 
 export const PLACEMENT_REASONS_ZH: PlacementPhrases = {
   placementUnreadable: () => "请写出每个站点的成员数，例如 2+2+1、3+1L 或 北京=2,上海=2,深圳=1。",
-  placementAmbiguous: () =>
-    "请只用一种分隔符，例如 2+2+1。逗号只用来把 learner 并入前一个站点，例如 2,1L+2+1。",
+  placementAmbiguous: () => "请只用一种分隔符，例如 2+2+1。逗号只用来把学习者并入前一个站点，例如 2,1L+2+1。",
   placementProduct: (one, other) => `这种写法有两种理解。请写出每个站点的成员数，例如 ${one} 或 ${other}。`,
   placementHalfNamed: () => "站点要么都命名，要么都不命名，例如 北京=2,上海=2,深圳=1。",
   placementTooLarge: (max) => `最多 ${max} 个成员。请写出每个站点的成员数，例如 2+2+1。`,
   placementTooWide: (max) => `最多 ${max} 个站点，例如 1+1+1+1+1。`,
-  placementWithoutVoter: () => "集群至少需要一个投票成员。learner（L）不投票，可以试试 3+1L。",
+  placementWithoutVoter: () => "集群至少需要一个投票成员。学习者（L）不投票，可以试试 3+1L。",
   siteEmpty: (name) => `站点 ${name} 没有成员，请去掉它，例如 2+1。`,
   siteNameInvalid: (max) =>
     `站点名以字母或汉字开头，最多 ${max} 个字符，可含数字和“-”“_”“.”，例如 us-east-1a=2。`,

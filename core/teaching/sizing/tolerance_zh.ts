@@ -48,8 +48,8 @@ export const TOLERANCE_ZH: ToleranceStrings = {
     ],
     canLose: ["可能丢失写入：", "失去的成员本身就够法定人数，它们确认过的写入可能不在任何幸存成员上。"],
     learner: [
-      "从 learner 的数据恢复：",
-      "用 learner 强制重建集群会让 etcd 崩溃。请复制它的 member/snap/db，加上 --skip-hash-check 恢复。这份副本可能缺少最新的写入。",
+      "从学习者的数据恢复：",
+      "用学习者强制重建集群会让 etcd 崩溃。请复制它的 member/snap/db，加上 --skip-hash-check 恢复。这份副本可能缺少最新的写入。",
     ],
     newest: [
       "* 先停止所有成员，比较每块幸存的磁盘，选数据最新的。",
@@ -67,7 +67,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
       `能容忍任意一个站点${besides > 0 ? `加 ${besides} 个成员` : ""}故障，或任意 ${members} 个成员故障。`,
   },
   detail: {
-    learner: (name) => `站点 ${name} 的 learner 不投票，也无法接管集群。`,
+    learner: (name) => `站点 ${name} 的学习者不投票，也无法接管集群。`,
     commitsAlone: (name) => `站点 ${name} 自己就够法定人数，最新的写入可能只存在于那里。`,
     storedInBoth: "好处是每次已确认的写入在两个站点都有副本。",
     even: (voters) => `${voters} 个投票成员的容错能力与 ${voters - 1} 个相同。`,
@@ -79,7 +79,7 @@ export const TOLERANCE_ZH: ToleranceStrings = {
   },
   better: {
     none: "表中的每种故障它都能容忍。",
-    promote: (count, names) => `把 ${names.join("、")} 的 ${count} 个 learner 提升为投票成员。`,
+    promote: (count, names) => `把 ${names.join("、")} 的 ${count} 个学习者提升为投票成员。`,
     change: ({ moved, added, removed, sources, targets, newSites }) => {
       const from = sources.join("、");
       const to = [targets.join("、"), newSites > 0 && `${newSites} 个新站点`].filter(Boolean).join(" 和 ");
