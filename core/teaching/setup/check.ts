@@ -9,8 +9,8 @@ import { type Fault, fault, rankOf } from "./fault.ts";
 import { hasAllFlags } from "./member/etcd_flags.ts";
 import { type Hosts, hostsOf } from "./member/hosts.ts";
 import { type JudgedMember, judgeMember } from "./member/judge_member.ts";
-import { LIST } from "./member/member.ts";
-import type { Aside } from "./paste/asides.ts";
+import { INITIAL_CLUSTER } from "./member/member.ts";
+import type { OutsideLine } from "./paste/outside_lines.ts";
 import { cutPaste } from "./paste/cut.ts";
 import type { Clue } from "./paste/logs.ts";
 import type { Span } from "./paste/traced.ts";
@@ -45,8 +45,8 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
 
   const judged = cut.launches.map((launch) => judgeMember(launch, context));
 
-  const intruders = cut.asides.filter((aside) => couldChangeMember(aside, judged));
-  const harmless = cut.asides.filter((aside) => !intruders.includes(aside));
+  const intruders = cut.outsideLines.filter((line) => couldChangeMember(line, judged));
+  const harmless = cut.outsideLines.filter((line) => !intruders.includes(line));
   const omissions = cut.doubts.filter(({ kind }) => kind === "placeholder");
   const sharedDoubt = omissions[0] ?? intruders.map(doubtAbout)[0] ?? releaseDoubt;
   const why = firstDoubt(judged, cut.doubts) ?? sharedDoubt;
@@ -84,9 +84,9 @@ function firstDoubt(members: readonly JudgedMember[], ofText: readonly Doubt[]):
 }
 
 /** An outside line may fix a fault, or be the rest of a file. A whole and sound file is sound as it is written. */
-function staysSound({ exit, warning, settings }: JudgedMember, intruders: readonly Aside[]): boolean {
-  const lacksSome = intruders.some((aside) => aside.kind === "setting" && !settings.has(aside.flag));
-  return exit === null && warning === null && (settings.has(LIST) || !lacksSome);
+function staysSound({ exit, warning, settings }: JudgedMember, intruders: readonly OutsideLine[]): boolean {
+  const lacksSome = intruders.some((line) => line.kind === "setting" && !settings.has(line.flag));
+  return exit === null && warning === null && (settings.has(INITIAL_CLUSTER) || !lacksSome);
 }
 
 function withDoubt(member: JudgedMember, why: Doubt): JudgedMember {

@@ -2,7 +2,7 @@
 
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { isLocal } from "../member/hosts.ts";
-import { isolated, isSet, type Member } from "../member/member.ts";
+import { isolatedContainer, isSet, type Member } from "../member/member.ts";
 import type { Machines } from "./machines.ts";
 
 export type Assumption =
@@ -17,8 +17,8 @@ export type Assumption =
   | "rules"
   | "otherRelease";
 
-export function assumptionsOf(members: readonly Member[], { homes }: Machines): Assumption[] {
-  const homelessCount = members.filter((member) => homes.get(member) === "").length;
+export function assumptionsOf(members: readonly Member[], { machineByMember }: Machines): Assumption[] {
+  const homelessCount = members.filter((member) => machineByMember.get(member) === "").length;
   const hasHomes = homelessCount < members.length;
   const conditions: [Assumption, boolean][] = [
     ["data", true],
@@ -34,5 +34,6 @@ export function assumptionsOf(members: readonly Member[], { homes }: Machines): 
 
 /** Docker resolves the names of containers itself. */
 function isListedByName(member: Member): boolean {
-  return !isolated(member) && member.listedUrls.some(({ host }) => !isAddress(host) && !isLocal(host));
+  return !isolatedContainer(member) &&
+    member.listedUrls.some(({ host }) => !isAddress(host) && !isLocal(host));
 }

@@ -5,7 +5,16 @@ import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { CannotTell } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
-import { isJoining, LIST, type Member, placeOf, placesOf, STATE, textOf, TOKEN } from "../member/member.ts";
+import {
+  CLUSTER_STATE,
+  CLUSTER_TOKEN,
+  INITIAL_CLUSTER,
+  isJoining,
+  type Member,
+  placeOf,
+  placesOf,
+  textOf,
+} from "../member/member.ts";
 import { endpointsOf } from "../member/values.ts";
 import type { AddedMember } from "../paste/surroundings.ts";
 
@@ -57,7 +66,7 @@ export function configurationOf({ entries }: Member): string[] {
 }
 
 function tokenOf(member: Member): string {
-  return textOf(member, "discovery") || textOf(member, TOKEN);
+  return textOf(member, "discovery") || textOf(member, CLUSTER_TOKEN);
 }
 
 function foundedBy(founders: readonly Member[], { partitions }: Start): Cluster[] {
@@ -87,7 +96,7 @@ function afterAddition({ clusters, exits }: Bootstrap, addition: AddedMember, st
   const joiner = start.running.find((member) => isJoining(member) && isAdded(member, [addition]));
   if (joiner === undefined) return { clusters: [grown, ...others], exits };
   const isConnected = start.partitions.get(joiner) === start.partitions.get(asked.running[0]!);
-  if (!isConnected) throw new CannotTell("join", joiner.name, placeOf(joiner, LIST));
+  if (!isConnected) throw new CannotTell("join", joiner.name, placeOf(joiner, INITIAL_CLUSTER));
   const refusal = joinFault(joiner, grown);
   if (refusal !== null) {
     return { clusters: [grown, ...others], exits: new Map([...exits, [joiner, refusal]]) };
@@ -98,22 +107,22 @@ function afterAddition({ clusters, exits }: Bootstrap, addition: AddedMember, st
 /** The joiner's list must be the cluster's configuration. (membership.ValidateClusterAndAssignIDs) */
 function joinFault(joiner: Member, { configuration }: Cluster): Fault | null {
   const own = configurationOf(joiner);
-  const details = { flag: LIST, places: placesOf(joiner, LIST) };
+  const details = { flag: INITIAL_CLUSTER, places: placesOf(joiner, INITIAL_CLUSTER) };
   if (own.length !== configuration.length) {
     return fault("joinList", { ...details, log: "member count is unequal" });
   }
   if (own.every((urls) => configuration.includes(urls))) return null;
   // etcd resolves names before it compares them.
   const hasNames = endpointsOf([...own, ...configuration].join()).some(({ host }) => !isAddress(host));
-  if (hasNames) throw new CannotTell("join", joiner.name, placeOf(joiner, LIST));
+  if (hasNames) throw new CannotTell("join", joiner.name, placeOf(joiner, INITIAL_CLUSTER));
   return fault("joinList", { ...details, log: "unmatched member while checking PeerURLs" });
 }
 
 function uninvitedFault(member: Member, { clusters }: Bootstrap, { isIncomplete }: Start): Fault {
   // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
   if (clusters.some(hasQuorum) || isIncomplete) {
-    throw new CannotTell("join", member.name, placeOf(member, STATE));
+    throw new CannotTell("join", member.name, placeOf(member, CLUSTER_STATE));
   }
   const log = clusters.length === 0 ? "cannot fetch cluster info from peer urls" : "";
-  return fault("noCluster", { flag: STATE, places: placesOf(member, STATE), log });
+  return fault("noCluster", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE), log });
 }

@@ -7,10 +7,10 @@ import { type Fault, fault } from "../fault.ts";
 import { hasHost, isLocal, isWildcard, resolved } from "../member/hosts.ts";
 import {
   ADVERTISE_PEER,
-  isolated,
+  INITIAL_CLUSTER,
+  isolatedContainer,
   isOn,
   isSet,
-  LIST,
   LISTEN_PEER,
   type Member,
   placeOf,
@@ -39,7 +39,8 @@ export function dialFault(caller: Member, target: Member, machines: Machines): F
 
 function callFault(call: Call): Fault | null {
   const { caller, target, url, host, machines } = call;
-  const staysWithCaller = isLocal(host) && (isolated(caller) || !shareMachine(caller, target, machines));
+  const staysWithCaller = isLocal(host) &&
+    (isolatedContainer(caller) || !shareMachine(caller, target, machines));
   if (staysWithCaller) return urlFault("loopbackUrl", call);
   const port = portReached(call);
   if (typeof port !== "number") return port;
@@ -55,18 +56,18 @@ function urlFault(kind: "loopbackUrl" | "noRoute", { target, url }: Call): Fault
   return fault(kind, {
     flag: ADVERTISE_PEER,
     value: url.url,
-    places: placesOf(target, ADVERTISE_PEER, LIST),
+    places: placesOf(target, ADVERTISE_PEER, INITIAL_CLUSTER),
   });
 }
 
 function cannotTell(kind: "address" | "resolve", { target, host }: Call): CannotTell {
-  return new CannotTell(kind, host, placeOf(target, ADVERTISE_PEER, LIST));
+  return new CannotTell(kind, host, placeOf(target, ADVERTISE_PEER, INITIAL_CLUSTER));
 }
 
 /** The port on which the call arrives at the member, or why it does not get into the member's container. */
 function portReached(call: Call): number | Fault {
   const { target, url, host } = call;
-  const container = isolated(target);
+  const container = isolatedContainer(target);
   if (container === undefined) return url.port;
   if (hasHost(container, host)) return sharesNetwork(call) ? url.port : urlFault("noRoute", call);
   const published = container.ports.find((one) =>
@@ -82,8 +83,8 @@ function portReached(call: Call): number | Fault {
 }
 
 function sharesNetwork(call: Call): boolean {
-  const from = isolated(call.caller);
-  const to = isolated(call.target)!;
+  const from = isolatedContainer(call.caller);
+  const to = isolatedContainer(call.target)!;
   // An overlay or external network, or the machines' own DNS, may connect containers that were started apart.
   const areTogether = from?.project === to.project && shareMachine(call.caller, call.target, call.machines);
   if (!areTogether) throw cannotTell("resolve", call);
@@ -98,7 +99,7 @@ function hears(listener: Endpoint, call: Call): boolean {
   const { host } = call;
   const bound = resolved(listener.host, call.machines.hosts);
   if (isWildcard(bound)) return true;
-  if (isolated(call.target)) return !isLocal(bound);
+  if (isolatedContainer(call.target)) return !isLocal(bound);
   if (bound === host || (isWildcard(host) && bound === "127.0.0.1")) return true;
   if (isLocal(bound) || isLocal(host)) return false;
   // A name is assumed to lead to its machine. One address may be translated to another.

@@ -2,15 +2,15 @@
 
 import { type Fault, fault } from "../fault.ts";
 import {
+  CLUSTER_STATE,
+  CLUSTER_TOKEN,
+  INITIAL_CLUSTER,
   isJoining,
   isSet,
-  LIST,
-  lists,
+  listsMember,
   type Member,
   placesOf,
-  STATE,
   textOf,
-  TOKEN,
   usesDiscovery,
 } from "../member/member.ts";
 import type { AddedMember } from "../paste/surroundings.ts";
@@ -35,29 +35,31 @@ export function disagreement(
   added: readonly AddedMember[],
 ): Fault | null {
   if (isJoining(member)) return null;
-  if (isAdded(member, added)) return fault("notExisting", { flag: STATE, places: placesOf(member, STATE) });
+  if (isAdded(member, added)) {
+    return fault("notExisting", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE) });
+  }
   const founders = members.filter((one) => !isJoining(one) && !isAdded(one, added));
   if (founders.length < 2) return null;
-  const ofList = { flag: LIST, places: placesOf(member, LIST) };
-  if (!member.settings.has(LIST) && !usesDiscovery(member)) return fault("noList", ofList);
+  const ofList = { flag: INITIAL_CLUSTER, places: placesOf(member, INITIAL_CLUSTER) };
+  if (!member.settings.has(INITIAL_CLUSTER) && !usesDiscovery(member)) return fault("noList", ofList);
   const commonList = mostCommon(founders.map(listKey));
   if (listKey(member) !== commonList) {
     const other = founders.find((one) => listKey(one) === commonList)?.list ?? "";
     return fault("list", { ...ofList, value: member.list, other });
   }
-  const token = textOf(member, TOKEN);
-  const commonToken = mostCommon(founders.map((one) => textOf(one, TOKEN)));
+  const token = textOf(member, CLUSTER_TOKEN);
+  const commonToken = mostCommon(founders.map((one) => textOf(one, CLUSTER_TOKEN)));
   if (token === commonToken || isSet(member, "discovery")) return null;
   return fault("token", {
-    flag: TOKEN,
+    flag: CLUSTER_TOKEN,
     value: token,
     other: commonToken ?? "",
-    places: placesOf(member, TOKEN),
+    places: placesOf(member, CLUSTER_TOKEN),
   });
 }
 
 /** Why one of the members that list this one cannot dial it. */
 export function unreachability(member: Member, running: readonly Member[], machines: Machines): Fault | null {
-  const callers = running.filter((one) => one !== member && lists(one, member));
+  const callers = running.filter((one) => one !== member && listsMember(one, member));
   return callers.map((caller) => dialFault(caller, member, machines)).find(Boolean) ?? null;
 }

@@ -43,7 +43,7 @@ export interface Fate {
   /** Null if it exits. */
   readonly cluster: Cluster | null;
   /** The address or name of its machine; empty if it has none. */
-  readonly home: string;
+  readonly machine: string;
 }
 
 export function noVerdict(why: Doubt): ClusterVerdict {
@@ -84,13 +84,18 @@ function judge(
 
   const running = formed.clusters.flatMap((cluster) => cluster.running);
   const fates = members.map((member): Fate => {
-    const home = machines.homes.get(member)!;
+    const machine = machines.machineByMember.get(member)!;
     const cluster = formed.clusters.find((one) => one.running.includes(member));
     if (cluster === undefined) {
-      return { state: "exits", fault: exits.get(member) ?? formed.exits.get(member)!, cluster: null, home };
+      return {
+        state: "exits",
+        fault: exits.get(member) ?? formed.exits.get(member)!,
+        cluster: null,
+        machine,
+      };
     }
     const fault = disagreement(member, members, added) ?? unreachability(member, running, machines);
-    return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, home };
+    return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
   });
 
   const outcome = outcomeOf(fates);

@@ -2,34 +2,37 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import { hasHost, type Hosts, isLocal, resolved } from "../member/hosts.ts";
-import { isolated, type Member, URL_FLAGS } from "../member/member.ts";
+import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
 
 export interface Machines {
   readonly hosts: Hosts;
   /** The address or name of each member's machine; empty if it uses only loopback or its container's. */
-  readonly homes: ReadonlyMap<Member, string>;
+  readonly machineByMember: ReadonlyMap<Member, string>;
 }
 
 export function machinesOf(members: readonly Member[], hosts: Hosts): Machines {
-  return { hosts, homes: new Map(members.map((member) => [member, likeliestHome(member, members, hosts)])) };
+  return {
+    hosts,
+    machineByMember: new Map(members.map((member) => [member, likeliestMachine(member, members, hosts)])),
+  };
 }
 
 /** The host that most of its URLs name, so that one URL copied from another member does not move it. */
-function likeliestHome(member: Member, members: readonly Member[], hosts: Hosts): string {
+function likeliestMachine(member: Member, members: readonly Member[], hosts: Hosts): string {
   const urlLists = [member.listedUrls, ...URL_FLAGS.map((flag) => member.urls[flag])];
   const named = urlLists.flatMap((urls) => [...new Set(urls.map(({ host }) => resolved(host, hosts)))]);
   const ofMachines = named.filter((host) =>
-    !isLocal(host) && !members.some((one) => hasHost(isolated(one), host))
+    !isLocal(host) && !members.some((one) => hasHost(isolatedContainer(one), host))
   );
   const mentions = [...Map.groupBy(ofMachines, (host) => host).values()];
   return mentions.sort((a, b) => b.length - a.length)[0]?.[0] ?? "";
 }
 
-export function shareMachine(one: Member, other: Member, { homes }: Machines): boolean {
+export function shareMachine(one: Member, other: Member, { machineByMember }: Machines): boolean {
   const project = one.launch.container?.project;
   if (one === other || (project && project === other.launch.container?.project)) return true;
   const promptsDiffer = one.launch.host && other.launch.host && one.launch.host !== other.launch.host;
-  return !promptsDiffer && homes.get(one) === homes.get(other);
+  return !promptsDiffer && machineByMember.get(one) === machineByMember.get(other);
 }
 
 /** A Procfile or a Compose file shows every process that runs, and runs them on one machine. */
@@ -38,8 +41,8 @@ export function isInProcessList({ launch }: Member): boolean {
 }
 
 /** Members without any address of their own share a machine only if they list each other there. */
-export function requireOneMachine(member: Member, { homes }: Machines): void {
-  const isStated = homes.get(member) !== "" || isInProcessList(member) || member.entries.size > 1;
+export function requireOneMachine(member: Member, { machineByMember }: Machines): void {
+  const isStated = machineByMember.get(member) !== "" || isInProcessList(member) || member.entries.size > 1;
   if (!isStated) throw new CannotTell("machines", member.name, member.launch.span.from);
 }
 

@@ -2,7 +2,7 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import { type Hosts, isLocal, resolved } from "../member/hosts.ts";
-import { isolated, type Member, URL_FLAGS } from "../member/member.ts";
+import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
 import { listenersOf } from "../member/refusals.ts";
 import type { Surroundings } from "../paste/surroundings.ts";
 import { startOf } from "../paste/traced.ts";
@@ -22,7 +22,7 @@ export function requireOwnAddresses(
   { remarks }: Surroundings,
   hosts: Hosts,
 ): void {
-  const listeners = members.filter((member) => !isolated(member)).flatMap(listenersOf);
+  const listeners = members.filter((member) => !isolatedContainer(member)).flatMap(listenersOf);
   const bound = listeners.map(({ url }) => url.host).filter((host) => !isLocal(host));
   if (bound.length === 0) return;
   const used = new Set(members.flatMap((member) => [

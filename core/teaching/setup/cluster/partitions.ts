@@ -2,7 +2,7 @@
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { CannotTell } from "../cannot_tell.ts";
-import { LISTEN_PEER, lists, type Member, placeOf } from "../member/member.ts";
+import { LISTEN_PEER, listsMember, type Member, placeOf } from "../member/member.ts";
 import { dialFault } from "./dialling.ts";
 import type { Machines } from "./machines.ts";
 
@@ -12,7 +12,7 @@ import type { Machines } from "./machines.ts";
  */
 export function partitionsOf(running: readonly Member[], machines: Machines): Map<Member, number> {
   const peersOf = (member: Member) =>
-    running.filter((other) => other !== member && (lists(member, other) || lists(other, member)));
+    running.filter((other) => other !== member && (listsMember(member, other) || listsMember(other, member)));
   const canTalk = (one: Member, other: Member) =>
     dialFault(one, other, machines) === null || dialFault(other, one, machines) === null;
   const links = new Map(running.map((one) => [one, peersOf(one).filter((other) => canTalk(one, other))]));

@@ -10,7 +10,7 @@ import { type JudgedMember, likelierFault } from "../member/judge_member.ts";
 import {
   ADVERTISE_FLAGS,
   dataDirOf,
-  isolated,
+  isolatedContainer,
   type Member,
   placeOf,
   placesOf,
@@ -48,7 +48,7 @@ function startFault(member: JudgedMember, neighbours: readonly Member[], machine
 }
 
 function bindFault(member: Member, neighbours: readonly Member[], machines: Machines): Fault | null {
-  const rivals = isolated(member) ? [] : neighbours.filter((one) => !isolated(one));
+  const rivals = isolatedContainer(member) ? [] : neighbours.filter((one) => !isolatedContainer(one));
   for (const listener of listenersOf(member)) {
     const { flag, url } = listener;
     if (isForeign(member, listener, machines)) {
@@ -72,16 +72,20 @@ function bindFault(member: Member, neighbours: readonly Member[], machines: Mach
 
 /** Whether the address is certainly not on the member's machine, or in its container. */
 function isForeign(member: Member, { flag, url: { host } }: Listener, machines: Machines): boolean {
-  const { homes, hosts } = machines;
-  const container = isolated(member);
+  const { machineByMember, hosts } = machines;
+  const container = isolatedContainer(member);
   if (isLocal(host) || container?.addresses.includes(host)) return false;
   if (container) {
     const isPublished = container.ports.some(({ outer }) => outer > 0) && !DOCKER_ADDRESS.test(host);
     if (container.addresses.length > 0 || isPublished) return true;
     throw new CannotTell("address", host, placeOf(member, flag));
   }
-  if (host === homes.get(member)) return false;
-  if ([...homes].some(([other, home]) => home === host && !shareMachine(member, other, machines))) {
+  if (host === machineByMember.get(member)) return false;
+  if (
+    [...machineByMember].some(([other, machine]) =>
+      machine === host && !shareMachine(member, other, machines)
+    )
+  ) {
     return true;
   }
   const advertised = ADVERTISE_FLAGS.flatMap((one) => member.urls[one]).map((url) =>
@@ -92,13 +96,17 @@ function isForeign(member: Member, { flag, url: { host } }: Listener, machines: 
 }
 
 /** Why Docker does not create a member's container. */
-function containerFault(member: Member, neighbours: readonly Member[], { homes }: Machines): Fault | null {
+function containerFault(
+  member: Member,
+  neighbours: readonly Member[],
+  { machineByMember }: Machines,
+): Fault | null {
   const own = member.launch.container;
   if (own === undefined) return null;
   for (const neighbour of neighbours) {
     const theirs = neighbour.launch.container;
     if (theirs === undefined) continue;
-    const port = isolated(member)?.ports.find(({ outer, host }) =>
+    const port = isolatedContainer(member)?.ports.find(({ outer, host }) =>
       outer > 0 &&
       theirs.ports.some((one) => one.outer === outer && (one.host === host || !one.host || !host))
     );
@@ -106,7 +114,7 @@ function containerFault(member: Member, neighbours: readonly Member[], { homes }
     const sharesName = own.name !== "" && own.name === theirs.name;
     if (port === undefined && !sharesAddress && !sharesName) continue;
     // Compose then starts only some of its services, and separate commands may be for separate machines.
-    const isOneMachine = own.project !== "" || homes.get(member) !== "";
+    const isOneMachine = own.project !== "" || machineByMember.get(member) !== "";
     if (port === undefined || !isOneMachine) {
       throw new CannotTell("machines", member.name, port?.at ?? member.launch.span.from);
     }

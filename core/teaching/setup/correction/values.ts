@@ -9,16 +9,16 @@ import {
   ADVERTISE_CLIENT,
   ADVERTISE_PEER,
   advertisedUrls,
+  CLUSTER_STATE,
+  INITIAL_CLUSTER,
   isJoining,
-  isolated,
-  LIST,
+  isolatedContainer,
   LISTEN_CLIENT,
   LISTEN_FLAGS,
   LISTEN_PEER,
   listingOf,
   type Member,
   ownEntries,
-  STATE,
   textOf,
   type UrlFlag,
 } from "../member/member.ts";
@@ -33,10 +33,10 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
   switch (kind) {
     case "badList":
     case "noList":
-      return [proposal("otherFiles", { [LIST]: commonList })];
+      return [proposal("otherFiles", { [INITIAL_CLUSTER]: commonList })];
     case "defaultList": {
       const name = listedNameOf(member, listingOf(commonList ?? "", "").entries);
-      return [proposal("otherFiles", { [LIST]: commonList, name })];
+      return [proposal("otherFiles", { [INITIAL_CLUSTER]: commonList, name })];
     }
     case "token":
     case "list":
@@ -54,22 +54,22 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
     case "urlTwice":
       return [
         proposal("otherFiles", {
-          [LIST]: isAt(member, member.urls[ADVERTISE_PEER], check) ? commonList : undefined,
+          [INITIAL_CLUSTER]: isAt(member, member.urls[ADVERTISE_PEER], check) ? commonList : undefined,
         }),
         proposal("list", { [ADVERTISE_PEER]: listedUrlsFor(member, check) }),
         proposal("list", { name: nameFor(member, check) }),
-        proposal("ownAddress", { [LIST]: listWithOwnUrls(member, check) }),
+        proposal("ownAddress", { [INITIAL_CLUSTER]: listWithOwnUrls(member, check) }),
       ];
     case "noCluster":
-      return [proposal("noFounder", { [STATE]: "new" })];
+      return [proposal("noFounder", { [CLUSTER_STATE]: "new" })];
     case "notExisting":
-      return [proposal("memberAdd", { [STATE]: "existing" })];
+      return [proposal("memberAdd", { [CLUSTER_STATE]: "existing" })];
     case "noClientUrl":
       return [proposal("ownAddress", { [ADVERTISE_CLIENT]: clientUrlFor(member) })];
     case "bindName":
       return [proposal("ownAddress", listenersWithAddresses(member, check))];
     case "foreignAddress":
-      return [proposal("ownAddress", { [flag]: listenersAtHome(member, flag as UrlFlag) })];
+      return [proposal("ownAddress", { [flag]: listenersOnOwnMachine(member, flag as UrlFlag) })];
     case "notListening":
       return [proposal("ownAddress", { [LISTEN_PEER]: listenersWithListed(member, check) })];
     default:
@@ -91,10 +91,12 @@ export function commonListProposal(check: Check): Proposal {
   const fits = (member: Member) =>
     !isJoining(member) && member.settings.has(ADVERTISE_PEER) &&
     isAt(member, member.urls[ADVERTISE_PEER], check) &&
-    (!member.settings.has(LIST) || [...member.entries.values()].flat().length === members.length);
+    (!member.settings.has(INITIAL_CLUSTER) || [...member.entries.values()].flat().length === members.length);
   const isSupported = LIST_FAULTS.includes(culprits[0]!.fault!.kind) && missing.length === 0 &&
     members.every(fits);
-  return proposal("ownEntries", { [LIST]: isSupported ? members.map(ownEntries).join() : undefined });
+  return proposal("ownEntries", {
+    [INITIAL_CLUSTER]: isSupported ? members.map(ownEntries).join() : undefined,
+  });
 }
 
 /** Whether the member listens for peers at these URLs, and none of its other URLs puts it elsewhere. */
@@ -108,7 +110,8 @@ function isAt(member: Member, urls: readonly Endpoint[], { hosts }: Check): bool
   const named = ownHosts.flatMap((flag) => member.urls[flag]).map(({ host }) => resolved(host, hosts));
   const elsewhere = named.filter((host) => !isLocal(host));
   const isOwn = ({ host }: Endpoint) =>
-    elsewhere.length === 0 || elsewhere.includes(resolved(host, hosts)) || hasHost(isolated(member), host);
+    elsewhere.length === 0 || elsewhere.includes(resolved(host, hosts)) ||
+    hasHost(isolatedContainer(member), host);
   return urls.length > 0 && urls.every((url) => isHeard(url) && isOwn(url));
 }
 
@@ -156,7 +159,7 @@ function clientUrlFor({ urls }: Member): string | undefined {
 
 /** The IP address that the paste gives this host of the member: in /etc/hosts, or as its container's. */
 function addressOf(host: string, member: Member, { hosts }: Check): string | undefined {
-  const container = isolated(member);
+  const container = isolatedContainer(member);
   if (container !== undefined) return hasHost(container, host) ? container.addresses[0] : undefined;
   const address = resolved(host, hosts);
   return isAddress(address) && !isLocal(address) ? address : undefined;
@@ -177,10 +180,10 @@ function listenersWithAddresses(member: Member, check: Check): Record<string, st
   }));
 }
 
-function listenersAtHome(member: CheckedMember, flag: UrlFlag): string | undefined {
-  const home = isolated(member) ? isolated(member)!.addresses[0] : member.fate?.home;
-  if (!home || !isAddress(home)) return undefined;
-  const urls = member.urls[flag].map((url) => isLocal(url.host) ? url.url : withHost(url, home));
+function listenersOnOwnMachine(member: CheckedMember, flag: UrlFlag): string | undefined {
+  const machine = isolatedContainer(member) ? isolatedContainer(member)!.addresses[0] : member.fate?.machine;
+  if (!machine || !isAddress(machine)) return undefined;
+  const urls = member.urls[flag].map((url) => isLocal(url.host) ? url.url : withHost(url, machine));
   return [...new Set(urls)].join();
 }
 

@@ -6,7 +6,7 @@ import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import type { CheckedMember } from "../check.ts";
 import type { Fault } from "../fault.ts";
 import { flagsOf } from "../member/etcd_flags.ts";
-import { LIST, URL_FLAGS } from "../member/member.ts";
+import { INITIAL_CLUSTER, URL_FLAGS } from "../member/member.ts";
 import { valuesOf } from "../paste/launch.ts";
 import { endOf, startOf } from "../paste/traced.ts";
 import { type Edit, insertion, removal } from "./edits.ts";
@@ -159,8 +159,12 @@ function tidiedValues(member: CheckedMember): Record<string, string> {
       : withoutComment.toLowerCase();
     return { [flag]: tidied };
   }
-  if (kind === "badList") return { [LIST]: tidiedUrls(member.list.replace(WRONG_SEPARATOR, ","), member) };
-  if (kind === "nameNotListed" && flag === LIST) return { [LIST]: member.list.replace(/\s/g, "") };
+  if (kind === "badList") {
+    return { [INITIAL_CLUSTER]: tidiedUrls(member.list.replace(WRONG_SEPARATOR, ","), member) };
+  }
+  if (kind === "nameNotListed" && flag === INITIAL_CLUSTER) {
+    return { [INITIAL_CLUSTER]: member.list.replace(/\s/g, "") };
+  }
   return {};
 }
 

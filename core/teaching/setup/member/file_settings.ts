@@ -2,7 +2,7 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ConfigFile } from "../paste/launch.ts";
-import { hasHole, startOf, type Traced, untraced } from "../paste/traced.ts";
+import { hasUnresolved, startOf, type Traced, untraced } from "../paste/traced.ts";
 import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
 import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
 
@@ -50,7 +50,7 @@ const YAML_TYPES = {
 /** @throws CannotTell if the node has another type, and etcd may accept it all the same. */
 export function yamlTypeOf({ flag, type, node }: FileSetting, at: number): YamlNode["kind"] {
   const expected = LISTS.includes(flag) ? "list" : YAML_TYPES[type];
-  const isUnknown = scalarsOf(node).some(hasHole);
+  const isUnknown = scalarsOf(node).some(hasUnresolved);
   if (node.kind !== expected && (LOOSELY_TYPED.includes(flag) || isUnknown)) {
     throw new CannotTell("setting", flag, at);
   }

@@ -10,9 +10,9 @@ export const ADVERTISE_PEER = "initial-advertise-peer-urls";
 export const ADVERTISE_CLIENT = "advertise-client-urls";
 export const LISTEN_PEER = "listen-peer-urls";
 export const LISTEN_CLIENT = "listen-client-urls";
-export const LIST = "initial-cluster";
-export const TOKEN = "initial-cluster-token";
-export const STATE = "initial-cluster-state";
+export const INITIAL_CLUSTER = "initial-cluster";
+export const CLUSTER_TOKEN = "initial-cluster-token";
+export const CLUSTER_STATE = "initial-cluster-state";
 
 export const LISTEN_FLAGS = [LISTEN_PEER, LISTEN_CLIENT, "listen-metrics-urls"] as const;
 export const ADVERTISE_FLAGS = [ADVERTISE_PEER, ADVERTISE_CLIENT] as const;
@@ -27,8 +27,8 @@ const DEFAULTS: Readonly<Record<string, string>> = {
   [ADVERTISE_PEER]: DEFAULT_PEER_URL,
   [LISTEN_CLIENT]: "http://localhost:2379",
   [ADVERTISE_CLIENT]: "http://localhost:2379",
-  [TOKEN]: "etcd-cluster",
-  [STATE]: "new",
+  [CLUSTER_TOKEN]: "etcd-cluster",
+  [CLUSTER_STATE]: "new",
   "heartbeat-interval": "100",
   "election-timeout": "1000",
 };
@@ -53,7 +53,7 @@ export function memberOf(launch: Launch, settings: Settings): Member {
   const name = textOf({ settings }, "name");
   const urlsByFlag = URL_FLAGS.map((flag) => [flag, endpointsOf(textOf({ settings }, flag))]);
   const urls = Object.fromEntries(urlsByFlag) as Member["urls"];
-  const given = settings.get(LIST)?.value.text ?? DEFAULT_LIST;
+  const given = settings.get(INITIAL_CLUSTER)?.value.text ?? DEFAULT_LIST;
   // Without a list, a named member founds a cluster of its own. (UpdateDefaultClusterFromName)
   const isAlone = given === DEFAULT_LIST && name !== "default";
   const list = isAlone ? ownEntries({ name, urls }) : given;
@@ -80,7 +80,7 @@ export function advertisedUrls({ urls }: Member): string[] {
 }
 
 /** Whether the first member's list has one of the second one's URLs. */
-export function lists({ entries }: Member, { listedUrls }: Member): boolean {
+export function listsMember({ entries }: Member, { listedUrls }: Member): boolean {
   return [...entries.values()].some((urls) => listedUrls.some(({ url }) => urls.includes(url)));
 }
 
@@ -97,7 +97,7 @@ export function isOn(member: Member, flag: string): boolean {
 }
 
 export function isJoining(member: Member): boolean {
-  return textOf(member, STATE) === "existing";
+  return textOf(member, CLUSTER_STATE) === "existing";
 }
 
 export function usesDiscovery(member: Member): boolean {
@@ -109,7 +109,7 @@ export function dataDirOf(member: Member): string {
 }
 
 /** The container of a member that has a network of its own. */
-export function isolated({ launch: { container } }: Member): Container | undefined {
+export function isolatedContainer({ launch: { container } }: Member): Container | undefined {
   return container?.networks.includes("host") ? undefined : container;
 }
 

@@ -8,9 +8,9 @@ import { hasHost, type Hosts, isLocal, isWildcard, resolved } from "./hosts.ts";
 import {
   ADVERTISE_PEER,
   advertisedUrls,
+  INITIAL_CLUSTER,
   isJoining,
-  isolated,
-  LIST,
+  isolatedContainer,
   LISTEN_PEER,
   type Member,
   placeOf,
@@ -23,19 +23,19 @@ const URLS_PER_MEMBER_MAX = 4;
 
 /** Why etcd refuses the member's list. */
 export function listFault(member: Member, hosts: Hosts): Fault | null {
-  const places = placesOf(member, LIST);
+  const places = placesOf(member, INITIAL_CLUSTER);
   const urls = [...member.entries.values()].flat();
   checkLimit("members", urls.length / URLS_PER_MEMBER_MAX, places[0]);
   for (const [name, listed] of member.entries) {
     const log = urlsError(listed, places[0]!);
     const value = [name, listed.join()].filter(Boolean).join("=");
-    if (log !== undefined) return fault("badList", { flag: LIST, value, places, log });
+    if (log !== undefined) return fault("badList", { flag: INITIAL_CLUSTER, value, places, log });
   }
   if (!member.entries.has(member.name)) return nameFault(member);
   if (!isJoining(member) && !advertisesListedUrls(member, hosts)) return urlFault(member);
   const repeated = urls.find((url, index) => urls.indexOf(url) < index);
   return repeated
-    ? fault("urlTwice", { flag: LIST, value: repeated, places, log: "has duplicate url" })
+    ? fault("urlTwice", { flag: INITIAL_CLUSTER, value: repeated, places, log: "has duplicate url" })
     : null;
 }
 
@@ -52,10 +52,10 @@ function nameFault(member: Member): Fault {
   const log = `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`;
   const details = { value: name, other, log };
   if (member.settings.has("name")) {
-    const flags = other.trim() === name ? [LIST, "name"] : ["name", LIST];
+    const flags = other.trim() === name ? [INITIAL_CLUSTER, "name"] : ["name", INITIAL_CLUSTER];
     return fault("nameNotListed", { ...details, flag: flags[0]!, places: placesOf(member, ...flags) });
   }
-  const places = placesOf(member, LIST);
+  const places = placesOf(member, INITIAL_CLUSTER);
   const comment = launch.commentedOut?.find(({ flag }) => flag === "name");
   if (comment === undefined) return fault("noName", { ...details, flag: "name", places });
   return fault("nameCommentedOut", { ...details, flag: "name", places: [comment.hash.from, ...places] });
@@ -67,11 +67,11 @@ function urlFault(member: Member): Fault {
   const isSimple = listed.length === 1 && advertised.length === 1;
   const log =
     `--initial-cluster has ${member.name}=${listed} but missing from --${ADVERTISE_PEER}=${advertised}`;
-  return fault(member.settings.has(LIST) ? "urlNotListed" : "defaultList", {
+  return fault(member.settings.has(INITIAL_CLUSTER) ? "urlNotListed" : "defaultList", {
     flag: ADVERTISE_PEER,
     value: listed.join(),
     other: advertised.join(),
-    places: placesOf(member, ADVERTISE_PEER, LIST),
+    places: placesOf(member, ADVERTISE_PEER, INITIAL_CLUSTER),
     log: isSimple ? log : "",
   });
 }
@@ -96,7 +96,7 @@ function resolveAlike(
   // etcd resolves every name but this one.
   if (listed.host === "localhost" || advertised.host === "localhost") return false;
   const both = [listed, advertised].map(({ host }) => resolved(host, hosts));
-  if (both[0] === both[1] || both.every((host) => hasHost(isolated(member), host))) return true;
+  if (both[0] === both[1] || both.every((host) => hasHost(isolatedContainer(member), host))) return true;
   const isAnothers = [...member.entries.values()].flat().includes(advertised.url);
   const name = both.find((host) => !isAddress(host));
   if (name === undefined || isAnothers || both.some(isLocal)) return false;
@@ -107,7 +107,7 @@ function resolveAlike(
 export function listenerWarning(member: Member, hosts: Hosts): Fault | null {
   const canHear = (url: Endpoint, listener: Endpoint) => {
     const isLoopbackOnly = isLocal(listener.host) && !isWildcard(listener.host);
-    const isSamePort = listener.port === url.port || isolated(member) !== undefined;
+    const isSamePort = listener.port === url.port || isolatedContainer(member) !== undefined;
     return listener.scheme === url.scheme && isSamePort &&
       (!isLoopbackOnly || isLocal(resolved(url.host, hosts)));
   };

@@ -6,14 +6,14 @@ import { type Endpoint, isBindable, overlap } from "#core/etcd/flags/urls.ts";
 import { CannotTell } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
 import { flagOfVariable } from "../paste/launch.ts";
-import { hasHole, startOf } from "../paste/traced.ts";
+import { hasUnresolved, startOf } from "../paste/traced.ts";
 import {
   ADVERTISE_CLIENT,
   dataDirOf,
   DEFAULT_LIST,
+  INITIAL_CLUSTER,
   isOn,
   isSet,
-  LIST,
   LISTEN_CLIENT,
   LISTEN_FLAGS,
   LISTEN_PEER,
@@ -41,8 +41,9 @@ function bindNameFault(member: Member): Fault | null {
 }
 
 function methodFault(member: Member): Fault | null {
-  const given = [LIST, "discovery", "discovery-srv"].filter((flag) => isSet(member, flag));
-  const isDefaultInFile = member.launch.file !== undefined && textOf(member, LIST) === DEFAULT_LIST;
+  const given = [INITIAL_CLUSTER, "discovery", "discovery-srv"].filter((flag) => isSet(member, flag));
+  const isDefaultInFile = member.launch.file !== undefined &&
+    textOf(member, INITIAL_CLUSTER) === DEFAULT_LIST;
   if (given.length - Number(isDefaultInFile) < 2) return null;
   const log = "multiple discovery or bootstrap flags are set";
   return fault("twoMethods", { flag: given[0]!, other: given[1]!, places: placesOf(member, ...given), log });
@@ -142,7 +143,7 @@ export function walFault(member: Member): Fault | null {
   const snapshots = [...partsOf(dataDirOf(member)), "member", "snap"];
   const isAbove = wal.length < snapshots.length && wal.every((part, index) => part === snapshots[index]);
   const places = placesOf(member, "wal-dir");
-  const isUnclear = wal.length === 0 || wal.includes("..") || hasHole({ text: walDir });
+  const isUnclear = wal.length === 0 || wal.includes("..") || hasUnresolved({ text: walDir });
   if (isUnclear && (isAbove || !walDir.endsWith("wal"))) {
     throw new CannotTell("setting", "wal-dir", places[0]);
   }

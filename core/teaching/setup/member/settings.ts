@@ -8,7 +8,15 @@ import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
 import { type ConfigFile, type Environment, flagOfVariable, type Launch } from "../paste/launch.ts";
 import { placeholderIn } from "../paste/placeholders.ts";
-import { hasHole, known, slice, type Span, startOf, type Traced, untraced } from "../paste/traced.ts";
+import {
+  hasUnresolved,
+  requireResolved,
+  slice,
+  type Span,
+  startOf,
+  type Traced,
+  untraced,
+} from "../paste/traced.ts";
 import type { YamlEntry } from "../paste/yaml_tree.ts";
 import { flagsOf, type FlagType, hasAllFlags } from "./etcd_flags.ts";
 import { fileEntries, fileValueOf, yamlTypeOf } from "./file_settings.ts";
@@ -80,7 +88,7 @@ class SettingsReader {
       this.faults.push(strayWordFault(word, args[index - 1]));
       return 1;
     }
-    const head = known(slice(word, 0, match[0].length));
+    const head = requireResolved(slice(word, 0, match[0].length));
     const flag = match.groups!.flag!;
     const type = this.#typeOf(flag, at);
     if (type === undefined) {
@@ -159,9 +167,9 @@ class SettingsReader {
   #set(flag: string, type: FlagType, setting: Setting): void {
     this.settings.set(flag, setting);
     const { value, at } = setting;
-    if (PATH_FLAG.test(flag) && hasHole(value)) return;
+    if (PATH_FLAG.test(flag) && hasUnresolved(value)) return;
     this.#tried(() => {
-      const text = known(value);
+      const text = requireResolved(value);
       const placeholder = placeholderIn(value);
       if (placeholder !== undefined) this.doubts.push(placeholder);
       else if (type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag)) {
@@ -191,7 +199,7 @@ class SettingsReader {
 }
 
 function strayWordFault(word: Traced, previous: Traced | undefined): Fault {
-  const value = known(word);
+  const value = requireResolved(word);
   const at = startOf(word);
   if (UNREAD_WORD.test(value) || placeholderIn(word)) throw new CannotTell("unread", value, at);
   // A directive such as `Restart=always` gets here through the backslash on the line before it.

@@ -7,8 +7,8 @@ import { flagsOf } from "./etcd_flags.ts";
 import {
   ADVERTISE_PEER,
   DEFAULT_PEER_URL,
+  INITIAL_CLUSTER,
   isSet,
-  LIST,
   LISTEN_PEER,
   type Member,
   placeOf,
@@ -61,7 +61,7 @@ export function requireModelled(member: Member, release: SetupRelease): void {
   // etcd then advertises the address of the default route. (UpdateDefaultClusterFromName)
   const usesDefaultRoute = textOf(member, ADVERTISE_PEER) === DEFAULT_PEER_URL &&
     member.urls[LISTEN_PEER].some(({ host }) => host === "0.0.0.0");
-  if (usesDefaultRoute && (member.name === "default" || member.settings.has(LIST))) {
+  if (usesDefaultRoute && (member.name === "default" || member.settings.has(INITIAL_CLUSTER))) {
     throw new CannotTell("defaultRoute", "", placeOf(member, LISTEN_PEER));
   }
 }

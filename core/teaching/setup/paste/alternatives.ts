@@ -2,7 +2,7 @@
 // are alternatives: the paste is read once with each.
 
 import { checkLimit } from "../cannot_tell.ts";
-import { type Block, isRemark } from "./blocks.ts";
+import { type Block, isCommentary } from "./blocks.ts";
 import { hasSetting } from "./launch.ts";
 
 /** `NAME=db1` or `export NAME=db1`. */
@@ -23,7 +23,7 @@ export function readingsOf(blocks: readonly Block[]): (readonly Block[])[] {
 
 /** The first paragraphs in a row that assign the same names. */
 function alternativesIn(blocks: readonly Block[]): number[] {
-  const paragraphs = Map.groupBy(blocks.filter((block) => !isRemark(block)), (block) => block.paragraph);
+  const paragraphs = Map.groupBy(blocks.filter((block) => !isCommentary(block)), (block) => block.paragraph);
   let row: number[] = [];
   let rowNames = "";
   for (const [paragraph, own] of paragraphs) {

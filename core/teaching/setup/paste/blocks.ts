@@ -73,7 +73,7 @@ export function blocksOf(paste: Traced, isHashPrompt: boolean): Block[] {
     }
     for (const [index, found] of blocksAt(lines, at, isHashPrompt).entries()) {
       const { kind, host = "", doubt } = found;
-      if (index > 0 || isRemark(found)) paragraph += 1;
+      if (index > 0 || isCommentary(found)) paragraph += 1;
       blocks.push({
         kind,
         text: join(found.lines, "\n"),
@@ -88,7 +88,7 @@ export function blocksOf(paste: Traced, isHashPrompt: boolean): Block[] {
   return blocks;
 }
 
-export function isRemark({ kind }: Pick<Block, "kind">): boolean {
+export function isCommentary({ kind }: Pick<Block, "kind">): boolean {
   return kind === "prose" || kind === "comment" || kind === "separator";
 }
 

@@ -2,7 +2,7 @@
 
 import { checkLimit } from "../cannot_tell.ts";
 
-export class Budget {
+export class ExpansionBudget {
   #spent = 0;
 
   spend(count: number): void {

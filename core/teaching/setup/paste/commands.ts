@@ -7,12 +7,12 @@ import {
   type Environment,
   isEtcd,
   type Origin,
-  started,
   type Starter,
+  starterOf,
   startsMember,
 } from "./launch.ts";
 import { Shell } from "./shell.ts";
-import { hasHole, startOf, type Traced } from "./traced.ts";
+import { hasUnresolved, startOf, type Traced } from "./traced.ts";
 import { unwrapped } from "./wrappers.ts";
 
 const CONTAINER_TOOLS = ["docker", "podman", "nerdctl"];
@@ -42,7 +42,7 @@ function memberStarters(
   start: { readonly args: readonly Traced[]; readonly env: Environment; readonly isFlotilla: boolean },
   { budget: _budget, depth: _depth, ...place }: Origin,
 ): Starter[] {
-  return startsMember(start.args) ? [started({ ...place, ...start })] : [];
+  return startsMember(start.args) ? [starterOf({ ...place, ...start })] : [];
 }
 
 /** `docker run`, `docker create`, and the same after `docker container`. */
@@ -60,6 +60,6 @@ function scriptStarters([option, script]: readonly Traced[], env: Environment, o
     command: (words, scriptEnv) => starters.push(...startersOf(words, scriptEnv, origin)),
     file() {},
   });
-  if (!isValid && !hasHole(script)) throw new CannotTell("syntax", "shell", startOf(script));
+  if (!isValid && !hasUnresolved(script)) throw new CannotTell("syntax", "shell", startOf(script));
   return starters;
 }

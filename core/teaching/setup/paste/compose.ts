@@ -5,19 +5,19 @@ import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
 import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./docker.ts";
 import { shellVariables } from "./environment_file.ts";
-import { type Container, hasSetting, type Starter, unreadable, type Variable } from "./launch.ts";
+import { type Container, hasSetting, type Starter, unreadableStarter, type Variable } from "./launch.ts";
 import type { Shell } from "./shell.ts";
 import {
   endOf,
-  hole,
   join,
-  known,
   replace,
+  requireResolved,
   slice,
   type Span,
   startOf,
   type Traced,
   trim,
+  unresolved,
   untraced,
 } from "./traced.ts";
 import { assignmentIn, quotedWords } from "./words.ts";
@@ -54,7 +54,7 @@ export function composeStarters(services: YamlMap, { text, span: whole }: Block,
     const values = ["image", "command"].flatMap((one) => scalarsOf(childOf(node, one)));
     const mayRunEtcd = starters.doubt.kind === "image" ||
       [key, ...values].some(({ text }) => /etcd/i.test(text));
-    return mayRunEtcd ? [unreadable(span, starters.doubt)] : [];
+    return mayRunEtcd ? [unreadableStarter(span, starters.doubt)] : [];
   });
 }
 
@@ -150,10 +150,12 @@ class Service {
   ): Pick<Container, "name" | "names" | "addresses" | "networks" | "ports"> {
     const node = this.#child("networks");
     const attachments = childrenOf(node);
-    const inEach = (key: string) => attachments.flatMap((one) => this.#values(key, one)).map(known);
-    const named = node?.kind === "map" ? [...node.entries.keys()] : this.#values("networks").map(known);
+    const inEach = (key: string) => attachments.flatMap((one) => this.#values(key, one)).map(requireResolved);
+    const named = node?.kind === "map"
+      ? [...node.entries.keys()]
+      : this.#values("networks").map(requireResolved);
     const attached = named.length > 0 ? named : ["default"];
-    const mode = this.#values("network_mode").map(known);
+    const mode = this.#values("network_mode").map(requireResolved);
     const longPorts = childrenOf(this.#child("ports")).filter(({ kind }) => kind === "map").map((port) =>
       join([...this.#values("published", port), ...this.#values("target", port)], ":")
     );
@@ -161,7 +163,7 @@ class Service {
       name: this.#values("container_name")[0]?.text ?? "",
       names: [
         name,
-        ...["container_name", "hostname"].flatMap((key) => this.#values(key)).map(known),
+        ...["container_name", "hostname"].flatMap((key) => this.#values(key)).map(requireResolved),
         ...inEach("aliases"),
       ],
       addresses: inEach("ipv4_address"),
@@ -197,7 +199,7 @@ class Service {
       const start = INTERPOLATION_START.exec(found.text)!;
       const { name, operator } = start.groups!;
       const variable = this.#shell.variables.get(name!);
-      if (variable === undefined) return operator ? slice(found, start[0].length, -1) : hole(found);
+      if (variable === undefined) return operator ? slice(found, start[0].length, -1) : unresolved(found);
       this.#shell.expandedOffsets.add(startOf(variable.name));
       this.#shell.budget.spend(variable.value.text.length);
       return variable.value;

@@ -2,9 +2,9 @@
 
 import { attempt, CannotTell, checkLimit, type Doubt } from "../cannot_tell.ts";
 import { readingsOf } from "./alternatives.ts";
-import { type Aside, settingsIn, sideCommandOf } from "./asides.ts";
+import { outsideCommandOf, type OutsideLine, settingsIn } from "./outside_lines.ts";
 import { blocksOf } from "./blocks.ts";
-import { Budget } from "./budget.ts";
+import { ExpansionBudget } from "./budget.ts";
 import { withInheritanceDoubt } from "./inheritance.ts";
 import { type Launch, valuesOf } from "./launch.ts";
 import { commentedOutIn, isComment, linesOf } from "./lines.ts";
@@ -19,7 +19,7 @@ export interface Cut {
   readonly launches: readonly Launch[];
   /** The other lines that were read, such as a unit for all machines, or the variables of a script. */
   readonly shared: readonly Span[];
-  readonly asides: readonly Aside[];
+  readonly outsideLines: readonly OutsideLine[];
   readonly surroundings: Surroundings;
   /** The most telling line of a pasted log. */
   readonly clue: Clue | null;
@@ -31,7 +31,7 @@ export function cutPaste(text: string): Cut {
   const cut = attempt(() => cutWithinLimits(text));
   if (!(cut instanceof CannotTell)) return cut;
   const surroundings = surroundingsOf({ remarks: [], commands: [], releaseHints: [] });
-  return { launches: [], shared: [], asides: [], surroundings, clue: null, doubts: [cut.doubt] };
+  return { launches: [], shared: [], outsideLines: [], surroundings, clue: null, doubts: [cut.doubt] };
 }
 
 /** After `# `, a command that goes on in the next line: a here-document, or etcd or Docker with a backslash. */
@@ -46,14 +46,17 @@ const CONTINUED_AFTER_HASH = new RegExp(
 function cutWithinLimits(text: string): Cut {
   checkLimit("characters", text.length);
   const paste = trace(text);
-  const budget = new Budget();
+  const budget = new ExpansionBudget();
   if (CONTINUED_AFTER_HASH.test(text)) return cutOf(paste, { isHashPrompt: true, budget });
   const withComments = cutOf(paste, { isHashPrompt: false, budget });
   if (withComments.launches.length > 0) return withComments;
   return cutOf(paste, { isHashPrompt: true, budget });
 }
 
-function cutOf(paste: Traced, { isHashPrompt, budget }: { isHashPrompt: boolean; budget: Budget }): Cut {
+function cutOf(
+  paste: Traced,
+  { isHashPrompt, budget }: { isHashPrompt: boolean; budget: ExpansionBudget },
+): Cut {
   const readings = readingsOf(blocksOf(paste, isHashPrompt)).map((blocks) => readBlocks(blocks, budget));
   const found = distinct(readings.map((reading) => launchesOf(reading, budget)));
   checkLimit("members", found.length);
@@ -70,7 +73,7 @@ function cutOf(paste: Traced, { isHashPrompt, budget }: { isHashPrompt: boolean;
   return {
     launches,
     shared: outside.filter(isShared).map((line) => ({ from: startOf(line), to: endOf(line) })),
-    asides: asidesOf(unread, reading),
+    outsideLines: outsideLinesOf(unread, reading),
     surroundings,
     clue: clueIn(unread),
     doubts: reading.doubts,
@@ -106,14 +109,17 @@ function sharedLineTest(launches: readonly Launch[], { hosts, records, added }: 
     line.at.some((at) => offsets.has(at)) || starters.some((span) => overlaps(span, line));
 }
 
-function asidesOf(unread: readonly Traced[], { commands, otherPrograms, inert }: Reading): Aside[] {
+function outsideLinesOf(
+  unread: readonly Traced[],
+  { commands, otherPrograms, inert }: Reading,
+): OutsideLine[] {
   const lines = unread.filter(({ text }) => !isComment(text) && !isLogLine(text));
   const settings = lines.flatMap((line) => {
     const found = settingsIn(line, otherPrograms.some((span) => overlaps(span, line)));
     const isInert = inert.some((span) => overlaps(span, line));
     return isInert ? found.map((setting) => ({ ...setting, value: "" })) : found;
   });
-  const sideCommands = commands.filter((words) => addedBy(words) === null)
-    .flatMap((words) => sideCommandOf(words) ?? []);
-  return [...settings, ...sideCommands].sort((a, b) => a.at - b.at);
+  const outsideCommands = commands.filter((words) => addedBy(words) === null)
+    .flatMap((words) => outsideCommandOf(words) ?? []);
+  return [...settings, ...outsideCommands].sort((a, b) => a.at - b.at);
 }

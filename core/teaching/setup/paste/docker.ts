@@ -11,7 +11,7 @@ import {
   type Starter,
   type Variable,
 } from "./launch.ts";
-import { hasHole, known, slice, startOf, type Traced, untraced } from "./traced.ts";
+import { hasUnresolved, requireResolved, slice, startOf, type Traced, untraced } from "./traced.ts";
 import { assignmentIn } from "./words.ts";
 
 /** Options without a value, such as `-dit` and `--rm`. */
@@ -50,7 +50,7 @@ export function dockerRun(
   const env = new Map<string, Variable>();
   const bareVariables: Traced[] = [];
   for (const word of all("env")) {
-    const variable = assignmentIn(word) ?? outer.get(known(word));
+    const variable = assignmentIn(word) ?? outer.get(requireResolved(word));
     if (variable) env.set(variable.name.text, variable);
     else bareVariables.push(word);
   }
@@ -102,8 +102,8 @@ function containerOf(image: Traced, options: readonly Option[]): Omit<Container,
     project: "",
     name: all("name").at(-1)?.text ?? "",
     names: ["name", "hostname", "network-alias"].flatMap(all).map(({ text }) => text),
-    addresses: all("ip").map(known),
-    networks: all("network").length > 0 ? all("network").map(known) : ["bridge"],
+    addresses: all("ip").map(requireResolved),
+    networks: all("network").length > 0 ? all("network").map(requireResolved) : ["bridge"],
     ports: all("publish").flatMap(publishedPorts),
     volumes: [...all("volume").map(volumeOf), ...mounts],
   };
@@ -128,7 +128,7 @@ export function commandOf(
     throw new CannotTell("image", image.text, startOf(image));
   }
   if (entrypoint.length > 0 || hasProgram) return [...entrypoint, ...command];
-  if (hasHole(image) && !isEtcdImage) known(image);
+  if (hasUnresolved(image) && !isEtcdImage) requireResolved(image);
   return isEtcdImage ? [untraced("etcd"), ...command] : [];
 }
 
@@ -138,7 +138,7 @@ const PORTS =
 const RANGE_LENGTH_MAX = 100;
 
 export function publishedPorts(word: Traced): PublishedPort[] {
-  const { host = "", outer, inner, last = inner, protocol } = PORTS.exec(known(word))?.groups ?? {};
+  const { host = "", outer, inner, last = inner, protocol } = PORTS.exec(requireResolved(word))?.groups ?? {};
   const count = Number(last) - Number(inner) + 1;
   if (!(count >= 1 && count <= RANGE_LENGTH_MAX)) throw new CannotTell("setting", word.text, startOf(word));
   return Array.from({ length: protocol === "udp" ? 0 : count }, (_, index) => ({

@@ -1,7 +1,7 @@
 // A file of variables, as each of its three readers understands it. They differ in quotes and comments.
 
 import { CannotTell } from "../cannot_tell.ts";
-import type { Budget } from "./budget.ts";
+import type { ExpansionBudget } from "./budget.ts";
 import type { Environment, Variable } from "./launch.ts";
 import { Shell } from "./shell.ts";
 import { join, matches, replace, slice, startOf, type Traced, trim, writtenAs } from "./traced.ts";
@@ -64,7 +64,7 @@ export function dockerVariables(file: Traced): Environment {
 }
 
 /** @throws CannotTell if a shell would run any part of the file as a command. */
-export function shellVariables(file: Traced, budget: Budget): Environment {
+export function shellVariables(file: Traced, budget: ExpansionBudget): Environment {
   const shell = new Shell(budget);
   const isValid = shell.run(file, {
     command([program]) {

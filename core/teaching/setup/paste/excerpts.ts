@@ -31,14 +31,14 @@ function isExcerpt(file: PastedFile, largestSize: number): boolean {
   const flags = flagsIn(file);
   const hasUrls = [...flags].some((flag) => flag.endsWith("-urls"));
   if (flags.size < FILE_ENTRIES_MIN && !hasUrls) return true;
-  if (flags.size === largestSize || (file.isMarked && flags.has("name"))) return false;
+  if (flags.size === largestSize || (file.isAfterSeparator && flags.has("name"))) return false;
   if (flags.size < FILE_ENTRIES_MIN && !flags.has("name")) return true;
   const lacksSharedSettings = !flags.has("initial-cluster") && !flags.has("initial-cluster-token");
   return lacksSharedSettings && flags.size <= largestSize * DIFFERENCES_SHARE_MAX;
 }
 
 function secondHalf(first: PastedFile | undefined, second: PastedFile | undefined): PastedFile | undefined {
-  if (first === undefined || second === undefined || second.isMarked) return undefined;
+  if (first === undefined || second === undefined || second.isAfterSeparator) return undefined;
   const earlier = flagsIn(first);
   return [...flagsIn(second)].some((flag) => earlier.has(flag)) ? undefined : second;
 }

@@ -2,7 +2,7 @@
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { Doubt } from "../cannot_tell.ts";
-import type { Budget } from "./budget.ts";
+import type { ExpansionBudget } from "./budget.ts";
 import type { Span, Traced } from "./traced.ts";
 import { scalarsOf, type YamlMap } from "./yaml_tree.ts";
 
@@ -46,7 +46,7 @@ export interface PastedFile {
   /** From the heading or the command before it; empty if unknown. */
   readonly path: string;
   /** A line of `---` separates it from the file before it. */
-  readonly isMarked: boolean;
+  readonly isAfterSeparator: boolean;
   readonly doubt: Doubt | undefined;
 }
 
@@ -65,7 +65,7 @@ export interface ConfigFile {
 
 /** What a command's launches take from the text around it. */
 export interface Origin extends Pick<Launch, "form" | "span" | "host" | "cutAt" | "container"> {
-  readonly budget: Budget;
+  readonly budget: ExpansionBudget;
   readonly depth?: number;
 }
 
@@ -104,7 +104,7 @@ export interface Starter {
   readonly start: (file: Traced | null) => readonly Launch[];
 }
 
-export function started(launch: Launch): Starter {
+export function starterOf(launch: Launch): Starter {
   return { span: launch.span, environmentFiles: [], areFilesOptional: true, start: () => [launch] };
 }
 
@@ -113,12 +113,12 @@ export function unreadableLaunch(span: Span, doubt: Doubt): Launch {
   return { form: "shell", span, args: [], env: new Map(), doubt };
 }
 
-export function unreadable(span: Span, doubt: Doubt): Starter {
-  return started(unreadableLaunch(span, doubt));
+export function unreadableStarter(span: Span, doubt: Doubt): Starter {
+  return starterOf(unreadableLaunch(span, doubt));
 }
 
 /** Adds to the launches of a starter. An earlier cut or doubt stays, because it explains the later ones. */
-export function amended(
+export function amendedStarter(
   starter: Starter,
   change: Partial<Pick<Launch, "span" | "cutAt" | "doubt">>,
 ): Starter {

@@ -1,7 +1,7 @@
 // Decides which command reads which file. One unit often serves every machine, each with a file of its own.
 
 import { attemptWithinLimits, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import type { Budget } from "./budget.ts";
+import type { ExpansionBudget } from "./budget.ts";
 import { configFileOf } from "./config_file.ts";
 import { shellVariables, systemdVariables } from "./environment_file.ts";
 import { memberFiles } from "./excerpts.ts";
@@ -20,7 +20,10 @@ import { type Span, startOf } from "./traced.ts";
 const PACKAGED_FILES = ["/etc/default/etcd", "/etc/etcd/etcd.conf"];
 
 /** In the order of the text. */
-export function launchesOf({ starters, variableFiles, configFiles }: Reading, budget: Budget): Launch[] {
+export function launchesOf(
+  { starters, variableFiles, configFiles }: Reading,
+  budget: ExpansionBudget,
+): Launch[] {
   const launches = withVariableFiles(starters, variableFiles, budget);
   const readers = launches.filter((launch) => configPathOf(launch) !== undefined);
   const others = launches.filter((launch) => !readers.includes(launch));
@@ -63,7 +66,7 @@ function tried(span: Span, start: () => readonly Launch[]): readonly Launch[] {
 function withVariableFiles(
   starters: readonly Starter[],
   pasted: readonly PastedFile[],
-  budget: Budget,
+  budget: ExpansionBudget,
 ): Launch[] {
   const readers = starters.filter(({ environmentFiles }) => environmentFiles.length > 0);
   const files = memberFiles(pasted, readers.length > 0);
@@ -106,7 +109,7 @@ function startedWithFiles(readers: readonly Starter[], files: readonly PastedFil
 }
 
 /** A file without its unit. systemd and a shell must then agree on what it says. */
-function launchOfFile(file: PastedFile, budget: Budget): Launch {
+function launchOfFile(file: PastedFile, budget: ExpansionBudget): Launch {
   const env = systemdVariables(file.text);
   const launch = { form: "environment", span: file.span, paths: [file.path], args: [], env } as const;
   if (file.doubt !== undefined || PACKAGED_FILES.includes(file.path)) return { ...launch, doubt: file.doubt };

@@ -2,19 +2,19 @@
 // whatever runs etcd: a command, a unit or a Compose service. A later step pairs starters and files into members.
 
 import { attemptWithinLimits, CannotTell, checkLimit, type Doubt, doubt } from "../cannot_tell.ts";
-import { type Block, blocksOf, isRemark } from "./blocks.ts";
-import type { Budget } from "./budget.ts";
+import { type Block, blocksOf, isCommentary } from "./blocks.ts";
+import type { ExpansionBudget } from "./budget.ts";
 import { startersOf } from "./commands.ts";
 import { composeStarters } from "./compose.ts";
 import { isConfigFile } from "./config_file.ts";
 import {
-  amended,
+  amendedStarter,
   type Environment,
   hasSetting,
   isEtcdVariable,
   type PastedFile,
   type Starter,
-  unreadable,
+  unreadableStarter,
 } from "./launch.ts";
 import { formBegunBy } from "./other_forms.ts";
 import { isOmission, placeholderIn } from "./placeholders.ts";
@@ -42,7 +42,7 @@ export interface Reading {
   readonly doubts: Doubt[];
 }
 
-export function readBlocks(blocks: readonly Block[], budget: Budget): Reading {
+export function readBlocks(blocks: readonly Block[], budget: ExpansionBudget): Reading {
   const reader = new Reader(budget);
   reader.read(blocks, 0);
   return reader.result();
@@ -93,7 +93,7 @@ class Reader {
   /** Set by a separator line such as `---`, and cleared by the next file. */
   #isAfterSeparator = false;
 
-  constructor(budget: Budget) {
+  constructor(budget: ExpansionBudget) {
     this.#shell = new Shell(budget);
   }
 
@@ -162,18 +162,18 @@ class Reader {
   /** A block with settings is still a member, of which nothing can be told. Any other is only skipped. */
   #recordFailure({ text, span }: Block, failure: Doubt): void {
     const isMember = hasSetting(text.text) || RUNS_ETCD.test(text.text) || failure.kind === "image";
-    if (isMember) this.#reading.starters.push(unreadable(span, placeholderIn(text) ?? failure));
+    if (isMember) this.#reading.starters.push(unreadableStarter(span, placeholderIn(text) ?? failure));
   }
 
   /** Dots next to a member's settings stand for more of them. */
   #recordOmission({ text }: Block, neighbours: readonly (Block | undefined)[]): void {
-    const touchesSettings = neighbours.some((one) => one && !isRemark(one) && hasSetting(one.text.text));
+    const touchesSettings = neighbours.some((one) => one && !isCommentary(one) && hasSetting(one.text.text));
     if (touchesSettings) this.#reading.doubts.push(doubt("placeholder", text.text, startOf(text)));
   }
 
   #pathAfter(block: Block): string {
     const { text } = block.text;
-    const isHeading = isRemark(block) || (block.kind === "shell" && !text.includes("\n"));
+    const isHeading = isCommentary(block) || (block.kind === "shell" && !text.includes("\n"));
     if (!isHeading || RUNS_ETCD.test(text)) return "";
     const kept = block.kind === "comment" ? this.#path : "";
     return PATH.exec(text.slice(0, HEADING_LENGTH_MAX))?.[0] ?? kept;
@@ -181,14 +181,14 @@ class Reader {
 
   #addStarters(starters: readonly Starter[], doubt: Doubt | undefined): void {
     for (const starter of starters) {
-      this.#reading.starters.push(doubt === undefined ? starter : amended(starter, { doubt }));
+      this.#reading.starters.push(doubt === undefined ? starter : amendedStarter(starter, { doubt }));
     }
     checkLimit("members", this.#reading.starters.length / STARTERS_PER_MEMBER_MAX);
   }
 
   #addFile(files: PastedFile[], { text, span, doubt }: Block): void {
-    const isMarked = this.#isAfterSeparator;
-    files.push({ text, span, path: this.#path, isMarked, doubt: placeholderIn(text) ?? doubt });
+    const isAfterSeparator = this.#isAfterSeparator;
+    files.push({ text, span, path: this.#path, isAfterSeparator, doubt: placeholderIn(text) ?? doubt });
     this.#isAfterSeparator = false;
     checkLimit("members", files.length / FILES_PER_MEMBER_MAX);
   }
@@ -236,7 +236,7 @@ class Reader {
     // Without any backslash, the line breaks are probably those of a window, not of the command.
     const isWrapped = !(previous.block.text.text + block.text.text).includes("\\");
     const change = isWrapped ? { doubt: doubt("backslash", "", previous.end - 1) } : { cutAt: previous.end };
-    this.#reading.starters.push(amended(last, { ...change, span }));
+    this.#reading.starters.push(amendedStarter(last, { ...change, span }));
   }
 
   #readVariables(block: Block, depth: number): void {

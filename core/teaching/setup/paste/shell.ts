@@ -3,19 +3,19 @@
 
 import { type Command, parse, type SyntaxNode, type Word, type WordPart } from "unbash";
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
-import type { Budget } from "./budget.ts";
+import type { ExpansionBudget } from "./budget.ts";
 import { type Environment, hasSetting, type Variable } from "./launch.ts";
 import { checkNesting } from "./nesting.ts";
 import {
   decoded,
-  hasHole,
-  hole,
+  hasUnresolved,
   join,
-  known,
   matches,
+  requireResolved,
   slice,
   startOf,
   type Traced,
+  unresolved,
   untraced,
   writtenAs,
 } from "./traced.ts";
@@ -42,10 +42,10 @@ export class Shell {
   readonly exported: Set<string>;
   /** The offsets of the assignments whose values have been expanded. */
   readonly expandedOffsets = new Set<number>();
-  readonly budget: Budget;
+  readonly budget: ExpansionBudget;
   #exportsAll = false;
 
-  constructor(budget: Budget, env: Environment = new Map()) {
+  constructor(budget: ExpansionBudget, env: Environment = new Map()) {
     this.budget = budget;
     this.variables = new Map(env);
     this.exported = new Set(env.keys());
@@ -87,8 +87,8 @@ export class Shell {
       case "For":
         for (const value of (node.wordlist ?? []).flatMap((word) => this.#fields(word, source))) {
           const loop = slice(source, node.pos, node.end);
-          if (hasHole(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
-          known(value);
+          if (hasUnresolved(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
+          requireResolved(value);
           this.variables.set(node.name.value, { name: slice(source, node.name.pos, node.name.end), value });
           visit(node.body);
         }
@@ -106,7 +106,7 @@ export class Shell {
   /** Text that is not followed may have given its variables any value. */
   #forgetVariablesOf(skipped: Traced): void {
     for (const name of matches(skipped, ASSIGNED_NAME)) {
-      this.variables.set(name.text, { name, value: hole(join([untraced("$"), name])) });
+      this.variables.set(name.text, { name, value: unresolved(join([untraced("$"), name])) });
     }
   }
 
@@ -145,7 +145,7 @@ export class Shell {
       const name = slice(source, one.pos, one.pos + one.name.length);
       // Arrays are not followed.
       if (one.value.type !== "Word" || one.index !== undefined) {
-        yield { name, value: hole(name) };
+        yield { name, value: unresolved(name) };
         continue;
       }
       const before = one.append ? [this.#valueOf(one.name, name)] : [];
@@ -174,7 +174,7 @@ export class Shell {
       for (const word of args) {
         const variable = assignmentIn(word);
         const name = variable?.name.text ?? word.text;
-        if (hasHole(word) && variable === null) known(word);
+        if (hasUnresolved(word) && variable === null) requireResolved(word);
         if (variable !== null) this.variables.set(name, variable);
         if (exports) this.exported.add(name);
       }
@@ -186,7 +186,7 @@ export class Shell {
     return [...(name ? [name] : []), ...args].flatMap((word) => {
       if (word.type === "Word") return this.#fields(word, source);
       const start = slice(source, word.pos, word.pos + word.name.length + 1);
-      return [join([start, word.value.type === "Word" ? this.#text(word.value, source) : hole(start)])];
+      return [join([start, word.value.type === "Word" ? this.#text(word.value, source) : unresolved(start)])];
     });
   }
 
@@ -201,7 +201,7 @@ export class Shell {
     const fields: Traced[][] = [[]];
     for (const part of word.parts) {
       const value = this.#part(part, source);
-      if (!part.type.endsWith("Expansion") || hasHole(value)) fields.at(-1)!.push(value);
+      if (!part.type.endsWith("Expansion") || hasUnresolved(value)) fields.at(-1)!.push(value);
       else {
         for (const piece of matches(value, /[ \t\n]+|[^ \t\n]+/g)) {
           if (/^[ \t\n]/.test(piece.text)) fields.push([]);
@@ -236,10 +236,10 @@ export class Shell {
         return this.#valueOf(part.text.slice(1), written);
       case "ParameterExpansion": {
         const { parameter, operation, prefix, index } = part;
-        if (prefix !== undefined || index !== undefined) return hole(written);
+        if (prefix !== undefined || index !== undefined) return unresolved(written);
         if (operation === undefined) return this.#valueOf(parameter, written);
         if (operation.type !== "Default" || !operation.operator.endsWith("-") || /^\d/.test(parameter)) {
-          return hole(written);
+          return unresolved(written);
         }
         const isSet = operation.operator === "-"
           ? this.variables.has(parameter)
@@ -247,13 +247,13 @@ export class Shell {
         return isSet ? this.#valueOf(parameter, written) : this.#text(operation.operand, source);
       }
       default:
-        return hole(written);
+        return unresolved(written);
     }
   }
 
   #valueOf(name: string, written: Traced): Traced {
     const variable = this.variables.get(name);
-    if (variable === undefined) return hole(written);
+    if (variable === undefined) return unresolved(written);
     this.expandedOffsets.add(startOf(variable.name));
     this.budget.spend(variable.value.text.length);
     return variable.value;

@@ -2,7 +2,7 @@
 
 import { isLogLine } from "./logs.ts";
 import { hasSetting } from "./launch.ts";
-import { hasHole, startOf, type Traced } from "./traced.ts";
+import { hasUnresolved, startOf, type Traced } from "./traced.ts";
 
 export interface Surroundings {
   /** From lines of /etc/hosts. */
@@ -80,7 +80,8 @@ export function addedBy(words: readonly Traced[]): AddedMember | null {
   const line = lineOf(words);
   const urls = MEMBER_ADD.exec(line)?.groups?.urls;
   if (
-    urls === undefined || !line.includes("etcdctl") || line.includes("--learner") || hasHole({ text: urls })
+    urls === undefined || !line.includes("etcdctl") || line.includes("--learner") ||
+    hasUnresolved({ text: urls })
   ) return null;
   return { peerUrls: urls.split(","), at: startOf(words[0]!) };
 }

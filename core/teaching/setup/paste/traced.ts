@@ -17,9 +17,9 @@ export interface Span {
 }
 
 /** Encloses an expansion whose value the paste does not give. It is a noncharacter, so no text needs it. */
-const HOLE = "\uffff";
-/** Replaces each blank in a hole, so that `$(hostname -s)` stays one word for the next parser. */
-const BLANK_IN_HOLE = "\ufffe";
+const UNRESOLVED_MARK = "\uffff";
+/** Replaces each blank in a unresolved, so that `$(hostname -s)` stays one word for the next parser. */
+const BLANK_IN_UNRESOLVED = "\ufffe";
 
 /** What shells, systemd and YAML skip. Unlike JavaScript, they keep a no-break space. */
 const BLANKS = " \t\r\n";
@@ -110,23 +110,23 @@ export function endOf({ at }: Traced): number {
 }
 
 /** Stands for the unknown value of this expansion. It is an error only if something depends on it. */
-export function hole(source: Traced): Traced {
-  const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_HOLE), at: source.at };
-  return join([untraced(HOLE), oneWord, untraced(HOLE)]);
+export function unresolved(source: Traced): Traced {
+  const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_UNRESOLVED), at: source.at };
+  return join([untraced(UNRESOLVED_MARK), oneWord, untraced(UNRESOLVED_MARK)]);
 }
 
-export function hasHole({ text }: Pick<Traced, "text">): boolean {
-  return text.includes(HOLE);
+export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
+  return text.includes(UNRESOLVED_MARK);
 }
 
 /** @throws CannotTell if a part of the text is unknown. */
-export function known(traced: Traced): string {
-  const index = traced.text.indexOf(HOLE);
+export function requireResolved(traced: Traced): string {
+  const index = traced.text.indexOf(UNRESOLVED_MARK);
   if (index < 0) return traced.text;
-  const expansion = withoutHoles(traced.text.split(HOLE)[1]!);
+  const expansion = withoutUnresolvedMarks(traced.text.split(UNRESOLVED_MARK)[1]!);
   throw new CannotTell("variable", expansion, traced.at[index + 1]);
 }
 
-export function withoutHoles(text: string): string {
-  return text.replaceAll(HOLE, "").replaceAll(BLANK_IN_HOLE, " ");
+export function withoutUnresolvedMarks(text: string): string {
+  return text.replaceAll(UNRESOLVED_MARK, "").replaceAll(BLANK_IN_UNRESOLVED, " ");
 }

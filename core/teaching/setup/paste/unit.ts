@@ -6,15 +6,15 @@ import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
 import { systemdVariables } from "./environment_file.ts";
 import { type Environment, hasSetting, isEtcdVariable, type Starter } from "./launch.ts";
-import type { Budget } from "./budget.ts";
-import { endOf, hole, join, replace, slice, startOf, type Traced, trim, untraced } from "./traced.ts";
+import type { ExpansionBudget } from "./budget.ts";
+import { endOf, join, replace, slice, startOf, type Traced, trim, unresolved, untraced } from "./traced.ts";
 import { assignmentIn, quotedWords } from "./words.ts";
 
 /** etcd in the program's path or as a word, but not in another program's flag such as `--etcd-servers=…`. */
 const MAY_RUN_ETCD = /^\S*etcd|(?:^|\s)(?!-)\S*etcd/;
 
 /** Null for the unit of another program. */
-export function unitStarter({ text: file, span }: Block, budget: Budget): Starter | null {
+export function unitStarter({ text: file, span }: Block, budget: ExpansionBudget): Starter | null {
   const { all, cutAt } = directivesOf(file);
   const own: Environment = new Map(
     all("Environment").flatMap(quotedWords).flatMap((word) => assignmentIn(withSpecifiers(word)) ?? [])
@@ -78,7 +78,7 @@ function directivesOf(file: Traced) {
 
 /** `%H` and its like depend on the machine. */
 function withSpecifiers(word: Traced): Traced {
-  return replace(word, /%[%a-zA-Z]/g, (found) => found.text === "%%" ? slice(found, 1) : hole(found));
+  return replace(word, /%[%a-zA-Z]/g, (found) => found.text === "%%" ? slice(found, 1) : unresolved(found));
 }
 
 /**
@@ -88,11 +88,11 @@ function withSpecifiers(word: Traced): Traced {
 function expanded(
   word: Traced,
   env: Environment,
-  { budget, isComplete }: { budget: Budget; isComplete: boolean },
+  { budget, isComplete }: { budget: ExpansionBudget; isComplete: boolean },
 ): Traced[] {
   const valueOf = (found: Traced) => {
     const value = env.get(found.text.replace(/[${}]/g, ""))?.value ??
-      (isComplete ? untraced("") : hole(found));
+      (isComplete ? untraced("") : unresolved(found));
     budget.spend(value.text.length);
     return value;
   };

@@ -3,7 +3,7 @@
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Check, CheckedMember } from "#core/teaching/setup/check.ts";
 import { type Band, bandsOf } from "#core/teaching/setup/marks.ts";
-import { withoutHoles } from "#core/teaching/setup/paste/traced.ts";
+import { withoutUnresolvedMarks } from "#core/teaching/setup/paste/traced.ts";
 import type { CheckStrings } from "./en.ts";
 
 export interface LabelledBand extends Band {
@@ -37,6 +37,6 @@ export function nameOf(member: CheckedMember, { members }: Check, text: CheckStr
 
 /** Backticks mark code in a sentence, so a pasted one must not end it. */
 export function quotable(text: string): string {
-  const shown = visible(withoutHoles(text)).replaceAll("`", "ˋ");
+  const shown = visible(withoutUnresolvedMarks(text)).replaceAll("`", "ˋ");
   return shown.length > VALUE_LENGTH_MAX ? `${shown.slice(0, VALUE_LENGTH_MAX)}…` : shown;
 }

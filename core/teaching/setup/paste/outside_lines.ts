@@ -4,11 +4,11 @@
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { baseName, flagOfVariable, isEtcdVariable } from "./launch.ts";
 import { formOfSetting, type OtherForm } from "./other_forms.ts";
-import { hasHole, startOf, type Traced } from "./traced.ts";
+import { hasUnresolved, startOf, type Traced } from "./traced.ts";
 
-export type Aside = StraySetting | SideCommand;
+export type OutsideLine = OutsideSetting | OutsideCommand;
 
-export interface StraySetting {
+export interface OutsideSetting {
   readonly kind: "setting";
   readonly flag: string;
   /** Empty if the line only names or explains the setting. */
@@ -17,7 +17,7 @@ export interface StraySetting {
   readonly at: number;
 }
 
-export interface SideCommand {
+export interface OutsideCommand {
   readonly kind:
     /** It rewrites a file that may be a member's, or closes a member's port. */
     | "interferes"
@@ -47,7 +47,7 @@ const LINE_END = /["'` ,\\]{1,8}$/;
 const PUNCTUATION_AT_END = /[.,;)\\]{1,8}$/;
 
 /** @param isInCommand the line belongs to another program, which may have flags such as `--data-dir` too. */
-export function settingsIn(line: Traced, isInCommand: boolean): StraySetting[] {
+export function settingsIn(line: Traced, isInCommand: boolean): OutsideSetting[] {
   const content = line.text.trimEnd().replace(LINE_END, "");
   const form = formOfSetting(line.text);
   return [...line.text.matchAll(SETTING)].flatMap((match) => {
@@ -78,7 +78,7 @@ const LOCAL_SETTINGS_FILE = /^[^/~].*\.(?:sh|env|conf|ya?ml|service)$/;
 const IN_PLACE = /^-\w*i|^--in-place/;
 
 /** Null for a command that cannot concern a member. */
-export function sideCommandOf(words: readonly Traced[]): SideCommand | null {
+export function outsideCommandOf(words: readonly Traced[]): OutsideCommand | null {
   const program = baseName(words[0]!.text);
   const args = words.slice(1).map(({ text }) => text);
   const line = [program, ...args].join(" ");
@@ -92,6 +92,6 @@ export function sideCommandOf(words: readonly Traced[]): SideCommand | null {
   if (!editsInPlace) return null;
   const [_script, ...paths] = args.filter((arg) => !arg.startsWith("-"));
   const mayBeMembers = /etcd/i.test(line) ||
-    paths.some((path) => LOCAL_SETTINGS_FILE.test(path) || hasHole({ text: path }));
+    paths.some((path) => LOCAL_SETTINGS_FILE.test(path) || hasUnresolved({ text: path }));
   return { ...command, paths, kind: mayBeMembers ? "interferes" : "edits" };
 }
