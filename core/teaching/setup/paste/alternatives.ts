@@ -1,5 +1,11 @@
-// Guides often set the same variables once for each machine, and then give one command for all. Such paragraphs
-// are alternatives: the paste is read once with each.
+// Finds paragraphs that are alternatives to each other. Guides often set the same variables once for each
+// machine, and then give one command for all. The paste is then read once with each of these paragraphs:
+//
+//     NAME=db1
+//
+//     NAME=db2
+//
+//     etcd --name $NAME
 
 import { checkLimit } from "../cannot_tell.ts";
 import { type Block, isCommentary } from "./blocks.ts";
@@ -7,11 +13,12 @@ import { hasSetting } from "./launch.ts";
 
 /** `NAME=db1` or `export NAME=db1`. */
 const ASSIGNS = /^(?:export\s+)?\w+=/;
-/** The program, or a continued line. */
+/** `etcd` as a word, as in `NAME=db1 etcd --name …`, or a backslash that continues the line. */
 const RUNS_COMMAND = /\s(?:\S*\/)?etcd\s|\\\n/;
+/** The `NAME` of each `NAME=value`. */
 const ASSIGNED_NAME = /(?<!\S)\w+(?==)/g;
 
-/** The blocks of each reading; one reading if the paste has no alternatives. */
+/** Returns the blocks to read for each alternative, or all blocks once if the paste has no alternatives. */
 export function readingsOf(blocks: readonly Block[]): (readonly Block[])[] {
   const alternatives = alternativesIn(blocks);
   checkLimit("members", alternatives.length);
@@ -21,22 +28,23 @@ export function readingsOf(blocks: readonly Block[]): (readonly Block[])[] {
   );
 }
 
-/** The first paragraphs in a row that assign the same names. */
+/** Returns the numbers of the first consecutive paragraphs that assign the same names. */
 function alternativesIn(blocks: readonly Block[]): number[] {
-  const paragraphs = Map.groupBy(blocks.filter((block) => !isCommentary(block)), (block) => block.paragraph);
-  let row: number[] = [];
-  let rowNames = "";
-  for (const [paragraph, own] of paragraphs) {
-    const names = own.every(onlyAssigns) ? assignedNames(own) : "";
-    if (names !== "" && names === rowNames) {
-      row.push(paragraph);
+  const code = blocks.filter((block) => !isCommentary(block));
+  const blocksByParagraph = Map.groupBy(code, (block) => block.paragraph);
+  let series: number[] = [];
+  let namesInSeries = "";
+  for (const [paragraph, ownBlocks] of blocksByParagraph) {
+    const names = ownBlocks.every(onlyAssigns) ? assignedNames(ownBlocks) : "";
+    if (names !== "" && names === namesInSeries) {
+      series.push(paragraph);
       continue;
     }
-    if (row.length > 1) break;
-    row = [paragraph];
-    rowNames = names;
+    if (series.length > 1) break;
+    series = [paragraph];
+    namesInSeries = names;
   }
-  return row;
+  return series;
 }
 
 function onlyAssigns({ kind, text: { text } }: Block): boolean {
@@ -45,6 +53,8 @@ function onlyAssigns({ kind, text: { text } }: Block): boolean {
   return isScript && ASSIGNS.test(text) && !RUNS_COMMAND.test(text);
 }
 
+/** Returns a key such as "HOST,NAME", which is the same for paragraphs that assign the same names. */
 function assignedNames(blocks: readonly Block[]): string {
-  return blocks.flatMap(({ text }) => text.text.match(ASSIGNED_NAME) ?? []).sort().join();
+  const names = blocks.flatMap(({ text }) => text.text.match(ASSIGNED_NAME) ?? []);
+  return names.sort().join();
 }

@@ -1,4 +1,5 @@
-// Divides a paste into commands, files and prose. Each block is then small enough for the parser of its format.
+// Divides pasted text into blocks: one shell command, one file, or one line of prose. Each block is in a single
+// format, so the parser of that format can read it.
 
 import { procfileProcess } from "#core/etcd/services/procfile_line.ts";
 import type { Doubt } from "../cannot_tell.ts";
@@ -31,11 +32,16 @@ import { endOf, join, slice, type Span, startOf, type Traced, trim } from "./tra
 export type BlockKind =
   | "shell"
   | "procfile"
+  /** A file of `ETCD_…=` lines. */
   | "variables"
+  /** A YAML file for etcd's --config-file. */
   | "config"
   | "compose"
+  /** A systemd unit. */
   | "unit"
+  /** YAML that the check does not read, such as a Kubernetes manifest. */
   | "otherForm"
+  /** A line of `---`. */
   | "separator"
   | "comment"
   | "prose";
@@ -45,14 +51,15 @@ export interface Block {
   /** Without prompts and common indentation. */
   readonly text: Traced;
   readonly span: Span;
-  /** The machine in the prompt; empty if it names none. */
+  /** The machine in the shell prompt, such as "db1" in `root@db1:~#`. It is empty if the prompt names none. */
   readonly host: string;
-  /** Blank lines, comments and prose separate the paragraphs. */
+  /** The number of its paragraph. Blank lines, comments and prose separate the paragraphs. */
   readonly paragraph: number;
   /** Set if one of its boundaries is unclear. */
   readonly doubt: Doubt | undefined;
 }
 
+/** A block as a range of lines, before it has its offsets and its paragraph. */
 interface Found extends FileLines {
   readonly kind: BlockKind;
   readonly lines: readonly Traced[];
@@ -71,7 +78,8 @@ export function blocksOf(paste: Traced, isHashPrompt: boolean): Block[] {
       paragraph += 1;
       continue;
     }
-    for (const [index, found] of blocksAt(lines, at, isHashPrompt).entries()) {
+    const foundBlocks = blocksAt(lines, { at, isHashPrompt });
+    for (const [index, found] of foundBlocks.entries()) {
       const { kind, host = "", doubt } = found;
       if (index > 0 || isCommentary(found)) paragraph += 1;
       blocks.push({
@@ -95,14 +103,18 @@ export function isCommentary({ kind }: Pick<Block, "kind">): boolean {
 /** A file also takes the commented-out settings directly above and below it. */
 function spanOf({ kind, start, end }: Found, lines: readonly Traced[]): Span {
   const isFile = kind === "variables" || kind === "config";
-  let first = start;
-  while (isFile && first > 0 && commentedOutIn(lines[first - 1]!) !== null) first--;
-  let next = end;
-  while (isFile && next < lines.length && commentedOutIn(lines[next]!) !== null) next++;
-  // Between two files that touch, they go with the second.
-  const touchesNext = next < lines.length && !isBlank(lines[next]!.text) && !isComment(lines[next]!.text);
-  const last = lines.slice(start, touchesNext ? end : next).findLast(({ text }) => text !== "")!;
-  return { from: startOf(lines[first]!), to: endOf(last) };
+  const isCommentedOut = (line: Traced | undefined) => line !== undefined && commentedOutIn(line) !== null;
+  let extendedStart = start;
+  while (isFile && isCommentedOut(lines[extendedStart - 1])) extendedStart--;
+  let extendedEnd = end;
+  while (isFile && isCommentedOut(lines[extendedEnd])) extendedEnd++;
+
+  // If the next file follows without a gap, the commented-out settings between the two belong to that one.
+  const following = lines[extendedEnd];
+  const touchesNext = following !== undefined && !isBlank(following.text) && !isComment(following.text);
+  const ownLines = lines.slice(start, touchesNext ? end : extendedEnd);
+  const lastLine = ownLines.findLast(({ text }) => text !== "")!;
+  return { from: startOf(lines[extendedStart]!), to: endOf(lastLine) };
 }
 
 /** Keys of Compose and etcd whose value may look like a Procfile's command. */
@@ -110,16 +122,21 @@ const NOT_PROCESS_NAMES = ["command", "entrypoint", "image", "name", "data-dir"]
 /** Markdown's inline code, if it is all that a line or a list item holds: "1. `etcd --name a`". */
 const INLINE_CODE = /^(?:[-*]\s+|\d+\.\s+)?`[^`]+`$/;
 
-/** One block, or several files that follow each other. */
-function blocksAt(lines: readonly Traced[], at: number, isHashPrompt: boolean): Found[] {
+interface Position {
+  /** The index of the block's first line. */
+  readonly at: number;
+  readonly isHashPrompt: boolean;
+}
+
+/** Returns the block that begins at this line, or several if files of one format follow each other. */
+function blocksAt(lines: readonly Traced[], { at, isHashPrompt }: Position): Found[] {
   const line = trim(lines[at]!);
   const text = line.text.trim();
-  const single = (
-    kind: BlockKind,
-    content = line,
-  ): Found[] => [{ kind, lines: [content], start: at, end: at + 1 }];
+  const single = (kind: BlockKind, content = line): Found[] => {
+    return [{ kind, lines: [content], start: at, end: at + 1 }];
+  };
   const command = (kind: BlockKind, first: Traced, host = ""): Found[] => {
-    const taken = commandAt(lines, at, first);
+    const taken = commandAt(lines, { at, firstLine: first });
     return [{ kind, lines: taken, host, start: at, end: at + taken.length }];
   };
   const files = (kind: BlockKind, found: readonly FileLines[]): Found[] =>

@@ -1,4 +1,4 @@
-// Recognizes prompts and shell commands, and finds the lines that one command takes.
+// Recognizes shell prompts and commands in pasted text, and finds the lines that belong to one command.
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { dedented, indentOf, isBlank, isFence, isSeparator } from "./lines.ts";
@@ -11,7 +11,7 @@ const PROMPTS = [
   /^(?<host>[\w.-]+)[ :][~/][^\s#$]{0,200} ?[#$]\s*/, // db1 ~ #
   /^(?<host>[\w.-]+)[#$] \s*/, // db1$
   /^[~/]\S{0,200} ?[#$] \s*/, // ~/etcd $
-  /^[$%❯➜] \s*/,
+  /^[$%❯➜] \s*/, // $
 ];
 /** Stands before a prompt, such as `(venv) `. */
 const ENVIRONMENT_NAME = /^\([\w.-]+\) /;
@@ -54,6 +54,7 @@ const COMMAND_STARTS = [
   /^(?:function\s+)?[\w-]+\s*\(\)/, // start()
   /^function\s+[\w-]+\s*\{/, // function start {
 ];
+/** The `--name` of a line such as `--name db1 \`. */
 const LEADING_FLAG = /^--?(?<flag>[a-z0-9-]+)/;
 
 /** A line that begins with one of etcd's flags counts too: it was meant to continue a command. */
@@ -65,35 +66,46 @@ export function isCommand(line: string): boolean {
 /** Such as `GOMAXPROCS=2 exec `. */
 const BEFORE_PROGRAM = /^(?:\w+=\S*\s+|env\s+|exec\s+)*/;
 
-/** The word "etcd" alone is not enough. */
+/** Whether the command runs etcd with arguments. The word "etcd" alone may be prose. */
 export function startsEtcd(command: string): boolean {
   return command.includes(" ") && ETCD_COMMAND.test(command.replace(BEFORE_PROGRAM, ""));
 }
 
-/** An open loop is followed this far, and an open quote this far. */
+/** A command ends after this many lines, even if its loop is still open. */
 const COMMAND_LINES_MAX = 200;
+/** A quote that is still open after this many lines is taken for an apostrophe or a typo. */
 const QUOTE_LINES_MAX = 40;
 /** Such as `<<EOF` or `<<-'EOF'`. */
 const HERE_DOCUMENT = /(?<!<)<<-?\s*["'\\]?(?<delimiter>[A-Za-z_]\w*)/;
+/** A line that ends in `\`, `&&` or `|`. */
 const CONTINUES = /(?:\\|&&|\|)$/;
 
-/**
- * A command with its continuation lines, its here-document, or the body of its loop.
- * @param first its first line, without the prompt.
- */
-export function commandAt(lines: readonly Traced[], at: number, first: Traced): Traced[] {
+interface CommandStart {
+  /** The index of the command's first line. */
+  readonly at: number;
+  /** That line, trimmed and without its prompt. */
+  readonly firstLine: Traced;
+}
+
+/** Returns the lines of a command, with its continuation lines, its here-document, or the body of its loop. */
+export function commandAt(lines: readonly Traced[], { at, firstLine }: CommandStart): Traced[] {
   const indent = indentOf(lines[at]!);
-  const hasPrompt = trim(lines[at]!).text !== first.text;
-  // A space after a backslash matters, so the first line gets its end back.
-  const trailing = slice(lines[at]!, indent.length + trim(lines[at]!).text.length);
+  const trimmedText = trim(lines[at]!).text;
+  const hasPrompt = trimmedText !== firstLine.text;
+  // A space after a backslash matters, so the first line gets its trailing blanks back.
+  const trailingBlanks = slice(lines[at]!, indent.length + trimmedText.length);
+
   const taken: Traced[] = [];
+  // The word that ends the here-document, while one is open.
   let delimiter: string | undefined;
+  // The number of loops, conditions, functions and arrays that are open.
   let depth = 0;
+  // The lines since a quote was opened, while it is open.
   let openQuote = "";
   for (let next = at; next < lines.length; next++) {
     const line = next === at
-      ? join([first, trailing])
-      : continuation(dedented(lines[next]!, indent), hasPrompt);
+      ? join([firstLine, trailingBlanks])
+      : withoutSecondaryPrompt(dedented(lines[next]!, indent), hasPrompt);
     const isCutOff = delimiter === undefined && (taken.length >= COMMAND_LINES_MAX || isSeparator(line.text));
     if (next > at && (isCutOff || isFence(line.text))) break;
     if (delimiter !== undefined) {
@@ -115,17 +127,23 @@ export function commandAt(lines: readonly Traced[], at: number, first: Traced): 
   return taken;
 }
 
-/** Removes the shell's second prompt, `> `. Without a first prompt, only a flag after it shows that it is one. */
-function continuation(line: Traced, hasPrompt: boolean): Traced {
-  const secondPrompt = hasPrompt ? /^>(?: |$)/ : /^> +-/;
-  return secondPrompt.test(line.text) ? slice(line, 2) : line;
+/** The `> ` that an interactive shell prints before each continuation line. */
+const SECONDARY_PROMPT = /^>(?: |$)/;
+/** Such as `> --name db1`. */
+const SECONDARY_PROMPT_BEFORE_FLAG = /^> +-/;
+
+/** If the first line had no prompt, `>` may be a redirection, so it is removed only before a flag. */
+function withoutSecondaryPrompt(line: Traced, hasPrompt: boolean): Traced {
+  const prompt = hasPrompt ? SECONDARY_PROMPT : SECONDARY_PROMPT_BEFORE_FLAG;
+  return prompt.test(line.text) ? slice(line, 2) : line;
 }
 
 const OPENINGS = [
-  /(?:^|;)\s{0,40}(?:for|while|until|if|case)\s/g,
+  /(?:^|;)\s{0,40}(?:for|while|until|if|case)\s/g, // for i in
   /\(\)\s*\{?\s*$|^function [\w-]+\s*\{/g, // start() {
   /=\(\s*$/g, // HOSTS=(
 ];
+/** `done`, `fi`, `esac`, `}` or `)` where a command could begin. */
 const CLOSING = /(?:^|;)\s{0,40}(?:done|fi|esac|[})])(?=[\s;]|$)/g;
 
 function depthChange(line: string): number {

@@ -1,11 +1,12 @@
-// Recognizes the commands that start etcd, directly or through sudo, a shell or Docker.
+// Recognizes the shell commands that start etcd, directly or through sudo, `sh -c` or Docker. Each becomes a
+// starter, which yields the member's arguments and environment once any file of variables is known.
 
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
 import { dockerRun } from "./docker.ts";
 import {
   baseName,
-  type Environment,
   isEtcd,
+  type Launch,
   type Origin,
   type Starter,
   starterOf,
@@ -13,16 +14,16 @@ import {
 } from "./launch.ts";
 import { Shell } from "./shell.ts";
 import { hasUnresolved, startOf, type Traced } from "./traced.ts";
-import { unwrapped } from "./wrappers.ts";
+import { type Command, unwrapped } from "./wrappers.ts";
 
 const CONTAINER_TOOLS = ["docker", "podman", "nerdctl"];
 const SHELLS = ["sh", "bash", "ash", "dash"];
 /** `-c`, also as the last of several options, such as `-ec`. */
 const SCRIPT_OPTION = /^-\w*c$/;
 
-/** Empty if the command starts no member. */
-export function startersOf(command: readonly Traced[], inherited: Environment, origin: Origin): Starter[] {
-  const { words, env } = unwrapped({ words: command, env: inherited });
+/** Returns no starter if the command starts no member. */
+export function startersOf(command: Command, origin: Origin): Starter[] {
+  const { words, env } = unwrapped(command);
   const [program, ...args] = words;
   if (program === undefined) return [];
   const depth = origin.depth ?? 0;
@@ -33,31 +34,30 @@ export function startersOf(command: readonly Traced[], inherited: Environment, o
   if (name === "flotilla" && args[0]?.text === "member") {
     return memberStarters({ args: args.slice(1), env, isFlotilla: true }, origin);
   }
-  if (CONTAINER_TOOLS.includes(name)) return containerStarters(args, env, inside);
-  if (SHELLS.includes(name)) return scriptStarters(args, env, inside);
+  if (CONTAINER_TOOLS.includes(name)) return containerStarters({ words: args, env }, inside);
+  if (SHELLS.includes(name)) return scriptStarters({ words: args, env }, inside);
   return [];
 }
 
-function memberStarters(
-  start: { readonly args: readonly Traced[]; readonly env: Environment; readonly isFlotilla: boolean },
-  { budget: _budget, depth: _depth, ...place }: Origin,
-): Starter[] {
-  return startsMember(start.args) ? [starterOf({ ...place, ...start })] : [];
+function memberStarters(start: Pick<Launch, "args" | "env" | "isFlotilla">, origin: Origin): Starter[] {
+  if (!startsMember(start.args)) return [];
+  const { budget: _budget, depth: _depth, ...place } = origin;
+  return [starterOf({ ...place, ...start })];
 }
 
-/** `docker run`, `docker create`, and the same after `docker container`. */
-function containerStarters(args: readonly Traced[], env: Environment, origin: Origin): Starter[] {
-  const [subcommand, ...rest] = args[0]?.text === "container" ? args.slice(1) : args;
+/** Reads the words after `docker`: `run …`, `create …`, and the same after `container`. */
+function containerStarters({ words, env }: Command, origin: Origin): Starter[] {
+  const [subcommand, ...args] = words[0]?.text === "container" ? words.slice(1) : words;
   const createsContainer = subcommand?.text === "run" || subcommand?.text === "create";
-  return createsContainer ? dockerRun(rest, env, origin, startersOf) : [];
+  return createsContainer ? dockerRun({ args, shellEnv: env, origin, startersOf }) : [];
 }
 
-/** `sh -c SCRIPT`. */
-function scriptStarters([option, script]: readonly Traced[], env: Environment, origin: Origin): Starter[] {
+/** Reads the words after `sh`, if they are `-c SCRIPT`. */
+function scriptStarters({ words: [option, script], env }: Command, origin: Origin): Starter[] {
   if (script === undefined || !SCRIPT_OPTION.test(option!.text)) return [];
   const starters: Starter[] = [];
   const isValid = new Shell(origin.budget, env).run(script, {
-    command: (words, scriptEnv) => starters.push(...startersOf(words, scriptEnv, origin)),
+    command: (words, scriptEnv) => starters.push(...startersOf({ words, env: scriptEnv }, origin)),
     file() {},
   });
   if (!isValid && !hasUnresolved(script)) throw new CannotTell("syntax", "shell", startOf(script));

@@ -1,11 +1,19 @@
-// Reads the services of a Compose file that run etcd.
+// Reads the services of a Compose file that run etcd. Each becomes a starter, which yields the member's arguments,
+// environment and container once the content of its `env_file` is known.
 
 import { attemptWithinLimits, CannotTell } from "../cannot_tell.ts";
 import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
-import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./docker.ts";
+import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
 import { shellVariables } from "./environment_file.ts";
-import { type Container, hasSetting, type Starter, unreadableStarter, type Variable } from "./launch.ts";
+import {
+  type Container,
+  type Environment,
+  hasSetting,
+  type Starter,
+  unreadableStarter,
+  type Variable,
+} from "./launch.ts";
 import type { Shell } from "./shell.ts";
 import {
   endOf,
@@ -23,7 +31,7 @@ import {
 import { assignmentIn, quotedWords } from "./words.ts";
 import { childOf, scalarsOf, type YamlMap, type YamlNode } from "./yaml_tree.ts";
 
-/** These change which containers run, or how they find each other. */
+/** These keys change which containers run, or how they find each other. The check does not model them. */
 const UNREAD_KEYS = [
   "extends",
   "profiles",
@@ -37,23 +45,37 @@ const UNREAD_KEYS = [
 
 /** `$$`, `$NAME` or `${NAME:-default}`. */
 const INTERPOLATION = /\$\$|\$\w+|\$\{[^${}]*\}/g;
+/** The `${NAME:-` of `${NAME:-default}`, or the whole of `$NAME`. */
 const INTERPOLATION_START = /^\$\{?(?<name>\w*)(?<operator>:?-)?/;
+const MODELLED_NETWORK_MODES = ["host", "bridge"];
+/** `--initial-cluster`, or a flag that begins so. */
+const INITIAL_CLUSTER_FLAG = /^--?initial-cluster/;
 
-/** @param shell has the variables of the `.env` file, if the paste gives them. */
-export function composeStarters(services: YamlMap, { text, span: whole }: Block, shell: Shell): Starter[] {
+interface ComposeFile {
+  /** The value of the top-level key `services`. */
+  readonly services: YamlMap;
+  readonly block: Block;
+  /** Has the variables of the `.env` file, if the paste gives them. */
+  readonly shell: Shell;
+}
+
+export function composeStarters({ services, block, shell }: ComposeFile): Starter[] {
+  // The offset of the file tells its project from any other in the paste.
+  const project = `${block.span.from}`;
   const entries = [...services.entries.values()];
   return entries.flatMap(({ key, node }, index) => {
     if (node.kind !== "map") return [];
-    const next = entries[index + 1]?.key;
-    const span = { from: startOf(key), to: next ? endBefore(text, startOf(next)) : whole.to };
-    const starters = attemptWithinLimits(() =>
-      new Service(node, shell).starters(key.text, span, `${whole.from}`)
-    );
+    const nextKey = entries[index + 1]?.key;
+    const end = nextKey ? endBefore(block.text, startOf(nextKey)) : block.span.to;
+    const span = { from: startOf(key), to: end };
+    const service = new Service(node, shell);
+    const starters = attemptWithinLimits(() => service.starters({ name: key.text, span, project }));
     if (!(starters instanceof CannotTell)) return starters;
+
     // Another program's service may be unreadable too, and does not matter.
-    const values = ["image", "command"].flatMap((one) => scalarsOf(childOf(node, one)));
-    const mayRunEtcd = starters.doubt.kind === "image" ||
-      [key, ...values].some(({ text }) => /etcd/i.test(text));
+    const imageAndCommand = ["image", "command"].flatMap((name) => scalarsOf(childOf(node, name)));
+    const mentionsEtcd = [key, ...imageAndCommand].some(({ text }) => text.toLowerCase().includes("etcd"));
+    const mayRunEtcd = starters.doubt.kind === "image" || mentionsEtcd;
     return mayRunEtcd ? [unreadableStarter(span, starters.doubt)] : [];
   });
 }
@@ -64,6 +86,7 @@ function endBefore(file: Traced, offset: number): number {
   return endOf(trim(slice(file, 0, index)));
 }
 
+/** One entry under `services`. Its values are read with their variables interpolated. */
 class Service {
   readonly #node: YamlMap;
   readonly #shell: Shell;
@@ -73,18 +96,22 @@ class Service {
     this.#shell = shell;
   }
 
-  starters(name: string, span: Span, project: string): Starter[] {
+  /** Returns one starter, or none if the service does not run etcd. */
+  starters({ name, span, project }: { name: string; span: Span; project: string }): Starter[] {
     const image = this.#values("image")[0] ?? untraced("");
     const { env, bareVariables } = this.#environment();
-    const command = commandOf(image, this.#words("entrypoint"), this.#words("command"));
+    const words = commandOf({
+      image,
+      entrypoint: this.#words("entrypoint"),
+      command: this.#words("command"),
+    });
     const origin = { form: "compose", span, budget: this.#shell.budget } as const;
-    if (startersOf(command, env, origin).length === 0) {
-      const isMember = env.has("ETCD_INITIAL_CLUSTER") || this.#node.entries.has("extends") ||
-        this.#words("command").some(({ text }) => hasSetting(text) || /^--?initial-cluster/.test(text));
-      if (isMember) throw new CannotTell("image", image.text || name, span.from);
+    const runsEtcd = startersOf({ words, env }, origin).length > 0;
+    if (!runsEtcd) {
+      if (this.#looksLikeMember(env)) throw new CannotTell("image", image.text || name, span.from);
       return [];
     }
-    this.#requireReadable();
+    this.#requireModelled();
     const container = {
       ...this.#network(name, project),
       image,
@@ -98,35 +125,46 @@ class Service {
       environmentFiles: this.#values("env_file").map(({ text }) => text),
       areFilesOptional: false,
       start: (file) => {
-        const all = new Map([...(file ? shellVariables(file, this.#shell.budget) : []), ...env]);
-        return startersOf(command, all, { ...origin, container }).flatMap((one) => one.start(null));
+        // `environment` overrides `env_file`.
+        const fromFile = file ? shellVariables(file, this.#shell.budget) : [];
+        const command = { words, env: new Map([...fromFile, ...env]) };
+        const starters = startersOf(command, { ...origin, container });
+        return starters.flatMap((starter) => starter.start(null));
       },
     }];
   }
 
-  #requireReadable(): void {
-    const waitsForHealth = childrenOf(this.#child("depends_on")).some((one) =>
-      scalarsOf(childOf(one, "condition")).some(({ text }) => text !== "service_started")
-    );
-    const hasReplicas = scalarsOf(childOf(this.#child("deploy"), "replicas")).some(({ text }) =>
-      text !== "1"
-    );
-    const unread = [
-      ...UNREAD_KEYS,
-      ...(waitsForHealth ? ["depends_on"] : []),
-      ...(hasReplicas ? ["deploy"] : []),
-      ...(this.#values("network_mode").some(({ text }) => !/^(?:host|bridge)$/.test(text))
-        ? ["network_mode"]
-        : []),
-    ].map((key) => this.#node.entries.get(key)?.key).find(Boolean);
-    if (unread) throw new CannotTell("setting", unread.text, startOf(unread));
+  /** An image of another name may still start etcd, if the service has a member's settings or inherits some. */
+  #looksLikeMember(env: Environment): boolean {
+    if (env.has("ETCD_INITIAL_CLUSTER") || this.#node.entries.has("extends")) return true;
+    return this.#words("command").some(({ text }) => hasSetting(text) || INITIAL_CLUSTER_FLAG.test(text));
   }
 
+  /** @throws CannotTell if the service has a key, or a value of one, that the check does not model. */
+  #requireModelled(): void {
+    const dependencies = childrenOf(this.#child("depends_on"));
+    const conditions = dependencies.flatMap((dependency) => scalarsOf(childOf(dependency, "condition")));
+    const replicas = scalarsOf(childOf(this.#child("deploy"), "replicas"));
+    const networkModes = this.#values("network_mode");
+
+    const unreadKeys = [...UNREAD_KEYS];
+    if (conditions.some(({ text }) => text !== "service_started")) unreadKeys.push("depends_on");
+    if (replicas.some(({ text }) => text !== "1")) unreadKeys.push("deploy");
+    if (networkModes.some(({ text }) => !MODELLED_NETWORK_MODES.includes(text))) {
+      unreadKeys.push("network_mode");
+    }
+    for (const name of unreadKeys) {
+      const key = this.#node.entries.get(name)?.key;
+      if (key) throw new CannotTell("setting", key.text, startOf(key));
+    }
+  }
+
+  /** `environment` is a list of `NAME=value`, or a map. A name without a value takes the one that the shell has. */
   #environment() {
     const node = this.#child("environment");
     const env = new Map<string, Variable>();
     const bareVariables: Traced[] = [];
-    const pass = (name: Traced) => {
+    const takeFromShell = (name: Traced) => {
       const variable = this.#shell.variables.get(name.text);
       if (variable) env.set(name.text, variable);
       else bareVariables.push(name);
@@ -134,12 +172,13 @@ class Service {
     for (const word of this.#values("environment")) {
       const variable = assignmentIn(word);
       if (variable) env.set(variable.name.text, variable);
-      else pass(word);
+      else takeFromShell(word);
     }
-    for (const [name, entry] of node?.kind === "map" ? node.entries : []) {
+    const mapEntries = node?.kind === "map" ? node.entries : [];
+    for (const [name, entry] of mapEntries) {
       const [value] = scalarsOf(entry.node);
       if (value) env.set(name, { name: entry.key, value: this.#interpolated(value) });
-      else pass(entry.key);
+      else takeFromShell(entry.key);
     }
     return { env, bareVariables };
   }
@@ -150,33 +189,38 @@ class Service {
   ): Pick<Container, "name" | "names" | "addresses" | "networks" | "ports"> {
     const node = this.#child("networks");
     const attachments = childrenOf(node);
-    const inEach = (key: string) => attachments.flatMap((one) => this.#values(key, one)).map(requireResolved);
-    const named = node?.kind === "map"
-      ? [...node.entries.keys()]
-      : this.#values("networks").map(requireResolved);
-    const attached = named.length > 0 ? named : ["default"];
-    const mode = this.#values("network_mode").map(requireResolved);
-    const longPorts = childrenOf(this.#child("ports")).filter(({ kind }) => kind === "map").map((port) =>
-      join([...this.#values("published", port), ...this.#values("target", port)], ":")
-    );
+    const ofAttachments = (key: string) => attachments.flatMap((attachment) => this.#values(key, attachment));
+    const listedNetworks = node?.kind === "map" ? [...node.entries.keys()] : this.#texts("networks");
+    const networks = listedNetworks.length > 0 ? listedNetworks : ["default"];
+    const mode = this.#texts("network_mode");
+    const longPorts = this.#longSyntaxItems("ports", "published");
+    const containerName = this.#values("container_name")[0]?.text ?? "";
+    const ownNames = [...this.#values("container_name"), ...this.#values("hostname")].map(requireResolved);
+    const aliases = ofAttachments("aliases").map(requireResolved);
     return {
-      name: this.#values("container_name")[0]?.text ?? "",
-      names: [
-        name,
-        ...["container_name", "hostname"].flatMap((key) => this.#values(key)).map(requireResolved),
-        ...inEach("aliases"),
-      ],
-      addresses: inEach("ipv4_address"),
-      networks: mode.length > 0 ? mode : attached.map((one) => `${project} ${one}`),
+      name: containerName,
+      names: [name, ...ownNames, ...aliases],
+      addresses: ofAttachments("ipv4_address").map(requireResolved),
+      // Each project has networks of its own, even where their names are the same.
+      networks: mode.length > 0 ? mode : networks.map((network) => `${project} ${network}`),
       ports: [...this.#values("ports"), ...longPorts].flatMap(publishedPorts),
     };
   }
 
   #volumes(): Container["volumes"] {
-    const long = childrenOf(this.#child("volumes")).filter(({ kind }) => kind === "map").map((volume) =>
-      join([...this.#values("source", volume), ...this.#values("target", volume)], ":")
-    );
-    return [...this.#values("volumes"), ...long].map(volumeOf);
+    const longVolumes = this.#longSyntaxItems("volumes", "source");
+    return [...this.#values("volumes"), ...longVolumes].map(volumeOf);
+  }
+
+  /** Rewrites each item in the long syntax, such as `{ published: 2380, target: 2380 }`, as `2380:2380`. */
+  #longSyntaxItems(key: "ports" | "volumes", outerKey: "published" | "source"): Traced[] {
+    const items = childrenOf(this.#child(key)).filter(({ kind }) => kind === "map");
+    return items.map((item) => join([...this.#values(outerKey, item), ...this.#values("target", item)], ":"));
+  }
+
+  /** @throws CannotTell if a value has a variable that the paste does not set. */
+  #texts(key: string): string[] {
+    return this.#values(key).map(requireResolved);
   }
 
   #child(key: string): YamlNode | undefined {

@@ -1,4 +1,4 @@
-// Parses a file for etcd's --config-file.
+// Recognizes and parses a pasted YAML file for etcd's --config-file.
 
 import { CannotTell } from "../cannot_tell.ts";
 import { configKeyOf } from "./file_lines.ts";
@@ -21,10 +21,20 @@ export function configFileOf(source: Traced): ConfigFile {
   return { entries: tree.entries, brokenKeys };
 }
 
-/** The value of a line is one word, unlike the explanation in "name: what the member is called". */
-const LINE_WITH_VALUE = /^[^:：=]+[:：=]\s*(?:["'[>|]|[!-~]*\s*(?:#.*)?$|\S+:\/\/)/;
+/** Everything up to the first colon or equals sign. */
+const KEY = String.raw`[^:：=]+[:：=]\s*`;
+/** The start of a quoted string, a list or a block scalar. */
+const OPENING_MARK = String.raw`["'[>|]`;
+/** One word, and at most a comment after it. */
+const SINGLE_WORD = String.raw`[!-~]*\s*(?:#.*)?$`;
+const URL_START = String.raw`\S+://`;
+/** Such as `name: db1`, but not the explanation "name: what the member is called". */
+const LINE_WITH_VALUE = new RegExp(`^${KEY}(?:${OPENING_MARK}|${SINGLE_WORD}|${URL_START})`);
 
-/** Other programs' files have keys such as `name` and `debug` too, and guides explain keys in lists. */
+/**
+ * Requires two of etcd's keys with values, one of them with a hyphen. Other programs' files have keys such as `name`
+ * and `debug` too, and guides explain keys in lists.
+ */
 export function isConfigFile({ text }: Traced): boolean {
   const lines = text.split("\n").filter((line) => LINE_WITH_VALUE.test(line));
   const keys = lines.flatMap((line) => configKeyOf(line) ?? []);

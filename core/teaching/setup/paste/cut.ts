@@ -1,4 +1,5 @@
-// The first stage: cuts a paste into members, and says what the other lines are.
+// The first stage of "Will it start?": cuts pasted text into one launch (arguments, environment and file) for each
+// etcd member, and says what the other lines are.
 
 import { attempt, CannotTell, checkLimit, type Doubt } from "../cannot_tell.ts";
 import { readingsOf } from "./alternatives.ts";
@@ -19,11 +20,13 @@ export interface Cut {
   readonly launches: readonly Launch[];
   /** The other lines that were read, such as a unit for all machines, or the variables of a script. */
   readonly shared: readonly Span[];
+  /** The lines that no member uses, but that look like a setting or act on a cluster. */
   readonly outsideLines: readonly OutsideLine[];
+  /** Hosts files, DNS records, `member add` commands and release numbers in the paste. */
   readonly surroundings: Surroundings;
   /** The most telling line of a pasted log. */
   readonly clue: Clue | null;
-  /** About text that is no member's. */
+  /** The doubts about text that belongs to no member. */
   readonly doubts: readonly Doubt[];
 }
 
@@ -34,15 +37,20 @@ export function cutPaste(text: string): Cut {
   return { launches: [], shared: [], outsideLines: [], surroundings, clue: null, doubts: [cut.doubt] };
 }
 
-/** After `# `, a command that goes on in the next line: a here-document, or etcd or Docker with a backslash. */
+/** Such as `cat > etcd.conf <<EOF`. */
 const OPENS_DOCUMENT = String.raw`(?:sudo )?(?:cat|tee) .{0,200}<<.{0,200}`;
+/** Such as `etcd --name db1 \` or `sudo docker run -d \`. */
 const ENDS_IN_BACKSLASH = String.raw`(?:\S{1,80} ){0,3}\S{0,80}(?:etcd|docker run) .{0,2000}\\`;
+/** One of these two commands after `# `, where the next line has no `#`. */
 const CONTINUED_AFTER_HASH = new RegExp(
   String.raw`^[ \t]{0,40}# (?:${OPENS_DOCUMENT}|${ENDS_IN_BACKSLASH})\r?\n(?![ \t]*#)`,
   "m",
 );
 
-/** `#` is root's prompt where such a command goes on without it, or where nothing else starts a member. */
+/**
+ * A leading `#` may be a comment or root's prompt. It is read as a prompt if a command after it continues on a line
+ * without one, or if the paste has no member otherwise.
+ */
 function cutWithinLimits(text: string): Cut {
   checkLimit("characters", text.length);
   const paste = trace(text);
@@ -57,11 +65,15 @@ function cutOf(
   paste: Traced,
   { isHashPrompt, budget }: { isHashPrompt: boolean; budget: ExpansionBudget },
 ): Cut {
-  const readings = readingsOf(blocksOf(paste, isHashPrompt)).map((blocks) => readBlocks(blocks, budget));
-  const found = distinct(readings.map((reading) => launchesOf(reading, budget)));
+  // A guide may set the same variables once for each machine. The paste is then read once for each.
+  const alternatives = readingsOf(blocksOf(paste, isHashPrompt));
+  const readings = alternatives.map((blocks) => readBlocks(blocks, budget));
+  const found = distinctLaunches(readings.map((reading) => launchesOf(reading, budget)));
   checkLimit("members", found.length);
   const lines = linesOf(paste);
-  const launches = found.map((launch) => withCommentedOut(withInheritanceDoubt(launch, found), lines));
+  const launches = found
+    .map((launch) => withInheritanceDoubt(launch, found))
+    .map((launch) => withCommentedOut(launch, lines));
   // The readings differ only in variables, so any of them has the rest of the text.
   const reading = readings[0]!;
   const surroundings = surroundingsOf(reading);
@@ -81,7 +93,7 @@ function cutOf(
 }
 
 /** A member that does not depend on the alternatives is found by every reading, and counts once. */
-function distinct(readings: readonly (readonly Launch[])[]): Launch[] {
+function distinctLaunches(readings: readonly (readonly Launch[])[]): Launch[] {
   const keyOf = (launch: Launch) => JSON.stringify([launch.span, valuesOf(launch).map(({ text }) => text)]);
   const seen = new Set<string>();
   return readings.flatMap((launches) => {
@@ -100,13 +112,14 @@ function overlaps({ from, to }: Span, line: Traced): boolean {
   return from < endOf(line) && startOf(line) < to;
 }
 
+/** Returns a test for the lines that supply a member's value or its surroundings, or that start a member. */
 function sharedLineTest(launches: readonly Launch[], { hosts, records, added }: Surroundings) {
-  const ofValues = launches.flatMap(valuesOf).flatMap(({ at }) => at);
-  const ofSurroundings = [...hosts, ...records, ...added].map(({ at }) => at);
-  const offsets = new Set([...ofValues, ...ofSurroundings]);
-  const starters = launches.flatMap(({ starter }) => starter ?? []);
+  const valueOffsets = launches.flatMap(valuesOf).flatMap(({ at }) => at);
+  const surroundingOffsets = [...hosts, ...records, ...added].map(({ at }) => at);
+  const usedOffsets = new Set([...valueOffsets, ...surroundingOffsets]);
+  const starterSpans = launches.flatMap(({ starter }) => starter ?? []);
   return (line: Traced) =>
-    line.at.some((at) => offsets.has(at)) || starters.some((span) => overlaps(span, line));
+    line.at.some((offset) => usedOffsets.has(offset)) || starterSpans.some((span) => overlaps(span, line));
 }
 
 function outsideLinesOf(
@@ -115,11 +128,14 @@ function outsideLinesOf(
 ): OutsideLine[] {
   const lines = unread.filter(({ text }) => !isComment(text) && !isLogLine(text));
   const settings = lines.flatMap((line) => {
-    const found = settingsIn(line, otherPrograms.some((span) => overlaps(span, line)));
+    const isInOtherProgram = otherPrograms.some((span) => overlaps(span, line));
+    const found = settingsIn(line, isInOtherProgram);
+    // A setting that starts no member, such as a proxy's flag, counts as a mention without a value.
     const isInert = inert.some((span) => overlaps(span, line));
     return isInert ? found.map((setting) => ({ ...setting, value: "" })) : found;
   });
-  const outsideCommands = commands.filter((words) => addedBy(words) === null)
-    .flatMap((words) => outsideCommandOf(words) ?? []);
+  // A `member add` that could be read is part of the surroundings already.
+  const otherCommands = commands.filter((words) => addedBy(words) === null);
+  const outsideCommands = otherCommands.flatMap((words) => outsideCommandOf(words) ?? []);
   return [...settings, ...outsideCommands].sort((a, b) => a.at - b.at);
 }

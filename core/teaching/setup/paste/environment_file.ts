@@ -1,4 +1,5 @@
-// A file of variables, as each of its three readers understands it. They differ in quotes and comments.
+// Parses a file of `NAME=value` lines as systemd, `docker run --env-file` and a shell do. The three differ in how
+// they treat quotes and comments.
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
@@ -56,9 +57,12 @@ function unescaped(escape: Traced): Traced {
   return slice(escape, escape.text === "\\\n" ? 2 : 1);
 }
 
+/** A line from its first character that is not blank. */
+const UNINDENTED_LINE = /\S.*/g;
+
 /** `docker run --env-file` takes the rest of the line as it is, with its quotes. */
 export function dockerVariables(file: Traced): Environment {
-  const lines = matches(file, /\S.*/g);
+  const lines = matches(file, UNINDENTED_LINE);
   const variables = lines.flatMap((line) => assignmentIn(line) ?? []);
   return new Map(variables.map((variable) => [variable.name.text, variable]));
 }

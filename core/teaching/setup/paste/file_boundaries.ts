@@ -22,32 +22,45 @@ export interface Boundary {
 }
 
 const NAME_KEYS = ["name", "ETCD_NAME"];
-/** Where fewer keys recur without a gap, one file sets them twice. */
+/** If fewer keys than this recur in one paragraph, it is taken for one file that sets them twice. */
 const RECURRING_KEYS_MIN = 3;
 /** Fewer entries without a name are more likely a part of their neighbour than a file. */
 export const FILE_ENTRIES_MIN = 4;
 
 export function boundariesOf(entries: readonly Entry[]): Boundary[] {
   const keys = keysWithoutOverrides(entries);
-  const latest = firstRepeats(keys);
-  const earliest = firstRepeats(keys.toReversed()).map((index) => keys.length - index).reverse();
-  const stretches = latest.map((last, at) => range(earliest[at]!, last));
-  const gapsIn = (stretch: readonly number[]) => stretch.filter((index) => entries[index]!.isAfterGap);
-  // If two of the files touch, a gap is no sign of a boundary.
-  const areGapsUsed = stretches.every((stretch) => gapsIn(stretch).length > 0);
-  const places = stretches.map((stretch) => areGapsUsed ? gapsIn(stretch) : stretch);
+  const candidatesByBoundary = boundaryCandidates(keys, entries);
 
-  const starts = [0, ...places.map((choices) => choices.at(-1)!), entries.length];
-  const files = starts.slice(1).map((end, at) => keys.slice(starts[at], end));
-  const boundaries = places.map((choices, at) => {
-    const isCertain = choices.length === 1 && isPlausibleFile(files[at]!) && isPlausibleFile(files[at + 1]!);
-    return { index: choices.at(-1)!, choices: isCertain ? [] : choices };
+  // Each boundary is guessed to be at its last candidate.
+  const guesses = candidatesByBoundary.map((candidates) => candidates.at(-1)!);
+  const fileStarts = [0, ...guesses];
+  const keysByFile = fileStarts.map((start, file) => keys.slice(start, fileStarts[file + 1]));
+  const boundaries = candidatesByBoundary.map((candidates, file) => {
+    const neighbours = [keysByFile[file]!, keysByFile[file + 1]!];
+    const isCertain = candidates.length === 1 && neighbours.every(isPlausibleFile);
+    return { index: guesses[file]!, choices: isCertain ? [] : candidates };
   });
-  // Two stretches can overlap, and then lead to one guess.
-  return boundaries.filter(({ index }, at) => boundaries.slice(0, at).every((one) => one.index < index));
+  // The candidates of two boundaries can overlap, and then lead to the same guess. It counts once.
+  return boundaries.filter((boundary, position) =>
+    boundaries.slice(0, position).every((earlier) => earlier.index < boundary.index)
+  );
 }
 
-/** Null for an entry that overrides an earlier one of its own file. */
+/** Returns, for each boundary, the indexes of the entries that may begin the next file. */
+function boundaryCandidates(keys: readonly (string | null)[], entries: readonly Entry[]): number[][] {
+  // Reading forwards puts each boundary as late as it can be, and reading backwards as early.
+  const latest = firstRepeats(keys);
+  const repeatsFromEnd = firstRepeats(keys.toReversed());
+  const earliest = repeatsFromEnd.map((index) => keys.length - index).reverse();
+  const possible = latest.map((last, boundary) => range(earliest[boundary]!, last));
+
+  const afterGaps = possible.map((indexes) => indexes.filter((index) => entries[index]!.isAfterGap));
+  // If two of the files touch, a gap is no sign of a boundary.
+  const hasGapAtEach = afterGaps.every((indexes) => indexes.length > 0);
+  return hasGapAtEach ? afterGaps : possible;
+}
+
+/** Returns each entry's key, or null for an entry that overrides an earlier one of its own file. */
 function keysWithoutOverrides(entries: readonly Entry[]): (string | null)[] {
   const paragraphs: string[][] = [];
   for (const { key, isAfterGap } of entries) {

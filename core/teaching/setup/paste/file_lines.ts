@@ -1,4 +1,6 @@
-// Finds the lines of the files that begin at a given line: variables, YAML or a unit.
+// Finds where a pasted file ends, given the line on which it begins. There is one function for each format: files of
+// variables, etcd's YAML, Compose, other YAML, and systemd units. Each takes the paste's lines and the index `at` of
+// the first one.
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { Doubt } from "../cannot_tell.ts";
@@ -24,44 +26,55 @@ interface LinesEntry extends Entry {
 
 /** What a line is to a format: the start of an entry, more of the entry before it, or no part of the file. */
 type Role = { readonly key: string } | "continues" | "foreign";
-type Format = (line: string, context: { readonly previous: string; readonly isAfterGap: boolean }) => Role;
+type Classifier = (line: string, context: LineContext) => Role;
 
-/** Reads up to the first line that cannot belong to a file of this format. The first line always belongs. */
-function entriesAt(lines: readonly Traced[], at: number, format: Format): LinesEntry[] {
+interface LineContext {
+  /** The last line before it that is neither blank nor a comment. */
+  readonly previous: string;
+  /** A blank line or a comment stands between the two. A commented-out setting does not count. */
+  readonly isAfterGap: boolean;
+}
+
+/** Reads up to the first line that `classify` calls foreign. The first line always belongs to the file. */
+function entriesAt(lines: readonly Traced[], at: number, classify: Classifier): LinesEntry[] {
   const indent = indentOf(lines[at]!);
   const entries: LinesEntry[] = [];
   let previous = "";
   let isAfterGap = false;
-  for (let next = at; next < lines.length; next++) {
-    const { text } = dedented(lines[next]!, indent);
+  for (let index = at; index < lines.length; index++) {
+    const { text } = dedented(lines[index]!, indent);
     if (isBlank(text) || isComment(text)) {
-      isAfterGap ||= commentedOutIn(lines[next]!) === null;
+      const isCommentedOutSetting = commentedOutIn(lines[index]!) !== null;
+      if (!isCommentedOutSetting) isAfterGap = true;
       continue;
     }
-    const role = isFence(text) || isSeparator(text) ? "foreign" : format(text, { previous, isAfterGap });
-    if (role === "foreign" && next > at) break;
-    if (role === "continues" && next > at) entries.at(-1)!.end = next + 1;
-    else {entries.push({
-        key: typeof role === "string" ? "" : role.key,
-        isAfterGap,
-        start: next,
-        end: next + 1,
-      });}
+    const isFirst = index === at;
+    const role = isFence(text) || isSeparator(text) ? "foreign" : classify(text, { previous, isAfterGap });
+    if (role === "foreign" && !isFirst) break;
+    if (role === "continues" && !isFirst) {
+      entries.at(-1)!.end = index + 1;
+    } else {
+      const key = typeof role === "string" ? "" : role.key;
+      entries.push({ key, isAfterGap, start: index, end: index + 1 });
+    }
     previous = text;
     isAfterGap = false;
   }
   return entries;
 }
 
+/** Divides the entries into files, since several members' files may follow each other without a heading. */
 function filesOf(lines: readonly Traced[], entries: readonly LinesEntry[]): FileLines[] {
   const boundaries = boundariesOf(entries);
-  const doubts = boundaries.map(({ choices }) =>
-    boundaryDoubt(lines, choices.map((index) => entries[index]!))
-  );
-  const starts = [0, ...boundaries.map(({ index }) => index)];
-  return starts.map((first, at) => {
-    const last = (starts[at + 1] ?? entries.length) - 1;
-    return { start: entries[first]!.start, end: entries[last]!.end, doubt: doubts[at - 1] ?? doubts[at] };
+  const doubts = boundaries.map(({ choices }) => {
+    const candidates = choices.map((index) => entries[index]!);
+    return boundaryDoubt(lines, candidates);
+  });
+  const firstIndexes = [0, ...boundaries.map(({ index }) => index)];
+  return firstIndexes.map((firstIndex, file) => {
+    const lastIndex = (firstIndexes[file + 1] ?? entries.length) - 1;
+    const doubtAtEitherEnd = doubts[file - 1] ?? doubts[file];
+    return { start: entries[firstIndex]!.start, end: entries[lastIndex]!.end, doubt: doubtAtEitherEnd };
   });
 }
 
@@ -70,6 +83,7 @@ function boundaryDoubt(lines: readonly Traced[], choices: readonly LinesEntry[])
   return { kind: "boundary", subject: "", places: choices.map(({ start }) => startOf(lines[start]!)) };
 }
 
+/** The start of `NAME=value` or `NAME = value`. */
 const ASSIGNMENT = /^(?<name>[A-Za-z_]\w*)\s*=/;
 /** One value, such as `ETCD_NAME=a;b`, or a quote that stays open. */
 const PLAIN_ETCD_VARIABLE = /^ETCD_\w+=(?:["'][^"']*|[^\s(]*)$/;
@@ -80,7 +94,7 @@ const DIRECTIVE = /^(?<name>[A-Z]+[a-z][A-Za-z]*)\s*=/;
 /** Inside an open quote, a line with a comma or a quote is more of the value. */
 const MORE_OF_VALUE = /^(?!ETCD_).*["',]/;
 
-/** An assignment that is no prefix of a command. */
+/** Whether the line only assigns a variable, as opposed to `NAME=db1 etcd …`. */
 export function isVariable(line: string): boolean {
   if (!ASSIGNMENT.test(line)) return false;
   return PLAIN_ETCD_VARIABLE.test(line) || !SHELL_SYNTAX.test(withoutQuotesAndComments(line));
@@ -105,11 +119,12 @@ const UNKNOWN_KEY_WITH_VALUE = /^[a-z][\w-]*: +\S+\s*$/;
 const SETTINGS_IN_OTHER_SYNTAX = [
   /^[a-z]+(?:[-_][a-z]\w*)+[:：=][^\s/]/, // snapshot-cuont:5000
   /^[a-z]+(?:-[a-z]\w*)+ [!-~]+$/, // enable-v2 true
-  /^--[a-z]/,
-  /^ETCD_\w+=/,
+  /^--[a-z]/, // --name
+  /^ETCD_\w+=/, // ETCD_NAME=db1
 ];
 /** An indented line, or an item of a list. */
 const YAML_CONTINUATION = /^(?:\s|- )/;
+/** The top-level keys of a Compose file. */
 const COMPOSE_KEY = /^(?:version|services|networks|volumes|configs|secrets|x-.*)$/;
 
 function yamlKeyOf(line: string): string {
@@ -120,7 +135,7 @@ function continuesYaml(line: string): boolean {
   return YAML_CONTINUATION.test(line) && promptOf(line.trim()) === null;
 }
 
-/** The key, if it is one of etcd's configuration file. */
+/** Returns the line's key if etcd's configuration file has such a key, and otherwise null. */
 export function configKeyOf(line: string): string | null {
   const key = yamlKeyOf(line) || (MISWRITTEN_KEY.exec(line)?.groups?.key ?? "");
   const isKnown = FLAGS_BY_NAME.has(key.replaceAll("_", "-")) || key.endsWith("-transport-security");
@@ -145,7 +160,7 @@ export function startsComposeFile(line: string): boolean {
   return COMPOSE_KEY.test(yamlKeyOf(line));
 }
 
-/** It ends where one of its few top-level keys recurs. */
+/** A Compose file ends where one of its few top-level keys recurs. */
 export function composeFileAt(lines: readonly Traced[], at: number): FileLines {
   const seen = new Set<string>();
   const entries = entriesAt(lines, at, (line) => {
@@ -161,7 +176,9 @@ export function composeFileAt(lines: readonly Traced[], at: number): FileLines {
 /** A YAML file of another program, such as a Kubernetes manifest. */
 export function otherYamlAt(lines: readonly Traced[], at: number): FileLines {
   const entries = entriesAt(lines, at, (line, { isAfterGap }) => {
-    const isOwnKey = yamlKeyOf(line) !== "" && !(isAfterGap && configKeyOf(line) !== null);
+    // After a gap, one of etcd's keys begins a configuration file.
+    const startsConfigFile = isAfterGap && configKeyOf(line) !== null;
+    const isOwnKey = yamlKeyOf(line) !== "" && !startsConfigFile;
     return continuesYaml(line) || isOwnKey || line.startsWith("{{") ? "continues" : "foreign";
   });
   return { start: at, end: entries.at(-1)!.end };
@@ -189,13 +206,16 @@ export function unitAt(lines: readonly Traced[], at: number): FileLines {
     // `ExecStart=` without a value only resets the command.
     if (text === "ExecStart=") return "continues";
     hasSecondCommand = key === "ExecStart" && seen.has(key);
-    const isLate = (key === "[Unit]" && seen.size > 0) || (key === "[Service]" && seen.has("ExecStart"));
-    if (hasSecondCommand || isLate || (isSection && seen.has(key))) return "foreign";
+    const isOutOfOrder = (key === "[Unit]" && seen.size > 0) ||
+      (key === "[Service]" && seen.has("ExecStart"));
+    const isRepeatedSection = isSection && seen.has(key);
+    if (hasSecondCommand || isOutOfOrder || isRepeatedSection) return "foreign";
     seen.add(key);
     return { key };
   });
-  // Without a section between two commands, the variables between them may be either's.
-  const afterCommand = entries.slice(entries.findIndex(({ key }) => key === "ExecStart"));
+  // If no section separates two commands, the variables between them may belong to either unit.
+  const commandIndex = entries.findIndex(({ key }) => key === "ExecStart");
+  const afterCommand = entries.slice(commandIndex);
   const unclear = hasSecondCommand ? afterCommand.filter(({ key }) => key.startsWith("Environment")) : [];
   return { start: at, end: entries.at(-1)!.end, doubt: boundaryDoubt(lines, unclear) };
 }

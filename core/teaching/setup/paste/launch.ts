@@ -1,4 +1,6 @@
-// What every reader produces: one start of etcd, with its arguments, its environment and its place.
+// The data that the readers of all pasted formats produce. A `Launch` is one start of etcd, with its arguments, its
+// environment and its place in the paste. A `Starter` is a command, unit or container that yields launches once it
+// is paired with its file of variables.
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import type { Doubt } from "../cannot_tell.ts";
@@ -6,6 +8,7 @@ import type { ExpansionBudget } from "./budget.ts";
 import type { Span, Traced } from "./traced.ts";
 import { scalarsOf, type YamlMap } from "./yaml_tree.ts";
 
+/** How the member is written. "environment" is a file of `ETCD_…=` lines, and "unit" is a systemd unit. */
 export type Form = "shell" | "environment" | "yaml" | "unit" | "procfile" | "docker" | "compose";
 
 export interface Variable {
@@ -27,9 +30,9 @@ export interface Launch {
   /** The content of --config-file. */
   readonly file?: ConfigFile;
   readonly container?: Container;
-  /** The machine in the prompt. */
+  /** The machine in the shell prompt, such as "db1" in `root@db1:~#`. */
   readonly host?: string;
-  /** Where a line lacks its backslash, so that the flags after it are lost. */
+  /** The offset at which a line lacks its backslash, so that the flags after it are lost. */
   readonly cutAt?: number;
   /** The command runs Flotilla's member, which accepts more than etcd. */
   readonly isFlotilla?: boolean;
@@ -50,6 +53,7 @@ export interface PastedFile {
   readonly doubt: Doubt | undefined;
 }
 
+/** A line such as `#ETCD_NAME=db1`. */
 export interface CommentedOut {
   readonly flag: string;
   readonly value: string;
@@ -59,13 +63,14 @@ export interface CommentedOut {
 
 export interface ConfigFile {
   readonly entries: YamlMap["entries"];
-  /** Keys, each with a colon that YAML does not accept. */
+  /** The keys whose colon YAML does not accept, such as the `name:` of `name:db1`. */
   readonly brokenKeys: readonly Traced[];
 }
 
 /** What a command's launches take from the text around it. */
 export interface Origin extends Pick<Launch, "form" | "span" | "host" | "cutAt" | "container"> {
   readonly budget: ExpansionBudget;
+  /** How many shells and containers the command is nested in. */
   readonly depth?: number;
 }
 
@@ -73,37 +78,42 @@ export interface Container {
   readonly image: Traced;
   /** The image is not etcd's own, so its entry point may be a script that adds settings. */
   readonly mayAddSettings: boolean;
-  /** The same for the services of one Compose file. */
+  /** Identifies the Compose file that has this service. It is empty for `docker run`. */
   readonly project: string;
   readonly name: string;
-  /** Other containers of its networks resolve these. */
+  /** The host names under which the other containers of its networks find it. */
   readonly names: readonly string[];
   readonly addresses: readonly string[];
   /** "host" for the machine's own network, and "bridge" for Docker's default, which resolves no names. */
   readonly networks: readonly string[];
   readonly ports: readonly PublishedPort[];
   readonly volumes: readonly { readonly source: string; readonly target: string }[];
-  /** Variables that are passed without a value. */
+  /** The variables that are passed without a value, as in `-e ETCD_NAME`, and that the paste does not set. */
   readonly bareVariables: readonly Traced[];
 }
 
+/** Docker's `-p host:outer:inner`. */
 export interface PublishedPort {
+  /** The machine's address on which the port is published, or empty for all of them. */
   readonly host: string;
-  /** 0 if Docker picks one. */
+  /** The port on the machine, or 0 if Docker picks one. */
   readonly outer: number;
+  /** The port in the container. */
   readonly inner: number;
   readonly at: number;
 }
 
-/** A unit or container, which can start only once its file of variables is known. */
+/** A command, unit or container. What it starts may depend on a file of variables, so it starts on demand. */
 export interface Starter {
   readonly span: Span;
   readonly environmentFiles: readonly string[];
   /** Whether it starts without those files too. */
   readonly areFilesOptional: boolean;
+  /** @param file the content of its file of variables, or null if the paste has none. */
   readonly start: (file: Traced | null) => readonly Launch[];
 }
 
+/** A starter for a launch that needs no file. */
 export function starterOf(launch: Launch): Starter {
   return { span: launch.span, environmentFiles: [], areFilesOptional: true, start: () => [launch] };
 }
@@ -117,7 +127,7 @@ export function unreadableStarter(span: Span, doubt: Doubt): Starter {
   return starterOf(unreadableLaunch(span, doubt));
 }
 
-/** Adds to the launches of a starter. An earlier cut or doubt stays, because it explains the later ones. */
+/** Changes each launch of a starter. An earlier `cutAt` or doubt stays, because it explains the later ones. */
 export function amendedStarter(
   starter: Starter,
   change: Partial<Pick<Launch, "span" | "cutAt" | "doubt">>,
@@ -135,22 +145,32 @@ export function baseName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
+/** Such as `etcd`, `/usr/bin/etcd` or `C:\etcd.exe`. */
+const ETCD_PROGRAM = /(?:^|[/\\])etcd(?:\.exe)?$/;
+
 export function isEtcd(program: string): boolean {
-  return /(?:^|[/\\])etcd(?:\.exe)?$/.test(program);
+  return ETCD_PROGRAM.test(program);
 }
+
+const PROXY_SUBCOMMANDS = ["grpc-proxy", "gateway"];
+/** `--version`, `--help` or `-h`, each with one hyphen or two. */
+const PRINTS_AND_EXITS = /^--?(?:version|help|h)$/;
 
 /** Whether these arguments start a member, as opposed to a proxy or a line of help. */
 export function startsMember(args: readonly Traced[]): boolean {
-  return !/^(grpc-proxy|gateway)$/.test(args[0]?.text ?? "") &&
-    !args.some(({ text }) => /^--?(version|help|h)$/.test(text));
+  const isProxy = PROXY_SUBCOMMANDS.includes(args[0]?.text ?? "");
+  return !isProxy && !args.some(({ text }) => PRINTS_AND_EXITS.test(text));
 }
 
+/** Turns `ETCD_DATA_DIR` into `data-dir`. */
 export function flagOfVariable(name: string): string {
   return name.slice("ETCD_".length).toLowerCase().replaceAll("_", "-");
 }
 
+const ETCD_VARIABLE_NAME = /^ETCD_[A-Z0-9_]+$/;
+
 export function isEtcdVariable(name: string): boolean {
-  return /^ETCD_[A-Z0-9_]+$/.test(name) && FLAGS_BY_NAME.has(flagOfVariable(name));
+  return ETCD_VARIABLE_NAME.test(name) && FLAGS_BY_NAME.has(flagOfVariable(name));
 }
 
 /** Such as `--listen-peer-urls http://…` or `initial-cluster: $PEERS`. */

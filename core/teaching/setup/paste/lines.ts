@@ -1,4 +1,4 @@
-// The lines of a paste, and what a line shows of itself.
+// Splits pasted text into lines, and recognizes the kinds of line that need no context, such as comments.
 
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { checkLimit } from "../cannot_tell.ts";
@@ -10,7 +10,7 @@ const BYTE_ORDER_MARK = "\ufeff";
 
 /** Markdown's ``` or ~~~. */
 const FENCE = /^\s*(?:```|~~~)/;
-/** The reader's mark between two files. */
+/** A line of `---`, with which the user marks the boundary between two files. */
 const SEPARATOR = /^\s*-{3,}\s*$/;
 const COMMENT = /^\s*[#;]/;
 /** Such as `#ETCD_NAME="db1"` or `# name: db1`. */
@@ -54,8 +54,10 @@ export function commentedOutIn(line: Traced): CommentedOut | null {
   return { flag, value, hash: { from, to: from + hash.length } };
 }
 
+const INDENT = /^[ \t]*/;
+
 export function indentOf({ text }: Traced): string {
-  return /^[ \t]*/.exec(text)![0];
+  return INDENT.exec(text)![0];
 }
 
 export function dedented(line: Traced, indent: string): Traced {

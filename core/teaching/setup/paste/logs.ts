@@ -1,4 +1,5 @@
-// Recognizes etcd's log lines, and those among them that show what settings cannot.
+// Recognizes etcd's log lines in pasted text. Some of them are clues: they show a cause of failure that the settings
+// cannot show, such as old data or a firewall.
 
 import { startOf, type Traced } from "./traced.ts";
 
@@ -25,9 +26,9 @@ export interface Clue {
 }
 
 const LOG_SIGNS = [
-  /\d\d:\d\d:\d\d/,
-  /\{"level"/,
-  /\b(?:etcdmain|etcdserver|rafthttp|etcd\[\d+\]): /,
+  /\d\d:\d\d:\d\d/, // 09:41:07
+  /\{"level"/, // {"level":"warn", …
+  /\b(?:etcdmain|etcdserver|rafthttp|etcd\[\d+\]): /, // etcd[812]: …
   // Messages that were copied without the start of their line.
   /request cluster ID mismatch|request sent was ignored|error validating peerURLs|cannot access data directory/,
   /\bmember [0-9a-f]{8,16} has |the member has been permanently removed/,

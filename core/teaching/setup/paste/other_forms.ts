@@ -1,4 +1,5 @@
-// Forms that can hold etcd's settings, and that the check does not read. A refusal names them.
+// Recognizes the formats that can hold etcd's settings, but that the check does not read, so that it can name the
+// format when it declines to give a verdict.
 
 export type OtherForm = "Kubernetes" | "Ansible" | "cloud-init" | "Dockerfile" | "JSON" | "template";
 

@@ -1,4 +1,5 @@
-// Decides which command reads which file. One unit often serves every machine, each with a file of its own.
+// Pairs the pasted files with the commands, units and containers ("starters") that read them. Each pair is one
+// launch of etcd. One unit often serves every machine, each with a file of its own.
 
 import { attemptWithinLimits, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
@@ -19,17 +20,18 @@ import { type Span, startOf } from "./traced.ts";
 /** The units of etcd's packages read these. */
 const PACKAGED_FILES = ["/etc/default/etcd", "/etc/etcd/etcd.conf"];
 
-/** In the order of the text. */
+/** Returns one launch for each member, in the order of the text. */
 export function launchesOf(
   { starters, variableFiles, configFiles }: Reading,
   budget: ExpansionBudget,
 ): Launch[] {
-  const launches = withVariableFiles(starters, variableFiles, budget);
+  const launches = withVariableFiles({ starters, variableFiles }, budget);
   const readers = launches.filter((launch) => configPathOf(launch) !== undefined);
   const others = launches.filter((launch) => !readers.includes(launch));
-  const all = [...others, ...withConfigFiles(readers, memberFiles(configFiles, readers.length > 0))];
+  const wholeConfigFiles = memberFiles(configFiles, readers.length > 0);
+  const all = [...others, ...withConfigFiles(readers, wholeConfigFiles)];
   const members = all.filter(hasAnySetting).sort((a, b) => a.span.from - b.span.from);
-  // Beside other members, `etcd` without any address is a sentence about it, or is meant to read their files.
+  // Beside other members, an `etcd` command without a name or an address is either prose, or meant to read their files.
   return members.map((launch) => {
     const isUnclear = members.length > 1 && isAnonymous(launch);
     return isUnclear ? { ...launch, doubt: doubt("pairing", "", launch.span.from) } : launch;
@@ -53,41 +55,50 @@ function isAnonymous(launch: Launch): boolean {
   return !launch.args.some(({ text }) => IDENTIFYING_ARGUMENT.test(text));
 }
 
+const LEADING_HYPHENS = /^--?/;
+
 function hasFlag({ args }: Launch, flag: string): boolean {
-  return args.some(({ text }) => text.replace(/^--?/, "").split("=")[0] === flag);
+  const names = args.map(({ text }) => text.replace(LEADING_HYPHENS, "").split("=")[0]);
+  return names.includes(flag);
 }
 
 /** The launches that `start` gives, or one that says why they cannot be read. */
-function tried(span: Span, start: () => readonly Launch[]): readonly Launch[] {
+function launchesOrDoubt(span: Span, start: () => readonly Launch[]): readonly Launch[] {
   const result = attemptWithinLimits(start);
   return result instanceof CannotTell ? [unreadableLaunch(span, result.doubt)] : result;
 }
 
 function withVariableFiles(
-  starters: readonly Starter[],
-  pasted: readonly PastedFile[],
+  { starters, variableFiles }: Pick<Reading, "starters" | "variableFiles">,
   budget: ExpansionBudget,
 ): Launch[] {
   const readers = starters.filter(({ environmentFiles }) => environmentFiles.length > 0);
-  const files = memberFiles(pasted, readers.length > 0);
+  const files = memberFiles(variableFiles, readers.length > 0);
   if (files.length === 0) return starters.flatMap(startedWithoutFile);
   const others = starters.filter((starter) => !readers.includes(starter)).flatMap(startedWithoutFile);
   if (readers.length > 0) return [...others, ...startedWithFiles(readers, files)];
-  // Such a command ignores the files, unless something that is not in the paste loads them.
-  const unsure = others.find((launch) =>
-    !hasFlag(launch, "name") && configPathOf(launch) === undefined &&
-    (launch.form !== "shell" || hasAnySetting(launch))
+
+  // Nothing in the paste reads the files, so each of them is a member by itself.
+  const possibleReader = others.find(mayBeMeantToReadFiles);
+  const pairingDoubt = possibleReader &&
+    (possibleReader.doubt ?? doubt("pairing", "", possibleReader.span.from));
+  const fileLaunches = files.flatMap((file) =>
+    launchesOrDoubt(file.span, () => [launchOfFile(file, budget)])
   );
-  const unpaired = unsure && (unsure.doubt ?? doubt("pairing", "", unsure.span.from));
-  const ofFiles = files.flatMap((file) => tried(file.span, () => [launchOfFile(file, budget)]));
   return [
-    ...others.filter((launch) => launch !== unsure),
-    ...ofFiles.map((launch) => ({ ...launch, doubt: launch.doubt ?? unpaired })),
+    ...others.filter((launch) => launch !== possibleReader),
+    ...fileLaunches.map((launch) => ({ ...launch, doubt: launch.doubt ?? pairingDoubt })),
   ];
 }
 
+/** A command without a name ignores the files of variables, unless something that is not in the paste loads them. */
+function mayBeMeantToReadFiles(launch: Launch): boolean {
+  if (hasFlag(launch, "name") || configPathOf(launch) !== undefined) return false;
+  return launch.form !== "shell" || hasAnySetting(launch);
+}
+
 function startedWithoutFile({ environmentFiles: [path], areFilesOptional, span, start }: Starter): Launch[] {
-  return tried(span, () => start(null)).map((launch) => {
+  return launchesOrDoubt(span, () => start(null)).map((launch) => {
     const isComplete = path === undefined || configPathOf(launch) !== undefined ||
       (areFilesOptional && hasFlag(launch, "initial-cluster"));
     return isComplete ? launch : { ...launch, doubt: launch.doubt ?? doubt("file", path, span.from) };
@@ -95,9 +106,9 @@ function startedWithoutFile({ environmentFiles: [path], areFilesOptional, span, 
 }
 
 function startedWithFiles(readers: readonly Starter[], files: readonly PastedFile[]): Launch[] {
-  const pairs = paired(readers, files, ({ environmentFiles }) => environmentFiles);
+  const pairs = paired({ readers, files, pathsOf: ({ environmentFiles }) => environmentFiles });
   return pairs.flatMap(({ reader, file, doubt }) =>
-    tried(file.span, () => reader.start(file.text)).map((launch): Launch => ({
+    launchesOrDoubt(file.span, () => reader.start(file.text)).map((launch): Launch => ({
       ...launch,
       form: launch.form === "unit" ? "environment" : launch.form,
       span: file.span,
@@ -108,7 +119,7 @@ function startedWithFiles(readers: readonly Starter[], files: readonly PastedFil
   );
 }
 
-/** A file without its unit. systemd and a shell must then agree on what it says. */
+/** Starts a file whose unit is not in the paste. systemd or a shell may read it, so the two must agree on it. */
 function launchOfFile(file: PastedFile, budget: ExpansionBudget): Launch {
   const env = systemdVariables(file.text);
   const launch = { form: "environment", span: file.span, paths: [file.path], args: [], env } as const;
@@ -127,25 +138,32 @@ function withConfigFiles(readers: readonly Launch[], files: readonly PastedFile[
       return { ...reader, doubt: reader.doubt ?? absent };
     });
   }
-  const launchOf = (file: PastedFile, reader?: Launch, unpaired?: Doubt) =>
-    tried(file.span, () => [{
-      args: [],
-      env: new Map(),
-      ...reader,
-      form: "yaml",
-      span: file.span,
-      starter: reader?.starter ?? reader?.span,
-      paths: [file.path, ...reader ? [configPathOf(reader)!] : []],
-      file: configFileOf(file.text),
-      doubt: unpaired ?? reader?.doubt,
-    }]).map((launch) => ({ ...launch, doubt: file.doubt ?? launch.doubt }));
-  if (readers.length === 0) return files.flatMap((file) => launchOf(file));
+  const unpairedLaunches = () => files.flatMap((file) => launchesOfConfigFile({ file }));
+  if (readers.length === 0) return unpairedLaunches();
   // The file replaces every flag, so outside containers it does not matter which of many commands reads it.
-  const arePlain = readers.every(({ container }) => container === undefined);
-  const isOneToOne = readers.length === 1 || readers.length === files.length;
-  if (arePlain && !isOneToOne) return files.flatMap((file) => launchOf(file));
-  const pairs = paired(readers, files, (launch) => [configPathOf(launch)!]);
-  return pairs.flatMap(({ reader, file, doubt }) => launchOf(file, reader, doubt));
+  const hasContainers = readers.some(({ container }) => container !== undefined);
+  const canBePaired = readers.length === 1 || readers.length === files.length;
+  if (!hasContainers && !canBePaired) return unpairedLaunches();
+  const pairs = paired({ readers, files, pathsOf: (launch) => [configPathOf(launch)!] });
+  return pairs.flatMap(launchesOfConfigFile);
+}
+
+/** Starts a YAML file, with the command that reads it if that is known. */
+function launchesOfConfigFile(pair: Pick<Pair<Launch>, "file"> & Partial<Pair<Launch>>): Launch[] {
+  const { file, reader, doubt: pairingDoubt } = pair;
+  const readerPaths = reader ? [configPathOf(reader)!] : [];
+  const launches = launchesOrDoubt(file.span, () => [{
+    args: [],
+    env: new Map(),
+    ...reader,
+    form: "yaml",
+    span: file.span,
+    starter: reader?.starter ?? reader?.span,
+    paths: [file.path, ...readerPaths],
+    file: configFileOf(file.text),
+    doubt: pairingDoubt ?? reader?.doubt,
+  }]);
+  return launches.map((launch) => ({ ...launch, doubt: file.doubt ?? launch.doubt }));
 }
 
 interface Pair<Reader> {
@@ -154,34 +172,40 @@ interface Pair<Reader> {
   readonly doubt?: Doubt | undefined;
 }
 
-/** By name where the names tell the files apart, and otherwise in order. */
+interface Unpaired<Reader> {
+  readonly readers: readonly Reader[];
+  readonly files: readonly PastedFile[];
+  /** The paths of the files that a reader asks for. */
+  readonly pathsOf: (reader: Reader) => readonly string[];
+}
+
+/** Pairs by file name if the names tell the files apart, and otherwise in order. A single reader gets every file. */
 function paired<Reader extends { readonly span: Span }>(
-  readers: readonly Reader[],
-  files: readonly PastedFile[],
-  pathsOf: (reader: Reader) => readonly string[],
+  { readers, files, pathsOf }: Unpaired<Reader>,
 ): Pair<Reader>[] {
+  const matchesByReader = readers.map((reader) => {
+    const wantedNames = pathsOf(reader).map(baseName);
+    return files.filter(({ path }) => wantedNames.includes(baseName(path)));
+  });
+  const hasOneMatchEach = matchesByReader.every((matches) => matches.length === 1);
+  const areAllFilesMatched = new Set(matchesByReader.flat()).size === files.length;
+  if (files.length > 1 && hasOneMatchEach && areAllFilesMatched) {
+    return readers.map((reader, index) => ({ reader, file: matchesByReader[index]![0]! }));
+  }
+
   const first = readers[0]!;
-  const namesakes = readers.map((reader) =>
-    files.filter(({ path }) => pathsOf(reader).some((one) => baseName(one) === baseName(path)))
-  );
-  const areNamed = files.length > 1 && namesakes.every(({ length }) => length === 1) &&
-    new Set(namesakes.flat()).size === files.length;
-  if (areNamed) return readers.map((reader, at) => ({ reader, file: namesakes[at]![0]! }));
   if (readers.length !== 1 && readers.length !== files.length) {
     return files.map((file) => ({ reader: first, file, doubt: doubt("pairing", "", first.span.from) }));
   }
-  return files.map((file, at) => {
-    const reader = readers[at] ?? first;
+  return files.map((file, index) => {
+    const reader = readers[index] ?? first;
     const paths = pathsOf(reader);
-    return {
-      reader,
-      file,
-      doubt: isElsewhere(file, paths) ? doubt("file", paths[0], reader.span.from) : undefined,
-    };
+    const pathDoubt = isElsewhere(file, paths) ? doubt("file", paths[0], reader.span.from) : undefined;
+    return { reader, file, doubt: pathDoubt };
   });
 }
 
-/** Without variables. */
+/** An absolute path without variables, such as `/etc/etcd/etcd.conf`. */
 const ABSOLUTE_PATH = /^\/[\w./-]+$/;
 
 /** Whether the file's heading gives it a path that its reader does not read. */
@@ -192,8 +216,10 @@ function isElsewhere({ path }: PastedFile, readPaths: readonly string[]): boolea
 
 const CONFIG_FILE_FLAG = /^--?config-file(?:=|$)/;
 
+/** Returns the path in `--config-file=PATH`, `--config-file PATH` or `ETCD_CONFIG_FILE`. */
 function configPathOf({ args, env }: Launch): string | undefined {
-  const at = args.findLastIndex(({ text }) => CONFIG_FILE_FLAG.test(text));
-  if (at < 0) return env.get("ETCD_CONFIG_FILE")?.value.text || undefined;
-  return args[at]!.text.split("=")[1] ?? args[at + 1]?.text;
+  const index = args.findLastIndex(({ text }) => CONFIG_FILE_FLAG.test(text));
+  if (index < 0) return env.get("ETCD_CONFIG_FILE")?.value.text || undefined;
+  const [, joinedValue] = args[index]!.text.split("=");
+  return joinedValue ?? args[index + 1]?.text;
 }

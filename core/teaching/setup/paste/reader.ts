@@ -9,7 +9,6 @@ import { composeStarters } from "./compose.ts";
 import { isConfigFile } from "./config_file.ts";
 import {
   amendedStarter,
-  type Environment,
   hasSetting,
   isEtcdVariable,
   type PastedFile,
@@ -21,7 +20,7 @@ import { isOmission, placeholderIn } from "./placeholders.ts";
 import { Shell } from "./shell.ts";
 import { matches, type Span, startOf, type Traced } from "./traced.ts";
 import { unitStarter } from "./unit.ts";
-import { unwrapped } from "./wrappers.ts";
+import { type Command, unwrapped } from "./wrappers.ts";
 import { childOf, yamlTree } from "./yaml_tree.ts";
 
 export interface Reading {
@@ -38,7 +37,7 @@ export interface Reading {
   readonly otherPrograms: Span[];
   /** Settings that start no member: a proxy's flags, a script's variables, or the output of `member add`. */
   readonly inert: Span[];
-  /** About text that is no member's. */
+  /** The doubts about text that belongs to no member. */
   readonly doubts: Doubt[];
 }
 
@@ -54,6 +53,7 @@ const PATH = /(?<![\w/])(?:\.?\/[\w.@/-]+|[\w-][\w.-]{0,80}\.(?:conf|env|ya?ml))
 const HEADING_LENGTH_MAX = 200;
 /** `etcd --name …` or `etcd \`. */
 const RUNS_ETCD = /etcd["']?\s+[-\\]/;
+/** A word such as `--name`, where a program is expected. */
 const LEADING_FLAG = /^\s*--?[a-z]/;
 /** `ETCD_NAME` at the start of a line. The bound on the indentation keeps the search linear. */
 const VARIABLE_NAME = /(?<=^\s{0,40})ETCD_\w+/gm;
@@ -61,6 +61,8 @@ const VARIABLE_NAME = /(?<=^\s{0,40})ETCD_\w+/gm;
 const PRINTED_BY_MEMBER_ADD = /^ETCD_(?:NAME$|INITIAL_)/;
 /** Commands that may have a member's flags without starting one. */
 const INERT_COMMAND = /^grep |grpc-proxy|gateway|snapshot restore/;
+/** Such as `image: registry.k8s.io/etcd`. */
+const ETCD_IMAGE_KEY = /\bimage: .*etcd/;
 /** Files that a shell or Compose loads variables from. */
 const LOADED_FILE = /\.(?:env|sh)$/;
 
@@ -124,7 +126,7 @@ class Reader {
     return name && doubt("comment", name.text, startOf(name));
   }
 
-  /** @param depth of here-documents. */
+  /** @param depth the number of here-documents that the blocks are nested in. */
   read(blocks: readonly Block[], depth: number): void {
     checkLimit("nesting", depth);
     for (const [index, block] of blocks.entries()) {
@@ -159,7 +161,7 @@ class Reader {
     }
   }
 
-  /** A block with settings is still a member, of which nothing can be told. Any other is only skipped. */
+  /** An unreadable block with etcd's settings becomes a member with a doubt. Any other block is skipped. */
   #recordFailure({ text, span }: Block, failure: Doubt): void {
     const isMember = hasSetting(text.text) || RUNS_ETCD.test(text.text) || failure.kind === "image";
     if (isMember) this.#reading.starters.push(unreadableStarter(span, placeholderIn(text) ?? failure));
@@ -171,6 +173,7 @@ class Reader {
     if (touchesSettings) this.#reading.doubts.push(doubt("placeholder", text.text, startOf(text)));
   }
 
+  /** Returns the path that this block announces for the next file, as in "# /etc/default/etcd" or `vi etcd.conf`. */
   #pathAfter(block: Block): string {
     const { text } = block.text;
     const isHeading = isCommentary(block) || (block.kind === "shell" && !text.includes("\n"));
@@ -198,7 +201,7 @@ class Reader {
     if (isOtherMachine) this.#shell.exported.clear();
     this.#host = block.host || this.#host;
     const isValid = this.#shell.run(block.text, {
-      command: (words, env) => this.#run(block, words, env),
+      command: (words, env) => this.#run(block, { words, env }),
       file: (path, content) => {
         this.#path = path;
         this.read(blocksOf(content, false), depth + 1);
@@ -207,11 +210,11 @@ class Reader {
     if (!isValid && RUNS_ETCD.test(block.text.text)) throw new CannotTell("syntax", "shell", block.span.from);
   }
 
-  #run(block: Block, words: readonly Traced[], env: Environment): void {
+  #run(block: Block, { words, env }: Command): void {
     if (LEADING_FLAG.test(words[0]!.text)) return this.#readLostFlags(block);
     const { span, host } = block;
     const form = block.kind === "procfile" ? "procfile" : "shell";
-    const starters = startersOf(words, env, { form, span, host, budget: this.#shell.budget });
+    const starters = startersOf({ words, env }, { form, span, host, budget: this.#shell.budget });
     if (starters.length > 0) {
       this.#addStarters(starters, placeholderIn(block.text));
       this.#previous = { block, end: words.at(-1)!.written?.to ?? span.to };
@@ -256,7 +259,7 @@ class Reader {
   #readCompose(block: Block): void {
     const services = childOf(yamlTree(block.text), "services");
     if (services?.kind !== "map") return;
-    this.#addStarters(composeStarters(services, block, this.#shell), undefined);
+    this.#addStarters(composeStarters({ services, block, shell: this.#shell }), undefined);
     this.#reading.otherPrograms.push(block.span);
   }
 
@@ -268,7 +271,7 @@ class Reader {
 
   #readOtherForm({ text, span }: Block): void {
     const form = formBegunBy(text.text.split("\n")[0]!.trim());
-    const mayStartEtcd = hasSetting(text.text) || /\bimage: .*etcd/.test(text.text);
+    const mayStartEtcd = hasSetting(text.text) || ETCD_IMAGE_KEY.test(text.text);
     if (mayStartEtcd) this.#reading.doubts.push(doubt("form", form, span.from));
     this.#reading.otherPrograms.push(span);
   }

@@ -1,5 +1,6 @@
-// Follows shell commands as bash would, without running any: it expands variables and loops, and reports each
-// command and each file that a here-document writes. The parser is the package unbash.
+// Interprets shell commands as bash would, without running any: it expands variables and loops, and reports each
+// command and each file that a here-document writes. The parser is the package unbash. A value that the text does
+// not give, such as that of `$(hostname)`, stays in its word, marked as unresolved.
 
 import { type Command, parse, type SyntaxNode, type Word, type WordPart } from "unbash";
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
@@ -26,7 +27,7 @@ export interface ShellListener {
   file(path: string, content: Traced): void;
 }
 
-/** What a command costs besides its words, so that empty loops end too. */
+/** What a command costs of the expansion budget besides its words, so that loops without any words end too. */
 const COMMAND_COST = 100;
 /** `\\`, `\$`, an escaped backtick, or a continued line. */
 const ESCAPE_IN_DOCUMENT = /\\(?<escaped>[\\$`])|\\\n/g;
@@ -36,6 +37,23 @@ const DIGIT_RANGE = /^\{(?<first>\d)\.\.(?<last>\d)\}$/;
 const NESTED_CONSTRUCT = /\b(?:do|then|in)\b(?=\s*(?:for|if|while|until|case)\b)/g;
 /** The `NAME` of each `NAME=value` or `NAME+=value`. */
 const ASSIGNED_NAME = /(?<![\w-])[A-Za-z_]\w*(?=\+?=)/g;
+
+/** An option of `set` that includes `a` (allexport), such as `-a`, `-ea` or `+a`. */
+const ALLEXPORT_OPTION = /^[-+]\w*a\w*$/;
+const DECLARING_BUILTINS = ["export", "declare", "readonly", "local"];
+/** A word with a dot or a slash, such as `etcd.conf`. */
+const LOOKS_LIKE_PATH = /[./]/;
+/** A run of the default field separators, or a run of anything else. */
+const BLANKS_OR_WORD = /[ \t\n]+|[^ \t\n]+/g;
+const STARTS_WITH_BLANK = /^[ \t\n]/;
+/** The `1` of `${1:-default}`. */
+const POSITIONAL_PARAMETER = /^\d/;
+
+/** The text that the parser's positions refer to, and the listener for what it does. */
+interface Script {
+  readonly source: Traced;
+  readonly listener: ShellListener;
+}
 
 export class Shell {
   readonly variables: Map<string, Variable>;
@@ -60,13 +78,13 @@ export class Shell {
       this.#forgetVariablesOf(source);
       return false;
     }
-    for (const statement of script.commands) this.#visit(statement, source, listener);
+    for (const statement of script.commands) this.#visit(statement, { source, listener });
     return true;
   }
 
-  #visit(node: SyntaxNode, source: Traced, listener: ShellListener): void {
+  #visit(node: SyntaxNode, script: Script): void {
     this.budget.spend(COMMAND_COST);
-    const visit = (child: SyntaxNode) => this.#visit(child, source, listener);
+    const visit = (child: SyntaxNode) => this.#visit(child, script);
     switch (node.type) {
       case "Statement":
       case "Redirected":
@@ -80,26 +98,34 @@ export class Shell {
       case "Pipeline": {
         const [first, second] = node.commands;
         if (first?.type !== "Command" || second?.type !== "Command") return node.commands.forEach(visit);
-        return this.#command(first, source, listener, second);
+        return this.#command({ node: first, piped: second }, script);
       }
       case "Command":
-        return this.#command(node, source, listener);
+        return this.#command({ node }, script);
       case "For":
-        for (const value of (node.wordlist ?? []).flatMap((word) => this.#fields(word, source))) {
-          const loop = slice(source, node.pos, node.end);
-          if (hasUnresolved(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
-          requireResolved(value);
-          this.variables.set(node.name.value, { name: slice(source, node.name.pos, node.name.end), value });
-          visit(node.body);
-        }
-        return;
+        return this.#forLoop(node, script);
       default: {
-        const skipped = slice(source, node.pos, node.end);
+        // Conditions, functions and other loops are not followed.
+        const skipped = slice(script.source, node.pos, node.end);
         this.#forgetVariablesOf(skipped);
         if (mayStartMember(skipped.text)) {
           throw new CannotTell("unread", skipped.text.split("\n")[0], startOf(skipped));
         }
       }
+    }
+  }
+
+  #forLoop(node: Extract<SyntaxNode, { type: "For" }>, script: Script): void {
+    const { source } = script;
+    const loop = slice(source, node.pos, node.end);
+    const name = slice(source, node.name.pos, node.name.end);
+    const values = (node.wordlist ?? []).flatMap((word) => this.#fields(word, source));
+    for (const value of values) {
+      // A loop over unknown values raises a doubt only if it may start a member.
+      if (hasUnresolved(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
+      requireResolved(value);
+      this.variables.set(node.name.value, { name, value });
+      this.#visit(node.body, script);
     }
   }
 
@@ -110,35 +136,39 @@ export class Shell {
     }
   }
 
-  /** @param piped the command that reads its output. */
-  #command(node: Command, source: Traced, listener: ShellListener, piped?: Command): void {
+  /** `piped` is the command that reads the output of `node`, such as the `tee` in `cat <<EOF | tee etcd.conf`. */
+  #command({ node, piped }: { node: Command; piped?: Command }, { source, listener }: Script): void {
     const words = this.#words(node, source);
     const [program, ...rest] = words;
     const env = new Map([...this.variables].filter(([name]) => this.exported.has(name)));
     this.budget.spend(this.variables.size);
     for (const variable of this.#assignments(node, source)) {
       const name = variable.name.text;
-      // Before a program, an assignment is only for that program.
-      if (program !== undefined) env.set(name, variable);
-      else this.variables.set(name, variable);
-      if (program === undefined && this.#exportsAll) this.exported.add(name);
+      if (program !== undefined) {
+        // Before a program, an assignment is only for that program.
+        env.set(name, variable);
+      } else {
+        this.variables.set(name, variable);
+        if (this.#exportsAll) this.exported.add(name);
+      }
     }
-    if (program === undefined || this.#builtIn(program.text, rest)) return;
+    if (program === undefined) return;
+    const wasBuiltIn = this.#runBuiltIn(program.text, rest);
+    if (wasBuiltIn) return;
     const content = this.#hereDocument(node, source);
     if (content === null) return listener.command(words, env);
-    const targets = node.redirects.flatMap((one) =>
-      one.type === "Redirect" && one.target ? [one.target] : []
+
+    // The file's path follows `>`, or is an argument of this command or of the next one in the pipeline.
+    const redirectTargets = node.redirects.flatMap((redirect) =>
+      redirect.type === "Redirect" && redirect.target ? [this.#text(redirect.target, source)] : []
     );
-    const named = [
-      ...targets.map((word) => this.#text(word, source)),
-      ...words,
-      ...(piped ? this.#words(piped, source) : []),
-    ];
-    const path = named.find(({ text }) => /[./]/.test(text) && text !== "/dev/null");
+    const pipedWords = piped ? this.#words(piped, source) : [];
+    const candidates = [...redirectTargets, ...words, ...pipedWords];
+    const path = candidates.find(({ text }) => LOOKS_LIKE_PATH.test(text) && text !== "/dev/null");
     listener.file(path?.text ?? "", content);
   }
 
-  /** One at a time, because each may use the one before it. */
+  /** Yields the assignments before a command one at a time, because each may use the one before it. */
   *#assignments({ prefix }: Command, source: Traced): Generator<Variable> {
     for (const one of prefix) {
       if (one.type !== "Assignment") continue;
@@ -148,9 +178,10 @@ export class Shell {
         yield { name, value: unresolved(name) };
         continue;
       }
-      const before = one.append ? [this.#valueOf(one.name, name)] : [];
-      const added = this.#text(one.value, source);
-      yield { name, value: { ...added, ...join([...before, added]) } };
+      const oldValue = one.append ? [this.#valueOf(one.name, name)] : [];
+      const newText = this.#text(one.value, source);
+      const joined = join([...oldValue, newText]);
+      yield { name, value: { ...newText, ...joined } };
     }
   }
 
@@ -164,29 +195,37 @@ export class Shell {
     return decoded(raw.text.replace(ESCAPE_IN_DOCUMENT, "$<escaped>"), raw);
   }
 
-  #builtIn(program: string, args: readonly Traced[]): boolean {
+  /** @returns false if the program is not one of the built-ins that change variables. */
+  #runBuiltIn(program: string, args: readonly Traced[]): boolean {
     if (program === "set") {
-      for (const { text } of args) if (/^[-+]\w*a\w*$/.test(text)) this.#exportsAll = text[0] === "-";
-    } else if (program === "unset") {
+      const option = args.findLast(({ text }) => ALLEXPORT_OPTION.test(text));
+      if (option) this.#exportsAll = option.text.startsWith("-");
+      return true;
+    }
+    if (program === "unset") {
       for (const { text } of args) this.variables.delete(text);
-    } else if (/^(?:export|declare|readonly|local)$/.test(program)) {
-      const exports = program === "export" || args.some(({ text }) => text === "-x");
-      for (const word of args) {
-        const variable = assignmentIn(word);
-        const name = variable?.name.text ?? word.text;
-        if (hasUnresolved(word) && variable === null) requireResolved(word);
-        if (variable !== null) this.variables.set(name, variable);
-        if (exports) this.exported.add(name);
-      }
-    } else return false;
+      return true;
+    }
+    if (!DECLARING_BUILTINS.includes(program)) return false;
+    const exports = program === "export" || args.some(({ text }) => text === "-x");
+    for (const word of args) {
+      const variable = assignmentIn(word);
+      // An unresolved word, as in `export $(cat .env)`, could set any variable.
+      const name = variable === null ? requireResolved(word) : variable.name.text;
+      if (variable !== null) this.variables.set(name, variable);
+      if (exports) this.exported.add(name);
+    }
     return true;
   }
 
   #words({ name, args }: Command, source: Traced): Traced[] {
-    return [...(name ? [name] : []), ...args].flatMap((word) => {
+    const words = name ? [name, ...args] : args;
+    return words.flatMap((word) => {
       if (word.type === "Word") return this.#fields(word, source);
-      const start = slice(source, word.pos, word.pos + word.name.length + 1);
-      return [join([start, word.value.type === "Word" ? this.#text(word.value, source) : unresolved(start)])];
+      // The parser gives an argument such as that of `export NAME=value` as an assignment.
+      const nameAndSign = slice(source, word.pos, word.pos + word.name.length + 1);
+      const value = word.value.type === "Word" ? this.#text(word.value, source) : unresolved(nameAndSign);
+      return [join([nameAndSign, value])];
     });
   }
 
@@ -195,24 +234,28 @@ export class Shell {
     const written = slice(source, word.pos, word.end);
     const range = DIGIT_RANGE.exec(word.text)?.groups;
     if (range !== undefined) {
-      return [..."0123456789".slice(Number(range.first), Number(range.last) + 1)].map(untraced);
+      const digits = "0123456789".slice(Number(range.first), Number(range.last) + 1);
+      return [...digits].map(untraced);
     }
     if (word.parts === undefined) return [this.#text(word, source)];
     const fields: Traced[][] = [[]];
     for (const part of word.parts) {
       const value = this.#part(part, source);
-      if (!part.type.endsWith("Expansion") || hasUnresolved(value)) fields.at(-1)!.push(value);
-      else {
-        for (const piece of matches(value, /[ \t\n]+|[^ \t\n]+/g)) {
-          if (/^[ \t\n]/.test(piece.text)) fields.push([]);
-          else fields.at(-1)!.push(piece);
-        }
+      const isSplit = part.type.endsWith("Expansion") && !hasUnresolved(value);
+      if (!isSplit) {
+        fields.at(-1)!.push(value);
+        continue;
+      }
+      for (const piece of matches(value, BLANKS_OR_WORD)) {
+        if (STARTS_WITH_BLANK.test(piece.text)) fields.push([]);
+        else fields.at(-1)!.push(piece);
       }
     }
     const words = fields.filter((parts) => parts.length > 0).map((parts) => join(parts));
     return words.map((one) => writtenAs(one, words.length === 1 ? written : one));
   }
 
+  /** A word after expansion and quote removal, without word splitting. */
   #text(word: Word, source: Traced): Traced {
     const written = slice(source, word.pos, word.end);
     const value = word.parts
@@ -238,13 +281,13 @@ export class Shell {
         const { parameter, operation, prefix, index } = part;
         if (prefix !== undefined || index !== undefined) return unresolved(written);
         if (operation === undefined) return this.#valueOf(parameter, written);
-        if (operation.type !== "Default" || !operation.operator.endsWith("-") || /^\d/.test(parameter)) {
-          return unresolved(written);
-        }
-        const isSet = operation.operator === "-"
-          ? this.variables.has(parameter)
-          : this.variables.get(parameter)?.value.text;
-        return isSet ? this.#valueOf(parameter, written) : this.#text(operation.operand, source);
+        // Of the operations, only `${NAME-default}` and `${NAME:-default}` are followed.
+        const isDefault = operation.type === "Default" && operation.operator.endsWith("-");
+        if (!isDefault || POSITIONAL_PARAMETER.test(parameter)) return unresolved(written);
+        const value = this.variables.get(parameter)?.value.text;
+        // With the colon, an empty value counts as unset.
+        const usesDefault = value === undefined || (value === "" && operation.operator !== "-");
+        return usesDefault ? this.#text(operation.operand, source) : this.#valueOf(parameter, written);
       }
       default:
         return unresolved(written);

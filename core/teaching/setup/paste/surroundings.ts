@@ -1,4 +1,5 @@
-// What a paste says besides the members' settings: hosts files, DNS records, added members and releases.
+// Collects what pasted text says besides the members' settings: lines of /etc/hosts, DNS records, `member add`
+// commands, the size of a discovery token, and etcd's release.
 
 import { isLogLine } from "./logs.ts";
 import { hasSetting } from "./launch.ts";
@@ -8,7 +9,9 @@ export interface Surroundings {
   /** From lines of /etc/hosts. */
   readonly hosts: readonly HostEntry[];
   readonly records: readonly SrvRecord[];
+  /** The members that `etcdctl member add` commands announce. */
   readonly added: readonly AddedMember[];
+  /** The cluster size with which a discovery token is created, or null if the paste does not show it. */
   readonly discoverySize: number | null;
   readonly releases: readonly NamedRelease[];
   /** Prose and comments, which may tell of addresses that the settings do not show. */
@@ -51,38 +54,36 @@ const DISCOVERY_SIZE = /(?:_config\/size\b.*value|\/new\?size)=(?<size>\d{1,2})\
 /** `etcdctl member add db2 --peer-urls=URLS`, or without the flag in the v2 API */
 const MEMBER_ADD = / member add (?:.{0,500}--peer-urls[= ]|\S+ )(?<urls>http\S+)/;
 
-/**
- * @param remarks the lines of prose and comments.
- * @param commands the words of each command that starts no member.
- * @param releaseHints every text that may name a release.
- */
-export function surroundingsOf(
-  { remarks, commands, releaseHints }: {
-    readonly remarks: readonly Traced[];
-    readonly commands: readonly (readonly Traced[])[];
-    readonly releaseHints: readonly Traced[];
-  },
-): Surroundings {
+interface Sources {
+  /** The lines of prose and comments. */
+  readonly remarks: readonly Traced[];
+  /** The words of each command that starts no member. */
+  readonly commands: readonly (readonly Traced[])[];
+  /** Every text that may name a release. */
+  readonly releaseHints: readonly Traced[];
+}
+
+export function surroundingsOf({ remarks, commands, releaseHints }: Sources): Surroundings {
   const sizes = commands.flatMap((words) => DISCOVERY_SIZE.exec(lineOf(words))?.groups?.size ?? []);
-  const added = commands.flatMap((words) => addedBy(words) ?? []);
+  const additions = commands.flatMap((words) => addedBy(words) ?? []);
+  // A guide may show the same command twice.
+  const additionsByUrls = Map.groupBy(additions, ({ peerUrls }) => peerUrls.join());
   return {
     hosts: remarks.flatMap(hostsIn),
     records: remarks.flatMap(recordsIn),
-    added: [...Map.groupBy(added, ({ peerUrls }) => peerUrls.join()).values()].map(([first]) => first!),
+    added: [...additionsByUrls.values()].map(([first]) => first!),
     discoverySize: sizes.length > 0 ? Number(sizes.at(-1)) : null,
     releases: releaseHints.flatMap(releasesIn),
     remarks: remarks.filter(({ text }) => !isLogLine(text) && !hasSetting(text) && !HOSTS_LINE.test(text)),
   };
 }
 
-/** Null for any other command, and for a learner or an unknown URL. */
+/** Reads `etcdctl member add`. Returns null for any other command, for a learner, and for an unresolved URL. */
 export function addedBy(words: readonly Traced[]): AddedMember | null {
   const line = lineOf(words);
   const urls = MEMBER_ADD.exec(line)?.groups?.urls;
-  if (
-    urls === undefined || !line.includes("etcdctl") || line.includes("--learner") ||
-    hasUnresolved({ text: urls })
-  ) return null;
+  if (urls === undefined || hasUnresolved({ text: urls })) return null;
+  if (!line.includes("etcdctl") || line.includes("--learner")) return null;
   return { peerUrls: urls.split(","), at: startOf(words[0]!) };
 }
 

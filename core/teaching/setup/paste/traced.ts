@@ -1,5 +1,8 @@
-// Text that remembers where each of its characters stands in the paste. A value keeps this through quotes,
-// variables and aliases, so that a fault can be marked and corrected where it was written.
+// Traced text remembers the offset in the pasted text of each of its characters. A value keeps these offsets
+// through quotes, variables and aliases, so that a fault can be marked and corrected where it was written.
+//
+// A part of a value may be unresolved, such as `$HOST` in a paste that never sets HOST. That part stays in the
+// text between two marks, and raises a doubt only if a result depends on it.
 
 import { CannotTell } from "../cannot_tell.ts";
 
@@ -11,6 +14,7 @@ export interface Traced {
   readonly written?: Span;
 }
 
+/** A range of offsets in the paste. `to` is exclusive. */
 export interface Span {
   readonly from: number;
   readonly to: number;
@@ -18,7 +22,7 @@ export interface Span {
 
 /** Encloses an expansion whose value the paste does not give. It is a noncharacter, so no text needs it. */
 const UNRESOLVED_MARK = "\uffff";
-/** Replaces each blank in a unresolved, so that `$(hostname -s)` stays one word for the next parser. */
+/** Replaces each blank in an unresolved part, so that `$(hostname -s)` stays one word for the next parser. */
 const BLANK_IN_UNRESOLVED = "\ufffe";
 
 /** What shells, systemd and YAML skip. Unlike JavaScript, they keep a no-break space. */
@@ -26,10 +30,12 @@ const BLANKS = " \t\r\n";
 /** What a parser drops between two words of a value. */
 const BLANKS_AND_QUOTING = `${BLANKS}"'\\`;
 
+/** Traces the whole paste, in which each character's offset is its index. */
 export function trace(text: string): Traced {
   return { text, at: Array.from({ length: text.length }, (_, index) => index) };
 }
 
+/** For text that the check supplies itself, such as a default value. */
 export function untraced(text: string): Traced {
   return { text, at: new Array<number>(text.length).fill(-1) };
 }
@@ -38,6 +44,7 @@ export function slice({ text, at }: Traced, from: number, to?: number): Traced {
   return { text: text.slice(from, to), at: at.slice(from, to) };
 }
 
+/** @param separator is empty, or one character. */
 export function join(parts: readonly Traced[], separator = ""): Traced {
   const at: number[] = [];
   for (const [index, part] of parts.entries()) {
@@ -82,7 +89,8 @@ export function decoded(text: string, source: Traced): Traced {
   let next = 0;
   for (const character of text.split("")) {
     const found = source.text.indexOf(character, next);
-    const isInSource = found >= 0 && !(character === " " && holdsWord(source.text.slice(next, found)));
+    const isFoldedLineBreak = found >= 0 && character === " " && containsWord(source.text.slice(next, found));
+    const isInSource = found >= 0 && !isFoldedLineBreak;
     at.push(isInSource ? source.at[found]! : -1);
     if (isInSource) next = found + 1;
   }
@@ -90,10 +98,11 @@ export function decoded(text: string, source: Traced): Traced {
 }
 
 /** YAML folds a line break into a space. That space must not be traced to one beyond the next word. */
-function holdsWord(skipped: string): boolean {
+function containsWord(skipped: string): boolean {
   return skipped.split("").some((character) => !BLANKS_AND_QUOTING.includes(character));
 }
 
+/** Records that the value is written as `source`, which includes its quotes. */
 export function writtenAs(value: Traced, source: Traced): Traced {
   const from = startOf(source);
   const to = endOf(source);
@@ -109,7 +118,7 @@ export function endOf({ at }: Traced): number {
   return last + 1;
 }
 
-/** Stands for the unknown value of this expansion. It is an error only if something depends on it. */
+/** Marks an expansion, such as `$HOST`, whose value the paste does not give. */
 export function unresolved(source: Traced): Traced {
   const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_UNRESOLVED), at: source.at };
   return join([untraced(UNRESOLVED_MARK), oneWord, untraced(UNRESOLVED_MARK)]);
@@ -119,7 +128,10 @@ export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
   return text.includes(UNRESOLVED_MARK);
 }
 
-/** @throws CannotTell if a part of the text is unknown. */
+/**
+ * Returns the plain text.
+ * @throws CannotTell if a part of it is unresolved.
+ */
 export function requireResolved(traced: Traced): string {
   const index = traced.text.indexOf(UNRESOLVED_MARK);
   if (index < 0) return traced.text;

@@ -10,7 +10,7 @@ export interface Command {
   readonly env: Environment;
 }
 
-/** Each with those of its options that take a value. */
+/** Each wrapper, with those of its options that take a value. */
 const WRAPPERS: ReadonlyMap<string, readonly string[]> = new Map([
   ["sudo", ["-u", "-g", "--user", "--group"]],
   ["env", ["-u"]],
@@ -38,7 +38,7 @@ export function unwrapped(command: Command, depth = 0): Command {
   return unwrapped(withAssignments(inner), depth + 1);
 }
 
-/** With their values. */
+/** Returns the options at the start of the words, with their values. */
 function leadingOptions(words: readonly Traced[], optionsWithValue: readonly string[]): readonly Traced[] {
   let count = 0;
   while (words[count]?.text.startsWith("-")) {

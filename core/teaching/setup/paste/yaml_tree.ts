@@ -38,7 +38,10 @@ export function yamlTree(source: Traced): YamlNode {
   checkLimit("aliases", matches(source, ALIAS).length, startOf(source));
   const parsed = parseDocument(source.text, { version: "1.1", uniqueKeys: false, prettyErrors: false });
   const [error] = parsed.errors;
-  if (error !== undefined) throw new CannotTell("syntax", "YAML", startOf(slice(source, error.pos[0])));
+  if (error !== undefined) {
+    const [errorStart] = error.pos;
+    throw new CannotTell("syntax", "YAML", startOf(slice(source, errorStart)));
+  }
   return treeOf(parsed.contents, { source, anchors: new Map(), depth: 0 });
 }
 
@@ -76,6 +79,7 @@ function nodeOf(parsed: unknown, context: Context): YamlNode {
       entries.set(key.text, { key, node });
       continue;
     }
+    // A map's own keys take precedence over merged ones.
     for (const [name, entry] of mergedEntries(node)) {
       if (!entries.has(name)) entries.set(name, entry);
     }
