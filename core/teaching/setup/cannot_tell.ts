@@ -1,38 +1,39 @@
-// A doubt: something that could change a result, and that the text does not show or the check does not model.
-// Inside a stage, it is thrown as `CannotTell`. Between the stages, it is data.
+// "Will it start?" gives no verdict rather than a wrong one. A doubt records why: something could change the result,
+// and the pasted text does not show it or the check does not model it. Within one stage of the check, a doubt is
+// thrown as `CannotTell`. Between the stages, it is passed as data.
 
 export type DoubtKind =
   // While the text is cut into members.
-  | "nothing"
-  | "limit"
-  | "boundary"
-  | "form"
-  | "syntax"
-  | "backslash"
-  | "unread"
-  | "placeholder"
-  | "file"
-  | "pairing"
-  | "comment"
-  | "inherited"
-  | "image"
+  | "nothing" // The text has no etcd settings.
+  | "limit" // It exceeds one of `LIMITS`.
+  | "boundary" // It is unclear where one file ends and the next begins.
+  | "form" // It is in a format that the check does not read, such as a Kubernetes manifest.
+  | "syntax" // It is not valid shell, YAML or systemd syntax.
+  | "backslash" // A line may lack its backslash.
+  | "unread" // A line that may matter is not understood.
+  | "placeholder" // A value looks like `<your IP>` or `...`.
+  | "file" // A command reads a file that is not pasted.
+  | "pairing" // It is unclear which command reads which file.
+  | "comment" // systemd and a shell read a variable differently.
+  | "inherited" // A member gets a variable that was exported for an earlier one.
+  | "image" // The result depends on how a container image starts etcd.
   // While a member is judged alone.
-  | "variable"
-  | "setting"
-  | "defaultRoute"
-  | "resolve"
-  | "certificates"
+  | "variable" // A variable is used, but never set.
+  | "setting" // The effect of a setting is not modelled.
+  | "defaultRoute" // etcd would advertise the address of the machine's default route.
+  | "resolve" // The result depends on what a host name resolves to.
+  | "certificates" // The result depends on whether certificates are accepted.
   // While the cluster is judged.
-  | "outside"
-  | "command"
-  | "release"
-  | "address"
-  | "discovery"
-  | "join"
-  | "timing"
-  | "twice"
-  | "machines"
-  | "missing";
+  | "outside" // A setting outside every member's file may be meant for one.
+  | "command" // A command such as `sed -i` may change a member.
+  | "release" // The text names several releases, or an unknown one.
+  | "address" // The result depends on which addresses a machine has.
+  | "discovery" // The result depends on what the discovery service or DNS answers.
+  | "join" // A member joins a running cluster whose state is not shown.
+  | "timing" // The result depends on which member wins the election.
+  | "twice" // One member appears twice.
+  | "machines" // It is unclear whether two members share a machine.
+  | "missing"; // A listed member is not pasted.
 
 export interface Doubt {
   readonly kind: DoubtKind;
@@ -72,12 +73,13 @@ export function attempt<Result>(work: () => Result): Result | CannotTell {
 export const LIMITS = {
   characters: 100_000,
   lines: 3_000,
+  /** Characters in one line. */
   line: 4_000,
   nesting: 32,
   aliases: 200,
   /** Characters that variables, loops and aliases may produce in all. */
   expansion: 1_000_000,
-  /** As many as the picture has room for. */
+  /** As many as the page's picture of the cluster has room for. */
   members: 9,
 } as const;
 

@@ -1,4 +1,6 @@
-// "Will it start?": cuts a paste into members, judges each alone, and then judges the cluster.
+// The entry point of "Will it start?", which predicts whether pasted etcd configurations form a cluster. It cuts the
+// paste into members, judges each alone, and then judges the cluster. A fault is a mistake in a member's settings.
+// A doubt is a reason for which the check cannot tell.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Doubt, doubt } from "./cannot_tell.ts";
@@ -18,22 +20,24 @@ import { releaseOf } from "./release.ts";
 
 export interface Check extends Omit<ClusterVerdict, "fates"> {
   readonly release: SetupRelease;
+  /** The paste names the release, as opposed to the user picking it or the default applying. */
   readonly isReleaseNamed: boolean;
   readonly hosts: Hosts;
   readonly members: readonly CheckedMember[];
   /** The members with the fault that stops a start earliest. Where a cluster forms, it is only a warning. */
   readonly culprits: readonly CheckedMember[];
-  /** The lines outside every member that were read for one. */
+  /** The lines outside every member that members use, such as one unit for all machines. */
   readonly shared: readonly Span[];
   /** The offsets of the lines that look like a setting or act on a cluster, and are assumed to change no member. */
   readonly skipped: readonly number[];
+  /** The most telling line of a pasted log. */
   readonly clue: Clue | null;
 }
 
 export interface CheckedMember extends JudgedMember {
-  /** Null if the cluster could not be judged. */
+  /** Whether it serves, waits or exits. Null if the cluster could not be judged. */
   readonly fate: Fate | null;
-  /** The one to show. */
+  /** The fault to show, out of those that it has alone and in the cluster. */
   readonly fault: Fault | null;
 }
 
@@ -45,18 +49,22 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
 
   const judged = cut.launches.map((launch) => judgeMember(launch, context));
 
-  const intruders = cut.outsideLines.filter((line) => couldChangeMember(line, judged));
-  const harmless = cut.outsideLines.filter((line) => !intruders.includes(line));
-  const omissions = cut.doubts.filter(({ kind }) => kind === "placeholder");
-  const sharedDoubt = omissions[0] ?? intruders.map(doubtAbout)[0] ?? releaseDoubt;
-  const why = firstDoubt(judged, cut.doubts) ?? sharedDoubt;
-  const { fates, ...verdict } = why !== null || judged.length === 0
-    ? noVerdict(why ?? doubt("nothing"))
-    : judgeCluster(judged, cut.surroundings, context);
+  // Some doubts concern every member: omitted lines, a line that may change a member, and an unclear release.
+  const riskyLines = cut.outsideLines.filter((line) => couldChangeMember(line, judged));
+  const harmlessLines = cut.outsideLines.filter((line) => !riskyLines.includes(line));
+  const omissionDoubt = cut.doubts.find(({ kind }) => kind === "placeholder");
+  const riskyLineDoubt = riskyLines[0] && doubtAbout(riskyLines[0]);
+  const sharedDoubt = omissionDoubt ?? riskyLineDoubt ?? releaseDoubt;
+
+  const blockingDoubt = firstDoubt(judged, cut.doubts) ?? sharedDoubt;
+  const canJudgeCluster = blockingDoubt === null && judged.length > 0;
+  const { fates, ...verdict } = canJudgeCluster
+    ? judgeCluster(judged, { ...context, surroundings: cut.surroundings })
+    : noVerdict(blockingDoubt ?? doubt("nothing"));
 
   const members = judged.map((member, index) => {
-    const isUndermined = sharedDoubt !== null && !staysSound(member, intruders);
-    return checked(isUndermined ? withDoubt(member, sharedDoubt) : member, fates[index] ?? null);
+    const isInDoubt = sharedDoubt !== null && !staysSound(member, riskyLines);
+    return withFate(isInDoubt ? withDoubt(member, sharedDoubt) : member, fates[index] ?? null);
   });
   const rules = members.length > 0 ? rulesAssumed(release, releaseDoubt) : [];
   return {
@@ -68,7 +76,7 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
     members,
     culprits: culpritsAmong(members),
     shared: cut.shared,
-    skipped: harmless.map(({ at }) => at),
+    skipped: harmlessLines.map(({ at }) => at),
     clue: cut.clue,
   };
 }
@@ -77,23 +85,27 @@ export function serves({ fate }: CheckedMember): boolean {
   return fate?.state === "serves";
 }
 
-/** A wrong cut would explain any other doubt, so it comes first. */
-function firstDoubt(members: readonly JudgedMember[], ofText: readonly Doubt[]): Doubt | null {
-  const doubts = [...members.flatMap((member) => member.doubt ?? []), ...ofText];
+/** A wrong boundary between two files would explain any other doubt, so a doubt about one comes first. */
+function firstDoubt(members: readonly JudgedMember[], textDoubts: readonly Doubt[]): Doubt | null {
+  const doubts = [...members.flatMap((member) => member.doubt ?? []), ...textDoubts];
   return doubts.find(({ kind }) => kind === "boundary") ?? doubts[0] ?? null;
 }
 
-/** An outside line may fix a fault, or be the rest of a file. A whole and sound file is sound as it is written. */
-function staysSound({ exit, warning, settings }: JudgedMember, intruders: readonly OutsideLine[]): boolean {
-  const lacksSome = intruders.some((line) => line.kind === "setting" && !settings.has(line.flag));
-  return exit === null && warning === null && (settings.has(INITIAL_CLUSTER) || !lacksSome);
+/**
+ * Whether a member keeps its own result despite a doubt that concerns all. A line outside it may fix its fault, or
+ * be the rest of its file, so only a member that has no fault and looks complete does.
+ */
+function staysSound({ exit, warning, settings }: JudgedMember, riskyLines: readonly OutsideLine[]): boolean {
+  const lacksOutsideSetting = riskyLines.some((line) => line.kind === "setting" && !settings.has(line.flag));
+  const looksComplete = settings.has(INITIAL_CLUSTER) || !lacksOutsideSetting;
+  return exit === null && warning === null && looksComplete;
 }
 
 function withDoubt(member: JudgedMember, why: Doubt): JudgedMember {
   return { ...member, exit: null, warning: null, doubt: member.doubt ?? why };
 }
 
-function checked(member: JudgedMember, fate: Fate | null): CheckedMember {
+function withFate(member: JudgedMember, fate: Fate | null): CheckedMember {
   const { exit, warning } = member;
   const found = fate?.fault ?? exit;
   // A command that has lost its flags is the likelier cause of whatever else is wrong.

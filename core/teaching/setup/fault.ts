@@ -1,45 +1,45 @@
-// A mistake in one member's settings, as data. The page phrases it.
+// A fault is a mistake in one member's settings, as data. The page turns it into a sentence.
 
-/** In the order in which they stop a start. */
+/** In the order in which they stop a start. "The list" is the value of --initial-cluster. */
 export const FAULT_KINDS = [
-  "cut",
-  "container",
+  "cut", // A missing backslash ends the command early, and causes another fault.
+  "container", // Docker cannot publish a port.
   "notYaml",
   "unknownFlag",
   "noValue",
-  "strayWord",
+  "strayWord", // A word stands where etcd expects a flag.
   "badValue",
-  "fileType",
-  "setTwice",
-  "bindName",
-  "twoMethods",
+  "fileType", // A value in the YAML file has the wrong type.
+  "setTwice", // A setting is both a flag and a variable.
+  "bindName", // A listen URL has a host name instead of an IP address.
+  "twoMethods", // The list and discovery are both set, or both kinds of discovery.
   "timeouts",
   "noClientUrl",
   "noCertificate",
-  "bareVariable",
-  "foreignAddress",
-  "sameName",
+  "bareVariable", // A container gets `ETCD_AUTO_TLS` or `ETCD_PEER_AUTO_TLS` without a value.
+  "foreignAddress", // It listens on an address that its machine lacks.
+  "sameName", // It is a copy of another member's settings.
   "portInUse",
   "badList",
   "nameCommentedOut",
   "noName",
   "nameNotListed",
-  "defaultList",
+  "defaultList", // It has no list, and advertises another URL than the default list has.
   "urlNotListed",
   "urlTwice",
-  "walDir",
+  "walDir", // The WAL directory contains the data directory's snapshots.
   "sharedData",
-  "noCluster",
-  "joinList",
+  "noCluster", // Its state is `existing`, and no cluster runs.
+  "joinList", // Its list differs from the cluster that it joins.
   "noList",
-  "notExisting",
-  "token",
-  "list",
+  "notExisting", // `member add` announces it, but its state is `new`.
+  "token", // Its token differs from the others'.
+  "list", // Its list differs from the others'.
   "loopbackUrl",
-  "notListening",
-  "notPublished",
-  "noRoute",
-  "lostFlags",
+  "notListening", // It does not listen where its peers dial it.
+  "notPublished", // Its container does not publish the port that its peers dial.
+  "noRoute", // Its listed URL does not lead to its container.
+  "lostFlags", // A missing backslash ends the command early, and it starts all the same.
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -72,7 +72,7 @@ export function opensPorts(exit: Fault): boolean {
 }
 
 /** Whether this fault stops or separates a member whichever others run. The later kinds are about reaching them. */
-export function failsWhoeverRuns(found: Fault): boolean {
+export function failsRegardlessOfPeers(found: Fault): boolean {
   return rankOf(found) <= FAULT_KINDS.indexOf("list");
 }
 

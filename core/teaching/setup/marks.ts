@@ -1,8 +1,9 @@
-// Turns the offsets of a check into lines of the paste, counted from 1.
+// Turns the character offsets in a check's result into line numbers of the pasted text, counted from 1.
 
 import type { Check } from "./check.ts";
 import type { Span } from "./paste/traced.ts";
 
+/** A range of lines that the page labels with the members that were read from it. */
 export interface Band {
   readonly firstLine: number;
   readonly lastLine: number;
@@ -12,20 +13,24 @@ export interface Band {
 
 const LINE_BREAK = /\r\n?|\n/g;
 
-/** The line of each offset. */
+/** Returns a function that gives the line of an offset. */
 export function lineFinder(text: string): (offset: number) => number {
-  const starts = [0, ...[...text.matchAll(LINE_BREAK)].map((match) => match.index + match[0].length)];
+  const lineBreaks = [...text.matchAll(LINE_BREAK)];
+  const starts = [0, ...lineBreaks.map((match) => match.index + match[0].length)];
   return (offset) => starts.findLastIndex((start) => start <= offset) + 1;
 }
 
-/** Distinct, and in the order of the offsets. */
+/** Returns the distinct lines of these offsets, in their order. An offset of -1 has no line. */
 export function linesAt(text: string, offsets: readonly number[]): number[] {
-  return [...new Set(offsets.filter((offset) => offset >= 0).map(lineFinder(text)))];
+  const lines = offsets.filter((offset) => offset >= 0).map(lineFinder(text));
+  return [...new Set(lines)];
 }
 
 /** The lines at fault or in doubt. The first is where to show the fault. */
 export function markedLines(text: string, { culprits, doubt }: Check): number[] {
-  return linesAt(text, [...culprits.flatMap(({ fault }) => fault!.places), ...doubt?.places ?? []]);
+  const faultPlaces = culprits.flatMap(({ fault }) => fault!.places);
+  const doubtPlaces = doubt?.places ?? [];
+  return linesAt(text, [...faultPlaces, ...doubtPlaces]);
 }
 
 /** What was read, in the order of the text. Members that come from the same lines, as in a loop, have one band. */
@@ -49,6 +54,7 @@ export function bandsOf(text: string, { members, shared }: Check): Band[] {
   return bands;
 }
 
+/** Bands merge if they overlap. Two bands of shared lines also merge if they only touch. */
 function continues(band: Band, next: Band): boolean {
   const areShared = band.members.length === 0 && next.members.length === 0;
   return next.firstLine <= band.lastLine + (areShared ? 1 : 0);

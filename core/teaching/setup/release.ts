@@ -1,4 +1,5 @@
-// Finds the etcd release that a paste names.
+// Chooses the etcd release to check a paste against: the one that the user picks, or else the one that the paste
+// names in an image tag or in its text.
 
 import { SETUP_RELEASES, type SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Doubt, doubt } from "./cannot_tell.ts";
@@ -15,7 +16,7 @@ export interface ReleaseChoice {
   readonly doubt: Doubt | null;
 }
 
-/** The release that the rules were compared with most. */
+/** The release against which the check's rules have been tested most. */
 const DEFAULT_RELEASE = "3.5";
 const OLDEST_RELEASE = "3.4";
 /** The end of `quay.io/coreos/etcd:v3.5.30`. */
@@ -37,6 +38,7 @@ export function releaseOf({ launches, surroundings }: Cut, picked: SetupRelease 
 }
 
 function tagOf({ container }: Launch): NamedRelease[] {
-  const release = IMAGE_TAG.exec(container?.image.text ?? "")?.groups?.release;
-  return release === undefined ? [] : [{ release, at: startOf(container!.image) }];
+  if (container === undefined) return [];
+  const release = IMAGE_TAG.exec(container.image.text)?.groups?.release;
+  return release === undefined ? [] : [{ release, at: startOf(container.image) }];
 }

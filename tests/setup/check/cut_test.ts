@@ -179,7 +179,9 @@ Deno.test("each stage returns plain data, and leaves its input as it was", () =>
     const members = cut.launches.map((launch) => judgeMember(launch, context));
     const membersBefore = structuredClone(members);
 
-    if (members.length > 0) structuredClone(judgeCluster(members, cut.surroundings, context));
+    if (members.length > 0) {
+      structuredClone(judgeCluster(members, { ...context, surroundings: cut.surroundings }));
+    }
 
     assert.deepEqual([cut, members], [cutBefore, membersBefore], file);
   }

@@ -1,4 +1,4 @@
-// What a verdict takes for granted, because text cannot show it.
+// Lists what a verdict about a cluster takes for granted, because pasted text cannot show it.
 
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { isLocal } from "../member/hosts.ts";
@@ -6,25 +6,25 @@ import { isolatedContainer, isSet, type Member } from "../member/member.ts";
 import type { Machines } from "./machines.ts";
 
 export type Assumption =
-  | "data"
-  | "firewall"
-  | "addresses"
-  | "oneMachine"
-  | "names"
-  | "certificates"
-  | "discovery"
-  | "absent"
-  | "rules"
-  | "otherRelease";
+  | "data" // The data directories are empty.
+  | "firewall" // No firewall blocks the ports.
+  | "addresses" // Each machine has the address that it advertises.
+  | "oneMachine" // The members without an address of their own share a machine.
+  | "names" // Host names resolve to the right machines.
+  | "certificates" // The certificates are valid.
+  | "discovery" // The discovery token is unused, and has room for exactly these members.
+  | "absent" // The members that are listed, but not pasted, do not run.
+  | "rules" // A release after 3.5 starts as 3.5 does.
+  | "otherRelease"; // The release that the paste names behaves like the one that is checked.
 
 export function assumptionsOf(members: readonly Member[], { machineByMember }: Machines): Assumption[] {
-  const homelessCount = members.filter((member) => machineByMember.get(member) === "").length;
-  const hasHomes = homelessCount < members.length;
+  const withoutAddressCount = members.filter((member) => machineByMember.get(member) === "").length;
+  const hasAnyAddress = withoutAddressCount < members.length;
   const conditions: [Assumption, boolean][] = [
     ["data", true],
-    ["firewall", hasHomes],
-    ["addresses", hasHomes],
-    ["oneMachine", homelessCount > 1],
+    ["firewall", hasAnyAddress],
+    ["addresses", hasAnyAddress],
+    ["oneMachine", withoutAddressCount > 1],
     ["names", members.some(isListedByName)],
     ["certificates", members.some((one) => isSet(one, "cert-file") || isSet(one, "peer-cert-file"))],
     ["discovery", members.some((one) => isSet(one, "discovery"))],

@@ -1,5 +1,6 @@
-// Decides which cluster each running member ends up in. A member with `new` derives its cluster from its own
-// settings. A member with `existing` asks a running cluster, which must have added it. (etcdserver.NewServer)
+// Decides which cluster each running member ends up in. A member with `--initial-cluster-state new` (a founder)
+// derives its cluster from its own settings. A member with `existing` asks a running cluster, which must have added
+// it. (etcd's etcdserver.NewServer)
 
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
@@ -23,7 +24,7 @@ export interface Cluster {
   readonly id: string;
   /** The peer URLs of each member in its configuration, sorted and joined by commas. */
   readonly configuration: readonly string[];
-  /** Those that run and can talk to each other, in the order of their starts. */
+  /** The members that run and can talk to each other, in the order of their starts. */
   readonly running: readonly Member[];
 }
 
@@ -36,6 +37,7 @@ export interface Bootstrap {
 export interface Start {
   /** The members that have opened their ports. */
   readonly running: readonly Member[];
+  /** Members that can talk to each other have the same number. */
   readonly partitions: ReadonlyMap<Member, number>;
   /** The `member add` commands, in order. */
   readonly added: readonly AddedMember[];
@@ -46,10 +48,17 @@ export interface Start {
 export function bootstrap(start: Start): Bootstrap {
   const founders = start.running.filter((member) => !isJoining(member));
   let state: Bootstrap = { clusters: foundedBy(founders, start), exits: new Map() };
-  for (const addition of start.added) state = afterAddition(state, addition, start);
-  const uninvited = start.running.filter((member) => isJoining(member) && !isAdded(member, start.added));
-  const refusals = uninvited.map((member) => [member, uninvitedFault(member, state, start)] as const);
-  return { clusters: state.clusters, exits: new Map([...state.exits, ...refusals]) };
+  for (const addition of start.added) state = afterAddition(state, { addition, start });
+
+  const mayHaveCluster = state.clusters.some(hasQuorum) || start.isIncomplete;
+  const neverAdded = start.running.filter((member) => isJoining(member) && !isAdded(member, start.added));
+  const exits = new Map(state.exits);
+  for (const member of neverAdded) {
+    // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
+    if (mayHaveCluster) throw new CannotTell("join", member.name, placeOf(member, CLUSTER_STATE));
+    exits.set(member, noClusterFault(member, state.clusters));
+  }
+  return { clusters: state.clusters, exits };
 }
 
 export function hasQuorum({ running, configuration }: Cluster): boolean {
@@ -72,8 +81,9 @@ function tokenOf(member: Member): string {
 function foundedBy(founders: readonly Member[], { partitions }: Start): Cluster[] {
   const memberIdOf = (member: Member) =>
     JSON.stringify([tokenOf(member), member.listedUrls, partitions.get(member)]);
-  const twin = [...Map.groupBy(founders, memberIdOf).values()].find((same) => same.length > 1)?.[1];
-  if (twin) throw new CannotTell("twice", twin.name, twin.launch.span.from);
+  const foundersById = Map.groupBy(founders, memberIdOf);
+  const duplicate = [...foundersById.values()].find((sameId) => sameId.length > 1)?.[1];
+  if (duplicate) throw new CannotTell("twice", duplicate.name, duplicate.launch.span.from);
 
   const clusterIdOf = (member: Member) => JSON.stringify([tokenOf(member), configurationOf(member)]);
   const groups = Map.groupBy(founders, (member) => `${clusterIdOf(member)} ${partitions.get(member)}`);
@@ -84,7 +94,10 @@ function foundedBy(founders: readonly Member[], { partitions }: Start): Cluster[
 }
 
 /** Runs `member add` on the first cluster, and then starts the member that it announces. */
-function afterAddition({ clusters, exits }: Bootstrap, addition: AddedMember, start: Start): Bootstrap {
+function afterAddition(
+  { clusters, exits }: Bootstrap,
+  { addition, start }: { addition: AddedMember; start: Start },
+): Bootstrap {
   const [asked, ...others] = clusters;
   const urls = addition.peerUrls.toSorted().join();
   // etcd refuses to add a member twice, or while another one is absent.
@@ -118,11 +131,7 @@ function joinFault(joiner: Member, { configuration }: Cluster): Fault | null {
   return fault("joinList", { ...details, log: "unmatched member while checking PeerURLs" });
 }
 
-function uninvitedFault(member: Member, { clusters }: Bootstrap, { isIncomplete }: Start): Fault {
-  // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
-  if (clusters.some(hasQuorum) || isIncomplete) {
-    throw new CannotTell("join", member.name, placeOf(member, CLUSTER_STATE));
-  }
+function noClusterFault(member: Member, clusters: readonly Cluster[]): Fault {
   const log = clusters.length === 0 ? "cannot fetch cluster info from peer urls" : "";
   return fault("noCluster", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE), log });
 }

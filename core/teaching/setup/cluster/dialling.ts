@@ -1,4 +1,4 @@
-// Decides whether one member reaches another at the URLs that the list gives it.
+// Decides whether one member can connect to another at the peer URLs that --initial-cluster gives that one.
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
@@ -20,6 +20,7 @@ import { notListening } from "../member/own_entry.ts";
 import { type Machines, shareMachine } from "./machines.ts";
 import { DOCKER_ADDRESS } from "./ports.ts";
 
+/** One attempt to connect to one URL. */
 interface Call {
   readonly caller: Member;
   readonly target: Member;
@@ -29,25 +30,27 @@ interface Call {
   readonly machines: Machines;
 }
 
-/** Null if `caller` reaches `target`. */
-export function dialFault(caller: Member, target: Member, machines: Machines): Fault | null {
+/** Returns why the caller reaches the target at none of its URLs, or null if it reaches it. */
+export function dialFault(
+  { caller, target, machines }: Pick<Call, "caller" | "target" | "machines">,
+): Fault | null {
   const faults = target.listedUrls.map((url) =>
     callFault({ caller, target, url, host: resolved(url.host, machines.hosts), machines })
   );
-  return faults.includes(null) ? null : faults[0] ?? null;
+  if (faults.includes(null)) return null;
+  return faults[0] ?? null;
 }
 
 function callFault(call: Call): Fault | null {
   const { caller, target, url, host, machines } = call;
-  const staysWithCaller = isLocal(host) &&
-    (isolatedContainer(caller) || !shareMachine(caller, target, machines));
-  if (staysWithCaller) return urlFault("loopbackUrl", call);
-  const port = portReached(call);
-  if (typeof port !== "number") return port;
-  const isHeard = target.urls[LISTEN_PEER].some((listener) =>
-    listener.port === port && listener.scheme === url.scheme && hears(listener, call)
+  const sharesLoopback = !isolatedContainer(caller) && shareMachine([caller, target], machines);
+  if (isLocal(host) && !sharesLoopback) return urlFault("loopbackUrl", call);
+  const portOrFault = portReached(call);
+  if (typeof portOrFault !== "number") return portOrFault;
+  const isListening = target.urls[LISTEN_PEER].some((listener) =>
+    listener.port === portOrFault && listener.scheme === url.scheme && acceptsHost(listener, call)
   );
-  if (!isHeard) return notListening(target, url);
+  if (!isListening) return notListening(target, url);
   if (url.scheme === "https") requireTrust(call);
   return null;
 }
@@ -70,9 +73,12 @@ function portReached(call: Call): number | Fault {
   const container = isolatedContainer(target);
   if (container === undefined) return url.port;
   if (hasHost(container, host)) return sharesNetwork(call) ? url.port : urlFault("noRoute", call);
-  const published = container.ports.find((one) =>
-    one.outer === url.port && (isLocal(host) || !one.host.startsWith("127."))
-  );
+
+  // The host is none of the container's own, so the call must come in through a published port.
+  const published = container.ports.find((port) => {
+    const isLoopbackOnly = port.host.startsWith("127.");
+    return port.outer === url.port && (isLocal(host) || !isLoopbackOnly);
+  });
   const mayBeContainerName = !isAddress(host) && (published === undefined || !host.includes("."));
   if (mayBeContainerName) throw cannotTell("resolve", call);
   if (published !== undefined) return published.inner;
@@ -82,11 +88,12 @@ function portReached(call: Call): number | Fault {
   return fault("notPublished", { value: `${url.port}`, places: [at] });
 }
 
+/** Whether the two containers share a network on which Docker resolves their names. Its default bridge does not. */
 function sharesNetwork(call: Call): boolean {
   const from = isolatedContainer(call.caller);
   const to = isolatedContainer(call.target)!;
   // An overlay or external network, or the machines' own DNS, may connect containers that were started apart.
-  const areTogether = from?.project === to.project && shareMachine(call.caller, call.target, call.machines);
+  const areTogether = from?.project === to.project && shareMachine([call.caller, call.target], call.machines);
   if (!areTogether) throw cannotTell("resolve", call);
   const resolvesNames = to.networks.some((network) =>
     network !== "bridge" && from.networks.includes(network)
@@ -95,14 +102,15 @@ function sharesNetwork(call: Call): boolean {
   return resolvesNames;
 }
 
-function hears(listener: Endpoint, call: Call): boolean {
+/** Whether a listener that is bound to this host gets the call. */
+function acceptsHost(listener: Endpoint, call: Call): boolean {
   const { host } = call;
   const bound = resolved(listener.host, call.machines.hosts);
   if (isWildcard(bound)) return true;
   if (isolatedContainer(call.target)) return !isLocal(bound);
   if (bound === host || (isWildcard(host) && bound === "127.0.0.1")) return true;
   if (isLocal(bound) || isLocal(host)) return false;
-  // A name is assumed to lead to its machine. One address may be translated to another.
+  // A name is assumed to lead to its machine. With two different addresses, NAT may translate one into the other.
   if (!isAddress(host)) return true;
   throw cannotTell("address", call);
 }

@@ -1,4 +1,5 @@
-// Finds why members that all run do not form one cluster: they disagree, or they cannot reach each other.
+// Finds why members that all run do not form one cluster: their --initial-cluster (the "list") or their token
+// differs, or they cannot reach each other.
 
 import { type Fault, fault } from "../fault.ts";
 import {
@@ -24,16 +25,19 @@ export function mostCommon(values: readonly string[]): string | undefined {
   return values.find((value) => countOf(value) > Math.max(1, values.length / 2));
 }
 
+/** Is equal for two members if their lists have the same URLs, whatever the names and the order. */
 export function listKey(member: Member): string {
   return configurationOf(member).join(" ");
 }
 
+interface Pasted {
+  readonly members: readonly Member[];
+  /** The members that `member add` commands announce. */
+  readonly added: readonly AddedMember[];
+}
+
 /** Why this member derives another cluster ID than the others. */
-export function disagreement(
-  member: Member,
-  members: readonly Member[],
-  added: readonly AddedMember[],
-): Fault | null {
+export function disagreement(member: Member, { members, added }: Pasted): Fault | null {
   if (isJoining(member)) return null;
   if (isAdded(member, added)) {
     return fault("notExisting", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE) });
@@ -58,8 +62,14 @@ export function disagreement(
   });
 }
 
+interface Network {
+  readonly running: readonly Member[];
+  readonly machines: Machines;
+}
+
 /** Why one of the members that list this one cannot dial it. */
-export function unreachability(member: Member, running: readonly Member[], machines: Machines): Fault | null {
-  const callers = running.filter((one) => one !== member && listsMember(one, member));
-  return callers.map((caller) => dialFault(caller, member, machines)).find(Boolean) ?? null;
+export function unreachability(target: Member, { running, machines }: Network): Fault | null {
+  const callers = running.filter((member) => member !== target && listsMember(member, target));
+  const faults = callers.map((caller) => dialFault({ caller, target, machines }));
+  return faults.find((found) => found !== null) ?? null;
 }

@@ -1,4 +1,5 @@
-// Finds the list that discovery would give a member.
+// Works out the --initial-cluster (the "list") that a member would get from a discovery service (--discovery) or from
+// DNS (--discovery-srv). The answers must follow from the paste: from its members, commands and SRV records.
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { Context, JudgedMember } from "../member/judge_member.ts";
@@ -14,6 +15,11 @@ import {
 import { listFault } from "../member/own_entry.ts";
 import type { Surroundings } from "../paste/surroundings.ts";
 
+export interface ClusterContext extends Context {
+  /** What the paste says besides the members' settings, such as SRV records and `member add` commands. */
+  readonly surroundings: Surroundings;
+}
+
 /** Without a stated size, fewer members than this are more likely a part of the cluster than all of it. */
 const ASSUMED_SIZE_MIN = 3;
 /** Such as `https://discovery.example.com/3e86b5`. */
@@ -25,15 +31,15 @@ const TOKEN_URL = /^https?:\/\/\S+\/\w/;
  */
 export function withDiscoveredLists(
   members: readonly JudgedMember[],
-  surroundings: Surroundings,
-  context: Context,
+  context: ClusterContext,
 ): JudgedMember[] {
+  const { discoverySize } = context.surroundings;
   return members.map((member) => {
     if (!usesDiscovery(member) || member.exit !== null) return member;
     const token = textOf(member, "discovery");
     const list = token !== ""
-      ? listFromService(token, members, surroundings)
-      : listFromDns(member, surroundings, context);
+      ? listFromService(token, { members, discoverySize })
+      : listFromDns(member, context);
     if (list === null || isJoining(member)) {
       const source = token || textOf(member, "discovery-srv");
       throw new CannotTell("discovery", source, placeOf(member, "discovery", "discovery-srv"));
@@ -43,11 +49,10 @@ export function withDiscoveredLists(
   });
 }
 
-/** Null unless the pasted members fill the token's slots exactly. */
+/** Returns null unless exactly as many members use the token as its cluster size asks for. */
 function listFromService(
   token: string,
-  members: readonly JudgedMember[],
-  { discoverySize }: Surroundings,
+  { members, discoverySize }: { members: readonly JudgedMember[]; discoverySize: number | null },
 ): string | null {
   const registered = members.filter((one) => textOf(one, "discovery") === token && one.exit === null);
   const names = new Set(registered.map(({ name }) => name));
@@ -56,10 +61,16 @@ function listFromService(
   return isFull && TOKEN_URL.test(token) ? registered.map(ownEntries).join() : null;
 }
 
-/** Null unless the paste has the member's own SRV record. */
-function listFromDns(member: JudgedMember, { records }: Surroundings, { release }: Context): string | null {
-  const domain = textOf(member, "discovery-srv").replace(/\.$/, "");
-  const urls = [...new Set(records.filter((one) => one.domain === domain).map(({ peerUrl }) => peerUrl))];
+const FINAL_DOT = /\.$/;
+
+/** Returns null unless the paste has the member's own SRV record. */
+function listFromDns(
+  member: JudgedMember,
+  { surroundings: { records }, release }: ClusterContext,
+): string | null {
+  const domain = textOf(member, "discovery-srv").replace(FINAL_DOT, "");
+  const domainRecords = records.filter((record) => record.domain === domain);
+  const urls = [...new Set(domainRecords.map(({ peerUrl }) => peerUrl))];
   const own = advertisedUrls(member);
   // etcd 3.4 finds members only by the records for TLS. (embed.Config.GetDNSClusterNames)
   const areIgnored = release === "3.4" && urls.some((url) => url.startsWith("http:"));

@@ -1,14 +1,14 @@
-// The third stage: what the members do together, on empty disks.
+// The third stage of "Will it start?": predicts what the members do when they all start on empty disks. Each one
+// serves, waits for a quorum, or exits.
 
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { failsWhoeverRuns, type Fault } from "../fault.ts";
-import type { Context, JudgedMember } from "../member/judge_member.ts";
+import { failsRegardlessOfPeers, type Fault } from "../fault.ts";
+import type { JudgedMember } from "../member/judge_member.ts";
 import { advertisedUrls, type Member } from "../member/member.ts";
-import type { Surroundings } from "../paste/surroundings.ts";
 import { type Assumption, assumptionsOf } from "./assumptions.ts";
 import { bootstrap, type Cluster, hasQuorum } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
-import { withDiscoveredLists } from "./discovery.ts";
+import { type ClusterContext, withDiscoveredLists } from "./discovery.ts";
 import { isInProcessList, machinesOf, requireNoRepeats, requireProcfileOnOneMachine } from "./machines.ts";
 import { requireOneAddressEach, requireOwnAddresses } from "./own_addresses.ts";
 import { partitionsOf } from "./partitions.ts";
@@ -51,33 +51,23 @@ export function noVerdict(why: Doubt): ClusterVerdict {
 }
 
 /** @param members none of which has a doubt of its own. */
-export function judgeCluster(
-  members: readonly JudgedMember[],
-  surroundings: Surroundings,
-  context: Context,
-): ClusterVerdict {
-  const verdict = attempt(() =>
-    judge(withDiscoveredLists(members, surroundings, context), surroundings, context)
-  );
+export function judgeCluster(members: readonly JudgedMember[], context: ClusterContext): ClusterVerdict {
+  const verdict = attempt(() => judge(withDiscoveredLists(members, context), context));
   return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
 }
 
 /** @throws CannotTell from each `require…`, where the paste leaves open what runs on which machine. */
-function judge(
-  members: readonly JudgedMember[],
-  surroundings: Surroundings,
-  { hosts }: Context,
-): ClusterVerdict {
+function judge(members: readonly JudgedMember[], { surroundings, hosts }: ClusterContext): ClusterVerdict {
   // The members that a `member add` in the paste announces.
   const { added } = surroundings;
   const machines = machinesOf(members, hosts);
-  requireOneAddressEach(members, surroundings, hosts);
+  requireOneAddressEach({ members, surroundings, hosts });
   requireNoRepeats(members, machines);
   requireProcfileOnOneMachine(members, machines);
 
   const exits = earlyExits(members, machines);
   const started = members.filter((member) => !exits.has(member));
-  if (started.length > 0) requireOwnAddresses(members, surroundings, hosts);
+  if (started.length > 0) requireOwnAddresses({ members, surroundings, hosts });
   const missing = missingFrom(members, started);
   const partitions = partitionsOf(started, machines);
   const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
@@ -94,7 +84,7 @@ function judge(
         machine,
       };
     }
-    const fault = disagreement(member, members, added) ?? unreachability(member, running, machines);
+    const fault = disagreement(member, { members, added }) ?? unreachability(member, { running, machines });
     return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
   });
 
@@ -129,10 +119,10 @@ function outcomeOf(fates: readonly Fate[]): Outcome {
 }
 
 /**
- * Whether the verdict stands although listed members are not pasted. A success does only in a listing of
- * processes, which shows that the others do not run.
+ * Whether the verdict stands although some listed members are not pasted. A success stands only for a Procfile or a
+ * Compose file, which shows that the others do not run. A failure stands if it does not depend on them.
  */
 function holdsWithoutMissing({ outcome, fates }: ClusterVerdict, members: readonly Member[]): boolean {
   if (outcome === "forms") return members.every(isInProcessList);
-  return fates.some(({ fault }) => fault !== null && failsWhoeverRuns(fault));
+  return fates.some(({ fault }) => fault !== null && failsRegardlessOfPeers(fault));
 }

@@ -1,4 +1,4 @@
-// Works out from the addresses which members share a machine.
+// Works out which members share a machine. A paste rarely says so, so this goes by the hosts in the members' URLs.
 
 import { CannotTell } from "../cannot_tell.ts";
 import { hasHost, type Hosts, isLocal, resolved } from "../member/hosts.ts";
@@ -6,31 +6,47 @@ import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
 
 export interface Machines {
   readonly hosts: Hosts;
-  /** The address or name of each member's machine; empty if it uses only loopback or its container's. */
+  /** The address or name of each member's machine. It is empty if the member names only loopback or containers. */
   readonly machineByMember: ReadonlyMap<Member, string>;
 }
 
 export function machinesOf(members: readonly Member[], hosts: Hosts): Machines {
-  return {
-    hosts,
-    machineByMember: new Map(members.map((member) => [member, likeliestMachine(member, members, hosts)])),
-  };
+  const isContainerHost = (host: string) =>
+    members.some((member) => hasHost(isolatedContainer(member), host));
+  const machineByMember = new Map<Member, string>();
+  for (const member of members) {
+    const machineHosts = mentionedHosts(member, hosts).filter((host) =>
+      !isLocal(host) && !isContainerHost(host)
+    );
+    // The most frequent host counts, so that one URL copied from another member does not move this one.
+    machineByMember.set(member, mostFrequent(machineHosts) ?? "");
+  }
+  return { hosts, machineByMember };
 }
 
-/** The host that most of its URLs name, so that one URL copied from another member does not move it. */
-function likeliestMachine(member: Member, members: readonly Member[], hosts: Hosts): string {
-  const urlLists = [member.listedUrls, ...URL_FLAGS.map((flag) => member.urls[flag])];
-  const named = urlLists.flatMap((urls) => [...new Set(urls.map(({ host }) => resolved(host, hosts)))]);
-  const ofMachines = named.filter((host) =>
-    !isLocal(host) && !members.some((one) => hasHost(isolatedContainer(one), host))
-  );
-  const mentions = [...Map.groupBy(ofMachines, (host) => host).values()];
-  return mentions.sort((a, b) => b.length - a.length)[0]?.[0] ?? "";
+/** Lists each host once for every setting of the member that names it. */
+function mentionedHosts(member: Member, hosts: Hosts): string[] {
+  const urlsBySetting = [member.listedUrls, ...URL_FLAGS.map((flag) => member.urls[flag])];
+  return urlsBySetting.flatMap((urls) => {
+    const distinct = new Set(urls.map(({ host }) => resolved(host, hosts)));
+    return [...distinct];
+  });
 }
 
-export function shareMachine(one: Member, other: Member, { machineByMember }: Machines): boolean {
-  const project = one.launch.container?.project;
-  if (one === other || (project && project === other.launch.container?.project)) return true;
+/** In a tie, the first one wins. */
+function mostFrequent(hosts: readonly string[]): string | undefined {
+  const groups = [...Map.groupBy(hosts, (host) => host).values()];
+  const [largest] = groups.sort((a, b) => b.length - a.length);
+  return largest?.[0];
+}
+
+export function shareMachine(
+  [one, other]: readonly [Member, Member],
+  { machineByMember }: Machines,
+): boolean {
+  const composeProject = one.launch.container?.project;
+  if (one === other || (composeProject && composeProject === other.launch.container?.project)) return true;
+  // Shell prompts such as `root@db1:~#` name the machine on which each command is typed.
   const promptsDiffer = one.launch.host && other.launch.host && one.launch.host !== other.launch.host;
   return !promptsDiffer && machineByMember.get(one) === machineByMember.get(other);
 }
@@ -40,28 +56,29 @@ export function isInProcessList({ launch }: Member): boolean {
   return launch.form === "procfile" || launch.form === "compose";
 }
 
-/** Members without any address of their own share a machine only if they list each other there. */
+/** @throws CannotTell if nothing shows where the member runs: no address, no list of processes, and no listed peer. */
 export function requireOneMachine(member: Member, { machineByMember }: Machines): void {
   const isStated = machineByMember.get(member) !== "" || isInProcessList(member) || member.entries.size > 1;
   if (!isStated) throw new CannotTell("machines", member.name, member.launch.span.from);
 }
 
-/** A member that appears twice, beyond what the list has room for, is probably a second attempt. */
+/** @throws CannotTell if a name recurs among more members than any list has. It is probably a second attempt. */
 export function requireNoRepeats(members: readonly Member[], machines: Machines): void {
-  const size = Math.max(...members.map(({ entries }) => entries.size));
-  if (members.length <= size) return;
+  const listSize = Math.max(...members.map(({ entries }) => entries.size));
+  if (members.length <= listSize) return;
   for (const [index, member] of members.entries()) {
-    const namesakes = members.slice(0, index).filter(({ name }) => name === member.name);
-    const isRepeat = namesakes.some((other) =>
-      (size > 1 && member.settings.has("name")) || shareMachine(member, other, machines)
+    const earlierWithName = members.slice(0, index).filter(({ name }) => name === member.name);
+    const isNamedInCluster = listSize > 1 && member.settings.has("name");
+    const isRepeat = earlierWithName.some((other) =>
+      isNamedInCluster || shareMachine([member, other], machines)
     );
     if (isRepeat) throw new CannotTell("twice", member.name, member.launch.span.from);
   }
 }
 
-/** With several addresses, a Procfile may be one file or one for each machine. */
+/** @throws CannotTell if a Procfile's members have different addresses: it may be one file, or one per machine. */
 export function requireProcfileOnOneMachine(members: readonly Member[], machines: Machines): void {
   const processes = members.filter(({ launch }) => launch.form === "procfile" && !launch.host);
-  const apart = processes.find((one) => !shareMachine(one, processes[0]!, machines));
+  const apart = processes.find((one) => !shareMachine([one, processes[0]!], machines));
   if (apart) throw new CannotTell("machines", apart.name, apart.launch.span.from);
 }

@@ -1,4 +1,5 @@
-// Decides whether a line outside every member could change one. If it cannot, it becomes an assumption.
+// Decides whether a pasted line that belongs to no member, such as "then set ETCD_NAME=db2" or `sed -i …`, could
+// change one. If it could, it becomes a doubt, and the check gives no verdict. Otherwise it is listed as skipped.
 
 import { type Doubt, doubt } from "../cannot_tell.ts";
 import {
@@ -32,18 +33,23 @@ function couldSettingChange({ flag, value, at }: OutsideSetting, members: readon
   if (members.length === 0 || !members.every(({ settings }) => settings.has(flag))) return true;
   // Guides end by changing the state, which a member that has data ignores.
   if (flag === CLUSTER_STATE && value === "existing" && isAfterAll(at, members)) return false;
-  const isQuoted = (member: Member) => textOf(member, flag) === value;
-  return SAME_FOR_ALL.includes(flag) ? !members.every(isQuoted) : !members.some(isQuoted);
+  // The line is harmless if it only repeats a value that the members have.
+  const hasValue = (member: Member) => textOf(member, flag) === value;
+  return SAME_FOR_ALL.includes(flag) ? !members.every(hasValue) : !members.some(hasValue);
 }
 
 function couldCommandChange({ kind, paths, at }: OutsideCommand, members: readonly Member[]): boolean {
   switch (kind) {
+    // It rewrites a file that may be a member's, or closes a member's port.
     case "interferes":
       return members.length > 0;
+    // It rewrites the files in `paths`.
     case "edits":
       return members.some(({ launch }) => launch.paths?.some((path) => paths.includes(path)));
+    // It runs unknown text in the shell of the commands after it.
     case "sources":
       return members.some(({ launch }) => launch.form === "shell" && launch.span.from > at);
+    // It changes the membership or the data of a cluster.
     case "operates":
       return !isAfterAll(at, members) || members.some(isJoining);
   }

@@ -1,4 +1,5 @@
-// Looks in the prose for signs that an address or a name does not lead where the settings assume.
+// The check assumes that a machine has the addresses in its member's settings. This file looks for signs in the rest
+// of the paste that this is not so, such as a mention of NAT or the output of `ip addr`.
 
 import { CannotTell } from "../cannot_tell.ts";
 import { type Hosts, isLocal, resolved } from "../member/hosts.ts";
@@ -16,47 +17,50 @@ const INTERFACE = /\binet (?:addr:)?\d/;
 /** A netmask, a network or a broadcast address. */
 const NO_MACHINE = /^255\.|\.(?:0|255)$/;
 
+interface Paste {
+  readonly members: readonly Member[];
+  readonly surroundings: Surroundings;
+  readonly hosts: Hosts;
+}
+
 /** @throws CannotTell if an address to listen on may not be the machine's own. */
-export function requireOwnAddresses(
-  members: readonly Member[],
-  { remarks }: Surroundings,
-  hosts: Hosts,
-): void {
+export function requireOwnAddresses({ members, surroundings: { remarks }, hosts }: Paste): void {
   const listeners = members.filter((member) => !isolatedContainer(member)).flatMap(listenersOf);
-  const bound = listeners.map(({ url }) => url.host).filter((host) => !isLocal(host));
-  if (bound.length === 0) return;
-  const used = new Set(members.flatMap((member) => [
-    ...[...member.settings.values()].flatMap(({ value }) => addressesIn(value.text)),
-    ...hostsIn(member).map((host) => resolved(host, hosts)),
-  ]));
-  const interfaces = remarks.filter(({ text }) => INTERFACE.test(text)).flatMap(({ text }) =>
-    addressesIn(text)
-  );
-  const isOnInterface = bound.some((host) => interfaces.includes(host));
+  const boundHosts = listeners.map(({ url }) => url.host).filter((host) => !isLocal(host));
+  if (boundHosts.length === 0) return;
+  const usedAddresses = new Set(members.flatMap((member) => addressesUsedBy(member, hosts)));
+  const interfaceLines = remarks.filter(({ text }) => INTERFACE.test(text));
+  const interfaceAddresses = interfaceLines.flatMap(({ text }) => addressesIn(text));
+  const isBoundToInterface = boundHosts.some((host) => interfaceAddresses.includes(host));
+
   for (const remark of remarks) {
     const addresses = addressesIn(remark.text);
-    const own = bound.find((host) => addresses.includes(host));
-    const others = addresses.filter((one) => !used.has(one) && !isLocal(one) && !NO_MACHINE.test(one));
-    // Another host's address is harmless. A second address for a member's machine is not.
-    const isOneOfTwo = own !== undefined && others.length > 0 && new Set(addresses).size === 2;
-    const isOtherInterface = INTERFACE.test(remark.text) && others.length > 0 && !isOnInterface;
-    if (isOneOfTwo || isOtherInterface || TRANSLATED_ADDRESS.test(remark.text)) {
-      throw new CannotTell("address", own ?? bound[0], startOf(remark));
+    const boundHost = boundHosts.find((host) => addresses.includes(host));
+    const hasUnusedAddress = addresses.some((address) =>
+      !usedAddresses.has(address) && !isLocal(address) && !NO_MACHINE.test(address)
+    );
+    // Another host's address is harmless. A second address beside a member's may be the machine's real one.
+    const givesSecondAddress = boundHost !== undefined && hasUnusedAddress && new Set(addresses).size === 2;
+    const showsOtherInterface = INTERFACE.test(remark.text) && hasUnusedAddress && !isBoundToInterface;
+    if (givesSecondAddress || showsOtherInterface || TRANSLATED_ADDRESS.test(remark.text)) {
+      throw new CannotTell("address", boundHost ?? boundHosts[0], startOf(remark));
     }
   }
 }
 
 /** @throws CannotTell if the paste gives several addresses for a name that a member uses. */
-export function requireOneAddressEach(
-  members: readonly Member[],
-  surroundings: Surroundings,
-  hosts: Hosts,
-): void {
+export function requireOneAddressEach({ members, surroundings, hosts }: Paste): void {
   const used = new Set(members.flatMap(hostsIn));
+  // `hosts` lacks exactly the names that have several addresses.
   const unclear = surroundings.hosts.findLast(({ name }) =>
     name !== "localhost" && used.has(name) && !hosts.has(name)
   );
   if (unclear) throw new CannotTell("resolve", unclear.name, unclear.at);
+}
+
+function addressesUsedBy(member: Member, hosts: Hosts): string[] {
+  const written = [...member.settings.values()].flatMap(({ value }) => addressesIn(value.text));
+  return [...written, ...hostsIn(member).map((host) => resolved(host, hosts))];
 }
 
 function addressesIn(text: string): string[] {

@@ -7,15 +7,20 @@ import { dialFault } from "./dialling.ts";
 import type { Machines } from "./machines.ts";
 
 /**
- * A number for each member; the same within a group. One direction is enough: a member that cannot be dialled
- * gets its messages on the streams that it opens itself. (rafthttp)
+ * Numbers the members, so that those of one network partition have the same number. Two members can talk if either
+ * can dial the other: one that cannot be dialled gets its messages on the streams that it opens itself. (rafthttp)
+ * @throws CannotTell if the outcome depends on which member wins the election.
  */
 export function partitionsOf(running: readonly Member[], machines: Machines): Map<Member, number> {
   const peersOf = (member: Member) =>
     running.filter((other) => other !== member && (listsMember(member, other) || listsMember(other, member)));
   const canTalk = (one: Member, other: Member) =>
-    dialFault(one, other, machines) === null || dialFault(other, one, machines) === null;
-  const links = new Map(running.map((one) => [one, peersOf(one).filter((other) => canTalk(one, other))]));
+    dialFault({ caller: one, target: other, machines }) === null ||
+    dialFault({ caller: other, target: one, machines }) === null;
+  const links = new Map<Member, Member[]>();
+  for (const member of running) {
+    links.set(member, peersOf(member).filter((peer) => canTalk(member, peer)));
+  }
 
   const partitions = new Map<Member, number>();
   for (const [index, first] of running.entries()) {
@@ -23,11 +28,11 @@ export function partitionsOf(running: readonly Member[], machines: Machines): Ma
     const group = reachableFrom(first, links);
     for (const member of group) partitions.set(member, index);
     // Where some of a group cannot talk directly, the outcome depends on which member wins the election.
-    const apart = group.find((one) =>
-      peersOf(one).some((peer) => group.includes(peer) && !links.get(one)!.includes(peer))
+    const partlyConnected = group.find((member) =>
+      peersOf(member).some((peer) => group.includes(peer) && !links.get(member)!.includes(peer))
     );
-    if (apart && group.length >= majorityOf(apart.entries.size)) {
-      throw new CannotTell("timing", apart.name, placeOf(apart, LISTEN_PEER));
+    if (partlyConnected && group.length >= majorityOf(partlyConnected.entries.size)) {
+      throw new CannotTell("timing", partlyConnected.name, placeOf(partlyConnected, LISTEN_PEER));
     }
   }
   return partitions;

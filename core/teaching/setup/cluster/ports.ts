@@ -1,10 +1,10 @@
-// Starts the members in order, up to the point where they look for each other: each needs its container, its
-// addresses, its ports and its data directory.
+// Simulates the members' starts in order, up to the point where they look for each other. By then each needs its
+// container, its addresses, its ports and its data directory, which an earlier member on its machine may have taken.
 
 import { overlap } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { attempt, CannotTell } from "../cannot_tell.ts";
-import { type Fault, fault, opensPorts } from "../fault.ts";
+import { type Fault, fault, opensPorts, withoutLogLine } from "../fault.ts";
 import { isLocal, resolved } from "../member/hosts.ts";
 import { type JudgedMember, likelierFault } from "../member/judge_member.ts";
 import {
@@ -17,41 +17,50 @@ import {
   textOf,
 } from "../member/member.ts";
 import { type Listener, listenersOf, portFault } from "../member/refusals.ts";
+import type { PublishedPort } from "../paste/launch.ts";
 import { isInProcessList, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
 
 /** Docker gives containers addresses from 172.17 to 172.31 unless it is told otherwise. */
 export const DOCKER_ADDRESS = /^172\.(?:1[7-9]|2\d|3[01])\./;
 
-/** Why each of the members that do not get that far exits. */
+/** The situation in which one member starts. */
+interface Start {
+  readonly member: JudgedMember;
+  /** The members that already run on its machine. */
+  readonly neighbours: readonly Member[];
+  readonly machines: Machines;
+}
+
+/** Returns the fault of each member that exits before it looks for the others. */
 export function earlyExits(members: readonly JudgedMember[], machines: Machines): Map<Member, Fault> {
   const exits = new Map<Member, Fault>();
   for (const [index, member] of members.entries()) {
-    const neighbours = members.slice(0, index).filter((one) =>
-      !exits.has(one) && shareMachine(member, one, machines)
-    );
-    const exit = containerFault(member, neighbours, machines) ?? startFault(member, neighbours, machines);
+    const running = members.slice(0, index).filter((earlier) => !exits.has(earlier));
+    const neighbours = running.filter((earlier) => shareMachine([member, earlier], machines));
+    const start = { member, neighbours, machines };
+    const exit = containerFault(start) ?? startFault(start);
     if (exit !== null) exits.set(member, exit);
   }
   return exits;
 }
 
-/** @param neighbours the members that already run on its machine. */
-function startFault(member: JudgedMember, neighbours: readonly Member[], machines: Machines): Fault | null {
-  const { exit } = member;
-  if (exit === null) {
-    return bindFault(member, neighbours, machines) ?? dataFault(member, neighbours, machines);
-  }
+function startFault(start: Start): Fault | null {
+  // The fault with which the member exits even if it is alone.
+  const { exit } = start.member;
+  if (exit === null) return bindFault(start) ?? dataFault(start);
   if (!opensPorts(exit)) return exit;
-  const atPort = attempt(() => bindFault(member, neighbours, machines));
-  if (atPort instanceof CannotTell) return { ...exit, log: "" };
+  const atPort = attempt(() => bindFault(start));
+  if (atPort instanceof CannotTell) return withoutLogLine(exit);
   return likelierFault(exit, atPort);
 }
 
-function bindFault(member: Member, neighbours: readonly Member[], machines: Machines): Fault | null {
-  const rivals = isolatedContainer(member) ? [] : neighbours.filter((one) => !isolatedContainer(one));
+function bindFault(start: Start): Fault | null {
+  const { member, neighbours, machines } = start;
+  // A container with a network of its own shares no ports with the machine.
+  const sharingPorts = isolatedContainer(member) ? [] : neighbours.filter((one) => !isolatedContainer(one));
   for (const listener of listenersOf(member)) {
     const { flag, url } = listener;
-    if (isForeign(member, listener, machines)) {
+    if (isForeign(listener, start)) {
       const log = "bind: cannot assign requested address";
       return fault("foreignAddress", {
         flag,
@@ -60,57 +69,52 @@ function bindFault(member: Member, neighbours: readonly Member[], machines: Mach
         log,
       });
     }
-    const holder = rivals.find((one) => listenersOf(one).some((theirs) => overlap(theirs.url, url)));
+    const holder = sharingPorts.find((one) => listenersOf(one).some((theirs) => overlap(theirs.url, url)));
     if (holder === undefined) continue;
     requireOneMachine(member, machines);
-    if (holder.name !== member.name) return portFault(member, listener, holder);
+    if (holder.name !== member.name) return portFault({ member, listener, holder });
     // A copied file may be meant for another machine, where the error would be another.
     return fault("sameName", { flag: "name", value: member.name, places: placesOf(member, "name", flag) });
   }
   return null;
 }
 
-/** Whether the address is certainly not on the member's machine, or in its container. */
-function isForeign(member: Member, { flag, url: { host } }: Listener, machines: Machines): boolean {
+/**
+ * Whether the listener's address is certainly not on the member's machine, or in its container.
+ * @throws CannotTell if it may or may not be.
+ */
+function isForeign({ flag, url: { host } }: Listener, { member, machines }: Start): boolean {
   const { machineByMember, hosts } = machines;
   const container = isolatedContainer(member);
   if (isLocal(host) || container?.addresses.includes(host)) return false;
   if (container) {
-    const isPublished = container.ports.some(({ outer }) => outer > 0) && !DOCKER_ADDRESS.test(host);
-    if (container.addresses.length > 0 || isPublished) return true;
+    // With published ports, an address outside Docker's ranges is the machine's, which the container lacks.
+    const isMachineAddress = container.ports.some(({ outer }) => outer > 0) && !DOCKER_ADDRESS.test(host);
+    if (container.addresses.length > 0 || isMachineAddress) return true;
     throw new CannotTell("address", host, placeOf(member, flag));
   }
   if (host === machineByMember.get(member)) return false;
-  if (
-    [...machineByMember].some(([other, machine]) =>
-      machine === host && !shareMachine(member, other, machines)
-    )
-  ) {
-    return true;
-  }
-  const advertised = ADVERTISE_FLAGS.flatMap((one) => member.urls[one]).map((url) =>
-    resolved(url.host, hosts)
+  const isOfOtherMachine = [...machineByMember].some(([other, machine]) =>
+    machine === host && !shareMachine([member, other], machines)
   );
-  if (advertised.some((one) => one === host || !isAddress(one))) return false;
+  if (isOfOtherMachine) return true;
+  const advertisedUrls = ADVERTISE_FLAGS.flatMap((advertiseFlag) => member.urls[advertiseFlag]);
+  const advertisedHosts = advertisedUrls.map((url) => resolved(url.host, hosts));
+  // An advertised name is assumed to lead to this address.
+  if (advertisedHosts.some((advertised) => advertised === host || !isAddress(advertised))) return false;
   throw new CannotTell("address", host, placeOf(member, flag));
 }
 
 /** Why Docker does not create a member's container. */
-function containerFault(
-  member: Member,
-  neighbours: readonly Member[],
-  { machineByMember }: Machines,
-): Fault | null {
+function containerFault({ member, neighbours, machines: { machineByMember } }: Start): Fault | null {
   const own = member.launch.container;
   if (own === undefined) return null;
   for (const neighbour of neighbours) {
     const theirs = neighbour.launch.container;
     if (theirs === undefined) continue;
-    const port = isolatedContainer(member)?.ports.find(({ outer, host }) =>
-      outer > 0 &&
-      theirs.ports.some((one) => one.outer === outer && (one.host === host || !one.host || !host))
-    );
-    const sharesAddress = own.addresses.some((one) => theirs.addresses.includes(one));
+    const ownPorts = isolatedContainer(member)?.ports ?? [];
+    const port = ownPorts.find((ownPort) => theirs.ports.some((theirPort) => conflict(ownPort, theirPort)));
+    const sharesAddress = own.addresses.some((address) => theirs.addresses.includes(address));
     const sharesName = own.name !== "" && own.name === theirs.name;
     if (port === undefined && !sharesAddress && !sharesName) continue;
     // Compose then starts only some of its services, and separate commands may be for separate machines.
@@ -123,7 +127,14 @@ function containerFault(
   return null;
 }
 
-function dataFault(member: Member, neighbours: readonly Member[], machines: Machines): Fault | null {
+/** A port that Docker picks (0) is always free. An empty host stands for all addresses of the machine. */
+function conflict(one: PublishedPort, other: PublishedPort): boolean {
+  const shareAddress = one.host === other.host || one.host === "" || other.host === "";
+  return one.outer > 0 && one.outer === other.outer && shareAddress;
+}
+
+/** Two members on one machine cannot share a data directory. */
+function dataFault({ member, neighbours, machines }: Start): Fault | null {
   const walPath = pathOnMachine(member, textOf(member, "wal-dir"));
   if (walPath && neighbours.some((one) => pathOnMachine(one, textOf(one, "wal-dir")) === walPath)) {
     throw new CannotTell("setting", "wal-dir", placeOf(member, "wal-dir"));
@@ -140,14 +151,16 @@ function dataFault(member: Member, neighbours: readonly Member[], machines: Mach
   return fault("sharedData", { flag: "data-dir", value: dataDirOf(member), other: holder.name, places });
 }
 
-/** Null for a directory inside a container. */
+/** Follows a container's volumes to the machine's own path. Returns null if the directory exists only inside it. */
 function pathOnMachine({ launch: { container } }: Member, directory: string): string | null {
   const path = withoutFinalSlash(directory);
   if (container === undefined) return path;
   const volume = container.volumes.find(({ target }) =>
     `${path}/`.startsWith(`${withoutFinalSlash(target)}/`)
   );
-  return volume?.source ? volume.source + path.slice(withoutFinalSlash(volume.target).length) : null;
+  if (!volume?.source) return null;
+  const pathInVolume = path.slice(withoutFinalSlash(volume.target).length);
+  return volume.source + pathInVolume;
 }
 
 function withoutFinalSlash(path: string): string {

@@ -1,5 +1,5 @@
-// Finds a correction for the earliest fault. It needs evidence in the paste, and it is checked like a new paste:
-// the start must get further, and no member may be worse off.
+// Finds an edit of the pasted text that corrects its earliest fault. A correction needs evidence in the paste, and it
+// is checked like a new paste: the start must get further, and no member may be worse off.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Check, checkPaste } from "../check.ts";
@@ -63,12 +63,13 @@ export function changesIdentity({ culprits }: Check): boolean {
   return culprits.some(({ fault }) => IDENTITY_FAULTS.includes(fault!.kind));
 }
 
-/** Each corrected text with its evidence. The smaller changes come first. */
+/** Maps each corrected text to its evidence. The smaller changes come first. */
 function candidatesFor(text: string, check: Check): Map<string, Evidence> {
   const candidates = new Map<string, Evidence>();
   for (const plan of plansFor(text, check)) {
+    // First only the part of a value that differs is changed, and then the whole setting is rewritten.
     for (const isInPlace of [false, true]) {
-      const candidate = edited(text, editsOf(text, plan, isInPlace));
+      const candidate = edited(text, editsOf(plan, { text, isInPlace }));
       const isNew = candidate !== null && candidate !== text && !candidates.has(candidate);
       if (isNew) candidates.set(candidate, plan[0]!.proposal.evidence);
     }
@@ -78,20 +79,24 @@ function candidatesFor(text: string, check: Check): Map<string, Evidence> {
 
 function plansFor(text: string, check: Check): Plan[] {
   const { culprits, members, release } = check;
-  const proposals = culprits.map((member) => [
-    ...writingProposals(text, member, release),
+  const proposalsByCulprit = culprits.map((member) => [
+    ...writingProposals({ text, member, release }),
     ...valueProposals(member, check),
   ]);
-  const forCulprits = proposals[0]!.map((_, index) =>
-    culprits.map((member, at) => ({ member, proposal: proposals[at]![index]! }))
+  // The culprits have the same kind of fault, and so the same number of proposals. Plan n takes each one's nth.
+  const culpritPlans = proposalsByCulprit[0]!.map((_, planIndex) =>
+    culprits.map((member, index) => ({ member, proposal: proposalsByCulprit[index]![planIndex]! }))
   );
-  const proposal = commonListProposal(check);
-  return [...forCulprits, members.map((member) => ({ member, proposal }))];
+  const commonList = commonListProposal(check);
+  const commonListPlan = members.map((member) => ({ member, proposal: commonList }));
+  return [...culpritPlans, commonListPlan];
 }
 
-function editsOf(text: string, plan: Plan, isInPlace: boolean): Edit[] {
+function editsOf(plan: Plan, { text, isInPlace }: { text: string; isInPlace: boolean }): Edit[] {
   return plan.flatMap(({ member, proposal: { edits = [], values = {} } }) => {
-    const changes = Object.entries(values).map(([flag, value]) => ({ flag, value, isInPlace }));
-    return [...edits, ...changes.flatMap((change) => settingEdits(text, member, change))];
+    const valueEdits = Object.entries(values).flatMap(([flag, value]) =>
+      settingEdits(text, { member, flag, value, isInPlace })
+    );
+    return [...edits, ...valueEdits];
   });
 }

@@ -1,4 +1,5 @@
-// Compares a paste with its corrected version: whether any member is worse off, and whether the start gets further.
+// Compares the check of a corrected paste with that of the original. A correction is offered only if it harms no
+// member, and the start gets further.
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { type Check, type CheckedMember, serves } from "../check.ts";

@@ -1,4 +1,4 @@
-// A possible correction of one member, with what supports it.
+// A proposal is a possible correction of one member's settings. Its evidence says what in the pasted text supports it.
 
 import type { Edit } from "./edits.ts";
 
@@ -7,7 +7,7 @@ export type Evidence =
   | "writing"
   /** Most files have the value. */
   | "otherFiles"
-  /** The list gives this name or URL to the member. */
+  /** The list (--initial-cluster) gives this name or URL to the member. */
   | "list"
   /** The member's other settings, or a line of /etc/hosts, give it this address. */
   | "ownAddress"
@@ -22,5 +22,6 @@ export interface Proposal {
   readonly evidence: Evidence;
   /** New values, by flag. */
   readonly values?: Readonly<Record<string, string>>;
+  /** Direct edits of the text, for mistakes in the syntax. */
   readonly edits?: readonly Edit[];
 }

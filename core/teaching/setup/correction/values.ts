@@ -1,10 +1,11 @@
-// Proposes new values. Each comes from the paste: from the other files, from the list, or from the member itself.
+// Proposes new values for the settings of a member that has a fault. No value is invented: each comes from the other
+// members' files, from the list (--initial-cluster), or from the member's own other settings.
 
 import { type Endpoint, isBindable } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import type { Check, CheckedMember } from "../check.ts";
 import { mostCommon } from "../cluster/disagreements.ts";
-import { hasHost, isLocal, isWildcard, resolved } from "../member/hosts.ts";
+import { hasHost, type Hosts, isLocal, isWildcard, resolved } from "../member/hosts.ts";
 import {
   ADVERTISE_CLIENT,
   ADVERTISE_PEER,
@@ -25,10 +26,10 @@ import {
 import { listedNameOf } from "../member/own_entry.ts";
 import type { Evidence, Proposal } from "./proposal.ts";
 
-/** The same number for every fault of one kind, so that members with the same fault are corrected together. */
+/** Returns equally many proposals for every fault of one kind, so that such members can be corrected together. */
 export function valueProposals(member: CheckedMember, check: Check): Proposal[] {
-  const { kind, flag, other } = member.fault!;
-  const common = (one: string) => mostCommon(check.members.map((each) => textOf(each, one)));
+  const { kind, flag, other: othersValue } = member.fault!;
+  const commonValueOf = (name: string) => mostCommon(check.members.map((each) => textOf(each, name)));
   const commonList = mostCommon(check.members.map(({ list }) => list));
   switch (kind) {
     case "badList":
@@ -40,11 +41,12 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
     }
     case "token":
     case "list":
-      return [proposal("otherFiles", { [flag]: other })];
+      return [proposal("otherFiles", { [flag]: othersValue })];
     case "timeouts": {
       const flags = ["heartbeat-interval", "election-timeout"];
-      const differing = flags.filter((one) => common(one) !== textOf(member, one));
-      return [proposal("otherFiles", Object.fromEntries(differing.map((one) => [one, common(one)])))];
+      const differing = flags.filter((name) => commonValueOf(name) !== textOf(member, name));
+      const values = Object.fromEntries(differing.map((name) => [name, commonValueOf(name)]));
+      return [proposal("otherFiles", values)];
     }
     case "nameCommentedOut":
     case "noName":
@@ -54,7 +56,7 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
     case "urlTwice":
       return [
         proposal("otherFiles", {
-          [INITIAL_CLUSTER]: isAt(member, member.urls[ADVERTISE_PEER], check) ? commonList : undefined,
+          [INITIAL_CLUSTER]: advertisesOwnUrls(member, check) ? commonList : undefined,
         }),
         proposal("list", { [ADVERTISE_PEER]: listedUrlsFor(member, check) }),
         proposal("list", { name: nameFor(member, check) }),
@@ -77,42 +79,49 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
   }
 }
 
-/** Without one of its values, it proposes nothing. */
+/** If any of the values is missing, the proposal changes nothing. */
 function proposal(evidence: Evidence, values: Readonly<Record<string, string | undefined>>): Proposal {
   const isComplete = Object.values(values).every(Boolean);
   return isComplete ? { evidence, values: values as Record<string, string> } : { evidence };
 }
 
+/** The faults that a new list for all members may correct. */
 const LIST_FAULTS = ["nameNotListed", "defaultList", "urlNotListed", "urlTwice", "noList"];
 
-/** One list for all, from the members' own names and URLs, if it is as long as the lists that they have. */
+/** Proposes one list for all, from the members' own names and URLs, if it is as long as the lists that they have. */
 export function commonListProposal(check: Check): Proposal {
   const { members, culprits, missing } = check;
-  const fits = (member: Member) =>
-    !isJoining(member) && member.settings.has(ADVERTISE_PEER) &&
-    isAt(member, member.urls[ADVERTISE_PEER], check) &&
-    (!member.settings.has(INITIAL_CLUSTER) || [...member.entries.values()].flat().length === members.length);
-  const isSupported = LIST_FAULTS.includes(culprits[0]!.fault!.kind) && missing.length === 0 &&
-    members.every(fits);
+  const canBeListed = (member: Member) => {
+    const listedUrlCount = [...member.entries.values()].flat().length;
+    const expectsThisSize = !member.settings.has(INITIAL_CLUSTER) || listedUrlCount === members.length;
+    return !isJoining(member) && member.settings.has(ADVERTISE_PEER) && advertisesOwnUrls(member, check) &&
+      expectsThisSize;
+  };
+  const isListFault = LIST_FAULTS.includes(culprits[0]!.fault!.kind);
+  const isSupported = isListFault && missing.length === 0 && members.every(canBeListed);
   return proposal("ownEntries", {
     [INITIAL_CLUSTER]: isSupported ? members.map(ownEntries).join() : undefined,
   });
 }
 
-/** Whether the member listens for peers at these URLs, and none of its other URLs puts it elsewhere. */
-function isAt(member: Member, urls: readonly Endpoint[], { hosts }: Check): boolean {
-  const isHeard = (url: Endpoint) =>
+function advertisesOwnUrls(member: Member, { hosts }: Check): boolean {
+  return areOwnUrls(member.urls[ADVERTISE_PEER], { member, hosts });
+}
+
+/** Whether the member listens for peers at these URLs, and none of its other URLs puts it on another machine. */
+function areOwnUrls(urls: readonly Endpoint[], { member, hosts }: { member: Member; hosts: Hosts }): boolean {
+  const listensAt = (url: Endpoint) =>
     member.urls[LISTEN_PEER].some((listener) =>
       listener.scheme === url.scheme && listener.port === url.port &&
       (isWildcard(listener.host) || resolved(listener.host, hosts) === resolved(url.host, hosts))
     );
-  const ownHosts = [LISTEN_PEER, LISTEN_CLIENT, ADVERTISE_CLIENT] as const;
-  const named = ownHosts.flatMap((flag) => member.urls[flag]).map(({ host }) => resolved(host, hosts));
-  const elsewhere = named.filter((host) => !isLocal(host));
-  const isOwn = ({ host }: Endpoint) =>
-    elsewhere.length === 0 || elsewhere.includes(resolved(host, hosts)) ||
+  const otherFlags = [LISTEN_PEER, LISTEN_CLIENT, ADVERTISE_CLIENT] as const;
+  const otherUrls = otherFlags.flatMap((flag) => member.urls[flag]);
+  const machineHosts = otherUrls.map(({ host }) => resolved(host, hosts)).filter((host) => !isLocal(host));
+  const isOwnHost = (host: string) =>
+    machineHosts.length === 0 || machineHosts.includes(resolved(host, hosts)) ||
     hasHost(isolatedContainer(member), host);
-  return urls.length > 0 && urls.every((url) => isHeard(url) && isOwn(url));
+  return urls.length > 0 && urls.every((url) => listensAt(url) && isOwnHost(url.host));
 }
 
 /** The name that its list gives to its address, unless another member has that name. */
@@ -127,15 +136,15 @@ function nameFor(member: Member, check: Check): string | undefined {
   return isFree && !listensElsewhere ? name : undefined;
 }
 
-function listedUrlsFor(member: Member, check: Check): string | undefined {
-  return isAt(member, member.listedUrls, check) ? member.listedUrls.map(({ url }) => url).join() : undefined;
+/** The URLs that its list gives it, if the member really is there. */
+function listedUrlsFor(member: Member, { hosts }: Check): string | undefined {
+  if (!areOwnUrls(member.listedUrls, { member, hosts })) return undefined;
+  return member.listedUrls.map(({ url }) => url).join();
 }
 
 /** Its list, with its advertised URLs in its own entry. */
 function listWithOwnUrls(member: Member, check: Check): string | undefined {
-  if (!member.settings.has(ADVERTISE_PEER) || !isAt(member, member.urls[ADVERTISE_PEER], check)) {
-    return undefined;
-  }
+  if (!member.settings.has(ADVERTISE_PEER) || !advertisesOwnUrls(member, check)) return undefined;
   const entries = [...member.entries].flatMap(([name, urls]) => {
     const own = name === member.name ? advertisedUrls(member) : urls;
     return own.map((url) => `${name}=${url}`);
@@ -144,55 +153,61 @@ function listWithOwnUrls(member: Member, check: Check): string | undefined {
 }
 
 function withHost({ scheme, port }: Endpoint, host: string): string {
-  return `${scheme}://${host.includes(":") ? `[${host}]` : host}:${port}`;
+  const isIpv6 = host.includes(":");
+  return isIpv6 ? `${scheme}://[${host}]:${port}` : `${scheme}://${host}:${port}`;
 }
 
-/** Its widest client listener. For a wildcard, the host is the one that it gives its peers. */
+/** The client listener to advertise, if possible one beyond loopback. A wildcard gets the host of the peer URL. */
 function clientUrlFor({ urls }: Member): string | undefined {
   const listeners = urls[LISTEN_CLIENT];
   const specific = listeners.find(({ host }) => !isLocal(host));
+  if (specific !== undefined) return specific.url;
   const wildcard = listeners.find(({ host }) => isWildcard(host));
-  if (specific !== undefined || wildcard === undefined) return (specific ?? listeners[0])?.url;
+  if (wildcard === undefined) return listeners[0]?.url;
   const peerHost = urls[ADVERTISE_PEER].find(({ host }) => !isLocal(host))?.host;
   return peerHost && withHost(wildcard, peerHost);
 }
 
 /** The IP address that the paste gives this host of the member: in /etc/hosts, or as its container's. */
-function addressOf(host: string, member: Member, { hosts }: Check): string | undefined {
+function addressOf(host: string, { member, hosts }: { member: Member; hosts: Hosts }): string | undefined {
   const container = isolatedContainer(member);
   if (container !== undefined) return hasHost(container, host) ? container.addresses[0] : undefined;
   const address = resolved(host, hosts);
   return isAddress(address) && !isLocal(address) ? address : undefined;
 }
 
-function listenersWithAddresses(member: Member, check: Check): Record<string, string | undefined> {
-  const named = LISTEN_FLAGS.filter((flag) => !member.urls[flag].every(isBindable));
-  return Object.fromEntries(named.map((flag) => {
+/** Returns new values for the listen flags that have a host name, with the member's IP address in its place. */
+function listenersWithAddresses(member: Member, { hosts }: Check): Record<string, string | undefined> {
+  const values: Record<string, string | undefined> = {};
+  const flagsWithNames = LISTEN_FLAGS.filter((flag) => !member.urls[flag].every(isBindable));
+  for (const flag of flagsWithNames) {
     const advertised = member.urls[flag === LISTEN_PEER ? ADVERTISE_PEER : ADVERTISE_CLIENT];
-    const ownAddresses = advertised.flatMap(({ host }) => addressOf(host, member, check) ?? []);
+    const ownAddresses = advertised.flatMap(({ host }) => addressOf(host, { member, hosts }) ?? []);
     const urls = member.urls[flag].map((url) => {
       if (isBindable(url)) return url.url;
-      const address = addressOf(url.host, member, check) ?? ownAddresses[0];
+      const address = addressOf(url.host, { member, hosts }) ?? ownAddresses[0];
       // The name may be a copy of another member's.
       return address && ownAddresses.includes(address) ? withHost(url, address) : undefined;
     });
-    return [flag, urls.every(Boolean) ? [...new Set(urls)].join() : undefined];
-  }));
+    values[flag] = urls.every(Boolean) ? [...new Set(urls)].join() : undefined;
+  }
+  return values;
 }
 
+/** Moves the listeners of this flag, except the local ones, to the address of the member's container or machine. */
 function listenersOnOwnMachine(member: CheckedMember, flag: UrlFlag): string | undefined {
-  const machine = isolatedContainer(member) ? isolatedContainer(member)!.addresses[0] : member.fate?.machine;
+  const container = isolatedContainer(member);
+  const machine = container ? container.addresses[0] : member.fate?.machine;
   if (!machine || !isAddress(machine)) return undefined;
   const urls = member.urls[flag].map((url) => isLocal(url.host) ? url.url : withHost(url, machine));
   return [...new Set(urls)].join();
 }
 
-/** The listeners that it has been given stay. */
-function listenersWithListed(member: Member, check: Check): string | undefined {
+/** Adds a peer listener for each URL that the list gives the member. Those that it has been given stay. */
+function listenersWithListed(member: Member, { hosts }: Check): string | undefined {
   const added = member.listedUrls.map((url) => {
-    const address = isLocal(url.host) && !isWildcard(url.host)
-      ? url.host
-      : addressOf(url.host, member, check);
+    const isLoopback = isLocal(url.host) && !isWildcard(url.host);
+    const address = isLoopback ? url.host : addressOf(url.host, { member, hosts });
     return address && withHost(url, address);
   });
   const kept = member.settings.has(LISTEN_PEER) ? member.urls[LISTEN_PEER].map(({ url }) => url) : [];

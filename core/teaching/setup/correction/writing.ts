@@ -1,4 +1,5 @@
-// Proposes corrections that keep what the author meant, and change only how it is written.
+// Proposes corrections of a pasted member that keep what the author meant, and change only how it is written: a
+// typographic quote, a missing backslash, a misspelt flag.
 
 import { editDistance, nearestWord } from "#core/base/nearest_word.ts";
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
@@ -12,10 +13,17 @@ import { endOf, startOf } from "../paste/traced.ts";
 import { type Edit, insertion, removal } from "./edits.ts";
 import type { Proposal } from "./proposal.ts";
 
-export function writingProposals(text: string, member: CheckedMember, release: SetupRelease): Proposal[] {
+interface FaultyMember {
+  /** The whole paste. */
+  readonly text: string;
+  readonly member: CheckedMember;
+  readonly release: SetupRelease;
+}
+
+export function writingProposals(faulty: FaultyMember): Proposal[] {
   return [
-    { evidence: "writing", edits: lookalikeEdits(text, member) },
-    { evidence: "writing", edits: syntaxEdits(text, member, release), values: tidiedValues(member) },
+    { evidence: "writing", edits: lookalikeEdits(faulty) },
+    { evidence: "writing", edits: syntaxEdits(faulty), values: tidiedValues(faulty.member) },
   ];
 }
 
@@ -35,7 +43,7 @@ const ASCII: Readonly<Record<string, string>> = {
 };
 
 /** Replaces the typographic characters that a blog or an input method has put into the member's settings. */
-function lookalikeEdits(text: string, { launch }: CheckedMember): Edit[] {
+function lookalikeEdits({ text, member: { launch } }: FaultyMember): Edit[] {
   const offsets = valuesOf(launch).flatMap(({ at }) => at);
   return offsets.flatMap((from) => {
     const ascii = ASCII[text[from] ?? ""];
@@ -43,7 +51,11 @@ function lookalikeEdits(text: string, { launch }: CheckedMember): Edit[] {
   });
 }
 
-function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
+/** `{NAME}`, where `${NAME}` was meant. */
+const VARIABLE_WITHOUT_DOLLAR = /^\{\w+\}$/;
+
+function syntaxEdits(faulty: FaultyMember): Edit[] {
+  const { text, member } = faulty;
   const { kind, flag, value, other: expectedType, places: [at = 0] } = member.fault!;
   const readingFaults = member.readingFaults.filter((one) => one.kind === kind);
   switch (kind) {
@@ -57,21 +69,23 @@ function syntaxEdits(text: string, member: CheckedMember, release: SetupRelease)
         text: ": ",
       }));
     case "unknownFlag":
-      return spellingEdits(text, member, release);
+      return spellingEdits(faulty);
     case "strayWord":
-      return readingFaults.flatMap((stray) => gapEdits(text, member, stray));
+      return readingFaults.flatMap((stray) => gapEdits(faulty, stray));
     case "setTwice":
-      return readingFaults.flatMap((twice) => duplicateEdits(text, member, twice));
+      return readingFaults.flatMap((twice) => duplicateEdits(faulty, twice));
     case "fileType": {
       const written = member.settings.get(flag)?.value.written;
-      return written ? [{ ...written, text: expectedType === "string" ? `"${value}"` : value }] : [];
+      // A string gains quotes, and any other type loses them.
+      const rewritten = expectedType === "string" ? `"${value}"` : value;
+      return written ? [{ ...written, text: rewritten }] : [];
     }
     case "bareVariable": {
       const end = at + value.length;
       return [text[end] === ":" ? insertion(end + 1, ' "true"') : insertion(end, "=true")];
     }
     case "nameNotListed": {
-      const lacksDollar = /^\{\w+\}$/.test(value);
+      const lacksDollar = VARIABLE_WITHOUT_DOLLAR.test(value);
       return lacksDollar ? [insertion(member.settings.get("name")!.value.at[0]!, "$")] : [];
     }
     default:
@@ -98,7 +112,7 @@ const MISSPELT_LENGTH_MIN = 10;
 /** No flag is this long, and comparing such a word with each would be slow. */
 const FLAG_LENGTH_MAX = 100;
 
-function spellingEdits(text: string, member: CheckedMember, release: SetupRelease): Edit[] {
+function spellingEdits({ text, member, release }: FaultyMember): Edit[] {
   const { flag, places: [at] } = member.fault!;
   const hyphenated = flag.replaceAll("_", "-");
   const meant = flag.length < FLAG_LENGTH_MAX ? nearestWord(hyphenated, [...flagsOf(release).keys()]) : null;
@@ -116,7 +130,8 @@ const CONTINUATION = /[ \t]*\\+/;
 const LEADING_BLANKS = /^[ \t]*/;
 
 /** Fixes the gap before a word that is no flag. */
-function gapEdits(text: string, { launch: { args } }: CheckedMember, stray: Fault): Edit[] {
+function gapEdits({ text, member }: FaultyMember, stray: Fault): Edit[] {
+  const { args } = member.launch;
   const { value: word, other: previousWord } = stray;
   const wordStart = stray.places[1]!;
   const index = args.findIndex((one) => startOf(one) === wordStart);
@@ -141,7 +156,7 @@ function gapEdits(text: string, { launch: { args } }: CheckedMember, stray: Faul
 }
 
 /** Removes a flag that only repeats its variable. */
-function duplicateEdits(text: string, { settings, launch }: CheckedMember, twice: Fault): Edit[] {
+function duplicateEdits({ text, member: { settings, launch } }: FaultyMember, twice: Fault): Edit[] {
   const { whole, value } = settings.get(twice.flag) ?? {};
   const isSame = value?.text === launch.env.get(twice.value)?.value.text;
   return whole && isSame ? [removal(text, whole)] : [];
@@ -149,10 +164,12 @@ function duplicateEdits(text: string, { settings, launch }: CheckedMember, twice
 
 /** Semicolons or blanks before the next `name=`. */
 const WRONG_SEPARATOR = /[;\s]+(?=[\w-]+=)/g;
+const TRAILING_COMMENT = /\s*#.*/;
+const BLANKS = /\s/g;
 
 function tidiedValues(member: CheckedMember): Record<string, string> {
   const { kind, flag, value, other: expectedType } = member.fault!;
-  const withoutComment = value.replace(/\s*#.*/, "").trim();
+  const withoutComment = value.replace(TRAILING_COMMENT, "").trim();
   if (kind === "badValue") {
     const tidied = expectedType === "urls"
       ? tidiedUrls(withoutComment, member)
@@ -163,13 +180,14 @@ function tidiedValues(member: CheckedMember): Record<string, string> {
     return { [INITIAL_CLUSTER]: tidiedUrls(member.list.replace(WRONG_SEPARATOR, ","), member) };
   }
   if (kind === "nameNotListed" && flag === INITIAL_CLUSTER) {
-    return { [INITIAL_CLUSTER]: member.list.replace(/\s/g, "") };
+    return { [INITIAL_CLUSTER]: member.list.replace(BLANKS, "") };
   }
   return {};
 }
 
 /** Matches before the host of `10.0.1.10:2380` or `db1=10.0.1.10:2380`. */
 const BEFORE_BARE_HOST = /(?<=^|=)(?=[\w.-]+:\d+$)/;
+const FINAL_SLASH = /\/$/;
 
 /** Removes a final slash or comma, and adds a missing scheme if the member uses only one. */
 function tidiedUrls(list: string, { urls, settings }: CheckedMember): string {
@@ -177,5 +195,5 @@ function tidiedUrls(list: string, { urls, settings }: CheckedMember): string {
   const schemes = [...new Set(given.map(({ scheme }) => `${scheme}://`))];
   const scheme = schemes.length === 1 ? schemes[0]! : "";
   const items = list.split(",").map((item) => item.trim()).filter(Boolean);
-  return items.map((item) => item.replace(/\/$/, "").replace(BEFORE_BARE_HOST, scheme)).join();
+  return items.map((item) => item.replace(FINAL_SLASH, "").replace(BEFORE_BARE_HOST, scheme)).join();
 }

@@ -6,7 +6,7 @@ import { hasUnresolved, startOf, type Traced, untraced } from "../paste/traced.t
 import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
 import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
 
-/** Each with the start of its flags' names. */
+/** The nested sections of the file, each with the prefix that its keys have as flags. */
 const SECTIONS: ReadonlyMap<string, string> = new Map([
   ["client-transport-security", ""],
   ["peer-transport-security", "peer-"],
@@ -15,18 +15,31 @@ const SECTION_KEYS = ["cert-file", "key-file", "client-cert-auth", "trusted-ca-f
 /** etcd reads these too. They matter only to the certificates, which are assumed to be valid. */
 const CERTIFICATE_KEYS = ["allowed-cn", "allowed-hostname", "client-cert-file", "client-key-file"];
 
-/** Each key with its flag, or with null where etcd does not look for it. */
-export function fileEntries({ entries }: ConfigFile): [string | null, YamlEntry][] {
-  return [...entries].flatMap(([name, entry]): [string | null, YamlEntry][] => {
+export interface FileEntry {
+  /** The flag that the key stands for, or null if etcd does not look for the key in this place. */
+  readonly flag: string | null;
+  readonly entry: YamlEntry;
+}
+
+/** Lists the file's keys, with those of its sections in place of the sections. */
+export function fileEntries({ entries }: ConfigFile): FileEntry[] {
+  return [...entries].flatMap(([name, entry]) => {
     const prefix = SECTIONS.get(name);
+    if (prefix !== undefined) return sectionEntries(entry, prefix);
     // Go matches the keys without regard to case.
     const flag = name.toLowerCase();
-    if (prefix === undefined) return [[NOT_FILE_KEYS.has(flag) ? null : flag, entry]];
-    if (entry.node.kind === "null") return [];
-    if (entry.node.kind !== "map") throw new CannotTell("setting", name, startOf(entry.key));
-    const known = [...entry.node.entries].filter(([key]) => !CERTIFICATE_KEYS.includes(key));
-    return known.map(([key, inner]) => [SECTION_KEYS.includes(key) ? prefix + key : null, inner]);
+    return [{ flag: NOT_FILE_KEYS.has(flag) ? null : flag, entry }];
   });
+}
+
+function sectionEntries({ key, node }: YamlEntry, prefix: string): FileEntry[] {
+  if (node.kind === "null") return [];
+  if (node.kind !== "map") throw new CannotTell("setting", key.text, startOf(key));
+  const relevant = [...node.entries].filter(([name]) => !CERTIFICATE_KEYS.includes(name));
+  return relevant.map(([name, entry]) => ({
+    flag: SECTION_KEYS.includes(name) ? prefix + name : null,
+    entry,
+  }));
 }
 
 interface FileSetting {
@@ -35,8 +48,8 @@ interface FileSetting {
   readonly node: YamlNode;
 }
 
-const LISTS = ["log-output", "log-outputs", "cipher-suites"];
-/** Another struct reads these, and may take other types. */
+const LIST_VALUED_FLAGS = ["log-output", "log-outputs", "cipher-suites"];
+/** etcd decodes these into another Go struct, which may accept other types. */
 const LOOSELY_TYPED = ["proxy", "discovery-fallback", "cors", "host-whitelist"];
 const YAML_TYPES = {
   text: "string",
@@ -47,9 +60,12 @@ const YAML_TYPES = {
   duration: "number",
 } as const;
 
-/** @throws CannotTell if the node has another type, and etcd may accept it all the same. */
+/**
+ * Returns the YAML type that etcd expects for the setting.
+ * @throws CannotTell if the node has another type, and etcd may accept it all the same.
+ */
 export function yamlTypeOf({ flag, type, node }: FileSetting, at: number): YamlNode["kind"] {
-  const expected = LISTS.includes(flag) ? "list" : YAML_TYPES[type];
+  const expected = LIST_VALUED_FLAGS.includes(flag) ? "list" : YAML_TYPES[type];
   const isUnknown = scalarsOf(node).some(hasUnresolved);
   if (node.kind !== expected && (LOOSELY_TYPED.includes(flag) || isUnknown)) {
     throw new CannotTell("setting", flag, at);

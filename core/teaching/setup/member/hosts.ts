@@ -1,4 +1,4 @@
-// What a host in a URL stands for.
+// Says what the host in a URL stands for: a known address, a wildcard, the local machine, or a container.
 
 import type { Container } from "../paste/launch.ts";
 import type { HostEntry } from "../paste/surroundings.ts";
@@ -6,11 +6,14 @@ import type { HostEntry } from "../paste/surroundings.ts";
 /** The address of each name, from lines of /etc/hosts in the paste. */
 export type Hosts = ReadonlyMap<string, string>;
 
-/** Without the names that have several addresses. */
+/** Leaves out the names to which the paste gives several addresses. */
 export function hostsOf(entries: readonly HostEntry[]): Hosts {
-  const byName = [...Map.groupBy(entries, ({ name }) => name)];
-  const certain = byName.filter(([, own]) => own.every(({ address }) => address === own[0]!.address));
-  return new Map(certain.map(([name, own]) => [name, own[0]!.address]));
+  const hosts = new Map<string, string>();
+  for (const [name, ownEntries] of Map.groupBy(entries, (entry) => entry.name)) {
+    const { address } = ownEntries[0]!;
+    if (ownEntries.every((entry) => entry.address === address)) hosts.set(name, address);
+  }
+  return hosts;
 }
 
 /** The address if the paste gives one, and otherwise the name. */
@@ -27,6 +30,7 @@ export function isLocal(host: string): boolean {
   return isWildcard(host) || host.startsWith("127.") || host === "::1" || host === "localhost";
 }
 
+/** Whether the host is one of the container's own names or addresses. */
 export function hasHost(container: Container | undefined, host: string): boolean {
   if (container === undefined) return false;
   return [...container.names, ...container.addresses].some((one) => one.toLowerCase() === host);

@@ -1,4 +1,5 @@
-// The second stage: what etcd does with one member's settings, whatever the other members have.
+// The second stage of "Will it start?": predicts what etcd does with one member's settings, whatever the other
+// members have. The member exits with a fault, starts with a warning, is sound, or is in doubt.
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
@@ -41,7 +42,8 @@ export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const attempted = attempt(() => {
     if (launch.doubt !== undefined) return { ...SOUND, doubt: launch.doubt };
     if (doubts.length > 0) return { ...SOUND, exit: certainFault(faults, doubts), doubt: doubts[0]! };
-    return judge(member, faults[0], context);
+    if (faults.length > 0) return { ...SOUND, exit: faults[0]! };
+    return judge(member, context);
   });
   let judgement = attempted instanceof CannotTell ? { ...SOUND, doubt: attempted.doubt } : attempted;
   judgement = doubtIfFlotillaMayAccept(judgement, launch);
@@ -60,21 +62,24 @@ function certainFault(faults: readonly Fault[], doubts: readonly Doubt[]): Fault
   return found && lacksOnlyValues ? withoutLogLine(found) : null;
 }
 
-function judge(member: Member, readingFault: Fault | undefined, { release, hosts }: Context): Judgement {
-  const early = readingFault ?? configFault(member);
-  if (early !== null) return { ...SOUND, exit: early };
-  const uncertified = certificateFault(member);
-  if (uncertified === null) requireModelled(member, release);
-  // With discovery, the list comes from the other members.
+/** Applies etcd's checks, in its order, to settings that it could read. */
+function judge(member: Member, { release, hosts }: Context): Judgement {
+  const invalidConfig = configFault(member);
+  if (invalidConfig !== null) return { ...SOUND, exit: invalidConfig };
+  const missingCertificate = certificateFault(member);
+  if (missingCertificate === null) requireModelled(member, release);
+  // With discovery, the list of members comes from the others, so it is checked with the cluster.
   const hasList = !usesDiscovery(member);
-  const refusal = uncertified ?? (hasList ? listFault(member, hosts) : null) ?? walFault(member);
+  const refusal = missingCertificate ?? (hasList ? listFault(member, hosts) : null) ?? walFault(member);
   const exit = likelierFault(refusal, ownPortFault(member));
-  return { ...SOUND, exit, warning: exit === null && hasList ? listenerWarning(member, hosts) : null };
+  if (exit !== null) return { ...SOUND, exit };
+  return { ...SOUND, warning: hasList ? listenerWarning(member, hosts) : null };
 }
 
-/** etcd may fail at a port first. The other fault explains more, so it is shown, without a log line. */
+/** With both faults, etcd may log either. The refusal explains more, so it is shown, but without a log line. */
 export function likelierFault(refusal: Fault | null, atPort: Fault | null): Fault | null {
-  return refusal && atPort ? withoutLogLine(refusal) : refusal ?? atPort;
+  if (refusal === null) return atPort;
+  return atPort === null ? refusal : withoutLogLine(refusal);
 }
 
 /** Flotilla's member accepts more than etcd does before it opens a port. */

@@ -1,4 +1,5 @@
-// One pasted member as data: its settings, with etcd's defaults for those that it lacks.
+// One pasted member as data: its settings, with etcd's defaults for those that it lacks. A member's "list" is its
+// --initial-cluster, such as `db1=http://10.0.1.10:2380,db2=http://10.0.1.11:2380`.
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import type { Container, Launch } from "../paste/launch.ts";
@@ -34,6 +35,7 @@ const DEFAULTS: Readonly<Record<string, string>> = {
 };
 
 export interface Member extends Listing {
+  /** The command, environment and file with which the paste starts it. */
   readonly launch: Launch;
   readonly settings: Settings;
   readonly name: string;
@@ -45,7 +47,7 @@ interface Listing {
   readonly list: string;
   /** The URLs of `list` by name. etcd trims the URLs, but not the names. */
   readonly entries: ReadonlyMap<string, readonly string[]>;
-  /** Where the others dial it. */
+  /** The URLs of its own entry in `list`, at which the others dial it. */
   readonly listedUrls: readonly Endpoint[];
 }
 
@@ -63,11 +65,14 @@ export function memberOf(launch: Launch, settings: Settings): Member {
 export function listingOf(list: string, ownName: string): Listing {
   const entries = new Map<string, string[]>();
   for (const entry of list.split(",").filter(Boolean)) {
-    const [name = "", ...url] = entry.split("=");
+    // Only the first `=` ends the name.
+    const [name = "", ...urlParts] = entry.split("=");
+    const url = urlParts.join("=").trim();
     if (!entries.has(name)) entries.set(name, []);
-    entries.get(name)!.push(url.join("=").trim());
+    entries.get(name)!.push(url);
   }
-  return { list, entries, listedUrls: endpointsOf(entries.get(ownName)?.join() ?? "") };
+  const ownUrls = entries.get(ownName) ?? [];
+  return { list, entries, listedUrls: endpointsOf(ownUrls.join()) };
 }
 
 /** Its name and advertised URLs as a part of a list, such as `db1=http://10.0.1.10:2380`. */
@@ -84,6 +89,7 @@ export function listsMember({ entries }: Member, { listedUrls }: Member): boolea
   return [...entries.values()].some((urls) => listedUrls.some(({ url }) => urls.includes(url)));
 }
 
+/** The value of a setting, or else etcd's default, or else an empty string. */
 export function textOf({ settings }: Pick<Member, "settings">, flag: string): string {
   return settings.get(flag)?.value.text ?? DEFAULTS[flag] ?? "";
 }
@@ -108,12 +114,12 @@ export function dataDirOf(member: Member): string {
   return textOf(member, "data-dir") || `${member.name}.etcd`;
 }
 
-/** The container of a member that has a network of its own. */
+/** The member's container, unless it has none or the container uses the host's network. */
 export function isolatedContainer({ launch: { container } }: Member): Container | undefined {
   return container?.networks.includes("host") ? undefined : container;
 }
 
-/** Where these flags and their values are written; the member's name or start if it has none of them. */
+/** The offsets at which these flags and their values are written, or else that of the member's name or start. */
 export function placesOf({ settings, launch }: Member, ...flags: readonly string[]): number[] {
   const given = flags.flatMap((flag) => settings.get(flag) ?? []);
   const places = given.flatMap(({ source, at, value }) => source === "flag" ? [at] : [at, startOf(value)]);

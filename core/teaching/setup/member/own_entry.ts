@@ -1,4 +1,5 @@
-// Checks a member against its own entry in its list. (ServerConfig.VerifyBootstrap, VerifyJoinExisting)
+// Checks a member against its own entry in its list, which is the value of --initial-cluster.
+// (etcd's ServerConfig.VerifyBootstrap and VerifyJoinExisting)
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
@@ -19,6 +20,7 @@ import {
 } from "./member.ts";
 import { urlsError } from "./values.ts";
 
+/** Only bounds the length of a list that the check accepts. etcd has no such limit. */
 const URLS_PER_MEMBER_MAX = 4;
 
 /** Why etcd refuses the member's list. */
@@ -34,9 +36,8 @@ export function listFault(member: Member, hosts: Hosts): Fault | null {
   if (!member.entries.has(member.name)) return nameFault(member);
   if (!isJoining(member) && !advertisesListedUrls(member, hosts)) return urlFault(member);
   const repeated = urls.find((url, index) => urls.indexOf(url) < index);
-  return repeated
-    ? fault("urlTwice", { flag: INITIAL_CLUSTER, value: repeated, places, log: "has duplicate url" })
-    : null;
+  if (!repeated) return null;
+  return fault("urlTwice", { flag: INITIAL_CLUSTER, value: repeated, places, log: "has duplicate url" });
 }
 
 /** The name that a list gives to the member's advertised URL; empty if it has no such entry. */
@@ -48,11 +49,12 @@ export function listedNameOf(member: Member, entries = member.entries): string {
 
 function nameFault(member: Member): Fault {
   const { name, launch } = member;
-  const other = listedNameOf(member);
+  const listedName = listedNameOf(member);
   const log = `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`;
-  const details = { value: name, other, log };
+  const details = { value: name, other: listedName, log };
   if (member.settings.has("name")) {
-    const flags = other.trim() === name ? [INITIAL_CLUSTER, "name"] : ["name", INITIAL_CLUSTER];
+    // If the two names differ only by a space, the mistake is in the list, so that is shown first.
+    const flags = listedName.trim() === name ? [INITIAL_CLUSTER, "name"] : ["name", INITIAL_CLUSTER];
     return fault("nameNotListed", { ...details, flag: flags[0]!, places: placesOf(member, ...flags) });
   }
   const places = placesOf(member, INITIAL_CLUSTER);
@@ -64,7 +66,7 @@ function nameFault(member: Member): Fault {
 function urlFault(member: Member): Fault {
   const listed = member.entries.get(member.name)!;
   const advertised = advertisedUrls(member);
-  const isSimple = listed.length === 1 && advertised.length === 1;
+  const hasSingleUrls = listed.length === 1 && advertised.length === 1;
   const log =
     `--initial-cluster has ${member.name}=${listed} but missing from --${ADVERTISE_PEER}=${advertised}`;
   return fault(member.settings.has(INITIAL_CLUSTER) ? "urlNotListed" : "defaultList", {
@@ -72,7 +74,7 @@ function urlFault(member: Member): Fault {
     value: listed.join(),
     other: advertised.join(),
     places: placesOf(member, ADVERTISE_PEER, INITIAL_CLUSTER),
-    log: isSimple ? log : "",
+    log: hasSingleUrls ? log : "",
   });
 }
 
@@ -81,40 +83,49 @@ function advertisesListedUrls(member: Member, hosts: Hosts): boolean {
   const advertised = member.urls[ADVERTISE_PEER];
   const isAdvertised = (listed: Endpoint) =>
     advertised.some(({ url }) => url === listed.url) ||
-    advertised.some((one) => resolveAlike([listed, one], member, hosts));
+    advertised.some((url) => resolveAlike({ listed, advertised: url, member, hosts }));
+  // `listedUrls` has no duplicates, so the entry as it is written is counted too.
   const writtenCount = member.entries.get(member.name)!.length;
-  return writtenCount === advertised.length && member.listedUrls.length === advertised.length &&
-    member.listedUrls.every(isAdvertised);
+  const haveSameCount = writtenCount === advertised.length && member.listedUrls.length === advertised.length;
+  return haveSameCount && member.listedUrls.every(isAdvertised);
 }
 
-function resolveAlike(
-  [listed, advertised]: readonly [Endpoint, Endpoint],
-  member: Member,
-  hosts: Hosts,
-): boolean {
+interface UrlComparison {
+  readonly listed: Endpoint;
+  readonly advertised: Endpoint;
+  readonly member: Member;
+  readonly hosts: Hosts;
+}
+
+/** @throws CannotTell if the answer depends on a name that the paste does not resolve. */
+function resolveAlike({ listed, advertised, member, hosts }: UrlComparison): boolean {
   if (listed.scheme !== advertised.scheme || listed.port !== advertised.port) return false;
   // etcd resolves every name but this one.
   if (listed.host === "localhost" || advertised.host === "localhost") return false;
-  const both = [listed, advertised].map(({ host }) => resolved(host, hosts));
-  if (both[0] === both[1] || both.every((host) => hasHost(isolatedContainer(member), host))) return true;
-  const isAnothers = [...member.entries.values()].flat().includes(advertised.url);
-  const name = both.find((host) => !isAddress(host));
-  if (name === undefined || isAnothers || both.some(isLocal)) return false;
-  throw new CannotTell("resolve", name, placeOf(member, ADVERTISE_PEER));
+  const bothHosts = [resolved(listed.host, hosts), resolved(advertised.host, hosts)];
+  if (bothHosts[0] === bothHosts[1]) return true;
+  if (bothHosts.every((host) => hasHost(isolatedContainer(member), host))) return true;
+
+  const isListedForAnother = [...member.entries.values()].flat().includes(advertised.url);
+  const unresolvedName = bothHosts.find((host) => !isAddress(host));
+  if (unresolvedName === undefined || isListedForAnother || bothHosts.some(isLocal)) return false;
+  throw new CannotTell("resolve", unresolvedName, placeOf(member, ADVERTISE_PEER));
 }
 
-/** A member starts even if it cannot hear calls to its own URL. A container's port may be published as another. */
+/** Warns of a member that does not listen at its own listed URL. etcd starts all the same. */
 export function listenerWarning(member: Member, hosts: Hosts): Fault | null {
-  const canHear = (url: Endpoint, listener: Endpoint) => {
+  const accepts = (listener: Endpoint, url: Endpoint) => {
+    // A container's port may be published under another number.
+    const fitsPort = listener.port === url.port || isolatedContainer(member) !== undefined;
     const isLoopbackOnly = isLocal(listener.host) && !isWildcard(listener.host);
-    const isSamePort = listener.port === url.port || isolatedContainer(member) !== undefined;
-    return listener.scheme === url.scheme && isSamePort &&
-      (!isLoopbackOnly || isLocal(resolved(url.host, hosts)));
+    const fitsHost = !isLoopbackOnly || isLocal(resolved(url.host, hosts));
+    return listener.scheme === url.scheme && fitsPort && fitsHost;
   };
-  const isHeard = member.listedUrls.some((url) => member.urls[LISTEN_PEER].some((one) => canHear(url, one)));
+  const listeners = member.urls[LISTEN_PEER];
+  const isListening = member.listedUrls.some((url) => listeners.some((listener) => accepts(listener, url)));
   // Nothing dials a member that has neither peers nor an address of its own.
-  const isPrivate = member.entries.size === 1 && member.listedUrls.every(({ host }) => isLocal(host));
-  return isHeard || isPrivate ? null : notListening(member, member.listedUrls[0]!);
+  const isNeverDialled = member.entries.size === 1 && member.listedUrls.every(({ host }) => isLocal(host));
+  return isListening || isNeverDialled ? null : notListening(member, member.listedUrls[0]!);
 }
 
 export function notListening(member: Member, { url }: Endpoint): Fault {

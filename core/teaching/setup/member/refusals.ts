@@ -1,5 +1,6 @@
-// The checks with which etcd refuses settings that it could read, in its order and with its words.
-// (embed.Config.Validate, configurePeerListeners, configureClientListeners)
+// The checks with which etcd refuses settings that it could parse, in its order and with its error messages. Each
+// returns the fault with which etcd exits, or null.
+// (etcd's embed.Config.Validate, configurePeerListeners and configureClientListeners)
 
 import { integerOf } from "#core/etcd/flags/integer.ts";
 import { type Endpoint, isBindable, overlap } from "#core/etcd/flags/urls.ts";
@@ -23,6 +24,7 @@ import {
   textOf,
 } from "./member.ts";
 
+const HEARTBEATS_PER_ELECTION_MIN = 5;
 const ELECTION_MS_MAX = 50_000;
 
 /** The first reason for which etcd exits before it opens a port. */
@@ -40,11 +42,14 @@ function bindNameFault(member: Member): Fault | null {
   return null;
 }
 
+/** A member finds the others in only one way: from a list, from a discovery service, or from DNS. */
 function methodFault(member: Member): Fault | null {
   const given = [INITIAL_CLUSTER, "discovery", "discovery-srv"].filter((flag) => isSet(member, flag));
+  // In a configuration file, the default list counts as no list.
   const isDefaultInFile = member.launch.file !== undefined &&
     textOf(member, INITIAL_CLUSTER) === DEFAULT_LIST;
-  if (given.length - Number(isDefaultInFile) < 2) return null;
+  const methodCount = isDefaultInFile ? given.length - 1 : given.length;
+  if (methodCount < 2) return null;
   const log = "multiple discovery or bootstrap flags are set";
   return fault("twoMethods", { flag: given[0]!, other: given[1]!, places: placesOf(member, ...given), log });
 }
@@ -61,7 +66,7 @@ function timeoutFault(member: Member): Fault | null {
 function timeoutError(heartbeatMs: number, electionMs: number): string | null {
   const election = `--election-timeout[${electionMs}ms]`;
   if (heartbeatMs === 0 || electionMs === 0) return "must be >0";
-  if (5 * heartbeatMs > electionMs) {
+  if (HEARTBEATS_PER_ELECTION_MIN * heartbeatMs > electionMs) {
     return `${election} should be at least as 5 times as --heartbeat-interval[${heartbeatMs}ms]`;
   }
   return electionMs > ELECTION_MS_MAX ? `${election} is too long` : null;
@@ -77,26 +82,25 @@ function clientUrlFault(member: Member): Fault | null {
   return fault("noClientUrl", { flag: ADVERTISE_CLIENT, places: placesOf(member, LISTEN_CLIENT), log });
 }
 
+/** An https listener needs a certificate, or `auto-tls`. */
 export function certificateFault(member: Member): Fault | null {
   for (const flag of LISTEN_FLAGS) {
-    const side = flag === LISTEN_PEER ? "peer-" : "";
-    const secure = member.urls[flag].find(({ scheme }) => scheme === "https");
-    const hasAny = isOn(member, `${side}auto-tls`) || isSet(member, `${side}cert-file`) ||
-      isSet(member, `${side}key-file`);
-    if (secure === undefined || hasAny) continue;
-    const log = side
+    const isPeer = flag === LISTEN_PEER;
+    const prefix = isPeer ? "peer-" : "";
+    const httpsUrl = member.urls[flag].find(({ scheme }) => scheme === "https");
+    const hasCertificate = isOn(member, `${prefix}auto-tls`) || isSet(member, `${prefix}cert-file`) ||
+      isSet(member, `${prefix}key-file`);
+    if (httpsUrl === undefined || hasCertificate) continue;
+
+    const log = isPeer
       ? "KeyFile and CertFile are not presented"
       : "TLS key/cert (--cert-file, --key-file) must be provided";
+    // `-e ETCD_AUTO_TLS` without a value looks as if it turned the setting on, but leaves it unset.
     const bareVariables = member.launch.container?.bareVariables ?? [];
-    const bare = bareVariables.find(({ text }) => flagOfVariable(text) === `${side}auto-tls`);
+    const bare = bareVariables.find(({ text }) => flagOfVariable(text) === `${prefix}auto-tls`);
     if (bare) return fault("bareVariable", { flag, value: bare.text, places: [startOf(bare)], log });
-    return fault("noCertificate", {
-      flag,
-      value: secure.url,
-      other: side,
-      places: placesOf(member, flag),
-      log,
-    });
+    const places = placesOf(member, flag);
+    return fault("noCertificate", { flag, value: httpsUrl.url, other: prefix, places, log });
   }
   return null;
 }
@@ -111,10 +115,18 @@ export function listenersOf(member: Member): Listener[] {
   return LISTEN_FLAGS.flatMap((flag) => member.urls[flag].map((url) => ({ flag, url })));
 }
 
-export function portFault(member: Member, { flag, url }: Listener, holder: Member): Fault {
-  const details = { flag, value: `${url.host}:${url.port}`, other: holder.name };
+interface PortConflict {
+  readonly member: Member;
+  readonly listener: Listener;
+  /** The member that has the port already. */
+  readonly holder: Member;
+}
+
+export function portFault({ member, listener: { flag, url }, holder }: PortConflict): Fault {
   return fault("portInUse", {
-    ...details,
+    flag,
+    value: `${url.host}:${url.port}`,
+    other: holder.name,
     places: placesOf(member, flag),
     log: "bind: address already in use",
   });
@@ -126,7 +138,7 @@ export function ownPortFault(member: Member): Fault | null {
   const second = listeners.find((one, index) =>
     listeners.slice(0, index).some((other) => collide(one, other))
   );
-  return second ? portFault(member, second, member) : null;
+  return second ? portFault({ member, listener: second, holder: member }) : null;
 }
 
 function collide(one: Listener, other: Listener): boolean {
@@ -139,15 +151,17 @@ function collide(one: Listener, other: Listener): boolean {
 export function walFault(member: Member): Fault | null {
   const walDir = textOf(member, "wal-dir");
   if (walDir === "") return null;
-  const wal = partsOf(walDir);
-  const snapshots = [...partsOf(dataDirOf(member)), "member", "snap"];
-  const isAbove = wal.length < snapshots.length && wal.every((part, index) => part === snapshots[index]);
+  const walParts = partsOf(walDir);
+  const snapshotParts = [...partsOf(dataDirOf(member)), "member", "snap"];
+  const containsSnapshots = walParts.length < snapshotParts.length &&
+    walParts.every((part, index) => part === snapshotParts[index]);
   const places = placesOf(member, "wal-dir");
-  const isUnclear = wal.length === 0 || wal.includes("..") || hasUnresolved({ text: walDir });
-  if (isUnclear && (isAbove || !walDir.endsWith("wal"))) {
+  // A path such as `.`, `../x` or `$DIR` may lead anywhere. One that ends in "wal" is trusted to be the log's own.
+  const isUnclear = walParts.length === 0 || walParts.includes("..") || hasUnresolved({ text: walDir });
+  if (isUnclear && (containsSnapshots || !walDir.endsWith("wal"))) {
     throw new CannotTell("setting", "wal-dir", places[0]);
   }
-  if (!isAbove) return null;
+  if (!containsSnapshots) return null;
   const log = "member/snap: no such file or directory";
   return fault("walDir", { flag: "wal-dir", value: walDir, other: dataDirOf(member), places, log });
 }

@@ -1,5 +1,6 @@
-// Reads a member's settings as etcd does: from its flags and variables, or else from its file. etcd stops at the
-// first mistake. This reads on, to name the member and to compare it with the others. (etcdmain/config.go)
+// Reads a member's settings as etcd does: from its flags and variables, or else from its YAML file. etcd stops at
+// the first mistake, but this reader continues, so that the member can still be named and compared with the others.
+// (etcd's etcdmain/config.go)
 
 import { envNameOf, FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { visible } from "#core/etcd/flags/stray_characters.ts";
@@ -25,9 +26,9 @@ import { isValid, urlsError } from "./values.ts";
 export interface Setting {
   readonly source: "flag" | "variable" | "file";
   readonly value: Traced;
-  /** Where its name is written. */
+  /** The offset of its name in the paste. */
   readonly at: number;
-  /** A flag with its value. */
+  /** Where a flag is written, from its hyphens to the end of its value. */
   readonly whole?: Span | undefined;
 }
 
@@ -57,8 +58,15 @@ const FLAG = /^--?(?<flag>[^=-][^=]*)[=]?/;
 const UNREAD_WORD = /^(?:--|[\^`]$)/;
 /** The verdict does not depend on these values, so a part of them may be unknown. */
 const PATH_FLAG = /-(?:dir|file)$/;
+/** Any `ETCD_…` variable except the one that names the file. */
+const REPLACED_BY_FILE = /^ETCD_(?!CONFIG_FILE$)/;
 /** etcd takes an empty list of URLs only for these. */
 const OPTIONAL_URLS = ["listen-metrics-urls", "listen-client-http-urls"];
+
+interface TypedFlag {
+  readonly flag: string;
+  readonly type: FlagType;
+}
 
 class SettingsReader {
   readonly settings = new Map<string, Setting>();
@@ -96,16 +104,18 @@ class SettingsReader {
       this.faults.push(fault("unknownFlag", { flag, other: this.#release, places: [at], log }));
       return 1;
     }
-    const isJoined = head.endsWith("=");
-    const isOneWord = isJoined || type === "boolean";
-    const last = isOneWord ? word : args[index + 1];
-    if (last === undefined) {
+    // The value is after `=`, or in the next word. A boolean flag alone means true.
+    const hasEqualsSign = head.endsWith("=");
+    const isOneWord = hasEqualsSign || type === "boolean";
+    const lastWord = isOneWord ? word : args[index + 1];
+    if (lastWord === undefined) {
       this.faults.push(fault("noValue", { flag, places: [at], log: `flag needs an argument: -${flag}` }));
       return 1;
     }
-    const inWord = isJoined ? slice(word, head.length) : untraced("true");
-    const whole = last.written && { from: at, to: last.written.to };
-    this.#set(flag, type, { source: "flag", value: isOneWord ? inWord : last, at, whole });
+    const valueInWord = hasEqualsSign ? slice(word, head.length) : untraced("true");
+    const value = isOneWord ? valueInWord : lastWord;
+    const whole = lastWord.written && { from: at, to: lastWord.written.to };
+    this.#set({ flag, type }, { source: "flag", value, at, whole });
     return isOneWord ? 1 : 2;
   }
 
@@ -120,26 +130,27 @@ class SettingsReader {
     const at = startOf(name);
     // --version is a flag like any other, so ETCD_VERSION=v3.5.30 stops etcd.
     const type = flag === "version" ? "boolean" : this.#typeOf(flag, at);
-    const shadow = this.settings.get(flag);
+    const fromFlag = this.settings.get(flag);
     if (type === undefined || name.text !== envNameOf(flag)) {
       this.ignored.push(name);
-    } else if (shadow !== undefined) {
+    } else if (fromFlag !== undefined) {
       const log = "conflicting environment variable is shadowed by corresponding command-line flag";
-      this.faults.push(fault("setTwice", { flag, value: name.text, places: [shadow.at, at], log }));
+      this.faults.push(fault("setTwice", { flag, value: name.text, places: [fromFlag.at, at], log }));
     } else if (value.text !== "") {
-      this.#set(flag, type, { source: "variable", value, at });
+      this.#set({ flag, type }, { source: "variable", value, at });
     }
   }
 
   /** The file replaces all flags and variables. (embed.ConfigFromFile) */
   readFile(file: ConfigFile, env: Environment): void {
     const replaced = [...this.settings].filter(([flag]) => flag !== "config-file");
-    const variables = [...env.values()].filter(({ name }) => /^ETCD_(?!CONFIG_FILE$)/.test(name.text));
+    const variables = [...env.values()].filter(({ name }) => REPLACED_BY_FILE.test(name.text));
     this.ignored.push(...replaced.map(([flag, { at }]) => ({ text: `--${flag}`, at: [at] })));
     this.ignored.push(...variables.map(({ name }) => name));
     this.settings.clear();
     if (file.brokenKeys.length > 0) this.faults.push(notYamlFault(file));
-    for (const [flag, entry] of this.#tried(() => fileEntries(file)) ?? []) {
+    const entries = this.#tried(() => fileEntries(file)) ?? [];
+    for (const { flag, entry } of entries) {
       this.#tried(() => this.#readKey(flag, entry));
     }
   }
@@ -156,7 +167,7 @@ class SettingsReader {
     const expected = yamlTypeOf({ flag, type, node }, at);
     const value = fileValueOf({ flag, type, node });
     if (node.kind === expected) {
-      if (value !== null) this.#set(flag, type, { source: "file", value, at });
+      if (value !== null) this.#set({ flag, type }, { source: "file", value, at });
       return;
     }
     const details = { flag, value: "text" in node ? node.text : "", other: expected };
@@ -164,25 +175,33 @@ class SettingsReader {
     if (value !== null) this.settings.set(flag, { source: "file", value, at });
   }
 
-  #set(flag: string, type: FlagType, setting: Setting): void {
+  /** Records the setting even if its value is invalid or in doubt. */
+  #set({ flag, type }: TypedFlag, setting: Setting): void {
     this.settings.set(flag, setting);
-    const { value, at } = setting;
-    if (PATH_FLAG.test(flag) && hasUnresolved(value)) return;
-    this.#tried(() => {
-      const text = requireResolved(value);
-      const placeholder = placeholderIn(value);
-      if (placeholder !== undefined) this.doubts.push(placeholder);
-      else if (type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag)) {
-        this.doubts.push(doubt("setting", flag, at));
-      } else if (!isValid({ flag, type, text }, at)) {
-        const log = badValueLog(flag, type, setting);
-        this.faults.push(
-          fault("badValue", { flag, value: text, other: type, places: [at, startOf(value)], log }),
-        );
-      }
-    });
+    const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value);
+    if (!isUnknownPath) this.#tried(() => this.#checkValue({ flag, type }, setting));
   }
 
+  #checkValue({ flag, type }: TypedFlag, setting: Setting): void {
+    const { value, at } = setting;
+    const text = requireResolved(value);
+    const placeholder = placeholderIn(value);
+    const lacksRequiredUrls = type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag);
+    if (placeholder !== undefined) {
+      this.doubts.push(placeholder);
+    } else if (lacksRequiredUrls) {
+      this.doubts.push(doubt("setting", flag, at));
+    } else if (!isValid({ flag, type, text }, at)) {
+      const log = badValueLog({ flag, type }, setting);
+      const places = [at, startOf(value)];
+      this.faults.push(fault("badValue", { flag, value: text, other: type, places, log }));
+    }
+  }
+
+  /**
+   * Returns undefined for a flag that this release lacks.
+   * @throws CannotTell if the release's list of flags is incomplete, and the flag may be one of the missing ones.
+   */
   #typeOf(flag: string, at: number): FlagType | undefined {
     const type = flagsOf(this.#release).get(flag);
     const mayExist = type === undefined && !hasAllFlags(this.#release) && FLAGS_BY_NAME.has(flag);
@@ -190,6 +209,7 @@ class SettingsReader {
     return type;
   }
 
+  /** Runs the work, and records its doubt instead of throwing it. */
   #tried<Result>(work: () => Result): Result | undefined {
     const result = attempt(work);
     if (!(result instanceof CannotTell)) return result;
@@ -198,12 +218,15 @@ class SettingsReader {
   }
 }
 
+/** Such as `Restart=always`. */
+const UNIT_DIRECTIVE = /^\w+=/;
+
 function strayWordFault(word: Traced, previous: Traced | undefined): Fault {
   const value = requireResolved(word);
   const at = startOf(word);
   if (UNREAD_WORD.test(value) || placeholderIn(word)) throw new CannotTell("unread", value, at);
   // A directive such as `Restart=always` gets here through the backslash on the line before it.
-  const isDirective = /^\w+=/.test(value);
+  const isDirective = UNIT_DIRECTIVE.test(value);
   const shownAt = isDirective ? (previous?.written?.to ?? at) - 1 : at;
   const log = `'${value}' is not a valid flag`;
   return fault("strayWord", { value, other: previous?.text ?? "", places: [shownAt, at], log });
@@ -221,9 +244,13 @@ function notYamlFault({ brokenKeys, entries }: ConfigFile): Fault {
   });
 }
 
-function badValueLog(flag: string, type: FlagType, { source, value, at }: Setting): string {
-  if (source === "file") return type === "urls" ? urlsError(value.text.split(","), at) ?? "" : "";
+function badValueLog({ flag, type }: TypedFlag, { source, value, at }: Setting): string {
+  if (source === "file") {
+    if (type !== "urls") return "";
+    return urlsError(value.text.split(","), at) ?? "";
+  }
   if (source === "flag" && type === "boolean") return "invalid boolean value";
   const quoted = visible(value.text).replaceAll('"', '\\"');
-  return `invalid value "${quoted}" for ${source === "flag" ? `flag -${flag}` : envNameOf(flag)}`;
+  const name = source === "flag" ? `flag -${flag}` : envNameOf(flag);
+  return `invalid value "${quoted}" for ${name}`;
 }

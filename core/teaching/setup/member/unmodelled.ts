@@ -1,6 +1,8 @@
-// Finds the settings that may stop etcd in a way that is not modelled. A value is harmless only if it is listed so.
+// Raises a doubt for any setting that may stop etcd in a way that the check does not model. A value counts as
+// harmless only if this file lists it.
 
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
+import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { CannotTell } from "../cannot_tell.ts";
 import { flagsOf } from "./etcd_flags.ts";
@@ -42,23 +44,22 @@ const SAFE_VALUES: ReadonlyMap<string, RegExp> = new Map(Object.entries({
   "backend-bbolt-freelist-type": /^(?:map|array)$/,
 }));
 
+/** Boolean flags that can change or stop a start when they are on. */
 const RISKY_SWITCHES =
   `force-new-cluster socket-reuse-port version enable-log-rotation experimental-memory-mlock
   experimental-enable-lease-checkpoint-persist experimental-enable-distributed-tracing`.split(/\s+/);
 
-/** @throws CannotTell */
+/** @throws CannotTell for the first setting whose effect on a start is not modelled. */
 export function requireModelled(member: Member, release: SetupRelease): void {
   for (const [flag, { value, at }] of member.settings) {
-    if (!isHarmless(flag, value.text, release)) throw new CannotTell("setting", flag, at);
+    if (!isHarmless({ flag, text: value.text }, release)) throw new CannotTell("setting", flag, at);
   }
   requireUsualCertificates(member);
   for (const flag of URL_FLAGS) {
-    const isOdd = member.urls[flag].some(({ host, port }) =>
-      host === "" || port === 0 || /^fe80/i.test(host)
-    );
-    if (isOdd) throw new CannotTell("setting", flag, placeOf(member, flag));
+    if (member.urls[flag].some(isUnusualUrl)) throw new CannotTell("setting", flag, placeOf(member, flag));
   }
-  // etcd then advertises the address of the default route. (UpdateDefaultClusterFromName)
+  // A member that listens on 0.0.0.0 and keeps the default peer URL advertises the address of the machine's default
+  // route instead. (UpdateDefaultClusterFromName)
   const usesDefaultRoute = textOf(member, ADVERTISE_PEER) === DEFAULT_PEER_URL &&
     member.urls[LISTEN_PEER].some(({ host }) => host === "0.0.0.0");
   if (usesDefaultRoute && (member.name === "default" || member.settings.has(INITIAL_CLUSTER))) {
@@ -66,7 +67,12 @@ export function requireModelled(member: Member, release: SetupRelease): void {
   }
 }
 
-function isHarmless(flag: string, text: string, release: SetupRelease): boolean {
+/** A URL without a host, with a port that the system picks, or with a link-local IPv6 address. */
+function isUnusualUrl({ host, port }: Endpoint): boolean {
+  return host === "" || port === 0 || host.toLowerCase().startsWith("fe80");
+}
+
+function isHarmless({ flag, text }: { flag: string; text: string }, release: SetupRelease): boolean {
   switch (flag) {
     case "listen-client-http-urls":
       return text === "";
@@ -79,21 +85,28 @@ function isHarmless(flag: string, text: string, release: SetupRelease): boolean 
     case "cipher-suites":
       return text === "" || isAcceptedCipherList(text);
   }
-  if (flagsOf(release).get(flag) !== "text") return !(RISKY_SWITCHES.includes(flag) && isTrue(text));
+  const isText = flagsOf(release).get(flag) === "text";
+  if (!isText) {
+    const isRiskySwitchOn = RISKY_SWITCHES.includes(flag) && isTrue(text);
+    return !isRiskySwitchOn;
+  }
   if (flag === "logger" && text === "capnslog") return release === "3.4";
-  return UNDERSTOOD.includes(flag) || ABOUT_CERTIFICATES.test(flag) ||
-    (SAFE_VALUES.get(flag)?.test(text) ?? false);
+  if (UNDERSTOOD.includes(flag) || ABOUT_CERTIFICATES.test(flag)) return true;
+  return SAFE_VALUES.get(flag)?.test(text) ?? false;
 }
 
+/** HTTP/2 requires a suite such as `TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256`. */
+const HTTP2_CIPHER_SUITE = /ECDHE_\w+_AES_128_GCM/;
+
 function isAcceptedCipherList(text: string): boolean {
-  const hasHttp2Suite = /ECDHE_\w+_AES_128_GCM/.test(text);
+  const hasHttp2Suite = HTTP2_CIPHER_SUITE.test(text);
   return hasHttp2Suite && parseCommandLine([`--cipher-suites=${text}`], new Map()).kind === "config";
 }
 
-/** A certificate without its key, or two rules for the peers' names. */
+/** @throws CannotTell for a certificate or a key without the other, and for two rules about the peers' names. */
 function requireUsualCertificates(member: Member): void {
-  for (const side of ["", "peer-", "client-", "peer-client-"]) {
-    const pair = [`${side}cert-file`, `${side}key-file`];
+  for (const prefix of ["", "peer-", "client-", "peer-client-"]) {
+    const pair = [`${prefix}cert-file`, `${prefix}key-file`];
     const givenCount = pair.filter((flag) => isSet(member, flag)).length;
     if (givenCount === 1) throw new CannotTell("certificates", member.name, placeOf(member, ...pair));
   }

@@ -8,16 +8,23 @@ import type { FlagType } from "./etcd_flags.ts";
 
 const TRUE_WORDS = ["1", "t", "T", "true", "TRUE", "True"];
 const FALSE_WORDS = ["0", "f", "F", "false", "FALSE", "False"];
+const STARTS_WITH_DIGIT = /^\d/;
 
 export function isTrue(text: string): boolean {
   return TRUE_WORDS.includes(text);
 }
 
-/** @throws CannotTell for a URL that is not modelled. */
-export function isValid(
-  { flag, type, text }: { flag: string; type: FlagType; text: string },
-  at: number,
-): boolean {
+interface FlagValue {
+  readonly flag: string;
+  readonly type: FlagType;
+  readonly text: string;
+}
+
+/**
+ * @param at the value's offset in the paste.
+ * @throws CannotTell for a URL that is not modelled.
+ */
+export function isValid({ flag, type, text }: FlagValue, at: number): boolean {
   switch (type) {
     case "text":
       return flag !== "initial-cluster-state" || text === "new" || text === "existing";
@@ -26,15 +33,19 @@ export function isValid(
     case "boolean":
       return isTrue(text) || FALSE_WORDS.includes(text);
     case "unsigned":
-      return integerOf(text) !== null && /^\d/.test(text);
+      return integerOf(text) !== null && STARTS_WITH_DIGIT.test(text);
     case "integer":
       return integerOf(text) !== null;
     case "duration":
-      return durationMs(text.replace(/^-/, "")) !== null;
+      // Go accepts a negative duration.
+      return durationMs(text.startsWith("-") ? text.slice(1) : text) !== null;
   }
 }
 
-/** etcd's error for the first URL that it refuses; empty where Go's URL parser words the error. */
+/**
+ * Returns etcd's error for the first URL that it refuses, or undefined if it accepts all. The error is empty where
+ * its wording comes from Go's URL parser, which the check does not reproduce.
+ */
 export function urlsError(urls: readonly string[], at: number): string | undefined {
   return urls.map((url) => urlError(url.trim(), at)).find((error) => error !== undefined);
 }
