@@ -29,9 +29,15 @@ const isEmpty = $derived(pasted.text.trim() === "");
 const check = $derived(checkPaste(pasted.text, pasted.release));
 const lines = $derived(markedLines(pasted.text, check));
 const bands = $derived(labelledBands(pasted.text, check, text));
+// A clue is a line of a pasted log that shows a cause which the settings cannot show.
 const clue = $derived(leadsWithClue(check) ? check.clue : null);
 const clueLines = $derived(linesAt(pasted.text, clue ? [clue.at] : []));
-const unpicked = $derived(pasted.release === null ? check : checkPaste(pasted.text));
+// The first option of the menu names the release that applies if the user picks none.
+const automaticCheck = $derived(pasted.release === null ? check : checkPaste(pasted.text));
+const automaticReleaseLabel = $derived.by(() => {
+  const { release, isReleaseNamed } = automaticCheck;
+  return isReleaseNamed ? text.named(release) : text.usual(release);
+});
 
 async function revealFault(): Promise<void> {
   await tick();
@@ -121,7 +127,7 @@ function open(example: string): void {
           value={pasted.release ?? ""}
           onchange={({ currentTarget }) =>
             (pasted.release = SETUP_RELEASES.find((one) => one === currentTarget.value) ?? null)}>
-          <option value="">{(unpicked.isReleaseNamed ? text.named : text.usual)(unpicked.release)}</option>
+          <option value="">{automaticReleaseLabel}</option>
           {#each SETUP_RELEASES as release (release)}<option value={release}>{release}</option>{/each}
         </select>
       </label>

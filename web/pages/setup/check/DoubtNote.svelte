@@ -1,5 +1,6 @@
 <script lang="ts">
-// Leads to the line in doubt. Where that is a boundary, the reader can mark it.
+// Shown when the check of a pasted configuration has no verdict. It offers a button that goes to the line in doubt.
+// If it is unclear where a file begins, it offers one for each possible line, which inserts `---` there.
 import type { Doubt } from "#core/teaching/setup/cannot_tell.ts";
 import { linesAt } from "#core/teaching/setup/marks.ts";
 import type { CheckStrings } from "./en.ts";

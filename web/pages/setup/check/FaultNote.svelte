@@ -1,5 +1,6 @@
 <script lang="ts">
-// The line at fault, why, and the correction with what it would change.
+// Shows the first fault in a pasted etcd configuration: its line, the reason, and a correction with a preview of the
+// lines that it would write. After a correction, it offers to undo it or to copy the result.
 import { changesIdentity, correctionOf } from "#core/teaching/setup/correction/correction.ts";
 import type { Check } from "#core/teaching/setup/check.ts";
 import { linesAt } from "#core/teaching/setup/marks.ts";
@@ -26,23 +27,27 @@ let undoButton: HTMLElement | undefined = $state();
 let correctButton: HTMLElement | undefined = $state();
 
 const PREVIEW_LINES_MAX = 3;
-const lines = $derived(
-  linesAt(
-    pasted.text,
-    check.culprits.flatMap(({ fault }) => fault!.places),
-  ),
-);
+const faultPlaces = $derived(check.culprits.flatMap(({ fault }) => fault!.places));
+const lines = $derived(linesAt(pasted.text, faultPlaces));
 const reason = $derived(reasonOf(check, text));
 const correction = $derived(correctionOf(pasted.text, check, pasted.release));
-const newLines = $derived.by(() => {
-  const old = Map.groupBy(pasted.text.split("\n"), (line) => line);
-  const added = (correction?.text.split("\n") ?? []).filter((line) => old.get(line)?.pop() === undefined);
-  return [...new Set(added.map((line) => line.trim()))];
-});
+const newLines = $derived(correction ? addedLines(pasted.text, correction.text) : []);
+const newListenersAsCode = $derived(correction?.newListeners.map((url) => `\`${quotable(url)}\``) ?? []);
 const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
 const isWarning = $derived(
   check.outcome === "forms" || (check.outcome === "unknown" && !check.culprits[0]?.exit),
 );
+
+/** The distinct lines that occur more often in `after` than in `before`, without their indentation. */
+function addedLines(before: string, after: string): string[] {
+  const unmatchedCopies = Map.groupBy(before.split("\n"), (line) => line);
+  const added = new Set<string>();
+  for (const line of after.split("\n")) {
+    const oldCopy = unmatchedCopies.get(line)?.pop();
+    if (oldCopy === undefined) added.add(line.trim());
+  }
+  return [...added];
+}
 
 // Each of the two buttons removes itself, so it hands the focus to the other.
 async function correct(): Promise<void> {
@@ -90,10 +95,7 @@ async function undo(): Promise<void> {
       <p>{text.evidence[correction.evidence]}</p>
       {#if correction.newListeners.length > 0}
         <p>
-          <CodeText
-            text={text.listensMore(
-              text.list(correction.newListeners.map((url) => `\`${quotable(url)}\``)),
-            )} />
+          <CodeText text={text.listensMore(text.list(newListenersAsCode))} />
         </p>
       {/if}
       <button type="button" class="btn primary" bind:this={correctButton} onclick={correct}>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A line for each member, with its own result. Its name leads to its band.
+// Lists each pasted etcd member with its own result. Pressing its name goes to its first line in the pasted text.
 import type { Check } from "#core/teaching/setup/check.ts";
 import { lineFinder } from "#core/teaching/setup/marks.ts";
 import CodeText from "#web/kit/CodeText.svelte";

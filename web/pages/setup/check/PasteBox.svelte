@@ -1,13 +1,13 @@
 <script lang="ts">
 // A text box that shows what was read: a labelled band beside each member's lines, and the other lines dimmed.
-// The text that is seen is a copy behind the box, which wraps in the same way.
+// A textarea cannot style its lines, so the visible text is a copy behind it, which wraps in the same way.
 import { LIMITS } from "#core/teaching/setup/cannot_tell.ts";
 import type { LabelledBand } from "./names.ts";
 
 interface Props {
   readonly value: string;
   readonly bands: readonly LabelledBand[];
-  /** Counted from 1. */
+  /** The lines to highlight, counted from 1. */
   readonly marked: readonly number[];
   readonly placeholder: string;
   /** The label of the first line that is in no band. */
@@ -18,9 +18,11 @@ let { value, bands, marked, placeholder, unreadLabel, onedit }: Props = $props()
 let scroller: HTMLElement;
 let box: HTMLTextAreaElement;
 
-const all = $derived(value === "" || value.length > LIMITS.characters ? [] : value.split("\n"));
+// A text beyond the check's limits gets no copy, and the textarea shows it by itself.
+const lines = $derived(value === "" || value.length > LIMITS.characters ? [] : value.split("\n"));
+const copiedLines = $derived(lines.length > LIMITS.lines ? [] : lines);
 const rows = $derived(
-  (all.length > LIMITS.lines ? [] : all).map((text, index) => {
+  copiedLines.map((text, index) => {
     const line = index + 1;
     const band = bands.find(({ firstLine, lastLine }) => firstLine <= line && line <= lastLine);
     return { text, line, band };
@@ -40,11 +42,17 @@ export function reveal(line: number): void {
 
 /** Puts the caret at the start of the line. */
 export function moveTo(line: number): void {
-  const offset = all.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+  const offset = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
   box.setSelectionRange(offset, offset);
   focus();
   scroller.scrollIntoView({ block: "nearest" });
   reveal(line);
+}
+
+function oninput(): void {
+  // Typing adds one character at a time.
+  const isPaste = box.value.length > value.length + 1;
+  onedit(box.value, isPaste);
 }
 </script>
 
@@ -75,8 +83,7 @@ export function moveTo(line: number): void {
       autocomplete="off"
       autocapitalize="off"
       translate="no"
-      oninput={({ currentTarget }) =>
-        onedit(currentTarget.value, currentTarget.value.length > value.length + 1)}></textarea>
+      {oninput}></textarea>
   </div>
 </div>
 

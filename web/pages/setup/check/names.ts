@@ -1,4 +1,5 @@
-// What the page calls each member: beside its band, and in a sentence.
+// What the "Will it start?" page calls each member: in a sentence, and as the label of its band, which is the range
+// of pasted lines that the member was read from.
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Check, CheckedMember } from "#core/teaching/setup/check.ts";
@@ -23,7 +24,7 @@ export function labelledBands(paste: string, check: Check, text: CheckStrings): 
 }
 
 export function labelOf({ name, settings, launch }: CheckedMember, { bands }: CheckStrings): string {
-  // The name may be the neighbour's.
+  // If the boundary between two files is unclear, the name may belong to the other file.
   if (launch.doubt?.kind === "boundary") return bands.unclear;
   if (settings.has("name")) return quotable(name.replace(COMMENT_AFTER_NAME, ""));
   return launch.doubt === undefined ? bands.unnamed : bands.unclear;
@@ -35,7 +36,7 @@ export function nameOf(member: CheckedMember, { members }: Check, text: CheckStr
   return text.unnamed(members.indexOf(member) + 1, members.length);
 }
 
-/** Backticks mark code in a sentence, so a pasted one must not end it. */
+/** Prepares pasted text for a sentence. Backticks mark code there, so a pasted one is replaced by a lookalike. */
 export function quotable(text: string): string {
   const shown = visible(withoutUnresolvedMarks(text)).replaceAll("`", "ˋ");
   return shown.length > VALUE_LENGTH_MAX ? `${shown.slice(0, VALUE_LENGTH_MAX)}…` : shown;

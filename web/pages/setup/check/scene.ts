@@ -1,4 +1,5 @@
-// What the page shows of a check: the picture's groups, the log, and the text that a correction changed.
+// What the "Will it start?" page shows of a check besides its verdict: the boxes of machines in the picture, the
+// predicted log lines, and the file that a correction changed.
 
 import type { MachineView } from "#core/teaching/lessons/mod.ts";
 import { type Check, type CheckedMember, serves } from "#core/teaching/setup/check.ts";
@@ -9,19 +10,23 @@ import { labelOf } from "./names.ts";
 
 const SLOT_COUNT_MAX = 9;
 const EMPTY_PAGE_NAMES = ["etcd0", "etcd1", "etcd2"];
+/** The faults with which a member runs, but its peers cannot dial it. */
 const CUT_OFF: readonly FaultKind[] = ["loopbackUrl", "notListening", "notPublished", "noRoute"];
 
 /** Members of one cluster that cannot reach each other get a box each. */
 export function groupsIn({ members, missing }: Check, text: CheckStrings): readonly MachineGroup[] {
   const views = members.map((member, index) => ({ ...viewOf(member, text), dataDir: `${index}` }));
-  const absent = (members.length === 0 ? EMPTY_PAGE_NAMES : missing).map((name) => {
+  const absentNames = members.length === 0 ? EMPTY_PAGE_NAMES : missing;
+  const absent = absentNames.map((name) => {
     const [url] = members.flatMap(({ entries }) => entries.get(name) ?? []);
     return notStarted(name, url);
   });
   const isCutOff = ({ fate, fault }: CheckedMember) =>
     missing.length === 0 && fate?.state === "waits" && fault !== null && CUT_OFF.includes(fault.kind);
   const cutOff: MachineView[] = views.filter((_, index) => isCutOff(members[index]!));
-  return groupsOf([...views, ...absent].slice(0, SLOT_COUNT_MAX)).flatMap((group) => {
+  const shown = [...views, ...absent].slice(0, SLOT_COUNT_MAX);
+  return groupsOf(shown).flatMap((group) => {
+    // A machine that is cut off is its own key, and all the others share the key null.
     const boxes = Map.groupBy(group.machines, (machine) => cutOff.includes(machine) ? machine : null);
     return [...boxes.values()].map((machines) => ({ ...group, machines }));
   });
@@ -39,11 +44,15 @@ function viewOf(member: CheckedMember, text: CheckStrings): MachineView {
   const cluster = member.fate?.cluster;
   if (!cluster) return { ...view, state: "refused" };
   const entries = cluster.running.flatMap((one) => [...one.entries]);
+  const nameAt = (peerUrls: string) => {
+    const entry = entries.find(([, listedUrls]) => peerUrls.includes(listedUrls[0]!));
+    return entry?.[0] ?? "";
+  };
   const stored = {
     clusterId: cluster.id,
     term: serves(member) ? 2 : 1,
     peerUrls: cluster.configuration.flatMap((urls) => urls.split(",")),
-    names: cluster.configuration.map((urls) => entries.find(([, own]) => urls.includes(own[0]!))?.[0] ?? ""),
+    names: cluster.configuration.map(nameAt),
   };
   if (!serves(member)) return { ...view, stored, state: "waiting" };
   return { ...view, stored, state: cluster.running[0]!.launch === member.launch ? "leader" : "follower" };
@@ -68,14 +77,17 @@ export function logsOf(
   }));
 }
 
-/** Where the settings fail, they explain the log. Otherwise the log shows what they cannot. */
+/**
+ * Whether the page shows a telling line of a pasted log (a clue) before its own verdict. If the settings fail, they
+ * explain the log. Otherwise the log shows what they cannot.
+ */
 export function leadsWithClue({ clue, outcome }: Check): boolean {
   return clue !== null && (outcome === "forms" || outcome === "unknown");
 }
 
 const FILE_FORMS = ["unit", "environment", "yaml"];
 
-/** The one member's file in which the two texts differ; null if they differ in several. */
+/** Returns the corrected text of the one file in which the two pastes differ, or null if they differ in several. */
 export function changedFile(before: string, after: string, { members }: Check): string | null {
   const sharedMax = Math.min(before.length, after.length);
   let startLength = 0;

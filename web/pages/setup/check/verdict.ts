@@ -1,4 +1,5 @@
-// Phrases a check: the verdict, each member's result, and the reason for the first fault.
+// Turns the result of "Will it start?" into sentences: the verdict, each member's result, and the reason for the
+// first fault. `text` holds the page's strings in the user's language.
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Doubt } from "#core/teaching/setup/cannot_tell.ts";
@@ -15,10 +16,9 @@ export function verdictOf(check: Check, text: CheckStrings): string {
   const serving = namesIn("serves");
   const exiting = namesIn("exits");
   const waiting = namesIn("waits");
-  const failures = [
-    ...exiting.length > 0 ? [verdict.exit(list(exiting), exiting.length)] : [],
-    ...waiting.length > 0 ? [verdict.wait(list(waiting), waiting.length)] : [],
-  ];
+  const failures: string[] = [];
+  if (exiting.length > 0) failures.push(verdict.exit(list(exiting), exiting.length));
+  if (waiting.length > 0) failures.push(verdict.wait(list(waiting), waiting.length));
   switch (check.outcome) {
     case "forms":
       return verdict.forms(members.length, serving[0]!);
@@ -59,6 +59,7 @@ export function resultOf(member: CheckedMember, check: Check, text: CheckStrings
     return { kind: "exits", sentence: results.exits(summaries[fault!.kind]) };
   }
   if (doubt !== null) {
+    // The verdict has explained this doubt already, so the member's line does not repeat it.
     const isInVerdict = doubt.kind === check.doubt?.kind && doubt.subject === check.doubt.subject;
     return {
       kind: "unknown",
@@ -69,9 +70,10 @@ export function resultOf(member: CheckedMember, check: Check, text: CheckStrings
   return { kind: "flawed", sentence: results.flawed(summaries[fault.kind]) };
 }
 
+/** Characters that look like ASCII, or like nothing: typographic quotes and dashes, full-width signs, odd spaces. */
 const LOOKALIKE = /[“”‘’–—，：＝\u00a0\u3000\u200b]/;
 
-/** Empty without a fault. */
+/** Explains the fault that stops the start earliest. Returns an empty string if there is none. */
 export function reasonOf(check: Check, text: CheckStrings): string {
   const [first] = check.culprits;
   if (first === undefined) return "";
@@ -83,11 +85,12 @@ export function reasonOf(check: Check, text: CheckStrings): string {
     value: quotable(value),
     other: quotable(other),
   });
-  const beginsWithPlace = !first.settings.has("name") && reason.startsWith(name);
-  const sentence = beginsWithPlace ? reason[0]!.toUpperCase() + reason.slice(1) : reason;
+  // A description such as "the second member" needs a capital at the start of a sentence. A real name must not get one.
+  const beginsWithDescription = !first.settings.has("name") && reason.startsWith(name);
+  const sentence = beginsWithDescription ? reason[0]!.toUpperCase() + reason.slice(1) : reason;
   const withoutComments = [flag, value, other, first.list].map((part) => part.split("#")[0]);
-  const stray = LOOKALIKE.exec(withoutComments.join())?.[0];
-  return stray === undefined ? sentence : sentence + text.lookalike(visible(stray));
+  const lookalike = LOOKALIKE.exec(withoutComments.join())?.[0];
+  return lookalike === undefined ? sentence : sentence + text.lookalike(visible(lookalike));
 }
 
 /** Such as "3, 7–9". */
