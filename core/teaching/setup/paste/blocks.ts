@@ -132,26 +132,31 @@ interface Position {
 function blocksAt(lines: readonly Traced[], { at, isHashPrompt }: Position): Found[] {
   const line = trim(lines[at]!);
   const text = line.text.trim();
+  const prompt = promptOf(line.text);
+
+  // These build the result for a block of one line, for a command, and for files.
   const single = (kind: BlockKind, content = line): Found[] => {
     return [{ kind, lines: [content], start: at, end: at + 1 }];
   };
-  const command = (kind: BlockKind, first: Traced, host = ""): Found[] => {
-    const taken = commandAt(lines, { at, firstLine: first });
-    return [{ kind, lines: taken, host, start: at, end: at + taken.length }];
+  const command = (kind: BlockKind, firstLine: Traced): Found[] => {
+    const taken = commandAt(lines, { at, firstLine });
+    return [{ kind, lines: taken, host: prompt?.host ?? "", start: at, end: at + taken.length }];
   };
-  const files = (kind: BlockKind, found: readonly FileLines[]): Found[] =>
-    found.map((file) => {
-      const own = lines.slice(file.start, file.end);
-      return { ...file, kind, lines: own.map((one) => dedented(one, indentOf(lines[at]!))) };
+  const files = (kind: BlockKind, ranges: readonly FileLines[]): Found[] => {
+    const indent = indentOf(lines[at]!);
+    return ranges.map((range) => {
+      const ownLines = lines.slice(range.start, range.end);
+      return { ...range, kind, lines: ownLines.map((ownLine) => dedented(ownLine, indent)) };
     });
+  };
 
-  const prompt = promptOf(line.text);
+  // A line may fit several formats, so the order of these tests matters.
   const typed = slice(line, prompt?.length ?? 0);
   if (INLINE_CODE.test(typed.text)) {
     const code = slice(typed, typed.text.indexOf("`") + 1, -1);
     return isCommand(code.text) ? single("shell", code) : single("prose");
   }
-  if (prompt !== null) return command("shell", typed, prompt.host);
+  if (prompt !== null) return command("shell", typed);
   if (isHashPrompt && text.startsWith("# ") && isCommand(text.slice(2))) {
     return command("shell", slice(line, 2));
   }

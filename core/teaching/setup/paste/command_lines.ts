@@ -108,21 +108,26 @@ export function commandAt(lines: readonly Traced[], { at, firstLine }: CommandSt
       : withoutSecondaryPrompt(dedented(lines[next]!, indent), hasPrompt);
     const isCutOff = delimiter === undefined && (taken.length >= COMMAND_LINES_MAX || isSeparator(line.text));
     if (next > at && (isCutOff || isFence(line.text))) break;
+
     if (delimiter !== undefined) {
-      const isEnd = line.text.trim() === delimiter;
-      taken.push(isEnd ? trim(line) : line);
-      if (!isEnd) continue;
-      delimiter = undefined;
-    } else {
-      taken.push(line);
-      openQuote = hasOpenQuote(openQuote + line.text) ? `${openQuote}${line.text}\n` : "";
-      const isNeverClosed = openQuote !== "" && (isBlank(line.text) || taken.length > QUOTE_LINES_MAX);
-      if (isNeverClosed) return taken.slice(0, 1);
-      delimiter = HERE_DOCUMENT.exec(line.text)?.groups?.delimiter;
-      depth += depthChange(line.text);
-      if (delimiter !== undefined || openQuote !== "" || CONTINUES.test(line.text)) continue;
+      // Inside a here-document, quotes and keywords mean nothing. Only the delimiter ends it.
+      const endsDocument = line.text.trim() === delimiter;
+      taken.push(endsDocument ? trim(line) : line);
+      if (endsDocument) delimiter = undefined;
+      if (endsDocument && depth <= 0) break;
+      continue;
     }
-    if (depth <= 0) break;
+
+    taken.push(line);
+    const sinceQuote = openQuote + line.text;
+    openQuote = hasOpenQuote(sinceQuote) ? `${sinceQuote}\n` : "";
+    const isNeverClosed = openQuote !== "" && (isBlank(line.text) || taken.length > QUOTE_LINES_MAX);
+    if (isNeverClosed) return taken.slice(0, 1);
+    delimiter = HERE_DOCUMENT.exec(line.text)?.groups?.delimiter;
+    depth += depthChange(line.text);
+    const isUnfinished = delimiter !== undefined || openQuote !== "" || depth > 0 ||
+      CONTINUES.test(line.text);
+    if (!isUnfinished) break;
   }
   return taken;
 }

@@ -13,7 +13,7 @@ import {
   startsMember,
 } from "./launch.ts";
 import { Shell } from "./shell.ts";
-import { hasUnresolved, startOf, type Traced } from "./traced.ts";
+import { hasUnresolved, startOf } from "./traced.ts";
 import { type Command, unwrapped } from "./wrappers.ts";
 
 const CONTAINER_TOOLS = ["docker", "podman", "nerdctl"];

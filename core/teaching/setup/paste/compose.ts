@@ -60,7 +60,7 @@ interface ComposeFile {
 }
 
 export function composeStarters({ services, block, shell }: ComposeFile): Starter[] {
-  // The offset of the file tells its project from any other in the paste.
+  // The file's offset identifies its project, since the paste may have several Compose files.
   const project = `${block.span.from}`;
   const entries = [...services.entries.values()];
   return entries.flatMap(({ key, node }, index) => {
@@ -183,6 +183,7 @@ class Service {
     return { env, bareVariables };
   }
 
+  /** `networks` is a list of names, or a map from each name to the service's aliases and address there. */
   #network(
     name: string,
     project: string,
