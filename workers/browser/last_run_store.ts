@@ -1,6 +1,6 @@
 /// <reference lib="dom" />
-// Keeps the visitor's last run across a reload, in a database of its own. The members' disks come first: a run
-// is stored only while most of the browser's quota is free.
+// Keeps the recording of the visitor's last run across a reload, in an IndexedDB database of its own. The members'
+// disks share the browser's quota and matter more, so a run is stored only while most of that quota is free.
 
 import { type IDBPDatabase, openDB } from "idb";
 import { openedInTime, withStorageDeadline } from "./deadline.ts";
@@ -10,7 +10,7 @@ import { storageEstimate } from "./disk/member_quota.ts";
 export type KeepLimit = "tooLong" | "noRoom";
 
 export interface StoredRun {
-  /** As Share writes it. Null if nothing of the run could be kept. */
+  /** The run in the file format of the Share button. Null if nothing of the run could be kept. */
   readonly fileText: string | null;
   readonly limit: KeepLimit | null;
 }
@@ -18,7 +18,7 @@ export interface StoredRun {
 const DATABASE = "flotilla-run";
 const TABLE = "run";
 const KEY = "last";
-/** Starting over can be undone only while less than half of the quota is used. */
+/** This leaves room for undoing "Start over", which is possible only while less than half of the quota is used. */
 const QUOTA_SHARE_MAX = 1 / 4;
 
 /** Null if there is none, or the storage fails. */
@@ -35,24 +35,28 @@ export async function loadLastRun(): Promise<StoredRun | null> {
 /** @returns false if there is no room for it. The run that was stored before is then deleted too. */
 export async function storeLastRun(run: StoredRun): Promise<boolean> {
   const { usage = 0, quota = Infinity } = await storageEstimate();
+  // A string takes up to two bytes for each UTF-16 code unit.
   const bytes = 2 * (run.fileText?.length ?? 0);
-  if (usage + bytes < quota * QUOTA_SHARE_MAX && await put(run)) return true;
+  const hasRoom = usage + bytes < quota * QUOTA_SHARE_MAX;
+  if (hasRoom && await tryPut(run)) return true;
   // A full storage can refuse even a small write, but not a deletion.
   await withDatabase((database) => database.delete(TABLE, KEY)).catch(() => {});
-  await put({ fileText: null, limit: "noRoom" });
+  await tryPut({ fileText: null, limit: "noRoom" });
   return false;
 }
 
-function put(run: StoredRun): Promise<boolean> {
+/** @returns whether the write succeeded. */
+function tryPut(run: StoredRun): Promise<boolean> {
   return withDatabase((database) => database.put(TABLE, run, KEY)).then(() => true, () => false);
 }
 
 async function withDatabase<T>(work: (database: IDBPDatabase) => Promise<T>): Promise<T> {
-  const database = await openedInTime(openDB(DATABASE, 1, {
+  const opening = openDB(DATABASE, 1, {
     upgrade: (fresh) => {
       fresh.createObjectStore(TABLE);
     },
-  }));
+  });
+  const database = await openedInTime(opening);
   try {
     return await withStorageDeadline(work(database));
   } finally {

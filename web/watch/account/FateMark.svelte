@@ -1,11 +1,13 @@
 <script lang="ts">
-// What has become of a section's request by the playhead. Other sections have no mark.
+// A badge on a section of the event list "What happened". It says what has become of the section's client request,
+// such as "committed" or "lost", at the time that is shown. A section without a request has no badge.
 import { fateAt } from "#core/cluster/account/fates.ts";
 import type { Fate, Section } from "#core/cluster/account/lines.ts";
 import type { AccountWords } from "./words.ts";
 
 interface Props {
   readonly section: Section;
+  /** The cluster's time on the screen, which is in the past after a rewind. */
   readonly shownMs: number;
   readonly words: AccountWords;
 }
@@ -14,15 +16,25 @@ let { section, shownMs, words }: Props = $props();
 const fate = $derived(fateAt(section, shownMs));
 
 function lookOf(fate: Fate): "good" | "bad" | "undecided" {
-  if (fate.kind === "read") return fate.isStale ? "bad" : "good";
-  if (fate.kind === "committed" || fate.kind === "done") return "good";
-  return fate.kind === "open" || fate.kind === "unanswered" ? "undecided" : "bad";
+  switch (fate.kind) {
+    case "read":
+      return fate.isStale ? "bad" : "good";
+    case "committed":
+    case "done":
+      return "good";
+    case "open":
+    case "unanswered":
+      return "undecided";
+    case "lost":
+    case "refused":
+      return "bad";
+  }
 }
 </script>
 
-{#if fate !== null}<span class="fate size-sm {lookOf(fate)}" data-fate={fate.kind}>
-    {words.fate(fate)}
-  </span>{/if}
+{#if fate !== null}
+  <span class="fate size-sm {lookOf(fate)}" data-fate={fate.kind}>{words.fate(fate)}</span>
+{/if}
 
 <style>
 .fate {

@@ -1,4 +1,5 @@
-// Adds or removes one member of the running cluster. Where that is not possible, it offers to start over.
+// Handles the "+" and "−" buttons, which add or remove one member of the running cluster. Where that is not
+// possible, the visitor is told why, and is offered a new cluster of the wanted size.
 
 import { reasonOf } from "#core/base/reason.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
@@ -13,6 +14,9 @@ import { memberActions } from "./member_actions.ts";
 
 export type Resize = "add" | "remove";
 
+/** The full stop at the end of an English or a Chinese sentence. */
+const FINAL_FULL_STOP = /[.。]$/;
+
 /** The member that "−" removes: a stopped one if there is one, and never the leader. Null in a cluster of one. */
 export function memberToRemove(frame: ClusterFrame): HostedMember | null {
   const members = currentMembers(frame);
@@ -25,32 +29,44 @@ export function memberToRemove(frame: ClusterFrame): HostedMember | null {
 export async function resize(session: Session, change: Resize): Promise<void> {
   const { page, player, operator, frame } = session;
   const size = currentMembers(frame).length + (change === "add" ? 1 : -1);
-  const { disabledReason, commands } = rowOf(change, frame, page.text);
+  const menuRow = () => menuRowOf(change, { frame, text: page.text });
+  const { disabledReason, commands } = menuRow();
   session.proposal = null;
-  // The row is looked up again, so that the reason follows the page's language.
   if (disabledReason !== null) {
-    return session.proposePlan({ size }, () => rowOf(change, frame, page.text).disabledReason!);
+    // The reason is passed as a function, so that it follows a change of the page's language.
+    return session.proposePlan({ size }, () => menuRow().disabledReason!);
   }
-  const run = rootOf(player.lane);
+  const runAtStart = rootOf(player.lane);
   try {
     await operator.act(...commands);
   } catch (error) {
-    if (isAbortError(error) || rootOf(player.lane) !== run) return;
+    const showsAnotherRun = rootOf(player.lane) !== runAtStart;
+    if (isAbortError(error) || showsAnotherRun) return;
+    // The proposal explains the failure, so the general notice of it is dropped.
     page.notice = null;
-    session.proposePlan({ size }, () => failureOf(change, error, page.text));
+    session.proposePlan({ size }, () => failureText(error, { change, text: page.text }));
   }
 }
 
-function rowOf(change: Resize, frame: ClusterFrame, text: Strings): ActionRow {
+/** The buttons do what this row of the cluster's or a member's menu does. */
+function menuRowOf(
+  change: Resize,
+  { frame, text }: { readonly frame: ClusterFrame; readonly text: Strings },
+): ActionRow {
   const rows = change === "add"
     ? clusterActions(frame, text)
     : memberActions(frame, memberToRemove(frame)!, text);
   return rows.find(({ verb }) => verb === change)!;
 }
 
-function failureOf(change: Resize, error: unknown, { top, reason }: Strings): string {
-  const why = reasonOf(error);
-  const refusal = refusalOf(why.text);
+function failureText(
+  error: unknown,
+  { change, text }: { readonly change: Resize; readonly text: Strings },
+): string {
+  const reason = reasonOf(error);
+  const refusal = refusalOf(reason.text);
   const risksQuorum = refusal === "unhealthy" || refusal === "memberNotEnoughStarted";
-  return risksQuorum ? top.refused[change] : top.notChanged(reason(why).replace(/[.。]$/, ""));
+  if (risksQuorum) return text.top.refused[change];
+  const clause = text.reason(reason).replace(FINAL_FULL_STOP, "");
+  return text.top.notChanged(clause);
 }

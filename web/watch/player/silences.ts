@@ -1,4 +1,5 @@
-// The stretches of a run in which nothing changes. A replay on "auto" skips them.
+// Finds the silences of a recorded run: the stretches between two steps (visible changes) in which nothing happens.
+// A replay at the speed "auto" skips them, except for a margin at each end.
 //
 //   step ── after ──┤ skipped ├── before ── next step
 
@@ -10,8 +11,9 @@ const BEFORE_STEP_REAL_MS = 1_200;
 /** A shorter stretch is not worth a skip. */
 const SKIPPED_REAL_MS_MIN = 800;
 
-/** All times are the cluster's. */
+/** All times are on the cluster's clock. */
 export interface Steps {
+  /** The time of each step, in order. */
   readonly stepsMs: readonly number[];
   /** The end of the recording. */
   readonly endMs: number;

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Offers the run of the visit before, and says when this one will not be whole after a reload.
+// Offers to reopen the run that was stored during the previous visit, and warns when the present run cannot be
+// stored in full. A `limit` is the reason why a run, or its end, is not stored.
 import { getPage } from "#web/app/page.svelte.ts";
 import { accountOf } from "../account/feed.ts";
 import { rootOf } from "../player/runs.svelte.ts";
@@ -10,15 +11,21 @@ const page = getPage();
 const session = getSession();
 const { player, lastRun } = session;
 const text = $derived(page.text.runs.lastRun);
-const earlier = $derived(rootOf(player.lane).id === 0 ? lastRun.earlier : null);
-/** The account is not reactive, and changes with the frames. */
-const isUpToDate = $derived((void session.logFrame, lastRun.isUpToDate(accountOf(player.lane))));
+/** Whether the page shows the run that it began with, or a branch of that run. */
+const showsFirstRun = $derived(rootOf(player.lane).id === 0);
+const earlier = $derived(showsFirstRun ? lastRun.earlier : null);
+const isUpToDate = $derived.by(() => {
+  // The account (the run's event list) is not reactive. It changes with each frame, so this depends on the frame.
+  void session.logFrame;
+  return lastRun.isUpToDate(accountOf(player.lane));
+});
 let isOpening = $state(false);
 
 function open(fileText: string): void {
   if (isOpening) return;
   isOpening = true;
-  page.act(openFile(session, fileText).finally(() => (isOpening = false)));
+  const opening = openFile(session, fileText).finally(() => (isOpening = false));
+  page.act(opening);
 }
 </script>
 
@@ -30,9 +37,9 @@ function open(fileText: string): void {
     </button>
     {#if limit}<span class="small-label">{text.lacksEnd}</span>{/if}
   </p>
-{:else if earlier?.limit && !lastRun.limit}<p class="small-label no-shrink">
-    {text.wasNotKept[earlier.limit]}
-  </p>{/if}
+{:else if earlier?.limit && !lastRun.limit}
+  <p class="small-label no-shrink">{text.wasNotKept[earlier.limit]}</p>
+{/if}
 <p
   class="small-label no-shrink"
   role="status"

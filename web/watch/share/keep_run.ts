@@ -1,4 +1,5 @@
-// Writes a lane's run as Share does, and stores it for the next visit. The clock keeps running meanwhile.
+// Serialises a run in the format that the Share button uses, and stores it in the browser for the next visit. The
+// cluster keeps running meanwhile. A `Lane` is one run in the player: its cluster and its history.
 
 import { runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { type StoredRun, storeLastRun } from "#workers/browser/last_run_store.ts";
@@ -15,41 +16,49 @@ export interface KeepOptions {
   readonly changedMs: number;
   /** What was stored of this run before. It stays if the run has grown too long. */
   readonly earlierText: string | null;
-  /** An incomplete recording then counts as too long: the journals have dropped its beginning. */
+  /** A recording that is still incomplete then counts as too long: the members' journals have dropped its start. */
   readonly isLastAttempt: boolean;
 }
 
-/** @returns what is stored now, or why nothing was. "tooEarly": the clock has not yet passed the change. */
+/**
+ * @returns what is stored now, or why the caller should try again: "tooEarly" if the clock has not yet passed the
+ * change, and "incomplete" if the recording has a gap.
+ */
 export async function keepRun(
   lane: Lane,
   options: KeepOptions,
 ): Promise<StoredRun | "tooEarly" | "incomplete"> {
   const { cluster } = lane;
-  // Running members may still act in the current millisecond.
-  const isExact = cluster.kind === "live" && !cluster.frame.clock.paused;
-  const atMs = isExact ? Math.floor(cluster.now()) - 1 : cluster.now();
-  if (isExact && atMs < options.changedMs) return "tooEarly";
-  const written = await write(lane, { atMs, isExact });
-  if (written === "incomplete" && !options.isLastAttempt) return written;
-  const run: StoredRun = typeof written === "string"
+  // Members in Web Workers may still act in the current millisecond, so their file ends exactly one before it.
+  const isRunningLive = cluster.kind === "live" && !cluster.frame.clock.paused;
+  const atMs = isRunningLive ? Math.floor(cluster.now()) - 1 : cluster.now();
+  if (isRunningLive && atMs < options.changedMs) return "tooEarly";
+
+  const serialised = await serialise(lane, { atMs, isExact: isRunningLive });
+  if (serialised === "incomplete" && !options.isLastAttempt) return "incomplete";
+  const run: StoredRun = serialised === "tooLong" || serialised === "incomplete"
     ? { fileText: options.earlierText, limit: "tooLong" }
-    : { fileText: written.text, limit: null };
-  return await storeLastRun(run) ? run : { fileText: null, limit: "noRoom" };
+    : { fileText: serialised.text, limit: null };
+  const isStored = await storeLastRun(run);
+  return isStored ? run : { fileText: null, limit: "noRoom" };
 }
 
-async function write(
+/** The run up to `atMs`, as the text of a file. Unless `isExact`, it may include what members reported later. */
+async function serialise(
   lane: Lane,
   { atMs, isExact }: { readonly atMs: number; readonly isExact: boolean },
 ): Promise<{ readonly text: string } | "tooLong" | "incomplete"> {
   if (hasWrittenTooMuch(lane.cluster.frame)) return "tooLong";
   let isTooLong = false;
+  // `laneFile` calls this as it records, and stops on false. A recording has one delay for each message.
   const fits = async ({ delays }: { readonly delays: readonly unknown[] }) => {
     // Lets the page draw between two slices of the recording.
     await new Promise((resolve) => setTimeout(resolve, 0));
     isTooLong = delays.length > MESSAGE_COUNT_MAX;
     return !isTooLong;
   };
-  const { file, isWhole } = await laneFile(lane, await lane.cluster.branchAt(atMs, isExact), fits);
+  const copyOfRun = await lane.cluster.branchAt(atMs, isExact);
+  const { file, isWhole } = await laneFile(lane, copyOfRun, fits);
   if (isTooLong) return "tooLong";
   if (!isWhole) return "incomplete";
   const text = runFileToText(file);

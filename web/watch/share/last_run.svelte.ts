@@ -1,4 +1,4 @@
-// Keeps the shown run for the next visit, and loads the one from the visit before. A page cannot store anything
+// Stores the shown run for the next visit, and loads the one from the previous visit. A page cannot store anything
 // while it unloads, so the run is stored soon after each change of its account (the list "What happened").
 
 import type { Account } from "#core/cluster/account/account.ts";
@@ -7,21 +7,22 @@ import type { Page } from "#web/app/page.svelte.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "../player/runs.svelte.ts";
 
-/** Real milliseconds from a change to its storing. */
+/** The least real time between a change and the save. */
 const DELAY_MS = 500;
-/** Writing a recording replays it, so the page then rests this many times as long. */
+/** A save replays the run, which is slow. So the next one waits this many times as long as the last one took. */
 const REST_FACTOR = 5;
 /** A recording of running members can miss a report that is still on its way. The next attempt has it. */
 const ATTEMPT_COUNT_MAX = 3;
 
 interface KeptRun extends StoredRun {
+  /** Identifies the run: the player has one lane for each. */
   readonly lane: Lane;
   /** The state of the account that was stored. */
   readonly version: string;
 }
 
 export class LastRun {
-  /** The run of the visit before. */
+  /** The run of the previous visit. */
   earlier: StoredRun | null = $state.raw(null);
   #kept: KeptRun | null = $state.raw(null);
   /** Recordings in a row that were incomplete. */
@@ -36,14 +37,19 @@ export class LastRun {
     this.#page = page;
   }
 
-  /** Why the shown run will not be whole after a reload. */
+  /** Why the shown run is not stored in full; null if nothing prevents that. */
   get limit(): KeepLimit | null {
-    return this.#kept?.lane === this.#player.lane ? this.#kept.limit : null;
+    return this.#keptOf(this.#player.lane)?.limit ?? null;
   }
 
   /** Whether a reload would find the shown run as it is now, as far as it can be kept. */
   isUpToDate(account: Account): boolean {
-    return this.#kept?.lane === this.#player.lane && this.#kept.version === versionOf(account);
+    const kept = this.#keptOf(this.#player.lane);
+    return kept !== null && kept.version === versionOf(account);
+  }
+
+  #keptOf(lane: Lane): KeptRun | null {
+    return this.#kept?.lane === lane ? this.#kept : null;
   }
 
   async load(): Promise<void> {
@@ -66,16 +72,19 @@ export class LastRun {
     }, Math.max(DELAY_MS, this.#restMs));
   }
 
-  /** Lessons and links have addresses of their own, and only the tab with the saved cluster stores its run. */
+  /**
+   * Only the visitor's own run in the playground is stored, because a lesson or a link can be reopened by its
+   * address. Of several tabs, only the one with the live cluster, whose disks are in the browser, stores its run.
+   */
   get #isOwnPlayground(): boolean {
     const { runs } = this.#player;
     const isPlayground = this.#page.router.place.pageName === "playground";
     const showsOwnRun = runs.stageOwner === null;
-    const hasSavedCluster = runs.lanes[0]!.cluster.kind === "live";
-    return isPlayground && showsOwnRun && hasSavedCluster;
+    const hasLiveCluster = runs.lanes[0]!.cluster.kind === "live";
+    return isPlayground && showsOwnRun && hasLiveCluster;
   }
 
-  /** After an attempt it looks again, because the run may have changed meanwhile and a paused one sends no frames. */
+  /** @returns "lookAgain" after an attempt, because the run may have changed, and a paused one sends no frames. */
   async #save(): Promise<"lookAgain" | "waitForFrame"> {
     const { accountOf } = await import("../account/feed.ts");
     if (!this.#isOwnPlayground || this.limit === "tooLong") return "waitForFrame";
@@ -85,7 +94,7 @@ export class LastRun {
     const { keepRun } = await import("./keep_run.ts");
     const kept = await keepRun(lane, {
       changedMs: Math.max(account.sections.at(-1)!.atMs, account.newest?.atMs ?? 0),
-      earlierText: this.#kept?.lane === lane ? this.#kept.fileText : null,
+      earlierText: this.#keptOf(lane)?.fileText ?? null,
       isLastAttempt: this.#incompleteCount + 1 >= ATTEMPT_COUNT_MAX,
     });
     this.#incompleteCount = kept === "incomplete" ? this.#incompleteCount + 1 : 0;
@@ -96,11 +105,13 @@ export class LastRun {
   }
 }
 
-/** Changes with each new chapter or line, but not when the last line only counts another repetition. */
+/** Changes with each new section or line, but not when the last line only counts another repetition. */
 function versionOf({ sections, newest }: Account): string {
-  return [sections.at(-1)?.id, sections.at(-1)?.atMs, newest?.id, newest?.isOpen].join();
+  const lastSection = sections.at(-1);
+  return [lastSection?.id, lastSection?.atMs, newest?.id, newest?.isOpen].join();
 }
 
+/** Whether the visitor has done anything in this run. If not, it is not worth storing. */
 function hasOwnAction({ sections }: Account): boolean {
   return sections.some(({ heading, isScripted }) => heading.kind !== "start" && !isScripted);
 }

@@ -1,4 +1,5 @@
-// Decides which commands of one action a live cluster carries out together.
+// One action of the user, such as a partition, can consist of several commands. This decides which of them a cluster
+// of Web Workers carries out together: consecutive changes of links, and consecutive crashes.
 
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
 import { isLinkAction, type LinkAction } from "#core/cluster/actions/link_changes.ts";
@@ -26,12 +27,15 @@ export function groupsOf(commands: readonly ClusterCommand[]): readonly CommandG
     } else if (command.kind === "crash") {
       if (last?.kind === "crashes") last.commands.push(command);
       else groups.push({ kind: "crashes", commands: [command] });
-    } else groups.push({ kind: "single", command });
+    } else {
+      groups.push({ kind: "single", command });
+    }
   }
   return groups;
 }
 
 /** Whether the next group waits for this one. Otherwise both begin at the same moment. */
 export function isAwaited(group: CommandGroup): boolean {
-  return group.kind === "crashes" || (group.kind === "single" && AWAITED_KINDS.has(group.command.kind));
+  if (group.kind === "single") return AWAITED_KINDS.has(group.command.kind);
+  return group.kind === "crashes";
 }

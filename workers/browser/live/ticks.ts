@@ -1,5 +1,5 @@
-// The ticks of a live member. A worker that is late makes up for the ticks that it has missed, so a leader on a
-// busy machine sends as many heartbeats as its followers expect.
+// Fires the Raft ticks of a member that runs in a Web Worker. A worker that is late makes up for the ticks that it
+// has missed, so a leader on a busy machine sends as many heartbeats as its followers expect.
 
 import type { Timing } from "#core/member/options.ts";
 import type { FollowingClock } from "../virtual_clock.ts";
@@ -11,6 +11,7 @@ export interface TicksOptions {
   readonly timing: Timing;
   readonly firstAtMs: number;
   readonly clock: Pick<FollowingClock, "pageNow">;
+  /** Runs a callback at a time on the cluster's virtual clock. */
   readonly agenda: Pick<VirtualTimers, "at">;
   readonly network: Pick<BroadcastNetwork, "admitsTick">;
   readonly onTick: () => void;
@@ -53,9 +54,12 @@ export class Ticks {
     this.#isHeld = !network.admitsTick();
     if (this.#isHeld) return;
     const nowMs = Math.floor(clock.pageNow());
-    // The clock gets this far ahead only of a paused member, which loses its ticks as a stopped process does.
-    const wasPaused = nowMs - this.#dueMs > lagMsMaxOf(timing) + timing.tickMs;
-    this.#dueMs = (wasPaused ? nowMs : this.#dueMs) + timing.tickMs;
+    const lateMs = nowMs - this.#dueMs;
+    // The clock waits for every running member, so only a paused one can be this late. Like a suspended process,
+    // it does not make up for its missed ticks.
+    const wasPaused = lateMs > lagMsMaxOf(timing) + timing.tickMs;
+    const thisTickMs = wasPaused ? nowMs : this.#dueMs;
+    this.#dueMs = thisTickMs + timing.tickMs;
     this.#schedule();
     onTick();
   }
