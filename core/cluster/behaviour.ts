@@ -1,17 +1,18 @@
-// What a plan's `behaviour` means to a cluster. core/member/behaviour.ts has the table of all numbers.
+// A behaviour is a version number of what members do. A run's plan (its settings) names one, so that a saved run
+// replays without later fixes. These are the constants that clusters need; core/member/behaviour.ts lists the fixes.
 
 import { BEHAVIOUR } from "../member/behaviour.ts";
 
 export { BEHAVIOUR };
 
-/** The first behaviour that a plan names. Plans from before have none. */
+/** The lowest number that a plan can name. A plan without a number has behaviour 1. */
 export const FIRST_NAMED_BEHAVIOUR = 2;
-/** The first behaviour whose members are the same on every host. */
+/** The first behaviour in which a member is the same in a browser tab, the simulator and the server. */
 export const ONE_MEMBER_BEHAVIOUR = 3;
 
 export function isBehaviour(value: unknown): value is number {
-  return typeof value === "number" && Number.isInteger(value) && value >= FIRST_NAMED_BEHAVIOUR &&
-    value <= BEHAVIOUR;
+  if (typeof value !== "number" || !Number.isInteger(value)) return false;
+  return value >= FIRST_NAMED_BEHAVIOUR && value <= BEHAVIOUR;
 }
 
 /** The release that "as in etcd" means. */

@@ -1,15 +1,17 @@
-// The versions of what a member does. Every new cluster gets the newest, on every host. A saved run is replayed
-// from its inputs, so it names the behaviour that it was made with, and its members lack the later fixes.
+// A behaviour is a version number of a member's logic. Every new cluster gets the newest, on every host (a browser
+// tab, the simulator or the server). A saved run is replayed from its inputs, and a later fix would change its
+// course. So it names the behaviour that it was made with, and its members lack the later fixes.
 //
-//   1   Plans without a behaviour. Also the paper's rules and students' code, which are about Raft alone.
-//   2   The same member, on hosts that act as etcd 3.5.30 does outside Raft: starts on an empty disk,
+//   1   Runs that name no behaviour. Also the paper's rules and students' code, which are about Raft alone.
+//   2   The member is unchanged, but its hosts act as etcd 3.5.30 does outside Raft: on starts with an empty disk,
 //       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
-//   3   One member on all hosts: the fixes below.
+//   3   The member is the same on all hosts, and has the fixes below.
 //
 // CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 
+/** The newest behaviour. */
 export const BEHAVIOUR = 3;
 
 /** Each fix, with the first behaviour that has it. */
@@ -36,7 +38,7 @@ const FIXES = {
   publishesAfterEntry: 3,
   /** Compacted history is removed in small steps between other work. */
   compactsInBackground: 3,
-  /** Looking at a member does not finish its compaction. */
+  /** Reading a member's state for display does not finish its compaction. */
   viewsChangeNothing: 3,
   /** A defragmentation replaces the log on disk by a snapshot. */
   defragmentsDisk: 3,
@@ -51,12 +53,15 @@ const FIXES = {
 
 export type Fix = keyof typeof FIXES;
 
-/** A number up to `BEHAVIOUR`, or the name of a set that only old runs have. */
+/** A number up to `BEHAVIOUR`, or the name of a fixed set of fixes that only old runs have. */
 export type MemberBehaviour = number | FrozenBehaviour;
 
 /** Whether this member replays a run from before the fix. Only such members take the old path. */
 export function predates({ behaviour }: { readonly behaviour: MemberBehaviour }, fix: Fix): boolean {
-  if (typeof behaviour !== "string") return behaviour < FIXES[fix];
+  if (typeof behaviour !== "string") {
+    const firstBehaviourWithFix = FIXES[fix];
+    return behaviour < firstBehaviourWithFix;
+  }
   const fixes: readonly Fix[] = FROZEN_BEHAVIOURS[behaviour];
   return !fixes.includes(fix);
 }

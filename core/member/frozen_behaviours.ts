@@ -1,5 +1,6 @@
-// Before behaviour 3, a member's fixes depended on its host and its plan. Saved runs and drills replay with
-// these sets, so never change one, and never add one. All other members of that time had none of the fixes.
+// The sets of fixes with which old saved runs replay. behaviour.ts describes each fix, and numbers the versions
+// (behaviours) of a member's logic. Below behaviour 3, the number does not say which fixes a member has: that depends
+// on the run's settings, and it has one of these sets or no fix at all. Never change a set, and never add one.
 
 const WITH_BANDWIDTH = ["sendsPresentState", "toleratesSlowLinks", "snapshotsWaitForDisk"] as const;
 
@@ -8,7 +9,7 @@ export const FROZEN_BEHAVIOURS = {
   withBandwidth: WITH_BANDWIDTH,
   /** The same with the limit `catchUpBytes` (run format 11). */
   withCatchUpBytes: [...WITH_BANDWIDTH, "limitsLogBytes", "keepsForwarded", "defragmentsDisk"],
-  /** A drill of an incident. */
+  /** An incident drill, the exercise in which the user repairs a broken cluster. */
   inDrill: [
     "snapshotsWaitForDisk",
     "limitsLogBytes",
@@ -20,7 +21,7 @@ export const FROZEN_BEHAVIOURS = {
 
 export type FrozenBehaviour = keyof typeof FROZEN_BEHAVIOURS;
 
-/** The members of a simulated run with behaviour 1 or 2. */
+/** The set for a simulated run with behaviour 1 or 2. A run without either limit keeps its number. */
 export function frozenBehaviourOf(
   behaviour: number,
   limits: { readonly bytesPerSecond: number | undefined; readonly catchUpBytes: number | undefined },

@@ -1,4 +1,5 @@
-// Reduces a request's outcomes to its fate, which a folded chapter shows in place of the request's lines.
+// Sums up what has become of a client's request in one word, its fate: committed, lost, still open, and so on. The
+// event list "What happened" shows the fate when the request's section is collapsed.
 
 import type { RequestSummary } from "../../member/facts/event_facts.ts";
 import type { Fate, Outcome, Progress, Section } from "./lines.ts";
@@ -12,8 +13,11 @@ export function isWrite({ kind }: RequestSummary): boolean {
   return kind === "put" || kind === "delete" || kind === "command";
 }
 
-/** @param followsEntry the account follows the request's entry, so a later line can decide what a timeout left open. */
-export function fateOf(outcome: Outcome, followsEntry: boolean): Fate {
+/**
+ * @param isEntryTracked whether the event list tracks the request's log entry, as it does for a write. The entry
+ * can then show what became of a request whose client got an error.
+ */
+export function fateOf(outcome: Outcome, isEntryTracked: boolean): Fate {
   switch (outcome.kind) {
     case "committed":
     case "lost":
@@ -21,20 +25,24 @@ export function fateOf(outcome: Outcome, followsEntry: boolean): Fate {
       return { kind: outcome.kind };
     case "read": {
       const { key, found, basis } = outcome;
-      return { kind: "read", key, found, isStale: basis.kind === "local" && basis.newer !== null };
+      // The member answered from its own store, although a newer value existed.
+      const isStale = basis.kind === "local" && basis.newer !== null;
+      return { kind: "read", key, found, isStale };
     }
     case "waiting":
       return { kind: verdictOf(outcome.progress) ?? "open" };
     case "uncommitted":
       return { kind: "open" };
     case "failed":
-      return { kind: followsEntry ? fateOfFailedWrite(outcome) : "unanswered" };
+      return { kind: isEntryTracked ? fateOfFailedWrite(outcome) : "unanswered" };
     default:
       return { kind: "done" };
   }
 }
 
+/** The fate of a request without a response, if its entry has already decided it. */
 function verdictOf({ kind }: Progress): "committed" | "lost" | null {
+  // The entry is committed, and only waits to be applied.
   if (kind === "unapplied") return "committed";
   return kind === "discarded" ? "lost" : null;
 }

@@ -368,7 +368,7 @@ export class MemberSlot {
   }
 
   #options(seed: number): MemberOptions {
-    return slotOptions(this.#host, this.#facts, seed);
+    return slotOptions({ host: this.#host, facts: this.#facts, seed });
   }
 
   // --- Events

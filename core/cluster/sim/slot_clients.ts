@@ -1,5 +1,6 @@
-// The clients of a simulated member. A run numbers its requests across all members, and a driver numbers those of
-// one start, so this translates between the two.
+// Passes client requests to a simulated member, and its responses back. A slot is the member's place in the
+// simulator, which outlasts its crashes. Each request has two numbers, and this translates between them: `requestId`
+// is unique in the whole run, and `driverRequestId` comes from the event loop (driver) of the running member.
 
 import { ETCD_ERRORS, type EtcdError, otherError } from "../../base/etcd_error.ts";
 import type { MemberDriver } from "../../member/driver.ts";
@@ -24,25 +25,23 @@ export class SlotClients {
     this.#facts = facts;
   }
 
-  /** Continues the requests of a member that was restored from a keyframe. */
+  /** Continues the open requests of a member that was restored from a saved state of the simulator. */
   adopt(driver: MemberDriver): void {
     for (const [driverRequestId, requestId] of this.#facts.requests) {
-      driver.adopt(
-        driverRequestId,
-        (response, last) => this.#answer({ driverRequestId, requestId }, response, last),
-      );
+      const ids = { driverRequestId, requestId };
+      driver.adopt(driverRequestId, (response, last) => this.#answer(ids, response, last));
     }
   }
 
   ask(driver: MemberDriver, { requestId, request }: SimEvent & { kind: "request" }): void {
     // The driver can respond before it has returned the request's number.
     let driverRequestId = 0;
-    let isOver = false;
+    let hasLastResponse = false;
     driverRequestId = driver.request(request, (response, last) => {
-      isOver = last;
+      hasLastResponse = last;
       this.#answer({ driverRequestId, requestId }, response, last);
     });
-    if (!isOver) this.#facts.requests.set(driverRequestId, requestId);
+    if (!hasLastResponse) this.#facts.requests.set(driverRequestId, requestId);
   }
 
   /** A client sends a message on its stream ("say"), has read some responses ("taken"), or gives up. */
@@ -59,7 +58,7 @@ export class SlotClients {
 
   /** Answers a request to a member that does not run. */
   refuse(requestId: number): void {
-    this.#host.onResponse(requestId, CONNECTION_REFUSED, true);
+    this.#fail(requestId, CONNECTION_REFUSED);
   }
 
   /** The requests without a response, including those that arrived while the member was paused. */
@@ -71,11 +70,15 @@ export class SlotClients {
 
   /** These clients lose their connection. The result of their requests stays unknown. */
   disconnect(requestIds: readonly number[]): void {
-    for (const requestId of requestIds) {
-      this.#host.onResponse(requestId, ETCD_ERRORS.timeoutDueToConnectionLost, true);
-    }
+    for (const requestId of requestIds) this.#fail(requestId, ETCD_ERRORS.timeoutDueToConnectionLost);
   }
 
+  /** Ends a request with an error as its last response. */
+  #fail(requestId: number, error: EtcdError): void {
+    this.#host.onResponse(requestId, error, true);
+  }
+
+  /** @param last false while a stream has more responses. */
   #answer(ids: RequestIds, response: ClientResponse, last: boolean): void {
     if (last) this.#facts.requests.delete(ids.driverRequestId);
     this.#host.onResponse(ids.requestId, response, last);

@@ -1,4 +1,5 @@
-// The options of a simulated member, from its cluster's plan.
+// Builds the options with which a simulated member starts, from its cluster's settings (the plan) and from its
+// slot, the member's place in the simulator. Optional settings are left out, so that their defaults apply.
 
 import { frozenBehaviourOf } from "../../member/frozen_behaviours.ts";
 import { MEMBER_DEFAULTS, type MemberOptions } from "../../member/options.ts";
@@ -7,19 +8,21 @@ import { behaviourOf, imitatesEtcd } from "./sim_settings.ts";
 import type { SlotFacts, SlotHost } from "./slot_state.ts";
 
 export function slotOptions(
-  host: SlotHost,
-  { info, bootstrap, startId }: SlotFacts,
-  seed: number,
+  { host, facts, seed }: { readonly host: SlotHost; readonly facts: SlotFacts; readonly seed: number },
 ): MemberOptions {
   const { plan, clusterId, algorithm, onStep } = host;
-  const { appendBytesMax, catchUpBytes, startDefragBytesMin, link: { bytesPerSecond } } = plan;
-  const behaviour = behaviourOf(plan);
+  const { info, bootstrap, startId } = facts;
+  const { appendBytesMax, catchUpBytes, startDefragBytesMin } = plan;
+  const { bytesPerSecond } = plan.link;
+  // The behaviour is the version of the member's logic. In old saved runs, it also depends on two limits.
+  const planBehaviour = behaviourOf(plan);
+  const behaviour = planBehaviour < ONE_MEMBER_BEHAVIOUR
+    ? frozenBehaviourOf(planBehaviour, { bytesPerSecond, catchUpBytes })
+    : planBehaviour;
   const raftRules = host.raftRules(info.id);
   return {
     ...MEMBER_DEFAULTS,
-    behaviour: behaviour < ONE_MEMBER_BEHAVIOUR
-      ? frozenBehaviourOf(behaviour, { bytesPerSecond, catchUpBytes })
-      : behaviour,
+    behaviour,
     id: info.id,
     clusterId,
     name: info.name,
@@ -42,6 +45,7 @@ export function slotOptions(
     quotaBackendBytes: plan.quotaBytes ?? MEMBER_DEFAULTS.quotaBackendBytes,
     ...(startDefragBytesMin !== undefined && { startDefragBytesMin }),
     ...(plan.nonVoters !== undefined && { learnerCountMax: plan.nonVoters.length }),
+    // Only a link with a bandwidth tracks how each transfer of a snapshot ends.
     reportsSnapshots: bytesPerSecond !== undefined,
     holdsEarlyReads: imitatesEtcd(plan),
     trace: true,

@@ -1,5 +1,6 @@
 // A slot is a member's place in the simulator, like a machine: it stays while the member crashes and restarts.
-// Its parts share the cluster around it, and the facts that outlast a start. Saved runs hold those facts, so their names are part of the format.
+// These are the types that the parts of a slot share: the cluster around it, and the facts that outlast a restart.
+// Saved runs hold those facts, so their field names are part of the file format.
 
 import type { ClusterId, MemberId } from "../../base/ids.ts";
 import type { Prng } from "../../base/prng.ts";
@@ -23,21 +24,25 @@ export type SimMemberState = "running" | "paused" | "stopped" | "refused" | "rem
 
 /** What the cluster provides to each slot. */
 export interface SlotHost {
+  /** The cluster's settings. */
   readonly plan: SimSettings;
   readonly clusterId: ClusterId;
   readonly queue: EventQueue;
   readonly network: SimNetwork;
-  /** A member's Raft rules; null means the correct ones. */
+  /** A member's Raft rules, which can be broken on purpose. Null stands for the correct ones. */
   readonly raftRules: (id: MemberId) => RaftRules | null;
-  /** The Raft of all members; null: `RaftNode`. */
+  /** The Raft implementation of all members. Null stands for the built-in `RaftNode`. */
   readonly algorithm: RaftAlgorithm | null;
   /** One generator for all slots. The order of draws is the same in every run. */
   readonly prng: Prng;
   peerLinksOf(member: MemberId): PeerLinks;
+  /** What a member that starts on an empty disk can learn from its peers. */
   surroundings(): Surroundings;
   /** Whether any member has run on a wiped disk. */
   hasLostDisk(): boolean;
+  /** A member has restarted on a wiped disk. */
   onEmptyRestart(): void;
+  /** Whether trace events carry the details from which the page explains what happened. */
   readonly tracesFacts: boolean;
   onTrace(member: MemberId, event: TraceEvent): void;
   onSend(from: MemberId, to: MemberId, frame: SimFrame, isLost: boolean): void;
@@ -45,7 +50,7 @@ export interface SlotHost {
   onRestart(member: MemberId): void;
   onWipe(member: MemberId): void;
   onResponse(requestId: number, response: ClientResponse, last: boolean): void;
-  /** Null when no observer needs steps. */
+  /** Receives each step that a member's Raft takes. Null when no observer needs them. */
   readonly onStep: ((step: Step) => void) | null;
 }
 
@@ -54,16 +59,16 @@ export interface SlotFacts {
   readonly info: MemberInfo;
   readonly bootstrap: Bootstrap;
   state: SimMemberState;
-  /** Why it does not run, for "refused". */
+  /** In the state "refused": why the member could not start. */
   why: string | null;
-  /** Number of this member's start. Events that were planned for an earlier start do nothing. */
+  /** Counts the member's starts. Events that were planned for an earlier start do nothing. */
   start: number;
   tickEveryMs: number;
   /** How long a write takes. */
   diskDelayMs: { readonly min: number; readonly max: number };
   /** Events that arrived while the member was paused, in order. */
   held: SimEvent[];
-  /** Driver's request number to the run's request number. */
+  /** The open requests: from the number that the member's event loop (driver) gave each, to its number in the run. */
   requests: Map<number, number>;
   /** The driver's first request number in this start. */
   firstRequestId: number;
@@ -94,6 +99,7 @@ export interface SlotFacts {
   shelf?: { readonly disk: SimDiskState; readonly damaged: boolean };
 }
 
+/** A slot as it is saved. `member` is null while no member runs in it. */
 export type SlotState = Omit<SlotFacts, "held"> & {
   readonly held: readonly SavedEvent[];
   readonly member: MemberState | null;

@@ -1,4 +1,5 @@
-// The disk in a member's slot: the faults that an operator gives it, and the port through which the member writes.
+// The disk of a simulated member: the faults that can be injected into it, and the interface through which the
+// member writes. It belongs to the member's slot, its place in the simulator, and so outlasts a crash.
 
 import { addsOnlyToDraft, addsToDraft, type DiskWrite, withoutDraft } from "../../base/disk.ts";
 import type { Prng } from "../../base/prng.ts";
@@ -10,7 +11,7 @@ import { SimDisk } from "./sim_disk.ts";
 import { imitatesEtcd } from "./sim_settings.ts";
 import type { SlotFacts, SlotHost } from "./slot_state.ts";
 
-/** Each fault returns why it changes nothing, or null when it was done. */
+/** A method that returns `Reason | null` returns null on success, and otherwise why it changed nothing. */
 export class SlotStorage {
   readonly #host: SlotHost;
   readonly #facts: SlotFacts;
@@ -29,7 +30,8 @@ export class SlotStorage {
   /** By how many milliseconds the disk was slowed, and whether it is full; null when neither. */
   get fault(): { readonly slowMs: number; readonly full: boolean } | null {
     const { full, diskDelayMs } = this.#facts;
-    const slowMs = diskDelayMs.min > this.#host.plan.diskDelayMsMax ? diskDelayMs.min : 0;
+    const isSlowed = diskDelayMs.min > this.#host.plan.diskDelayMsMax;
+    const slowMs = isSlowed ? diskDelayMs.min : 0;
     return slowMs > 0 || full ? { slowMs, full } : null;
   }
 
@@ -51,6 +53,7 @@ export class SlotStorage {
     return null;
   }
 
+  /** Undoes `fill` and `tighten`. */
   free(): Reason | null {
     if (!this.#facts.full && !this.#facts.isTight) return REASONS.notFull();
     this.#facts.full = false;
@@ -77,6 +80,7 @@ export class SlotStorage {
     return null;
   }
 
+  /** Puts back the disk that `wipe` has kept. */
   restore(): Reason | null {
     const facts = this.#facts;
     if (this.#isInUse) return REASONS.isInState(facts.info.name, facts.state);
@@ -95,10 +99,14 @@ export class SlotStorage {
     return this.#facts.state === "running" || this.#facts.state === "paused";
   }
 
-  /** The disk as the member uses it. A write ends with an event in the queue, which a saved state includes. */
+  /**
+   * The disk as the member uses it. A write ends with an event in the simulator's queue and not with a callback, so
+   * that a saved state includes the writes in flight.
+   */
   port(): Disk {
     return {
       write: (write) => this.#begin(write),
+      // As in etcd, a leader pauses while it waits for a slow sync.
       blocksLeader: () => imitatesEtcd(this.#host.plan) && this.#facts.diskDelayMs.max >= SLOW_SYNC_MS,
       close: () => {},
     };
@@ -106,7 +114,8 @@ export class SlotStorage {
 
   #begin(write: DiskWrite): void {
     const { prng, queue } = this.#host;
-    const { info: { id: member }, start, diskDelayMs, full, isTight } = this.#facts;
+    const { info, start, diskDelayMs, full, isTight } = this.#facts;
+    const member = info.id;
     const { writeId } = write;
     // A draft is a snapshot file that is still being written. Without room, it is discarded and the member
     // carries on, unless the disk is full and the same write also holds something else.

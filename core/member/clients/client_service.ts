@@ -195,11 +195,11 @@ export class ClientService implements ConsensusListener {
     const { ticks, machine, raft } = this.#consensus;
     this.#reads.tick(this.#options.timing.electionTicks);
     for (const pending of this.#pending.takeExpired(ticks)) {
-      this.#responder.send(pending.requestId, this.#timeOut(pending), true);
+      this.#responder.sendLast(pending.requestId, this.#timeOut(pending));
     }
     for (const { requestId, input } of this.#auth.takeExpired(ticks)) {
       if (input.kind === "streamMessage") this.#watchAdmission.onMessage(requestId, input.message);
-      else this.#responder.send(requestId, ETCD_ERRORS.invalidAuthToken, true);
+      else this.#responder.sendLast(requestId, ETCD_ERRORS.invalidAuthToken);
     }
     this.#maintenance.tick();
     this.#auth.tick(this.#consensus.elapsedTicks);
@@ -259,7 +259,10 @@ export class ClientService implements ConsensusListener {
       requestFacts(this.#consensus, { request, entryId: this.#entryIds.peek() });
     this.#outbox.trace({ kind: "requested", requestId, what: request.kind, ...(facts && { facts }) });
     if (request.kind === "watch") {
-      return this.#watchAdmission.openStream(requestId, request.requireLeader, credentials);
+      return this.#watchAdmission.openStream(requestId, {
+        requireLeader: request.requireLeader,
+        credentials,
+      });
     }
     if (this.#waitForToken(requestId, { kind: "request", request }, credentials)) return;
     if (this.#beforeFirstLeader && this.#waitsForStart(request)) {
@@ -512,9 +515,9 @@ export class ClientService implements ConsensusListener {
     const pending = this.#pending.takeByEntryId(entryId);
     if (!pending) return;
     const { requestId, request } = pending;
-    if (isEtcdError(answer)) return this.#responder.send(requestId, answer, true);
+    if (isEtcdError(answer)) return this.#responder.sendLast(requestId, answer);
     if (request.kind === "compact" && this.#maintenance.holdsResponse(requestId, request)) return;
-    if (request.kind !== "leaseKeepAlive") return this.#responder.send(requestId, answer, true);
+    if (request.kind !== "leaseKeepAlive") return this.#responder.sendLast(requestId, answer);
     // The checkpoint has reset the lease to its full TTL, so it can be renewed now.
     this.#addPending(pending, null);
     this.#serveRead(this.#pending.get(requestId)!);

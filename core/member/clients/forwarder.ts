@@ -1,5 +1,5 @@
 // Forwards the requests that only the leader can answer, and serves those that other members forward.
-// forwarded_requests.ts keeps their routes.
+// `ForwardedRequests` records where each request was sent, or where it came from.
 
 import { ETCD_ERRORS, isEtcdError } from "../../base/etcd_error.ts";
 import type { Credentials } from "../auth/requests.ts";
@@ -19,6 +19,7 @@ interface Parts {
   readonly consensus: Consensus;
   readonly pending: PendingRequests;
   readonly forwarded: ForwardedRequests;
+  /** Answers requests from this member's own state. */
   readonly local: LocalRequests;
   readonly responder: Responder;
   /** Handles a request as if it had just arrived at this member. */
@@ -44,25 +45,30 @@ export class Forwarder {
 
   /** Repeats the requests that have no response, and serves them itself if this member leads by now. */
   tick(): void {
-    const { consensus: { raft, ticks, leads }, pending, forwarded, serveHere } = this.#parts;
+    const { consensus, pending, forwarded, serveHere } = this.#parts;
+    const { raft, ticks, leads } = consensus;
     const sentBeforeTick = ticks - this.#options.timing.electionTicks;
     for (const requestId of forwarded.overdue(sentBeforeTick, raft.leader)) {
-      // The first promotion may have succeeded. A second one would be refused, because the member votes
-      // already.
-      if (pending.get(requestId)?.request.kind !== "memberPromote") forwarded.markUnsent(requestId);
+      // A promotion is not repeated. If the first one has succeeded, a second would be refused, because the member
+      // is a voter already.
+      const isPromotion = pending.get(requestId)?.request.kind === "memberPromote";
+      if (!isPromotion) forwarded.markUnsent(requestId);
     }
     for (const requestId of forwarded.unsent()) {
       const request = pending.get(requestId)?.request;
-      if (!request || !isForLeader(request)) forwarded.remove(requestId);
-      else if (!leads) this.#send(requestId, request);
-      else {
+      if (!request || !isForLeader(request)) {
         forwarded.remove(requestId);
-        serveHere(requestId, request, pending.take(requestId)?.credentials ?? null);
+      } else if (leads) {
+        forwarded.remove(requestId);
+        const credentials = pending.take(requestId)?.credentials ?? null;
+        serveHere(requestId, request, credentials);
+      } else {
+        this.#send(requestId, request);
       }
     }
   }
 
-  /** A request that another member forwards, or the response to one of this member's. */
+  /** Handles a request that another member forwards, or the response to one of this member's. */
   receive(message: PeerRequest | PeerResponse): void {
     if (this.#parts.consensus.machine.members.isRemoved(message.from)) return;
     if (message.kind === "peerRequest") this.#serve(message);
@@ -70,12 +76,14 @@ export class Forwarder {
   }
 
   #send(requestId: number, request: LeaderRequest): void {
-    const { consensus: { raft, ticks }, pending, forwarded, outbox } = this.#parts;
+    const { consensus, pending, forwarded, outbox } = this.#parts;
+    const { raft, ticks } = consensus;
     if (raft.leader === null || raft.leader === this.#options.id) return;
     const route = forwarded.send(requestId, raft.leader, ticks);
     // A lease's keys can be too many for one message. This member then reads them from its own store.
-    const asked = pending.get(requestId)?.readsKeysHere ? { ...request, keys: false } : request;
-    outbox.push({ ...route, kind: "peerRequest", request: asked });
+    const readsKeysHere = pending.get(requestId)?.readsKeysHere;
+    const forLeader = readsKeysHere ? { ...request, keys: false } : request;
+    outbox.push({ ...route, kind: "peerRequest", request: forLeader });
   }
 
   #serve(message: PeerRequest): void {
@@ -83,31 +91,34 @@ export class Forwarder {
     const requestId = forwarded.receive(message);
     if (requestId === null) return;
     const { request } = message;
+    if (!consensus.leads) return responder.sendLast(requestId, ETCD_ERRORS.notLeader);
     // The forwarding member has checked its client's permissions.
     const credentials: Credentials = { kind: "member" };
-    if (!consensus.leads) responder.send(requestId, ETCD_ERRORS.notLeader, true);
-    else if (isQuorumQuery(request)) {
-      responder.respond(requestId, local.answerLocally(request, credentials) ?? { kind: "done" });
-    } else serveHere(requestId, request, credentials);
+    if (!isQuorumQuery(request)) return serveHere(requestId, request, credentials);
+    // The leader only checks that a quorum survives this membership change. "done" is its approval.
+    const refusal = local.answerLocally(request, credentials);
+    responder.respond(requestId, refusal ?? { kind: "done" });
   }
 
   #onResponse(message: PeerResponse): void {
     const { pending, forwarded, local, responder, submit } = this.#parts;
     if (!forwarded.awaits(message)) return;
-    const { response, requestNumber } = message;
-    if (isEtcdError(response) && response.message === ETCD_ERRORS.notLeader.message) {
-      return forwarded.markUnsent(requestNumber);
-    }
-    forwarded.remove(requestNumber);
-    const asked = pending.take(requestNumber);
-    if (!asked) return;
+    const { response, requestNumber: requestId } = message;
+    const isFromNonLeader = isEtcdError(response) && response.message === ETCD_ERRORS.notLeader.message;
+    if (isFromNonLeader) return forwarded.markUnsent(requestId);
+    forwarded.remove(requestId);
+    const waiting = pending.take(requestId);
+    if (!waiting) return;
     // The leader has approved a membership change, which this member proposes itself.
-    if (response.kind === "done") return submit(asked);
-    if (asked.readsKeysHere && response.kind === "leaseTimeToLive" && response.ttl >= 0) {
-      return responder.respond(requestNumber, local.keysOfLease(response));
+    if (response.kind === "done") return submit(waiting);
+    // A negative TTL means that the lease has expired or does not exist, so it has no keys to add.
+    if (waiting.readsKeysHere && response.kind === "leaseTimeToLive" && response.ttl >= 0) {
+      return responder.respond(requestId, local.keysOfLease(response));
     }
     // A renewal reports the revision of the member that the client asked.
-    const answer = response.kind === "leaseKeepAlive" ? { ...response, revision: asked.revision } : response;
-    responder.send(requestNumber, answer, true);
+    const answer = response.kind === "leaseKeepAlive"
+      ? { ...response, revision: waiting.revision }
+      : response;
+    responder.sendLast(requestId, answer);
   }
 }

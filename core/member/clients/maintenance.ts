@@ -1,5 +1,5 @@
-// The requests that free space, and are answered only when this member has done the work: `defragment` and
-// `compact --physical`.
+// Serves the two requests that free space, and are answered only when this member has done the work: `defragment`
+// and `compact --physical`. The work is done in steps, between the member's other inputs.
 
 import { otherError } from "../../base/etcd_error.ts";
 import { predates } from "../behaviour.ts";
@@ -36,12 +36,14 @@ export class Maintenance {
   readonly #defragmentations: Defragmentations;
   readonly #compactions: PhysicalCompactions;
 
-  constructor(options: MemberOptions, parts: Parts, from?: MaintenanceState) {
+  /** @param saved the result of `capture`, to continue a saved run. Without it, the member is starting. */
+  constructor(options: MemberOptions, parts: Parts, saved?: MaintenanceState) {
     this.#options = options;
     this.#parts = parts;
-    this.#defragmentations = new Defragmentations(parts, from);
-    this.#compactions = new PhysicalCompactions(from?.physicalCompactions);
-    if (!from && options.startDefragBytesMin) this.#defragmentations.planAtStart(options.startDefragBytesMin);
+    this.#defragmentations = new Defragmentations(parts, saved);
+    this.#compactions = new PhysicalCompactions(saved?.physicalCompactions);
+    const { startDefragBytesMin } = options;
+    if (!saved && startDefragBytesMin) this.#defragmentations.planAtStart(startDefragBytesMin);
   }
 
   capture(): MaintenanceState {
@@ -55,7 +57,7 @@ export class Maintenance {
     return this.#defragmentations.isActive;
   }
 
-  /** Whether the size of the database may still shrink because of `startDefragBytesMin`. */
+  /** Whether the database may still shrink, because `startDefragBytesMin` asks for a defragmentation at the start. */
   get defragmentsAtStart(): boolean {
     return this.#defragmentations.isPlanned;
   }
@@ -65,7 +67,9 @@ export class Maintenance {
   }
 
   defragment(requestId: number): void {
-    const { consensus: { machine, raft, ticks }, quota, reads, responder } = this.#parts;
+    const { consensus, quota, reads, responder } = this.#parts;
+    const { machine, raft, ticks } = consensus;
+    // A member that replays an old saved run lacks later fixes, and takes one of these two shorter paths.
     if (predates(this.#options, "defragmentsDisk")) {
       quota.defragment(machine.kv);
       return responder.respond(requestId, { kind: "done" });
@@ -102,18 +106,20 @@ export class Maintenance {
     }
   }
 
-  /** Takes a step, and answers the requests that are done. */
+  /** Takes the next step of a defragmentation, and answers the requests that are done. */
   serve(): void {
-    const { consensus: { machine: { kv } }, responder } = this.#parts;
+    const { consensus, responder } = this.#parts;
+    const { kv } = consensus.machine;
     if (!this.#compactions.isEmpty) {
       for (const requestId of this.#compactions.takeDone(kv)) {
         responder.respond(requestId, { kind: "compact", revision: kv.revision });
       }
     }
-    const defragmented = this.#defragmentations.step();
-    if (defragmented !== null) responder.respond(defragmented, { kind: "done" });
+    const finishedRequestId = this.#defragmentations.step();
+    if (finishedRequestId !== null) responder.respond(finishedRequestId, { kind: "done" });
   }
 
+  /** A defragmentation writes a snapshot, so it fails if that does not fit on the disk. */
   onSnapshotFailed(): void {
     for (const requestId of this.#defragmentations.fail()) this.#parts.responder.respond(requestId, NO_ROOM);
   }

@@ -30,11 +30,19 @@ export class Responder {
     this.#parts = parts;
   }
 
-  /** Ends a request that may be pending. A long read goes on in steps, and is answered then. */
+  /**
+   * Answers a request, and removes it from the pending ones. A `LongRead` is too large for one step of the member,
+   * so it is queued, and answered after its last step.
+   */
   respond(requestId: number, answer: ClientResult | EtcdError | LongRead): void {
     const { pending, longReads, consensus } = this.#parts;
     pending.take(requestId);
     if (answer.kind === "longRead") return longReads.add(requestId, answer.read, consensus.machine.kv);
+    this.sendLast(requestId, answer);
+  }
+
+  /** Sends a request's only response, or the one that ends its stream. */
+  sendLast(requestId: number, answer: ClientResult | EtcdError): void {
     this.send(requestId, answer, true);
   }
 
@@ -42,6 +50,7 @@ export class Responder {
   send(requestId: number, answer: ClientResult | EtcdError, last: boolean): void {
     const { outbox, consensus, forwarded } = this.#parts;
     const outcome = isEtcdError(answer) ? answer.message : "ok";
+    // The facts are details from which the page explains the response. They cost time, so they are optional.
     const facts = this.#options.tracesFacts && responseFacts(consensus, answer);
     outbox.trace({ kind: "responded", requestId, outcome, ...(facts && { facts }) });
     const returnRoute = forwarded.takeReturnRoute(requestId);
@@ -64,7 +73,8 @@ export class Responder {
       memberId: this.#options.id,
       revision: "revision" in result ? result.revision : machine.kv.revision,
       raftTerm: raft.term,
-      ...(release === DEFAULT_RELEASE ? {} : { release }),
+      // The etcd release that this member imitates.
+      ...(release !== DEFAULT_RELEASE && { release }),
     };
   }
 }

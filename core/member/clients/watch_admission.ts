@@ -15,6 +15,12 @@ interface Parts {
   readonly responder: Responder;
 }
 
+interface StreamOptions {
+  /** As with etcd's `WithRequireLeader`, the client wants no stream from a member without a leader. */
+  readonly requireLeader: boolean;
+  readonly credentials: Credentials | null;
+}
+
 export class WatchAdmission {
   readonly #parts: Parts;
 
@@ -22,16 +28,17 @@ export class WatchAdmission {
     this.#parts = parts;
   }
 
-  openStream(requestId: number, requireLeader: boolean, credentials: Credentials | null): void {
+  openStream(requestId: number, { requireLeader, credentials }: StreamOptions): void {
     const { consensus, watches, responder } = this.#parts;
     if (requireLeader && consensus.raft.leader === null) {
-      return responder.send(requestId, ETCD_ERRORS.noLeader, true);
+      return responder.sendLast(requestId, ETCD_ERRORS.noLeader);
     }
     watches.open(requestId, requireLeader, credentials);
   }
 
   onMessage(requestId: number, message: WatchMessage): void {
-    const { consensus: { machine: { kv } }, watches } = this.#parts;
+    const { consensus, watches } = this.#parts;
+    const { kv } = consensus.machine;
     const refusal = message.kind === "create" ? this.#refusalOf(requestId, message.create) : null;
     if (refusal === null) return watches.onMessage(requestId, message, kv);
     // etcd gives the reason in the text form of its gRPC error.
@@ -39,9 +46,11 @@ export class WatchAdmission {
     watches.refuse(requestId, { ...refusal, message: text }, kv);
   }
 
+  /** Null if the stream's user may read these keys. */
   #refusalOf(requestId: number, { key, rangeEnd }: WatchCreate): EtcdError | null {
     const { consensus, watches, local } = this.#parts;
     const userOrError = local.authInfoOf(watches.credentialsOf(requestId));
+    // Only an error has a `kind`.
     if ("kind" in userOrError) return userOrError;
     return consensus.machine.auth.refusalOfRead(userOrError, key, rangeEnd);
   }

@@ -1,5 +1,5 @@
-// A leader's snapshot goes to the disk before Raft sees its message, as in etcd. Raft cannot give back a
-// snapshot that it has accepted, whereas one that did not fit is only a lost message.
+// Writes a leader's snapshot to the disk before Raft sees its message, as etcd does. Raft cannot give back a
+// snapshot that it has accepted. In this order, a snapshot that does not fit on the disk is only a lost message.
 //
 //   intercept ─▶ write ─▶ (disk) ─▶ onWritten ─▶ Raft ─▶ the log records that the snapshot is installed
 //                            └────▶ onDiscarded: the leader sends another
@@ -15,7 +15,7 @@ type SnapshotMessage = Message & { readonly snapshot: Snapshot };
 
 export interface IncomingSnapshotState {
   readonly message: SnapshotMessage;
-  /** Whether its file is in the write in flight. */
+  /** Whether the disk is writing its file now. */
   readonly isWriting: boolean;
 }
 
@@ -29,9 +29,10 @@ export class IncomingSnapshot {
   readonly #parts: Parts;
   #state: IncomingSnapshotState | null;
 
-  constructor(parts: Parts, from: IncomingSnapshotState | null) {
+  /** @param saved the result of `capture`, to continue a saved run. */
+  constructor(parts: Parts, saved: IncomingSnapshotState | null) {
     this.#parts = parts;
-    this.#state = from;
+    this.#state = saved;
   }
 
   capture(): IncomingSnapshotState | null {
@@ -42,7 +43,7 @@ export class IncomingSnapshot {
     return this.#state !== null;
   }
 
-  /** The file in the write in flight, if that is this snapshot's. */
+  /** The name of the snapshot's file while the disk is writing it, and null at other times. */
   get draft(): string | null {
     return this.#state?.isWriting ? snapshotFile(this.#state.message.snapshot.meta) : null;
   }
@@ -63,8 +64,10 @@ export class IncomingSnapshot {
   write(): void {
     const { raft, wal, writes } = this.#parts;
     if (this.#state === null || !writes.isIdle) return;
-    this.#state = { message: this.#state.message, isWriting: true };
-    const { ops } = writeSnapshot(wal.capture().identity, this.#state.message.snapshot);
+    const { message } = this.#state;
+    this.#state = { message, isWriting: true };
+    const { identity } = wal.capture();
+    const { ops } = writeSnapshot(identity, message.snapshot);
     writes.issue(ops, raft.lastIndex, NOTHING_WAITS);
   }
 
@@ -76,10 +79,14 @@ export class IncomingSnapshot {
     const { meta } = message.snapshot;
     raft.step(message);
     // Raft ignores the message if a newer term has begun meanwhile.
-    if (raft.termAt(meta.index) !== meta.term) writes.removeLater(snapshotFile(meta));
+    const isInstalled = raft.termAt(meta.index) === meta.term;
+    if (!isInstalled) writes.removeLater(snapshotFile(meta));
   }
 
-  /** @returns the message that is lost; null if the discarded file was another. */
+  /**
+   * Call this when the disk has discarded a snapshot's file for lack of room.
+   * @returns the message that is lost; null if the file was not this snapshot's.
+   */
   onDiscarded(): SnapshotMessage | null {
     const message = this.#takeWritten();
     if (message !== null) this.#parts.writes.removeLater(snapshotFile(message.snapshot.meta));
@@ -99,7 +106,9 @@ export class IncomingSnapshot {
    */
   #replacesLog({ term, snapshot: { meta } }: SnapshotMessage): boolean {
     const { raft } = this.#parts;
-    return term >= raft.term && meta.index > raft.commit && raft.termAt(meta.index) !== meta.term;
+    if (term < raft.term || meta.index <= raft.commit) return false;
+    const logHasLastEntry = raft.termAt(meta.index) === meta.term;
+    return !logHasLastEntry;
   }
 }
 

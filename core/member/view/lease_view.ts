@@ -13,17 +13,15 @@ export interface LeaseView {
 
 const LEASE_COUNT_MAX = 6;
 
-/** The leases that end next, the first one first. */
+/** The leases that expire soonest, in that order. */
 export function leaseViews(kv: KvStore, times: LeaseTimes, tick: number): readonly LeaseView[] {
-  return kv.leases()
-    .map((lease) => ({ lease, secondsLeft: times.secondsLeft(lease, tick) }))
-    .filter(({ secondsLeft }) => secondsLeft >= 0)
-    .sort((a, b) => a.secondsLeft - b.secondsLeft)
-    .slice(0, LEASE_COUNT_MAX)
-    .map(({ lease, secondsLeft }) => ({
-      id: lease.id,
-      secondsLeft,
-      grantedSeconds: times.ttlOf(lease),
-      keys: kv.leaseKeys(lease.id).map(keyText),
-    }));
+  const leases = kv.leases().map((lease) => ({ lease, secondsLeft: times.secondsLeft(lease, tick) }));
+  const unexpired = leases.filter(({ secondsLeft }) => secondsLeft >= 0);
+  unexpired.sort((a, b) => a.secondsLeft - b.secondsLeft);
+  return unexpired.slice(0, LEASE_COUNT_MAX).map(({ lease, secondsLeft }) => ({
+    id: lease.id,
+    secondsLeft,
+    grantedSeconds: times.ttlOf(lease),
+    keys: kv.leaseKeys(lease.id).map(keyText),
+  }));
 }
