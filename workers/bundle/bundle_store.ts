@@ -1,4 +1,5 @@
-// Keeps a clone's bundles. Each has a folder that never changes, so a running command can load its parts later.
+// Stores the bundles from which `flotilla`'s commands run in a git clone. Each bundle has a folder that is named by
+// its hash and never changes, so a running command can still load its parts after a rebuild.
 // A manifest names a command's current bundle, and holds a stamp (size and time) of each file that went into it,
 // by which the launcher notices an edit.
 
@@ -19,7 +20,10 @@ export interface Bundle {
   readonly sources: readonly string[];
 }
 
-/** @returns the bundle's entry file, within the project. */
+/**
+ * @param name the command's.
+ * @returns the bundle's entry file, relative to the project's root.
+ */
 export function storeBundle(name: string, { files, sources }: Bundle): string {
   const folder = `${BUNDLES}${name}.${hashOf(files)}/`;
   removeOldBundles(name);
@@ -29,11 +33,13 @@ export function storeBundle(name: string, { files, sources }: Bundle): string {
   const sourceStamps = sources.map((path) => [path, stampOf(path)] as const);
   // A source that was edited during the build may be in the bundle in its old version. Without a new manifest,
   // the next command builds again.
-  const beganMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
-  if (sourceStamps.some(([, { changedBeforeMs }]) => changedBeforeMs > beganMs)) return entry;
+  const buildStartMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
+  const mayBeOutdated = sourceStamps.some(([, stamp]) => stamp.changedBeforeMs > buildStartMs);
+  if (mayBeOutdated) return entry;
 
-  const fileStamps = [...files.keys()].map((path) => [folder + path, stampOf(folder + path)] as const);
-  const stamps = [...sourceStamps, ...fileStamps].map(([path, { text }]) => [path, text]);
+  const outputPaths = [...files.keys()].map((path) => folder + path);
+  const outputStamps = outputPaths.map((path) => [path, stampOf(path)] as const);
+  const stamps = [...sourceStamps, ...outputStamps].map(([path, stamp]) => [path, stamp.text]);
   const manifest: Manifest = { entry, stamps: Object.fromEntries(stamps) };
   replaceFile(manifestPath(name), JSON.stringify(manifest));
   return entry;
@@ -69,9 +75,7 @@ function currentFolder(name: string): string | null {
 /** Replaces the file in one step, because another process may be reading it. */
 function replaceFile(path: string, content: Uint8Array | string): void {
   Deno.mkdirSync(dirname(path), { recursive: true });
-  Deno.writeFileSync(
-    `${path}.new`,
-    typeof content === "string" ? new TextEncoder().encode(content) : content,
-  );
+  const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
+  Deno.writeFileSync(`${path}.new`, bytes);
   Deno.renameSync(`${path}.new`, path);
 }

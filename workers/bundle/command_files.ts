@@ -6,7 +6,10 @@ import type { Plugin } from "rolldown";
 import type { Assets, DenoCommand } from "#core/base/extra.ts";
 import { ROOT } from "./stamps.js";
 
-/** The bundle's entry points, by the names of their files. `entryUrl` finds a part by its base name. */
+/**
+ * Rolldown's `input`: the source file for each name of an output file. Parts are further entry points that the
+ * command loads while it runs. It finds them with `entryUrl`, by their base names.
+ */
 export function entriesOf(name: string, { entry, parts = [] }: DenoCommand): Record<string, string> {
   const partEntries = parts.map((path) => [basename(path, ".ts"), ROOT + path]);
   return { [name]: ROOT + entry, ...Object.fromEntries(partEntries) };
@@ -17,7 +20,7 @@ export function copyAssets(assets: readonly Assets[], prefix: string): Plugin {
   return {
     name: "assets",
     generateBundle() {
-      // Two commands may need the same file.
+      // From the path in the bundle to the source. Two commands may need the same file, which is emitted once.
       const sources = new Map<string, string>();
       for (const { folder, files } of assets) {
         const wanted = listFolder(folder).filter((path) => files.test(path));
@@ -32,7 +35,10 @@ export function copyAssets(assets: readonly Assets[], prefix: string): Plugin {
 
 /** The paths to watch for changes. The folders are included, so that a new file is noticed too. */
 export function assetSources(assets: readonly Assets[]): readonly string[] {
-  return assets.flatMap(({ folder }) => [folder, ...listFolder(folder).map((path) => `${folder}/${path}`)]);
+  return assets.flatMap(({ folder }) => {
+    const contents = listFolder(folder).map((path) => `${folder}/${path}`);
+    return [folder, ...contents];
+  });
 }
 
 function listFolder(folder: string): readonly string[] {

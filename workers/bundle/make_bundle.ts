@@ -1,4 +1,5 @@
-// Bundles a command, preserving function names and source line numbers in stack traces.
+// Bundles one of `flotilla`'s commands with Rolldown, preserving function names and source line numbers in stack
+// traces.
 
 import { existsSync, readdirSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
@@ -10,14 +11,16 @@ import { LIGHT_SCHEMAS } from "./light_schemas.ts";
 import { keepOneMappingPerLine } from "./source_map.ts";
 import { BUNDLES, bundleUpToDate, ROOT } from "./stamps.js";
 
-/** How imports are resolved and compiled, the bundler's version, and the table of commands. */
-const SETTINGS = [
+/** An edit of these outdates every bundle: they hold compiler settings, Rolldown's version and the commands. */
+const SETTINGS_FILES = [
   "package.json",
   "tsconfig.json",
   "node_modules/rolldown/package.json",
   "workers/command/commands.js",
   "workers/command/extras.js",
 ];
+/** Such as "make_bundle.ts" or "stamps.js". */
+const CODE_FILE = /^\w+\.[jt]s$/;
 
 /**
  * Builds the bundle, unless another process has just done so.
@@ -32,7 +35,8 @@ export async function makeBundle(name: string): Promise<string> {
 }
 
 async function build(name: string): Promise<Bundle> {
-  const command = commandNamed(name), assets = command.assets ?? [];
+  const command = commandNamed(name);
+  const assets = command.assets ?? [];
   await using bundler = await rolldown({
     cwd: ROOT,
     input: entriesOf(name, command),
@@ -54,13 +58,15 @@ async function build(name: string): Promise<Bundle> {
     sourcemap: true,
     sourcemapExcludeSources: true,
   });
-  const modules = (await bundler.watchFiles).filter(isAbsolute).map((path) => relative(ROOT, path));
+  const watchFiles = await bundler.watchFiles;
+  const modules = watchFiles.filter(isAbsolute).map((path) => relative(ROOT, path));
   return {
     files: new Map(output.map((file) => [file.fileName, contentOf(file)])),
-    sources: [...modules, ...assetSources(assets), ...SETTINGS, ...bundlerSources()],
+    sources: [...modules, ...assetSources(assets), ...SETTINGS_FILES, ...bundlerSources()],
   };
 }
 
+/** A source map is cut down to line numbers. Other files are unchanged. */
 function contentOf(file: OutputChunk | OutputAsset): Uint8Array | string {
   if (file.type === "chunk") return file.code;
   if (!file.fileName.endsWith(".mjs.map")) return file.source;
@@ -68,12 +74,11 @@ function contentOf(file: OutputChunk | OutputAsset): Uint8Array | string {
   return JSON.stringify({ ...map, names: [], mappings: keepOneMappingPerLine(map.mappings) });
 }
 
-/** This folder's code, and the extras' rows of the table of commands. */
+/** This folder's code, and the files in which the optional features in extras/ declare their commands. */
 function bundlerSources(): readonly string[] {
-  const own = readdirSync(`${ROOT}workers/bundle`).filter((name) => /^\w+\.[jt]s$/.test(name));
+  const ownNames = readdirSync(`${ROOT}workers/bundle`).filter((name) => CODE_FILE.test(name));
+  const ownPaths = ownNames.map((name) => `workers/bundle/${name}`);
   const extras = existsSync(`${ROOT}extras`) ? readdirSync(`${ROOT}extras`) : [];
-  const declarations = extras.map((name) => `extras/${name}/extra.js`).filter((path) =>
-    existsSync(ROOT + path)
-  );
-  return [...own.map((name) => `workers/bundle/${name}`), ...declarations];
+  const declarations = extras.map((name) => `extras/${name}/extra.js`);
+  return [...ownPaths, ...declarations.filter((path) => existsSync(ROOT + path))];
 }

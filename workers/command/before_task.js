@@ -1,6 +1,6 @@
 // @ts-check
-// `before_task.js [page]` runs before the tasks that do not go through the launcher. It checks Deno's version,
-// and installs the packages: all, or only the page's.
+// `before_task.js [page]` runs before the tasks of deno.json that do not go through the `flotilla` launcher. It checks
+// Deno's version, and installs the npm packages: only the page's with `page`, and otherwise the test tools too.
 
 import "./require_deno.js";
 import { requirePackages } from "./packages.js";

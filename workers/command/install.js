@@ -1,7 +1,8 @@
 // @ts-check
-// `install.js GROUP` installs a clone's packages from its lockfiles. npm does that wherever it can, so that its
-// registry, proxy, CA and login apply. Under `deno task`, Deno does it, unless npm has made node_modules.
-// Each installer leaves a record (`NPM_RECORD`, `DENO_RECORD`), by which packages.js sees a complete install.
+// `install.js page|tests` installs a git clone's packages from its lockfiles; "tests" adds the test tools.
+// npm does that wherever it can, so that its registry, proxy, CA and login apply. Under `deno task` (`isTask`),
+// Deno does it, unless npm has made node_modules. Each installer leaves a file (`NPM_RECORD`, `DENO_RECORD`), by
+// which packages.js recognises a complete install.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -13,18 +14,39 @@ import { withInstallLock } from "./install_lock.js";
 import { DENO_RECORD, denoRecord, hasPackages, NPM_RECORD, uninstalledPaths } from "./packages.js";
 import { isTask, pathOf } from "./project.js";
 
-/** By default, npm retries in silence for 70 seconds. The other flags override settings that change the result. */
-// deno-fmt-ignore
 const NPM_FLAGS = [
-  "--fetch-retries=1", "--fetch-retry-mintimeout=1000", "--ignore-scripts", "--no-save", "--package-lock",
-  "--include=dev", "--include=optional", "--global=false", "--location=project", "--install-strategy=hoisted",
-  "--dry-run=false", "--package-lock-only=false", "--engine-strict=false", "--no-audit", "--no-fund",
-  "--no-update-notifier", "--no-color", "--json=false", "--loglevel=http",
+  // By default, npm retries in silence for 70 seconds.
+  "--fetch-retries=1",
+  "--fetch-retry-mintimeout=1000",
+  // These override any of the user's settings that would change what is installed.
+  "--ignore-scripts",
+  "--no-save",
+  "--package-lock",
+  "--include=dev",
+  "--include=optional",
+  "--global=false",
+  "--location=project",
+  "--install-strategy=hoisted",
+  "--dry-run=false",
+  "--package-lock-only=false",
+  "--engine-strict=false",
+  // The output is parsed for downloads and errors.
+  "--no-audit",
+  "--no-fund",
+  "--no-update-notifier",
+  "--no-color",
+  "--json=false",
+  "--loglevel=http",
 ];
 const TEST_TOOLS = pathOf("node_modules/flotilla-test-tools");
+/** Both installers name each archive that they download, such as d3-7.9.0.tgz. */
+const ARCHIVE_NAME = /[^/]+\.tgz\b/g;
+/** Moves the terminal's cursor to the start of its line, and erases that line. */
+const CLEAR_LINE = "\r\x1b[K";
 
 try {
-  await withInstallLock(() => install(process.argv[2] === "tests" ? "tests" : "page"));
+  const group = process.argv[2] === "tests" ? "tests" : "page";
+  await withInstallLock(() => install(group));
 } catch (error) {
   console.error(`flotilla: ${error instanceof Error ? error.message : error}`);
   process.exitCode = 1;
@@ -33,24 +55,31 @@ try {
 /** @param {import("./packages.js").Group} group */
 async function install(group) {
   // A command that started at the same time may have done it.
-  if (hasPackages(group) || await adoptDenoInstall()) return;
+  if (hasPackages(group)) return;
+  if (await adoptDenoInstall()) return;
   const prefersNpm = !isTask || existsSync(NPM_RECORD);
   if (!prefersNpm || findOnPath("npm") === null) return await installWithDeno(findDeno());
   await installWithNpm(group);
   if (hasPackages(group)) return;
-  // Under emulation, as with Rosetta, Node and Deno can be built for different processors.
+  // npm installs for Node's processor. Under emulation, as with Rosetta, Deno can be built for another one.
   if (isTask) return await installWithDeno(findDeno());
   throw new Error("npm left out a package for this system, as it does when that download fails; try again");
 }
 
-/** After a plain `deno install`, Deno itself confirms without the network that nothing is missing. */
+/**
+ * A user's own `deno install` leaves no record. This writes one if Deno confirms, without the network, that nothing
+ * is missing.
+ *
+ * @returns whether such an install was found complete.
+ */
 async function adoptDenoInstall() {
   if (existsSync(NPM_RECORD) || !existsSync(pathOf("node_modules/.deno"))) return false;
   const deno = isTask ? process.execPath : externalDeno();
   if (deno === null) return false;
   const { code } = await run(deno, ["install", "--cached-only"]);
-  if (code === 0) writeFileSync(DENO_RECORD, denoRecord());
-  return code === 0;
+  if (code !== 0) return false;
+  writeFileSync(DENO_RECORD, denoRecord());
+  return true;
 }
 
 /** @param {string} deno */
@@ -112,10 +141,12 @@ function announce(what, isFirst) {
  * @param {readonly string[]} args
  */
 async function run(program, args) {
-  const { DENO_CERT, NODE_EXTRA_CA_CERTS = DENO_CERT } = process.env;
+  // npm also trusts a CA that the user has named only for Deno.
+  const NODE_EXTRA_CA_CERTS = process.env.NODE_EXTRA_CA_CERTS ?? process.env.DENO_CERT;
   // On Windows, npm is a batch file, which only a shell starts.
   const shell = program === "npm" && process.platform === "win32";
-  const child = spawn(shell ? [program, ...args].join(" ") : program, shell ? [] : args, {
+  const command = shell ? [program, ...args].join(" ") : program;
+  const child = spawn(command, shell ? [] : args, {
     shell,
     cwd: pathOf(""),
     env: { ...process.env, NODE_EXTRA_CA_CERTS, NO_COLOR: "1", DENO_NO_UPDATE_CHECK: "1" },
@@ -126,8 +157,7 @@ async function run(program, args) {
   let output = "";
   child.stderr.setEncoding("utf8").on("data", (text) => {
     output += text;
-    // Both installers name each archive that they download, such as d3-7.9.0.tgz.
-    const archives = new Set(output.match(/[^/]+\.tgz\b/g));
+    const archives = new Set(output.match(ARCHIVE_NAME));
     showProgress(`  ${archives.size} packages`);
   });
   const [code] = await once(child, "close");
@@ -138,5 +168,5 @@ async function run(program, args) {
 
 /** @param {string} line replaces the last one */
 function showProgress(line) {
-  if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${line}`);
+  if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE + line);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // Lets one process at a time install a clone's packages. Node cannot lock a file, so the lock is a folder,
-// which its holder keeps touching.
+// whose modification time its holder keeps updating.
 
 import { mkdirSync, rmSync, statSync, utimesSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
@@ -29,7 +29,9 @@ export async function withInstallLock(work) {
 
 function tryLock() {
   const touchedMs = statSync(LOCK, { throwIfNoEntry: false })?.mtimeMs ?? Date.now();
-  if (Math.abs(Date.now() - touchedMs) > ABANDONED_MS) rmSync(LOCK, { recursive: true, force: true });
+  // The time can lie in the future after the system's clock has been set back.
+  const isAbandoned = Math.abs(Date.now() - touchedMs) > ABANDONED_MS;
+  if (isAbandoned) rmSync(LOCK, { recursive: true, force: true });
   try {
     mkdirSync(LOCK);
     return true;

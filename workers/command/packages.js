@@ -1,6 +1,6 @@
 // @ts-check
-// Notices that a clone's packages are missing or outdated, and has install.js install them. It accepts a
-// complete install by npm or by Deno, whoever started that.
+// Notices that a git clone's packages are missing or outdated, and has install.js install them. It accepts a
+// complete install by npm or by Deno. It runs under Node, or under Deno after `deno task` (`isTask`).
 
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
@@ -13,7 +13,18 @@ import { isCheckout, isTask, pathOf } from "./project.js";
  * "page" is what the page and the subcommands need. "tests" adds the test tools, which are half of the download.
  *
  * @typedef {"page" | "tests"} Group
- * @typedef {{ version?: string, dev?: true, optional?: true, os?: string[], cpu?: string[], libc?: string[] }} Locked
+ */
+
+/**
+ * A package's entry in package-lock.json.
+ *
+ * @typedef {object} Locked
+ * @property {string} [version]
+ * @property {true} [dev]
+ * @property {true} [optional]
+ * @property {string[]} [os]
+ * @property {string[]} [cpu]
+ * @property {string[]} [libc]
  */
 
 /** npm writes this list of what it has installed after the last package. */
@@ -21,6 +32,7 @@ export const NPM_RECORD = pathOf("node_modules/.package-lock.json");
 /** Deno leaves no such list, so install.js writes `denoRecord()` here. */
 export const DENO_RECORD = pathOf("node_modules/.deno/installed");
 
+/** Deno's flags for install.js. -RE allows reading files and the environment. */
 const INSTALLER_PERMISSIONS = ["-RE", "--allow-run", "--allow-write=node_modules,.cache"];
 
 /**
@@ -30,8 +42,8 @@ const INSTALLER_PERMISSIONS = ["-RE", "--allow-run", "--allow-write=node_modules
  */
 export function requirePackages(group) {
   if (!isCheckout || hasPackages(group)) return;
-  const runtime = isTask ? ["run", "--no-config", ...INSTALLER_PERMISSIONS] : [];
-  const { status } = spawnSync(process.execPath, [...runtime, "workers/command/install.js", group], {
+  const runtimeArgs = isTask ? ["run", "--no-config", ...INSTALLER_PERMISSIONS] : [];
+  const { status } = spawnSync(process.execPath, [...runtimeArgs, "workers/command/install.js", group], {
     cwd: pathOf(""),
     stdio: ["ignore", "ignore", "inherit"],
   });
@@ -41,10 +53,11 @@ export function requirePackages(group) {
 /** @param {Group} group */
 export function hasPackages(group) {
   if (existsSync(NPM_RECORD)) return hasNpmInstalled(group);
-  // Deno's install has no Deno in it.
+  // Unlike npm, Deno does not install the Deno binary, so that has to come from elsewhere.
   return readText(DENO_RECORD) === denoRecord() && hasOtherDeno();
 }
 
+/** Identifies what an install by Deno contains: it is outdated once the platform or the lockfile differs. */
 export function denoRecord() {
   return `${PLATFORM}\n${readText(pathOf("deno.lock"))}`;
 }
@@ -53,27 +66,31 @@ export function denoRecord() {
 export function uninstalledPaths() {
   const installed = packagesIn(NPM_RECORD);
   const locked = Object.keys(packagesIn(pathOf("package-lock.json")));
-  return locked.filter((path) => path.startsWith("node_modules/") && !(path in installed)).map(pathOf);
+  const missing = locked.filter((path) => path.startsWith("node_modules/") && !(path in installed));
+  return missing.map(pathOf);
 }
 
 /** @param {Group} group */
 function hasNpmInstalled(group) {
   const installed = packagesIn(NPM_RECORD);
   const locked = Object.entries(packagesIn(pathOf("package-lock.json")));
-  return locked.length > 0 && locked.every(([path, entry]) => {
-    if (path in installed) return installed[path]?.version === entry.version && existsSync(pathOf(path));
-    return !isNeeded(path, entry, group);
+  if (locked.length === 0) return false;
+  return locked.every(([path, entry]) => {
+    if (!(path in installed)) return !isNeeded({ path, entry, group });
+    const hasLockedVersion = installed[path]?.version === entry.version;
+    return hasLockedVersion && existsSync(pathOf(path));
   });
 }
 
 /**
- * @param {string} path
- * @param {Locked} entry
- * @param {Group} group
+ * Whether this group needs the lockfile's package at `path` on this system.
+ *
+ * @param {{ path: string, entry: Locked, group: Group }} options
  */
-function isNeeded(path, entry, group) {
+function isNeeded({ path, entry, group }) {
   // The lockfile also lists the project and its workspace.
   if (!path.startsWith("node_modules/")) return false;
+  // These hold the Deno binary, one package for each platform.
   if (path.startsWith("node_modules/@deno/")) return fitsPlatform(entry) && !hasOtherDeno();
   // The page's packages are the project's devDependencies. The others belong to the test tools' workspace.
   if (group === "page" && !entry.dev) return false;
@@ -85,7 +102,7 @@ function hasOtherDeno() {
   return isTask || externalDeno() !== null;
 }
 
-/** @param {Locked} one */
+/** @param {Locked} entry */
 function fitsPlatform({ os = [], cpu = [], libc = [LIBC] }) {
   return os.includes(process.platform) && cpu.includes(process.arch) && libc.includes(LIBC);
 }

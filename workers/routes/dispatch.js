@@ -1,5 +1,6 @@
 // @ts-check
-// Passes a request to the handler of its route. A handler that fails costs only that request.
+// Checks an HTTP request against a table of routes, and passes it to the handler or refuses it. An error in the
+// handler ends only that request, and not the process.
 
 import { admit, refused, sendRefusal } from "./admit.js";
 
@@ -9,10 +10,12 @@ import { admit, refused, sendRefusal } from "./admit.js";
  */
 
 /**
+ * An admitted request with its response, as the handler gets them.
+ *
  * @template {string} [Name=string]
  * @typedef {object} Exchange
- * @property {Name} name
- * @property {string} path decoded
+ * @property {Name} name of the route that matched
+ * @property {string} path percent-decoded
  * @property {string} query
  * @property {Request} request
  * @property {Response} response
@@ -23,7 +26,7 @@ import { admit, refused, sendRefusal } from "./admit.js";
  * @template {string} Name
  * @typedef {object} Listener
  * @property {(exchange: Exchange<Name>) => unknown} handle may throw, or return a promise that rejects
- * @property {() => import("./admit.js").Policy} [policy]
+ * @property {() => import("./admit.js").Policy} [policy] the hosts and origins that are allowed now
  * @property {(refusal: import("./admit.js").Refused, request: Request, response: Response) => void} [onRefused]
  * @property {(error: unknown) => void} [onFailure] reports a handler's error; what it throws is not caught
  */
@@ -43,12 +46,7 @@ export function dispatcher(table, { handle, policy, onRefused, onFailure = conso
     };
     catchInListeners(request, fail);
     catchInListeners(response, fail);
-    const { socket } = request;
-    response.on("close", () => {
-      // A client that sends its whole body before it reads would wait for ever if the rest were not read.
-      if (request.destroyed && !request.complete) socket.destroy();
-      else request.resume();
-    });
+    discardUnreadBodyOnClose(request, response);
     const answer = async () => {
       const admitted = admit(table, request, policy?.());
       // A refusal has a status instead of a path.
@@ -81,12 +79,30 @@ function catchInListeners(stream, fail) {
   };
 }
 
+/**
+ * A client that sends its whole body before it reads would wait for ever if the rest were not read.
+ *
+ * @param {Request} request
+ * @param {Response} response
+ */
+function discardUnreadBodyOnClose(request, response) {
+  const { socket } = request;
+  response.on("close", () => {
+    const isRestUnreadable = request.destroyed && !request.complete;
+    if (isRestUnreadable) socket.destroy();
+    else request.resume();
+  });
+}
+
 /** @param {unknown} error from reading a body, or writing one. */
 function isDisconnection(error) {
-  return ["ECONNRESET", "ERR_STREAM_PREMATURE_CLOSE"].includes(Object(error).code);
+  const { code } = Object(error);
+  return code === "ECONNRESET" || code === "ERR_STREAM_PREMATURE_CLOSE";
 }
 
 /**
+ * Answers with status 500 or, if the response has already begun, breaks it off.
+ *
  * @param {Request} request
  * @param {Response} response
  */

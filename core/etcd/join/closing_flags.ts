@@ -1,15 +1,10 @@
-// The flags that restrict access to a member. A start that lacks one that the member had before must say so.
+// Recognises the "closing" flags: those that restrict access to a member, such as its TLS settings. If a member
+// restarts without one that it had before, it is more open than it was, and has to warn of that.
 
 import type { FlagValues } from "./remembered.ts";
 
-/** The spellings of false on a command line and in a YAML file. */
-const isFalse = (value: string) => ["0", "f", "false", "n", "no", "off"].includes(value.toLowerCase());
-const isSet = (value: string) => value !== "" && !isFalse(value);
-const itemsOf = (value: string) => value.split(",").map((item) => item.trim()).filter((item) => item !== "");
-/** A list of allowed origins or hosts, without the wildcard. */
-const isLimited = (value: string) => itemsOf(value).length > 0 && !itemsOf(value).includes("*");
-/** The default is plain HTTP on a port, not TLS or a Unix socket. */
-const isNotPlain = (value: string) => itemsOf(value).some((url) => !url.startsWith("http:"));
+/** On a command line and in a YAML file. */
+const SPELLINGS_OF_FALSE = ["0", "f", "false", "n", "no", "off"];
 
 const TLS_FLAGS = [
   "cert-file",
@@ -29,27 +24,52 @@ const TLS_FLAGS = [
 ];
 
 /** For each flag, whether a value restricts access more than the default does. */
-const CLOSES: ReadonlyMap<string, (value: string) => boolean> = new Map([
-  ["listen-client-urls", isNotPlain],
-  ["listen-peer-urls", isNotPlain],
+const RESTRICTS_ACCESS: ReadonlyMap<string, (value: string) => boolean> = new Map([
+  ["listen-client-urls", hasTlsOrSocketUrl],
+  ["listen-peer-urls", hasTlsOrSocketUrl],
   ...TLS_FLAGS.map((name) => [name, isSet] as const),
   ["tls-min-version", (value) => value === "TLS1.3"],
-  ["cors", isLimited],
-  ["host-whitelist", isLimited],
+  ["cors", isLimitedList],
+  ["host-whitelist", isLimitedList],
   ["enable-grpc-gateway", isFalse],
   ["experimental-flotilla-trace", isFalse],
 ]);
 
 /** The names of the settings that restrict access. */
 export function closingFlagsIn(settings: FlagValues): string[] {
-  const closing = [...CLOSES].filter(([name, closes]) => name in settings && closes(settings[name]!));
+  const given = [...RESTRICTS_ACCESS].filter(([name]) => name in settings);
+  const closing = given.filter(([name, restrictsAccess]) => restrictsAccess(settings[name]!));
   return closing.map(([name]) => name);
 }
 
 /**
- * The flags that restricted access before, and are now absent or empty. One with any other value was changed on
- * purpose.
+ * The flags that are now absent or empty. One with any other value was changed on purpose.
+ * @param closedBy the names of the flags that restricted access before.
  */
 export function lackingFlags(closedBy: readonly string[], settings: FlagValues): string[] {
   return closedBy.filter((name) => !settings[name]);
+}
+
+/** The default is plain HTTP on a port. */
+function hasTlsOrSocketUrl(urls: string): boolean {
+  return itemsOf(urls).some((url) => !url.startsWith("http:"));
+}
+
+/** Whether a list of allowed origins or hosts has items, and no wildcard. */
+function isLimitedList(list: string): boolean {
+  const items = itemsOf(list);
+  return items.length > 0 && !items.includes("*");
+}
+
+function itemsOf(list: string): string[] {
+  const items = list.split(",").map((item) => item.trim());
+  return items.filter((item) => item !== "");
+}
+
+function isSet(value: string): boolean {
+  return value !== "" && !isFalse(value);
+}
+
+function isFalse(value: string): boolean {
+  return SPELLINGS_OF_FALSE.includes(value.toLowerCase());
 }

@@ -1,35 +1,47 @@
-// Decides which flags a member remembers, and combines them with those of the command that resumes it.
+// Unlike etcd, a member remembers the flags that a person typed, so that a short command can restart it. This
+// decides which flags are remembered, and combines them with those of the later command.
 
 import { shellWord } from "../../base/shell_word.ts";
 import { readArguments, readEnvironment } from "../flags/flag_reader.ts";
 import { envNameOf, FLAGS, MEMBER_LIST_FLAGS, SHORTHAND_FLAGS } from "../flags/flag_table.ts";
 import { URL_FLAGS } from "./shorthand.ts";
 
-/** By name, without the dashes. */
+/** The values of flags by their names, without the leading dashes. */
 export type FlagValues = Readonly<Record<string, string>>;
 
-/** A command with one of these describes the whole member, as for etcd, and is never completed from memory. */
+/** A command with one of these describes the whole member, as for etcd, so no remembered flag is added to it. */
 const CLUSTER_FLAGS = [
-  ...[...MEMBER_LIST_FLAGS, ...URL_FLAGS],
-  ...["initial-cluster-state", "initial-cluster-token", "config-file", "proxy"],
+  ...MEMBER_LIST_FLAGS,
+  ...URL_FLAGS,
+  "initial-cluster-state",
+  "initial-cluster-token",
+  "config-file",
+  "proxy",
 ];
 
 const NOT_REMEMBERED = [
   // These select the member.
-  ...["name", "data-dir"],
+  "name",
+  "data-dir",
   // These are meant for one run.
-  ...["force-new-cluster", "debug", "log-level", "log-output", "log-outputs", "log-format", "logger"],
-  // The release has a file of its own.
+  "force-new-cluster",
+  "debug",
+  "log-level",
+  "log-output",
+  "log-outputs",
+  "log-format",
+  "logger",
+  // The etcd release that the member imitates is stored in a file of its own.
   "etcd-release",
 ];
 
 const REDACTED = "REDACTED";
-/** NAME:PASSWORD@ in a URL, with or without its scheme. */
-const URL_LOGIN = /(^|,|:\/\/)[^/,]*@/g;
+/** The login in each URL of a list, with or without a scheme: "me:secret@" in "https://me:secret@a,b". */
+const URL_LOGIN = /(?<before>^|,|:\/\/)[^/,]*@/g;
 
 /** Where the settings of a start come from. */
 export interface Origin {
-  /** The flags that the environment gives, or else a configuration file. They are never stored. */
+  /** The settings of a configuration file or, without one, of the ETCD_* variables. They are never stored. */
   readonly ambient: FlagValues;
   /** A person typed the command, so its flags are remembered. Any other start is a service. */
   readonly isTyped: boolean;
@@ -44,7 +56,9 @@ export function originOf({ flags, env, file, isTerminal }: {
   readonly file: FlagValues | null;
   readonly isTerminal: boolean;
 }): Origin {
-  const isTyped = file === null && (isTerminal || "join" in flags || "host" in flags);
+  // etcd has neither --join nor --host, so these count as typed even without a terminal.
+  const hasShorthand = "join" in flags || "host" in flags;
+  const isTyped = file === null && (isTerminal || hasShorthand);
   // A variable that names no flag, such as the ETCD_VER of installation guides, sets nothing.
   const hasVariables = FLAGS.some(({ name }) => env.has(envNameOf(name)));
   return { ambient: file ?? flagsOf([], env), isTyped, isCompleted: isTyped && !hasVariables };
@@ -66,25 +80,39 @@ export function flagsToRemember(flags: FlagValues): FlagValues {
 }
 
 /**
- * For flags that are stored or printed. Only discovery has secrets in its flags, and a member with data never uses
- * them again. A token leaves a placeholder, because its flag also says that the members are listed.
+ * Makes flags safe to store or print. Only discovery has secrets in its flags, and a member with data never uses
+ * them again.
  */
 export function withoutSecrets(flags: FlagValues): FlagValues {
-  const redacted = (name: string, value: string) => {
-    if (value === "" || !name.startsWith("discovery")) return value;
-    if (name === "discovery-token") return REDACTED;
-    if (name === "discovery-user") return value.split(":")[0]!;
-    if (name === "discovery") return `${URL.parse(value)?.origin}/${REDACTED}`;
-    return ["discovery-proxy", "discovery-endpoints"].includes(name) ? value.replace(URL_LOGIN, "$1") : value;
-  };
   const entries = Object.entries(without(flags, ["discovery-password"]));
-  return Object.fromEntries(entries.map(([name, value]) => [name, redacted(name, value)]));
+  return Object.fromEntries(entries.map(([name, value]) => [name, redacted({ name, value })]));
 }
 
-/** The remembered flags that still apply. */
+function redacted({ name, value }: { readonly name: string; readonly value: string }): string {
+  if (value === "") return value;
+  switch (name) {
+    case "discovery-token":
+      // A token leaves a placeholder, because the presence of its flag also says how the members were listed.
+      return REDACTED;
+    case "discovery":
+      // The URL's path is the token.
+      return `${URL.parse(value)?.origin}/${REDACTED}`;
+    case "discovery-user":
+      // The value is NAME or NAME:PASSWORD.
+      return value.split(":")[0]!;
+    case "discovery-proxy":
+    case "discovery-endpoints":
+      return value.replace(URL_LOGIN, "$<before>");
+    default:
+      return value;
+  }
+}
+
+/** The remembered flags that still apply beside the given ones. */
 export function flagsToKeep(remembered: FlagValues, given: FlagValues): FlagValues {
   // A joined member's URLs are in its join.json, and a new --host replaces any member's.
-  const replaced = "join" in remembered || "host" in given ? [...URL_FLAGS, "host"] : [];
+  const hasOtherUrls = "join" in remembered || "host" in given;
+  const replaced = hasOtherUrls ? [...URL_FLAGS, "host"] : [];
   return without(remembered, [...NOT_REMEMBERED, "join", ...replaced, ...Object.keys(given)]);
 }
 
@@ -92,7 +120,7 @@ export function argumentsOf(flags: FlagValues): string[] {
   return Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
 }
 
-/** As a person would type them. */
+/** The flags as a person would type them, without their secrets. */
 export function flagText(flags: FlagValues): string {
   return argumentsOf(withoutSecrets(flags)).map(shellWord).join(" ");
 }

@@ -1,4 +1,5 @@
-// Decides what an error in a request's handler costs: that request, unless an invariant of ours is violated.
+// Handles an unexpected error in a request's handler. Only that request fails and the server carries on, unless the
+// error is a failed assertion.
 
 import { InvariantViolation } from "#core/base/assert.ts";
 import { writeLine } from "../process/log.ts";
@@ -10,7 +11,10 @@ export function reportFailure(error: unknown): void {
   writeLine(`a request failed, and the server carries on; this is a bug: ${trace}`);
 }
 
-/** Wraps a callback that runs outside its request's handler, such as in a step of the member. */
+/**
+ * Wraps a callback so that its errors go to `fail`. This is for callbacks that run outside their request's handler,
+ * such as in a step of the member.
+ */
 export function guarded<Value>(
   callback: (value: Value) => void,
   fail: (error: unknown) => void,

@@ -20,9 +20,12 @@ export class SnapshotReceipts {
     this.#member = member;
   }
 
-  /** Call this before the driver gets the message. Resolves with false if the snapshot did not fit. */
+  /**
+   * Call this before the member's event loop (its driver) gets the message. Resolves once the member has dealt with
+   * the snapshot, with false if it did not fit on the disk.
+   */
   receiptOf(message: Message): Promise<boolean> {
-    // The driver drops such a message, so no step would end its transfer.
+    // The driver drops a message for another member, so no step would ever end its transfer.
     if (message.to !== this.#member.id) return Promise.resolve(true);
     return new Promise((resolve) => this.#transfers.add({ message, resolve, isHandled: false }));
   }
@@ -30,16 +33,18 @@ export class SnapshotReceipts {
   /** Call this after each step of the member. It ends the transfers that are stored, or have failed. */
   onStep(inputs: readonly Input[], outputs: readonly Output[]): void {
     if (this.#transfers.size === 0) return;
-    // A snapshot of the member's own has no sender.
+    // `from` is null where the member failed to write a snapshot of its own, which concerns no transfer.
     const hasFailed = outputs.some((output) => output.kind === "snapshotFailed" && output.from !== null);
     for (const transfer of this.#transfers) {
-      transfer.isHandled ||= inputs.some((input) =>
-        input.kind === "receive" && input.message === transfer.message
-      );
+      transfer.isHandled ||= inputs.some((input) => delivers(input, transfer.message));
       const isOver = hasFailed || !this.#member.isStoringSnapshot;
       if (!transfer.isHandled || !isOver) continue;
       this.#transfers.delete(transfer);
       transfer.resolve(!hasFailed);
     }
   }
+}
+
+function delivers(input: Input, message: Message): boolean {
+  return input.kind === "receive" && input.message === message;
 }

@@ -18,14 +18,19 @@ import { URL_FLAGS } from "#core/etcd/join/shorthand.ts";
 import { listed, shownName } from "#core/etcd/story.ts";
 import { startPathIn, type StartRecord } from "./start_file.ts";
 
+/**
+ * One start of a member. From `Origin` it has `ambient`, `isTyped` (a person ran the command, and not a service
+ * manager) and `isCompleted` (remembered flags may be added to the command).
+ */
 export interface Start extends Origin {
-  /** Those of the command line, with the remembered ones that complete it. */
+  /** The flags of the command line, with the remembered ones that complete it. */
   readonly flags: FlagValues;
   readonly config: MemberConfig;
-  /** Null if the member has no record that can be read. */
+  /** The record of the previous start. Null if the member has none that can be read. */
   readonly earlier: StartRecord | null;
 }
 
+/** All settings that are in effect, wherever they come from. */
 export function settingsOf({ flags, ambient }: Pick<Start, "flags" | "ambient">): FlagValues {
   // As in etcd, a configuration file replaces the command line.
   return ambient["config-file"] ? ambient : { ...ambient, ...flags };
@@ -40,23 +45,27 @@ export function startWarnings(start: Start): string[] {
   return warnings.filter((warning) => warning !== null).map(singleLine);
 }
 
+/** Warns that a flag which restricted access before, such as --client-cert-auth, is now missing. */
 function lostRestrictionWarning(start: Start, earlier: StartRecord): string | null {
   const { name, dataDir } = start.config;
   const lacking = lackingFlags(earlier.closedBy, settingsOf(start)).map((flag) => `--${flag}`);
   if (lacking.length === 0) return null;
   const them = lacking.length > 1 ? "these settings" : "that setting";
-  const howToSilence = ` To leave it open and forget its remembered flags, delete ${startPathIn(dataDir)}.`;
-  return `${shownName(name)} starts without ${
-    listed(lacking, "and")
-  }, which restricted access to it before. ` +
-    `To close it again, add ${them} and restart it.${start.isTyped ? howToSilence : ""}`;
+  const flagList = listed(lacking, "and");
+  const warning = `${shownName(name)} starts without ${flagList}, which restricted access to it before. ` +
+    `To close it again, add ${them} and restart it.`;
+  if (!start.isTyped) return warning;
+  return `${warning} To leave it open and forget its remembered flags, delete ${startPathIn(dataDir)}.`;
 }
 
+/** Lists the remembered flags that this start does not get. */
 function unappliedFlagsWarning(start: Start, earlier: StartRecord): string | null {
   if (start.isCompleted) return null;
   const settings = settingsOf(start);
+  // `flagsToKeep` always leaves out --join, which the warning has to name too.
   const join = "join" in settings ? undefined : earlier.flags.join;
-  const unapplied = flagText({ ...(join && { join }), ...flagsToKeep(earlier.flags, settings) });
+  const otherFlags = flagsToKeep(earlier.flags, settings);
+  const unapplied = flagText(join ? { join, ...otherFlags } : otherFlags);
   if (unapplied === "") return null;
   const kindOfStart = start.isTyped
     ? "A start with ETCD_* variables"
@@ -70,14 +79,15 @@ export function recordOf(start: Start): Omit<StartRecord, "createdAtMs"> {
   const { config, earlier, isTyped } = start;
   const settings = settingsOf(start);
   const remembered = rememberedFlags(start);
-  // A person may miss the warning among the lines of the log, so it is repeated until the flag is given.
+  // A person may miss the warning about a lost restriction among the lines of the log. So the flag stays in
+  // `closedBy`, and the warning is repeated until the flag is given.
   const stillLacking = isTyped ? lackingFlags(earlier?.closedBy ?? [], settings) : [];
   const hasAmbientClientUrls = isAmbient(start, ["advertise-client-urls", "listen-client-urls"]);
   const hasAmbientPeerUrls = isAmbient(start, ["initial-advertise-peer-urls", "listen-peer-urls"]);
   return {
     name: rememberedName(start),
     flags: remembered,
-    // The remembered flags alone would not repeat this start.
+    // True if the remembered flags alone would not repeat this start.
     needsSettings: differ(remembered, flagsToRemember(settings)),
     closedBy: [...closingFlagsIn(settings), ...stillLacking],
     clientUrls: hasAmbientClientUrls ? [] : config.advertiseClientUrls,
@@ -89,7 +99,8 @@ export function recordOf(start: Start): Omit<StartRecord, "createdAtMs"> {
 
 /** Whether any of these settings comes from a variable or a configuration file. */
 function isAmbient({ flags, ambient }: Start, names: readonly string[]): boolean {
-  return "config-file" in ambient || names.some((name) => name in ambient && !(name in flags));
+  if ("config-file" in ambient) return true;
+  return names.some((name) => name in ambient && !(name in flags));
 }
 
 function rememberedName(start: Start): string | null {
@@ -97,19 +108,21 @@ function rememberedName(start: Start): string | null {
   if (isAmbient(start, ["name"])) return earlier?.name ?? null;
   // The default name of a service does not replace one that a person has given.
   const isChosen = isTyped || "name" in flags;
-  return isChosen ? config.name : earlier?.name ?? config.name;
+  if (isChosen) return config.name;
+  return earlier?.name ?? config.name;
 }
 
 function rememberedFlags({ flags, ambient, earlier, isTyped }: Start): FlagValues {
   // A record of format 1 also holds ambient values. Those that are still set can be recognised, and are dropped.
-  const earlierFlags = Object.entries(earlier?.flags ?? {});
-  const before = Object.fromEntries(earlierFlags.filter(([name, value]) => ambient[name] !== value));
-  if (!isTyped) return before;
-  // A full command line of etcd's replaces all that was remembered.
-  if (hasClusterFlags(flags) && !("join" in flags)) return flagsToRemember(flags);
-  // --host and --join choose the URLs anew.
-  const outdated = "host" in flags || "join" in flags ? URL_FLAGS : [];
-  return flagsToRemember({ ...without(before, outdated), ...flags });
+  const earlierEntries = Object.entries(earlier?.flags ?? {});
+  const typedBefore = Object.fromEntries(earlierEntries.filter(([name, value]) => ambient[name] !== value));
+  if (!isTyped) return typedBefore;
+  // A full etcd command line replaces all that was remembered.
+  const isFullCommand = hasClusterFlags(flags) && !("join" in flags);
+  if (isFullCommand) return flagsToRemember(flags);
+  const choosesNewUrls = "host" in flags || "join" in flags;
+  const outdated = choosesNewUrls ? URL_FLAGS : [];
+  return flagsToRemember({ ...without(typedBefore, outdated), ...flags });
 }
 
 function differ(a: FlagValues, b: FlagValues): boolean {

@@ -1,4 +1,5 @@
-// Finds a member that serves requests, after the default endpoint has failed. It only reads, and sends no password.
+// After a request of `flotilla ctl` to the default endpoint has failed, this finds a member that does serve requests,
+// so that the error message can suggest it. The search only reads, and sends no password.
 
 import type tls from "node:tls";
 import { parsedJson } from "#core/base/json.ts";
@@ -20,36 +21,49 @@ export interface WorkingMember {
   readonly url: string;
 }
 
+/** What was found at a client URL. */
 interface Report extends WorkingMember {
+  /** The member list that it returned. */
   readonly members: readonly MemberInfo[];
+  /** Whether it is healthy, and not a learner. */
   readonly isWorking: boolean;
 }
 
 /**
- * Asks the peers that the failed member lists. If it is silent, asks the members of this folder, and then those at
- * the usual ports whose cluster has a member at the failed port.
+ * Asks the members that the failed one lists. If it lists none, asks the members with data in the current directory,
+ * and then those at the usual ports whose cluster has a member at the failed port.
  * @param isAnswering whether the failed member still answers.
  */
 export async function findWorkingMember(
   failedUrl: string,
   { isAnswering, options }: { readonly isAnswering: boolean; readonly options: tls.ConnectionOptions },
 ): Promise<WorkingMember | null> {
-  const firstWorking = (urls: readonly string[], isWanted?: (report: Report) => boolean) =>
-    firstWorkingAmong(urls.filter((url) => !shareUrl([url], [failedUrl])), { options, isWanted });
+  const firstWorking = (urls: readonly string[], isWanted?: (report: Report) => boolean) => {
+    const otherUrls = urls.filter((url) => !shareUrl([url], [failedUrl]));
+    return firstWorkingAmong(otherUrls, { options, isWanted });
+  };
+
   const failed = isAnswering ? await reportAt(failedUrl, options) : null;
   // The member works, so the request was only slow.
   if (failed?.isWorking) return null;
-  const peerUrls = failed?.members.flatMap(({ clientUrls }) => clientUrls) ?? [];
-  if (failed?.members.length) return await firstWorking(peerUrls.sort());
+  if (failed !== null && failed.members.length > 0) {
+    const listedUrls = failed.members.flatMap(({ clientUrls }) => clientUrls);
+    return await firstWorking(listedUrls.sort());
+  }
+
   const inFolder = await firstWorking(clientUrlsInFolder());
   if (inFolder !== null) return inFolder;
-  const listsFailedPort = ({ members }: Report) =>
-    members.some(({ clientUrls }) => clientUrls.map(portIn).includes(portIn(failedUrl)));
+
+  const listsFailedPort = ({ members }: Report) => {
+    const ports = members.flatMap(({ clientUrls }) => clientUrls.map(portIn));
+    return ports.includes(portIn(failedUrl));
+  };
   return await firstWorking(USUAL_CLIENT_URLS, listsFailedPort);
 }
 
-/** The URLs of the members with data in this folder, and then those that they remember of their peers. */
+/** The URLs of the members with data in the current directory, and then those that they remember of their peers. */
 function clientUrlsInFolder(): readonly string[] {
+  // A stray member belongs to a cluster that has taken the address of an older one.
   const members = membersInFolder().filter(({ isRemoved, start }) => !isRemoved && !start?.isStray);
   const ownUrls = members.flatMap(({ clientUrls }) => clientUrls);
   const clusterUrls = members.flatMap(({ cluster }) => cluster ?? []);
@@ -76,9 +90,9 @@ async function firstWorkingAmong(
 
 async function reportAt(url: string, options: tls.ConnectionOptions): Promise<Report> {
   const [members, isHealthy] = await Promise.all([membersAt(url, options), isHealthyAt(url, options)]);
-  const isAt = ({ clientUrls }: Pick<MemberInfo, "clientUrls">) => shareUrl(clientUrls, [url]);
-  const listed = members.find(isAt);
-  const known = listed ?? membersInFolder().find((member) => !member.isRemoved && isAt(member));
+  const hasThisUrl = ({ clientUrls }: Pick<MemberInfo, "clientUrls">) => shareUrl(clientUrls, [url]);
+  const listed = members.find(hasThisUrl);
+  const known = listed ?? membersInFolder().find((member) => !member.isRemoved && hasThisUrl(member));
   return { name: known?.name ?? url, url, members, isWorking: isHealthy && !listed?.isLearner };
 }
 
@@ -95,5 +109,7 @@ async function membersAt(url: string, options: tls.ConnectionOptions): Promise<r
 /** A health check reads through a quorum, and needs no login. */
 async function isHealthyAt(url: string, options: tls.ConnectionOptions): Promise<boolean> {
   const answer = await askPeer(url, { path: "/health", tls: { client: options }, msMax: ANSWER_MS_MAX });
-  return answer.kind === "response" && Object(parsedJson(answer.text)).health === "true";
+  if (answer.kind !== "response") return false;
+  const { health } = Object(parsedJson(answer.text));
+  return health === "true";
 }

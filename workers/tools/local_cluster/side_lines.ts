@@ -1,4 +1,5 @@
-// Says where to write on each side of a partition, and what will come of it.
+// The lines that `flotilla cluster` prints after a partition. For each side, they suggest a write to try, and say
+// whether it will succeed.
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { LocalStatus } from "#core/cluster/local_status.ts";
@@ -13,11 +14,12 @@ type Member = LocalStatus["members"][number];
 
 /** Empty unless the cuts divide the cluster. A line that starts with two spaces is a command. */
 export function sideLines({ members, cuts, leader }: LocalStatus): string[] {
-  const groups = sidesAmong(members.map(({ name }) => name as MemberId), cuts);
-  if (groups.length < 2) return [];
+  // A local cluster's cuts identify members by name, so the names serve as IDs here.
+  const namesBySide = sidesAmong(members.map(({ name }) => name as MemberId), cuts);
+  if (namesBySide.length < 2) return [];
   const voters = members.filter(({ isLearner }) => !isLearner);
   const upVoters = voters.filter(mayBeUp);
-  const sides = groups.map((names) => upVoters.filter(({ name }) => names.includes(name as MemberId)));
+  const sides = namesBySide.map((names) => upVoters.filter(({ name }) => names.includes(name as MemberId)));
   // The minority comes first: by the time that its write has timed out, the majority has a leader.
   const smallestFirst = sides.filter((side) => side.length > 0).sort((a, b) => a.length - b.length);
   return smallestFirst.flatMap((side) => linesOfSide(side, { voterCount: voters.length, leader }));
@@ -28,16 +30,21 @@ function linesOfSide(
   { voterCount, leader }: { readonly voterCount: number; readonly leader: LocalStatus["leader"] },
 ): string[] {
   const names = listed(side.map(({ name }) => shownName(name)), "and");
-  const count = `${names} ${side.length > 1 ? "are" : "is"} ${side.length} of ${voterCount} voters`;
-  const write = `  ${ctlCommand(side.map(({ clientUrl }) => clientUrl))} put hello`;
+  const verb = side.length > 1 ? "are" : "is";
+  const share = `${names} ${verb} ${side.length} of ${voterCount} voters`;
+  const endpoints = side.map(({ clientUrl }) => clientUrl);
+  const putCommand = `  ${ctlCommand(endpoints)} put hello`;
   if (side.length < majorityOf(voterCount)) {
-    return ["", `${count}, a minority. A write there times out:`, `${write} minority`];
+    return ["", `${share}, a minority. A write there times out:`, `${putCommand} minority`];
   }
-  const when = side.some(({ name }) => name === leader) ? "" : ", once they have elected a leader";
-  return ["", `${count}, a majority. A write there succeeds${when}:`, `${write} majority`];
+  const hasLeader = side.some(({ name }) => name === leader);
+  const when = hasLeader ? "" : ", once they have elected a leader";
+  return ["", `${share}, a majority. A write there succeeds${when}:`, `${putCommand} majority`];
 }
 
-/** Behind a cut, a member on another machine cannot be told from a stopped one. */
+/** A member on another machine that does not answer may only be cut off, so it may be up too. */
 export function mayBeUp({ running, paused, clientUrl }: Member): boolean {
-  return running ? !paused : clientUrl !== "" && !isLoopback(hostIn(clientUrl));
+  if (running) return !paused;
+  const isOnAnotherMachine = clientUrl !== "" && !isLoopback(hostIn(clientUrl));
+  return isOnAnotherMachine;
 }

@@ -1,5 +1,6 @@
-// Input that can be read, but hardly in the way that its author meant. The reading stays, because scripts and links
-// rely on it, so each notice says what was understood and what to write instead.
+// Finds input to the cluster sizing tool that parses, but hardly means what its author meant: "members=5" is read
+// as a site called "members". The parser is left as it is, because scripts and links rely on it. Instead, a notice
+// says what was understood and what to write. Each check gives its notice, or false if it has none.
 
 import { DISTANCES_MS, memberCountOf, siteIndexOf, sitePairs } from "#core/cluster/sites/placement.ts";
 import { printPlacement, statedRoundTripMs } from "#core/cluster/sites/placement_text.ts";
@@ -19,51 +20,73 @@ const IMPLAUSIBLE_MS_MIN = 1_000;
 const DISTANT_MS_MIN = 10;
 
 /** What people count, as in "members=5,zones=3". */
-const COUNTED_WORDS = [
-  ...["member", "node", "server", "voter", "learner", "master", "worker", "replica", "size", "quorum"],
-  ...["site", "zone", "az", "region", "rack", "dc", "rtt", "key", "write"],
-  ...["成员", "节点", "学习者", "站点", "机房", "可用区", "地域"],
-];
+const WORDS_FOR_MEMBERS = ["member", "node", "server", "voter", "learner", "master", "worker", "replica"];
+const WORDS_FOR_SITES = ["site", "zone", "az", "region", "rack", "dc"];
+const OTHER_QUANTITIES = ["size", "quorum", "rtt", "key", "write"];
+const CHINESE_WORDS = ["成员", "节点", "学习者", "站点", "机房", "可用区", "地域"];
+const COUNTED_WORDS = [...WORDS_FOR_MEMBERS, ...WORDS_FOR_SITES, ...OTHER_QUANTITIES, ...CHINESE_WORDS];
+const PLURAL_S = /s$/;
 /** "etcd1", "node-2" */
 const MEMBER_NAME = /^(?:etcd|infra|node|member|server|master|host)-?\d+$/i;
 /** "3 5", "3-5" or "3/5", but not "3+5". */
 const LIST_OF_DIGITS = /^\d(?: ?[-,/:; ] ?\d)+$/;
+/** "0.5", but not "0.5ms". */
+const ENDS_WITHOUT_UNIT = /\d$/;
+/** "1M" or "1.5 M", but not "1m". */
+const NUMBER_WITH_CAPITAL_M = /^[\d. ]+M$/;
 
 /** Whether distances that suggest several sites were given for a cluster that has one. */
 export function isMeantToSpread({ placement, stated: { roundTrips } }: Description): boolean {
   if (placement.sites.length > 1 || memberCountOf(placement) === 1 || isAssumed(roundTrips)) return false;
-  return (roundTrips.get("all") ?? 0) >= DISTANCES_MS.zones ||
-    placement.roundTripsMs[0]![0]! >= DISTANT_MS_MIN;
+  const betweenSitesMs = roundTrips.get("all") ?? 0;
+  const withinSiteMs = placement.roundTripsMs[0]![0]!;
+  return betweenSitesMs >= DISTANCES_MS.zones || withinSiteMs >= DISTANT_MS_MIN;
 }
 
+/** The notices about the placement: the sites, their numbers of members, and the round trips between them. */
 export function misreadPlacement(description: Description, words: Words): readonly (string | false)[] {
-  const { placement, stated } = description;
+  const { placement } = description;
   const names = placement.sites.map(({ name }) => name);
-  const counted = names.find((name) => COUNTED_WORDS.includes(name.toLowerCase().replace(/s$/, "")));
+  const countedWord = names.find(isCountedWord);
   const pair = names.find((name) => isPairOfSites(name, description));
-  const counts = placement.sites.map(({ voters }) => voters);
-  // A placement is usually written with its largest site first, and a list of sizes with the smallest.
-  const isRising = counts.at(-1)! >= 3 && counts.every((count, at) => at === 0 || count > counts[at - 1]!);
-  const isListOfSizes = isRising && LIST_OF_DIGITS.test(plainText(stated.typedSites ?? ""));
+  const areMemberNames = names.length > 1 && names.every((name) => MEMBER_NAME.test(name));
   return [
-    isMeantToSpread(description) && words.oneSite(spreadOf(description)),
-    counted !== undefined && words.countAsSite(counted),
+    isMeantToSpread(description) && words.oneSite(suggestedSpreadOf(description)),
+    countedWord !== undefined && words.countAsSite(countedWord),
     pair !== undefined && words.pairAsSite(pair),
-    names.length > 1 && names.every((name) => MEMBER_NAME.test(name)) && words.membersAsSites(names.length),
-    isListOfSizes && words.sizesAsSites(printPlacement(placement), memberCountOf(placement)),
+    areMemberNames && words.membersAsSites(names.length),
+    isListOfSizes(description) && words.sizesAsSites(printPlacement(placement), memberCountOf(placement)),
     ...misreadRoundTrips(description, words),
   ];
 }
 
-/** "a-c", beside the sites a and c. */
-function isPairOfSites(name: string, { placement }: Description): boolean {
-  return [...name.matchAll(/-/g)].some(({ index }) =>
-    [name.slice(0, index), name.slice(index + 1)].every((half) => siteIndexOf(placement, half) >= 0)
-  );
+function isCountedWord(name: string): boolean {
+  const singular = name.toLowerCase().replace(PLURAL_S, "");
+  return COUNTED_WORDS.includes(singular);
 }
 
-/** The same members in up to three sites. Learners stay in the first. */
-function spreadOf({ placement: { sites: [only] } }: Description): string {
+/** Whether a site's name is two other sites with a hyphen between them: "a-c", beside the sites a and c. */
+function isPairOfSites(name: string, { placement }: Description): boolean {
+  const isSite = (part: string) => siteIndexOf(placement, part) >= 0;
+  const hyphens = [...name.matchAll(/-/g)];
+  return hyphens.some(({ index }) => isSite(name.slice(0, index)) && isSite(name.slice(index + 1)));
+}
+
+/** Whether the input, such as "3 5", probably means cluster sizes to compare and not the sizes of sites. */
+function isListOfSizes({ placement, stated }: Description): boolean {
+  const counts = placement.sites.map(({ voters }) => voters);
+  // A placement is usually written with its largest site first, and a list of sizes with the smallest.
+  const isRising = counts.every((count, index) => index === 0 || count > counts[index - 1]!);
+  const typed = plainText(stated.typedSites ?? "");
+  return isRising && counts.at(-1)! >= 3 && LIST_OF_DIGITS.test(typed);
+}
+
+/**
+ * The members of a cluster with one site, spread over up to three. Learners stay in the first site, unless there is
+ * only one voter.
+ */
+function suggestedSpreadOf({ placement }: Description): string {
+  const [only] = placement.sites;
   const [first, ...others] = spreadOver(["A", "B", "C"], only!.voters);
   const learners = { name: "B", voters: 0, learners: only!.learners };
   const sites = others.length === 0
@@ -74,27 +97,42 @@ function spreadOf({ placement: { sites: [only] } }: Description): string {
 
 function misreadRoundTrips({ placement, stated }: Description, words: Words): readonly (string | false)[] {
   const { sites, roundTripsMs } = placement;
-  const between = sitePairs(sites.length).flatMap((pair) => statedRoundTripMs(stated.roundTrips, pair) ?? []);
-  const tiny = between.find((ms) => ms > 0 && ms < PLAUSIBLE_MS_MIN.roundTrip);
-  const huge = between.find((ms) => ms >= IMPLAUSIBLE_MS_MIN);
-  const widestSiteMs = Math.max(...sites.map((_, site) => roundTripsMs[site]![site]!));
+  const statedMs = sitePairs(sites.length).flatMap((pair) =>
+    statedRoundTripMs(stated.roundTrips, pair) ?? []
+  );
+  const tinyMs = statedMs.find((ms) => ms > 0 && ms < PLAUSIBLE_MS_MIN.roundTrip);
+  const hugeMs = statedMs.find((ms) => ms >= IMPLAUSIBLE_MS_MIN);
+  const withinSitesMs = sites.map((_, site) => roundTripsMs[site]![site]!);
+  const widestSiteMs = Math.max(...withinSitesMs);
+  const hasWideSite = sites.length > 1 && widestSiteMs >= DISTANT_MS_MIN;
   return [
-    tiny !== undefined && words.roundTripSeconds(tiny, rounded(1e3 * tiny, 6)),
-    huge !== undefined && words.roundTripMicroseconds(huge, rounded(huge / 1e3, 6)),
-    sites.length > 1 && widestSiteMs >= DISTANT_MS_MIN && words.wideSite(widestSiteMs),
+    tinyMs !== undefined && words.roundTripSeconds(tinyMs, secondsToMs(tinyMs)),
+    hugeMs !== undefined && words.roundTripMicroseconds(hugeMs, microsecondsToMs(hugeMs)),
+    hasWideSite && words.wideSite(widestSiteMs),
   ];
 }
 
 export function misreadFsync({ stated, disk, fsyncMs }: Description, words: Words): string | false {
-  const lacksUnit = disk === null && /\d$/.test(plainText(stated.fields.fsync!));
+  // Without a kind of disk, the fsync time was stated as a number.
+  const lacksUnit = disk === null && ENDS_WITHOUT_UNIT.test(plainText(stated.fields.fsync!));
   if (!lacksUnit || fsyncMs === 0) return false;
-  if (fsyncMs < PLAUSIBLE_MS_MIN.fsync) return words.fsyncUnit(fsyncMs, rounded(1e3 * fsyncMs, 6));
-  return fsyncMs >= IMPLAUSIBLE_MS_MIN && words.fsyncMicroseconds(fsyncMs, rounded(fsyncMs / 1e3, 6));
+  if (fsyncMs < PLAUSIBLE_MS_MIN.fsync) return words.fsyncUnit(fsyncMs, secondsToMs(fsyncMs));
+  return fsyncMs >= IMPLAUSIBLE_MS_MIN && words.fsyncMicroseconds(fsyncMs, microsecondsToMs(fsyncMs));
 }
 
-/** Units are read in any letter case, but "1M" usually means a month, or a million. */
+/** Units are read in any letter case, so "1M" is a minute. Its author usually means a month, or a million. */
 export function misreadRetention({ stated }: Description, words: Words): string | false {
   const seconds = statedValue(stated, "retention");
-  const hasCapitalM = /^[\d. ]+M$/.test(stated.fields.retention?.normalize("NFKC").trim() ?? "");
-  return hasCapitalM && typeof seconds === "number" && words.retentionMinutes(seconds / 60);
+  // NFKC turns full-width digits and letters into ASCII.
+  const typed = stated.fields.retention?.normalize("NFKC").trim() ?? "";
+  if (!NUMBER_WITH_CAPITAL_M.test(typed) || typeof seconds !== "number") return false;
+  return words.retentionMinutes(seconds / 60);
+}
+
+function secondsToMs(seconds: number): number {
+  return rounded(1e3 * seconds, 6);
+}
+
+function microsecondsToMs(microseconds: number): number {
+  return rounded(microseconds / 1e3, 6);
 }

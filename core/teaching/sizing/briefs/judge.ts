@@ -37,7 +37,7 @@ export function judge(brief: Brief, attempt: Attempt): Judgement {
   const description = describeDesign(brief, attempt);
   const trials: Trial[] = [];
   for (const requirement of requirementsOf(brief)) {
-    const trial = trialOf(brief, description, requirement);
+    const trial = trialOf(requirement, { brief, description });
     trials.push(trial);
     if (trial.result !== "holds") return { kind: trial.result, description, trials };
   }
@@ -61,7 +61,8 @@ export function survives(design: Design, need: Need): boolean {
 
 export function holds(brief: Brief, design: Design): boolean {
   return isAllowed(brief, design) && brief.needs.every((need) => survives(design, need)) &&
-    (brief.latency === null || trialOf(brief, describeDesign(brief, design), "latency").result === "holds");
+    (brief.latency === null ||
+      trialOf("latency", { brief, description: describeDesign(brief, design) }).result === "holds");
 }
 
 const solutions = new WeakMap<Brief, readonly Design[]>();

@@ -1,4 +1,5 @@
-// Tests a design against each need of its brief, by the worst failure that the need covers.
+// In a sizing exercise, the reader places members in sites to meet a brief: a list of requirements, such as
+// "writes survive the loss of a site". A trial tests that design against one requirement, by its worst case.
 
 import { placedMembers, type Placement } from "#core/cluster/sites/placement.ts";
 import { firstVoterIn, type Loss, type Outage, writesContinue } from "../losses.ts";
@@ -6,12 +7,19 @@ import { writeLatencyMs } from "../model/client_view.ts";
 import type { Description } from "../model/description.ts";
 import type { Brief, LatencyLimit, Need } from "./brief.ts";
 
-/** One line of a brief, which is the exercise's list of requirements. "none" stands in for the needs of a brief that has none. */
+/**
+ * One line of a brief. A `Need` is a failure that writes must survive, "latency" is a limit on their duration, and
+ * "none" stands in for the needs of a brief that has none.
+ */
 export type Requirement = Need | "none" | "latency";
 
-/** A requirement's worst failure, and its result. Members are indexes into `placedMembers`, and sites into the description's. */
+/**
+ * A requirement's worst failure, and its result. A member is an index into `placedMembers(placement)`, and a site an
+ * index into `placement.sites`.
+ */
 export interface Trial {
   readonly requirement: Requirement;
+  /** The kind of failure, with its site if a whole site fails. */
   readonly loss: Loss;
   /** The member that is the leader when the failure happens. */
   readonly leader: number;
@@ -31,25 +39,31 @@ export function requirementsOf({ needs, latency }: Brief): readonly Requirement[
   return latency ? [...failures, "latency"] : failures;
 }
 
-export function trialOf(brief: Brief, description: Description, requirement: Requirement): Trial {
+/** @param description the reader's design: its placement of members, and the site of its leader. */
+export function trialOf(
+  requirement: Requirement,
+  { brief, description }: { readonly brief: Brief; readonly description: Description },
+): Trial {
   if (requirement === "latency") return slowestTrial(brief.latency!, description);
   const { placement } = description;
   const members = indexedMembers(placement);
-  const site = largestSiteOf(placement);
-  const hitsSite = requirement === "site" || requirement === "site+member";
-  // The failure takes the leader along, unless the brief says where the leader is.
-  const leaderSite = hitsSite && brief.latency === null ? site : description.leader;
+  const largestSite = largestSiteOf(placement);
+  const losesSite = requirement === "site" || requirement === "site+member";
+  // In the worst case the leader is in the failing site. But a brief with a latency limit says where the leader is.
+  const leaderSite = losesSite && brief.latency === null ? largestSite : description.leader;
   const leader = firstVoterIn(placement, leaderSite);
-  const siteMembers = members.filter((member) => member.site === site).map(({ index }) => index);
+  const siteMembers = members.filter(({ site }) => site === largestSite).map(({ index }) => index);
   const singleFailure = requirement === "none" ? [] : [leader];
-  const failed = hitsSite ? siteMembers : singleFailure;
+  const failed = losesSite ? siteMembers : singleFailure;
+
+  // Where two things are lost at once, one of them is a member that was stopped for an upgrade.
   const hasUpgrade = requirement === "two-members" || requirement === "site+member";
   const survivors = members.filter(({ index }) => !failed.includes(index));
   const upgraded = hasUpgrade ? memberToUpgrade(survivors, leader) : null;
   const outage = { down: upgraded === null ? failed : [upgraded, ...failed], cut: null };
   return {
     requirement,
-    loss: hitsSite ? { kind: requirement, site } : { kind: requirement },
+    loss: losesSite ? { kind: requirement, site: largestSite } : { kind: requirement },
     leader,
     upgraded,
     failed,
@@ -83,7 +97,10 @@ function memberToUpgrade(survivors: readonly IndexedMember[], leader: number): n
   return chosen?.index ?? null;
 }
 
-/** A design that is too slow with every member up is shown without an upgrade. */
+/**
+ * Tests the latency limit, with the leader and the clients in one site. If the limit also covers upgrades, one
+ * follower is down, unless the design is already too slow with every member up.
+ */
 function slowestTrial({ coversUpgrades, writeMsMax }: LatencyLimit, description: Description): Trial {
   const { placement, leader: site } = description;
   const leader = firstVoterIn(placement, site);
@@ -96,10 +113,10 @@ function slowestTrial({ coversUpgrades, writeMsMax }: LatencyLimit, description:
   };
   const healthy = trialWithout(null);
   if (!coversUpgrades || healthy.result !== "holds") return healthy;
-  const distanceOf = (member: IndexedMember) => placement.roundTripsMs[site]![member.site]!;
+  const roundTripMsTo = (member: IndexedMember) => placement.roundTripsMs[site]![member.site]!;
   const followers = indexedMembers(placement).filter(({ index }) => index !== leader);
   // Writes slow down most when the nearest follower is down.
-  const [nearest] = followers.sort((a, b) => distanceOf(a) - distanceOf(b));
+  const [nearest] = followers.sort((a, b) => roundTripMsTo(a) - roundTripMsTo(b));
   return nearest === undefined ? healthy : trialWithout(nearest.index);
 }
 
