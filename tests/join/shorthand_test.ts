@@ -120,6 +120,8 @@ Deno.test("no secret of discovery is remembered, and what remains is still a val
   const commands = [
     "--discovery=https://me:secret@d.example/secret --discovery-proxy=http://me:secret@p:1",
     "--discovery-token=secret --discovery-endpoints=me:secret@d:1,http://me:secret@e:1 --discovery-user=me:secret:secret",
+    "--discovery=https://d.example/secret --discovery-proxy=http://me:secret,secret@secret@p:1",
+    "--discovery-token=secret --discovery-endpoints=http://d:1,http://me:secret/secret@e:1",
   ];
   for (const command of commands) {
     const args = argumentsOf(flagsToRemember(flagsOf(command.split(" "))));

@@ -36,8 +36,11 @@ const NOT_REMEMBERED = [
 ];
 
 const REDACTED = "REDACTED";
-/** The login in each URL of a list, with or without a scheme: "me:secret@" in "https://me:secret@a,b". */
-const URL_LOGIN = /(?<before>^|,|:\/\/)[^/,]*@/g;
+/**
+ * All from the scheme, if there is one, to the last `@`: "me:secret@" in "https://me:secret@a". A password may
+ * contain a comma, so in a list of URLs this also takes the hosts before the last login.
+ */
+const UP_TO_LAST_LOGIN = /^(?<scheme>\w+:\/\/)?.*@/s;
 
 /** Where the settings of a start come from. */
 export interface Origin {
@@ -102,7 +105,7 @@ function redacted({ name, value }: { readonly name: string; readonly value: stri
       return value.split(":")[0]!;
     case "discovery-proxy":
     case "discovery-endpoints":
-      return value.replace(URL_LOGIN, "$<before>");
+      return value.replace(UP_TO_LAST_LOGIN, "$<scheme>");
     default:
       return value;
   }
