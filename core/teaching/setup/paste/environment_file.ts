@@ -21,6 +21,7 @@ const SYSTEMD_LINE = new RegExp(
 
 const QUOTED_PART = new RegExp(QUOTED, "g");
 const ANY_ESCAPE = new RegExp(ESCAPE, "g");
+const ESCAPE_OR_CHARACTER = new RegExp(`${ESCAPE}|[^]`, "g");
 /** Between double quotes, a backslash escapes only these characters. */
 const ESCAPE_IN_QUOTES = /\\["\\`$\n]/g;
 const COMMENT_OR_BLANK = /^\s*(?:[#;]|$)/;
@@ -48,8 +49,15 @@ function systemdValue(quoted: Traced, rest: Traced): Traced {
     const inside = slice(part, 1, -1);
     return part.text.startsWith("'") ? inside : replace(inside, ESCAPE_IN_QUOTES, unescaped);
   });
-  const value = join([...parts, replace(trim(rest), ANY_ESCAPE, unescaped)]);
+  const value = join([...parts, replace(withoutFinalBlanks(rest), ANY_ESCAPE, unescaped)]);
   return writtenAs(value, trim(join([quoted, rest])));
+}
+
+/** A blank that is escaped, or that comes before an escape, belongs to the value. */
+function withoutFinalBlanks(unquoted: Traced): Traced {
+  const tokens = matches(unquoted, ESCAPE_OR_CHARACTER);
+  const lastKept = tokens.findLastIndex((token) => trim(token).text !== "");
+  return join(tokens.slice(0, lastKept + 1));
 }
 
 /** An escaped line break joins two lines. */
