@@ -21,7 +21,9 @@ export interface Bundle {
 }
 
 /**
- * @param name the command's.
+ * The caller must have created the folder of bundles, and must hold this command's lock.
+ *
+ * @param name the name of the command.
  * @returns the bundle's entry file, relative to the project's root.
  */
 export function storeBundle(name: string, { files, sources }: Bundle): string {
@@ -32,9 +34,9 @@ export function storeBundle(name: string, { files, sources }: Bundle): string {
   const entry = `${folder}${name}.mjs`;
   const sourceStamps = sources.map((path) => [path, stampOf(path)] as const);
   // A source that was edited during the build may be in the bundle in its old version. Without a new manifest,
-  // the next command builds again.
+  // the next command builds again. A process builds one bundle, so the build began when the process did.
   const buildStartMs = performance.timeOrigin - FILE_CLOCK_LAG_MS;
-  const mayBeOutdated = sourceStamps.some(([, stamp]) => stamp.changedBeforeMs > buildStartMs);
+  const mayBeOutdated = sourceStamps.some(([, stamp]) => stamp.changeTimeMsMax > buildStartMs);
   if (mayBeOutdated) return entry;
 
   const outputPaths = [...files.keys()].map((path) => folder + path);

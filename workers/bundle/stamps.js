@@ -47,5 +47,6 @@ export function stampOf(path) {
   // Node and Deno agree only if both round down. Deno reports the change time in whole seconds.
   const modifiedMs = mtimeNs / 1_000_000n;
   const changedSecond = Number(ctimeNs / 1_000_000_000n);
-  return { text: `${size} ${modifiedMs} ${changedSecond}`, changedBeforeMs: (changedSecond + 1) * 1000 };
+  // `changeTimeMsMax` is the latest time at which the file can have changed.
+  return { text: `${size} ${modifiedMs} ${changedSecond}`, changeTimeMsMax: (changedSecond + 1) * 1000 };
 }

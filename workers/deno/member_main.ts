@@ -77,7 +77,7 @@ async function main(): Promise<number> {
     env,
     shorthand,
     isTerminal,
-    isCompleted: origin.isCompleted,
+    usesMemory: origin.usesMemory,
   });
   if (choice.kind === "refused") return refuse(choice);
   const completed = readShorthand(choice.args, env);
@@ -126,7 +126,7 @@ async function run(how: Run): Promise<number> {
   const started = shorthand === null
     ? await start(choice.args)
     : await (await import("./join/start.ts")).startByShorthand(
-      { shorthand, parse: configOf, tell, signal, isCompleted: how.isCompleted },
+      { shorthand, parse: configOf, tell, signal, usesMemory: how.usesMemory },
       start,
     );
   if (started === null) return 0;
@@ -144,7 +144,7 @@ async function run(how: Run): Promise<number> {
     // A script or a service that lists the members also restarts them.
     const isTold = started.local !== undefined && (isNarrated || !started.config.namesMembers);
     if (isTold) {
-      tell(...partingLines(started.config, how.isCompleted ? null : wholeSettings(how, started.config)));
+      tell(...partingLines(started.config, how.usesMemory ? null : wholeSettings(how, started.config)));
     }
     return 0;
   }

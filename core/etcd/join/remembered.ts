@@ -42,14 +42,17 @@ const REDACTED = "REDACTED";
  */
 const UP_TO_LAST_LOGIN = /^(?<scheme>\w+:\/\/)?.*@/s;
 
-/** Where the settings of a start come from. */
+/**
+ * Where the settings of a start come from. A start that no person typed, such as one by systemd, is a "service".
+ * As in etcd, it gets only its present settings, so that one which was deleted does not come back.
+ */
 export interface Origin {
   /** The settings of a configuration file or, without one, of the ETCD_* variables. They are never stored. */
   readonly ambient: FlagValues;
-  /** A person typed the command, so its flags are remembered. Any other start is a service. */
+  /** A person typed the command, so its flags are remembered. */
   readonly isTyped: boolean;
   /** Remembered flags may be added to the command. */
-  readonly isCompleted: boolean;
+  readonly usesMemory: boolean;
 }
 
 /** @param file the values of the configuration file, with its path as `config-file`. */
@@ -62,9 +65,10 @@ export function originOf({ flags, env, file, isTerminal }: {
   // etcd has neither --join nor --host, so these count as typed even without a terminal.
   const hasShorthand = "join" in flags || "host" in flags;
   const isTyped = file === null && (isTerminal || hasShorthand);
-  // A variable that names no flag, such as the ETCD_VER of installation guides, sets nothing.
+  // With ETCD_* variables, the environment describes the member, and no remembered flag may override it.
+  // A variable that names no flag, such as the ETCD_VER of installation guides, does not count.
   const hasVariables = FLAGS.some(({ name }) => env.has(envNameOf(name)));
-  return { ambient: file ?? flagsOf([], env), isTyped, isCompleted: isTyped && !hasVariables };
+  return { ambient: file ?? flagsOf([], env), isTyped, usesMemory: isTyped && !hasVariables };
 }
 
 /** The flags of a command line, and those that the environment adds. */
@@ -99,7 +103,7 @@ function redacted({ name, value }: { readonly name: string; readonly value: stri
       return REDACTED;
     case "discovery":
       // The URL's path is the token.
-      return `${URL.parse(value)?.origin}/${REDACTED}`;
+      return `${URL.parse(value)?.origin ?? ""}/${REDACTED}`;
     case "discovery-user":
       // The value is NAME or NAME:PASSWORD.
       return value.split(":")[0]!;
@@ -113,10 +117,11 @@ function redacted({ name, value }: { readonly name: string; readonly value: stri
 
 /** The remembered flags that still apply beside the given ones. */
 export function flagsToKeep(remembered: FlagValues, given: FlagValues): FlagValues {
-  // A joined member's URLs are in its join.json, and a new --host replaces any member's.
-  const hasOtherUrls = "join" in remembered || "host" in given;
-  const replaced = hasOtherUrls ? [...URL_FLAGS, "host"] : [];
-  return without(remembered, [...NOT_REMEMBERED, "join", ...replaced, ...Object.keys(given)]);
+  // A member that has joined keeps its own URLs, and those of its cluster, in another file: join.json.
+  const hasJoined = "join" in remembered;
+  const hasNewHost = "host" in given;
+  const addressFlags = hasJoined || hasNewHost ? ["join", "host", ...URL_FLAGS] : [];
+  return without(remembered, [...NOT_REMEMBERED, ...addressFlags, ...Object.keys(given)]);
 }
 
 export function argumentsOf(flags: FlagValues): string[] {

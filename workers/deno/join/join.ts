@@ -7,7 +7,7 @@ import { expanded, type Shorthand, type UrlFlags } from "#core/etcd/join/shortha
 import type { Tell } from "../narration.ts";
 import type { JoinedDir, JoinRecord } from "./joined_dir.ts";
 
-export interface Join extends Pick<Origin, "isCompleted"> {
+export interface Join extends Pick<Origin, "usesMemory"> {
   readonly shorthand: Shorthand;
   readonly parse: (args: readonly string[]) => MemberConfig | Refusal;
   readonly tell: Tell;

@@ -59,7 +59,7 @@ async function startJoining(join: Join, start: Start): Promise<RunningMember | R
   if (joiner?.kind !== "joiner") return joiner;
   const { shorthand, tell } = join, { dir, urls, record: { name, added: { id } } } = joiner;
   const record = earlier.find((one) => one.dataDir === dir.path && one.cluster !== null)?.start ?? undefined;
-  const kept = join.isCompleted ? flagsToKeep(record?.flags ?? {}, Object.fromEntries(shorthand.given)) : {};
+  const kept = join.usesMemory ? flagsToKeep(record?.flags ?? {}, Object.fromEntries(shorthand.given)) : {};
   const args = [...etcdArguments(shorthand, joiner), ...argumentsOf(kept)];
   if (!joiner.isNew) tell(resumingLine({ name, dataDir: dir.path }, kept));
   if (joiner.isNew) {

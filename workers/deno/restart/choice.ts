@@ -20,8 +20,8 @@ export interface Command {
   readonly shorthand: Shorthand | null;
   /** A script that names no member means `default`, as with etcd. */
   readonly isTerminal: boolean;
-  /** See `Origin`. */
-  readonly isCompleted: boolean;
+  /** Remembered flags may be added to the command. */
+  readonly usesMemory: boolean;
 }
 
 export interface Choice {
@@ -32,10 +32,10 @@ export interface Choice {
 }
 
 export async function chooseMember(command: Command): Promise<Choice | Refusal> {
-  const { args, env, shorthand, isCompleted } = command, given = flagsOf(args, env);
+  const { args, env, shorthand, usesMemory } = command, given = flagsOf(args, env);
   const joins = shorthand !== null && shorthand.join.length > 0;
   const asItStands: Choice = { kind: "choice", args, lines: [] };
-  if (!joins && (!isCompleted || hasClusterFlags(given))) return asItStands;
+  if (!joins && (!usesMemory || hasClusterFlags(given))) return asItStands;
   const held = joins ? await meantByJoin(given, shorthand) : meantByName(given, command);
   if (held === null) return asItStands;
   if ("kind" in held) return held;
@@ -50,7 +50,7 @@ export async function chooseMember(command: Command): Promise<Choice | Refusal> 
     const join = cluster.slice(0, ADDRESS_COUNT_MAX).join();
     return { kind: "choice", args: argumentsOf({ join, ...own, ...selectors }), lines: [] };
   }
-  const kept = isCompleted ? flagsToKeep(start?.flags ?? {}, given) : {};
+  const kept = usesMemory ? flagsToKeep(start?.flags ?? {}, given) : {};
   return {
     kind: "choice",
     args: argumentsOf({ ...kept, ...without(own, ["join"]), ...selectors }),

@@ -20,7 +20,7 @@ import { startPathIn, type StartRecord } from "./start_file.ts";
 
 /**
  * One start of a member. From `Origin` it has `ambient`, `isTyped` (a person ran the command, and not a service
- * manager) and `isCompleted` (remembered flags may be added to the command).
+ * manager) and `usesMemory` (remembered flags may be added to the command).
  */
 export interface Start extends Origin {
   /** The flags of the command line, with the remembered ones that complete it. */
@@ -60,7 +60,7 @@ function lostRestrictionWarning(start: Start, earlier: StartRecord): string | nu
 
 /** Lists the remembered flags that this start does not get. */
 function unappliedFlagsWarning(start: Start, earlier: StartRecord): string | null {
-  if (start.isCompleted) return null;
+  if (start.usesMemory) return null;
   const settings = settingsOf(start);
   // `flagsToKeep` always leaves out --join, which the warning has to name too.
   const join = "join" in settings ? undefined : earlier.flags.join;

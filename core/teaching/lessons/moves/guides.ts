@@ -1,5 +1,6 @@
 // Solves the lesson steps in which the reader chooses moves freely to reach a goal. For each goal, a guide finds
-// a move that leads towards it from any state of the cluster. The hint describes that move, and "Show me" makes it.
+// a move that leads towards it, from any state that the step's own moves can reach and in which the goal is still
+// open. The hint describes that move, and "Show me" makes it.
 
 import { compareLogPosition } from "#core/member/raft/log_position.ts";
 import { majorityOf } from "#core/member/raft/quorum.ts";
@@ -10,7 +11,7 @@ import { holds, isConnected, type MemberPosition, newestWriteIn, type Position }
 export interface Guide {
   /** The moves that it can advise. The step needs a hint for each. */
   readonly verbs: readonly Verb[];
-  /** The goal is to erase the newest write of the set-up, which the functions get as `write`. */
+  /** The goal is to erase the newest write that exists when the step begins. The functions get it as `write`. */
   readonly isAboutWrite: boolean;
   nextMove(position: Position, write: LogCell): Move;
   /** Whether the reader's moves have made the goal impossible. */
@@ -19,6 +20,7 @@ export interface Guide {
 
 /** The key is the name of the condition that states the goal in lesson.txt. */
 export const GUIDES: Readonly<Record<string, Guide>> = {
+  // An "open" entry is one that is not committed.
   "open-entry-erased": {
     verbs: ["campaign", "restart", "rejoin"],
     isAboutWrite: true,
@@ -65,8 +67,11 @@ function towardsErasing({ members }: Position, write: LogCell): Move {
 
   const newestTerm = Math.max(...connected.map(({ term }) => term));
   const hasLeader = connected.some(({ isLeader, term }) => isLeader && term === newestTerm);
+  // A leader with the write would have committed it. So this one lacks it, and has overwritten each copy that it
+  // can reach.
   if (hasLeader) return bringBack(holders);
 
+  // A leader of an older term cannot campaign until it has stepped down.
   const candidates = others.filter((member) => isConnected(member) && !member.isLeader);
   const winner = candidates.find((member) => votesFor(member, connected) >= majorityOf(members.length));
   if (winner) return moveOn("campaign", winner);
@@ -86,7 +91,7 @@ function towardsRefusal({ members }: Position, write: LogCell): Move {
   return holders.some(isConnected) ? moveOn("campaign", candidate) : bringBack(holders);
 }
 
-/** For a stale read, one member has to miss a write that a majority commits. */
+/** For a stale read, one member has to miss a write that a majority commits. This step offers no crashes. */
 function towardsStaleRead(position: Position): Move {
   const { members } = position;
   const newestWrite = newestWriteIn(position)!;
@@ -103,6 +108,7 @@ function crashLastRunning({ members }: Position): Move {
   return moveOn("crash", lastRunning);
 }
 
+/** The goal is met as soon as this site fails, so it is never down here. */
 function failLargestSite({ members }: Position): Move {
   const membersBySite = Map.groupBy(members, ({ site }) => site!);
   const largestFirst = [...membersBySite].toSorted(([, a], [, b]) => b.length - a.length);
@@ -110,7 +116,7 @@ function failLargestSite({ members }: Position): Move {
   return { verb: "fail", target: site };
 }
 
-/** Repairs the first of these members that is stopped or isolated. */
+/** Repairs the first of these members that is stopped or isolated. There must be one. */
 function bringBack(members: readonly MemberPosition[]): Move {
   const absent = members.find((member) => !isConnected(member))!;
   return moveOn(absent.isRunning ? "rejoin" : "restart", absent);

@@ -1,4 +1,5 @@
 // Decides whether one member can connect to another at the peer URLs that --initial-cluster gives that one.
+// Where the answer depends on something that the paste does not show, such as DNS, each step throws `CannotTell`.
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
@@ -17,6 +18,7 @@ import {
   placesOf,
 } from "../member/member.ts";
 import { notListening } from "../member/own_entry.ts";
+import type { Container } from "../paste/launch.ts";
 import { type Machines, shareMachine } from "./machines.ts";
 import { DOCKER_ADDRESS } from "./ports.ts";
 
@@ -73,17 +75,29 @@ function portReached(call: Call): number | Fault {
   const container = isolatedContainer(target);
   if (container === undefined) return url.port;
   if (hasHost(container, host)) return sharesNetwork(call) ? url.port : urlFault("noRoute", call);
+  return publishedPortReached(container, call);
+}
 
-  // The host is none of the container's own, so the call must come in through a published port.
+/** The call names none of the container's own hosts, so only a port that the container publishes can let it in. */
+function publishedPortReached(container: Container, call: Call): number | Fault {
+  const { target, url, host } = call;
   const published = container.ports.find((port) => {
     const isLoopbackOnly = port.host.startsWith("127.");
     return port.outer === url.port && (isLocal(host) || !isLoopbackOnly);
   });
-  const mayBeContainerName = !isAddress(host) && (published === undefined || !host.includes("."));
-  if (mayBeContainerName) throw cannotTell("resolve", call);
+  if (!isAddress(host)) {
+    // A full domain name with a published port is taken to be the machine's. Any other name may be an alias of
+    // the container that the paste does not show.
+    const isMachineName = host.includes(".") && published !== undefined;
+    if (!isMachineName) throw cannotTell("resolve", call);
+  }
   if (published !== undefined) return published.inner;
+
+  // The container has fixed addresses, and this is none of them.
   if (container.addresses.length > 0) return urlFault("noRoute", call);
+  // Docker picks the container's address, and may pick this one.
   if (DOCKER_ADDRESS.test(host)) throw cannotTell("address", call);
+  // The address is the machine's, where the port is closed.
   const at = container.ports[0]?.at ?? target.launch.span.from;
   return fault("notPublished", { value: `${url.port}`, places: [at] });
 }
@@ -98,8 +112,11 @@ function sharesNetwork(call: Call): boolean {
   const resolvesNames = to.networks.some((network) =>
     network !== "bridge" && from.networks.includes(network)
   );
-  if (!resolvesNames && to.ports.some(({ outer }) => outer > 0)) throw cannotTell("resolve", call);
-  return resolvesNames;
+  if (resolvesNames) return true;
+  // The name may also be the machine's in DNS. A call could then arrive through a port with a fixed number.
+  const hasFixedPort = to.ports.some(({ outer }) => outer > 0);
+  if (hasFixedPort) throw cannotTell("resolve", call);
+  return false;
 }
 
 /** Whether a listener that is bound to this host gets the call. */
@@ -107,11 +124,15 @@ function acceptsHost(listener: Endpoint, call: Call): boolean {
   const { host } = call;
   const bound = resolved(listener.host, call.machines.hosts);
   if (isWildcard(bound)) return true;
+  // A call enters a container at its own address. A listener on a foreign one would have stopped the member.
   if (isolatedContainer(call.target)) return !isLocal(bound);
-  if (bound === host || (isWildcard(host) && bound === "127.0.0.1")) return true;
+  if (bound === host) return true;
+  // A call to 0.0.0.0 arrives on loopback.
+  if (isWildcard(host) && bound === "127.0.0.1") return true;
   if (isLocal(bound) || isLocal(host)) return false;
-  // A name is assumed to lead to its machine. With two different addresses, NAT may translate one into the other.
+  // A name is assumed to lead to the listener's address.
   if (!isAddress(host)) return true;
+  // The two addresses differ, but NAT may translate one into the other.
   throw cannotTell("address", call);
 }
 

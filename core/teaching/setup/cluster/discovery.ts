@@ -7,7 +7,7 @@ import {
   advertisedUrls,
   isJoining,
   listingOf,
-  ownEntries,
+  ownListPart,
   placeOf,
   textOf,
   usesDiscovery,
@@ -58,7 +58,7 @@ function listFromService(
   const names = new Set(registered.map(({ name }) => name));
   const size = discoverySize ?? Math.max(ASSUMED_SIZE_MIN, members.length);
   const isFull = registered.length === size && names.size === size;
-  return isFull && TOKEN_URL.test(token) ? registered.map(ownEntries).join() : null;
+  return isFull && TOKEN_URL.test(token) ? registered.map(ownListPart).join() : null;
 }
 
 const FINAL_DOT = /\.$/;

@@ -19,7 +19,7 @@ import {
   LISTEN_PEER,
   listingOf,
   type Member,
-  ownEntries,
+  ownListPart,
   textOf,
   type UrlFlag,
 } from "../member/member.ts";
@@ -100,7 +100,7 @@ export function commonListProposal(check: Check): Proposal {
   const isListFault = LIST_FAULTS.includes(culprits[0]!.fault!.kind);
   const isSupported = isListFault && missing.length === 0 && members.every(canBeListed);
   return proposal("ownEntries", {
-    [INITIAL_CLUSTER]: isSupported ? members.map(ownEntries).join() : undefined,
+    [INITIAL_CLUSTER]: isSupported ? members.map(ownListPart).join() : undefined,
   });
 }
 

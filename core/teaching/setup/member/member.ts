@@ -58,7 +58,7 @@ export function memberOf(launch: Launch, settings: Settings): Member {
   const given = settings.get(INITIAL_CLUSTER)?.value.text ?? DEFAULT_LIST;
   // Without a list, a named member founds a cluster of its own. (UpdateDefaultClusterFromName)
   const isAlone = given === DEFAULT_LIST && name !== "default";
-  const list = isAlone ? ownEntries({ name, urls }) : given;
+  const list = isAlone ? ownListPart({ name, urls }) : given;
   return { launch, settings, name, urls, ...listingOf(list, name) };
 }
 
@@ -76,7 +76,7 @@ export function listingOf(list: string, ownName: string): Listing {
 }
 
 /** Its name and advertised URLs as a part of a list, such as `db1=http://10.0.1.10:2380`. */
-export function ownEntries({ name, urls }: Pick<Member, "name" | "urls">): string {
+export function ownListPart({ name, urls }: Pick<Member, "name" | "urls">): string {
   return urls[ADVERTISE_PEER].map(({ url }) => `${name}=${url}`).join();
 }
 
@@ -84,9 +84,10 @@ export function advertisedUrls({ urls }: Member): string[] {
   return urls[ADVERTISE_PEER].map(({ url }) => url);
 }
 
-/** Whether the first member's list has one of the second one's URLs. */
-export function listsMember({ entries }: Member, { listedUrls }: Member): boolean {
-  return [...entries.values()].some((urls) => listedUrls.some(({ url }) => urls.includes(url)));
+/** Whether the member's list has one of the peer's URLs. */
+export function listsMember(member: Member, peer: Member): boolean {
+  const urlsInList = [...member.entries.values()].flat();
+  return peer.listedUrls.some(({ url }) => urlsInList.includes(url));
 }
 
 /** The value of a setting, or else etcd's default, or else an empty string. */
@@ -106,6 +107,7 @@ export function isJoining(member: Member): boolean {
   return textOf(member, CLUSTER_STATE) === "existing";
 }
 
+/** By v2 discovery or DNS. A member with the flags of v3 discovery gets no verdict at all. */
 export function usesDiscovery(member: Member): boolean {
   return isSet(member, "discovery") || isSet(member, "discovery-srv");
 }
@@ -119,12 +121,16 @@ export function isolatedContainer({ launch: { container } }: Member): Container 
   return container?.networks.includes("host") ? undefined : container;
 }
 
-/** The offsets at which these flags and their values are written, or else that of the member's name or start. */
+/** The offsets in the paste at which to mark a fault in these settings. */
 export function placesOf({ settings, launch }: Member, ...flags: readonly string[]): number[] {
   const given = flags.flatMap((flag) => settings.get(flag) ?? []);
+  // A flag is marked at its name. A variable or a file's key is marked at its value too, which may stand elsewhere.
   const places = given.flatMap(({ source, at, value }) => source === "flag" ? [at] : [at, startOf(value)]);
+  // Text that is not in the paste has the offset -1.
   const written = places.filter((at) => at >= 0);
-  return written.length > 0 ? written : [settings.get("name")?.at ?? launch.span.from];
+  if (written.length > 0) return written;
+  // The settings are missing, so the mark goes to the member's name, or else to its first line.
+  return [settings.get("name")?.at ?? launch.span.from];
 }
 
 export function placeOf(member: Member, ...flags: readonly string[]): number {

@@ -1,5 +1,6 @@
 // Parses a file of `NAME=value` lines as systemd, `docker run --env-file` and a shell do. The three differ in how
-// they treat quotes and comments.
+// they treat quotes and comments. `Traced` text knows where in the paste each character stands, and `slice`, `join`,
+// `replace` and `trim` are the string operations that keep this.
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
@@ -8,11 +9,15 @@ import { Shell } from "./shell.ts";
 import { join, matches, replace, slice, startOf, type Traced, trim, writtenAs } from "./traced.ts";
 import { assignmentIn, ESCAPE, QUOTED } from "./words.ts";
 
-// The parts of a line such as `ETCD_NAME = "db" 1`, in order. (systemd's parse_env_file_internal)
+// systemd reads a line as a name, any quoted parts, and the unquoted rest. (parse_env_file_internal)
+//
+//   ETCD_NAME = "db" '-' 1     has the value db-1
+//   name        quoted   rest
 const NAME = String.raw`(?<name>\w+)[ \t]*=[ \t]*`;
 /** Quotes count only at the start of the value, and may span lines. */
 const QUOTED_PARTS = String.raw`(?<quoted>(?:(?:${QUOTED})[ \t]*)*)`;
 const REST_OF_LINE = String.raw`(?<rest>(?:[^\n\\]|${ESCAPE})*)`;
+/** A comment, or a line that is no assignment. */
 const OTHER_LINE = String.raw`(?<other>[^\n]+)`;
 const SYSTEMD_LINE = new RegExp(
   String.raw`^[ \t]*(?:${NAME}${QUOTED_PARTS}${REST_OF_LINE}|${OTHER_LINE})`,
@@ -50,7 +55,9 @@ function systemdValue(quoted: Traced, rest: Traced): Traced {
     return part.text.startsWith("'") ? inside : replace(inside, ESCAPE_IN_QUOTES, unescaped);
   });
   const value = join([...parts, replace(withoutFinalBlanks(rest), ANY_ESCAPE, unescaped)]);
-  return writtenAs(value, trim(join([quoted, rest])));
+  // A correction replaces all that was written, with its quotes.
+  const source = trim(join([quoted, rest]));
+  return writtenAs(value, source);
 }
 
 /** A blank that is escaped, or that comes before an escape, belongs to the value. */
@@ -82,6 +89,7 @@ export function shellVariables(file: Traced, budget: ExpansionBudget): Environme
     command([program]) {
       throw new CannotTell("syntax", "shell", startOf(program!));
     },
+    // A here-document that writes a file sets no variable.
     file() {},
   });
   if (!isValid) throw new CannotTell("syntax", "shell", startOf(file));

@@ -13,9 +13,9 @@ import type { AnswerStrings } from "./en.ts";
 type Words = AnswerStrings["notices"];
 
 /** etcd's histograms are in seconds. A number of milliseconds below this was probably copied from one. */
-const PLAUSIBLE_MS_MIN = { fsync: 0.3, roundTrip: 0.2 };
+const LOOKS_LIKE_SECONDS_BELOW = { fsync: 0.3, roundTrip: 0.2 };
 /** Benchmarks such as fio print microseconds. A number of milliseconds from this on was probably one of those. */
-const IMPLAUSIBLE_MS_MIN = 1_000;
+const LOOKS_LIKE_MICROSECONDS_FROM = 1_000;
 /** Machines that are this far apart are not in one building. */
 const DISTANT_MS_MIN = 10;
 
@@ -37,10 +37,14 @@ const NUMBER_WITH_CAPITAL_M = /^[\d. ]+M$/;
 
 /** Whether distances that suggest several sites were given for a cluster that has one. */
 export function isMeantToSpread({ placement, stated: { roundTrips } }: Description): boolean {
-  if (placement.sites.length > 1 || memberCountOf(placement) === 1 || isAssumed(roundTrips)) return false;
+  if (placement.sites.length > 1 || memberCountOf(placement) === 1) return false;
+  // A description also carries round trips that no user gave, such as those of the default table.
+  if (isAssumed(roundTrips)) return false;
+  // "all" is a single value for every pair of sites, as in `--rtt 2`.
   const betweenSitesMs = roundTrips.get("all") ?? 0;
+  const isAsFarAsZones = betweenSitesMs >= DISTANCES_MS.zones;
   const withinSiteMs = placement.roundTripsMs[0]![0]!;
-  return betweenSitesMs >= DISTANCES_MS.zones || withinSiteMs >= DISTANT_MS_MIN;
+  return isAsFarAsZones || withinSiteMs >= DISTANT_MS_MIN;
 }
 
 /** The notices about the placement: the sites, their numbers of members, and the round trips between them. */
@@ -77,22 +81,19 @@ function isListOfSizes({ placement, stated }: Description): boolean {
   const counts = placement.sites.map(({ voters }) => voters);
   // A placement is usually written with its largest site first, and a list of sizes with the smallest.
   const isRising = counts.every((count, index) => index === 0 || count > counts[index - 1]!);
+  // Sizes worth comparing include one that tolerates a failure. "1 2" is rather a placement.
+  const hasTolerantSize = counts.at(-1)! >= 3;
   const typed = plainText(stated.typedSites ?? "");
-  return isRising && counts.at(-1)! >= 3 && LIST_OF_DIGITS.test(typed);
+  return isRising && hasTolerantSize && LIST_OF_DIGITS.test(typed);
 }
 
-/**
- * The members of a cluster with one site, spread over up to three. Learners stay in the first site, unless there is
- * only one voter.
- */
+/** The voters of a cluster with one site, spread over up to three. */
 function suggestedSpreadOf({ placement }: Description): string {
-  const [only] = placement.sites;
-  const [first, ...others] = spreadOver(["A", "B", "C"], only!.voters);
-  const learners = { name: "B", voters: 0, learners: only!.learners };
-  const sites = others.length === 0
-    ? [first!, learners]
-    : [{ ...first!, learners: only!.learners }, ...others];
-  return printPlacement({ sites });
+  const { voters, learners } = placement.sites[0]!;
+  const [first, ...others] = spreadOver(["A", "B", "C"], voters);
+  // A single voter cannot be spread, so its learners get the second site.
+  if (voters === 1) return printPlacement({ sites: [first!, { name: "B", voters: 0, learners }] });
+  return printPlacement({ sites: [{ ...first!, learners }, ...others] });
 }
 
 function misreadRoundTrips({ placement, stated }: Description, words: Words): readonly (string | false)[] {
@@ -100,8 +101,8 @@ function misreadRoundTrips({ placement, stated }: Description, words: Words): re
   const statedMs = sitePairs(sites.length).flatMap((pair) =>
     statedRoundTripMs(stated.roundTrips, pair) ?? []
   );
-  const tinyMs = statedMs.find((ms) => ms > 0 && ms < PLAUSIBLE_MS_MIN.roundTrip);
-  const hugeMs = statedMs.find((ms) => ms >= IMPLAUSIBLE_MS_MIN);
+  const tinyMs = statedMs.find((ms) => ms > 0 && ms < LOOKS_LIKE_SECONDS_BELOW.roundTrip);
+  const hugeMs = statedMs.find((ms) => ms >= LOOKS_LIKE_MICROSECONDS_FROM);
   const withinSitesMs = sites.map((_, site) => roundTripsMs[site]![site]!);
   const widestSiteMs = Math.max(...withinSitesMs);
   const hasWideSite = sites.length > 1 && widestSiteMs >= DISTANT_MS_MIN;
@@ -116,8 +117,9 @@ export function misreadFsync({ stated, disk, fsyncMs }: Description, words: Word
   // Without a kind of disk, the fsync time was stated as a number.
   const lacksUnit = disk === null && ENDS_WITHOUT_UNIT.test(plainText(stated.fields.fsync!));
   if (!lacksUnit || fsyncMs === 0) return false;
-  if (fsyncMs < PLAUSIBLE_MS_MIN.fsync) return words.fsyncUnit(fsyncMs, secondsToMs(fsyncMs));
-  return fsyncMs >= IMPLAUSIBLE_MS_MIN && words.fsyncMicroseconds(fsyncMs, microsecondsToMs(fsyncMs));
+  if (fsyncMs < LOOKS_LIKE_SECONDS_BELOW.fsync) return words.fsyncUnit(fsyncMs, secondsToMs(fsyncMs));
+  if (fsyncMs < LOOKS_LIKE_MICROSECONDS_FROM) return false;
+  return words.fsyncMicroseconds(fsyncMs, microsecondsToMs(fsyncMs));
 }
 
 /** Units are read in any letter case, so "1M" is a minute. Its author usually means a month, or a million. */

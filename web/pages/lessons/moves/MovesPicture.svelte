@@ -29,23 +29,27 @@ const page = getPage();
 const session = getSession();
 let width = $state(0);
 
+/** The state of the cluster that the page draws. */
 const { frame } = $derived(session);
 const { lesson, view } = $derived(lessonSession);
 const attempt = $derived(view.attempt!);
+/** The state of the members after the latest move, what that move did, and how far the attempt has come. */
 const { position, report, stage } = $derived(attempt);
-/** `frame`, the drawn state of the cluster, catches up with a move one animation frame later. */
+/** The frame catches up with a move one animation frame later. */
 const isFrameBehind = $derived(frame.run?.hash !== view.run?.hash);
+/** False while the frame still shows the cluster of the previous size. */
 const hasAllMembers = $derived(frame.members.length === position.members.length);
 const showsMoves = $derived(stage !== "vote" && stage !== "reached");
 
 /** Without sites, the members stay in one box and in their order, so that no button moves. */
 const groups = $derived.by(() => {
-  const found = groupsOf(frame, []);
-  if (frame.layout !== undefined) return found;
+  const found = groupsOf(frame);
+  const hasSites = frame.layout !== undefined;
+  if (hasSites) return found;
   const hasQuorum = found.some(({ state }) => state === "quorum");
   return [{ site: null, members: frame.members, state: hasQuorum ? "quorum" : "noQuorum" } as const];
 });
-/** The log index of each row under the members. Null in a step that shows no logs. */
+/** The log index of each row under the members. Null unless the step shows the ends of their logs. */
 const indexes = $derived(step.shows?.kind === "ends" ? logRows(position, step.shows.from) : null);
 const layout = $derived.by(() => {
   const memberCounts = groups.map(({ members }) => members.length);
@@ -65,6 +69,7 @@ const [result, ...reasons] = $derived.by(() => {
 });
 const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 
+/** Svelte runs this again after each move, because it reads `report`. */
 function keepInView(caption: HTMLElement): void {
   if (report !== null) caption.scrollIntoView({ block: "nearest" });
 }

@@ -17,6 +17,7 @@ interface Props {
 let { election, position, layout, text }: Props = $props();
 const page = getPage();
 
+/** The tally has a part for every member, also for one that did not reply. */
 function voteOf(voter: MemberId): VoteLabel {
   const answer = election.tally.parts.find(({ member }) => member === voter)!;
   return voteLabelOf(answer, election);
@@ -26,12 +27,14 @@ function voteOf(voter: MemberId): VoteLabel {
 <ul class="plain-list hstack align-top text-center" style:margin-left="{layout.firstSlotLeft}px">
   {#each position.members as { id, name } (id)}
     {@const label = voteOf(id)}
+    {@const namePrefix = page.text.about(name, "")}
     <li
       class="ballot"
       class:refusal={label === "longer" || label === "laterTerm"}
       style:width="{layout.slotWidth}px"
       data-vote={label}>
-      <span class="visually-hidden">{page.text.about(name, "")}</span>{text.votes[label]}
+      <!-- A screen reader gets "infra2: yes". -->
+      <span class="visually-hidden">{namePrefix}</span>{text.votes[label]}
     </li>
   {/each}
 </ul>

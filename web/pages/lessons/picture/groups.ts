@@ -17,7 +17,7 @@ export interface MemberGroup {
 }
 
 /** @param plannedSites sites that the step is going to add a member to. They are drawn while still empty. */
-export function groupsOf(frame: ClusterFrame, plannedSites: readonly string[]): readonly MemberGroup[] {
+export function groupsOf(frame: ClusterFrame, plannedSites: readonly string[] = []): readonly MemberGroup[] {
   const holders = [...quorumIn(frame).holders.map((at) => frame.members[at]!), ...splitLeaders(frame)];
   const isServed = (member: HostedMember) =>
     isUp(member) && holders.some(({ id }) => linkState(frame.cuts, id, member.id) === "open");
