@@ -62,12 +62,8 @@ async function recordReadme(browser: Browser, url: string): Promise<void> {
   await page.evaluate((name) => flotilla.restart(name), first);
   await film(always, 15);
   const second = (await leaderOf(page))!;
-  await page.evaluate(async (leader) => {
-    const names = flotilla.members().map(({ name }) => name);
-    const near = [leader, names[(names.indexOf(leader) + 1) % names.length]!];
-    const far = names.filter((name) => !near.includes(name));
-    await Promise.all(near.flatMap((a) => far.map((b) => flotilla.cut(a, b))));
-  }, second);
+  await page.getByRole("button", { name: "Partition", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Leave the leader with a minority" }).click();
   await write();
   await film(replaced(second), 20);
   await write();
