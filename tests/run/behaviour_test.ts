@@ -116,22 +116,6 @@ Deno.test("files, links and shared moments keep the behaviour and its state", as
   }
 });
 
-// Each line holds a name, the hash two seconds after the saved moment, and the file or link. Never regenerate them.
-for (const file of ["before_format_10.txt", "format_13/runs.txt"]) {
-  for (const line of Deno.readTextFileSync(new URL(file, import.meta.url)).trim().split("\n")) {
-    const [name, hashAfterTwoSeconds, saved] = line.split("\t") as [string, string, string];
-    Deno.test(`${file}: ${name} replays and continues to its old hash`, async () => {
-      const run = opened(
-        saved.startsWith("{") ? readRunText(saved) : await readRunQuery(new URLSearchParams(saved)),
-      );
-
-      run.advanceTo(run.nowMs + 2_000);
-
-      assert.equal(run.hash, hashAfterTwoSeconds);
-    });
-  }
-}
-
 Deno.test("a scenario that names no behaviour plays as in release 0.6.0", () => {
   const runner = new ScenarioRunner();
   const commands = "cluster seed=3 snapshot-count=5 catch-up=1; run until=converged; crash follower; " +

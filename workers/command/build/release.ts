@@ -13,6 +13,7 @@ const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const USAGE = "usage: ./flotilla release [VERSION]";
 const CHANGES = `${ROOT}CHANGELOG.md`;
 const OUT = `${ROOT}release`;
+const SAMPLES = "tests/run/samples";
 
 async function main([version, ...others]: readonly string[]): Promise<void> {
   if (version === "--help" || version === "-h") return console.log(USAGE);
@@ -34,13 +35,18 @@ async function main([version, ...others]: readonly string[]): Promise<void> {
   }
 }
 
-/** Sets the version in package.json and its lockfile, renames the changelog's "Next" section, and commits. */
+/**
+ * Writes the samples of a new format of runs, sets the version in package.json and its lockfile, renames the
+ * changelog's "Next" section, and commits.
+ */
 async function setVersion(version: string): Promise<void> {
   const path = `${ROOT}package.json`;
   const text = await Deno.readTextFile(path);
   const changes = await Deno.readTextFile(CHANGES);
   if (JSON.parse(text).version === version) return;
   if (!/^## Next\n/m.test(changes)) fail('CHANGELOG.md has no changes under "## Next"');
+  await run(ROOT, Deno.execPath(), "run", "-A", `${SAMPLES}/write.ts`);
+  await run(ROOT, "git", "add", `${SAMPLES}/released`);
   await Deno.writeTextFile(path, text.replace(/"version": "[^"]*"/, `"version": "${version}"`));
   const lockfile = JSON.parse(await Deno.readTextFile(`${ROOT}package-lock.json`));
   lockfile.version = version;

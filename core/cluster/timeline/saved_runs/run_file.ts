@@ -71,6 +71,7 @@ const VERSIONS: readonly number[] = [
   PLAYHEAD_RUN_VERSION,
   ...BEHAVIOUR_VERSIONS.values(),
 ];
+export const NEWEST_RUN_VERSION = Math.max(...VERSIONS);
 /**
  * Longest text that is read, in characters; far below what would crash a tab. A captured live cluster holds
  * its keys nine times, with two characters for each byte: in the log, on the disk and in the store of each of
