@@ -234,18 +234,51 @@ campusTest("a clone that another system has used gets this system's packages", a
   assert.equal((await clone.run("./flotilla build")).output, "leaf 1.0.0, native\n");
 });
 
-campusTest("an install that lacks a package, or has another layout, is repaired", async ({ clone }) => {
+campusTest("an install that lacks a package, or has a damaged record, is repaired", async ({ clone }) => {
   await clone.run("./flotilla build");
   for (
     const damage of [
       "rm -r node_modules/@campus/leaf",
       "echo '{' > node_modules/.package-lock.json",
-      "rm -r node_modules; mkdir -p node_modules/.deno node_modules/.runtime",
     ]
   ) {
     assert.match((await clone.run(`${damage}; ./flotilla build`)).output, PAGE, damage);
   }
 });
+
+const DENO_ALONE = "rm ../path/node ../path/npm; PATH=$PWD/../path deno task -q build";
+
+for (const [installer, command] of Object.entries({ npm: "./flotilla build", Deno: DENO_ALONE })) {
+  campusTest(`${installer} installs over the linked packages of 0.6.0`, async ({ clone, plain }) => {
+    const env = { NPM_CONFIG_REGISTRY: plain };
+    clone.installDeno();
+    const linked = await clone.run(
+      "sed -i s/hoisted/isolated/ deno.json && deno install && sed -i s/isolated/hoisted/ deno.json && " +
+        "test -L node_modules/page",
+      env,
+    );
+    assert.equal(linked.code, 0, linked.output);
+
+    const { output } = await clone.run(command, env);
+
+    assert.match(output, PAGE);
+    assert.equal(clone.has("node_modules/.deno/page@1.0.0"), false);
+  });
+}
+
+for (const first of ["./flotilla build", "deno task build"]) {
+  campusTest(`after ${first}, an update keeps the files of a running command`, async ({ clone, plain }) => {
+    const env = { NPM_CONFIG_REGISTRY: plain };
+    clone.installDeno();
+    await clone.run(`${first}; mkdir node_modules/.vite; touch node_modules/page/witness`, env);
+    clone.lock("1.1.0");
+
+    const { output } = await clone.run("./flotilla build", env);
+
+    assert.match(output, /\nleaf 1\.1\.0, native\n$/);
+    assert(clone.has("node_modules/.vite") && clone.has("node_modules/page/witness"));
+  });
+}
 
 for (const signal of ["INT", "KILL"]) {
   campusTest(`an install that SIG${signal} has interrupted is done again`, async ({ clone, registry }) => {

@@ -62,12 +62,21 @@ export function denoRecord() {
   return `${PLATFORM}\n${readText(pathOf("deno.lock"))}`;
 }
 
-/** The folders of the locked packages that npm has not installed. */
+/** Whether an installer has completed node_modules, so that the lockfile can update it in place. */
+export function isRecordedInstall() {
+  /** @param {string} lockfile */
+  const isReadable = (lockfile) => Object.keys(packagesIn(lockfile)).length > 0;
+  return isReadable(pathOf("package-lock.json")) && (isReadable(NPM_RECORD) || existsSync(DENO_RECORD));
+}
+
+/** The folders of the locked packages that npm has not installed in their locked versions. */
 export function uninstalledPaths() {
   const installed = packagesIn(NPM_RECORD);
-  const locked = Object.keys(packagesIn(pathOf("package-lock.json")));
-  const missing = locked.filter((path) => path.startsWith("node_modules/") && !(path in installed));
-  return missing.map(pathOf);
+  const locked = Object.entries(packagesIn(pathOf("package-lock.json")));
+  return locked
+    .filter(([path, { version }]) => !(path in installed) || installed[path]?.version !== version)
+    .filter(([path]) => path.startsWith("node_modules/"))
+    .map(([path]) => pathOf(path));
 }
 
 /** @param {Group} group */
