@@ -3,11 +3,13 @@
 import { getPriority, setPriority } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
 import { runDeno } from "#workers/command/launch.js";
+import { PAGE_SOURCES } from "../support/dom/bundle.ts";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
 import { nextJob, slotCount } from "./next_job.ts";
 import { ProcessorTime } from "./processor_time.ts";
 import type { Report } from "./report.ts";
+import { runsPage } from "./selection.ts";
 
 const CORES = navigator.hardwareConcurrency;
 /** At this niceness, a CPU-bound job gets a third as much CPU time as other jobs. */
@@ -68,7 +70,8 @@ export async function watchTests(files: readonly string[], filter: string | null
     "test",
     "-A",
     "--no-check",
-    "--watch",
+    // A page test loads the page as a bundle, so Deno does not find its sources among the imports.
+    files.some(runsPage) ? `--watch=${PAGE_SOURCES.join()}` : "--watch",
     ...(filter === null ? [] : ["--filter", filter]),
     ...files,
   ];

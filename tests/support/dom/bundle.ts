@@ -24,6 +24,7 @@ const RECORD_FILE = join(ROOT, "tests/out/page/page.json");
 const FOLDERS = ["core", "web", "workers", "lessons", "extras"];
 const NOT_OF_THE_PAGE = /^workers\/(deno|tools)\/|\/tests\//;
 const SETTINGS = ["package.json", "package-lock.json", "vite.config.ts", "tests/support/dom/bundle.ts"];
+export const PAGE_SOURCES: readonly string[] = [...FOLDERS, ...SETTINGS];
 /** They write files beside the page. */
 const UNUSED_PLUGINS = ["plain-pages", "licenses", "service-worker", "dev-server"];
 const WORKER_URL = /new Worker\(\s*new URL\("([^"]+)", import\.meta\.url\)/g;
