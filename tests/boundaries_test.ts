@@ -68,12 +68,19 @@ Deno.test("each folder imports only the folders and libraries listed for it", ()
 
   const wrong = wrongImports(files, (path, target) => {
     const row = Object.entries(MAY_IMPORT).find(([folder]) => anyExtra(path).startsWith(folder)) ?? [];
-    const allowed = [...row, "package.json core/base/extra.ts"].join(" ").split(" ").filter(Boolean);
+    const allowed = [...row, "package.json core/base/extra.ts valibot"].join(" ").split(" ").filter(Boolean);
     return !allowed.some((start) => anyExtra(target).startsWith(start));
   });
 
   assert.deepEqual(wrong, []);
   assert.ok(files.flatMap(({ imports }) => imports).length > 2000, "too few imports were found");
+});
+
+Deno.test("only the readers of people's JSON import Valibot", () => {
+  const readers = /\/(saved_runs\/\w+|run_link|page_request|report_file|base\/schema)\.ts$/;
+  const isSchema = (target: string) => target === "valibot" || target === "core/base/schema.ts";
+
+  assert.deepEqual(wrongImports(SOURCES, (path, target) => isSchema(target) && !readers.test(path)), []);
 });
 
 Deno.test("an extra imports only the extra that it builds on", () => {

@@ -45,12 +45,11 @@ const ENGLISH = {
   badJsonLine: (line: number) => `line ${line} is not valid JSON`,
   badRunField: (name: string) => `its field "${name}" is missing or invalid`,
   badPlan: () => "its plan is invalid",
-  badSettings: () => "its size, timing, rules or seed are invalid",
   tooManyActions: (max: number) => `it has more than ${max} actions`,
-  badActions: () => "its list of actions is invalid",
   badAction: (number: number) => `its action ${number} is invalid`,
-  badEvent: () => "the event to open is invalid",
-  badVerdict: () => "its recorded violation is invalid",
+  badActionField: (number: number, name: string) =>
+    `the field "${name}" of its action ${number} is missing or invalid`,
+  badActionTime: (number: number) => `the time of its action ${number} is invalid or out of order`,
   eventNotReached: (number: number) => `it never reaches event ${number}`,
   replayDiffers: () => "its replay differs from what was recorded",
   keysReordered: () =>

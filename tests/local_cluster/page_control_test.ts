@@ -67,6 +67,8 @@ Deno.test("the page can ask only for known actions on known members", () =>
       { commands: CRASH, login: "root" },
       [{ kind: "restart", member: "sh" }],
       [{ kind: "restart", member: "infra1", command: "sh" }],
+      [{ kind: "restart", member: "infra1", constructor: "sh" }],
+      { commands: CRASH, more: 1 },
       [{ kind: "slowNetwork", member: "infra1", delayMs: 1e9 }],
       new Array(1_000).fill(CRASH[0]),
     ];

@@ -23,7 +23,7 @@ pageTest(
     await openPlayground(page);
     const notice = page.getByRole("alert");
     const cases: readonly (readonly [string, RegExp])[] = [
-      ["#/run?s=zz&n=3", /cannot be opened: its size, timing, rules or seed are invalid/],
+      ["#/run?s=zz&n=3", /cannot be opened: its field "s" is missing or invalid/],
       ["#/run?s=1&n=3&j=%%%25", /cannot be opened: a part of it is missing/],
       ["#/run?s=1&n=3&j=AAAA", /cannot be opened|is not a Flotilla run/],
       [
@@ -89,10 +89,16 @@ pageTest(
 
 /**
  * A run whose cluster has one committed entry that differs in one member's memory: no correct run has this
- * state.
+ * state. Its members lack a rule, or the run would be refused as damaged.
  */
 function brokenRun(): string {
-  const plan: ClusterPlan = { size: 3, profile: "teaching", rules: "etcd", seed: 9 };
+  const plan: ClusterPlan = {
+    size: 3,
+    profile: "teaching",
+    rules: "etcd",
+    seed: 9,
+    broken: "appendNamesPrevious",
+  };
   const run = new SimRun({ plan });
   run.advanceTo(1_500);
   const state = structuredClone(packState(run.sim.capture())) as ReturnType<SimRun["sim"]["capture"]>;

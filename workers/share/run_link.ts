@@ -12,8 +12,10 @@
 //
 // The file in a recording's link has a version of its own, which is 14 for behaviour 3.
 
+import * as v from "valibot";
 import { utf8 } from "#core/base/bytes.ts";
-import { type ClusterPlan, isClusterPlan } from "#core/cluster/plan.ts";
+import { COUNT, invalidField } from "#core/base/schema.ts";
+import { type ClusterPlan, invalidPlanField } from "#core/cluster/plan.ts";
 import type { Placement } from "#core/cluster/sites/placement.ts";
 import { parsePlacement } from "#core/cluster/sites/placement_text.ts";
 import { profileFor } from "#core/cluster/sites/site_commands.ts";
@@ -38,6 +40,7 @@ import {
   type RunReading,
   versionOf,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { CAPTURED_CLUSTER } from "#core/cluster/timeline/saved_runs/run_schema.ts";
 import { packBytes, unpackBytes } from "#core/cluster/timeline/saved_runs/packed_bytes.ts";
 import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
@@ -66,6 +69,15 @@ const MOMENT_BYTES_MAX = 1024 * 1024;
 const PACKED_MOMENT_BYTES_MAX = 64 * 1024;
 
 const PART_MISSING = REASONS.partMissing();
+
+const COUNT_TEXT = v.pipe(v.string(), v.transform(Number), COUNT);
+const PARAMETERS = v.object({
+  s: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{1,14}$/i))),
+  at: v.optional(v.pipe(v.string(), v.nonEmpty(), COUNT_TEXT)),
+  t: v.optional(COUNT_TEXT),
+});
+/** The parameters that hold these fields of a plan. */
+const PLAN_PARAMETERS: Readonly<Record<string, string>> = { size: "n", seed: "s" };
 
 /** Encodes a whole run as the query after `#/run?`. */
 export async function runQuery(file: RunFile): Promise<URLSearchParams> {
@@ -105,7 +117,9 @@ export function stateQuery(run: SimRun): URLSearchParams | null {
   const { plan, sim, eventNumber } = run;
   // The compact format cannot hold student code, the paper's rules, or the features added in format 8.
   if (plan.learner !== undefined || plan.rules === "paper") return null;
-  if (versionOf(fileOf(run)) >= NETWORK_RUN_VERSION) return null;
+  // Of the later faults, it holds only a tight disk.
+  const actions = fileOf(run).actions.filter(({ action }) => action.kind !== "tightenDisk");
+  if (versionOf({ plan, actions, from: run.from }) >= NETWORK_RUN_VERSION) return null;
   let bytes: Uint8Array;
   try {
     bytes = savedStateToBytes({ plan, state: sim.capture(), eventNumber });
@@ -132,9 +146,10 @@ function planQuery(plan: ClusterPlan, version: number): URLSearchParams {
 /** Decodes a run from a URL query, or returns why it cannot be read. */
 export async function readRunQuery(received: URLSearchParams): Promise<RunReading> {
   const query = withoutSentence(received, ["v", "s", "n", "p", "r", "j", "c", "at", "t", "h"]);
-  const file = query.get("file");
-  if (file !== null) return await readServedRun(file);
+  const served = query.get("file");
+  if (served !== null) return await readServedRun(served);
   const version = Number(query.get("v") ?? impliedVersionOf(query));
+  if (!Number.isInteger(version)) return refusalOf("v");
   if (version === RECORDED_RUN_VERSION || version === PLAYHEAD_RUN_VERSION) {
     return await readDeflatedRun(query.get("j") ?? "");
   }
@@ -142,27 +157,39 @@ export async function readRunQuery(received: URLSearchParams): Promise<RunReadin
   const moment = query.get("c");
   const newest = moment === null ? RUN_FILE_VERSION : MOMENT_VERSION;
   const isPaper = moment === null && version === PAPER_RUN_VERSION;
-  if (Number.isInteger(version) && version > newest && !isPaper && behaviour === undefined) {
+  if (version > newest && !isPaper && behaviour === undefined) {
     return { kind: "newer", version };
   }
   const sites = query.get("sites");
   const parsed = sites === null ? null : parsePlacement(sites, query.get("rtt") ?? "");
   if (parsed?.ok === false) return { kind: "broken", why: parsed.error };
   const chosen = parsePlan(query, parsed?.placement);
-  if (chosen === null) return { kind: "broken", why: REASONS.badSettings() };
+  // Of a repeated parameter, the first counts.
+  const parameters = Object.fromEntries([...query].reverse());
+  const invalid = invalidField(PARAMETERS, parameters) ?? invalidPlanParameter(chosen);
+  if (invalid !== null) return refusalOf(invalid);
   if (moment !== null) return await readMoment(moment, version, chosen);
   const plan: ClusterPlan = behaviour === undefined
     ? planOfVersion(chosen, version)
     : { ...chosen, behaviour };
   const at = parsePosition(query);
-  if (at === undefined) return { kind: "broken", why: REASONS.badEvent() };
   const packed = query.get("j");
   if (packed === null) return { kind: "run", file: { plan, actions: [], from: null, eventsBefore: 0, at } };
   const reading = await readDeflatedRun(packed);
-  // The URL's readable parameters override the embedded plan.
-  return reading.kind === "run"
-    ? { kind: "run", file: { ...reading.file, plan: { ...reading.file.plan, ...plan }, at } }
-    : reading;
+  if (reading.kind !== "run") return reading;
+  // The URL's readable parameters override the embedded plan, whose other fields may not fit them.
+  const file = { ...reading.file, plan: { ...reading.file.plan, ...plan }, at };
+  const misfit = invalidPlanParameter(file.plan);
+  return misfit === null ? { kind: "run", file } : refusalOf(misfit);
+}
+
+function invalidPlanParameter(plan: ClusterPlan): string | null {
+  const field = invalidPlanField(plan);
+  return field && (PLAN_PARAMETERS[field] ?? `plan.${field}`);
+}
+
+function refusalOf(field: string): RunReading {
+  return { kind: "broken", why: REASONS.badRunField(field) };
 }
 
 /** For a link without `v`. One that names a particular run, if only by its seed, must always show that run. */
@@ -196,6 +223,7 @@ async function readMoment(packed: string, version: number, open: ClusterPlan): P
   if (bytes === null) return { kind: "broken", why: PART_MISSING };
   try {
     const { plan, state, eventNumber } = savedStateFromBytes(bytes, open);
+    if (!v.is(CAPTURED_CLUSTER, state)) return refusalOf("c");
     return { kind: "run", file: { plan, actions: [], from: state, eventsBefore: eventNumber, at: null } };
   } catch {
     return { kind: "broken", why: REASONS.badCluster() };
@@ -210,24 +238,20 @@ function unpackMoment(packed: string): Uint8Array | null {
   }
 }
 
-function parsePlan(query: URLSearchParams, placement?: Placement): ClusterPlan | null {
-  const seed = query.get("s") ?? "1";
-  const plan = {
+function parsePlan(query: URLSearchParams, placement?: Placement): ClusterPlan {
+  const rules = query.get("r");
+  return {
     size: Number(query.get("n") ?? 3),
     profile: query.get("p") === "etcd" ? "etcd" : "teaching",
     ...(placement && placedPlan(placement)),
     ...(placement && !query.has("p") && { profile: profileFor(placement, "teaching") }),
-    rules: ["textbook", "paper"].includes(query.get("r") ?? "") ? query.get("r") : "etcd",
-    seed: /^[0-9a-f]{1,13}$/i.test(seed) ? parseInt(seed, 16) : NaN,
+    rules: rules === "textbook" || rules === "paper" ? rules : "etcd",
+    seed: parseInt(query.get("s") ?? "1", 16),
   };
-  return isClusterPlan(plan) ? plan : null;
 }
 
-function parsePosition(query: URLSearchParams): RunFile["at"] | undefined {
+function parsePosition(query: URLSearchParams): RunFile["at"] {
   const at = query.get("at");
   if (at === null) return null;
-  const [eventNumber, atMs] = [Number(at), Number(query.get("t") ?? 0)];
-  const isValid = at !== "" &&
-    [eventNumber, atMs].every((count) => Number.isSafeInteger(count) && count >= 0);
-  return isValid ? { eventNumber, atMs, hash: query.get("h") ?? "" } : undefined;
+  return { eventNumber: Number(at), atMs: Number(query.get("t") ?? 0), hash: query.get("h") ?? "" };
 }

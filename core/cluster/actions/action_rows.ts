@@ -4,6 +4,7 @@
 
 import { abbreviate } from "../../base/abbreviate.ts";
 import { shellWord } from "../../base/shell_word.ts";
+import type { ClusterCommand } from "./actions.ts";
 
 /**
  * Virtual milliseconds that the menu's slow disk adds to each write: longer than an election in teaching
@@ -222,7 +223,10 @@ const ROWS = {
   /** The page stops the clock itself when it is hidden, or late. */
   pauseClock: {},
   resumeClock: {},
-} as const satisfies Record<string, ActionRow | MemberRow>;
+} as const satisfies Record<string, ActionRow | MemberRow> & Record<NamedKind, ActionRow | MemberRow>;
+
+/** The other kinds have other names in events (operator_event.ts). */
+type NamedKind = Exclude<ClusterCommand["kind"], "cutBoth" | "mendBoth" | "frame" | "request">;
 
 /** An action's name in events. */
 export type ActionVerb = keyof typeof ROWS;
@@ -233,6 +237,9 @@ type Taking<T extends MemberRow["takes"]> = {
 }[ActionVerb];
 export type MemberAction = Taking<"member">;
 export type DelayAction = Taking<"delay">;
+
+/** The scenario keywords of the member actions. */
+export type ActionWord = Extract<typeof ROWS[ActionVerb], { readonly word: string }>["word"];
 
 export const ACTION_ROWS: Readonly<Record<ActionVerb, ActionRow | MemberRow>> = ROWS;
 

@@ -111,7 +111,7 @@ export type MembershipChange =
 export type ClusterCommand = OperatorAction | MembershipChange;
 
 /** Workers cannot do these. A live cluster is first continued in the simulator. */
-const SIMULATOR_ONLY: ReadonlySet<ClusterCommand["kind"]> = new Set([
+const SIMULATOR_ONLY = [
   "force",
   "restoreSnapshot",
   "frame",
@@ -120,10 +120,12 @@ const SIMULATOR_ONLY: ReadonlySet<ClusterCommand["kind"]> = new Set([
   "tightenDisk",
   "corruptDisk",
   "restoreDisk",
-]);
+] as const satisfies readonly ClusterCommand["kind"][];
+
+export type SimulatorOnlyKind = typeof SIMULATOR_ONLY[number];
 
 export function needsSimulator({ kind }: ClusterCommand): boolean {
-  return SIMULATOR_ONLY.has(kind);
+  return SIMULATOR_ONLY.some((only) => only === kind);
 }
 
 /** These remove nothing, so they need no undo. */
@@ -175,49 +177,6 @@ export type ClusterAction =
      */
     readonly requireLeader?: boolean;
   };
-
-const ACTION_KINDS: Readonly<Record<ClusterAction["kind"], true>> = {
-  crash: true,
-  restart: true,
-  pause: true,
-  resume: true,
-  wipe: true,
-  restoreDisk: true,
-  join: true,
-  frame: true,
-  slowDisk: true,
-  slowNetwork: true,
-  fillDisk: true,
-  tightenDisk: true,
-  freeDisk: true,
-  corruptDisk: true,
-  clock: true,
-  leap: true,
-  elect: true,
-  transfer: true,
-  cut: true,
-  mend: true,
-  partition: true,
-  heal: true,
-  link: true,
-  pin: true,
-  request: true,
-  cutBoth: true,
-  mendBoth: true,
-  watch: true,
-  say: true,
-  taken: true,
-  cancel: true,
-  force: true,
-  restoreSnapshot: true,
-  move: true,
-  roundTrip: true,
-};
-
-/** Validates an action's kind in an untrusted saved run. */
-export function isActionKind(kind: unknown): kind is ClusterAction["kind"] {
-  return typeof kind === "string" && Object.hasOwn(ACTION_KINDS, kind);
-}
 
 /** An action with its virtual time. A plan and a list of these reproduce a whole run. */
 export interface TimedAction<A extends ClusterAction = ClusterAction> {

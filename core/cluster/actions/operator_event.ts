@@ -80,11 +80,10 @@ export function operatorEvent(action: ClusterAction, nameOf: (id: MemberId) => s
       return event(action.kind, action.name, action.site);
     case "roundTrip":
       return event(action.kind, action.a, action.b, String(action.ms));
-    case "slowDisk":
-    case "slowNetwork":
-      return event(action.kind, nameOf(action.member), String(action.delayMs));
     default:
-      return event(action.kind, nameOf(action.member));
+      return "delayMs" in action
+        ? event(action.kind, nameOf(action.member), String(action.delayMs))
+        : event(action.kind, nameOf(action.member));
   }
 }
 

@@ -349,7 +349,7 @@ export class SimRun {
     this.#actionCount += 1;
     const unknownMember = this.#unknownMemberIn(action);
     if (unknownMember !== null) return REASONS.noMemberId(unknownMember);
-    const { state } = "member" in action ? this.#sim.member(action.member) : { state: null };
+    const { state } = action.kind === "restart" ? this.#sim.member(action.member) : { state: null };
     const starts = action.kind === "restart" && (state === "stopped" || state === "refused");
     this.#acting = { action, starts };
     let why: Reason | null = null;

@@ -217,7 +217,27 @@ class ScenarioExport {
         const line = requestLine(action.request, nameOf);
         return line && `${line} at=${nameOf(action.member)}`;
       }
-      default:
+      case "slowDisk":
+      case "fillDisk":
+      case "tightenDisk":
+      case "freeDisk":
+      case "corruptDisk":
+      case "restoreDisk":
+      case "clock":
+      case "leap":
+      case "pin":
+      case "frame":
+      case "watch":
+      case "say":
+      case "taken":
+      case "cancel":
+        return null;
+      case "cut":
+      case "mend":
+      case "cutBoth":
+      case "mendBoth":
+      case "partition":
+        // `#writeCuts` writes these.
         return null;
     }
   }

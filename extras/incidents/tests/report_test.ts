@@ -68,7 +68,7 @@ Deno.test("rejects an invalid report file with a reason", () => {
   assert.equal(readReportFile(text.replace('flotillaDrill":3', 'flotillaDrill":4')).kind, "newer");
   assert.deepEqual(readReportFile(text.replace('"status":0', '"status":"0"')), {
     kind: "broken",
-    part: "commands",
+    part: "commands.0.status",
   });
 });
 

@@ -121,7 +121,9 @@ async function drill({ incident, etcd, newEtcd, language }: Options): Promise<nu
 
 async function showReport(path: string, language: Language): Promise<number> {
   const text = new TextDecoder().decode(readLimited(path, { what: "a drill report", bytesMax: 64 * MIB }));
-  if (readReportFile(text).kind !== "report") return fail(`${path} is not a drill report`);
+  const reading = readReportFile(text);
+  if (reading.kind === "broken") return fail(`${path}: its field "${reading.part}" is missing or invalid`);
+  if (reading.kind !== "report") return fail(`${path} is not a drill report`);
   const url = await pageWith(path, language);
   if (url === null) return fail(WORDS[language].noPage);
   console.log(url);

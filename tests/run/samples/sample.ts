@@ -14,10 +14,10 @@ export interface Sample {
 
 export const RELEASED = new URL("released/", import.meta.url);
 
-export function releasedSamples(): readonly Sample[] {
-  const files = Array.from(Deno.readDirSync(RELEASED), ({ name }) => name);
+export function releasedSamples(folder = RELEASED): readonly Sample[] {
+  const files = Array.from(Deno.readDirSync(folder), ({ name }) => name);
   return files.sort().flatMap((file) => {
-    const lines = Deno.readTextFileSync(new URL(file, RELEASED)).trim().split("\n");
+    const lines = Deno.readTextFileSync(new URL(file, folder)).trim().split("\n");
     return lines.map((line) => {
       const [name, laterHash, saved] = line.split("\t") as [string, string, string];
       return { name: `${file}: ${name}`, laterHash, saved };

@@ -10,7 +10,7 @@ import { fuzzedRun, scriptedRuns } from "./simulated.ts";
 const FUZZER_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
 
 /** Files and links by their names. Most are links, which are compressed. */
-export async function newSamples(): Promise<ReadonlyMap<string, string>> {
+async function newSamples(): Promise<ReadonlyMap<string, string>> {
   const samples = new Map<string, string>();
   const runs = scriptedRuns();
   for (const [name, run] of Object.entries(runs)) {

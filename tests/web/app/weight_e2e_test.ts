@@ -20,6 +20,7 @@ Deno.test("the JavaScript of a first visit is at most 180 kB, gzipped", async ()
       bytesByFile.set(file, gzipSync(code).length);
       // A module imported by a statement loads with its importer; one imported by `import()` does not.
       const text = new TextDecoder().decode(code);
+      assert(!text.includes("valibot"), `${file} holds Valibot, which only the readers of files need`);
       for (const [, name] of text.matchAll(/(?:from|import)\s*["']\.\/([^"']+\.js)["']/g)) {
         pending.push(`assets/${name}`);
       }

@@ -5,7 +5,7 @@
 
 import { assert } from "#core/base/assert.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import type { ClusterAction, ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { ClusterAction, ClusterCommand, SimulatorOnlyKind } from "#core/cluster/actions/actions.ts";
 import { moveRefusal } from "#core/cluster/actions/etcd_refusals.ts";
 import { clientUrlsOf } from "#core/cluster/identity.ts";
 import {
@@ -211,6 +211,8 @@ export class LiveActions {
       case "wipe":
         return await this.#actOn(this.#localMember(command.member), command, press);
       default:
+        // Crashes and changes to links come in groups of their own.
+        command.kind satisfies SimulatorOnlyKind | LinkAction["kind"] | "crash";
         throw new Failure(TAB_REASONS.needsSimulator());
     }
   }

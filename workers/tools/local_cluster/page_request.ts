@@ -1,12 +1,13 @@
 // Validates the body of a request from the live view: a list of commands, or { commands, login }.
 
-import { placeOfName } from "#core/cluster/identity.ts";
+import * as v from "valibot";
+import { integerIn, invalidField } from "#core/base/schema.ts";
 import type { LocalCommand } from "#core/cluster/local_status.ts";
-import { isSiteName } from "#core/cluster/sites/placement.ts";
+import { MEMBER_NAME, SITE_NAME } from "#core/cluster/timeline/saved_runs/saved_actions.ts";
 import { ClusterError } from "./cluster_error.ts";
 import type { CallOptions } from "./membership_calls.ts";
 
-type Check = (value: unknown) => boolean;
+const DELAY_MS_MAX = 10_000;
 
 /**
  * @param names of the cluster's members.
@@ -16,47 +17,28 @@ export function readPageRequest(
   body: unknown,
   names: readonly unknown[],
 ): CallOptions & { readonly commands: readonly LocalCommand[] } {
-  const { commands, login } = Object(Array.isArray(body) ? { commands: body } : body);
-  const shapes = commandShapes((value) => names.includes(value));
-  const isCommand = (command: unknown) => {
-    const { kind, ...fields } = Object(command);
-    return typeof kind === "string" && Object.hasOwn(shapes, kind) && matchesShape(fields, shapes[kind]!);
-  };
-  const isText = (value: unknown) => typeof value === "string";
-  const hasValidLogin = login === undefined ||
-    matchesShape(Object(login), { name: isText, password: isText });
-  if (Array.isArray(commands) && commands.every(isCommand) && hasValidLogin) return { commands, login };
-  throw new ClusterError("these are not actions on this cluster");
+  const request = Object(Array.isArray(body) ? { commands: body } : body);
+  const field = invalidField(requestSchema(names), request);
+  if (field === null) return { commands: request.commands, login: request.login };
+  throw new ClusterError(`these are not actions on this cluster: see the field ${JSON.stringify(field)}`);
 }
 
-function commandShapes(member: Check): Readonly<Record<string, Readonly<Record<string, Check>>>> {
-  const site: Check = (value) => typeof value === "string" && isSiteName(value);
-  return {
-    crash: { member },
-    restart: { member },
-    pause: { member },
-    resume: { member },
-    wipe: { member },
-    promote: { member },
-    remove: { member },
-    add: {
-      learner: (value) => typeof value === "boolean",
-      site: (value) => value === undefined || site(value),
-    },
-    move: { name: (value) => typeof value === "string" && placeOfName(value) !== null, site },
-    cut: { from: member, to: member },
-    mend: { from: member, to: member },
-    cutBoth: { a: member, b: member },
-    mendBoth: { a: member, b: member },
-    heal: {},
-    slowNetwork: { member, delayMs: (ms) => Number.isInteger(ms) && Number(ms) >= 0 && Number(ms) <= 10_000 },
-  };
-}
-
-function matchesShape(
-  fields: Readonly<Record<string, unknown>>,
-  shape: Readonly<Record<string, Check>>,
-): boolean {
-  return Object.keys(fields).every((name) => Object.hasOwn(shape, name)) &&
-    Object.entries(shape).every(([name, isValid]) => isValid(fields[name]));
+function requestSchema(names: readonly unknown[]): v.GenericSchema {
+  const member = v.custom((name) => names.includes(name));
+  const command = v.variant("kind", [
+    v.strictObject({
+      kind: v.picklist(["crash", "restart", "pause", "resume", "wipe", "promote", "remove"]),
+      member,
+    }),
+    v.strictObject({ kind: v.literal("add"), learner: v.boolean(), site: v.optional(SITE_NAME) }),
+    v.strictObject({ kind: v.literal("move"), name: MEMBER_NAME, site: SITE_NAME }),
+    v.strictObject({ kind: v.picklist(["cut", "mend"]), from: member, to: member }),
+    v.strictObject({ kind: v.picklist(["cutBoth", "mendBoth"]), a: member, b: member }),
+    v.strictObject({ kind: v.literal("heal") }),
+    v.strictObject({ kind: v.literal("slowNetwork"), member, delayMs: integerIn(0, DELAY_MS_MAX) }),
+  ]);
+  return v.strictObject({
+    commands: v.array(command),
+    login: v.optional(v.strictObject({ name: v.string(), password: v.string() })),
+  });
 }

@@ -5,6 +5,9 @@ import { ask } from "#core/teaching/what_if/ask.ts";
 import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import { Failure } from "#core/base/reason.ts";
+import { REASONS } from "#core/cluster/reasons.ts";
+import { showsDamagedState, whyReplayFailed } from "#core/cluster/timeline/saved_runs/damaged_state.ts";
 import {
   codeIn,
   openRun,
@@ -54,12 +57,22 @@ const AFTER_ACTIONS_MS = 10_000;
 const EVENTS_MAX = 200_000;
 const SLICE_MS = 100;
 
+interface Outcome {
+  readonly lines: readonly string[];
+  readonly code: number;
+}
+
+const failed = (line: string): Outcome => ({ lines: [line], code: 1 });
+
 /** Plays on until an invariant is violated, or until nothing more can be expected. */
 function playOut(run: SimRun, { verdict }: RunFile): void {
   const endMs = Math.max(run.nowMs, run.actions.at(-1)?.atMs ?? 0, verdict?.atMs ?? 0) + AFTER_ACTIONS_MS;
   while (run.violation === null && run.nowMs < endMs && run.sim.eventCount < EVENTS_MAX) {
-    run.advanceTo(run.nowMs + SLICE_MS);
+    // While no member runs, nothing happens until the next action, however late that is.
+    const actionMs = run.actions[run.actions.length - run.aheadCount]?.atMs ?? endMs;
+    run.advanceTo(Math.max(run.nowMs + SLICE_MS, Math.min(run.sim.nextAtMs, actionMs)));
   }
+  if (showsDamagedState(run)) throw new Failure(REASONS.badCluster());
 }
 
 /**
@@ -70,8 +83,7 @@ export async function playShared(
   what: string,
   runsCode = false,
   question: NamedQuestion | null = null,
-): Promise<{ readonly lines: readonly string[]; readonly code: number }> {
-  const failed = (line: string) => ({ lines: [line], code: 1 });
+): Promise<Outcome> {
   const file = await readRun(what);
   if (typeof file === "string") return failed(file);
   const code = codeIn(file);
@@ -85,13 +97,22 @@ export async function playShared(
       code: 1,
     };
   }
-  const { plan, actions, at } = file;
-  if (plan.learner !== undefined) {
+  if (file.plan.learner !== undefined) {
     const host = EXTRAS.find(({ codeHost }) => codeHost)?.codeHost;
     if (host === undefined) return failed("this copy of Flotilla cannot run students' code");
     const { installCodeHost } = await import(entryUrl(`../../../${host}`, import.meta.url).href);
     await installCodeHost(code !== null);
   }
+  try {
+    return playFile(file, question);
+  } catch (error) {
+    // Some mistakes show only on the way, such as an action on a member that never joins.
+    return failed(`this run is broken: ${whyReplayFailed(file, error).text}`);
+  }
+}
+
+function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
+  const { plan, actions, at } = file;
   const opening = openRun(file);
   if (opening.kind === "broken") return failed(`this run is broken: ${opening.why.text}`);
   const { run, agrees } = opening;

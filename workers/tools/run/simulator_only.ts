@@ -1,14 +1,30 @@
 // The lines of a scenario that real processes cannot perform.
 
+import type { ActionWord } from "#core/cluster/actions/action_rows.ts";
 import { type ParsedCommand, USAGES } from "#core/teaching/lessons/mod.ts";
 import type { SimulatedLine } from "./simulation.ts";
 
-/** A verb that is added to the language counts as simulator-only until it is listed here. */
-const REPLAYABLE = new Set(
-  `cluster run crash restart pause resume wipe elect transfer force-new-cluster restore-snapshot
-  cut mend partition heal site link slow-network member start put get del txn compact lease watch unwatch heard
-  members expect answer log events history links sites ask`.split(/\s+/),
-);
+const IS_ACTION_REPLAYABLE: Readonly<Record<ActionWord, boolean>> = {
+  "crash": true,
+  "restart": true,
+  "pause": true,
+  "resume": true,
+  "wipe": true,
+  "elect": true,
+  "force-new-cluster": true,
+  "restore-snapshot": true,
+  "slow-network": true,
+  "slow-disk": false,
+  "fill-disk": false,
+  "free-disk": false,
+};
+
+/** Any other verb that is added to the language counts as simulator-only until it is listed here. */
+const REPLAYABLE = new Set([
+  ...Object.entries(IS_ACTION_REPLAYABLE).flatMap(([word, isReplayable]) => isReplayable ? [word] : []),
+  ...`cluster run transfer cut mend partition heal site link member start put get del txn compact lease watch
+  unwatch heard members expect answer log events history links sites ask`.split(/\s+/),
+]);
 
 const REASONS: readonly (readonly [RegExp, string])[] = [
   [/^pin$/, "a real election timer cannot be set"],

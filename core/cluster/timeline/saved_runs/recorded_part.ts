@@ -1,7 +1,7 @@
 // The fields of format 12: the live recording that leads up to a run, and the visitor's presses in the run.
 
-import { isCount } from "#core/base/json.ts";
 import type { Reason } from "#core/base/reason.ts";
+import type { ClusterAction } from "../../actions/actions.ts";
 import type { ClusterPlan } from "../../plan.ts";
 import { REASONS } from "../../reasons.ts";
 import type { Recording } from "../../recording/format.ts";
@@ -9,6 +9,7 @@ import { inKeyOrder } from "../../recording/key_order.ts";
 import { readRecording } from "../../recording/read.ts";
 import { Replay } from "../../recording/replay.ts";
 import type { SimulatorState } from "../../sim/simulator.ts";
+import type { RunFields } from "./run_schema.ts";
 import { stateToText } from "./state_text.ts";
 
 export interface RecordedPart {
@@ -29,16 +30,15 @@ export function recordedFields({ live, presses, from }: RecordedPart & Origin): 
   return { presses, recording: live?.recording, ...(isImplied && { from: undefined, fromHash: from.hash }) };
 }
 
+export function recordedActions({ live }: RecordedPart): readonly ClusterAction[] {
+  const entries = live?.recording.entries ?? [];
+  return entries.flatMap((entry) => typeof entry !== "number" && entry[0] === "action" ? [entry[2]] : []);
+}
+
 export function readRecordedFields(
-  { recording: written, presses = [], fromHash }: Record<string, unknown>,
+  { recording: written, presses = [], fromHash }: RunFields & { readonly recording?: unknown },
   { plan, from }: Origin,
 ): (RecordedPart & Pick<Origin, "from">) | Reason {
-  if (
-    !Array.isArray(presses) ||
-    !presses.every((one) => Array.isArray(one) && isCount(one[0]) && isCount(one[1]))
-  ) {
-    return REASONS.badRunField("presses");
-  }
   if (written === undefined) return { from, presses };
   const recording = written as Recording, replay = readRecording(recording, plan);
   if (!(replay instanceof Replay)) return replay;

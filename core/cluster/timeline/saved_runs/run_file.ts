@@ -1,21 +1,22 @@
 // A run as text, for downloaded files and for a link's `j`. The reader checks everything: the text can be
 // another file, damaged, or from a newer version.
 
-import type { MemberId } from "#core/base/ids.ts";
 import { knownCode, type RuleCode, type WholeCode } from "../../student_code.ts";
 import type { SimulatorState } from "../../sim/simulator.ts";
-import { type ClusterPlan, invalidPlanField, isClusterPlan } from "../../plan.ts";
+import type { ClusterPlan } from "../../plan.ts";
 import { sitesOfPlan } from "../../sites/sites.ts";
-import { type ClusterAction, isActionKind, type TimedAction } from "../../actions/actions.ts";
+import type { TimedAction } from "../../actions/actions.ts";
 import type { RunViolation } from "../../violation.ts";
 import { plainFromJson, plainToJson } from "./plain_json.ts";
 import { SimRun } from "../run.ts";
 import { packState, unpackState } from "./state_text.ts";
-import { type Reason, reasonOf } from "#core/base/reason.ts";
-import { isCount } from "#core/base/json.ts";
+import type { Reason } from "#core/base/reason.ts";
 import { REASONS } from "../../reasons.ts";
+import { showsDamagedState, whyReplayFailed } from "./damaged_state.ts";
 import { jsonMistake } from "./json_mistake.ts";
-import { readRecordedFields, recordedFields, type RecordedPart } from "./recorded_part.ts";
+import { readRecordedFields, recordedActions, recordedFields, type RecordedPart } from "./recorded_part.ts";
+import { mistakeIn, type RunFields } from "./run_schema.ts";
+import { SAVED_ACTIONS } from "./saved_actions.ts";
 
 /** Since version 2, infra7 to infra9 have the addresses that live clusters give them, and so the same ids. */
 export const RUN_FILE_VERSION = 2;
@@ -70,6 +71,7 @@ const VERSIONS: readonly number[] = [
   RECORDED_RUN_VERSION,
   PLAYHEAD_RUN_VERSION,
   ...BEHAVIOUR_VERSIONS.values(),
+  ...Object.values(SAVED_ACTIONS).map(({ since }) => since),
 ];
 export const NEWEST_RUN_VERSION = Math.max(...VERSIONS);
 /**
@@ -78,7 +80,6 @@ export const NEWEST_RUN_VERSION = Math.max(...VERSIONS);
  * three members.
  */
 export const RUN_TEXT_MAX = 256 * 1024 * 1024;
-export const RUN_ACTIONS_MAX = 20_000;
 
 /** A place in a run, to compare with the result of a replay. */
 export interface RunPlace {
@@ -143,7 +144,8 @@ export function runFileToText(file: RunFile): string {
   return plainToJson({
     flotillaRun: Math.max(
       behaviourVersionOf(plan),
-      isRecorded(file) ? recordedVersionOf(file) : versionOf(file),
+      versionOf(file),
+      isRecorded(file) ? recordedVersionOf(file) : 0,
     ),
     plan: knownPlan(plan),
     actions: actions.map(({ atMs, action }) => [atMs, action]),
@@ -179,13 +181,19 @@ export function versionFor({ learner, rules, literal, limits }: ClusterPlan): nu
 }
 
 /** The same for a whole run, which may get its sites later. */
-export function versionOf({ plan, actions, from }: Pick<RunFile, "plan" | "actions" | "from">): number {
-  if (from?.restored || actions.some(({ action }) => action.kind === "restoreSnapshot")) {
-    return Math.max(RESTORE_RUN_VERSION, versionFor(plan));
-  }
-  const isNew = (plan.layout ?? plan.nonVoters ?? from?.network.layout ?? from?.forced) !== undefined ||
-    actions.some(({ action }) => ["move", "roundTrip", "force"].includes(action.kind));
-  return Math.max(isNew ? NETWORK_RUN_VERSION : 0, versionFor(plan));
+export function versionOf(
+  { plan, actions, from, live }: Pick<RunFile, "plan" | "actions" | "from" | "live">,
+): number {
+  const allActions = [...recordedActions({ live }), ...actions.map(({ action }) => action)];
+  const kinds = new Set(allActions.map(({ kind }) => kind));
+  const hasSitesOrForce =
+    (plan.layout ?? plan.nonVoters ?? from?.network.layout ?? from?.forced) !== undefined;
+  return Math.max(
+    versionFor(plan),
+    hasSitesOrForce ? NETWORK_RUN_VERSION : 0,
+    from?.restored ? RESTORE_RUN_VERSION : 0,
+    ...Array.from(kinds, (kind) => SAVED_ACTIONS[kind].since),
+  );
 }
 
 export function readRunText(text: string): RunReading {
@@ -193,53 +201,38 @@ export function readRunText(text: string): RunReading {
   const read = plainFromJson(text);
   if (read === null && FIRST_FIELD.test(text)) return { kind: "broken", why: jsonMistake(text) };
   if (read === null || typeof read.value !== "object" || read.value === null) return { kind: "notARun" };
-  const { flotillaRun, plan, actions, from, eventsBefore, at, verdict } = read.value as Record<
-    string,
-    unknown
-  >;
-  if (!Number.isInteger(flotillaRun)) {
+  const fields = read.value as Record<string, unknown>;
+  const version = fields["flotillaRun"];
+  if (typeof version !== "number" || !Number.isInteger(version)) {
     return FIRST_FIELD.test(text)
       ? { kind: "broken", why: REASONS.badRunField("flotillaRun") }
       : { kind: "notARun" };
   }
-  if (flotillaRun as number > RUN_FILE_VERSION && !VERSIONS.includes(flotillaRun as number)) {
-    return { kind: "newer", version: flotillaRun as number };
-  }
-  if (!isClusterPlan(plan)) {
-    return { kind: "broken", why: REASONS.badRunField(plan ? `plan.${invalidPlanField(plan)}` : "plan") };
-  }
-  if (!Array.isArray(actions)) return { kind: "broken", why: REASONS.badActions() };
-  if (actions.length > RUN_ACTIONS_MAX) {
-    return { kind: "broken", why: REASONS.tooManyActions(RUN_ACTIONS_MAX) };
-  }
-  const timed: TimedAction[] = [];
-  for (const entry of actions as readonly unknown[]) {
-    const last = timed[timed.length - 1]?.atMs ?? 0;
-    const action = timedAction(entry, last);
-    if (action === null) return { kind: "broken", why: REASONS.badAction(timed.length + 1) };
-    timed.push(action);
-  }
-  const live = parseLiveState(from);
-  if (live === undefined) return { kind: "broken", why: REASONS.badCluster() };
-  const place = parsePosition(at);
-  if (place === undefined) return { kind: "broken", why: REASONS.badEvent() };
-  const found = parseVerdict(verdict);
-  if (found === undefined) return { kind: "broken", why: REASONS.badVerdict() };
+  if (version > RUN_FILE_VERSION && !VERSIONS.includes(version)) return { kind: "newer", version };
+  const why = mistakeIn(fields);
+  return why === null ? readFields(fields as ValidFields, version) : { kind: "broken", why };
+}
+
+type ValidFields = RunFields & { readonly plan: ClusterPlan };
+
+function readFields(fields: ValidFields, version: number): RunReading {
+  const { plan, actions, eventsBefore = 0, at, verdict, playheadMs } = fields;
+  const from = parseLiveState(fields.from);
+  if (from === undefined) return { kind: "broken", why: REASONS.badCluster() };
   const file: RunFile = {
-    plan: planOfVersion(knownPlan(plan), flotillaRun as number),
-    actions: timed,
-    from: live,
-    eventsBefore: Number.isSafeInteger(eventsBefore) ? eventsBefore as number : 0,
-    at: place,
-    verdict: found,
+    plan: planOfVersion(knownPlan(plan), version),
+    actions: actions.map(([atMs, action]) => ({ atMs, action })),
+    from,
+    eventsBefore,
+    at: at ? { eventNumber: at[0], hash: at[1], atMs: at[2] ?? 0 } : null,
+    verdict: verdict ? knownVerdict(verdict as RunViolation) : null,
   };
-  const fields = read.value as Record<string, unknown>, { playheadMs } = fields;
-  const layout = layoutVersionOf(flotillaRun as number, fields);
+  const layout = layoutVersionOf(version, fields);
   if (layout === RECORDED_RUN_VERSION) return withRecordedPart(file, fields);
   if (layout !== PLAYHEAD_RUN_VERSION) return { kind: "run", file };
-  return isCount(playheadMs)
-    ? withRecordedPart({ ...file, playheadMs }, fields)
-    : { kind: "broken", why: REASONS.badRunField("playheadMs") };
+  return playheadMs === undefined
+    ? { kind: "broken", why: REASONS.badRunField("playheadMs") }
+    : withRecordedPart({ ...file, playheadMs }, fields);
 }
 
 /** The version whose fields a file has. From 14 on, its own version names only the behaviour. */
@@ -252,7 +245,7 @@ function layoutVersionOf(
   return (recording ?? presses) === undefined ? version : RECORDED_RUN_VERSION;
 }
 
-function withRecordedPart(file: RunFile, fields: Record<string, unknown>): RunReading {
+function withRecordedPart(file: RunFile, fields: RunFields): RunReading {
   const part = readRecordedFields(fields, file);
   if ("kind" in part) return { kind: "broken", why: part };
   // A later release may report more events for the same inputs.
@@ -273,29 +266,29 @@ export function openRun(file: RunFile): Opening {
   try {
     const run = new SimRun(file);
     // A state that was edited by hand can load without an error and fail at its next step.
-    if (file.from !== null) run.copy().advanceTo(run.nowMs + TRIAL_MS);
-    if (file.at === null) return { kind: "open", run, agrees: true };
-    const reached = run.advanceToEvent(file.at.eventNumber);
-    if (!reached) return { kind: "broken", why: REASONS.eventNotReached(file.at.eventNumber) };
-    // All events of one millisecond happen together, and the stored place is after the last of them. The time
-    // without events is short, because members tick.
-    const quietMs = Math.min(file.at.atMs - run.nowMs, QUIET_MS_MAX);
-    if (quietMs > 0) run.advanceTo(run.nowMs + quietMs);
-    if (isRecorded(file) && run.hash !== file.at.hash) {
-      return { kind: "broken", why: REASONS.replayDiffers() };
-    }
-    return { kind: "open", run, agrees: run.hash === file.at.hash || file.at.hash === "" };
+    const trial = file.from === null ? null : run.copy();
+    trial?.advanceTo(run.nowMs + TRIAL_MS);
+    const opening = advanceToPlace(run, file);
+    // What the sender saw is shown, even if it is a bug of ours.
+    const hasReplayed = file.live !== undefined || run.eventNumber > file.eventsBefore;
+    if (trial === null || (hasReplayed && run.hash === file.at?.hash)) return opening;
+    return [trial, run].some(showsDamagedState) ? { kind: "broken", why: REASONS.badCluster() } : opening;
   } catch (error) {
-    return { kind: "broken", why: reasonOf(error) };
+    return { kind: "broken", why: whyReplayFailed(file, error) };
   }
 }
 
-function timedAction(entry: unknown, notBeforeMs: number): TimedAction | null {
-  if (!Array.isArray(entry)) return null;
-  const [atMs, action] = entry as unknown[];
-  const { kind } = (action ?? {}) as Partial<ClusterAction>;
-  if (!Number.isSafeInteger(atMs) || (atMs as number) < notBeforeMs) return null;
-  return isActionKind(kind) ? { atMs: atMs as number, action: action as ClusterAction } : null;
+function advanceToPlace(run: SimRun, file: RunFile): Opening {
+  const { at } = file;
+  if (at === null) return { kind: "open", run, agrees: true };
+  const reached = run.advanceToEvent(at.eventNumber);
+  if (!reached) return { kind: "broken", why: REASONS.eventNotReached(at.eventNumber) };
+  // All events of one millisecond happen together, and the stored place is after the last of them. The time
+  // without events is short, because members tick.
+  const quietMs = Math.min(at.atMs - run.nowMs, QUIET_MS_MAX);
+  if (quietMs > 0) run.advanceTo(run.nowMs + quietMs);
+  if (isRecorded(file) && run.hash !== at.hash) return { kind: "broken", why: REASONS.replayDiffers() };
+  return { kind: "open", run, agrees: run.hash === at.hash || at.hash === "" };
 }
 
 /**
@@ -335,25 +328,6 @@ function parseLiveState(packed: unknown): SimulatorState | null | undefined {
   }
 }
 
-/** Undefined when this is not a valid place. */
-function parsePosition(value: unknown): RunPlace | null | undefined {
-  if (value === undefined || value === null) return null;
-  if (!Array.isArray(value)) return undefined;
-  const [eventNumber, hash, atMs = 0] = value as unknown[];
-  return isCount(eventNumber) && isCount(atMs) && typeof hash === "string"
-    ? { eventNumber, atMs, hash }
-    : undefined;
-}
-
-/** Undefined when this is not a valid verdict. */
-function parseVerdict(value: unknown): RunViolation | null | undefined {
-  if (value === undefined || value === null) return null;
-  const { invariant, members, message, atMs, eventNumber } = value as Partial<RunViolation>;
-  const isVerdict = typeof invariant === "string" && typeof message === "string" && Array.isArray(members) &&
-    members.every(isMemberId) && isCount(atMs) && isCount(eventNumber);
-  return isVerdict ? { invariant, members, message, atMs, eventNumber } : undefined;
-}
-
-function isMemberId(value: unknown): value is MemberId {
-  return typeof value === "string" && /^[0-9a-f]{16}$/.test(value);
+function knownVerdict({ invariant, members, message, atMs, eventNumber }: RunViolation): RunViolation {
+  return { invariant, members, message, atMs, eventNumber };
 }

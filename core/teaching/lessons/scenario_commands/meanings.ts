@@ -1,5 +1,7 @@
+import type { ActionWord } from "#core/cluster/actions/action_rows.ts";
+
 /** What each command of the scenario language does, for the reference in the manual. */
-export const WORD_MEANINGS: Readonly<Record<string, string>> = {
+export const WORD_MEANINGS: Readonly<Record<string, string> & Record<ActionWord, string>> = {
   "cluster": "Create a cluster",
   "run": "Let time pass, or wait for a state",
   "crash": "Kill a member, and keep its disk",

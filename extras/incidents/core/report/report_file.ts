@@ -1,11 +1,11 @@
 // A report as a file: `flotilla incident` writes it, and the page opens it. The reader checks everything,
 // since the text can be any other file, a damaged one, or one from a newer version.
 
-import { isRecord, parsedJson } from "#core/base/json.ts";
+import * as v from "valibot";
+import { isCount, isRecord, parsedJson } from "#core/base/json.ts";
+import { COUNT, type FieldsOf, invalidField, numberIn, variantOf } from "#core/base/schema.ts";
 import { type AlertSeries, isAlertName } from "../alerts.ts";
-import type { Tally } from "../clients.ts";
-import type { ClusterHealth } from "../cluster_view.ts";
-import type { Damage, DrillHelp, DrillReport, Losses, ReportedCommand } from "./report.ts";
+import type { DrillReport } from "./report.ts";
 import type { Remark } from "./remarks.ts";
 
 /**
@@ -39,10 +39,10 @@ export function readReportFile(text: string): ReportReading {
     : read["flotillaDrill"] < 3
     ? migrateV2(read)
     : read;
-  const part = Object.entries(PARTS).find(([name, isValid]) => !isValid(value[name]))?.[0];
-  if (part !== undefined) return { kind: "broken", part };
+  const part = invalidField(REPORT, value);
+  if (part !== null) return { kind: "broken", part };
   const report = Object.fromEntries(
-    Object.keys(PARTS).map((name) => [name, value[name]]),
+    Object.keys(REPORT.entries).map((name) => [name, value[name]]),
   ) as unknown as DrillReport;
   const isOrdered = report.fromMs < report.toMs && report.toMs - report.fromMs <= 1_000 * SECONDS_MAX;
   if (!isOrdered) return { kind: "broken", part: "toMs" };
@@ -70,73 +70,51 @@ function migrateV2(second: Readonly<Record<string, unknown>>): Readonly<Record<s
   return { ...second, alert: { ...alert, values } };
 }
 
-type Check = (value: unknown) => boolean;
+const TIME_MS = numberIn(0, Number.MAX_VALUE);
+const LOSSES = v.object({ writes: COUNT, reads: COUNT, gone: COUNT });
+const TALLY = v.object({ writesAnswered: COUNT, writesLost: COUNT, readsAnswered: COUNT, readsLost: COUNT });
+const HEALTH = v.object({ voters: COUNT, running: COUNT, term: COUNT, hasLeader: v.boolean() });
+const DAMAGE = v.object({ command: COUNT, lost: LOSSES });
 
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && value as number >= 0;
-const isTime: Check = (value) => typeof value === "number" && Number.isFinite(value) && value >= 0;
-const isText: Check = (value) => typeof value === "string";
-const isSwitch: Check = (value) => typeof value === "boolean";
-const orNull = (isValid: Check): Check => (value) => value === null || isValid(value);
-const listOf = (isValid: Check, max: number): Check => (value) =>
-  Array.isArray(value) && value.length <= max && value.every(isValid);
+const COMMAND = v.object({
+  atMs: TIME_MS,
+  machine: v.string(),
+  line: v.string(),
+  endedAtMs: v.nullable(TIME_MS),
+  status: v.nullable(COUNT),
+  output: v.nullable(v.string()),
+});
 
-/** An object with these fields. The type checker finds a field that was forgotten here. */
-function shaped<T>(fields: Readonly<Record<keyof T, Check>>): Check {
-  const checks = Object.entries<Check>(fields);
-  return (value) => isRecord(value) && checks.every(([name, isValid]) => isValid(value[name]));
-}
+const REMARK = variantOf<Exclude<Remark, { kind: "standstill" | "fragile" }>>({
+  dropped: { count: COUNT, source: v.string(), command: v.nullable(COUNT) },
+  forceLeft: { machine: v.string() },
+  forcedWithoutCopy: { machine: v.string() },
+  notApplied: { machine: v.string() },
+  oddPort: { machine: v.string() },
+});
 
-const isLosses = shaped<Losses>({ writes: isCount, reads: isCount, gone: isCount });
+const ALERT = v.object({
+  rule: v.custom<AlertSeries["rule"]>(isAlertName),
+  values: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(SECONDS_MAX)),
+});
 
-const ofMachine = shaped<{ machine: string }>({ machine: isText });
-const REMARKS: Readonly<Record<string, Check>> = {
-  dropped: shaped({ count: isCount, source: isText, command: orNull(isCount) }),
-  forceLeft: ofMachine,
-  forcedWithoutCopy: ofMachine,
-  notApplied: ofMachine,
-  oddPort: ofMachine,
-} satisfies Record<Exclude<Remark["kind"], "standstill" | "fragile">, Check>;
-const isRemark: Check = (value) =>
-  isRecord(value) && Object.hasOwn(REMARKS, String(value["kind"])) && REMARKS[String(value["kind"])]!(value);
-
-const PARTS: Readonly<Record<keyof DrillReport, Check>> = {
-  incident: isText,
-  clockMs: isTime,
-  fromMs: isTime,
-  toMs: isTime,
-  tallies: listOf(
-    shaped<Tally>({
-      writesAnswered: isCount,
-      writesLost: isCount,
-      readsAnswered: isCount,
-      readsLost: isCount,
-    }),
-    SECONDS_MAX,
-  ),
-  health: listOf(
-    shaped<ClusterHealth>({ voters: isCount, running: isCount, term: isCount, hasLeader: isSwitch }),
-    SECONDS_MAX,
-  ),
-  troubleAtMs: orNull(isTime),
-  openedAtMs: isTime,
-  solvedAtMs: orNull(isTime),
-  lost: isLosses,
-  commands: listOf(
-    shaped<ReportedCommand>({
-      atMs: isTime,
-      machine: isText,
-      line: isText,
-      endedAtMs: orNull(isTime),
-      status: orNull(isCount),
-      output: orNull(isText),
-    }),
-    COMMANDS_MAX,
-  ),
-  help: shaped<DrillHelp>({ hints: isCount, ring: isSwitch, solution: isSwitch }),
-  harm: orNull(listOf(shaped<Damage>({ command: isCount, lost: isLosses }), COMMANDS_MAX)),
-  remarks: listOf(isRemark, COMMANDS_MAX),
-  isOnLoopback: isSwitch,
-  alert: orNull(
-    shaped<AlertSeries>({ rule: isAlertName, values: listOf(orNull(Number.isFinite), SECONDS_MAX) }),
-  ),
-};
+const REPORT = v.object(
+  {
+    incident: v.string(),
+    clockMs: TIME_MS,
+    fromMs: TIME_MS,
+    toMs: TIME_MS,
+    tallies: v.pipe(v.array(TALLY), v.maxLength(SECONDS_MAX)),
+    health: v.pipe(v.array(HEALTH), v.maxLength(SECONDS_MAX)),
+    troubleAtMs: v.nullable(TIME_MS),
+    openedAtMs: TIME_MS,
+    solvedAtMs: v.nullable(TIME_MS),
+    lost: LOSSES,
+    commands: v.pipe(v.array(COMMAND), v.maxLength(COMMANDS_MAX)),
+    help: v.object({ hints: COUNT, ring: v.boolean(), solution: v.boolean() }),
+    harm: v.nullable(v.pipe(v.array(DAMAGE), v.maxLength(COMMANDS_MAX))),
+    remarks: v.pipe(v.array(REMARK), v.maxLength(COMMANDS_MAX)),
+    isOnLoopback: v.boolean(),
+    alert: v.nullable(ALERT),
+  } satisfies FieldsOf<DrillReport>,
+);

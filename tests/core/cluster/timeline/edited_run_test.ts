@@ -1,7 +1,11 @@
 // A saved run that was edited by hand is rejected with the line or the field at fault.
 
 import assert from "node:assert/strict";
-import { readRunText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { SimRun } from "#core/cluster/timeline/run.ts";
+import { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
+import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
+import { compare, putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
+import { readRunQuery } from "#workers/share/run_link.ts";
 
 const RUN = `{
   "flotillaRun": 2,
@@ -25,4 +29,99 @@ Deno.test("an error in a saved run is reported with its line or field", () => {
     'its field "flotillaRun" is missing or invalid',
   );
   assert.equal(problem('{ "name": "other", }'), "notARun");
+});
+
+const member = "8211f1d0f64f3269";
+const withActions = (...actions: readonly unknown[]) => RUN.replace("[]", plainToJson(actions));
+const link = (settings: object) => ({ kind: "link", from: member, to: member, settings });
+
+Deno.test("a malformed action is refused with its number and its field", () => {
+  const txn = { kind: "txn", compare: [], success: [{ kind: "put", key: "k" }], failure: [] };
+  const key = Uint8Array.of(1);
+  const unsafe = txnRequest({ success: [putRequest({ key }), rangeRequest({ key, limit: 2 ** 60 })] });
+  const malformed = {
+    "kind": { kind: "constructor" },
+    "member": { kind: "crash", member: "infra1" },
+    "delayMs": { kind: "slowNetwork", member, delay: 50 },
+    "groups": { kind: "partition", group: [[member]] },
+    "tickEveryMs": { kind: "clock", member, tickEveryMs: 0 },
+    "ticks": { kind: "leap", member, ticks: 1e9 },
+    "deadlineTicks": { kind: "pin", member, deadlineTicks: 0 },
+    "settings.loss": link({ loss: 5 }),
+    "settings.delayMsMin": link({ delayMsMax: 5 }),
+    "settings.delayMsMax": link({ delayMsMin: 9, delayMsMax: 5 }),
+    "request": { kind: "request", member, request: unsafe },
+    "request.success.0.key": { kind: "request", member, request: txn },
+  };
+
+  for (const [field, action] of Object.entries(malformed)) {
+    const text = withActions([1, { kind: "heal" }], [2, action]);
+    assert.equal(problem(text), `the field "${field}" of its action 2 is missing or invalid`);
+  }
+});
+
+Deno.test("actions must be in the order of their times", () => {
+  for (const atMs of [1, -1, 2.5, "3"]) {
+    const text = withActions([2, { kind: "heal" }], [atMs, { kind: "heal" }]);
+    assert.equal(problem(text), "the time of its action 2 is invalid or out of order");
+  }
+});
+
+Deno.test("an action keeps its unknown fields and their order, and may have a scenario's longest delay", () => {
+  const action = { note: "mine", delayMs: 999_999_999 * 60_000, member, kind: "slowDisk" };
+
+  const reading = readRunText(withActions([1, action]));
+
+  assert(reading.kind === "run");
+  assert.equal(JSON.stringify(reading.file.actions[0]!.action), JSON.stringify(action));
+});
+
+Deno.test("a run is saved in the first format that holds its actions", () => {
+  for (const [kind, version] of Object.entries({ crash: 2, force: 8, restoreSnapshot: 9, tightenDisk: 14 })) {
+    const reading = readRunText(withActions([1, { kind, member }]));
+
+    assert(reading.kind === "run");
+    assert.equal(JSON.parse(runFileToText(reading.file)).flotillaRun, version);
+  }
+});
+
+Deno.test("a link is refused with the parameter at fault", async () => {
+  const queries = { v: "v=new", s: "s=7z", n: "n=10", at: "at=-1", t: "at=1&t=soon" };
+
+  for (const [name, query] of Object.entries(queries)) {
+    const reading = await readRunQuery(new URLSearchParams(query));
+    assert.equal(reading.kind === "broken" && reading.why.text, `its field "${name}" is missing or invalid`);
+  }
+});
+
+Deno.test("a captured cluster that was given more leaders is refused, and not shown as a fault of Raft", () => {
+  const run = new SimRun(JSON.parse(RUN));
+  run.advanceTo(5_000);
+  const text = runFileToText({ ...fileOf(run), from: run.sim.capture(), eventsBefore: run.eventNumber });
+
+  const reading = readRunText(text.replaceAll('"role":"follower"', '"role":"leader"'));
+
+  assert(reading.kind === "run");
+  assert.partialDeepStrictEqual(openRun(reading.file), { why: { kind: "badCluster" } });
+});
+
+Deno.test("a request may hold an int64 beyond the safe integers, as early releases saved it", () => {
+  const key = Uint8Array.of(1);
+  const requests = [2 ** 60, -(2 ** 63)].flatMap((value) => [
+    { kind: "leaseGrant", id: "", ttl: value },
+    { kind: "compact", revision: value, physical: false },
+    txnRequest({
+      compare: [compare({ key, target: { kind: "mod", value } })],
+      failure: [rangeRequest({ key, limit: value, revision: value })],
+    }),
+  ]);
+  for (const request of requests) {
+    const reading = readRunText(withActions([3_000, { kind: "request", member, request }]));
+    assert(reading.kind === "run");
+    const run = new SimRun(reading.file);
+
+    run.advanceTo(4_000);
+
+    assert.equal(run.violation, null);
+  }
 });

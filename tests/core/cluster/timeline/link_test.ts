@@ -64,7 +64,7 @@ Deno.test("the command plays a saved file, and reports the error in any other", 
     await Deno.remove(file);
   }
   assert.match((await playShared("#/run?v=99&n=3")).lines[0]!, /newer version/);
-  assert.match((await playShared("#/run?n=99")).lines[0]!, /broken: its size/);
+  assert.match((await playShared("#/run?n=99")).lines[0]!, /broken: its field "n"/);
   const query = await runQuery(fileOf(run));
   query.set("h", "0000000000000000");
   assert.equal((await playShared(`#/run?${query}`)).code, 1);

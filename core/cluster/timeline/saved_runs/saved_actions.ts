@@ -1,0 +1,125 @@
+// Each kind of action in a saved run: its fields with their limits, and the first format that holds it. A limit
+// admits all that any release could write, so it may be widened, but never narrowed.
+
+import * as v from "valibot";
+import {
+  COUNT,
+  type FieldsByKind,
+  type FieldsOf,
+  integerIn,
+  numberIn,
+  variantOf,
+} from "#core/base/schema.ts";
+import type { MemberInfo } from "#core/member/io.ts";
+import type { ClusterAction } from "../../actions/actions.ts";
+import { placeOfName } from "../../identity.ts";
+import type { LinkSettings } from "../../network/links.ts";
+import { isSiteName, ROUND_TRIP_MS_MAX } from "../../sites/placement.ts";
+import { DEADLINE_TICKS, MEMBER_ID, REQUEST, URLS, WATCH_CREATE, WATCH_MESSAGE } from "./saved_requests.ts";
+
+/** Above the longest duration that a scenario can name. */
+const DURATION_MS_MAX = 1e14;
+/** A leap takes all its ticks in one step. */
+const LEAP_TICKS_MAX = 1_000;
+/** The most values that a delay can be drawn from. */
+const DRAW_COUNT_MAX = 2 ** 32;
+
+export const DELAY_MS = integerIn(0, DURATION_MS_MAX);
+export const TICK_EVERY_MS = numberIn(1, DURATION_MS_MAX);
+export const SITE_NAME = v.pipe(v.string(), v.check(isSiteName));
+export const MEMBER_NAME = v.pipe(v.string(), v.check((name) => placeOfName(name) !== null));
+
+export const MEMBER_INFO = v.object(
+  {
+    id: MEMBER_ID,
+    name: v.string(),
+    peerUrls: URLS,
+    clientUrls: URLS,
+    isLearner: v.boolean(),
+  } satisfies FieldsOf<MemberInfo>,
+);
+
+/** Each setting is optional, so a misspelt one would pass if unknown fields did. */
+export const LINK_SETTINGS = v.pipe(
+  v.strictObject(
+    {
+      delayMsMin: v.optional(DELAY_MS),
+      delayMsMax: v.optional(DELAY_MS),
+      lossPerMille: v.optional(integerIn(0, 1_000)),
+      duplicatePerMille: v.optional(integerIn(0, 1_000)),
+      bytesPerSecond: v.optional(numberIn(0, Number.MAX_SAFE_INTEGER)),
+    } satisfies FieldsOf<Partial<LinkSettings>>,
+  ),
+  v.forward(v.check((link) => link.delayMsMax === undefined || link.delayMsMin !== undefined), [
+    "delayMsMin",
+  ]),
+  v.forward(v.check((link) => hasValidDelayMax(link)), ["delayMsMax"]),
+);
+
+function hasValidDelayMax({ delayMsMin: min, delayMsMax: max }: Partial<LinkSettings>): boolean {
+  if (min === undefined) return true;
+  return max !== undefined && min <= max && max - min < DRAW_COUNT_MAX;
+}
+
+type SavedActions = {
+  readonly [Kind in ClusterAction["kind"]]: {
+    /** A run with this action gets at least this format, so that older releases refuse it as newer. */
+    readonly since: number;
+    readonly fields: FieldsByKind<ClusterAction>[Kind];
+  };
+};
+
+const member = MEMBER_ID;
+const DIRECTION = { from: member, to: member };
+
+export const SAVED_ACTIONS: SavedActions = {
+  crash: { since: 1, fields: { member, gesture: v.optional(v.literal("startOver")) } },
+  restart: { since: 1, fields: { member, gesture: v.optional(v.literal("takeBack")) } },
+  pause: { since: 1, fields: { member } },
+  resume: { since: 1, fields: { member } },
+  join: { since: 1, fields: { info: MEMBER_INFO, members: v.array(MEMBER_INFO) } },
+  force: { since: 8, fields: { member } },
+  restoreSnapshot: { since: 9, fields: { member } },
+
+  wipe: { since: 1, fields: { member, keep: v.optional(v.literal(true)) } },
+  restoreDisk: { since: 1, fields: { member } },
+  slowDisk: { since: 1, fields: { member, delayMs: DELAY_MS } },
+  fillDisk: { since: 1, fields: { member } },
+  tightenDisk: { since: 14, fields: { member } },
+  freeDisk: { since: 1, fields: { member } },
+  corruptDisk: { since: 1, fields: { member, how: v.picklist(["rot", "misdirect"]), draw: COUNT } },
+
+  clock: { since: 1, fields: { member, tickEveryMs: TICK_EVERY_MS } },
+  leap: { since: 1, fields: { member, ticks: integerIn(0, LEAP_TICKS_MAX) } },
+  elect: { since: 1, fields: { member } },
+  transfer: { since: 1, fields: { to: member } },
+  pin: {
+    since: 1,
+    fields: { member, deadlineTicks: DEADLINE_TICKS, gesture: v.optional(v.picklist(["align", "spread"])) },
+  },
+
+  cut: { since: 1, fields: DIRECTION },
+  mend: { since: 1, fields: DIRECTION },
+  cutBoth: { since: 1, fields: { a: member, b: member } },
+  mendBoth: { since: 1, fields: { a: member, b: member } },
+  partition: { since: 1, fields: { groups: v.array(v.array(member)) } },
+  heal: { since: 1, fields: {} },
+  link: { since: 1, fields: { ...DIRECTION, settings: LINK_SETTINGS } },
+  slowNetwork: { since: 2, fields: { member, delayMs: DELAY_MS } },
+  frame: {
+    since: 1,
+    fields: { ...DIRECTION, order: COUNT, fate: v.picklist(["hold", "drop", "duplicate", "deliver"]) },
+  },
+  move: { since: 8, fields: { name: MEMBER_NAME, site: SITE_NAME } },
+  roundTrip: { since: 8, fields: { a: SITE_NAME, b: SITE_NAME, ms: numberIn(0, ROUND_TRIP_MS_MAX) } },
+
+  request: { since: 1, fields: { member, request: REQUEST } },
+  watch: { since: 1, fields: { member, create: WATCH_CREATE, requireLeader: v.optional(v.boolean()) } },
+  say: { since: 1, fields: { member, requestId: COUNT, message: WATCH_MESSAGE } },
+  taken: { since: 1, fields: { member, requestId: COUNT, count: COUNT } },
+  cancel: { since: 1, fields: { member, requestId: COUNT } },
+};
+
+const FIELDS = Object.entries(SAVED_ACTIONS).map(([kind, { fields }]) => [kind, fields]);
+
+export const ACTION = variantOf<ClusterAction>(Object.fromEntries(FIELDS));
