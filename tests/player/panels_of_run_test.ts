@@ -95,7 +95,7 @@ pageTest(
 );
 
 pageTest("the list of invariants has those that this run checks", "site", async ({ page }) => {
-  const listed = () => page.locator("[data-invariants] + ul li").allInnerTexts();
+  const listed = () => page.locator("[data-invariants] + div li").allInnerTexts();
   await openPlayground(page);
 
   await page.getByRole("button", { name: "6 invariants hold" }).click();

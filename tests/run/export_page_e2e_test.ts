@@ -29,7 +29,7 @@ pageTest(
     await page.evaluate(() => flotilla.put("x", "majority").then(() => flotilla.heal()));
 
     await page.getByRole("button", { name: /^Share/ }).click();
-    await page.getByRole("status").getByRole("button", { name: "Try this on real etcd" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Try this on real etcd" }).click();
     const [download] = await Promise.all([
       page.waitForEvent("download"),
       page.getByRole("button", { name: "Download the scenario" }).click(),

@@ -15,7 +15,6 @@ export const embedEn = {
   more: "Sizes, moments and events are described in docs/embedding.md.",
   holdsCode: "it contains code. Open it in Flotilla to read the code first",
   tooLong: "This moment is too large for a link. Save it as a file instead.",
-  close: "Close",
   alt: "A Raft cluster",
 };
 

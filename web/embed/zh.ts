@@ -17,6 +17,5 @@ export const embedZh: EmbedStrings = {
   more: "尺寸、经典场景和事件见 docs/embedding.md。",
   holdsCode: "其中包含代码，请在 Flotilla 中打开，先看代码",
   tooLong: "此刻的内容太多，链接放不下，可以存成文件。",
-  close: "关闭",
   alt: "一个 Raft 集群",
 };

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A panel for phones that slides up from the bottom and keeps the stage visible.
 import type { Snippet } from "svelte";
-import { closedByEscape } from "./escape.ts";
+import Popover from "./Popover.svelte";
 import IconButton from "./IconButton.svelte";
 import { getPage } from "../app/page.svelte.ts";
 
@@ -14,17 +14,16 @@ let {
 const page = getPage();
 </script>
 
-<button type="button" class="veil" aria-hidden="true" tabindex="-1" onclick={onclose}></button>
-<div class="sheet bottom-sheet" role="dialog" aria-label={title} {@attach closedByEscape(() => onclose())}>
+<Popover class="sheet bottom-sheet rising" label={title} {onclose} hasVeil>
   <div class="head hstack gap-8">
     <b>{title}</b> <span class="sub">{rest}</span><span class="grow"></span>
     <IconButton icon="close" label={page.text.inspector.close} onclick={onclose} />
   </div>
   {@render children()}
-</div>
+</Popover>
 
 <style>
-.sheet {
+:global(.bottom-sheet.rising) {
   z-index: 5;
   max-height: 70dvh;
   padding: 8px 10px calc(16px + env(safe-area-inset-bottom));
@@ -33,8 +32,7 @@ const page = getPage();
 .head {
   padding: 0 0 6px 9px;
 }
-.sheet :global(.ibtn),
-.sheet :global(.item) {
+:global(.bottom-sheet.rising :is(.ibtn, .item)) {
   min-height: 44px;
   min-width: 44px;
 }

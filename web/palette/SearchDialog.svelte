@@ -3,7 +3,7 @@
 // their reason.
 import { onDestroy, type Snippet, tick, untrack } from "svelte";
 import { download } from "../kit/download.ts";
-import { closedByEscape, closedByPressOutside } from "../kit/escape.ts";
+import Popover from "../kit/Popover.svelte";
 import Icon from "../kit/Icon.svelte";
 import { takesFocus, typesIntoItsField } from "../kit/typing.ts";
 import type { LanguageCode } from "../app/router.ts";
@@ -50,14 +50,9 @@ void loadTexts();
 const found = $derived(resultsFor(question, { language, texts, entries: untrack(entries) }));
 const active = $derived(Math.min(chosen, found.length - 1));
 
-function close(): void {
-  onclose();
-  if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus({ preventScroll: true });
-}
-
 function run(entry: Entry): void {
   if (entry.isOff) return;
-  close();
+  onclose();
   if (entry.address !== undefined) go(entry.address);
   entry.run?.();
 }
@@ -74,13 +69,7 @@ async function press(event: KeyboardEvent): Promise<void> {
 }
 </script>
 
-<div
-  class="palette float"
-  role="dialog"
-  aria-label={text.title}
-  {@attach closedByPressOutside("[data-find]", onclose)}
-  {@attach closedByEscape(close)}
-  {@attach typesIntoItsField}>
+<Popover class="palette float" label={text.title} {opener} {onclose} {@attach typesIntoItsField}>
   <label class="hstack gap-8">
     <Icon name="find" />
     <input
@@ -126,10 +115,10 @@ async function press(event: KeyboardEvent): Promise<void> {
     {/each}
   </div>
   <p class="foot text-xs">{text.keys}</p>
-</div>
+</Popover>
 
 <style>
-.palette {
+:global(.palette.float) {
   position: fixed;
   z-index: 30;
   top: 56px;
@@ -202,7 +191,7 @@ small {
   }
 }
 @media (max-width: 799.9px) {
-  .palette {
+  :global(.palette.float) {
     top: 8px;
     max-height: min(620px, calc(100dvh - 16px));
   }

@@ -70,6 +70,7 @@ function press(event: KeyboardEvent): void {
       icon="find"
       label={text.find}
       data-find
+      aria-haspopup="dialog"
       title="{text.find} (/)"
       aria-expanded={isSearching}
       onclick={toggleSearch} />

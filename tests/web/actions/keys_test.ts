@@ -82,7 +82,7 @@ pageTest(
     await page.getByRole("alert").filter({ hasText: "Not now: no link is cut." }).waitFor();
 
     await page.keyboard.press("?");
-    const sheet = page.getByRole("region", { name: "Shortcuts" });
+    const sheet = page.getByRole("dialog", { name: "Shortcuts" });
     await sheet.getByText("ask what can happen next").waitFor();
     await sheet.getByRole("checkbox").uncheck();
     await page.keyboard.press("Escape");

@@ -29,7 +29,6 @@ pageTest(
     await expect(page.locator("[data-outcome=ok]").nth(1)).toBeAttached();
     await page.locator("[title='Hide infra1']").click();
     await page.getByRole("button", { name: "Show infra1" }).waitFor();
-    await page.keyboard.press("Escape");
     await page.keyboard.press("s");
     await page.keyboard.press("v");
     await page.locator(".drawer").waitFor({ state: "detached" });

@@ -10,6 +10,7 @@ const page = getPage();
   icon="find"
   label={page.text.top.find}
   data-find
+  aria-haspopup="dialog"
   title="{page.text.top.find} (/)"
   aria-expanded={page.paletteOpen}
   onclick={() => (page.paletteOpen = !page.paletteOpen)} />

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The site navigation: the main pages, and a menu of the others. They are links, so that they can be opened
 // in another tab.
-import { onMount } from "svelte";
+import Popover from "#web/kit/Popover.svelte";
 import { hashOf, MAIN_PAGES, MORE_PAGES, type PageName } from "../router.ts";
 import type { SourceLinks } from "#web/addresses/source.ts";
 import Icon from "#web/kit/Icon.svelte";
@@ -23,29 +23,10 @@ let { text, current, app = "", glossary, links = null, isOpen = $bindable(false)
 const section = $derived(current === "run" ? "playground" : current === "attach" ? "setup" : current);
 const isInMore = $derived(!(MAIN_PAGES as readonly PageName[]).includes(section));
 const id = $props.id();
-let nav: HTMLElement;
-let more: HTMLElement;
-onMount(() => {
-  // The open menu has moved here from the top bar.
-  if (isOpen) more.focus();
-});
-
-/** Listens for presses instead of the focus, which lessons and other pages also move by themselves. */
-function closeOutside({ target }: Event): void {
-  if (!nav.contains(target as Node)) isOpen = false;
-}
-
-function closeAtEscape(event: KeyboardEvent): void {
-  if (!isOpen || event.key !== "Escape") return;
-  event.stopPropagation();
-  isOpen = false;
-  more.focus();
-}
+let more: HTMLElement | undefined = $state();
 </script>
 
-<svelte:window onpointerdown={closeOutside} onkeyup={closeOutside} onkeydowncapture={closeAtEscape} />
-
-<nav class="pages hstack stretch gap-20 no-shrink relative" aria-label={text.label} bind:this={nav}>
+<nav class="pages hstack stretch gap-20 no-shrink relative" aria-label={text.label}>
   {#each MAIN_PAGES as pageName (pageName)}
     <a
       class="entry hstack inline sub relative"
@@ -59,6 +40,7 @@ function closeAtEscape(event: KeyboardEvent): void {
   <button
     type="button"
     class="entry hstack inline gap-2 sub relative"
+    aria-haspopup="dialog"
     aria-expanded={isOpen}
     aria-current={isInMore || undefined}
     bind:this={more}
@@ -66,7 +48,7 @@ function closeAtEscape(event: KeyboardEvent): void {
     {text.more}<Icon name="down" size={12} />
   </button>
   {#if isOpen}
-    <div class="more float hstack wrap">
+    <Popover class="more float hstack wrap" label={text.more} opener={more} onclose={() => (isOpen = false)}>
       {#each ["watch", "course", "operators"] as const as group (group)}
         <div class="vstack" role="group" aria-label={text.groups[group]}>
           <span class="small-label" aria-hidden="true">{text.groups[group]}</span>
@@ -82,7 +64,7 @@ function closeAtEscape(event: KeyboardEvent): void {
           <a class="hstack sub" href={links.manual}>{text.manual}</a>
         </p>
       {/if}
-    </div>
+    </Popover>
   {/if}
 </nav>
 
@@ -127,7 +109,7 @@ a:hover,
   height: 2px;
   background: var(--accent);
 }
-.more {
+.pages > :global(.more) {
   position: absolute;
   z-index: 20;
   top: 100%;
@@ -187,7 +169,7 @@ a:hover,
     min-height: 44px;
     font-size: var(--t-md);
   }
-  .more {
+  .pages > :global(.more) {
     position: static;
     flex-basis: 100%;
     max-width: none;

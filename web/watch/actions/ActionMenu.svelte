@@ -1,7 +1,6 @@
 <script lang="ts">
 // The actions for a member or a link, each with the matching command for a real cluster. On a phone the same
 // list is a sheet at the bottom. A disabled action keeps its place, with its reason under it.
-import { tick } from "svelte";
 import { memberByName } from "#core/cluster/frame/reading.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
@@ -12,6 +11,7 @@ import { memberActions } from "./member_actions.ts";
 import { realRows } from "./real_rows.ts";
 import BottomSheet from "#web/kit/BottomSheet.svelte";
 import Icon from "#web/kit/Icon.svelte";
+import Popover from "#web/kit/Popover.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
@@ -98,7 +98,11 @@ function item(row: ActionRow, run: () => void) {
 function clusterItems() {
   const { frame, player } = session,
     text = page.text.watch;
-  const rows = clusterActions(frame, page.text);
+  // Heal has a button. So has Add, unless the cluster is real or has sites.
+  const hasAddButton = !frame.reported && siteViewFor(frame) === null;
+  const rows = clusterActions(frame, page.text).filter(
+    ({ verb }) => verb !== "heal" && !(verb === "add" && hasAddButton),
+  );
   const additions = rows.filter(({ verb }) => verb.startsWith("add"));
   const disabledReason = suitsStory(frame) && player.runs.stageOwner === null ? null : text.storyNeeds;
   return [
@@ -120,9 +124,7 @@ function clusterItems() {
       page.settings.allControls || frame.reported
         ? [...rows.filter((row) => !additions.includes(row)), ...additions]
         : rows
-            .filter(
-              (row) => !additions.includes(row) && !["heal", "chained", "constrained"].includes(row.verb),
-            )
+            .filter((row) => !additions.includes(row) && !["chained", "constrained"].includes(row.verb))
             .filter(({ commands }) => commands.length > 0)
             .map((row) => ({ ...row, equivalentCommand: "" })),
     ),
@@ -168,31 +170,15 @@ function ask({ kind, member }: (typeof questions)[number]): void {
   page.act(session.questions.ask({ kind, member }));
 }
 
-const INSPECTOR_WIDTH = 320;
-let height = $state(0);
-let opener: Element | null = null;
-/** Keeps the menu from covering the inspector. */
-const right = $derived(
-  panels.menu && panels.inspectorOpen && innerWidth >= 1200 ? innerWidth - INSPECTOR_WIDTH : innerWidth,
-);
-const left = $derived(Math.max(8, Math.min((panels.menu?.x ?? 0) + 10, right - width - 8)));
 /** The height of the longest menu, a stopped member's. Reserving it puts Restart where Crash was. */
-const MEMBER_HEIGHT = 650;
-const room = $derived(panels.menu?.kind === "member" ? Math.max(height, MEMBER_HEIGHT) : height);
-/** The menu of a button under the stage opens above it. */
-const rise = $derived(
-  ["write", "read", "crash", "cluster"].includes(panels.menu?.kind ?? "") ? height + 6 : 30,
-);
-const top = $derived(Math.max(8, Math.min((panels.menu?.y ?? 0) - rise, innerHeight - room - 8)));
-
-/** Focus moves into the menu and, when it closes, back to the element that opened it. */
-function holdFocus(node: HTMLElement): () => void {
-  opener = document.activeElement;
-  void tick().then(() => node.querySelector<HTMLElement>("[role=menuitem]")?.focus({ preventScroll: true }));
-  return () => {
-    if (opener instanceof HTMLElement || opener instanceof SVGElement) opener.focus({ preventScroll: true });
-  };
-}
+const MEMBER_HEIGHT = 658;
+const place = $derived.by(() => {
+  const { kind = "", x = 0, y = 0 } = panels.menu ?? {};
+  // The menu of a button under the stage opens above it.
+  if (["write", "read", "crash", "cluster"].includes(kind))
+    return { x: x + 10, y: y - 6, opensUpwards: true };
+  return { x: x + 10, y: Math.min(y - 30, kind === "member" ? innerHeight - MEMBER_HEIGHT : Infinity) };
+});
 
 function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
   const items = [...event.currentTarget.querySelectorAll<HTMLElement>("[role=menuitem]")];
@@ -212,7 +198,7 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     toggle?.focus();
     isInSubmenu = false;
   } else if (event.key === "ArrowRight" && toggle === document.activeElement) isInSubmenu = true;
-  else if (event.key === "Escape" || event.key === "Tab") panels.menu = null;
+  else if (event.key === "Tab") panels.menu = null;
   else if (to !== null) items[(to + items.length) % items.length]?.focus();
   else return;
   event.preventDefault();
@@ -276,45 +262,26 @@ function move(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
   </Lazy>
 {:else if content && page.phone}
   <BottomSheet title={content.title} rest={content.rest} onclose={() => (panels.menu = null)}>
-    <div role="menu" tabindex="-1" aria-label={content.title} onkeydown={move} {@attach holdFocus}>
+    <div role="menu" tabindex="-1" aria-label={content.title} onkeydown={move}>
       {@render list()}
     </div>
   </BottomSheet>
 {:else if content}
-  <button
-    type="button"
-    class="veil"
-    aria-hidden="true"
-    tabindex="-1"
-    onclick={() => (panels.menu = null)}
-    oncontextmenu={(event) => {
-      event.preventDefault();
-      panels.menu = null;
-    }}></button>
-  <div
+  <Popover
     class="menu float"
     role="menu"
-    tabindex="-1"
-    aria-label={content.title}
-    style:left="{left}px"
-    style:top="{top}px"
-    style:width="{width}px"
-    bind:clientHeight={height}
-    onkeydown={move}
-    {@attach holdFocus}>
+    label={content.title}
+    at={place}
+    {width}
+    hasVeil
+    onclose={() => panels.closeMenu()}
+    onkeydown={move}>
     <div class="head mb-4"><b>{content.title}</b> <span class="sub">{content.rest}</span></div>
     {@render list()}
-  </div>
+  </Popover>
 {/if}
 
 <style>
-.menu {
-  position: fixed;
-  z-index: 5;
-  max-height: calc(100dvh - 16px);
-  overflow-y: auto;
-  padding: 5px;
-}
 .head {
   padding: 5px 9px 7px;
   border-bottom: 1px solid var(--line);

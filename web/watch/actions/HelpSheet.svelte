@@ -4,7 +4,7 @@ import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import { helpEn } from "./help_en.ts";
 import { helpZh } from "./help_zh.ts";
-import { closedByEscape, closedByPressOutside } from "#web/kit/escape.ts";
+import Popover from "#web/kit/Popover.svelte";
 import Kbd from "#web/kit/Kbd.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 
@@ -14,11 +14,7 @@ const { settings } = session.page;
 const text = $derived(settings.language === "zh" ? helpZh : helpEn);
 </script>
 
-<section
-  class="help float overflows"
-  aria-label={text.title}
-  {@attach closedByPressOutside("[aria-expanded]", () => void (panels.helpOpen = false))}
-  {@attach closedByEscape(() => void (panels.helpOpen = false))}>
+<Popover class="help float overflows" label={text.title} onclose={() => (panels.helpOpen = false)}>
   <div class="head hstack gap-12">
     <h2 class="grow">{text.title}</h2>
     <label class="hstack gap-6">
@@ -45,10 +41,10 @@ const text = $derived(settings.language === "zh" ? helpZh : helpEn);
   </div>
   <p class="sub text-xs">{text.stage}</p>
   <p class="sub text-xs">{text.console}</p>
-</section>
+</Popover>
 
 <style>
-.help {
+:global(.help.float) {
   position: fixed;
   z-index: 6;
   top: 56px;

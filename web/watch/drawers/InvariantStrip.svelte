@@ -2,7 +2,7 @@
 // Shows the invariants that are checked in this run, and the number of checks. Violations are vermilion.
 import { checkedInvariants } from "#core/cluster/verification/frame_invariants.ts";
 import { getSession } from "../session.svelte.ts";
-import { closedByEscape } from "#web/kit/escape.ts";
+import Popover from "#web/kit/Popover.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 
 const page = getPage();
@@ -21,6 +21,7 @@ let open = $state(false);
     class="hstack inline gap-6 sub"
     class:broken={proof.broken}
     disabled={names.length === 0}
+    aria-haspopup="dialog"
     aria-expanded={open}
     data-invariants={proof.broken ? "broken" : "held"}
     data-checks={proof.checkCount}
@@ -44,17 +45,16 @@ let open = $state(false);
     {/if}
   </button>
   {#if open && names.length > 0}
-    <ul
-      class="float plain-list vstack gap-6 nowrap"
-      aria-label={text.proof}
-      {@attach closedByEscape(() => void (open = false))}>
-      {#each names as name (name)}
-        <li class:broken={proof.broken?.invariant === name}>
-          {proof.broken?.invariant === name ? "!" : "✓"}
-          {text.invariants[name]}
-        </li>
-      {/each}
-    </ul>
+    <Popover class="float" label={text.proof} onclose={() => (open = false)}>
+      <ul class="plain-list vstack gap-6 nowrap" aria-label={text.proof}>
+        {#each names as name (name)}
+          <li class:broken={proof.broken?.invariant === name}>
+            {proof.broken?.invariant === name ? "!" : "✓"}
+            {text.invariants[name]}
+          </li>
+        {/each}
+      </ul>
+    </Popover>
   {/if}
 </span>
 
@@ -74,7 +74,7 @@ path {
   stroke: var(--ink);
   stroke-width: 1.75;
 }
-ul {
+.strip > :global(.float) {
   position: fixed;
   z-index: 6;
   right: 12px;

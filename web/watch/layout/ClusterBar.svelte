@@ -30,6 +30,7 @@ const panels = getPanels();
     <IconButton
       icon="help"
       label={page.text.top.help}
+      aria-haspopup="dialog"
       aria-expanded={panels.helpOpen}
       onclick={() => (panels.helpOpen = !panels.helpOpen)} />
   {/snippet}

@@ -3,7 +3,7 @@
 // file to open.
 import { openFile } from "./open_file.ts";
 import { getSession } from "../session.svelte.ts";
-import { closedByEscape } from "#web/kit/escape.ts";
+import Popover from "#web/kit/Popover.svelte";
 import Icon from "#web/kit/Icon.svelte";
 import { takesFocus } from "#web/kit/typing.ts";
 import IconButton from "#web/kit/IconButton.svelte";
@@ -18,27 +18,36 @@ const page = getPage();
 const session = getSession();
 const text = $derived(page.text.runs);
 const shared = $derived(session.sharing.shown);
-let open = $state(false);
-/** Whether the embed code is shown. */
-let embedding = $state(false);
-let triesOnEtcd = $state(false);
+/** What the box shows. A new link or file opens it too. */
+let part: "ways" | "embed" | "etcd" | null = $state(null);
+const isOpen = $derived(part !== null || shared !== null);
 let picker: FilePicker | undefined = $state();
 
-// A new link or file takes the place of the scenario.
+// A new link or file takes the place of the other parts.
 $effect(() => {
-  if (shared !== null) triesOnEtcd = false;
+  if (shared !== null) part = null;
 });
 
 function close(): void {
-  open = triesOnEtcd = false;
+  part = null;
   session.sharing.shown = null;
 }
 
 async function openChosen(file: File): Promise<void> {
   await openFile(session, file.text());
-  open = false;
+  part = null;
 }
 </script>
+
+{#snippet toggle(name: "embed" | "etcd", label: string)}
+  <button
+    type="button"
+    class="btn sm"
+    aria-expanded={part === name}
+    onclick={() => (part = part === name ? "ways" : name)}>
+    {label}
+  </button>
+{/snippet}
 
 <div class="run hstack gap-8 nowrap relative" class:brief={isBrief}>
   {#if isBrief}
@@ -65,28 +74,30 @@ async function openChosen(file: File): Promise<void> {
       onclick={() => page.act(session.sharing.share())}>
       <Icon name="link" size={14} />{text.share}
     </button>
-    <button type="button" class="btn sm" aria-expanded={embedding} onclick={() => (embedding = !embedding)}>
-      {text.embed}
-    </button>
-    <button type="button" class="btn sm" aria-expanded={open} onclick={() => (open = !open)}>
+    <button
+      type="button"
+      class="btn sm"
+      aria-haspopup="dialog"
+      aria-expanded={part !== null}
+      onclick={() => (part !== null ? close() : (part = "ways"))}>
       {text.shareMore}<Icon name="down" size={14} />
     </button>
   {/if}
-  {#if embedding}
-    <Lazy load={() => import("#web/embed/EmbedLines.svelte")} onclose={() => (embedding = false)}>
-      {#snippet children(EmbedLines)}<EmbedLines onclose={() => (embedding = false)} />{/snippet}
-    </Lazy>
-  {:else if open || shared}
-    <div class="float box popover columns gap-8" role="status" {@attach closedByEscape(close)}>
-      {#if triesOnEtcd}
+  {#if isOpen}
+    <Popover class="float box popover columns gap-8" label={text.shareShort} onclose={close}>
+      {#if part === "embed"}
+        <Lazy load={() => import("#web/embed/EmbedLines.svelte")}>
+          {#snippet children(EmbedLines)}<EmbedLines />{/snippet}
+        </Lazy>
+      {:else if part === "etcd"}
         <Lazy load={() => import("./TryOnEtcd.svelte")} onclose={close}>
           {#snippet children(TryOnEtcd)}<TryOnEtcd />{/snippet}
         </Lazy>
       {:else if shared}
         {#if shared.limit}<p class="warn" data-share-limit={shared.limit}>{text.limits[shared.limit]}</p>{/if}
-        {#if shared.done === "saved"}<p>{text.saved}</p>{/if}
+        {#if shared.done === "saved"}<p role="status">{text.saved}</p>{/if}
         {#if shared.link}
-          <p>{shared.done ? text.copied : text.copyThis}</p>
+          <p role="status">{shared.done ? text.copied : text.copyThis}</p>
           <input
             class="url mono field full-width"
             readonly
@@ -111,43 +122,35 @@ async function openChosen(file: File): Promise<void> {
           </label>
         {/if}
       {/if}
-      {#if !triesOnEtcd}<p class="sub">{text.earlierValues}</p>{/if}
+      {#if part !== "etcd"}<p class="sub">{text.earlierValues}</p>{/if}
       <p class="acts hstack wrap gap-8">
         <button type="button" class="btn sm" onclick={() => page.act(session.sharing.download())}>
           {text.download}
         </button>
         <button type="button" class="btn sm" onclick={() => picker?.open()}>{text.upload}</button>
-        {#if isBrief && !page.phone}<button type="button" class="btn sm" onclick={() => (embedding = true)}>
-            {text.embed}
-          </button>{/if}
-        <button
-          type="button"
-          class="btn sm"
-          aria-expanded={triesOnEtcd}
-          onclick={() => (triesOnEtcd = !triesOnEtcd)}>
-          {text.tryOnEtcd}
-        </button>
+        {#if !(isBrief && page.phone)}{@render toggle("embed", text.embed)}{/if}
+        {@render toggle("etcd", text.tryOnEtcd)}
         <IconButton icon="close" label={text.close} size={14} onclick={close} />
       </p>
       <FilePicker
         accept=".json,application/json"
         bind:this={picker}
         onfile={(file) => page.act(openChosen(file))} />
-    </div>
+    </Popover>
   {/if}
 </div>
 
 <style>
-.box {
+.run > :global(.box) {
   grid-template-columns: minmax(0, 1fr);
-  width: 380px;
+  width: 440px;
 }
 /* On a phone there is no room above the row, and enough below it. */
 @media (max-width: 799.9px) {
   .run {
     flex-wrap: wrap;
   }
-  .run:not(.brief) .box {
+  .run:not(.brief) > :global(.box) {
     position: static;
     flex: 1 1 100%;
     width: auto;

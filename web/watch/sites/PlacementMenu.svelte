@@ -6,7 +6,7 @@ import { parsePlacement, printPlacement, printRoundTrips } from "#core/cluster/s
 import { changedPlan } from "#core/cluster/plan.ts";
 import { profileFor } from "#core/cluster/sites/site_commands.ts";
 import { placedPlan } from "#core/cluster/sites/sites.ts";
-import { closedByEscape } from "#web/kit/escape.ts";
+import Popover from "#web/kit/Popover.svelte";
 import Field from "#web/kit/Field.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
@@ -61,17 +61,16 @@ function submit(event: SubmitEvent): void {
   close();
 }
 
-/** The first field takes the focus, and the opener gets it back. */
-function holdFocus(form: HTMLElement): () => void {
-  const opener = document.activeElement;
-  if (!page.phone) form.querySelector("input")?.select();
-  if (!page.phone) form.querySelector("input")?.focus();
-  return () => opener instanceof HTMLElement && opener.focus();
+/** On a phone, the keyboard would cover the presets. */
+function selectFirstField(form: HTMLElement): void {
+  const field = page.phone ? null : form.querySelector("input");
+  field?.select();
+  field?.focus();
 }
 </script>
 
 {#snippet form()}
-  <form class="vstack gap-12" data-placement-form onsubmit={submit} {@attach holdFocus}>
+  <form class="vstack gap-12" data-placement-form onsubmit={submit} {@attach selectFirstField}>
     <Field
       label={text.menu.members}
       name="sites"
@@ -115,26 +114,13 @@ function holdFocus(form: HTMLElement): () => void {
 {#if page.phone}
   <BottomSheet title={text.menu.title} onclose={close}>{@render form()}</BottomSheet>
 {:else}
-  <button type="button" class="veil" aria-hidden="true" tabindex="-1" onclick={close}></button>
-  <div
-    class="menu float"
-    role="dialog"
-    aria-label={text.menu.title}
-    style:left="{Math.max(8, Math.min(x, innerWidth - WIDTH - 8))}px"
-    style:top="{y}px"
-    style:width="{WIDTH}px"
-    {@attach closedByEscape(close)}>
+  <Popover class="menu float" label={text.menu.title} at={{ x, y }} width={WIDTH} hasVeil onclose={close}>
     {@render form()}
-  </div>
+  </Popover>
 {/if}
 
 <style>
-.menu {
-  position: fixed;
-  z-index: 5;
-  padding: var(--s-8);
-}
 form {
-  padding: var(--s-8);
+  padding: var(--s-12);
 }
 </style>

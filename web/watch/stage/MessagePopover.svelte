@@ -4,7 +4,7 @@ import { getSession } from "../session.svelte.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { FrameFate } from "#core/cluster/actions/actions.ts";
 import { panelStrings } from "#web/text/panels.ts";
-import { closedByEscape } from "#web/kit/escape.ts";
+import Popover from "#web/kit/Popover.svelte";
 import IconButton from "#web/kit/IconButton.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { paperFields } from "./paper_fields.ts";
@@ -52,68 +52,63 @@ const fate = $derived(
           ? text.flying(Math.ceil(flight.deliverAtMs - nowMs))
           : text.landed,
 );
-let height = $state(0);
-const left = $derived(Math.max(8, Math.min((asked?.x ?? 0) + 14, innerWidth - WIDTH - 8)));
-const top = $derived(Math.max(8, Math.min((asked?.y ?? 0) - 20, innerHeight - height - 8)));
+const at = $derived({ x: (asked?.x ?? 0) + 14, y: (asked?.y ?? 0) - 20 });
 </script>
 
 {#if flight}
-  <div
-    class="message float"
-    role="dialog"
-    aria-label={text.label}
-    style:left="{left}px"
-    style:top="{top}px"
-    style:width="{WIDTH}px"
-    bind:clientHeight={height}
-    {@attach closedByEscape(() => void (session.drawers.message = null))}>
-    <div class="head spread align-top gap-8 mb-4">
-      <span>
-        <b>
-          {page.text.pair(
-            text.kinds[flight.kind],
-            `${memberNameOf(session.frame, flight.from)} → ${memberNameOf(session.frame, flight.to)}`,
-          )}
-        </b> <span class="sub">{fate}</span>
-      </span>
-      <IconButton
-        icon="close"
-        label={text.close}
-        size={14}
-        onclick={() => (session.drawers.message = null)} />
+  <Popover
+    class="float"
+    label={text.label}
+    {at}
+    width={WIDTH}
+    onclose={() => (session.drawers.message = null)}>
+    <div class="message">
+      <div class="head spread align-top gap-8 mb-4">
+        <span>
+          <b>
+            {page.text.pair(
+              text.kinds[flight.kind],
+              `${memberNameOf(session.frame, flight.from)} → ${memberNameOf(session.frame, flight.to)}`,
+            )}
+          </b> <span class="sub">{fate}</span>
+        </span>
+        <IconButton
+          icon="close"
+          label={text.close}
+          size={14}
+          onclick={() => (session.drawers.message = null)} />
+      </div>
+      <dl class="dl">
+        {#each paperFields(flight) as [name, value] (name)}<dt class="mono" translate="no">{name}</dt>
+          <dd>{value}</dd>{/each}
+        <dt>{text.says}</dt>
+        <dd>{page.text.stage.summary(flight)}</dd>
+        <dt>{text.sent}</dt>
+        <dd>{(flight.sentAtMs / 1000).toFixed(3)} s</dd>
+        <dt>{flight.dropped ? text.wouldLand : text.lands}</dt>
+        <dd>{(flight.deliverAtMs / 1000).toFixed(3)} s</dd>
+        {#if flight.sizeBytes !== undefined}<dt>{text.size}</dt>
+          <dd>{text.bytes(flight.sizeBytes)}</dd>{/if}
+      </dl>
+      {#if flying}
+        <p class="fates touch-targets hstack wrap gap-6" role="group" aria-label={text.fate}>
+          {#each FATES as one (one)}<button
+              type="button"
+              class="btn sm"
+              data-fate={one}
+              onclick={() => steer(one)}>
+              {text.fates[one]}
+            </button>{/each}
+        </p>
+        {#if live}<p class="sub">{text.branches}</p>{/if}
+      {/if}
     </div>
-    <dl class="dl">
-      {#each paperFields(flight) as [name, value] (name)}<dt class="mono" translate="no">{name}</dt>
-        <dd>{value}</dd>{/each}
-      <dt>{text.says}</dt>
-      <dd>{page.text.stage.summary(flight)}</dd>
-      <dt>{text.sent}</dt>
-      <dd>{(flight.sentAtMs / 1000).toFixed(3)} s</dd>
-      <dt>{flight.dropped ? text.wouldLand : text.lands}</dt>
-      <dd>{(flight.deliverAtMs / 1000).toFixed(3)} s</dd>
-      {#if flight.sizeBytes !== undefined}<dt>{text.size}</dt>
-        <dd>{text.bytes(flight.sizeBytes)}</dd>{/if}
-    </dl>
-    {#if flying}
-      <p class="fates touch-targets hstack wrap gap-6" role="group" aria-label={text.fate}>
-        {#each FATES as one (one)}<button
-            type="button"
-            class="btn sm"
-            data-fate={one}
-            onclick={() => steer(one)}>
-            {text.fates[one]}
-          </button>{/each}
-      </p>
-      {#if live}<p class="sub">{text.branches}</p>{/if}
-    {/if}
-  </div>
+  </Popover>
 {/if}
 
 <style>
 .message {
-  position: fixed;
-  z-index: 5;
-  padding: var(--s-8) var(--s-12) var(--s-12);
+  padding: var(--s-4) var(--s-8) var(--s-8);
 }
 .head {
   display: flex;

@@ -1,0 +1,41 @@
+/// <reference lib="dom" />
+// Every popover takes the focus, closes at Escape and at a press outside, and returns the focus.
+
+import { browserTest } from "../../support/browser.ts";
+import { expect } from "../../support/shown.ts";
+import { openRun } from "../../support/watch_steps.ts";
+
+const POPOVER = ":is([role=dialog], [role=menu])";
+
+browserTest(
+  "each popover takes and returns the focus, and closes at a press outside",
+  "blank",
+  async ({ page, url }) => {
+    await openRun(page, url);
+    await page.evaluate(() => flotilla.pauseClock());
+
+    for (const opener of await page.locator("button[aria-haspopup]:visible").all()) {
+      await opener.press("Enter");
+      await page.locator(`${POPOVER}:focus-within`).waitFor();
+      await page.keyboard.press("Escape");
+      await expect(opener).toBeFocused();
+
+      await opener.press("Enter");
+      await page.locator(POPOVER).waitFor();
+      await page.mouse.click(2, 400);
+      await expect(page.locator(POPOVER)).toHaveCount(0);
+    }
+  },
+);
+
+browserTest("Share, then Embed, keeps the focus", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/run?s=1`);
+  const share = page.getByRole("button", { name: "Share", exact: true });
+
+  await share.press("Enter");
+  await page.getByRole("button", { name: "Embed" }).press("Enter");
+  await page.locator(`${POPOVER}:focus-within [data-embed-lines=frame]`).waitFor();
+  await page.keyboard.press("Escape");
+
+  await expect(share).toBeFocused();
+});
