@@ -29,7 +29,7 @@ pageTest(
     assert.equal(await page.evaluate(() => flotilla.run().nowMs), pausedAtMs);
     await expect(accountOf(page).getByText("Still waiting")).toHaveCount(2);
     await page.locator("[data-clock=paused]").click();
-    await expect(accountOf(page).getByText("Committed in")).toHaveCount(2);
+    await expect(accountOf(page).getByText(/2 writes.*Each committed/)).toHaveCount(1);
   },
 );
 

@@ -3,6 +3,7 @@
 import type { MemberId } from "../../base/ids.ts";
 import { sidesAmong } from "../network/links.ts";
 import type { OperatorEvent } from "../actions/operator_event.ts";
+import { namesAndAmounts } from "../sentences/action_amounts.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
 import type { Heading, Outcome } from "./lines.ts";
@@ -116,7 +117,8 @@ export class Faults {
   }
 
   #headingOf({ verb, events, leader }: Action): Heading {
-    const first: Heading = { kind: "other", verb: events[0]!.verb, names: events[0]!.names };
+    const names = namesAndAmounts(events[0]!, this.#cluster.plan);
+    const first: Heading = { kind: "other", verb: events[0]!.verb, names };
     switch (verb) {
       case "crash":
       case "restart":

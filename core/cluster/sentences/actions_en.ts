@@ -1,5 +1,6 @@
 // Actions in English: the label of each in the member's menu, and the sentence when it has happened.
 
+import { linkChanges } from "./action_amounts.ts";
 import { abbreviate } from "../../base/abbreviate.ts";
 import type { ActionVerb } from "../actions/action_rows.ts";
 import type { Wording } from "./sentences.ts";
@@ -29,6 +30,13 @@ export const LABELS_EN = {
 
 type ActionSentence = (a: string, b: string, names: readonly string[]) => Wording;
 
+const LINK_PHRASES = [
+  (ms: number) => ms === 0 ? "its usual delay" : `${Math.abs(ms)} ms ${ms > 0 ? "more" : "less"} delay`,
+  (percent: number) => `${percent}% packet loss`,
+  (percent: number) => `${percent}% duplication`,
+  (kilobytes: number) => `a limit of ${kilobytes} kB/s`,
+];
+
 const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   crash: (a) => [`${a} crashes.`, " It loses its memory but keeps its disk."],
   restart: (a) => [`${a} restarts`, " and reads its disk."],
@@ -38,7 +46,8 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   resume: (a) => [`${a} resumes`, " and handles its queued messages."],
   elect: (a) => [`${a}'s election timeout fires now.`, " It requests votes."],
   transfer: (a) => [`Leadership is being transferred to ${a}.`, " It campaigns immediately."],
-  slowDisk: (a) => [`${a}'s disk latency has changed.`, " A write counts once it is on disk."],
+  slowDisk: (a, ms) =>
+    ms === "0" ? `${a}'s disk is back to normal.` : `${a}'s disk takes ${ms} ms longer for each write.`,
   slowNetwork: (a, ms) =>
     ms === "0"
       ? `${a}'s network is back to normal.`
@@ -49,8 +58,11 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   corruptDisk: (a) => [`A bit has flipped on ${a}'s disk.`, " The next read fails its checksum."],
   wipe: (a) => [`${a}'s disk is wiped.`, " Its votes are lost, so it must be replaced."],
   restoreDisk: (a) => `${a} has its old disk again.`,
-  clock: (a) => [`${a}'s clock now runs at a different rate.`, " So do its timers."],
-  leap: (a) => `${a}'s clock has jumped ahead.`,
+  clock: (a, percent) =>
+    percent === "100"
+      ? `${a}'s clock is back to normal.`
+      : `${a}'s clock runs at ${percent}% of the usual speed.`,
+  leap: (a, ms) => `${a}'s clock has jumped ${ms} ms ahead.`,
   pin: (a, b) => `${a}'s election timeout is set to ${b === "1" ? "1 tick" : `${b} ticks`}.`,
   alignTimers: () => ["The election timers are aligned.", " They expire at the same moment."],
   spreadTimers: (a) => ["The election timers are staggered.", ` ${a} times out first.`],
@@ -66,10 +78,10 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   "mend one way": (a, b) => `${b} receives from ${a} again.`,
   partition: () => ["The network is partitioned.", " Members can reach only their own side."],
   heal: () => ["The network has healed.", " No link is cut."],
-  link: (a, b) => [
-    `The link between ${a} and ${b} has changed:`,
-    " its delay, packet loss or duplication.",
-  ],
+  link: (a, b, names) => {
+    const changes = linkChanges(names.slice(2), LINK_PHRASES).join(" and ");
+    return `The link between ${a} and ${b} ${changes ? `has ${changes}` : "is back to normal"}.`;
+  },
   failSite: (a) => [`Site ${a} fails.`, " Its members crash, and keep their disks."],
   recoverSite: (a) => [`Site ${a} is back.`, " Its members read their disks."],
   cutSites: (a, b) => `The link between sites ${a} and ${b} is cut.`,

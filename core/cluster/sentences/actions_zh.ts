@@ -1,5 +1,6 @@
 // 操作的中文：成员菜单里的名称，以及操作发生后的一句话。
 
+import { linkChanges } from "./action_amounts.ts";
 import { abbreviate } from "../../base/abbreviate.ts";
 import type { ActionVerb } from "../actions/action_rows.ts";
 import type { LABELS_EN } from "./actions_en.ts";
@@ -30,6 +31,13 @@ export const LABELS_ZH: typeof LABELS_EN = {
 
 type ActionSentence = (a: string, b: string, names: readonly string[]) => Wording;
 
+const LINK_PHRASES = [
+  (ms: number) => ms === 0 ? "延迟恢复正常" : `延迟${ms > 0 ? "增加" : "减少"} ${Math.abs(ms)} 毫秒`,
+  (percent: number) => `丢包 ${percent}%`,
+  (percent: number) => `重复 ${percent}% 的消息`,
+  (kilobytes: number) => `限速 ${kilobytes} kB/s`,
+];
+
 const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   crash: (a) => [`${a} 崩溃了。`, `${B}内存丢失，${B}磁盘还在。`],
   restart: (a) => [`${a} 重新启动，`, `${B}正在读取磁盘。`],
@@ -39,7 +47,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   resume: (a) => [`${a} 继续运行，`, `${B}并处理积压的消息。`],
   elect: (a) => [`${a} 的选举计时器${B}立刻到期。`, `${B}它请求投票。`],
   transfer: (a) => [`${a} 将成为领导者。`, `${B}领导者请求它立即发起选举。`],
-  slowDisk: (a) => [`${a} 的磁盘写入速度变了。`, `${B}落盘之后才算数。`],
+  slowDisk: (a, ms) => ms === "0" ? `${a} 的磁盘恢复正常。` : `${a} 的磁盘${B}每次写入${B}多花 ${ms} 毫秒。`,
   slowNetwork: (a, ms) =>
     ms === "0"
       ? `${a} 的网卡恢复了原来的速度。`
@@ -50,8 +58,9 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   corruptDisk: (a) => [`${a} 的磁盘上有一位翻转了。`, `${B}下次读取磁盘时，校验和会发现它。`],
   wipe: (a) => [`${a} 的磁盘被清空。`, `${B}投票记录已丢失，${B}必须更换成员。`],
   restoreDisk: (a) => `${a} 换回了原来的磁盘。`,
-  clock: (a) => [`${a} 的时钟改变了快慢，`, `${B}它的计时器也随之改变。`],
-  leap: (a) => `${a} 的时钟向前跳了一段。`,
+  clock: (a, percent) =>
+    percent === "100" ? `${a} 的时钟恢复正常。` : `${a} 的时钟${B}以平常 ${percent}% 的速度运行。`,
+  leap: (a, ms) => `${a} 的时钟向前跳了 ${ms} 毫秒。`,
   pin: (a, b) => `${a} 的选举计时器${B}设为 ${b} 个 tick。`,
   alignTimers: () => ["选举计时器已对齐。", `${B}它们会同时到期。`],
   spreadTimers: (a) => ["选举计时器已错开。", `${B}${a} 的最先到期。`],
@@ -67,7 +76,10 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   "mend one way": (a, b) => `${b} 又能收到 ${a} 的消息。`,
   partition: () => ["网络已分区。", `${B}只有同组成员能互相通信。`],
   heal: () => ["所有连接都已恢复。", `${B}所有成员都能互相通信。`],
-  link: (a, b) => [`${a} 与 ${b} 之间的连接变了。`, `${B}延迟、丢失或重复的程度有改动。`],
+  link: (a, b, names) => {
+    const changes = linkChanges(names.slice(2), LINK_PHRASES).join("，");
+    return `${a} 与 ${b} 之间的连接${B}${changes || "恢复正常"}。`;
+  },
   failSite: (a) => [`站点 ${a} 宕机了。`, `${B}成员全部崩溃，${B}磁盘还在。`],
   recoverSite: (a) => [`站点 ${a} 恢复了。`, `${B}成员正在读取磁盘。`],
   cutSites: (a, b) => `站点 ${a} 与 ${b} 之间的${B}链路被切断。`,

@@ -6,6 +6,7 @@ import { type ActionVerb, isActionVerb } from "../actions/action_rows.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { ClusterFrame } from "../frame/frame.ts";
 import { memberByName, memberNameOf } from "../frame/reading.ts";
+import { namesAndAmounts } from "./action_amounts.ts";
 import { describeEvent } from "./describe_event.ts";
 import { MemberPasts } from "./member_pasts.ts";
 import type { Description } from "./sentences.ts";
@@ -34,7 +35,7 @@ export class EventDescriber {
       // Requests without a row of their own are named as etcd names them.
       return () =>
         isActionVerb(verb)
-          ? { key: "action", values: { verb, names } }
+          ? { key: "action", values: { verb, names: namesAndAmounts(event, frame.plan) } }
           : { key: "client.asked", values: { member: names[0] ?? "", what: verb } };
     }
     const past = this.#pasts.take(member!, atMs, event);

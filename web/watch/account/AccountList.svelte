@@ -12,7 +12,7 @@ import { plain } from "#web/text/rich.ts";
 import { closedByEscape } from "#web/kit/escape.ts";
 import FateMark from "./FateMark.svelte";
 import { phrasing } from "./phrasing.ts";
-import { foldRequests, mainLines } from "./rows.ts";
+import { foldRequests, mainLines, seriesOf } from "./rows.ts";
 import type { TitledChapter } from "./run_chapters.svelte.ts";
 import Why from "./Why.svelte";
 import type { Names } from "./words.ts";
@@ -91,6 +91,15 @@ function shownLines(chapter: (typeof chapters)[number]): readonly Line[] | null 
   return isFolded ? mainLines(chapter) : null;
 }
 
+/** "Why?" is about one request, so it unfolds its series. The playhead divides a series, too. */
+function foldedLines(lines: readonly Line[]): readonly (readonly Line[])[] {
+  if (lines.length === 1) return [lines];
+  const groups = seriesOf(lines, (line) => `${line.atMs > shownMs} ${plain(words.line(line, names))}`);
+  return groups.flatMap((series) =>
+    series.some(({ id }) => id === openedId) ? series.map((line) => [line]) : [series],
+  );
+}
+
 /** How many headings and lines come before the playhead; null in the present. */
 const passedCount = $derived(
   shownMs === Infinity
@@ -147,12 +156,13 @@ function noteScroll({
 }
 </script>
 
-{#snippet item(line: Line, isHidden: boolean)}
+{#snippet item(series: readonly Line[], isHidden: boolean)}
+  {@const line = series[0]!}
   {@const isShown = line.id === openedId}
   <li data-line={line.id} data-outcome={line.outcome.kind} data-open={line.isOpen} hidden={isHidden}>
     <p class="row relative" class:later={line.atMs > shownMs}>
       <span id="{uid}-{line.id}">
-        <RichText rich={words.line(line, names)} />
+        <RichText rich={series.length > 1 ? words.series(series, names) : words.line(line, names)} />
       </span>
       <button
         type="button"
@@ -239,10 +249,9 @@ function noteScroll({
                   <span>{title(section)} <FateMark {section} {shownMs} {words} /></span>
                 </li>
               {/if}
-              {#each section.lines as line (line.id)}{@render item(
-                  line,
-                  shown?.includes(line) === false,
-                )}{/each}
+              {#each foldedLines(section.lines) as series (series[0]!.id)}
+                {@render item(series, shown?.includes(series[0]!) === false)}
+              {/each}
             {/each}
           </ul>
         </div>

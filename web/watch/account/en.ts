@@ -21,6 +21,7 @@ import {
   type AccountWords,
   commonEnd,
   durationMs,
+  endsOf,
   hasAnswers,
   isLost,
   linkNames,
@@ -31,6 +32,7 @@ import {
 export const accountEn: AccountWords = {
   heading,
   line: (one, names) => [one.isApart ? `${subject(one.request!, names)}: ` : [], line(one, names)].flat(),
+  series,
   fate,
   why,
   part,
@@ -213,6 +215,18 @@ function subject({ summary, member }: NonNullable<Line["request"]>, n: Names): s
   }, summary);
 }
 
+function series(lines: readonly Line[], n: Names): Rich {
+  const { request, outcome } = lines[0]!;
+  const ends = endsOf(lines).join(lines.length === 2 ? " and " : " to ");
+  const requests = request!.summary.kind === "put"
+    ? `${lines.length} writes, ${ends}`
+    : `${subject(request!, n)},${times(lines.length)}`;
+  if (outcome.kind === "committed" && !outcome.isLate) {
+    return [`${requests}: Each committed within ${Math.max(...lines.map(durationMs))} ms.`];
+  }
+  return [`${requests}: `, line(lines[0]!, n, true)].flat();
+}
+
 const times = (count: number) => count === 1 ? "" : count === 2 ? " twice" : ` ${count} times`;
 const terms = (first: number, last: number): Rich =>
   first === last ? [term(last)] : [`terms ${first} to ${last}`];
@@ -221,7 +235,7 @@ const share = ({ count, parts }: Tally, noun: string) =>
 const entries = (first: number, last: number) =>
   first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
-function line(line: Line, n: Names): Rich | string {
+function line(line: Line, n: Names, isSeries = false): Rich | string {
   return byKind<Outcome, [], Rich | string>({
     election: (one) => election(one, n),
     minority: (one) => minority(one, n),
@@ -281,8 +295,8 @@ function line(line: Line, n: Names): Rich | string {
       (!one.isUncertain
         ? ""
         : isLost(one)
-        ? " It was not stored, but the client cannot know that."
-        : " The client cannot tell whether it took effect."),
+        ? ` ${isSeries ? "They were" : "It was"} not stored, but the client cannot know that.`
+        : ` The client cannot tell whether ${isSeries ? "they" : "it"} took effect.`),
     refused: ({ error }) =>
       `Refused: ${
         refusalOf(error) === "noSpace" ? "the database is full" : error.replace("etcdserver: ", "")

@@ -1,5 +1,5 @@
-// What a long list of chapters leaves out at first: a series of requests, such as a load generator's, and the
-// lesser lines of earlier chapters.
+// What a long list of chapters leaves out at first: a series of requests, such as a load generator's, repeated
+// outcomes, and the lesser lines of earlier chapters.
 
 import type { Chapter } from "#core/cluster/account/chapters.ts";
 import type { Line } from "#core/cluster/account/lines.ts";
@@ -26,6 +26,33 @@ export function foldRequests<C extends Chapter>(chapters: readonly C[], keptId?:
     const more = { id: `after ${group[0]!.id}`, foldedCount: folded.length - kept.length };
     return [group[0]!, more, ...kept, ...group.slice(-SHOWN_COUNT)];
   });
+}
+
+/**
+ * Groups the outcomes in a row that would read the same, apart from the written value and the time taken.
+ * @param phrase a line's sentence.
+ */
+export function seriesOf(
+  lines: readonly Line[],
+  phrase: (line: Line) => string,
+): readonly (readonly Line[])[] {
+  const groups: Line[][] = [];
+  let previous: string | null = null;
+  for (const line of lines) {
+    const gist = line.request ? phrase(gistOf(line)) : null;
+    if (gist === null || gist !== previous) groups.push([]);
+    groups.at(-1)!.push(line);
+    previous = gist;
+  }
+  return groups;
+}
+
+function gistOf(line: Line): Line {
+  const request = line.request!;
+  const summary = request.summary.kind === "put"
+    ? { ...request.summary, key: "", value: "" }
+    : request.summary;
+  return { ...line, fromMs: line.atMs, isApart: true, request: { ...request, summary } };
 }
 
 /** The lines that stand for an earlier chapter: its last won election, and those that are still open. */

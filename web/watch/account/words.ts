@@ -21,6 +21,8 @@ export interface AccountWords {
    */
   heading(heading: Heading, names: Names, isScripted?: boolean): string | null;
   line(line: Line, names: Names): Rich;
+  /** One line for several requests of one kind with equal outcomes. */
+  series(lines: readonly Line[], names: Names): Rich;
   /** A word or two beside a request's heading. */
   fate(fate: Fate): string;
   /** The paragraph under "Why?". */
@@ -117,6 +119,14 @@ export function linkNames(
 export function isLost({ how, progress }: Extract<Outcome, { kind: "failed" }>): boolean {
   return progress.kind === "discarded" || progress.kind === "unreceived" ||
     (how === "timeout" && progress.kind === "noLeader");
+}
+
+/** What tells the first and the last request of a series apart, such as "x=3" and "x=7". */
+export function endsOf(series: readonly Line[]): readonly string[] {
+  return [series[0]!, series.at(-1)!].map(({ request }) => {
+    const { summary } = request!;
+    return summary.kind === "put" ? `${summary.key}=${summary.value}` : "";
+  });
 }
 
 export function durationMs({ fromMs, atMs }: Line): number {

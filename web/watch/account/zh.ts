@@ -20,6 +20,7 @@ import {
   type AccountWords,
   commonEnd,
   durationMs,
+  endsOf,
   hasAnswers,
   isLost,
   linkNames,
@@ -31,6 +32,7 @@ export const accountZh: AccountWords = {
   heading,
   line: (one, names) =>
     [one.isApart ? `${subject(one.request!, names)}的结果：` : [], line(one, names)].flat(),
+  series,
   fate,
   why,
   part,
@@ -201,6 +203,18 @@ const terms = (first: number, last: number): Rich =>
 const disks = ({ count, parts }: Tally) => `${parts.length} 块磁盘中有 ${count} 块已写入`;
 const entries = (first: number, last: number) =>
   first === last ? `第 ${first} 条日志` : `第 ${first} 至 ${last} 条日志`;
+
+function series(lines: readonly Line[], n: Names): Rich {
+  const { request, outcome } = lines[0]!;
+  const ends = endsOf(lines).join(lines.length === 2 ? " 和 " : " 至 ");
+  const requests = request!.summary.kind === "put"
+    ? `${lines.length} 次写入（${ends}）`
+    : `${subject(request!, n).trim()}（${lines.length} 次）`;
+  if (outcome.kind === "committed" && !outcome.isLate) {
+    return [`${requests}：都在 ${Math.max(...lines.map(durationMs))} 毫秒内提交。`];
+  }
+  return [`${requests}的结果都是：`, line(lines[0]!, n)].flat();
+}
 
 function line(line: Line, n: Names): Rich | string {
   return byKind<Outcome, [], Rich | string>({
