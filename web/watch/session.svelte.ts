@@ -458,6 +458,7 @@ export class Session {
     // The report stands where a step's caption goes.
     if (frame.past !== undefined || this.player.lastStep !== null) this.panels.reportOpen = false;
     this.questions.handleFrame(frame, this.now());
+    this.player.pace.isIntro = this.firstRun.active;
     // A story leaves a write waiting on purpose, so the clock must not hurry to its timeout.
     this.player.adjustSpeed(
       this.story ? [] : frame.past ? requestsIn(frame) : this.clientRequests.operations,

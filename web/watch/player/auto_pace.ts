@@ -7,7 +7,8 @@ import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { isCut, linkState } from "#core/cluster/network/links.ts";
 import { answersTo, quorumIn } from "#core/cluster/frame/quorum.ts";
 import { isUp, leaderOf, timingOf, workingLeader } from "#core/cluster/frame/reading.ts";
-import { SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
+import { lastBootstrapIndex } from "#core/cluster/frame/reported_log.ts";
+import { OPENING_SCALE, SETTLED_SCALE } from "#workers/browser/live/auto_speed.ts";
 
 /** Real milliseconds for a whole wait. While a leader is cut off, the visitor gets time to write to it. */
 const WAIT_REAL_MS = { request: 3000, election: 1800, cutOffLeader: 5000, campaign: 4000 };
@@ -15,6 +16,9 @@ const WAIT_REAL_MS = { request: 3000, election: 1800, cutOffLeader: 5000, campai
 const LAST_TICK_SPEED_UP = 4;
 /** After a split vote, the second round plays twice as fast, and later ones this much. */
 const ROUND_SPEED_UP_MAX = 3;
+/** The first election takes about three seconds, and the entries that follow it about one. */
+const FIRST_ELECTION_SPEED_UP = 2;
+const SETUP_SCALE = 1 / 10;
 /** Smaller changes of speed than this share are not made. */
 const CHANGE_SHARE_MIN = 0.25;
 /** Real seconds from which on the page explains a wait in words. With "auto" no wait takes that long. */
@@ -136,22 +140,43 @@ function canOnlyTimeOut(
   return leader === null || nowMs - invokedAtMs > ANSWER_HEARTBEATS * heartbeatTicks * tickMs;
 }
 
+/** Whether the first leader is still replicating the members' addresses and the cluster version. */
+function isSettingUp(frame: ClusterFrame): boolean {
+  const leader = workingLeader(frame)?.view;
+  if (!leader || lastBootstrapIndex(leader.log) < leader.lastIndex) return false;
+  const isBusy = frame.flights.some(({ kind, dropped }) => !dropped && !kind.startsWith("heartbeat"));
+  return isBusy || leader.commit < leader.lastIndex;
+}
+
 export class AutoPace {
   #begun = false;
+  #hasSlowedOpening = false;
   #waitScale = 0;
   /** Election timeouts that were awaited since the cluster lost its leader. */
   #roundCount = 0;
   /** The lowest speed that is wanted at the moment; a lesson raises it while its reader waits. */
   minScale = 0;
+  /** The intro shows the first election, and hurries through the entries that set up the cluster. */
+  isIntro = false;
 
   /**
-   * The speed to change to, or null to keep the present one. A live cluster starts at a speed of its own and
-   * keeps it until its first leader.
+   * The speed to change to, or null to keep the present one. Except in the intro, a live cluster runs at a speed
+   * of its own until its first leader.
    */
   wish(frame: ClusterFrame, requests: readonly AskedRequest[], nowMs: number): number | null {
     this.#begun ||= (frame.run ?? frame.past) !== undefined || leaderOf(frame) !== null;
-    if (!this.#begun || frame.clock.paused) return null;
-    const wanted = Math.max(this.#scaleFor(frame, waitOf(frame, requests, nowMs)), this.minScale);
+    if (frame.clock.paused) return null;
+    if (!this.#begun && !this.isIntro) {
+      // The visitor has skipped the intro, and need not wait for its election.
+      const wasSlowed = this.#hasSlowedOpening;
+      this.#hasSlowedOpening = false;
+      return wasSlowed ? OPENING_SCALE : null;
+    }
+    this.#hasSlowedOpening = !this.#begun;
+    const usual = this.#scaleFor(frame, waitOf(frame, requests, nowMs));
+    const opening = Math.min(usual * FIRST_ELECTION_SPEED_UP, 1);
+    const setup = this.isIntro && isSettingUp(frame) ? SETUP_SCALE : 0;
+    const wanted = Math.max(this.#begun ? usual : opening, setup, this.minScale);
     const change = Math.abs(wanted - frame.clock.scale) / frame.clock.scale;
     return change > CHANGE_SHARE_MIN ? wanted : null;
   }

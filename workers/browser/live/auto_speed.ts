@@ -6,7 +6,7 @@
 import type { ProfileName } from "#core/cluster/plan.ts";
 
 /** Virtual seconds per real second before the first leader. */
-const OPENING_SCALE = 1;
+export const OPENING_SCALE = 1;
 /**
  * The fast phase ends after this much virtual time even without a leader, for example when most members
  * refuse to run.
