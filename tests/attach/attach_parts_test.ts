@@ -44,7 +44,7 @@ import { FrameRecord } from "#web/pages/attach/stage/frame_record.ts";
 import { attachEn } from "#web/pages/attach/en.ts";
 import { attachZh } from "#web/pages/attach/zh.ts";
 import { attachedFrame } from "#web/pages/attach/stage/attached_frame.ts";
-import { columnHeads, withCommitted } from "#web/watch/log/log_window.ts";
+import { diskCountAt } from "#web/watch/log/log_slots.ts";
 import { connectivity } from "#core/cluster/frame/reading.ts";
 
 Deno.test("endpoints are client URLs, and nothing else is accepted as one", () => {
@@ -404,7 +404,7 @@ Deno.test("a message that both ends report is counted once, and replies get no l
 
 Deno.test("rate labels on links never overlap", () => {
   const kinds = ["heartbeat", "readIndex"] as const;
-  const stages = [["desktop", 778, 376], ["desktop", 1200, 620], ["tablet", 560, 300], [
+  const stages = [["large", 492, 520], ["large", 700, 830], ["tablet", 560, 300], [
     "phone",
     390,
     400,
@@ -428,7 +428,7 @@ Deno.test("rate labels on links never overlap", () => {
           assert.equal(overlap(box, other), false, `${count} members, ${form}, ${width}x${height}`)
         )
       );
-      if (count === 3 && form === "desktop") {
+      if (count === 3 && form === "large") {
         assert.equal(figures.filter(({ label }) => label !== null).length, 6, `${width}x${height}`);
       }
     }
@@ -477,10 +477,10 @@ Deno.test("the frame of an attached cluster holds what is reported, and claims n
     "applied up to 10; the entries are not reported",
     "no response yet",
   ]);
-  const heads = columnHeads(frame.members.map(({ view }) => view), { first: 9, last: 13 }, 2);
-  assert.deepEqual(heads.map(({ diskCount }) => diskCount), [2, 2, 1, 0, null]);
+  assert.deepEqual([9, 10, 11, 12].map((index) => diskCountAt(index, frame, 2).count), [2, 2, 1, 0]);
   // What one member has applied is on the disks of a quorum, even if no other member reports.
-  assert.deepEqual(withCommitted([{ index: 10, diskCount: 1, quorum: false }], 10, 2), [heads[1]]);
+  const members = frame.members.with(0, { ...frame.members[0], view: null });
+  assert.deepEqual(diskCountAt(10, { members }, 2), { count: 2, isAtLeast: true, isQuorum: true });
   assert.deepEqual(connectivity(frame).quorumGroup, { indexes: [0, 1] });
   // Members that answer the page need not reach each other.
   assert.equal(connectivity(frameWith(null)).quorumGroup, null);

@@ -37,6 +37,7 @@ pageTest(
 
     await page.locator("header").getByText("2 responding, with none to spare").waitFor();
     assert.equal(await page.locator("header .pip.up").count(), 2);
+    await page.getByRole("tab", { name: "Keys and members" }).click();
     assert.equal(await labels.count(), 2);
   },
 );
@@ -64,10 +65,6 @@ pageTest("a paused live view keeps its moment in another language", "blank", asy
 
 pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, url }) => {
   await attach(page, url);
-  const pane = page.locator("#attach-pane");
-  await pane.getByLabel("Key", { exact: true }).fill("k");
-  await pane.getByLabel("Value", { exact: true }).fill("v");
-
   for (
     const [verb, chapter] of [
       [/^put/i, /You wrote k=v through n1/],
@@ -75,7 +72,13 @@ pageTest("the requests of the Keys panel are chapters", "blank", async ({ page, 
       [/^get/i, /You read k from n1: there is no such key/],
     ]
   ) {
+    await page.getByRole("tab", { name: "Keys and members" }).click();
+    const pane = page.locator("#attach-pane");
+    await pane.getByLabel("Key", { exact: true }).fill("k");
+    await pane.getByLabel("Value", { exact: true }).fill("v");
+
     await pane.getByRole("button", { name: verb }).click();
+    await page.getByRole("tab", { name: "What happened" }).click();
 
     await accountOf(page).getByRole("button", { name: chapter }).waitFor();
   }

@@ -153,10 +153,7 @@ $effect(() => {
   {#if error === null && subject?.hasCluster}
     <div class="picture columns" class:side-by-side={log === "beside"}>
       <Stage form="embed" />
-      {#if log}<LogMatrix
-          form={log === "beside" ? "beside" : "brief"}
-          showsCounts={false}
-          hasCard={false} />{/if}
+      {#if log}<LogMatrix compact={log === "below"} hasCard={false} />{/if}
     </div>
     <Notice />
   {/if}
@@ -164,7 +161,7 @@ $effect(() => {
     {#if error === null && subject?.hasCluster}
       <Transport />
       <div class="time columns middle gap-6">
-        {#if room.hasSpeed}<SpeedControl isBrief />{/if}<EventTrack />
+        {#if room.hasSpeed}<SpeedControl />{/if}<EventTrack />
       </div>
     {:else}<span class="grow"></span>{/if}
     {#if session.frame.cuts.length > 0}
@@ -251,7 +248,7 @@ footer {
   min-height: 0;
 }
 .side-by-side {
-  grid-template: minmax(0, 1fr) / minmax(0, 1fr) clamp(270px, 44%, 420px);
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr) 52%;
 }
 .caption[data-step] {
   font-weight: var(--w-bold);

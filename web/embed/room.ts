@@ -11,8 +11,8 @@ export interface EmbedRoom {
 const COLUMN_WIDTH_MIN = 520;
 const SPEED_WIDTH_MIN = 680;
 const LOG_BESIDE_WIDTH_MIN = 860;
-const STAGE_HEIGHT_MIN = 200;
-const HEIGHTS = { footer: 60, caption: 108, chapters: 220, logHead: 38, logRow: 30 };
+const STAGE_HEIGHT_MIN = 180;
+const HEIGHTS = { footer: 60, caption: 108, chapters: 220, logHead: 50, logRow: 36 };
 
 export function embedRoom(
   { width, height }: { readonly width: number; readonly height: number },

@@ -30,7 +30,7 @@ interface PanelsHost {
 }
 
 export class Panels {
-  /** The inspector is open on a wide screen. */
+  /** On a wide screen, the column shows the inspector instead of "What happened". */
   inspectorOpen = $state(false);
   inspectorTab: PanelName = $state("raft");
   /**
@@ -59,6 +59,12 @@ export class Panels {
     this.#host.selection.group = [];
     this.#host.selection.name = name;
     if (name !== null && !this.#host.firstRun.active) this.inspectorOpen = true;
+  }
+
+  closeInspector(): void {
+    this.#host.selection.group = [];
+    this.#host.selection.name = null;
+    this.inspectorOpen = false;
   }
 
   openMenu(target: MenuTarget): void {

@@ -75,7 +75,7 @@ pageTest(
 );
 
 pageTest(
-  "the account beside a lesson follows a window that narrows and widens",
+  "the account beside a lesson stays in a window that narrows and widens",
   "blank",
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/election`);
@@ -83,7 +83,7 @@ pageTest(
     await accountOf(page).waitFor();
 
     await page.setViewportSize({ width: 820, height: 1100 });
-    await page.locator("[data-newest]").waitFor({ state: "attached" });
+    await accountOf(page).waitFor();
     await page.setViewportSize({ width: 1366, height: 768 });
 
     await accountOf(page).waitFor();

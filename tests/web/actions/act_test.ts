@@ -35,10 +35,12 @@ pageTest("a key does what its button does, or gives the same reason", "site", as
   );
   await page.evaluate((victim) => flotilla.crash(victim), name);
   await page.locator(`[data-member=${name}]`).first().click();
-  const button = page.locator("[data-verb=write]").first();
+  await page.getByRole("button", { name: "Actions" }).click();
+  const button = page.getByRole("menuitem", { name: /^Write/ });
   // The crash is drawn with a later frame.
   await expect(button).toHaveAttribute("aria-disabled", "true");
-  const reason = await button.getAttribute("title");
+  const reason = await button.locator("small").innerText();
+  await page.keyboard.press("Escape");
   const revisions = () =>
     page.evaluate(() => Math.max(...flotilla.members().map(({ revision }) => revision)));
   const before = await revisions();
@@ -48,7 +50,6 @@ pageTest("a key does what its button does, or gives the same reason", "site", as
     await alertWith(page, reason!).waitFor();
   }
 
-  await expect(button).toHaveAttribute("aria-disabled", "true");
   assert.equal(await revisions(), before);
 });
 
@@ -61,7 +62,7 @@ pageTest(
     await page.locator("[data-member=infra1]").first().click();
 
     const openFaults = async () => {
-      await page.getByRole("button", { name: "All actions" }).click();
+      await page.getByRole("button", { name: "Actions" }).click();
       const labels = await page.getByRole("menuitem").allInnerTexts();
       assert.deepEqual(labels.slice(0, 4).map((label) => label.trim().split(/\s/)[0]), [
         "Crash",

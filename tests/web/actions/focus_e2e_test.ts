@@ -109,10 +109,14 @@ browserTest(
   "blank",
   async ({ page, url }) => {
     await openRun(page, url);
-    const speed = page.getByRole("slider", { name: /speed/i });
+    const speed = page.getByRole("combobox", { name: /speed/i });
     const uses: readonly (readonly [string, () => Promise<void>])[] = [
       ["a button", () => page.locator("[data-theme-choice]").first().click()],
-      ["a slider", () => speed.click()],
+      ["a list", async () => {
+        await speed.focus();
+        await speed.dispatchEvent("pointerdown");
+        await speed.selectOption({ label: "1/2" });
+      }],
       ["a tab", async () => {
         await page.keyboard.press("1");
         await page.getByRole("tab", { name: "Disk" }).click();
@@ -166,9 +170,10 @@ browserTest(
     await page.keyboard.press("1");
     await page.getByRole("tab", { name: "Keys" }).click();
     await page.getByRole("textbox", { name: "Value" }).waitFor();
-    await page.locator("[data-verb=crash]").press("Enter");
+    await page.getByRole("button", { name: "Actions" }).press("Enter");
+    await page.getByRole("menuitem", { name: /^Crash/ }).press("Enter");
 
-    await expect(page.locator("[data-verb=restart]")).toBeFocused();
+    await expect(page.getByRole("button", { name: "Actions" })).toBeFocused();
   },
 );
 

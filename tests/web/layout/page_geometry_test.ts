@@ -1,8 +1,6 @@
 // The page's geometry is arithmetic on plain numbers, so it is tested without a page.
 
 import assert from "node:assert/strict";
-import { memberIdOf } from "#core/base/ids.ts";
-import type { LogCell, MemberView } from "#core/member/view/view.ts";
 import { pointAt } from "#web/kit/geometry/angles.ts";
 import {
   bundleFlights,
@@ -12,27 +10,9 @@ import {
   linkPath,
   stopShare,
 } from "#web/watch/stage/geometry/flight.ts";
-import {
-  assignRingPositions,
-  columnHeads,
-  columnOrigin,
-  fitLabel,
-  fitLines,
-  onDiskOnly,
-  progressPlaces,
-  rowSlots,
-  scrolledWindow,
-} from "#web/watch/log/log_window.ts";
+import { fitLabel, fitLines } from "#web/kit/geometry/text_fit.ts";
 import { markOf, shapePath } from "#web/kit/geometry/marks.ts";
-import {
-  CARD_LEFT,
-  cardWidth,
-  LABEL_REACH,
-  reservedSides,
-  ringLayout,
-  type StageForm,
-  WATER_PAD,
-} from "#web/kit/geometry/ring_layout.ts";
+import { ringLayout, type StageForm, WATER_PAD } from "#web/kit/geometry/ring_layout.ts";
 import {
   contactFreshness,
   contactOpacity,
@@ -41,12 +21,12 @@ import {
   timerDrawn,
   timerRemaining,
 } from "#web/watch/stage/geometry/rings.ts";
-import { nextSpeed, speedToTravel, travelToSpeed } from "#web/watch/player/speeds.ts";
+import { nextSpeed } from "#web/watch/player/speeds.ts";
 import { groupOutline, ringRun, wallsBetween, waterLabelPlace } from "#web/kit/geometry/wall.ts";
 
 const BOXES: readonly { readonly width: number; readonly height: number; readonly form: StageForm }[] = [
-  { width: 1119, height: 516, form: "desktop" },
-  { width: 880, height: 420, form: "desktop" },
+  { width: 492, height: 520, form: "large" },
+  { width: 325, height: 400, form: "large" },
   { width: 840, height: 340, form: "tablet" },
   { width: 1440, height: 760, form: "hero" },
   { width: 390, height: 405, form: "phone" },
@@ -83,11 +63,11 @@ Deno.test("one to nine members are placed on their ring inside the stage and nev
 });
 
 Deno.test("the first member is at 12 o'clock and five on a wide stage have the designed sizes", () => {
-  const layout = ringLayout(5, { width: 1119, height: 516, form: "desktop" });
+  const layout = ringLayout(5, { width: 1119, height: 516, form: "tablet" });
 
   assert.deepEqual(layout.places.map((place) => Math.round(place.angle)), [-90, -18, 54, 126, 198]);
   assert.equal(layout.discRadius, 34);
-  assert.ok(layout.ringRadius > 170 && layout.ringRadius <= 178, `ring ${layout.ringRadius}`);
+  assert.ok(layout.ringRadius > 150 && layout.ringRadius <= 160, `ring ${layout.ringRadius}`);
   assert.equal(layout.places[0]!.x, layout.centre.x);
 });
 
@@ -98,20 +78,6 @@ Deno.test("in a strip, the lowest of two or four members has its name beside it 
 
     assert.equal(lowest.labelSide, "right");
     assert.ok(lowest.y + WATER_PAD * scale <= 204, `${count} members: ${lowest.y}`);
-  }
-});
-
-Deno.test("the ring makes room for a card, also beside a lesson on a laptop", () => {
-  for (const width of [927, 1119, 1366]) {
-    for (let count = 1; count <= 9; count++) {
-      const taken = reservedSides("desktop", width, true);
-      const { places, discRadius, scale } = ringLayout(count, { width, height: 420, form: "desktop", taken });
-      for (const { x, labelSide } of places) {
-        const name = labelSide === "left" ? LABEL_REACH.desktop * scale + 52 : discRadius;
-        assert.ok(x - name > CARD_LEFT + cardWidth(width), `${count} members in ${width} px: ${x}`);
-      }
-      assert.ok(discRadius >= 17, `${count} members in ${width} px: a radius of ${discRadius}`);
-    }
   }
 });
 
@@ -152,7 +118,7 @@ Deno.test("messages keep to the right of their link, so that a reply never overl
 });
 
 Deno.test("a wall is drawn between two halves of the ring and stops messages before it", () => {
-  const layout = ringLayout(5, { width: 1119, height: 516, form: "desktop" });
+  const layout = ringLayout(5, { width: 1119, height: 516, form: "tablet" });
   const walls = wallsBetween(layout, [[0, 1], [2, 3, 4]]);
 
   assert.equal(walls.length, 1, "the larger half needs no wall of its own");
@@ -175,7 +141,7 @@ Deno.test("a wall is drawn between two halves of the ring and stops messages bef
 });
 
 Deno.test("only neighbours can be separated by a wall", () => {
-  const layout = ringLayout(5, { width: 1119, height: 516, form: "desktop" });
+  const layout = ringLayout(5, { width: 1119, height: 516, form: "tablet" });
 
   assert.deepEqual(ringRun([4, 0], 5), { first: 4, length: 2 }, "a run passes 12 o'clock");
   assert.equal(ringRun([0, 2], 5), null);
@@ -185,7 +151,7 @@ Deno.test("only neighbours can be separated by a wall", () => {
 });
 
 Deno.test("a group of one, two or many has an outline that a thick stroke turns into an area", () => {
-  const { places } = ringLayout(5, { width: 1119, height: 516, form: "desktop" });
+  const { places } = ringLayout(5, { width: 1119, height: 516, form: "tablet" });
 
   assert.equal(groupOutline([]), "");
   for (let count = 1; count <= 5; count++) {
@@ -216,115 +182,14 @@ Deno.test("a reply has the shape of its request and grows around its sign", () =
   assert.equal(markOf("propose").shape, "client");
 });
 
-Deno.test("the log window follows the newest entry, and keeps its place when an older one is viewed", () => {
-  const at = (newest: number, anchor: number | null, oldest = 1) => {
-    const { first, last, shift } = scrolledWindow({ oldest, newest }, 11, anchor);
-    return [first, last, shift];
-  };
-  assert.deepEqual(at(19, null), [10, 20, 0]);
-  assert.deepEqual(at(3, null), [1, 11, 0], "a short log begins at the left");
-  // Between two columns one more column is visible.
-  assert.deepEqual(at(19, 6.25), [6, 17, 0.25]);
-  assert.deepEqual(at(300, 6.25), [6, 17, 0.25]);
-  assert.deepEqual(at(300, 6.25, 45), [45, 55, 0], "what was folded away cannot be looked at");
-  assert.deepEqual(at(19, 400), [10, 20, 0]);
-  assert.deepEqual(scrolledWindow({ oldest: 45, newest: 300 }, 11, null).back, { at: 246, max: 246 });
-});
-
-Deno.test("a column that leaves the window is reused for the one that enters", () => {
-  const places = (first: number) =>
-    assignRingPositions(Array.from({ length: 4 }, (_, at) => ({ index: first + at })), 4)
-      .map(({ index, place }) => [place, index]);
-
-  assert.deepEqual(places(8), [[0, 8], [1, 9], [2, 10], [3, 11]]);
-  assert.deepEqual(places(9), [[0, 12], [1, 9], [2, 10], [3, 11]]);
-  assert.deepEqual([1, 255, 256, 700].map((first) => columnOrigin({ first, last: first + 9 })), [
-    0,
-    0,
-    256,
-    512,
-  ]);
-});
-
-Deno.test("a column counts the disks that hold its most common entry and shows a quorum", () => {
-  const held = (safety: LogCell["safety"], term = 2) => [cell(5, 1, "applied"), cell(6, term, safety)];
-  const views = [
-    view(1, held("disk")),
-    view(2, held("committed")),
-    view(3, held("memory")),
-    view(4, held("disk", 3)),
-    null,
-  ];
-
-  const heads = columnHeads(views, { first: 5, last: 7 }, 3);
-  assert.deepEqual(heads.map(({ diskCount, quorum }) => [diskCount, quorum]), [[4, true], [2, false], [
-    null,
-    false,
-  ]]);
-
-  const folded = columnHeads([view(1, held("disk")), view(2, [], { snapshotIndex: 6 })], {
-    first: 6,
-    last: 6,
-  }, 2);
-  assert.deepEqual(
-    folded[0],
-    { index: 6, diskCount: 2, quorum: true },
-    "an entry in a snapshot is on that disk",
-  );
-});
-
-Deno.test("the disk of a learner is counted, but not for a quorum", () => {
-  const views = [1, 2, 3].map((id) => view(id, id < 3 ? [cell(5, 2, "disk")] : []));
-
-  const [head] = columnHeads(views, { first: 5, last: 5 }, 2, [true, false, true]);
-
-  assert.deepEqual(head, { index: 5, diskCount: 2, quorum: false });
-});
-
-Deno.test("a row shows entries, the part replaced by a snapshot, and empty places", () => {
-  const slots = rowSlots(view(1, [cell(5, 2, "applied")], { snapshotIndex: 4 }), { first: 4, last: 6 });
-
-  assert.deepEqual(slots.map(({ kind }) => kind), ["snapshot", "entry", "empty"]);
-  assert.deepEqual(rowSlots(null, { first: 1, last: 2 }).map(({ kind }) => kind), ["empty", "empty"]);
-});
-
-Deno.test("a stopped member's row shows the entries on its disk, and none as applied", () => {
-  const log = [cell(1, 1, "applied"), cell(2, 1, "disk"), cell(3, 1, "memory")];
-
-  const kept = onDiskOnly(view(1, log, { durableIndex: 2, lastIndex: 3 }));
-  assert.deepEqual(kept.log.map(({ safety }) => safety), ["committed", "disk"]);
-  assert.equal(kept.lastIndex, 2);
-});
-
-Deno.test("progress marks outside the window are left out", () => {
-  const progress = [2, 3].map((peer) => ({
-    peer: memberIdOf(peer),
-    state: "replicate" as const,
-    match: 3 * peer,
-    next: 3 * peer + 1,
-    paused: false,
-    recentActive: true,
-    heardTicksAgo: 0,
-  }));
-
-  assert.deepEqual(
-    progressPlaces(view(1, [], { progress }), { first: 5, last: 9 }).map((
-      p,
-    ) => [p.matchColumn, p.nextColumn]),
-    [[1, 2], [4, null]],
-  );
-});
-
 Deno.test("a label that does not fit ends in an ellipsis, and wide characters count twice", () => {
   assert.equal(fitLabel("x=7", 5), "x=7");
   assert.equal(fitLabel("hello infra1", 7), "hello …");
   assert.equal(fitLabel("中文键=1", 5), "中…");
 });
 
-Deno.test("the speed slider has simple fractions, and its stops convert in both directions", () => {
-  assert.equal(travelToSpeed(speedToTravel(1 / 80)), 1 / 80);
-  assert.equal(travelToSpeed(1000), 1);
-  assert.equal(travelToSpeed(0), 1 / 1000);
+Deno.test("the keys step through the list of speeds", () => {
+  assert.equal(nextSpeed(1, -1), 1 / 2);
   assert.equal(nextSpeed(1 / 80, 1), 1 / 40);
   assert.equal(nextSpeed(1 / 80, -1), 1 / 160);
   assert.equal(nextSpeed(1, 1), 1);
@@ -335,18 +200,9 @@ Deno.test("a point on a circle is found clockwise from the east", () => {
   assert.deepEqual([Math.round(x), Math.round(y)], [10, 15]);
 });
 
-function cell(index: number, term: number, safety: LogCell["safety"]): LogCell {
-  return { index, term, kind: "normal", label: `x=${index}`, safety };
-}
-
-function view(id: number, log: readonly LogCell[], rest: Partial<MemberView> = {}): MemberView {
-  const none = { snapshotIndex: 0, progress: [], durableIndex: 0, lastIndex: 0, id: memberIdOf(id) };
-  return { ...none, ...rest, log } as MemberView;
-}
-
 Deno.test("the quorum label is omitted where members or a partition are in the way", () => {
   const fitsOn = (height: number, water: readonly number[], others: readonly number[]) => {
-    const layout = ringLayout(5, { width: 1280, height, form: "desktop" });
+    const layout = ringLayout(5, { width: 1280, height, form: "tablet" });
     const places = water.map((index) => layout.places[index]!);
     const walls = wallsBetween(layout, [water, others]);
     const label = waterLabelPlace({ places, pad: WATER_PAD * layout.scale, labelWidth: 88 }, layout, walls);

@@ -28,7 +28,7 @@ pageTest(
     await story.getByText("It is committed and cannot be lost").waitFor();
     await expect(story).toHaveText(/x=7/, { useInnerText: true });
     await expect(story.locator("tbody tr")).toHaveCount(3);
-    await expect(page.locator("[data-safety] .ring"), "its three copies").toHaveCount(3);
+    await expect(page.locator("[data-log-row] .ring"), "its three copies").toHaveCount(3);
 
     await page.keyboard.press("s");
     // As far back as possible: the time that the page took to read the state is unknown.
@@ -48,6 +48,7 @@ pageTest(
     // The same with the keyboard, by its column.
     await page.locator("[data-column]").last().focus();
     await page.keyboard.press("ArrowLeft");
+    await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Enter");
     await story.waitFor();
   },

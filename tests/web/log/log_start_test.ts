@@ -7,8 +7,10 @@ import { putRequest } from "#core/member/kv/requests.ts";
 import { entryCaption } from "#core/member/view/entry_labels.ts";
 import { encodeLogCommand, type LogRequest } from "#core/member/wire/request_codec.ts";
 import type { LogCell } from "#core/member/view/view.ts";
-import { lastBootstrapIndex } from "#web/watch/log/log_window.ts";
-import { entryWords } from "#web/watch/log/entry_words.ts";
+import { lastBootstrapIndex } from "#core/cluster/frame/reported_log.ts";
+import { logEn } from "#web/watch/log/en.ts";
+import { logZh } from "#web/watch/log/zh.ts";
+import { describeEntry, shortCommand } from "#web/watch/log/entry_words.ts";
 
 const ID = "0000000000000001";
 
@@ -46,12 +48,23 @@ Deno.test("the start of a log ends before the first write and before the next le
 });
 
 Deno.test("an entry says what it is, in both languages; a client's entry is its own text", () => {
-  assert.equal(entryWords(captionOf("hello infra3"), "en").long, "infra3 publishes its client address");
-  assert.equal(entryWords(captionOf("clusterVersion"), "zh").short, "版本");
-  assert.equal(entryWords(captionOf("x=7"), "en").short, "x=7");
+  assert.equal(describeEntry(captionOf("hello infra3"), logEn.matrix), "infra3 publishes its client address");
+  assert.equal(describeEntry(captionOf("clusterVersion"), logZh.matrix), "领导者设定集群版本");
+  assert.equal(describeEntry(captionOf("x=7"), logEn.matrix), "x=7");
 });
 
 Deno.test("a key that reads like an internal entry is still a client's write", () => {
-  assert.equal(entryWords(captionOf("hello world=1"), "en").short, "hello world=1");
+  assert.equal(describeEntry(captionOf("hello world=1"), logEn.matrix), "hello world=1");
   assert.equal(lastBootstrapIndex(logOf(...START, "hello world=1")), 6);
+});
+
+Deno.test("a long command keeps the part that tells it from its neighbours", () => {
+  const shorten = (...commands) => commands.map((command) => shortCommand(command, commands, 5));
+
+  assert.deepEqual(shorten("x=299", "x=300"), ["x=299", "x=300"]);
+  assert.deepEqual(shorten("x=1299", "x=1300"), ["…1299", "…1300"]);
+  assert.deepEqual(shorten("user/17=on", "user/18=on"), ["…r/17", "…r/18"]);
+  assert.deepEqual(shorten("colour=red", "shape=round"), ["colo…", "shap…"]);
+  assert.deepEqual(shorten("城市=北京", "城市=上海"), ["…=北", "…=上"]);
+  assert.deepEqual(shorten("+infra4"), ["+in…4"]);
 });

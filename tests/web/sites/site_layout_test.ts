@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
-import { overlap, reservedSides, type StageBox } from "#web/kit/geometry/ring_layout.ts";
+import { overlap, STAGE_EDGES, type StageBox } from "#web/kit/geometry/ring_layout.ts";
 import { siteLayout } from "#web/watch/sites/site_layout.ts";
 
 const MILESTONES: readonly StageBox[] = [
-  { form: "desktop", width: 1440, height: 518, taken: reservedSides("desktop", 1440) },
-  { form: "desktop", width: 930, height: 340, taken: reservedSides("desktop", 930) },
+  { form: "large", width: 700, height: 780, taken: STAGE_EDGES },
+  { form: "large", width: 452, height: 430, taken: STAGE_EDGES },
   { form: "phone", width: 390, height: 400 },
   { form: "embed", width: 440, height: 340 },
 ];

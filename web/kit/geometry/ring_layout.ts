@@ -29,17 +29,16 @@ export interface RingLayout {
 }
 
 /**
- * `desktop`: words at the left. `tablet`: words elsewhere. `large`: the whole height, beside the log. `hero`: the
- * stage of a first visit. `phone`: a
- * square. `strip`: half of it. `embed`: on another page.
+ * `large`: the whole height, beside the log. `tablet`: above the log. `hero`: the stage of a first visit.
+ * `phone`: a square. `strip`: half of it. `embed`: on another page.
  */
-export type StageForm = "desktop" | "tablet" | "large" | "hero" | "phone" | "strip" | "embed";
+export type StageForm = "tablet" | "large" | "hero" | "phone" | "strip" | "embed";
 
 export interface StageBox {
   readonly width: number;
   readonly height: number;
   readonly form: StageForm;
-  /** Pixels at either side that words and tools take. When left out, the width of labels is not limited. */
+  /** Pixels at either side that stay free. When left out, the width of labels is not limited. */
   readonly taken?: ReservedSides;
 }
 
@@ -54,7 +53,6 @@ const DISC_RADIUS_MIN = 18;
 
 /** From a member's centre to its label, at scale 1: clear of the water's edge. */
 export const LABEL_REACH: Readonly<Record<StageForm, number>> = {
-  desktop: 70,
   tablet: 70,
   large: 62,
   hero: 80,
@@ -67,28 +65,11 @@ const LABEL_WIDTH = 116;
 const LABEL_WIDTH_MIN = 96;
 const NAME_WIDTH = 52;
 /** A name above a usual role. A longer role is left out where it does not fit: the disc's badge shows it too. */
-const STACKED_LABEL_WIDTH = 72;
+const STACKED_LABEL_WIDTH = 58;
+const STACKED_LABEL_HEIGHT = 46;
 
-/** The words at the left of a wide stage: their place and width in CSS pixels. */
-export const WORDS_LEFT = 28;
-export const wordsWidth = (stageWidth: number): number => Math.min(Math.max(stageWidth * 0.24, 200), 250);
-
-/** A card over the words, about an entry or with an answer: its place and width in CSS pixels. */
-export const CARD_LEFT = 20;
-export const cardWidth = (stageWidth: number): number => Math.min(Math.max(stageWidth * 0.37, 320), 420);
-
-/** The room that words, or a card over them, take at the sides of a stage. */
-export function reservedSides(form: StageForm, stageWidth: number, hasCard = false): ReservedSides {
-  const EDGE = 6;
-  switch (form) {
-    case "desktop": {
-      const left = hasCard ? CARD_LEFT + cardWidth(stageWidth) : WORDS_LEFT + wordsWidth(stageWidth);
-      return { left: left + 12, right: EDGE };
-    }
-    default:
-      return { left: EDGE, right: EDGE };
-  }
-}
+/** The room that labels leave at the sides of a stage. */
+export const STAGE_EDGES: ReservedSides = { left: 6, right: 6 };
 
 interface FormRules {
   readonly ringRadiusMax: number;
@@ -103,15 +84,6 @@ interface FormRules {
 }
 
 const FORMS: Readonly<Record<StageForm, FormRules>> = {
-  desktop: {
-    ringRadiusMax: 178,
-    ringPerHeight: 0.345,
-    ringPerWidth: 0.16,
-    discRadiusMax: 34,
-    centreShare: 0.561,
-    topRoom: 92,
-    bottomRoom: 84,
-  },
   tablet: {
     ringRadiusMax: 160,
     ringPerHeight: 0.345,
@@ -124,11 +96,11 @@ const FORMS: Readonly<Record<StageForm, FormRules>> = {
   large: {
     ringRadiusMax: 260,
     ringPerHeight: 0.44,
-    ringPerWidth: 0.3,
+    ringPerWidth: 0.36,
     discRadiusMax: 42,
     centreShare: 0.5,
-    topRoom: 61,
-    bottomRoom: 61,
+    topRoom: WATER_PAD,
+    bottomRoom: WATER_PAD,
   },
   hero: {
     ringRadiusMax: 206,
@@ -178,7 +150,6 @@ const EMBED_HEIGHT_MIN = 240;
 const CROWDED: Partial<Record<StageForm, FormRules>> = {
   phone: { ...FORMS.phone, ringPerWidth: 0.27, discRadiusMax: 22, topRoom: 86, bottomRoom: 92 },
   // The discs shrink but the names do not, so they need relatively more room.
-  large: { ...FORMS.large, discRadiusMax: 34, topRoom: 92, bottomRoom: 88 },
   embed: { ...FORMS.embed, discRadiusMax: 22, topRoom: 104, bottomRoom: 108 },
 };
 
@@ -195,6 +166,8 @@ const OUTER_SHARE = 1.12;
 /** On a wide stage, a crowded ring becomes an ellipse of at most this half-width and this shape. */
 const WIDE_RADIUS_MAX = 220;
 const STRETCH_MAX = 2.8;
+/** Beside the log, it is higher than wide instead. */
+const STRETCH_MIN = 0.75;
 
 /**
  * Places for 1 to 9 members in `box`. The members in `outside` (places in member order) are outside the ring
@@ -217,8 +190,7 @@ export function ringLayout(
   );
   const discOf = (ringRadius: number) => discRadiusOf(ringRadius, memberCount, form);
   // The water around a member at the very bottom needs more room than a strip has below the others.
-  const belowLowest = box.form === "large" ? FORMS.tablet.bottomRoom : WATER_PAD + 2;
-  const bottomRoom = lowest > 0.99 ? Math.max(form.bottomRoom, belowLowest) : form.bottomRoom;
+  const bottomRoom = lowest > 0.99 ? Math.max(form.bottomRoom, WATER_PAD + 2) : form.bottomRoom;
   const room = (disc: number) => (form.topRoom + bottomRoom) * (disc / 34);
   const fitting = memberCount === 1 ? 0 : (box.height - room(discOf(wanted))) / (1 + lowest);
   const sides = angles.map((angle, index) =>
@@ -237,18 +209,19 @@ export function ringLayout(
   const labelMin = hasNamesOnly ? NAME_WIDTH : box.form === "large" ? STACKED_LABEL_WIDTH : LABEL_WIDTH_MIN;
   const free = taken ? box.width - taken.left - taken.right : hasNamesOnly ? box.width : Infinity;
   const between = (free / 2 - labelMin - reach * (discOf(wanted) / 34)) / across;
-  const oneRing = memberCount === 1 ? 0 : Math.max(Math.min(wanted, fitting, between), 40);
+  const stretchMin = isCrowded && box.form === "large" ? STRETCH_MIN : 1;
+  const oneRing = memberCount === 1 ? 0 : Math.max(Math.min(wanted, fitting, between / stretchMin), 40);
   const ringRadius = oneRing * (outside.size > 0 ? INNER_SHARE : 1);
   const discRadius = discOf(ringRadius);
   const scale = discRadius / 34;
-  const isWide = isCrowded && (box.form === "desktop" || box.form === "tablet");
+  const isWide = isCrowded && box.form === "tablet";
   const stretch = isWide
     ? Math.max(1, Math.min(Math.min(between, WIDE_RADIUS_MAX) / oneRing, STRETCH_MAX))
-    : 1;
+    : Math.max(stretchMin, Math.min(between / oneRing, 1));
 
   const drawnHeight = oneRing * (1 + lowest) + room(discRadius);
   const spare = Math.max(box.height - drawnHeight, 0);
-  const middle = box.width * (memberCount === 1 && box.form === "desktop" ? 0.55 : form.centreShare);
+  const middle = box.width * form.centreShare;
   const half = oneRing * stretch * across + reach * scale;
   const label = Math.min(LABEL_WIDTH, free / 2 - half);
   const centre = {
@@ -294,15 +267,19 @@ export function ringPoint(
 }
 
 /** On a short stage the discs shrink, so that messages and partitions have room between them. */
-function rulesFor({ form, height }: StageBox, isCrowded: boolean): FormRules {
+function rulesFor({ form, width, height }: StageBox, isCrowded: boolean): FormRules {
   const rules = (isCrowded ? CROWDED[form] : undefined) ?? FORMS[form];
   // Names do not shrink with the discs, so they need relatively more room.
   const roomy = { ...rules, topRoom: rules.topRoom + 14, bottomRoom: rules.bottomRoom + 14 };
-  if (form === "desktop") return isCrowded ? roomy : rules;
   if (form === "embed" && !isCrowded && height < EMBED_HEIGHT_MIN) {
     return { ...CROWDED.embed!, bottomRoom: rules.bottomRoom };
   }
-  if (form === "large") return { ...rules, discRadiusMax: Math.min(rules.discRadiusMax, height / 11) };
+  if (form === "large") {
+    const fitting = Math.min(height / 14, width / (isCrowded ? 20 : 13.5));
+    const discRadiusMax = Math.max(DISC_RADIUS_MIN, Math.min(rules.discRadiusMax, fitting));
+    const room = WATER_PAD + (isCrowded ? LABEL_HEIGHT + 6 : STACKED_LABEL_HEIGHT) * 34 / discRadiusMax;
+    return { ...rules, discRadiusMax, topRoom: room, bottomRoom: room };
+  }
   if (form !== "tablet" && (form !== "phone" || height >= rules.discRadiusMax * 10 && !isCrowded)) {
     return rules;
   }
@@ -333,21 +310,17 @@ const ABOVE_HALF = 125;
 const BELOW_HALF = 56;
 const LABEL_HEIGHT = 24;
 
-/** Beside the uppermost disc of a large stage, the label is raised to clear the water's edge. At scale 1. */
-export const labelLift = (form: StageForm, angle: number): number =>
-  form === "large" && angle === TWELVE_O_CLOCK ? 26 : 0;
-
 /** The areas of discs and labels, independent of the labels' current text. */
 export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] {
   const pad = WATER_PAD * scale;
   const reach = LABEL_REACH[form] * scale;
-  return places.flatMap(({ x, y, angle, labelSide, labelRoom }): Area[] => {
+  return places.flatMap(({ x, y, labelSide, labelRoom }): Area[] => {
     const disc = { left: x - pad, right: x + pad, top: y - pad, bottom: y + pad };
     const hasNamesOnly = form === "phone" && places[0]!.labelSide === "above";
     const width = Math.min(labelRoom, hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH);
-    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : ABOVE_HALF;
-    const labelY = y - labelLift(form, angle) * scale;
-    const beside = { top: labelY - LABEL_HEIGHT, bottom: labelY + LABEL_HEIGHT * 1.5 };
+    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : form === "large" ? BELOW_HALF : ABOVE_HALF;
+    const labelHeight = form === "large" ? STACKED_LABEL_HEIGHT : LABEL_HEIGHT;
+    const beside = { top: y - LABEL_HEIGHT, bottom: y + LABEL_HEIGHT * 1.5 };
     switch (labelSide) {
       case "left":
         return [disc, { ...beside, left: x - reach - width, right: x - reach }];
@@ -357,7 +330,7 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
         return [disc, {
           left: x - aboveHalf,
           right: x + aboveHalf,
-          top: y - reach - LABEL_HEIGHT,
+          top: y - reach - labelHeight,
           bottom: y - reach,
         }];
       case "below":
@@ -365,7 +338,7 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
           left: x - BELOW_HALF,
           right: x + BELOW_HALF,
           top: y + reach,
-          bottom: y + reach + LABEL_HEIGHT,
+          bottom: y + reach + labelHeight,
         }];
     }
   });
@@ -401,9 +374,10 @@ function labelSideOf(
   const across = Math.cos((place.angle * Math.PI) / 180);
   if (place.form === "hero") return place.index === 0 ? "left" : "below";
   if (place.form === "phone" && !place.isCrowded) return place.index === 0 ? "right" : "below";
-  if (place.index === 0) {
-    return place.form === "strip" || (place.form === "large" && !place.isCrowded) ? "right" : "above";
-  }
+  // Beside the log, the ring needs the whole width.
+  const isInUpperHalf = Math.sin((place.angle * Math.PI) / 180) < -0.01;
+  if (place.form === "large" && !place.isCrowded) return isInUpperHalf ? "above" : "below";
+  if (place.index === 0) return place.form === "strip" ? "right" : "above";
   // A strip has no room for a name below the lowest member.
   const isLowest = Math.abs(across) < 0.45 && place.memberCount > 3;
   if (isLowest && !(place.form === "strip" && place.memberCount <= 6)) return "below";

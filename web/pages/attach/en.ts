@@ -216,7 +216,6 @@ export const attachEn = {
   present: { notes: "Right now:", panel: "This panel shows the present, not the moment on the stage." },
   panes: {
     label: "What is shown",
-    toggle: "Keys, leases and members",
     keys: "Keys",
     leases: "Leases",
     members: "Members",

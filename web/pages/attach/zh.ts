@@ -184,7 +184,6 @@ export const attachZh: AttachStrings = {
   present: { notes: "当前情况：", panel: "此面板显示的是当前状态，而不是画面中的那一刻。" },
   panes: {
     label: "显示什么",
-    toggle: "键、租约和成员",
     keys: "键",
     leases: "租约",
     members: "成员",

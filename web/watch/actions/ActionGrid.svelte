@@ -1,5 +1,5 @@
 <script lang="ts">
-// The actions for the selected member as buttons. A disabled button shows its reason below.
+// On a phone, the selected member's actions as buttons. A disabled button shows its reason below.
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
@@ -9,22 +9,12 @@ import Kbd from "#web/kit/Kbd.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { OFFERED_QUESTIONS } from "#core/teaching/what_if/member_questions.ts";
 
-interface Props {
-  member: HostedMember;
-  /** There is room for the frequent actions only. A button leads to the menu, which has all. */
-  short?: boolean;
-}
-let { member, short = false }: Props = $props();
+let { member }: { member: HostedMember } = $props();
 
-const FREQUENT = /^(crash|restart|pause|resume|isolate|rejoin|write|read)$/;
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
-const rows = $derived(
-  memberActions(session.frame, member, page.text).filter(({ verb, inSubmenu }) =>
-    short ? FREQUENT.test(verb) : !inSubmenu,
-  ),
-);
+const rows = $derived(memberActions(session.frame, member, page.text).filter(({ inSubmenu }) => !inSubmenu));
 /** Shown with the name of its button: alone, "Not now" reads as the answer to whatever was pressed last. */
 const off = $derived(rows.find((row) => row.disabledReason !== null));
 

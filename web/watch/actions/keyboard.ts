@@ -210,8 +210,6 @@ function close(session: Session): boolean {
 function deselect(session: Session): boolean {
   const isChosen = session.selection.group.length > 0 || session.selection.name !== null ||
     session.panels.inspectorOpen;
-  session.selection.group = [];
-  session.selection.name = null;
-  session.panels.inspectorOpen = false;
+  session.panels.closeInspector();
   return isChosen;
 }

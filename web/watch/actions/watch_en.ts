@@ -6,6 +6,8 @@ import { list, Word } from "../headline/situation_en.ts";
 const side = (names: readonly string[]) => names.length > 3 ? `${Word(names.length)} members` : list(names);
 
 export const watchEn = {
+  details: "Keys and members",
+  column: "Beside the stage",
   account: "What happened",
   logs: "Logs",
   allControls: "All controls",

@@ -6,6 +6,8 @@ import type { watchEn } from "./watch_en.ts";
 const side = (names: readonly string[]) => names.length > 3 ? `${names.length} 个成员` : `${list(names)} `;
 
 export const watchZh: typeof watchEn = {
+  details: "键与成员",
+  column: "侧栏",
   account: "发生了什么",
   logs: "日志",
   allControls: "全部控件",

@@ -31,10 +31,7 @@ function close(name: DrawerName): void | false {
 }
 </script>
 
-<div
-  class="drawer region ruled-strong on-panel"
-  class:low={open.includes("meters")}
-  class:pair={open.length > 1}>
+<div class="drawer region ruled-strong on-panel" class:pair={open.length > 1}>
   {#each open as name (name)}
     <section
       class="pane {name} region"
@@ -64,10 +61,7 @@ function close(name: DrawerName): void | false {
 <style>
 .drawer {
   grid-template-columns: minmax(0, 1fr);
-  height: clamp(230px, 52.6dvh, 560px);
-}
-.drawer.low {
-  height: clamp(230px, 34dvh, 340px);
+  height: clamp(230px, 38dvh, 480px);
 }
 .drawer.pair {
   grid-template-columns: minmax(0, 65fr) minmax(0, 35fr);
@@ -80,8 +74,7 @@ function close(name: DrawerName): void | false {
   align-self: start;
 }
 @media (max-width: 799.9px) {
-  .drawer,
-  .drawer.low {
+  .drawer {
     height: auto;
   }
 }

@@ -2,7 +2,7 @@
 // Charts one metric over the last minute, with gaps where there was no leader. The previous cluster's curve
 // is drawn faintly behind it.
 import { line, max, scaleLinear } from "d3";
-import { axisWordWidth } from "../log/log_window.ts";
+import { axisWordWidth } from "#web/kit/geometry/text_fit.ts";
 import { METER_SECONDS, type Series } from "./meters.ts";
 
 interface Props {

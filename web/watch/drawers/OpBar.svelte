@@ -2,7 +2,7 @@
 // One operation. Its right end shows how it ended: closed for an answer, dashed and slashed for a refusal,
 // open with a "?" for an unknown result.
 import type { OpPicture } from "./history_lanes.ts";
-import { fitLabel } from "../log/log_window.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
 
 interface Props {
   op: OpPicture;

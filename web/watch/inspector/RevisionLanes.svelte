@@ -1,7 +1,7 @@
 <script lang="ts">
 // Keys by revisions, as one member has applied them. A line marks the member's own revision.
 import { keyLanes } from "./key_lanes.ts";
-import { fitLabel } from "../log/log_window.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
 import type { KeyVersion } from "./key_lanes.ts";
 import type { PanelStrings } from "#web/text/panels_en.ts";
 

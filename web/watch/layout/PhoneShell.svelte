@@ -146,7 +146,7 @@ const primary = $derived.by(() => {
       {:else}<div class="log no-shrink">
           <Boundary>
             <LogMatrix
-              form="brief"
+              compact
               isExplained={!lesson && !source}
               hasCard={!card}
               showsCounts={page.settings.allControls} />
@@ -189,7 +189,7 @@ const primary = $derived.by(() => {
         </div>
       {/if}
     {:else if tab === "log"}
-      <Boundary><LogMatrix compact isExplained={!source} /></Boundary>
+      <Boundary><LogMatrix compact showsCounts isExplained={!source} /></Boundary>
     {:else if source}
       <Boundary>{@render source.panel()}</Boundary>
     {:else if tab === "member" && member}

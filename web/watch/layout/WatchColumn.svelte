@@ -1,11 +1,14 @@
 <script lang="ts">
-// The column beside the stage: what happened, under the headline if the stage has no room for that.
+// The column beside the stage: what happened and, as a second tab, the selected member.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
 import LogCard from "../log/LogCard.svelte";
 import Lazy from "#web/kit/Lazy.svelte";
-import Headline from "../headline/Headline.svelte";
+import Boundary from "#web/kit/Boundary.svelte";
+import IconButton from "#web/kit/IconButton.svelte";
+import Tabs from "#web/kit/Tabs.svelte";
+import Inspector from "../inspector/Inspector.svelte";
 import { accountOf } from "../account/feed.ts";
 import LastRunOffer from "../share/LastRunOffer.svelte";
 import OpenedRun from "../share/OpenedRun.svelte";
@@ -14,13 +17,18 @@ import EtcdLinks from "./EtcdLinks.svelte";
 import type { Source } from "./source.ts";
 import WhatHappened from "../account/WhatHappened.svelte";
 
-let { hasHeadline, source }: { readonly hasHeadline: boolean; readonly source?: Source | undefined } =
-  $props();
+let { source }: { readonly source?: Source | undefined } = $props();
 
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
-const hasState = $derived(hasHeadline || session.story !== null || panels.reportOpen);
+const hasMemberTab = $derived(!source && (panels.inspectorOpen || session.selection.name !== null));
+const tabs = $derived.by(() => {
+  const account = { name: "account", label: page.text.watch.account };
+  const label = source ? page.text.watch.details : (session.selection.inspected?.name ?? "");
+  return source || hasMemberTab ? [account, { name: "inspector", label }] : [account];
+});
+const currentTab = $derived(panels.inspectorOpen ? "inspector" : "account");
 /** Until the visitor takes over. */
 const isRecording = $derived(
   session.sharing.opened === session.player.lane &&
@@ -30,66 +38,74 @@ const isRecording = $derived(
 );
 </script>
 
-<div class="words flex-column no-shrink scrolls">
-  {#if hasState}<div class="state no-shrink mb-12">
-      {#if session.story}<StoryStep story={session.story} />
-      {:else if panels.reportOpen}
-        <Lazy load={() => import("../intro/ReplayReport.svelte")}>
-          {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
-        </Lazy>
-      {:else}<Headline />{/if}
+<div class="words flex-column scrolls">
+  {#if session.story}<div class="state no-shrink"><StoryStep story={session.story} /></div>
+  {:else if panels.reportOpen && !panels.inspectorOpen}<div class="state no-shrink">
+      <Lazy load={() => import("../intro/ReplayReport.svelte")}>
+        {#snippet children(ReplayReport)}<ReplayReport />{/snippet}
+      </Lazy>
     </div>{/if}
   {@render source?.notes()}
   <LogCard compact />
-  <div class="title vstack gap-4 mb-6" class:ruled={hasState}>
-    <h2 class="size-md muted">
-      {page.text.watch.account}
-      {#if isRecording}<span>{page.text.runs.inRecording}</span>{/if}
-    </h2>
-    <OpenedRun />
-    <LastRunOffer />
+  <div class="inset hstack no-shrink size-md mt-4">
+    <Tabs
+      label={page.text.watch.column}
+      {tabs}
+      controls="column-panel"
+      bind:current={() => currentTab, (name) => (panels.inspectorOpen = name === "inspector")} />
+    {#if hasMemberTab}
+      <IconButton
+        icon="close"
+        size={14}
+        label={page.text.inspector.close}
+        onclick={() => panels.closeInspector()} />
+    {/if}
   </div>
-  <WhatHappened />
-  {#if source}{@render source.footnote()}{:else if !page.settings.allControls && !session.story}<EtcdLinks />{/if}
+  <div class="tab-body flex-column" role="tabpanel" id="column-panel" aria-labelledby="tab-{currentTab}">
+    {#if panels.inspectorOpen}
+      <div class="details region">
+        <Boundary>
+          {#if source}{@render source.panel()}{:else}<Inspector />{/if}
+        </Boundary>
+      </div>
+    {:else}
+      <h2 class="visually-hidden">{page.text.watch.account}</h2>
+      <div class="inset vstack gap-4 mt-4 mb-4">
+        {#if isRecording}<p class="small-label">{page.text.runs.inRecording}</p>{/if}
+        <OpenedRun />
+        <LastRunOffer />
+      </div>
+      {#if !session.stage.overlay.hidesQuorum}<WhatHappened />{/if}
+      {#if source}{@render source.footnote()}{:else if !page.settings.allControls && !session.story}<EtcdLinks />{/if}
+    {/if}
+  </div>
 </div>
 
 <style>
 .words {
-  width: clamp(290px, 31vw, 440px);
-  padding: var(--s-12) var(--s-8) var(--s-4);
-  border-right: 1px solid var(--line);
+  padding: 0 var(--s-8);
 }
-.title {
-  padding: var(--s-8) var(--s-6) 0;
+.inset {
+  padding: 0 var(--s-6);
 }
-.title span {
-  font-weight: var(--w-regular);
-}
+/* The list keeps its place while a story's text changes. */
 .state {
-  padding: var(--s-4) var(--s-6) 0;
+  min-height: 136px;
+  padding: var(--s-16) var(--s-6) var(--s-12);
+  border-bottom: 1px solid var(--line);
 }
 .words > :global(.story.compact) {
   max-width: none;
-  margin: 0 0 var(--s-8);
+  margin: var(--s-8) 0 0;
 }
+.tab-body,
+.details,
 .words :global(.account) {
-  flex: 1 0 140px;
+  flex: 1 0 90px;
+  min-height: 0;
 }
-@media (min-width: 1200px) {
-  .words {
-    width: clamp(272px, 21vw, 400px);
-  }
-}
-@media (max-height: 619.9px) {
-  .words {
-    --headline-size: var(--t-lg);
-    padding-top: var(--s-8);
-  }
-}
-/* The list keeps its place while the headline changes. */
-@media (min-height: 620px) {
-  .state {
-    min-height: 112px;
-  }
+.details {
+  grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  margin: 0 calc(-1 * var(--s-8));
 }
 </style>

@@ -9,7 +9,6 @@ import Drawer from "../drawers/Drawer.svelte";
 import DrawerTabs from "../drawers/DrawerTabs.svelte";
 import EventTrack from "../player/EventTrack.svelte";
 import Headline from "../headline/Headline.svelte";
-import Inspector from "../inspector/Inspector.svelte";
 import LastRunOffer from "../share/LastRunOffer.svelte";
 import LazyPanel from "../inspector/LazyPanel.svelte";
 import LogMatrix from "../log/LogMatrix.svelte";
@@ -34,7 +33,6 @@ export default {
   DrawerTabs,
   EventTrack,
   Headline,
-  Inspector,
   LastRunOffer,
   LazyPanel,
   LogMatrix,

@@ -61,11 +61,13 @@ const summary = $derived.by(() => {
 <section class="story float" aria-label={text.title(entry.index)} data-followed={entry.index}>
   <div class="head hstack spread gap-8">
     <h2 class="hstack gap-8 text-md nowrap can-shrink">
-      {text.title(entry.index)} <span class="mono ellipsis">{entry.label}</span>
+      {text.title(entry.index)}
       <TermChip term={entry.term} text={page.text.termWord(entry.term)} />
     </h2>
     <IconButton icon="close" label={text.close} size={14} onclick={() => (selection.followed = null)} />
   </div>
+  <p class="command" class:mono={!entry.purpose}>{entry.label}</p>
+  {#if entry.purpose}<p class="sub">{text.purposes[entry.purpose]}</p>{/if}
   <EntryLines
     {rows}
     term={entry.term}
@@ -110,8 +112,8 @@ const summary = $derived.by(() => {
 .story {
   padding: var(--s-6) var(--s-12) var(--s-8);
 }
-h2 .mono {
-  max-width: 150px;
+.command {
+  overflow-wrap: anywhere;
 }
 .ask {
   margin: var(--s-8) 0 var(--s-4);

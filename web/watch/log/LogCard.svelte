@@ -36,8 +36,6 @@ const { card } = $derived(session.stage.overlay);
 {/if}
 
 <style>
-/* The card is above the matrix, over the words of the stage, whose ring makes room for it (ring_layout.ts: cardWidth).
-   Where the two are side by side, it is over the matrix. */
 .story {
   position: absolute;
   z-index: 3;
@@ -45,11 +43,6 @@ const { card } = $derived(session.stage.overlay);
   bottom: calc(100% + 12px);
   width: clamp(320px, 37%, 420px);
   max-width: calc(100% - 40px);
-}
-:global(.app.drawer) .story {
-  left: auto;
-  right: 8px;
-  bottom: 8px;
 }
 .story.compact {
   position: static;

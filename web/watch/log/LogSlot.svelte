@@ -1,64 +1,60 @@
 <script lang="ts">
-// One index of one member's log: its copy of an entry, or an empty place.
-import type { LogCell as LogCellView } from "#core/member/view/view.ts";
-import { axisWordWidth, type Slot } from "./log_window.ts";
+// One member's place in one column: an entry, a fold, or nothing.
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
-import { getSelection } from "../selection.svelte.ts";
-import type { entryWords } from "./entry_words.ts";
+import { describeSlot } from "./entry_words.ts";
+import type { CellSize } from "./log_layout.ts";
+import type { RowSlot } from "./log_rows.ts";
 import LogCell from "./LogCell.svelte";
+import LogFold from "./LogFold.svelte";
 
 interface Props {
-  /** Data and position are one object, so that Svelte skips an unchanged slot when the logs change. */
-  slot: Slot & {
-    /** The member's name. */
-    readonly name: string;
-    readonly x: number;
-    readonly y: number;
-    readonly width: number;
-    readonly height: number;
-    /** An append with its entry is on its way. */
-    readonly isComing: boolean;
-    readonly canFollow: boolean;
-  };
-  words: (cell: LogCellView) => ReturnType<typeof entryWords>;
-  onfollow: (index: number, cell: LogCellView) => void;
+  readonly slot: RowSlot;
+  readonly size: CellSize;
+  /** An append with its entry is on its way. */
+  readonly isComing: boolean;
 }
-let { slot, words, onfollow }: Props = $props();
+let { slot, size, isComing }: Props = $props();
 
 const page = getPage();
-const session = getSession();
-const selection = getSelection();
-const text = $derived(page.text.matrix);
-const { name, index, x, y, width, height } = $derived(slot);
-/** The entry that could be lost, according to the open answer. */
-const threatened = $derived.by(() => {
-  const { question, answer } = session.questions.asked ?? {};
-  return question?.kind === "lost" && answer?.answer === "yes" ? question : null;
+const { selection, questions } = getSession();
+const { width, height } = $derived(size);
+
+function holds(entry: { readonly index: number; readonly term?: number } | null | undefined): boolean {
+  return slot.kind === "entry" && entry?.index === slot.cell.index && entry.term === slot.cell.term;
+}
+
+/** The open answer shows that this entry could be overwritten. */
+const isThreatened = $derived.by(() => {
+  const { question, answer } = questions.asked ?? {};
+  return question?.kind === "lost" && answer?.answer === "yes" && holds(question);
 });
 </script>
 
-{#if slot.kind === "entry"}
-  {@const cell = slot.cell}
-  {@const labels = words(cell)}
-  <LogCell
-    {cell}
-    label={labels.short}
-    {x}
-    {y}
-    {width}
-    {height}
-    title={text.cellLabel({ name, index, term: cell.term, label: labels.long, safety: text[cell.safety] })}
-    followed={[selection.followed, selection.highlighted?.entry].some(
-      (one) => one?.index === index && one.term === cell.term,
-    )}
-    threatened={threatened?.index === index && threatened.term === cell.term}
-    onfollow={slot.canFollow ? () => onfollow(index, cell) : undefined} />
+{#if slot.kind === "empty"}
+  <rect class="cell empty" x="0.5" y="0.5" width={width - 1} height={height - 1} rx="3" />
+  {#if isComing}<text class="axis text-middle" x={width / 2} y={height / 2 + 2}>…</text>{/if}
 {:else}
-  <rect class="cell {slot.kind}" x={x + 0.5} y={y + 0.5} width={width - 1} height={height - 1} rx="3" />
-  {#if slot.isComing}
-    <text class="axis" x={x + width / 2} y={y + height / 2 + 4} text-anchor="middle">
-      {axisWordWidth(text.onItsWay) < width + 4 ? text.onItsWay : "…"}
-    </text>
+  <g>
+    <title>{describeSlot(slot, page.text.matrix)}</title>
+    {#if slot.kind === "entry"}<LogCell cell={slot.cell} command={slot.command} {size} />
+    {:else}<LogFold fold={slot} {size} />{/if}
+  </g>
+  {#if isThreatened}<path class="threat" d="M-1 {height - 2}L{width + 1} 2" />{/if}
+  {#if isThreatened || holds(selection.followed) || holds(selection.highlighted?.entry)}
+    <rect class="ring" x="-1" y="-1" width={width + 2} height={height + 2} rx="4" />
   {/if}
 {/if}
+
+<style>
+.threat {
+  stroke: var(--accent);
+  stroke-width: 1.5;
+  stroke-dasharray: 5 4;
+}
+.ring {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 2.5;
+}
+</style>

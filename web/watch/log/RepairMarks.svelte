@@ -1,69 +1,65 @@
 <script lang="ts">
-// A log repair in one row: the cells that the current step compares, and the leader's next index for a
-// follower that lags or differs.
-import type { MemberId } from "#core/base/ids.ts";
+// The marks in one row: where its log conflicts, the cells that the current step compares, and the leader's
+// progress. The next index is always shown for a follower that lags or differs.
+import type { LogIndex } from "#core/base/ids.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
+import { type CellSize, COLUMN_GAP } from "./log_layout.ts";
+import type { Row } from "./log_rows.ts";
 
-interface Props {
-  readonly member: MemberId;
-  readonly xOf: (index: number) => number;
-  readonly next: number | null;
-  /** The cell of the next index has something in it, so the label stands above it. */
-  readonly isOccupied: boolean;
-  /** The free height above the row. */
-  readonly gap: number;
-  readonly y: number;
-  readonly height: number;
-}
-let { member, xOf, next, isOccupied, gap, y, height }: Props = $props();
+let { row, xOf, size }: { row: Row; xOf: (index: LogIndex) => number; size: CellSize } = $props();
 
 const page = getPage();
 const session = getSession();
+const { width, height } = $derived(size);
+const { progress, conflictIndex } = $derived(row);
 const cells = $derived(session.caption?.cells);
-/** Between close rows, the label reaches over the cell's edge. */
-const aboveY = $derived(y + (gap < 14 ? 1.5 : -2));
+const edgeOf = (index: LogIndex) => xOf(index) - COLUMN_GAP / 2;
 </script>
 
-{#if cells?.members.includes(member)}
-  <rect
-    class="compared click-through"
-    data-compared={cells.first}
-    x={xOf(cells.first) - 1}
-    y={y - 2}
-    width={xOf(cells.last + 1) - xOf(cells.first) - 2}
-    height={height + 4}
-    rx="5" />
-{/if}
-{#if next !== null}
-  <g class="click-through" data-next={next}>
-    <path d="M{xOf(next) - 3} {y - 2}h3v{height - 1}l7 8h-17l7-8z" />
-    <text
-      class="halo"
-      class:above={isOccupied}
-      x={xOf(next) + 4}
-      y={isOccupied ? aboveY : y + height / 2 + 4}>
-      {page.text.matrix.next(null)}
-    </text>
-  </g>
-{/if}
+<g class="click-through">
+  {#if conflictIndex !== null}<path class="parting" d="M{edgeOf(conflictIndex)} -2V{height + 3}" />{/if}
+  {#if cells?.members.includes(row.id)}
+    <rect
+      class="compared"
+      data-compared={cells.first}
+      x={edgeOf(cells.first)}
+      y="-2"
+      width={xOf(cells.last + 1) - xOf(cells.first)}
+      height={height + 4}
+      rx="5" />
+  {/if}
+  {#if progress?.isRepair}
+    {@const slot = row.slots?.find(({ column }) => column.first === progress.next)}
+    {@const x = Math.min(xOf(progress.next), xOf(Infinity) - width)}
+    <g data-next={progress.next}>
+      <path class="ink-fill" d="M{edgeOf(progress.next)} {height - 5}l6 8h-12z" />
+      <!-- Above the cell, if that holds something. -->
+      <text
+        class="halo size-xs extra-bold text-middle"
+        x={x + width / 2}
+        y={slot?.kind === "empty" ? height / 2 + 4 : 2}>
+        {page.text.matrix.next(null)}
+      </text>
+    </g>
+  {/if}
+  {#if progress && page.settings.allControls}
+    <circle class="match-mark" cx={edgeOf(progress.match + 1) - 3} cy={height + 1} r="3.2" />
+    {#if !progress.isRepair}<path
+        class="next-mark"
+        d="M{edgeOf(progress.next) + 1} {height + 4}l4-5l4 5Z" />{/if}
+  {/if}
+</g>
 
 <style>
+.parting {
+  stroke: var(--ink);
+  stroke-width: 3;
+}
 .compared {
   fill: none;
   stroke: var(--accent);
   stroke-width: 4;
   filter: drop-shadow(0 0 4px var(--accent));
-}
-path {
-  fill: var(--ink);
-}
-g text {
-  font-size: var(--t-xs);
-  font-weight: 700;
-  fill: var(--ink);
-}
-g text.above {
-  font-size: var(--t-mark);
 }
 </style>

@@ -1,39 +1,41 @@
 <script lang="ts">
 // A member's just-overwritten entries: they are struck through in their columns, then fade to show the new ones.
 import { untrack } from "svelte";
-import type { LogCell as LogCellView } from "#core/member/view/view.ts";
 import { replacedIn } from "./replaced_entries.ts";
 import { getSession } from "../session.svelte.ts";
+import type { CellSize } from "./log_layout.ts";
+import type { Row, RowSlot } from "./log_rows.ts";
 import LogCell from "./LogCell.svelte";
 
-interface Props {
-  log: readonly LogCellView[];
-  /** The left edge of an index's column. */
-  xOf: (index: number) => number;
-  y: number;
-  width: number;
-  height: number;
-  labelOf: (cell: LogCellView) => string;
-  title: string;
-}
-let { log, xOf, y, width, height, labelOf, title }: Props = $props();
+let { row, xOf, size }: { row: Row; xOf: (index: number) => number; size: CellSize } = $props();
+
+type DrawnEntry = Extract<RowSlot, { kind: "entry" }>;
 
 /** Real milliseconds for which they are shown. */
 const SHOWN_MS = 2000;
-const COUNT_MAX = 4;
 const session = getSession();
-let cells: readonly LogCellView[] = $state.raw([]);
-let before: { readonly log: readonly LogCellView[]; readonly run: unknown } | null = null;
+let cells: readonly DrawnEntry[] = $state.raw([]);
+let before: { readonly entries: readonly DrawnEntry[]; readonly run: unknown } | null = null;
+/** An entry that has been folded since has no place to be struck through. */
+const hasColumn = ({ cell }: DrawnEntry) =>
+  row.slots?.some(({ column }) => column.first === cell.index && column.last === cell.index);
 
 // Switching runs or seeking changes the logs without overwriting anything. The logs lag behind such a switch,
 // so the run is read only when they update.
 $effect(() => {
-  void session.logFrame;
+  const log = session.logFrame.members.find(({ id }) => id === row.id)?.view?.log ?? [];
   untrack(() => {
-    const now = { log, run: session.player.isPast ? null : session.player.lane };
+    const entries = row.slots?.filter((slot) => slot.kind === "entry") ?? [];
+    const now = { entries, run: session.player.isPast ? null : session.player.lane };
     const isSame = now.run !== null && now.run === before?.run;
-    const replaced = isSame && before!.log !== now.log ? replacedIn(before!.log, now.log) : [];
-    if (!isSame || replaced.length > 0) cells = replaced.slice(0, COUNT_MAX);
+    const replaced = isSame
+      ? replacedIn(
+          before!.entries.map(({ cell }) => cell),
+          log,
+        )
+      : [];
+    if (!isSame) cells = [];
+    else if (replaced.length > 0) cells = before!.entries.slice(-replaced.length);
     before = now;
   });
 });
@@ -44,12 +46,16 @@ $effect(() => {
 });
 </script>
 
-{#each cells as cell (`${cell.index} ${cell.term}`)}
-  {@const x = xOf(cell.index)}
-  <g class="replaced click-through" style:--shown="{SHOWN_MS}ms" data-replaced={cell.index}>
-    <rect {x} {y} {width} {height} />
-    <LogCell cell={{ ...cell, safety: "memory" }} label={labelOf(cell)} {x} {y} {width} {height} {title} />
-    <path d="M{x - 1} {y + height - 2}L{x + width + 1} {y + 2}" />
+{#each cells.filter(hasColumn) as { cell, command } (`${cell.index} ${cell.term}`)}
+  <g
+    class="replaced click-through"
+    transform="translate({xOf(cell.index)} 0)"
+    style:--shown="{SHOWN_MS}ms"
+    data-replaced={cell.index}>
+    <title>{session.page.text.matrix.replaced}</title>
+    <rect width={size.width} height={size.height} />
+    <LogCell cell={{ ...cell, safety: "memory" }} {command} {size} />
+    <path d="M-1 {size.height - 2}L{size.width + 1} 2" />
   </g>
 {/each}
 

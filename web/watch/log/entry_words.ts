@@ -1,31 +1,47 @@
-// Short and long labels for the log entries that members write themselves, such as the no-op.
+// What a cell says of its entry: a sign for bookkeeping, and of a long command the part that tells it apart.
 
 import type { EntryCaption } from "#core/member/view/entry_labels.ts";
-import type { LanguageCode } from "#web/app/router.ts";
+import { fitLabel, fitName } from "#web/kit/geometry/text_fit.ts";
+import type { logEn } from "./en.ts";
+import type { Slot } from "./log_slots.ts";
 
-interface EntryWords {
-  readonly short: string;
-  readonly long: string;
+export const SIGNS = { noOp: "–", publish: "@", clusterVersion: "v" } as const;
+
+/** A slot in full, for its tooltip and for screen readers. */
+export function describeSlot(slot: Slot, text: typeof logEn.matrix): string {
+  if (slot.kind === "empty") return text.noEntry;
+  if (slot.kind === "entry") {
+    return text.spokenCell(`${slot.cell.term}`, describeEntry(slot.cell, text), text[slot.cell.safety]);
+  }
+  const count = text.folded[slot.kind](slot.count);
+  const terms = slot.terms.map((term) => term ?? text.unreported).join(" / ");
+  return slot.kind === "fold" ? text.spokenCell(terms, count, text[slot.safety]) : count;
 }
 
-/** Other labels, such as `x=7`, are self-explanatory and returned unchanged. */
-export function entryWords({ label, internal }: EntryCaption, language: LanguageCode): EntryWords {
-  const isEnglish = language === "en";
-  switch (internal?.kind) {
-    case "noOp":
-      // Not only a new leader writes one: it also follows a snapshot transfer, or a refused membership change.
-      return isEnglish
-        ? { short: "empty", long: "an empty entry by the leader" }
-        : { short: "空条目", long: "领导者写下的空条目" };
-    case "clusterVersion":
-      return isEnglish
-        ? { short: "version", long: "the leader sets the cluster version" }
-        : { short: "版本", long: "领导者设定集群版本" };
-    case "publish":
-      return isEnglish
-        ? { short: "address", long: `${internal.name} publishes its client address` }
-        : { short: "地址", long: `${internal.name} 公布自己的客户端地址` };
-    default:
-      return { short: label, long: label };
-  }
+/** A client's command, such as `x=7`, explains itself. */
+export function describeEntry({ label, internal }: EntryCaption, text: typeof logEn.matrix): string {
+  if (internal === undefined) return label;
+  return internal.kind === "publish" ? text.entries.publish(internal.name) : text.entries[internal.kind];
+}
+
+/** Beside "user/17=on", the command "user/18=on" becomes "…r/18". */
+export function shortCommand(command: string, neighbours: readonly string[], unitsMax: number): string {
+  const beginning = fitLabel(command, unitsMax);
+  if (beginning === command) return command;
+  const characters = [...command];
+  const sharedCounts = neighbours.filter((other) => other !== command).map((other) => {
+    const others = [...other];
+    return characters.findIndex((character, at) => character !== others[at]);
+  });
+  const sharedCount = Math.max(0, ...sharedCounts);
+  // A number at the end usually counts something, as in "+infra4".
+  if (sharedCount === 0) return /\D\d$/.test(command) ? fitName(command, unitsMax) : beginning;
+
+  let end = sharedCount + 1;
+  while (/\d/.test(characters[end] ?? "") && end - sharedCount < unitsMax - 1) end += 1;
+  if (end < [...beginning].length) return beginning;
+  const kept = characters.slice(1, end);
+  const ending = () => `…${kept.join("")}`;
+  while (kept.length > 1 && fitLabel(ending(), unitsMax) !== ending()) kept.shift();
+  return ending();
 }

@@ -4,6 +4,7 @@
 import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
+import type { InternalEntry } from "#core/member/view/view.ts";
 
 /** The term distinguishes the entry from another one that had the same index. */
 export interface FollowedEntry {
@@ -11,6 +12,8 @@ export interface FollowedEntry {
   readonly term: Term;
   /** The entry's contents, as in the log matrix. */
   readonly label: string;
+  /** Set for an entry that a member wrote by itself. */
+  readonly purpose?: InternalEntry["kind"] | undefined;
 }
 
 export const STATIONS = ["log", "disk", "committed", "applied"] as const;

@@ -6,6 +6,12 @@ export const logPanelsEn = {
   entry: {
     title: (index: number) => `Entry ${index}`,
     close: "Stop following it",
+    purposes: {
+      noOp:
+        "A leader commits entries of earlier terms only through one of its own, so it starts with an empty one.",
+      publish: "Each member announces its address when it starts, so that any member can list them all.",
+      clusterVersion: "The members agree on one version, so that they all use the same features.",
+    },
     stations: { log: "in its log", disk: "on its disk", committed: "committed", applied: "applied" },
     unit: "ms",
     after: (ms: number) => (ms < 0.05 ? "0" : `+${ms.toFixed(1)}`),

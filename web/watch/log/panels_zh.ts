@@ -6,6 +6,11 @@ export const logPanelsZh: typeof logPanelsEn = {
   entry: {
     title: (index) => `第 ${index} 条`,
     close: "不再跟踪",
+    purposes: {
+      noOp: "领导者只能借助本任期的条目来提交更早任期的条目，所以上任时先写一条空条目。",
+      publish: "每个成员启动时都公布自己的地址，这样任何成员都能列出全部地址。",
+      clusterVersion: "成员们约定同一个版本，以便使用相同的功能。",
+    },
     stations: { log: "写入日志", disk: "落盘", committed: "提交", applied: "应用" },
     unit: "毫秒",
     after: (ms) => (ms < 0.05 ? "0" : `+${ms.toFixed(1)}`),

@@ -30,8 +30,7 @@ const clock = (_node: HTMLElement) =>
   <div class="bar columns middle gap-20">
     <div class="left">
       <div class="controls hstack gap-8">
-        <Transport />{#if !session.isReal}<SpeedControl isBrief={!allControls} />{#if !allControls}<LanePicker
-              isBrief />{/if}{/if}
+        <Transport />{#if !session.isReal}<SpeedControl />{#if !allControls}<LanePicker isBrief />{/if}{/if}
       </div>
       {#if allControls}
         <div class="small-label line hstack gap-8" {@attach clock}>

@@ -9,7 +9,7 @@ export const playerEn = {
     run: "Resume the clock",
     step: "Run to the next event",
     speed: "speed",
-    slider: "Speed of the cluster’s clock",
+    speedLabel: "Speed of the cluster’s clock",
     auto: "auto",
     autoTitle: "Slow while something happens, fast while the cluster waits. A replay skips silences.",
     hurry: "Speed up",

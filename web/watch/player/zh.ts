@@ -9,7 +9,7 @@ export const playerZh: typeof playerEn = {
     run: "让时钟走",
     step: "走到下一个事件",
     speed: "速度",
-    slider: "集群时钟的速度",
+    speedLabel: "集群时钟的速度",
     auto: "自动",
     autoTitle: "有变化时放慢，等待时快进；回放时跳过没有变化的时段",
     hurry: "加快",

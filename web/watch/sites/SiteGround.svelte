@@ -5,7 +5,7 @@ import { shortcutKey } from "#web/kit/shortcuts.ts";
 import { areSitesCut, siteCommands } from "#core/cluster/sites/site_commands.ts";
 import { roundTripMs } from "#core/cluster/sites/sites.ts";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
-import { fitLabel, wordWidth } from "../log/log_window.ts";
+import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
 import { middleOf, type SiteBox, type SitedLayout } from "./site_layout.ts";
 import { isSingleKey } from "../actions/keyboard.ts";
 import { getPage } from "#web/app/page.svelte.ts";

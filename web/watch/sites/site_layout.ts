@@ -63,9 +63,8 @@ const WIDE: Spacing = {
 const NARROW: Spacing = { ...WIDE, discRadiusMax: 28, cellWidthMin: 48, edge: 8, gapMin: { x: 44, y: 44 } };
 const FLAT: Spacing = { ...NARROW, headHeight: 20, labelHeight: 17, edge: 5, gapMin: { x: 52, y: 20 } };
 const SPACINGS: Readonly<Record<StageForm, Spacing>> = {
-  desktop: WIDE,
   tablet: WIDE,
-  large: WIDE,
+  large: { ...NARROW, discRadiusMax: 38, gapMin: { x: 64, y: 52 } },
   hero: WIDE,
   phone: NARROW,
   strip: FLAT,

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The value that a member has applied for the key that the page writes, at the foot of its disc.
 import { SHOWN_KEY } from "#core/member/view/view.ts";
-import { fitLabel, wordWidth } from "../log/log_window.ts";
+import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 
 let { value, x, y, isSmall }: { value: string; x: number; y: number; isSmall: boolean } = $props();

@@ -3,7 +3,7 @@
 // proxy is drawn as a door, for the clients that go through it.
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import { linkPath } from "./geometry/flight.ts";
-import { fitLines } from "../log/log_window.ts";
+import { fitLines } from "#web/kit/geometry/text_fit.ts";
 import { type Area, ringEnd, type RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { answerLine, type ClientBoxData, clientBoxes } from "./client_boxes.ts";
 import { getSession } from "../session.svelte.ts";

@@ -1,7 +1,7 @@
 <script lang="ts">
 // An entry on the stage, drawn as its cell in the log, with its centre at the origin.
 import type { EntrySafety } from "#core/member/view/view.ts";
-import { fitLabel, wordWidth } from "../log/log_window.ts";
+import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
 
 interface Props {
   label: string;

@@ -1,8 +1,9 @@
 <script lang="ts">
 // A member's name, its role in a word, and a note. The label does not move.
 import { round, TWELVE_O_CLOCK } from "#web/kit/geometry/angles.ts";
-import { axisWordWidth, wordWidth } from "../log/log_window.ts";
-import { LABEL_REACH, labelLift, type Place, type StageForm } from "#web/kit/geometry/ring_layout.ts";
+import { axisWordWidth, wordWidth } from "#web/kit/geometry/text_fit.ts";
+import { LABEL_REACH, type Place, type StageForm } from "#web/kit/geometry/ring_layout.ts";
+import StackedLabel from "./StackedLabel.svelte";
 
 interface Props {
   place: Place;
@@ -35,8 +36,7 @@ let {
 }: Props = $props();
 
 const SIZES = {
-  desktop: { name: 15, role: 14, note: 13 },
-  large: { name: 19, role: 15, note: 13 },
+  large: { name: 16, role: 14, note: 13 },
   hero: { name: 18, role: 16, note: 14 },
   tablet: { name: 15, role: 14, note: 13 },
   phone: { name: 14, role: 13, note: 12 },
@@ -89,7 +89,7 @@ const oneLineNote = $derived(
     !beside &&
     !crowded &&
     !place.inSite &&
-    (form === "desktop" || form === "tablet") &&
+    form === "tablet" &&
     nameAndRole + GAP + wordWidth(note, size.note) <= room
     ? note
     : null,
@@ -99,7 +99,7 @@ const y = $derived(
     ? place.y - reach - 6
     : place.labelSide === "below"
       ? place.y + reach + size.name * 0.8
-      : place.y - labelLift(form, place.angle) * scale + (tall && twoLines ? -14 : tall || twoLines ? -4 : 5),
+      : place.y + (tall && twoLines ? -14 : tall || twoLines ? -4 : 5),
 );
 /** On a narrow stage a long role would leave the stage. The disc's badge shows it too. */
 const roleFits = $derived(
@@ -122,8 +122,10 @@ const withRole = $derived(
 const isRoleFirst = $derived(crowded && withRole && !tall && !place.inSite && place.x < centreX - 1);
 </script>
 
-<!-- A crowded strip has no room for names: the rows below it show them. -->
-{#if form !== "strip" || !crowded || place.inSite}
+{#if form === "large" && !crowded && !place.inSite}
+  <StackedLabel {place} {reach} {name} {role} {note} {centreX} {isRemoved} />
+  <!-- A crowded strip has no room for names: the rows below it show them. -->
+{:else if form !== "strip" || !crowded || place.inSite}
   <g class="member-label halo click-through" text-anchor={anchor} aria-hidden="true">
     <text x={round(x)} y={round(y)}>
       {#if isRoleFirst}<tspan class="member-role" font-size={size.role}>{role}</tspan>{/if}

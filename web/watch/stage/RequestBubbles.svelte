@@ -2,7 +2,7 @@
 // The visitor's latest requests, each beside the member that it was sent to.
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { bubbleArea } from "./geometry/bubbles.ts";
-import { fitLabel, wordWidth } from "../log/log_window.ts";
+import { fitLabel, wordWidth } from "#web/kit/geometry/text_fit.ts";
 import type { Area, RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { ownRequests } from "./client_boxes.ts";
 import { getPage } from "#web/app/page.svelte.ts";

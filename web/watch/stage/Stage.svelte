@@ -4,12 +4,12 @@
 import type { Snippet } from "svelte";
 import { withStableIdentity } from "#workers/browser/keep_equal.ts";
 import { bundleFlights, flightPose, flightProgress, pausedProgress, stopShare } from "./geometry/flight.ts";
-import { axisWordWidth } from "../log/log_window.ts";
+import { axisWordWidth } from "#web/kit/geometry/text_fit.ts";
 import {
   areasOf,
-  reservedSides,
   type RingLayout,
   ringLayout,
+  STAGE_EDGES,
   type StageForm,
   WATER_PAD,
 } from "#web/kit/geometry/ring_layout.ts";
@@ -20,7 +20,6 @@ import { linkState } from "#core/cluster/network/links.ts";
 import { inNextTask } from "#web/kit/next_task.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
-import { getSelection } from "../selection.svelte.ts";
 import { awaitsSiteView, siteViewFor } from "../sites/site_view.svelte.ts";
 import { bySite } from "#core/cluster/sites/sites.ts";
 import ClientBox from "./ClientBox.svelte";
@@ -41,14 +40,12 @@ import { belongsTo, labelOf, withoutOverlaps } from "./message_labels.ts";
 
 interface Props {
   form: StageForm;
-  /** Pixels at the bottom that are reserved for words. */
-  reserve?: number;
   /** The name of this run, where two are shown. */
   run?: string;
   /** Overlays such as the headline and the legend. */
   children?: Snippet<[RingLayout, { width: number; height: number }]>;
 }
-let { form, reserve = 0, run, children }: Props = $props();
+let { form, run, children }: Props = $props();
 
 const NEW_MARKS_PER_FRAME = 4;
 const LABELLED_CUTS_MAX = 4;
@@ -56,19 +53,15 @@ const LABELLED_CUTS_MAX = 4;
 const page = getPage();
 const session = getSession();
 const panels = getPanels();
-const selection = getSelection();
 let width = $state(0);
 let height = $state(0);
 
-const wideForm = $derived(form === "desktop" || form === "tablet" || form === "large");
+const wideForm = $derived(form === "tablet" || form === "large");
 const { members, cuts, troubles } = $derived(session.topology);
 const outside = $derived(members.flatMap(({ isVoter }, index) => (isVoter ? [] : [index])));
-const hasCard = $derived(
-  run === undefined && (session.questions.asked ?? session.stage.overlay.card ?? selection.followed) != null,
-);
 const box = $derived.by(() => {
-  const [wide, high] = [Math.max(width, 200), Math.max(height - reserve, 150)];
-  const taken = form === "hero" || form === "phone" ? undefined : reservedSides(form, wide, hasCard);
+  const [wide, high] = [Math.max(width, 200), Math.max(height, 150)];
+  const taken = form === "hero" || form === "phone" ? undefined : STAGE_EDGES;
   return { width: wide, height: high, form, ...(taken && { taken }) };
 });
 const sites = $derived(siteViewFor(session.topology));
@@ -90,12 +83,19 @@ const layout = $derived.by(
   withStableIdentity((): RingLayout => sited ?? ringLayout(members.length, box, new Set(outside))),
 );
 const areas = $derived(sited?.boxes ?? areasOf(layout, form));
-const wordsArea = $derived({ left: 0, right: box.taken?.left ?? 0, top: 0, bottom: height });
 const isReady = $derived(width > 0 && !awaitsSiteView(session.topology));
 const indexOf = $derived(new Map(members.map((member, index) => [member.id, index])));
 const pad = $derived((form === "phone" ? 52 : WATER_PAD) * layout.scale);
 const markScale = $derived(
-  form === "hero" ? 1.5 : form === "large" ? 1.15 : wideForm ? 1 : form === "phone" ? 0.9 : 0.7,
+  form === "hero"
+    ? 1.5
+    : form === "large"
+      ? Math.min(width / 400, 1.15)
+      : wideForm
+        ? 1
+        : form === "phone"
+          ? 0.9
+          : 0.7,
 );
 
 const groups = $derived(session.connectivity.groups);
@@ -109,6 +109,12 @@ const walls = $derived.by(
           groups.map((group) => group.indexes),
         ),
   ),
+);
+/** A request on or beyond a wall would seem to belong to the other side. */
+const wallAreas = $derived(
+  walls
+    .flatMap(({ points }) => points.filter((_, at) => at % 5 === 0))
+    .map(({ x, y }) => ({ left: x - 16, right: x + 16, top: y - 16, bottom: y + 16 })),
 );
 const wallScale = $derived(form === "strip" ? 0.72 : 1);
 /** The quorum's area is filled. Each group outside the quorum is only outlined. */
@@ -202,9 +208,11 @@ const isAside = (flight: Flight) => session.step !== null && !belongsTo(flight, 
 
 const labels = $derived.by(() => {
   const nowMs = session.now();
+  // The intro speaks of elections and heartbeats, and does not explain entries.
+  const isUnexplained = ({ kind }: Flight) => session.firstRun.active && kind.startsWith("append");
   const wanted = bundles.flatMap(({ key, lead, from, to, stopAt }) => {
     const text = labelOf(lead, page.text.stage.labels);
-    if (text === null || form === "strip" || isAside(lead)) return [];
+    if (text === null || form === "strip" || isAside(lead) || isUnexplained(lead)) return [];
     const progress = Math.min(stopAt, pausedProgress(flightProgress(lead, nowMs)));
     return {
       key,
@@ -288,7 +296,7 @@ $effect(() => {
       {#if wideForm}<ClientBox {layout} {areas} {width} {height} />{/if}
       {#if wideForm || form === "phone"}<RequestBubbles
           {layout}
-          areas={[...areas, wordsArea]}
+          areas={[...areas, ...wallAreas]}
           {width}
           height={box.height} />{/if}
       {#each drawnBundles as bundle (bundle.key)}

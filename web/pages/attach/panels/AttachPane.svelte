@@ -33,7 +33,7 @@ const automaticChoice = $derived.by(() => {
 
 <!-- Focusing a pane pins it, so that new advice does not replace it. -->
 <aside
-  class="pane scrolls flex-column ruled-left on-panel"
+  class="pane scrolls flex-column on-panel"
   id="attach-pane"
   aria-label={text.panes.label}
   onfocusin={() => (attachment.pane = pane)}>
@@ -110,7 +110,6 @@ option {
 }
 @media (max-width: 959.9px) {
   .pane {
-    border-left: 0;
     border-top: 1px solid var(--line-strong);
     overflow: visible;
   }

@@ -2,7 +2,7 @@
 // Keys with their revisions, the history of one key since the page attached, and the form that reads and
 // writes keys.
 import Field from "#web/kit/Field.svelte";
-import { fitLabel } from "#web/watch/log/log_window.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import { shownKey, shownValue } from "./key_bytes.ts";
 import { KeyForm, VALUE_LENGTH_MAX } from "./key_form.svelte.ts";

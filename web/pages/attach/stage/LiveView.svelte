@@ -2,7 +2,6 @@
 // Watch, with an attached cluster as its source.
 import { onMount, untrack } from "svelte";
 import { getPage } from "#web/app/page.svelte.ts";
-import IconButton from "#web/kit/IconButton.svelte";
 import type { RingLayout } from "#web/kit/geometry/ring_layout.ts";
 import { shortcutKey } from "#web/kit/shortcuts.ts";
 import ActionMenu from "#web/watch/actions/ActionMenu.svelte";
@@ -19,8 +18,6 @@ import LinkRates from "./LinkRates.svelte";
 import LiveFootnote from "./LiveFootnote.svelte";
 import LiveNotes from "./LiveNotes.svelte";
 
-/** In a narrower window, the panel would cover the stage. */
-const PANEL_WINDOW_WIDTH_MIN = 1200;
 /** Watch's keys for time. Of those that change the cluster, only healing is safe to press by accident. */
 const KEYS = [" ", ",", ".", "<", ">", "ArrowLeft", "ArrowRight", "n"];
 
@@ -34,8 +31,6 @@ const session = setSession(
     untrack(() => cluster),
   ),
 );
-const { panels } = session;
-panels.inspectorOpen = innerWidth >= PANEL_WINDOW_WIDTH_MIN;
 onMount(() => {
   const shown = cluster;
   return () => {
@@ -66,11 +61,6 @@ function handleKey(event: KeyboardEvent): void {
 
 {#snippet bar()}
   <AttachBar {attachment} {words} quorum={session.frame.reported?.quorum} />
-  {#if !page.phone}<IconButton
-      icon="keys"
-      label={words.text.panes.toggle}
-      aria-expanded={panels.inspectorOpen}
-      onclick={() => (panels.inspectorOpen = !panels.inspectorOpen)} />{/if}
 {/snippet}
 {#snippet notes()}<LiveNotes {isBehind} />{/snippet}
 {#snippet footnote()}<LiveFootnote />{/snippet}

@@ -4,10 +4,9 @@
 import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import { entryLabel } from "#core/cluster/frame/reading.ts";
 import type { LogCell } from "#core/member/view/view.ts";
-import { fitLabel } from "#web/watch/log/log_window.ts";
+import { fitLabel } from "#web/kit/geometry/text_fit.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
-import { entryWords } from "#web/watch/log/entry_words.ts";
 import type { LearnStrings } from "../en.ts";
 import { isLost, type LogColumn } from "./groups.ts";
 import type { RowLayout } from "./row_layout.ts";
@@ -60,7 +59,7 @@ function drawnSafetyOf(entry: LogCell | null): LogCell["safety"] | undefined {
 
 function labelOf(cell: LogCell | "snapshot"): string {
   if (cell === "snapshot") return text.snapshot;
-  return entryWords({ ...cell, label: entryLabel(frame, cell.label) }, page.language).short;
+  return cell.internal ? page.text.matrix.words[cell.internal.kind] : entryLabel(frame, cell.label);
 }
 
 function describeColumn({ name, cells }: LogColumn): string {

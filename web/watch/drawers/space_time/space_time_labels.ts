@@ -1,7 +1,7 @@
 // Places every text of the space-time diagram. They claim their room in order of importance, and a text that
 // would touch an earlier one or leave the drawing is left out.
 
-import { axisWordWidth } from "#web/watch/log/log_window.ts";
+import { axisWordWidth } from "#web/kit/geometry/text_fit.ts";
 import { type Area, overlap } from "#web/kit/geometry/ring_layout.ts";
 import type { LaneSegment, Piece, RayPicture, TimeRuler } from "./space_time.ts";
 

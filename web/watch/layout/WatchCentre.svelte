@@ -1,0 +1,125 @@
+<script lang="ts">
+// The headline, the stage, the log and the actions. The log is beside the stage, or under it in a narrow window.
+import { getPage } from "#web/app/page.svelte.ts";
+import Notice from "#web/app/shell/Notice.svelte";
+import Boundary from "#web/kit/Boundary.svelte";
+import { areasOf, roomAtLeft, type StageForm } from "#web/kit/geometry/ring_layout.ts";
+import FirstRun from "../intro/FirstRun.svelte";
+import { getSession } from "../session.svelte.ts";
+import { siteViewFor } from "../sites/site_view.svelte.ts";
+import Stage from "../stage/Stage.svelte";
+import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
+import { afterIntro } from "./after_intro.svelte.ts";
+import type { Source } from "./source.ts";
+
+/** The intro shows the stage alone. */
+let { isIntro, source }: { readonly isIntro: boolean; readonly source?: Source | undefined } = $props();
+
+/** In CSS pixels: the width for the stage and the log side by side, and the height for a stage with labels. */
+const SIDE_BY_SIDE_WIDTH_MIN = 700;
+const LARGE_HEADLINE_WIDTH_MIN = 900;
+const LABELLED_HEIGHT_MIN = 440;
+
+const page = getPage();
+const session = getSession();
+const { ActionBar, Headline, LogMatrix } = $derived(afterIntro.parts);
+const allControls = $derived(page.settings.allControls && !source);
+let width = $state(0);
+let height = $state(0);
+const isLow = $derived(height < LABELLED_HEIGHT_MIN);
+const isNarrow = $derived(width < SIDE_BY_SIDE_WIDTH_MIN);
+const hasDrawer = $derived(session.drawers.open.length > 0);
+const form = $derived.by((): StageForm => {
+  if (isIntro) return "hero";
+  if (hasDrawer && (isLow || isNarrow)) return "strip";
+  return isNarrow ? "tablet" : "large";
+});
+</script>
+
+<div
+  class="centre region"
+  class:intro={isIntro}
+  class:stacked={form === "tablet"}
+  class:small={isLow || width < LARGE_HEADLINE_WIDTH_MIN}
+  class:low={isLow}
+  style:--log-height="{Math.max(196, 90 + session.members.length * 23)}px"
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}>
+  {#if !isIntro && !session.story}<div class="state" class:sited={siteViewFor(session.topology) !== null}>
+      <Boundary><Headline isWide /></Boundary>
+    </div>{/if}
+  <Boundary>
+    <Stage {form}>
+      {#snippet children(layout, box)}
+        {#if isIntro}<FirstRun {layout} width={box.width} height={box.height} />
+        {:else if allControls && form !== "strip" && !page.narrow}
+          <StageKey room={roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT)} />
+        {/if}
+        {#if source}{@render source.overStage(layout)}{:else}<Notice />{/if}
+      {/snippet}
+    </Stage>
+  </Boundary>
+  {#if !isIntro}
+    {#if !session.story && !session.isOnlyWatched}<Boundary><ActionBar /></Boundary>{/if}
+    <Boundary>
+      <LogMatrix isExplained hasCard={false} showsCounts={allControls && form !== "strip"} />
+    </Boundary>
+  {/if}
+</div>
+
+<style>
+.centre {
+  --headline-size: var(--t-2xl);
+  flex: 1;
+  grid-template: "state state" auto "stage log" minmax(0, 1fr) "actions actions" auto / minmax(0, 1fr) 54%;
+}
+.intro {
+  grid-template: "stage" minmax(0, 1fr) / minmax(0, 1fr);
+}
+.stacked {
+  grid-template: "state" auto "stage" minmax(210px, 1fr) "actions" auto "log" var(--log-height) / minmax(
+      0,
+      1fr
+    );
+  overflow-y: auto;
+}
+.small {
+  --headline-size: var(--t-lead);
+}
+/* It has room for two lines. What is longer reaches over the stage, which therefore never moves. */
+.state {
+  position: relative;
+  z-index: 1;
+  grid-area: state;
+  height: 92px;
+  padding: var(--s-12) var(--s-24) 0;
+  pointer-events: none;
+}
+.small .state {
+  height: 72px;
+}
+.low .state {
+  height: 56px;
+  padding-top: var(--s-6);
+}
+.state.sited {
+  margin-bottom: var(--s-40);
+}
+.state :global(:is(h2, p)) {
+  width: fit-content;
+  pointer-events: auto;
+}
+.centre:not(.small) .state :global(h2[data-step]) {
+  font-size: var(--t-3xl);
+}
+.centre > :global(.stage) {
+  grid-area: stage;
+}
+.centre > :global(.matrix) {
+  grid-area: log;
+  margin: 0 var(--s-6);
+}
+.centre > :global(.actions) {
+  grid-area: actions;
+}
+</style>

@@ -1,0 +1,104 @@
+// The log's sizes in pixels. More room gives more columns, and only then a larger drawing.
+
+import type { LogIndex } from "#core/base/ids.ts";
+import { fitName, wordWidth } from "#web/kit/geometry/text_fit.ts";
+import { type Column, COLUMN_COUNT_MIN } from "./log_columns.ts";
+import type { Line } from "./log_lines.ts";
+
+export interface LogRoom {
+  readonly width: number;
+  /** Infinite on a page that scrolls. */
+  readonly height: number;
+  readonly names: readonly string[];
+  readonly newestIndex: LogIndex;
+  readonly hasSites: boolean;
+  readonly showsCounts: boolean;
+}
+
+/** All but `zoom` are in the drawing's own units, before it is enlarged. */
+export interface LogLayout {
+  readonly zoom: number;
+  readonly width: number;
+  /** With room for the usual marks, so that the drawing keeps its place when they appear. */
+  readonly heightMin: number;
+  readonly namesX: number;
+  readonly cellsX: number;
+  readonly headHeight: number;
+  readonly columnCount: number;
+  readonly columnWidth: number;
+  readonly cell: CellSize;
+}
+
+export interface CellSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A lower cell has room for its term only. */
+export const TWO_LINES_HEIGHT_MIN = 29;
+export const CELL_FONT_SIZE = 12;
+export const NAME_LENGTH_MAX = 11;
+export const COLUMN_GAP = 3;
+const ROW_GAP = 5;
+const CELL_HEIGHT = { min: 18, scrolling: 31, max: 42 };
+const COLUMN_WIDTH_MIN = 40;
+const DIGIT_WIDTH = 6.8;
+/** From this many columns on, more width enlarges the drawing. */
+const AMPLE_COLUMN_COUNT = 14;
+const ZOOM_MAX = 1.4;
+const [LABEL_HEIGHT, BRACKET_HEIGHT, WALL_HEIGHT] = [24, 10, 14];
+const MARKS_HEIGHT = 2 * LABEL_HEIGHT + WALL_HEIGHT;
+const [DISC_WIDTH, NAME_WIDTH_MIN, SITE_WIDTH, EDGE] = [31, 40, 20, 4];
+
+export function logLayout(room: LogRoom): LogLayout {
+  const namesX = room.hasSites ? SITE_WIDTH : 0;
+  const nameWidths = room.names.map((name) => wordWidth(fitName(name, NAME_LENGTH_MAX), 13));
+  const cellsX = namesX + DISC_WIDTH + Math.ceil(Math.max(NAME_WIDTH_MIN, ...nameWidths));
+  const headHeight = room.showsCounts ? 42 : 26;
+  const rowCount = Math.max(room.names.length, 1);
+  // A fold's count, with its parentheses, can be as long as the newest index.
+  const columnWidthMin = Math.max(COLUMN_WIDTH_MIN, (String(room.newestIndex).length + 2) * DIGIT_WIDTH);
+
+  const ampleWidth = cellsX + AMPLE_COLUMN_COUNT * columnWidthMin + EDGE + 1;
+  const ampleHeight = headHeight + MARKS_HEIGHT + rowCount * (CELL_HEIGHT.max + ROW_GAP);
+  const zoom = Math.max(1, Math.min(room.width / ampleWidth, room.height / ampleHeight, ZOOM_MAX));
+  const width = room.width / zoom;
+  const cellsWidth = Math.max(width - cellsX - EDGE, 100);
+  const columnCount = Math.max(Math.floor(cellsWidth / columnWidthMin), COLUMN_COUNT_MIN);
+  const columnWidth = cellsWidth / columnCount;
+
+  const isScrolling = room.height === Infinity;
+  const fitting = Math.floor((room.height / zoom - headHeight - MARKS_HEIGHT) / rowCount) - ROW_GAP;
+  const height = isScrolling
+    ? CELL_HEIGHT.scrolling
+    : Math.max(CELL_HEIGHT.min, Math.min(fitting, CELL_HEIGHT.max));
+  const heightWithMarks = headHeight + MARKS_HEIGHT + rowCount * (height + ROW_GAP);
+  const heightMin = isScrolling ? 0 : Math.min(heightWithMarks, room.height / zoom);
+  const cell = { width: columnWidth - COLUMN_GAP, height };
+  return { zoom, width, heightMin, namesX, cellsX, headHeight, columnCount, columnWidth, cell };
+}
+
+/** The top of each line, followed by the bottom of the last one. */
+export function lineTops(lines: readonly Line[], { headHeight, cell }: LogLayout): number[] {
+  const heights = {
+    row: cell.height + ROW_GAP,
+    wall: WALL_HEIGHT,
+    commit: LABEL_HEIGHT,
+    conflict: LABEL_HEIGHT,
+  };
+  const tops = [headHeight];
+  for (const line of lines) {
+    const isBare = line.kind === "commit" && !line.hasLabel;
+    tops.push(tops.at(-1)! + (isBare ? BRACKET_HEIGHT : heights[line.kind]));
+  }
+  return tops;
+}
+
+/** The left edge of an entry. Inside a fold, each entry takes an equal share of the column. */
+export function xOf(index: LogIndex, columns: readonly Column[], { cellsX, columnWidth }: LogLayout): number {
+  const at = columns.findIndex(({ last }) => index <= last);
+  if (at < 0) return cellsX + columns.length * columnWidth;
+  const { first, last } = columns[at]!;
+  const share = Math.max(index - first, 0) / (last - first + 1);
+  return cellsX + (at + share) * columnWidth;
+}

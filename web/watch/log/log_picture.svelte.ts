@@ -1,0 +1,91 @@
+// The log's state: what is drawn for the current frame and room, and which fold the reader has opened.
+
+import type { LogIndex } from "#core/base/ids.ts";
+import { compareLogs } from "#core/cluster/frame/log_comparison.ts";
+import { entryLabel } from "#core/cluster/frame/reading.ts";
+import { cellAt, firstReportedIndex } from "#core/cluster/frame/reported_log.ts";
+import type { LogCell } from "#core/member/view/view.ts";
+import { withStableIdentity } from "#workers/browser/keep_equal.ts";
+import type { Session } from "../session.svelte.ts";
+import { describeEntry } from "./entry_words.ts";
+import { chooseColumns, type Column, unfolded } from "./log_columns.ts";
+import { logLayout, type LogRoom } from "./log_layout.ts";
+import { linesOf } from "./log_lines.ts";
+import { rowsOf } from "./log_rows.ts";
+
+type Room = Omit<LogRoom, "names" | "newestIndex">;
+
+/** It reads `logFrame`, and never the stage's frame, which changes with every message. */
+export class LogPicture {
+  readonly #session: Session;
+  readonly #room: () => Room;
+
+  /** The entries of the opened fold. Another run on the stage closes it. */
+  opened: readonly LogIndex[] = $derived.by(() => {
+    void this.#session.player.lane;
+    return [];
+  });
+
+  readonly comparison = $derived.by(() => compareLogs(this.#session.logFrame));
+
+  readonly layout = $derived.by(withStableIdentity(() => {
+    const names = this.#session.logFrame.members.map(({ name }) => name);
+    const newestIndex = Math.max(0, ...this.comparison.logs.map(({ lastIndex }) => lastIndex));
+    return logLayout({ ...this.#room(), names, newestIndex });
+  }));
+
+  readonly columns = $derived.by(withStableIdentity(() => {
+    const { logFrame: frame, selection, caption } = this.#session;
+    const { comparison } = this;
+    const stepped = [caption?.cells?.first, caption?.cells?.last];
+    const selected = [selection.followed?.index, selection.highlighted?.entry?.index];
+    const opened = this.opened.filter((index) => comparison.logs.some((log) => cellAt(log, index)));
+    // One entry of an opened fold comes first, so that a press always shows something.
+    const named = [opened[0], ...selected, ...stepped, ...opened].filter((index) => index !== undefined);
+    return chooseColumns({ frame, comparison, count: this.layout.columnCount, named });
+  }));
+
+  readonly rows = $derived.by(withStableIdentity(() => {
+    const { comparison, columns, layout } = this;
+    return rowsOf({ frame: this.#session.logFrame, comparison, columns, cellWidth: layout.cell.width });
+  }));
+
+  readonly lines = $derived.by(withStableIdentity(() => {
+    const { connectivity, logFrame } = this.#session;
+    const sides = connectivity.groups.map(({ indexes }) =>
+      indexes.flatMap((at) => logFrame.members[at]?.id ?? [])
+    );
+    return linesOf(sides, this.comparison);
+  }));
+
+  constructor(session: Session, room: () => Room) {
+    this.#session = session;
+    this.#room = room;
+  }
+
+  /** A real cluster's entries cannot be followed, and only reported entries can be unfolded. */
+  canPress({ kind, first, last }: Column): boolean {
+    if (kind === "entry" && this.#session.isReal) return false;
+    return this.comparison.logs.some((log) =>
+      Math.max(first, firstReportedIndex(log)) <= Math.min(last, log.lastIndex)
+    );
+  }
+
+  /** Opens a fold, or follows an entry: the given copy, or else that of the most up-to-date log. */
+  press(column: Column, copy?: LogCell): void {
+    if (!this.canPress(column)) return;
+    const { selection, page } = this.#session;
+    const { logs } = this.comparison;
+    this.#session.touched();
+    if (column.kind !== "entry") {
+      this.opened = unfolded(column, logs, this.opened[0] ?? Infinity);
+      return;
+    }
+    const ranked = logs.toSorted((a, b) => b.newestTerm - a.newestTerm);
+    const cell = copy ?? ranked.flatMap((log) => cellAt(log, column.first) ?? [])[0]!;
+    const { index, term, internal } = cell;
+    const isFollowed = selection.followed?.index === index && selection.followed.term === term;
+    const label = entryLabel(this.#session.logFrame, describeEntry(cell, page.text.matrix));
+    selection.followed = isFollowed ? null : { index, term, label, purpose: internal?.kind };
+  }
+}
