@@ -13,6 +13,8 @@ await runSections({
   recording: import.meta.resolve("./recording_bench.ts"),
   tcp,
   cold,
+  watches: import.meta.resolve("./watches_bench.ts"),
+  idle: import.meta.resolve("./idle_bench.ts"),
   paste: import.meta.resolve("./paste_bench.ts"),
   growth: import.meta.resolve("./growth_bench.ts"),
   large: import.meta.resolve("./large_bench.ts"),
