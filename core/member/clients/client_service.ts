@@ -531,5 +531,6 @@ function watchOptionsOf(options: MemberOptions): WatchServerOptions {
     progressTicks: Math.max(1, Math.ceil(watchProgressMs / timing.tickMs)),
     fragmentBytes: maxRequestBytes + RESPONSE_OVERHEAD_BYTES,
     withholdsEarlyProgress: !predates(options, "withholdsEarlyProgress"),
+    seeksWatchedKeys: options.seeksWatchedKeys ?? false,
   };
 }

@@ -1,10 +1,11 @@
 // Serves the watch streams of one member, on top of the store's `WatchHub` (etcd's api/v3rpc/watch.go). Each
 // member serves its own store, so a watch at a follower costs the leader nothing.
 //
-// A slow client costs no memory. A stream with too many responses in flight gets no more events: they stay in
-// the store's history, and the watch reads them from there later. If a compaction removes them first, the
-// watch is cancelled with the compact revision, as in etcd. Responses to the client's own messages cannot
-// wait in the history. Their number has its own limit, and a stream that exceeds it is ended.
+// A slow client costs a few responses, of which the server encodes one at a time. A stream with too many in
+// flight gets no more events: they stay in the store's history, and the watch reads them from there later. If a
+// compaction removes them first, the watch is cancelled with the compact revision, as in etcd. Responses to the
+// client's own messages cannot wait in the history. Their number has its own limit, and a stream that exceeds it
+// is ended.
 
 import {
   copied,
@@ -50,6 +51,8 @@ export interface WatchServerOptions {
   readonly fragmentBytes: number;
   /** False only in old runs; see behaviour.ts. */
   readonly withholdsEarlyProgress: boolean;
+  /** See `HostOptions`. */
+  readonly seeksWatchedKeys: boolean;
 }
 
 const STREAM = describeState({
@@ -227,8 +230,9 @@ export class WatchServer {
 
   #sendPendingEvents(requestId: number, store: KvStore, pace: Pace): void {
     const stream = this.#state.streams.get(requestId);
+    const step = { pace, seeksWatchedKeys: this.#options.seeksWatchedKeys };
     while (stream && stream.unackedCount < UNACKED_EVENTS_MAX) {
-      const response = this.#hub.take(store, requestId, pace);
+      const response = this.#hub.take(store, requestId, step);
       if (response === null) return;
       const { watchId, events, compactRevision } = response;
       if (compactRevision !== null) {

@@ -64,6 +64,16 @@ export class KeyIndex {
     return count;
   }
 
+  /** Whether `accepts` holds for the newest change of each key in the span. Stops at the first that fails. */
+  everyIn({ from, end }: KeySpan, accepts: (newest: ChangeNumber) => boolean): boolean {
+    let isAccepted = true;
+    this.sort().forRange(from, end, false, (_, newest) => {
+      isAccepted = accepts(newest);
+      return isAccepted ? undefined : BREAK;
+    });
+    return isAccepted;
+  }
+
   /**
    * Calls `onFound` for the keys of the span, each with its newest change, in key order, until it returns
    * true. The index must not change between the steps.

@@ -45,7 +45,13 @@ import { readRange, STEP_KEYS } from "./range_reader.ts";
 import type { KvRecord } from "./record.ts";
 import { RevisionLog } from "./revision_log.ts";
 import { eventsOf, type FoundEvents, StoredEvents, type WatchEvent } from "./stored_events.ts";
-import { beginReading, readOn, type WatchFilter, type WatchReading } from "./watch_reading.ts";
+import {
+  beginReading,
+  readOn,
+  type WatchFilter,
+  type WatchReading,
+  type WatchStep,
+} from "./watch_reading.ts";
 import {
   isReadOnlyTxn,
   type KeyValue,
@@ -334,8 +340,8 @@ export class KvStore {
   }
 
   /** Takes a step. See `watch_reading.ts`. */
-  readWatch(watch: WatchFilter, reading: WatchReading, pace: Pace): Revision | null {
-    return readOn(this.#store.tables, watch, reading, pace);
+  readWatch(watch: WatchFilter, reading: WatchReading, step: WatchStep): Revision | null {
+    return readOn(this.#store.tables, watch, reading, step);
   }
 
   /** The events that `readWatch` has found: as objects, or where they are stored if they are many. */

@@ -10,11 +10,12 @@ import { ETCD_ERRORS, type EtcdError } from "../../base/etcd_error.ts";
 import type { Revision } from "../../base/ids.ts";
 import { Pace } from "../../base/steps.ts";
 import type { Changes } from "./changes.ts";
-import { type KeySpan, keySpanOf, type KeyText, spanHolds } from "./key_text.ts";
+import { type KeySpan, keySpanOf, type KeyText } from "./key_text.ts";
 import type { KvStore } from "./kv_store.ts";
 import { firstIndex } from "./record_page.ts";
+import { SpanIndex } from "./span_index.ts";
 import type { StoredEvents, WatchEvent } from "./stored_events.ts";
-import { RESPONSE_BYTES_MAX, type WatchFilter, type WatchReading } from "./watch_reading.ts";
+import { RESPONSE_BYTES_MAX, type WatchFilter, type WatchReading, type WatchStep } from "./watch_reading.ts";
 
 /** The number of a stream, unique within a member and chosen by the host. */
 export type WatchStreamId = number;
@@ -85,7 +86,6 @@ export interface WatchResponse {
 /** The cursor of a watcher that lost history by compaction. It is below every revision. */
 const OVERTAKEN: Revision = 0;
 
-/** A watcher of one key is found by its key. Watchers of ranges are checked one by one. */
 interface Watcher extends WatchFilter {
   readonly stream: WatchStreamId;
   readonly watchId: WatchId;
@@ -135,7 +135,7 @@ export interface WatchHubState {
 export class WatchHub {
   readonly #streams = new Map<WatchStreamId, Stream>();
   readonly #singles = new Map<KeyText, Set<Watcher>>();
-  readonly #ranges = new Set<Watcher>();
+  readonly #ranges = new SpanIndex<Watcher>();
   /** The streams with watchers that are behind. Only these must be served after a step. */
   readonly #behind = new Set<WatchStreamId>();
   /** The newest revision that was reported to the hub. It must get every one. */
@@ -232,16 +232,16 @@ export class WatchHub {
     for (let i = 0; i < changes.count; i++) {
       const key = changes.keyAt(i);
       for (const watcher of this.#singles.get(key) ?? []) this.#wake(watcher, revision);
-      for (const watcher of this.#ranges) {
-        if (spanHolds(watcher.span, key)) this.#wake(watcher, revision);
-      }
+      for (const watcher of this.#ranges.holding(key)) this.#wake(watcher, revision);
     }
   }
 
   #onManyChanges(revision: Revision, changes: Changes): void {
-    for (const watchers of [...this.#singles.values(), this.#ranges]) {
-      for (const watcher of watchers) if (touches(changes, watcher.span)) this.#wake(watcher, revision);
+    const isTouched = (span: KeySpan) => touches(changes, span);
+    for (const watchers of this.#singles.values()) {
+      for (const watcher of watchers) if (isTouched(watcher.span)) this.#wake(watcher, revision);
     }
+    for (const watcher of this.#ranges.holdingAny(isTouched)) this.#wake(watcher, revision);
   }
 
   /** Call this when a snapshot has replaced the store, because revisions may have been skipped. */
@@ -318,14 +318,18 @@ export class WatchHub {
    * The next response for a stream, or null when all its watches are up to date or the step is over. Call it
    * only while the client can take more. The watches of a stream take turns.
    */
-  take(store: KvStore, streamId: WatchStreamId, pace = new Pace(Infinity)): WatchResponse | null {
+  take(
+    store: KvStore,
+    streamId: WatchStreamId,
+    step: WatchStep = { pace: new Pace(Infinity), seeksWatchedKeys: true },
+  ): WatchResponse | null {
     const { behind } = this.#stream(streamId);
     for (const watcher of behind) {
       if (watcher.cursor < store.compactRevision) {
         this.#leave(watcher);
         return responseTo(watcher, store, { compactRevision: store.compactRevision });
       }
-      const { response, isOver } = readOn(watcher, store, pace);
+      const { response, isOver } = readOn(watcher, store, step);
       if (!isOver) {
         behind.delete(watcher);
         if (watcher.cursor <= store.revision) behind.add(watcher);
@@ -414,10 +418,10 @@ function touches(changes: Changes, { from, end }: KeySpan): boolean {
 function readOn(
   watcher: Watcher,
   store: KvStore,
-  pace: Pace,
+  step: WatchStep,
 ): { readonly response: WatchResponse | null; readonly isOver: boolean } {
   const reading = watcher.reading ?? store.beginWatch(watcher.cursor);
-  const cursor = store.readWatch(watcher, reading, pace);
+  const cursor = store.readWatch(watcher, reading, step);
   if (cursor === null) {
     watcher.reading = reading;
     return { response: null, isOver: true };
@@ -428,7 +432,7 @@ function readOn(
   if (changes.length === 0) return { response: null, isOver: false };
   const isMany = changes.length > SMALL_EVENTS_MAX || wireBytes > SMALL_BYTES_MAX;
   const work = changes.length * EVENT_WORK + Math.floor(wireBytes / BYTES_PER_WORK);
-  pace.spend(isMany ? Math.floor(work / STORED_WORK) : work);
+  step.pace.spend(isMany ? Math.floor(work / STORED_WORK) : work);
   return { response: responseTo(watcher, store, { events: store.eventsOf(reading, isMany) }), isOver: false };
 }
 

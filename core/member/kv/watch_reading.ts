@@ -7,6 +7,7 @@ import { changesFrom, compactedIn } from "./history.ts";
 import { type KeySpan, spanHolds } from "./key_text.ts";
 import type { KvRecord } from "./record.ts";
 import type { ChangeNumber } from "./record_page.ts";
+import { lookUpChanges } from "./span_history.ts";
 import { eventSize, type FoundEvents } from "./stored_events.ts";
 import type { KvTables } from "./tables.ts";
 
@@ -44,6 +45,15 @@ export interface WatchReading extends FoundEvents {
   revision: Revision;
 }
 
+/** How one step reads. */
+export interface WatchStep {
+  readonly pace: Pace;
+  /** See `HostOptions.seeksWatchedKeys`. */
+  readonly seeksWatchedKeys: boolean;
+}
+
+type Change = readonly [ChangeNumber, KvRecord];
+
 /** @param next the first change to look at. */
 export function beginReading(next: ChangeNumber): WatchReading {
   return {
@@ -66,20 +76,20 @@ export function readOn(
   tables: KvTables,
   watch: WatchFilter,
   reading: WatchReading,
-  pace: Pace,
+  { pace, seeksWatchedKeys }: WatchStep,
 ): Revision | null {
   const { log, compactRevision, revision: newest } = tables;
-  for (const [number, record] of changesFor(tables, watch, reading.next)) {
+  const changes = versionsOfKey(tables, watch, reading.next) ??
+    (seeksWatchedKeys
+      ? seekChanges(tables, { span: watch.span, reading, pace })
+      : changesFrom(tables, reading.next));
+  for (const [number, record] of changes) {
     reading.next = number;
     if (pace.left <= 0) return null;
     pace.spend(1);
     const { modRevision } = record;
     const isNext = modRevision !== reading.revision;
-    if (
-      isNext && (reading.revisionCount >= RESPONSE_REVISIONS_MAX || reading.sizeBytes >= RESPONSE_BYTES_MAX)
-    ) {
-      return modRevision;
-    }
+    if (isNext && isFull(reading)) return modRevision;
     if (!wants(watch, record)) continue;
     if (isNext) reading.revisionCount += 1;
     reading.revision = modRevision;
@@ -95,6 +105,10 @@ export function readOn(
     reading.sizeBytes += record.key.length + record.valueBytes;
   }
   return newest + 1;
+}
+
+function isFull({ revisionCount, sizeBytes }: WatchReading): boolean {
+  return revisionCount >= RESPONSE_REVISIONS_MAX || sizeBytes >= RESPONSE_BYTES_MAX;
 }
 
 function addSize(reading: WatchReading, eventBytes: number, fragmentBytes = Infinity): void {
@@ -114,16 +128,57 @@ function wants(watch: WatchFilter, record: KvRecord): boolean {
  */
 const VERSION_COUNT_MAX = 1_024;
 
-/** The changes from this number on, or only those of the watched key. */
-function changesFor(
+/** The changes of the watched key from this number on. Null for a range, or if they are many. */
+function versionsOfKey(
   tables: KvTables,
   { span, isSingle }: WatchFilter,
   from: ChangeNumber,
-): Iterable<readonly [ChangeNumber, KvRecord]> {
+): Change[] | null {
   const { index, log } = tables;
   const numbers = isSingle ? log.versionsFrom(index.newest(span.from), from, VERSION_COUNT_MAX) : null;
-  if (numbers === null) return changesFrom(tables, from);
+  if (numbers === null) return null;
   const isCompacted = compactedIn(tables);
   return numbers.map((number) => [number, log.record(number)] as const)
     .filter((change) => !isCompacted(...change));
+}
+
+/** After this many changes of other keys in a row, the key index is asked for the rest. */
+const GAP_CHANGES = 16;
+
+/** The changes from `reading.next` on: all that are in the span, and few others. */
+function* seekChanges(
+  tables: KvTables,
+  { span, reading, pace }: { readonly span: KeySpan; readonly reading: WatchReading; readonly pace: Pace },
+): Generator<Change> {
+  const from = yield* changesUntilGap(tables, span, reading.next);
+  if (from === null) return;
+  const { numbers, work } = lookUpChanges(tables, span, from);
+  try {
+    if (numbers === null) return yield* changesFrom(tables, from);
+    for (const number of numbers) {
+      // A full response ends at the next revision, whichever keys that changes.
+      if (isFull(reading)) break;
+      yield [number, tables.log.record(number)];
+    }
+    if (isFull(reading)) yield* changesFrom(tables, reading.next + 1);
+  } finally {
+    // Counted last, or a long lookup would end each step before its result is used.
+    pace.spend(work);
+  }
+}
+
+/** @returns the number to continue from, or null at the end of the history. */
+function* changesUntilGap(
+  tables: KvTables,
+  span: KeySpan,
+  from: ChangeNumber,
+): Generator<Change, ChangeNumber | null> {
+  let otherCount = 0;
+  for (const change of changesFrom(tables, from)) {
+    const [number, { key, modRevision }] = change;
+    if (otherCount >= GAP_CHANGES && modRevision > tables.compactRevision) return number;
+    yield change;
+    otherCount = spanHolds(span, key) ? 0 : otherCount + 1;
+  }
+  return null;
 }
