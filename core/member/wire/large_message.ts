@@ -57,7 +57,7 @@ export interface MessagePieces {
   readonly pieces: Iterator<Uint8Array>;
 }
 
-/** Size of a piece, unless one item is larger. */
+/** Size of a piece. */
 const PIECE_BYTES = 256 * 1024;
 /** Encoding this many parts takes a few milliseconds. */
 const PIECE_PARTS_MAX = 8_192;
@@ -151,7 +151,7 @@ function* itemBytes(items: ItemList): Generator<Uint8Array> {
   }
 }
 
-/** Joins small pieces, and copies no large one. */
+/** Joins small pieces, and splits large ones without copying. */
 function* gathered(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
   let waiting: Uint8Array[] = [], waitingBytes = 0;
   for (const piece of pieces) {
@@ -162,7 +162,9 @@ function* gathered(pieces: Iterable<Uint8Array>): Generator<Uint8Array> {
       if (waitingBytes < PIECE_BYTES && waiting.length < PIECE_PARTS_MAX) continue;
     }
     if (waitingBytes > 0) yield concatBytes(waiting);
-    if (isLarge) yield piece;
+    if (isLarge) {
+      for (let at = 0; at < piece.length; at += PIECE_BYTES) yield piece.subarray(at, at + PIECE_BYTES);
+    }
     waiting = [];
     waitingBytes = 0;
   }

@@ -40,6 +40,19 @@ const watchAll = toBinary(
   }),
 );
 
+Deno.test("2,000 simultaneous reads of a large value on one connection are all answered", async () => {
+  await withCluster(freePorts(1), {}, ({ endpoints: [endpoint] }) =>
+    withClient(endpoint!, async (client) => {
+      const key = utf8("large");
+      await client.call(KV.method.put, { key, value: new Uint8Array(250_000) });
+      const read = async () => (await client.call(KV.method.range, { key }, 120_000)).kvs[0]!.value.length;
+
+      const sizes = await Promise.all(Array.from({ length: 2_000 }, read));
+
+      assert.deepEqual(new Set(sizes), new Set([250_000]));
+    }));
+});
+
 Deno.test("a watcher that stops reading delays no other call, and misses no event", async () => {
   await withCluster(freePorts(1), {}, async ({ endpoints: [endpoint] }) => {
     const watcher = new SlowWatcher(endpoint!);

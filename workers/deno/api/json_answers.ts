@@ -6,7 +6,7 @@ import { type EtcdError, GRPC_CODE_NUMBER, type GrpcCode } from "#core/base/etcd
 import type { ReleaseName } from "#core/member/release.ts";
 import { jsonTexts, type LargeMessage } from "#core/member/wire/large_message.ts";
 import type { WireResponse } from "#core/member/wire/rpc.ts";
-import { SerialQueue } from "../net/serial_queue.ts";
+import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
 import { afterIo } from "../turns.ts";
 import type { ApiHost } from "./api_host.ts";
 
@@ -96,8 +96,11 @@ export class ResultLines {
     this.#queue.add((onDone) => {
       if (!this.#response.headersSent) writeHead(this.#response, 200);
       if (value.large === null) {
-        this.#response.write(`{"result":${JSON.stringify(value.toJson())}}\n`, onWritten);
-        return onDone();
+        const line = `{"result":${JSON.stringify(value.toJson())}}\n`;
+        const isTaken = this.#response.write(line, onWritten);
+        if (isTaken || line.length < AWAITED_BYTES_MIN) onDone();
+        else this.#response.once("drain", onDone);
+        return;
       }
       this.#response.write('{"result":');
       writeTexts(this.#response, jsonTexts(value.large), () => {

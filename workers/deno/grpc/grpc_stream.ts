@@ -6,7 +6,7 @@ import { type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { guarded } from "../net/request_failure.ts";
-import { SerialQueue } from "../net/serial_queue.ts";
+import { AWAITED_BYTES_MIN, SerialQueue } from "../net/serial_queue.ts";
 import { startDeadline } from "./deadline.ts";
 import {
   ANSWER_HEADERS,
@@ -22,6 +22,9 @@ import {
   timeoutMs,
 } from "./grpc_wire.ts";
 import type { StreamListener } from "../http2/server_connection.ts";
+
+/** The calls whose response may be much larger than their request. */
+const READ_PATHS = ["/etcdserverpb.KV/Range", "/etcdserverpb.KV/Txn"];
 
 export interface StreamMethod {
   /** Whether the client may send any number of messages, or exactly one. */
@@ -87,7 +90,9 @@ export class GrpcStream implements StreamListener {
     if (!this.#received.isEmpty || (!this.#takesMany && this.#messageCount === 0)) {
       return this.#abort("internal", "grpc: request ended before its message did");
     }
-    this.#call!.halfClose();
+    const { stream, headers } = this.#parts;
+    if (!READ_PATHS.includes(headers.get(":path")!)) return this.#call!.halfClose();
+    stream.admitRead(() => this.#call!.halfClose());
   }
 
   onAborted(): void {
@@ -139,19 +144,22 @@ export class GrpcStream implements StreamListener {
     const onSent = () => this.#call?.ackResponses(1);
     this.#beginAnswer();
     this.#queue.add((onDone) => {
+      const onAllSent = () => {
+        onSent();
+        onDone();
+      };
       if (response.large === null) {
         const bytes = response.toBytes();
         traffic.sentBytes += bytes.length;
+        const isAwaited = this.#takesMany && bytes.length >= AWAITED_BYTES_MIN;
+        if (isAwaited) return stream.sendPieces([frameOf(bytes)].values(), onAllSent);
         stream.sendData(frameOf(bytes), onSent);
         return onDone();
       }
       const { sizeBytes, pieces } = messagePieces(response.large);
       traffic.sentBytes += sizeBytes;
       stream.sendData(frameHeader(sizeBytes));
-      stream.sendPieces(pieces, () => {
-        onSent();
-        onDone();
-      });
+      stream.sendPieces(pieces, onAllSent);
     });
   }
 

@@ -8,6 +8,7 @@ import { afterIo, yieldIfBusy } from "../turns.ts";
 import { FRAMES_PER_CLOCK_CHECK, Http2Connection, TURN_MS_MAX } from "./connection.ts";
 import { CODE, ConnectionFault, FLAG, frame, numberFrame, PREFACE, SETTING, TYPE } from "./frames.ts";
 import { type PingTimes, pingWhenIdle } from "./idle_ping.ts";
+import { ReadAdmission } from "./read_admission.ts";
 import { Http2Stream } from "./stream.ts";
 
 /** Receives the events of a stream. */
@@ -47,6 +48,7 @@ export interface ConnectionLimits {
 }
 
 export class ServerConnection extends Http2Connection<ServerStream> {
+  readonly reads: ReadAdmission;
   readonly #handler: StreamHandler;
   readonly #streamCountMax: number;
   /** Number of bytes of the client's preface that have arrived. */
@@ -61,6 +63,7 @@ export class ServerConnection extends Http2Connection<ServerStream> {
 
   constructor(socket: net.Socket, handler: StreamHandler, limits: ConnectionLimits | null = null) {
     super(socket, WINDOWS);
+    this.reads = new ReadAdmission(socket);
     this.#handler = handler;
     this.#streamCountMax = limits?.streamCountMax ?? Infinity;
     socket.on("data", (chunk: Uint8Array) => {
@@ -193,10 +196,17 @@ export class ServerStream extends Http2Stream {
   readonly #connection: ServerConnection;
   #listener: StreamListener | null = null;
   #requestEnded = false;
+  #isRead = false;
 
   constructor(connection: ServerConnection, id: number, sendWindow: number) {
     super(connection, id, sendWindow);
     this.#connection = connection;
+  }
+
+  /** Calls `begin` once the connection has room for a large response. */
+  admitRead(begin: () => void): void {
+    this.#isRead = true;
+    this.#connection.reads.enter(this.id, () => this.#guard(begin));
   }
 
   /** Sends a header block from `hpackEncode`. With `endStream` it is the whole response. */
@@ -281,6 +291,11 @@ export class ServerStream extends Http2Stream {
       if (error instanceof ConnectionFault) throw error;
       this.fail(error);
     }
+  }
+
+  protected override leave(): void {
+    if (this.#isRead && !this.over) this.#connection.reads.leave(this.id);
+    super.leave();
   }
 
   protected override onAllSent(): void {

@@ -3,6 +3,12 @@
 
 import { Queue } from "#core/base/queue.ts";
 
+/**
+ * After a response of this size, a stream encodes the next one only when the client has taken it. Until it is
+ * encoded, a response shares its values with the store.
+ */
+export const AWAITED_BYTES_MIN = 16 * 1024;
+
 /** Calls `onDone` when the next task may run. */
 type Task = (onDone: () => void) => void;
 

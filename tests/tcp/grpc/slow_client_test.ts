@@ -1,0 +1,40 @@
+// A stream whose client does not read holds one encoded response, and not all that are due.
+
+import assert from "node:assert/strict";
+import { Writable } from "node:stream";
+import { ResultLines } from "#workers/deno/api/json_answers.ts";
+import { GrpcStream } from "#workers/deno/grpc/grpc_stream.ts";
+import { ServerConnection, ServerStream } from "#workers/deno/http2/server_connection.ts";
+
+const VALUE_BYTES = 200_000;
+const stuckSocket = () => new Writable({ write() {} });
+
+function encodedCountOf(send: (response: object) => void): number {
+  let count = 0;
+  const encoder = (encoded: unknown) => () => {
+    count += 1;
+    return encoded;
+  };
+  const toBytes = encoder(new Uint8Array(VALUE_BYTES));
+  const toJson = encoder("x".repeat(VALUE_BYTES));
+  for (let at = 0; at < 16; at++) send({ toBytes, toJson, large: null });
+  return count;
+}
+
+Deno.test("a stuck gRPC stream encodes one large response", () => {
+  const stream = new ServerStream(new ServerConnection(stuckSocket(), () => {}), 1, 65_535);
+  let sink;
+  const open = (given) => {
+    sink = given;
+    return {};
+  };
+  new GrpcStream({ stream, headers: new Map(), traffic: {} }, { takesMany: true, open });
+
+  assert.equal(encodedCountOf(sink.send), 1);
+});
+
+Deno.test("a stuck JSON stream encodes one large response", () => {
+  const lines = new ResultLines(Object.assign(stuckSocket(), { headersSent: true }));
+
+  assert.equal(encodedCountOf((response) => lines.write(response, () => {})), 1);
+});
