@@ -10,7 +10,7 @@ import { closest } from "#workers/command/suggest.js";
 import { DENO_VERSION } from "#workers/command/runtimes.js";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { runTask, TASK } from "../support/task.ts";
-import { singleMemberFlags, withBench } from "../support/tools.ts";
+import { withBench } from "../support/tools.ts";
 import { REFERENCE_FILE, referenceText } from "./reference.ts";
 
 const COMMAND = fileURLToPath(new URL("../../bin/flotilla.cjs", import.meta.url));
@@ -99,9 +99,10 @@ Deno.test("a printed command works in the folder where it was printed, however F
 Deno.test("a subcommand stops when the process that the user started is killed", async () => {
   for (const [program, ...args] of [["node", COMMAND], [Deno.execPath(), ...TASK]]) {
     await withBench(async (bench) => {
-      const flags = singleMemberFlags(bench, "solo", freePorts(1)[0]!);
-      const started = await bench.run(program!, [...args, "member", ...flags], { DENO: Deno.execPath() })
-        .ready();
+      const [own, target] = freePorts(1)[0]!;
+      const flags = ["start", `--listen-addr=127.0.0.1:${own}`, `--endpoints=127.0.0.1:${target}`];
+      const started = bench.run(program!, [...args, "gateway", ...flags], { DENO: Deno.execPath() });
+      await started.printed(/ready to proxy/);
 
       const { output } = await started.kill("SIGKILL");
 

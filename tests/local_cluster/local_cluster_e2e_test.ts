@@ -59,7 +59,11 @@ Deno.test("a cluster with sites reports readiness, accepts faults from a termina
     await run("stop", "lon");
     assert.match((await run("status")).output, /^ etcd4 .* stopped, learner$/m);
 
-    const { code, output } = await runner.kill("SIGHUP");
+    // It has no terminal, as under nohup.
+    Deno.kill(runner.pid, "SIGHUP");
+    assert.match((await run("status")).output, /running, leader/);
+
+    const { code, output } = await runner.kill("SIGTERM");
     assert.equal(code, 0);
     assert.doesNotMatch(output, /etcd[1-3] \| .*shutting down/);
     assert.match(output, /\nThe cluster has stopped\. Its data is in cluster-\S+\.flotilla\.\n$/);

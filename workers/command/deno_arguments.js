@@ -63,8 +63,10 @@ export function denoFlags(name) {
     "--no-prompt",
     ...(v8Flags === undefined ? [] : [`--v8-flags=${v8Flags.join()}`]),
     ...permissions,
-    // preload.js reads FLOTILLA_COMMAND.
-    readsEnv === "all" ? "--allow-env" : `--allow-env=${[...readsEnv, "FLOTILLA_COMMAND"]}`,
+    // preload.js reads these two.
+    readsEnv === "all"
+      ? "--allow-env"
+      : `--allow-env=${[...readsEnv, "FLOTILLA_COMMAND", "FLOTILLA_ORPHAN_SIGNAL"]}`,
   ];
 }
 

@@ -1,9 +1,11 @@
 // @ts-check
 
 import process from "node:process";
+import { ignoreHangupWithoutTerminal, IGNORES_HANGUP } from "./hangup.js";
 import { isTask } from "./project.js";
 
-const SIGNALS = /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"]);
+/** @type {readonly NodeJS.Signals[]} */
+const SIGNALS = IGNORES_HANGUP ? ["SIGINT", "SIGTERM"] : ["SIGINT", "SIGTERM", "SIGHUP"];
 const PARENT_CHECK_MS = 500;
 
 /**
@@ -14,6 +16,7 @@ const PARENT_CHECK_MS = 500;
  * @returns {() => void} stops listening
  */
 export function onEndSignal(end) {
+  ignoreHangupWithoutTerminal();
   for (const signal of SIGNALS) process.on(signal, end);
   const isUnderNpm = ["exec", "start"].includes(process.env.npm_command ?? "");
   const parent = process.ppid;

@@ -7,11 +7,12 @@ import { commandNamed } from "./commands.js";
 import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { onEndSignal } from "./end_signals.js";
 import { findDeno } from "./find_deno.js";
+import { ignoreHangupWithoutTerminal } from "./hangup.js";
 import { requirePackages } from "./packages.js";
 import { isCheckout, isTask, pathOf } from "./project.js";
 import { typedCommand } from "./typed_command.js";
 
-const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%2C");
+export const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%2C");
 
 /**
  * @param {string} name
@@ -20,6 +21,8 @@ const PRELOAD = new URL("./preload.js", import.meta.url).href.replaceAll(",", "%
  */
 export async function launch(name, args) {
   const { taskRunsInRoot } = commandNamed(name);
+  // Installing and bundling may take a while.
+  ignoreHangupWithoutTerminal();
   requirePackages("page");
   const deno = findDeno();
   return await runDeno(deno, ["run", `--preload=${PRELOAD}`, ...denoArguments(name, deno), ...args], {
@@ -27,6 +30,8 @@ export async function launch(name, args) {
     env: {
       ...environmentOf(name),
       FLOTILLA_COMMAND: encodeURIComponent(typedCommand()),
+      // Whoever kills a member's parent means a crash. Other commands clean up first.
+      FLOTILLA_ORPHAN_SIGNAL: name === "member" ? "SIGKILL" : "SIGTERM",
       // The package's bundles import nothing, so a package.json around the user's folder is irrelevant.
       ...(isCheckout ? {} : { DENO_NO_PACKAGE_JSON: "1" }),
     },

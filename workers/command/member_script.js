@@ -1,22 +1,36 @@
 // @ts-check
-// Prints the shell commands with which bin/etcd replaces itself by a member. Node or Deno runs it.
+// Prints the shell commands with which bin/etcd replaces itself by a member, or with the argument "flotilla",
+// those for `./flotilla member`. Node or Deno runs it.
 
 import process from "node:process";
 import { denoArguments, environmentOf } from "./deno_arguments.js";
 import { findDeno } from "./find_deno.js";
+import { ignoreHangupWithoutTerminal } from "./hangup.js";
+import { PRELOAD } from "./launch.js";
 import { requirePackages } from "./packages.js";
-import { quote } from "./typed_command.js";
+import { quote, typedCommand } from "./typed_command.js";
 
+const isFlotilla = process.argv[2] === "flotilla";
+
+ignoreHangupWithoutTerminal();
 try {
   const isDeno = "Deno" in globalThis;
   if (isDeno) await import("./require_deno.js");
   requirePackages("page");
   const deno = isDeno ? process.execPath : findDeno();
-  for (const [name, value] of Object.entries(environmentOf("member"))) {
-    console.log(`export ${name}=${quote(value)}`);
-  }
-  console.log(`exec ${[deno, "run", ...denoArguments("member", deno)].map(quote).join(" ")} "$@"`);
+  const env = {
+    ...environmentOf("member"),
+    ...(isFlotilla && { FLOTILLA_COMMAND: encodeURIComponent(typedCommand()) }),
+    DENO_NO_UPDATE_CHECK: "1",
+  };
+  const command = [deno, "run", `--preload=${PRELOAD}`, ...denoArguments("member", deno)];
+  for (const [name, value] of Object.entries(env)) console.log(`export ${name}=${quote(value)}`);
+  // The member outlives its shell, even one that another subcommand has started.
+  console.log("unset FLOTILLA_ORPHAN_SIGNAL");
+  console.log(`exec ${command.map(quote).join(" ")} "$@"`);
 } catch (error) {
-  console.error(`etcd (Flotilla): ${error instanceof Error ? error.message : error}`);
+  console.error(
+    `${isFlotilla ? "flotilla" : "etcd (Flotilla)"}: ${error instanceof Error ? error.message : error}`,
+  );
   process.exit(1);
 }

@@ -4,15 +4,18 @@
 // paths are relative to the clone.
 
 import { denoArguments, environmentOf } from "./deno_arguments.js";
+import { ignoreHangupWithoutTerminal } from "./hangup.js";
 import { requirePackages } from "./packages.js";
 import { pathOf } from "./project.js";
 import { typedCommand } from "./typed_command.js";
 
+ignoreHangupWithoutTerminal();
 if (Deno.args[0] === "env") {
   Deno.chdir(Deno.env.get("INIT_CWD") ?? ".");
   const env = {
     ...environmentOf("member"),
     FLOTILLA_COMMAND: encodeURIComponent(typedCommand()),
+    FLOTILLA_ORPHAN_SIGNAL: "SIGKILL",
     DENO_NO_UPDATE_CHECK: "1",
   };
   console.log(Object.entries(env).map(([name, value]) => `${name}=${value}`).join(" "));

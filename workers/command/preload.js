@@ -1,5 +1,7 @@
 // @ts-check
-// Runs before each subcommand that the launcher starts.
+// Runs before each subcommand that the launcher starts, and before the member of bin/etcd.
+
+import { ignoreHangupWithoutTerminal } from "./hangup.js";
 
 const PARENT_CHECK_MS = 250;
 
@@ -7,14 +9,17 @@ const PARENT_CHECK_MS = 250;
 const typed = Deno.env.get("FLOTILLA_COMMAND");
 Object.assign(globalThis, { FLOTILLA_COMMAND: typed && decodeURIComponent(typed) });
 
-// The launcher cannot forward SIGKILL, so the subcommand stops itself once it is orphaned.
+ignoreHangupWithoutTerminal();
+
+// A parent cannot forward SIGKILL, so it names the signal that the subcommand sends itself once it is orphaned.
 // On Windows, an orphan keeps its parent's ID, and reading that ID lists every process.
-if (Deno.build.os !== "windows") {
+const signal = Deno.env.get("FLOTILLA_ORPHAN_SIGNAL");
+if ((signal === "SIGKILL" || signal === "SIGTERM") && Deno.build.os !== "windows") {
   const launcher = Deno.ppid;
   const timer = setInterval(() => {
     if (Deno.ppid === launcher) return;
     clearInterval(timer);
-    Deno.kill(Deno.pid, "SIGTERM");
+    Deno.kill(Deno.pid, signal);
   }, PARENT_CHECK_MS);
   Deno.unrefTimer(timer);
 }

@@ -18,8 +18,10 @@ import { alarmsOf } from "./probes.ts";
 import { dataLocation, describeFailures, startProcesses } from "./startup.ts";
 import { unmanagedLines } from "./status_text.ts";
 import { withNotices } from "../../deno/process/notices.ts";
+import { IGNORES_HANGUP } from "../../command/hangup.js";
 
-export const END_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const;
+export const END_SIGNALS = (["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const)
+  .filter((signal) => signal !== "SIGHUP" || !IGNORES_HANGUP);
 
 export interface StartOptions {
   readonly processes: readonly string[];
