@@ -32,6 +32,12 @@ export interface LocalStatus extends ProcessStatus {
   readonly wiped: readonly string[];
   /** The members that were added by hand and have no relay: their names or, until they start, their IDs. */
   readonly unmanaged: readonly string[];
+  /** The members that run, but lack committed entries. Only `cluster run status` asks for it. */
+  readonly catchingUp?: readonly {
+    readonly member: string;
+    readonly applied: number | null;
+    readonly committed: number;
+  }[];
   /** The members run in terminals of their own, and apply partitions and delays themselves. */
   readonly isByHand?: boolean;
   /** The client URLs that the user gave to `cluster view`. */

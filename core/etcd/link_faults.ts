@@ -1,6 +1,7 @@
 // The partitions and delays that a member applies to its own links, as `cluster run` and the member exchange them.
 
 import type { ClusterId, MemberId, Term } from "../base/ids.ts";
+import type { Lag } from "./catch_up.ts";
 import { FLOTILLA } from "../base/command_name.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { namesOf } from "./story.ts";
@@ -30,7 +31,12 @@ export interface FaultReport extends Faults {
   readonly members: readonly MemberInfo[];
   /** The peers to which it has a connection. */
   readonly connected: readonly MemberId[];
+  /** Only in response to `LAGGING_QUERY`. */
+  readonly lagging?: readonly Lag<MemberId>[];
 }
+
+/** Also asks which members are catching up, which may take a few seconds. */
+export const LAGGING_QUERY = "?lagging";
 
 /** Null unless every link joins this member to one of its peers. */
 export function readFaults(json: unknown, self: MemberId, peers: readonly MemberId[]): Faults | null {

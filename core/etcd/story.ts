@@ -4,6 +4,7 @@ import { type MemberId, shortId } from "../base/ids.ts";
 import { singleLine } from "../base/plain_text.ts";
 import type { MemberInfo } from "../member/io.ts";
 import { majorityOf } from "../member/raft/quorum.ts";
+import { catchingUpText, type Lag } from "./catch_up.ts";
 import type { HandOver } from "./hand_over.ts";
 
 /** The cluster as one member sees it. */
@@ -13,6 +14,8 @@ export interface ClusterState {
   readonly term: number;
   readonly members: readonly MemberInfo[];
   readonly unreachable: readonly MemberId[];
+  /** Reachable, but not caught up. */
+  readonly lagging: readonly Lag<MemberId>[];
   /** The last one that this member has heard of. */
   readonly handOver?: HandOver | null;
 }
@@ -23,7 +26,7 @@ export function storyLines(before: ClusterState | null, now: ClusterState): stri
   const opening = voters.length === 1
     ? `${namesOf(voters)} is the only voter in its cluster.`
     : `The voters are ${namesOf(voters)}. ${quorumOf(now)}`;
-  const lines = before === null ? [opening] : memberLines(before, now);
+  const lines = before === null ? [...progressLines(now), opening] : memberLines(before, now);
   if (before?.leader === now.leader) return lines;
   if (now.leader === null) return [...lines, "This member has no leader. Writes wait until one is elected."];
   const name = nameAmong(now.members, now.leader), { handOver } = now;
@@ -37,6 +40,14 @@ export function storyLines(before: ClusterState | null, now: ClusterState): stri
   ];
 }
 
+export function progressLines({ members, lagging }: Pick<ClusterState, "members" | "lagging">): string[] {
+  return lagging.map((lag) => `${nameAmong(members, lag.member)} is ${catchingUpText(lag)}.`);
+}
+
+function lagOf({ lagging }: ClusterState, id: MemberId): Lag<MemberId> | undefined {
+  return lagging.find(({ member }) => member === id);
+}
+
 function memberLines(before: ClusterState, now: ClusterState): string[] {
   const ofLearners: string[] = [], ofVoters: string[] = [];
   const tell = (member: MemberInfo, what: string) =>
@@ -47,14 +58,18 @@ function memberLines(before: ClusterState, now: ClusterState): string[] {
   for (const member of now.members) {
     const earlier = before.members.find(({ id }) => id === member.id),
       isDown = now.unreachable.includes(member.id);
+    const lag = lagOf(now, member.id);
+    const remark = lag ? `, and is ${catchingUpText(lag)}` : "";
     if (member.name === "") {
       if (earlier === undefined) {
         tell(member, member.isLearner ? "was added as a learner" : "was added, but has not started");
       }
     } else if (!earlier?.name || earlier.isLearner !== member.isLearner) {
-      tell(member, member.isLearner ? "is a learner: it copies the log, but has no vote" : "joined");
+      tell(member, member.isLearner ? "is a learner: it copies the log, but has no vote" : `joined${remark}`);
     } else if (isDown !== before.unreachable.includes(member.id)) {
-      tell(member, isDown ? "is unreachable" : "is back");
+      tell(member, isDown ? "is unreachable" : `is back${remark}`);
+    } else if (Boolean(lag) !== Boolean(lagOf(before, member.id))) {
+      tell(member, lag ? `is ${catchingUpText(lag)}` : "has caught up");
     }
   }
   return ofVoters.length === 0 ? ofLearners : [...ofLearners, [...ofVoters, quorumOf(now)].join(" ")];
@@ -65,6 +80,12 @@ function quorumOf(state: ClusterState): string {
   const upCount = voters.filter(({ id, name }) => name !== "" && !state.unreachable.includes(id)).length;
   const quorum = `Quorum is ${needed} of ${voters.length}`, spare = upCount - needed;
   if (spare < 0) return `${quorum}, but this member counts only ${upCount}.`;
+  const readyCount = upCount - voters.filter(({ id }) => lagOf(state, id)).length;
+  if (readyCount < needed) return `${quorum}, so writes wait until ${needed} have caught up.`;
+  if (readyCount < upCount) {
+    const allowed = readyCount === needed ? "none of them" : `only ${readyCount - needed} of them`;
+    return `${quorum} and ${readyCount} are up to date, so ${allowed} may fail for now.`;
+  }
   if (upCount < voters.length) return `${quorum} and ${upCount} are up, so ${spare || "no"} more may fail.`;
   const tolerated = spare === 0 ? "no member" : spare === 1 ? "one member" : `${spare} members`;
   const remark = voters.length === 2

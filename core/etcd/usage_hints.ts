@@ -27,6 +27,12 @@ export function usageHints(config: MemberConfig, members: readonly MemberInfo[])
   ];
 }
 
+/** Where the member has a parent, the shell knows only the parent's ID, and SIGSTOP cannot be passed on. */
+export function processHint(pid: number, isWindows: boolean): string {
+  if (isWindows) return `To crash this member, run "taskkill /F /PID ${pid}".`;
+  return `To crash this member, run "kill -9 ${pid}". "kill -STOP ${pid}" freezes it, and -CONT resumes it.`;
+}
+
 export function readHint(reachable: readonly MemberInfo[]): string[] {
   const urls = voterUrls(reachable);
   return urls.length === 0 ? [] : [`  Try a read:    ${ctlCommand(urls)} get hello`];

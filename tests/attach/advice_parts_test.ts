@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { type AppliedHistory, appliedHistory } from "#web/pages/attach/advice/availability.ts";
+import { nextRounds, type Rounds } from "#web/pages/attach/advice/catching_up.ts";
 import { findDamagedMembers, type Findings, NO_FINDINGS } from "#web/pages/attach/advice/corruption.ts";
 import { type DataHash, hashCacheKey } from "#web/pages/attach/advice/data_hashes.ts";
 import { collectAdvice } from "#web/pages/attach/advice/duties.ts";
@@ -95,7 +96,7 @@ Deno.test("the commands for a cluster of Flotilla members need neither etcd nor 
 });
 
 Deno.test("a member may be stopped while the others keep a quorum", () => {
-  assert.partialDeepStrictEqual(stop("aaa"), { kind: "yes", left: 2, needed: 2, leads: true, behind: null });
+  assert.partialDeepStrictEqual(stop("aaa"), { kind: "yes", left: 2, needed: 2, leads: true });
   assert.deepEqual(stop("aas"), { kind: "no", left: 1, needed: 2, apart: [] });
   assert.deepEqual(stop("aac"), { kind: "no", left: 1, needed: 2, apart: ["e3"] });
   assert.deepEqual(stop("a"), { kind: "no", left: 0, needed: 1, apart: [] });
@@ -114,9 +115,9 @@ Deno.test("mayStop handles unpolled, stopped and lagging members, learners and a
   assert.equal(stop("css")?.kind, "noQuorum");
   assert.deepEqual(stop("Aaa"), { kind: "learner" });
   assert.equal(stop("saa"), null, "it does not run");
-  assert.partialDeepStrictEqual(stop("aaa", behind(2)), { kind: "yes", behind: "e3" });
-  assert.partialDeepStrictEqual(stop("aaaaa", behind(2)), { behind: null });
-  assert.partialDeepStrictEqual(stop("aaaaa", behind(2, 3)), { behind: "e3" });
+  assert.partialDeepStrictEqual(stop("aaa", behind(2)), { kind: "notYet", names: ["e3"] });
+  assert.partialDeepStrictEqual(stop("aaaaa", behind(2)), { kind: "yes", left: 3 });
+  assert.partialDeepStrictEqual(stop("aaaaa", behind(2, 3)), { kind: "notYet", names: ["e3", "e4"] });
 });
 
 Deno.test("under the alarm CORRUPT, only the damaged member may be stopped or removed", () => {
@@ -285,4 +286,21 @@ Deno.test("a learner that is far behind is reported when it stalls, and not whil
 
   assert.deepEqual(kindsAfter([100, 100, 100, 101]), ["", "", "cutOff", ""]);
   assert.deepEqual(kindsAfter([100, 200, 300, 400]), ["", "", "", ""]);
+});
+
+Deno.test("a member that follows a steady load has caught up, and one that lacks a single old entry has not", () => {
+  const answers = (polls: readonly (readonly [leader: number, third: number | null])[]) => {
+    let rounds: Rounds | undefined;
+    return polls.map(([leader, third]) => {
+      const at = situation(third === null ? "aas" : "aaa", {
+        status: (place) => ({ applied: place === 2 ? third : leader }),
+      });
+      rounds = nextRounds(at, rounds, 500);
+      return mayStop("1", at, { ...NO_FINDINGS, rounds })!.kind;
+    }).join(" ");
+  };
+
+  assert.equal(answers([[1e4, 1e3], [2e4, 11e3], [3e4, 19e3], [4e4, 31e3]]), "notYet yes yes yes");
+  assert.equal(answers([[9, 9], [10, null], [10, 9], [10, 9], [10, 10]]), "yes no notYet notYet yes");
+  assert.match(answers([[9, 9], [99, 10], [99, 11], [99, 12], [99, 13]]), /notYet$/);
 });

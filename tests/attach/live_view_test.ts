@@ -149,3 +149,14 @@ pageTest(
     assert.equal(await page.locator("[data-procedure]").count(), 0, "the procedures are for systemd");
   },
 );
+
+pageTest("a member that is catching up is not one to spare", "blank", async ({ page, url }) => {
+  const members = await attach(page, url);
+
+  members.applied.set(1, 90).set(2, 90).set(3, 12);
+
+  await headlineOf(page).getByText("n3 is catching up (12 of 90 entries).").waitFor();
+  await page.locator("header").getByText("3 responding, 2 caught up").waitFor();
+  members.applied.set(3, 90);
+  await page.locator("header").getByText("3 responding, 1 to spare").waitFor();
+});

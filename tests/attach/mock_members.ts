@@ -13,6 +13,7 @@ export class MockMembers {
   leader = 1;
   term = 2;
   readonly stopped = new Set<number>();
+  readonly applied = new Map<number, number>();
   #pollCount = 0;
   readonly #page: DomPage;
   readonly #traces = new Map<number, ReadableStreamDefaultController<Uint8Array>>();
@@ -57,7 +58,13 @@ export class MockMembers {
         return new Response(new ReadableStream());
       case "/v3/maintenance/status":
         this.#pollCount++;
-        return Response.json({ header, version: "3.4.0", leader: this.leader, raftTerm: this.term });
+        return Response.json({
+          header,
+          version: "3.4.0",
+          leader: this.leader,
+          raftTerm: this.term,
+          raftAppliedIndex: this.applied.get(number),
+        });
       case "/v3/cluster/member/list": {
         const members = NUMBERS.map((ID) => ({ ID, name: `n${ID}`, clientURLs: [`http://127.0.0.1:${ID}`] }));
         return Response.json({ header, members });

@@ -46,10 +46,57 @@ await privateCases(import.meta, {
       piped.output,
       /W \| .*Not applied from an earlier start: --auto-tls=true --listen-client-urls=https/,
     );
-    assert.match((await piped.kill("SIGTERM")).output, /flotilla member --max-txn-ops=7\n/);
+    assert.match(
+      (await piped.kill("SIGTERM")).output,
+      /flotilla member --max-txn-ops=7 --listen-client-urls=http:/,
+    );
     const again = await new Terminal(bench, "flotilla member").serving();
     assert(!await answers("127.0.0.1:2379"));
     assert.doesNotMatch(again.text, /max-txn-ops|starts without/);
+  },
+
+  async "a listen address that is deleted from --join stays away, and the printed command keeps it"(bench) {
+    await new Terminal(bench, "flotilla member").serving();
+    const join = "flotilla member --join localhost:2379";
+    const listeners = { client: 2389, peer: 2390, metrics: 2391 };
+    const flags = Object.entries(listeners).map(([kind, port]) =>
+      `--listen-${kind}-urls http://0.0.0.0:${port}`
+    );
+    const isOpen = (port: number) => fetch(`http://127.0.0.2:${port}/version`).then(() => true, () => false);
+    const run = async (line: string, areOpen: boolean) => {
+      const member = await new Terminal(bench, line).serving();
+      for (const port of Object.values(listeners)) {
+        assert.equal(await isOpen(port), areOpen, `${line}: ${port}`);
+      }
+      assert.deepEqual(await keysAt(2389), []);
+      await member.signal("SIGINT");
+      return member.offers().at(-1)!.line;
+    };
+
+    await run(await run(`${join} ${flags.join(" ")}`, true), true);
+    await run("flotilla member --name infra2", true);
+    await run(await run(join, false), false);
+    await run("flotilla member --name infra2", false);
+  },
+
+  async "the command that a service prints does not gain a remembered address on a terminal"(bench) {
+    const urls = "--listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://localhost:2379";
+    await (await new Terminal(bench, `flotilla member ${urls}`).serving()).signal("SIGINT");
+    const { output } = await (await service(bench)).kill("SIGTERM");
+
+    await new Terminal(bench, / {2}(flotilla member.*)\n/.exec(output)![1]!).serving();
+
+    assert.deepEqual([await answers("127.0.0.1:2379"), await answers("127.0.0.2:2379")], [true, false]);
+  },
+
+  async "a service whose folder was deleted stops cleanly"(bench) {
+    const member = await service(bench, `--data-dir ${bench.root}/data`);
+    Deno.removeSync(`${bench.root}/home`);
+
+    const { code, output } = await member.kill("SIGTERM");
+
+    assert.equal(code, 0, output);
+    assert.match(output, /The folder in which default was started no longer exists/);
   },
 
   async "a command with one of etcd's cluster flags stands alone, and no start opens the member silently"(

@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import { Prng } from "#core/base/prng.ts";
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import { readInitialCluster } from "#core/etcd/start/initial_cluster.ts";
-import { hostArguments, readClientUrls, readShorthand } from "#core/etcd/join/shorthand.ts";
+import {
+  hostArguments,
+  readClientUrls,
+  readShorthand,
+  withUsualListeners,
+} from "#core/etcd/join/shorthand.ts";
 import { argumentsOf, flagsOf, flagsToKeep, flagsToRemember } from "#core/etcd/join/remembered.ts";
 import { parseUrl } from "#core/etcd/flags/urls.ts";
 import { joinCommand, reachOf } from "#core/etcd/usage_hints.ts";
@@ -148,4 +153,17 @@ Deno.test("a printed --join keeps the flags that close the member", () => {
     `flotilla member --join d:1 ${flags}`,
   );
   assert.equal(joinCommand("http://d:1", configOf("--host d --cors *")), "flotilla member --join d:1");
+});
+
+Deno.test("a member that resumes without its listen flags is never more open than before, or than --join makes it", () => {
+  const resumed = (listen: string) =>
+    withUsualListeners({
+      "listen-client-urls": listen,
+      "advertise-client-urls": "http://10.0.0.2:2379",
+      "listen-peer-urls": "http://10.0.0.2:2380",
+      "initial-advertise-peer-urls": "http://10.0.0.2:2380",
+    })["listen-client-urls"];
+
+  assert.equal(resumed("http://0.0.0.0:2379"), "http://10.0.0.2:2379,http://localhost:2379");
+  assert.equal(resumed("http://127.0.0.1:2379"), "http://127.0.0.1:2379");
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { memberId } from "#core/base/ids.ts";
 import { type ClusterState, storyLines } from "#core/etcd/story.ts";
 
-/** One word for each member, as seen by a: * leads, L is a learner, ? has not started, - is unreachable. */
+/** One word for each member, as seen by a: * leads, L is a learner, ? has not started, - is unreachable, < lags. */
 function state(text: string): ClusterState {
   const words = text.split(" "), idOf = (word: string) => memberId(word[0]!.padStart(16, "0"));
   const marked = (sign: string) => words.filter((word) => word.includes(sign)).map(idOf);
@@ -13,7 +13,15 @@ function state(text: string): ClusterState {
     name: word.includes("?") ? "" : word[0]!,
     isLearner: word.includes("L"),
   }));
-  return { self: idOf("a"), leader: marked("*")[0] ?? null, term: 2, members, unreachable: marked("-") };
+  const lagging = marked("<").map((member) => ({ member, applied: 1, committed: 9 }));
+  return {
+    lagging,
+    self: idOf("a"),
+    leader: marked("*")[0] ?? null,
+    term: 2,
+    members,
+    unreachable: marked("-"),
+  };
 }
 
 Deno.test("the story names each change once, with what the cluster then tolerates", () => {
@@ -35,6 +43,20 @@ Deno.test("the story names each change once, with what the cluster then tolerate
     ["a b* c d e", "e joined. Quorum is 3 of 5, so 2 members may fail."],
     ["a b* c d e-", "e is unreachable. Quorum is 3 of 5 and 4 are up, so 1 more may fail."],
     ["a b* c", "d was removed. e was removed. Quorum is 2 of 3, so one member may fail."],
+    ["a b* c-", "c is unreachable. Quorum is 2 of 3 and 2 are up, so no more may fail."],
+    [
+      "a b* c<",
+      "c is back, and is catching up (1 of 9 entries). Quorum is 2 of 3 and 2 are up to date, so none of them may fail for now.",
+    ],
+    [
+      "a* b- c<",
+      "b is unreachable. Quorum is 2 of 3, so writes wait until 2 have caught up. a (this member) is the leader in term 2.",
+    ],
+    ["a* b c", "b is back. c has caught up. Quorum is 2 of 3, so one member may fail."],
+    [
+      "a* b c d e<",
+      "d joined. e joined, and is catching up (1 of 9 entries). Quorum is 3 of 5 and 4 are up to date, so only 1 of them may fail for now.",
+    ],
   ] as const;
 
   for (const [at, [now, told]] of steps.entries()) {

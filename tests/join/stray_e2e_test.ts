@@ -1,6 +1,7 @@
 // A second cluster at the first member's address, with joiners of its own. Both sides must name the newer one.
 
 import assert from "node:assert/strict";
+import { recordIn } from "#workers/deno/restart/start_file.ts";
 import { eventually } from "#workers/tools/local_members/member_process.ts";
 import type { Bench } from "../support/tools.ts";
 import { privateCases } from "./private_cases.ts";
@@ -63,10 +64,13 @@ await privateCases(import.meta, {
 
     await survivor.signal("SIGINT");
     await eventually("a write", async () => await put(2379, "new") || null);
+    await fresh.says(/The problem is over/);
+    assert.equal(recordIn(`${fresh.folder}/default.etcd`)!.isStray, false);
+    const from = fresh.text.length;
     await fresh.signal("SIGINT");
 
-    const [, line] = await fresh.says(/resume it here with: (flotilla member.*)\n/);
-    new Terminal(bench, line!, fresh.folder);
+    assert.doesNotMatch(fresh.text.slice(from), /separate\s+cluster|Delete\s+it/);
+    new Terminal(bench, fresh.offers().at(-1)!.line, fresh.folder);
     assert.deepEqual(await keysAt(2379), ["new"]);
   },
 

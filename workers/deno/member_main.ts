@@ -18,7 +18,7 @@ import {
   originOf,
 } from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
-import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
+import { processHint, reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/start/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
@@ -27,11 +27,11 @@ import { exists } from "./disk/files.ts";
 import { isConsoleJson, type Log, openLog, writeFatal, writeStory } from "./process/log.ts";
 import { startMember } from "./member_host.ts";
 import { type Refusal, refusal } from "#core/base/refusal.ts";
-import { announceFaults, handOverLines, narrate, type Tell } from "./narration.ts";
+import { announceFaults, handOverLines, narrate, narrateOwnCatchUp, type Tell } from "./narration.ts";
 import type { ListenRefusal } from "./net/listen.ts";
 import { type Choice, chooseMember } from "./restart/choice.ts";
 import { foundingWarning, partingLines, startLines } from "./restart/hints.ts";
-import { recordOf, settingsOf, type Start, startWarnings } from "./restart/memory.ts";
+import { recordOf, settingsOf, type Start, startWarnings, wholeSettings } from "./restart/memory.ts";
 import { creationTimeOf, markStart, recordIn, type StartRecord, writeStart } from "./restart/start_file.ts";
 import type { RunningMember } from "./running_member.ts";
 import { waitForSignal } from "./process/signals.ts";
@@ -138,27 +138,24 @@ async function run(how: Run): Promise<number> {
   if (contacts.length > 0) void (await import("./join/moved_peers.ts")).findMovedPeers(started, contacts);
   const reason = await ending, { dataDir } = started.config;
   const lastTerm = started.local?.member.term ?? 0;
+  const isStray = reason === "signal" && await started.isStray?.() === true;
   await started.stop();
   if (reason === "signal") {
     if (started.local !== undefined) tell(...handOverLines(started.local, lastTerm));
     // A script or a service that lists the members also restarts them.
     const isTold = started.local !== undefined && (isNarrated || !started.config.namesMembers);
     if (isTold) {
-      tell(...partingLines(started.config, how.usesMemory ? null : wholeSettings(how, started.config)));
+      const settings = how.usesMemory ? null : wholeSettings(how, started.config);
+      tell(...partingLines(started.config, { settings, isStray }));
     }
     return 0;
   }
   if (isLostLog(reason)) await started.explain?.("lostLog");
   const code = explainEnd(reason, log);
   if (reason.kind !== "removed") return code;
-  markStart(dataDir, "isRemoved");
+  markStart(dataDir, { isRemoved: true });
   await started.explain?.("removed");
   return code;
-}
-
-/** --join may have chosen the name. */
-function wholeSettings(how: Run, { name }: MemberConfig): FlagValues {
-  return { ...settingsOf(how), ...("join" in how.flags && { name }) };
 }
 
 async function startAndRemember(how: Run & Start, args: readonly string[]): Promise<RunningMember | Refusal> {
@@ -180,7 +177,7 @@ async function startAndRemember(how: Run & Start, args: readonly string[]): Prom
       usesShorthand,
       createdAtMs,
       isFounder: usesShorthand && !joins,
-      onStray: () => markStart(dataDir, "isStray"),
+      onStray: (isStray) => markStart(dataDir, { isStray }),
       startLines: (members) =>
         usesShorthand || isTerminal ? startLines(members, usesShorthand ? clientUrls[0] : undefined) : [],
     },
@@ -206,8 +203,10 @@ async function welcome(
   tell: Tell,
   ending: Promise<unknown>,
 ): Promise<void> {
+  if (local !== undefined) void narrateOwnCatchUp(local, tell, Promise.race([serving, ending]));
   await serving;
-  if (local !== undefined) void ending.then(narrate(local, tell));
+  if (local !== undefined) await narrate(local, tell, ending);
+  tell(processHint(Deno.pid, Deno.build.os === "windows"));
   tell(...usageHints(config, local?.member.machine.members.list() ?? []));
 }
 

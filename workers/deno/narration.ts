@@ -1,8 +1,9 @@
 // Follows a running member, and prints its story (core/etcd/story.ts).
 
+import { setTimeout as pause } from "node:timers/promises";
 import type { MemberId, Term } from "#core/base/ids.ts";
 import { faultLines } from "#core/etcd/link_faults.ts";
-import { type ClusterState, nameAmong, storyLines } from "#core/etcd/story.ts";
+import { type ClusterState, nameAmong, progressLines, storyLines } from "#core/etcd/story.ts";
 import { readHint } from "#core/etcd/usage_hints.ts";
 import type { LocalMember } from "./running_member.ts";
 
@@ -11,6 +12,8 @@ export type Tell = (...lines: string[]) => void;
 const CHECK_MS = 100;
 /** A link that is just being opened or replaced does not count as a failure. */
 const UNREACHABLE_CHECKS = 7;
+/** Between two lines about a member that is catching up. */
+const PROGRESS_MS = 5_000;
 
 /** A member does this whether or not it tells the rest of its story. */
 export function announceFaults({ member, faults }: LocalMember, tell: Tell): void {
@@ -28,34 +31,114 @@ export function handOverLines({ member, lastHandOver }: LocalMember, lastTerm: T
   return [`${own} handed over the leadership to ${successor} before stopping.`];
 }
 
+/** A voter that returns serves no clients until it has caught up, and its story begins only then. */
+export async function narrateOwnCatchUp(
+  local: LocalMember,
+  tell: Tell,
+  ending: Promise<unknown>,
+): Promise<void> {
+  const { member } = local;
+  const ended = ending.then(() => null);
+  let toldApplied: number | null = null;
+  while (await Promise.race([ended, pause(PROGRESS_MS)]) !== null) {
+    if (member.leader === null || member.machine.members.get(member.id)?.isLearner !== false) continue;
+    const lagging = await Promise.race([ended, local.findLagging()]);
+    const own = lagging?.find((lag) => lag.member === member.id);
+    if (own === undefined || own.applied === toldApplied) continue;
+    toldApplied = own.applied;
+    tell(...progressLines({ members: member.machine.members.list(), lagging: [own] }));
+  }
+}
+
 /**
- * Call this once the member serves clients, so that its replayed log is not told as news.
- * @returns a function that ends the story.
+ * Call this once the member serves clients, so that its replayed log is not told as news. Resolves after the first
+ * check, and goes on until `ending`.
  */
-export function narrate({ member, reaches, lastHandOver }: LocalMember, tell: Tell): () => void {
-  let before: ClusterState | null = null, missedChecks = new Map<MemberId, number>();
-  let handOverChecks = 0;
-  const check = () => {
-    const { id: self, leader, term, machine } = member, members = machine.members.list();
-    const missing = members.filter(({ id, name }) => id !== self && name !== "" && !reaches(id));
-    missedChecks = new Map(missing.map(({ id }) => [id, (missedChecks.get(id) ?? 0) + 1]));
-    const unreachable = [...missedChecks].filter(([, count]) => count >= UNREACHABLE_CHECKS).map(([id]) =>
-      id
-    );
-    // What the cluster tolerates is not known while a link is in doubt.
-    if (unreachable.length < missing.length && before?.members !== members) return;
-    // An election after a hand-over takes milliseconds, and its moment without a leader is no news.
-    const isHandingOver = leader === null && lastHandOver()?.term === term;
-    handOverChecks = isHandingOver ? handOverChecks + 1 : 0;
-    if (isHandingOver && handOverChecks < UNREACHABLE_CHECKS) return;
-    const now = { self, leader, term, members, unreachable, handOver: lastHandOver() };
+export async function narrate(local: LocalMember, tell: Tell, ending: Promise<unknown>): Promise<void> {
+  let isOver = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  void ending.then(() => {
+    isOver = true;
+    clearTimeout(timer);
+  });
+  const narrator = new Narrator(local);
+  const check = async () => {
+    const lines = await narrator.news();
+    if (isOver) return;
+    tell(...lines);
+    timer = setTimeout(check, CHECK_MS);
+  };
+  await check();
+}
+
+class Narrator {
+  readonly #local: LocalMember;
+  #told: ClusterState | null = null;
+  #missedChecks = new Map<MemberId, number>();
+  #handOverChecks = 0;
+  /** A link has gone down or come up since the last round. Even a short absence may leave a member behind. */
+  #hasLinkChanged = false;
+  #progress = { applied: "", atMs: 0 };
+
+  constructor(local: LocalMember) {
+    this.#local = local;
+  }
+
+  async news(): Promise<string[]> {
+    const before = this.#told;
+    const now = await this.#observe();
+    if (now === null) return [];
+    this.#told = now;
+    const { members, unreachable } = now;
     // An earlier hint may name only the member that is now down.
     const hasLostOne = before !== null && unreachable.length > before.unreachable.length;
     const hints = hasLostOne ? readHint(members.filter(({ id }) => !unreachable.includes(id))) : [];
-    tell(...storyLines(before, now), ...hints);
-    before = now;
-  };
-  check();
-  const timer = setInterval(check, CHECK_MS);
-  return () => clearInterval(timer);
+    const lines = [...storyLines(before, now), ...hints];
+    const progress = { applied: now.lagging.map(({ applied }) => applied).join(), atMs: performance.now() };
+    const isDue = progress.applied !== this.#progress.applied &&
+      progress.atMs - this.#progress.atMs > PROGRESS_MS;
+    if (lines.length === 0 && !isDue) return [];
+    this.#progress = progress;
+    return lines.length > 0 ? lines : progressLines(now);
+  }
+
+  /** Null while it is not known what the cluster tolerates. */
+  async #observe(): Promise<ClusterState | null> {
+    const { member } = this.#local;
+    const members = member.machine.members.list();
+    const missing = this.#missing();
+    this.#hasLinkChanged ||= missing.join() !== [...this.#missedChecks.keys()].join();
+    this.#missedChecks = new Map(missing.map((id) => [id, (this.#missedChecks.get(id) ?? 0) + 1]));
+    // While a link is in doubt, only the leader is news.
+    const isInDoubt = this.#missedChecks.values().some((count) => count < UNREACHABLE_CHECKS);
+    if (isInDoubt) return this.#told?.members === members ? this.#withLeader(this.#told) : null;
+    const needsRound = this.#hasLinkChanged || this.#told?.members !== members ||
+      this.#told.lagging.length > 0;
+    const found = needsRound ? await this.#local.findLagging() : [];
+    if (this.#missing().join() !== missing.join()) return null;
+    const voters = members.filter(({ isLearner, name }) => !isLearner && name !== "");
+    const lagging = found.filter((lag) => voters.some(({ id }) => id === lag.member));
+    const state = this.#withLeader({ members, unreachable: missing, lagging });
+    if (state !== null) this.#hasLinkChanged = false;
+    return state;
+  }
+
+  #withLeader(known: Pick<ClusterState, "members" | "unreachable" | "lagging">): ClusterState | null {
+    const { member: { id: self, leader, term }, lastHandOver } = this.#local;
+    return this.#isHandingOver() ? null : { ...known, self, leader, term, handOver: lastHandOver() };
+  }
+
+  #missing(): MemberId[] {
+    const { member, reaches } = this.#local;
+    const started = member.machine.members.list().filter(({ name }) => name !== "");
+    return started.map(({ id }) => id).filter((id) => id !== member.id && !reaches(id));
+  }
+
+  /** An election after a hand-over takes milliseconds, and its moment without a leader is no news. */
+  #isHandingOver(): boolean {
+    const { member, lastHandOver } = this.#local;
+    const isElecting = member.leader === null && lastHandOver()?.term === member.term;
+    this.#handOverChecks = isElecting ? this.#handOverChecks + 1 : 0;
+    return isElecting && this.#handOverChecks < UNREACHABLE_CHECKS;
+  }
 }

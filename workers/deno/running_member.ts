@@ -13,10 +13,12 @@ import { watchClusterVersion } from "./cluster_version.ts";
 import { hashInSteps, watchForCorruption } from "./corruption_checks.ts";
 import type { Refusal } from "#core/base/refusal.ts";
 import { refusalOfNewerPeer } from "#core/etcd/start/first_start.ts";
+import type { Lag } from "#core/etcd/catch_up.ts";
 import { type HandOver, handOverIn } from "#core/etcd/hand_over.ts";
 import { MemberLog } from "#core/etcd/member_log.ts";
 import { ClusterWatch, type Reader } from "./diagnosis/cluster_watch.ts";
 import { HistoryGate } from "./diagnosis/history_gate.ts";
+import { findLaggingPeers } from "./diagnosis/lagging.ts";
 import { PeerData } from "./diagnosis/peer_data.ts";
 import { handOver } from "./handover.ts";
 import type { TlsSides } from "./credentials/tls_files.ts";
@@ -45,6 +47,8 @@ export interface RunningMember {
   readonly ended: Promise<StopReason | Refusal>;
   /** Closes ports and files. This is safe at any moment, because acknowledged data is on disk. */
   stop(): Promise<void>;
+  /** See `ClusterWatch.confirmStray`. */
+  isStray?(): Promise<boolean>;
   /** Logs what the member holds, and how it can return. Call it after `stop`. */
   explain?(why: "removed" | "lostLog"): Promise<void>;
 }
@@ -54,6 +58,8 @@ export interface LocalMember {
   readonly member: ServedMember["member"];
   /** Whether the peer is connected, and holds this cluster's data. */
   readonly reaches: (peer: MemberId) => boolean;
+  /** Among itself and the peers that it reaches. */
+  readonly findLagging: () => Promise<readonly Lag<MemberId>[]>;
   readonly faults: Pick<InjectedFaults, "present" | "onChange">;
   /** The last transfer of leadership that it has heard of. */
   readonly lastHandOver: () => HandOver | null;
@@ -109,7 +115,8 @@ export function runMember(parts: MemberParts): RunningMember {
     onEnded,
   });
   const leaderChangeCount = () => memberLog.leaderChangeCount;
-  const services = new MemberServices(parts, driver, { versions, leaderChangeCount });
+  const findLagging = () => findLaggingPeers({ member, peers, reaches: local.reaches });
+  const services = new MemberServices(parts, driver, { versions, leaderChangeCount, findLagging });
   services.serveMetrics();
   // With tracing on, serve clients immediately, so that the live view can show a member without a leader.
   const isWatched = config.traceServed;
@@ -139,16 +146,21 @@ export function runMember(parts: MemberParts): RunningMember {
     isStopped = true;
     await services.close();
   };
-  const local = { ...localMember(parts, driver, gate), lastHandOver: () => lastHandOver };
+  const local: LocalMember = {
+    ...localMember(parts, driver, gate),
+    findLagging,
+    lastHandOver: () => lastHandOver,
+  };
   const explain = watch.explain.bind(watch);
-  return { kind: "running", config, local, serving: serving.promise, ended, stop, explain };
+  const isStray = () => watch.confirmStray();
+  return { kind: "running", config, local, serving: serving.promise, ended, stop, isStray, explain };
 }
 
 function localMember(
   { member, network }: MemberParts,
   driver: MemberDriver,
   gate: HistoryGate,
-): Omit<LocalMember, "lastHandOver"> {
+): Omit<LocalMember, "lastHandOver" | "findLagging"> {
   return {
     member,
     faults: network.faults,

@@ -121,7 +121,14 @@ export function flagsToKeep(remembered: FlagValues, given: FlagValues): FlagValu
   const hasJoined = "join" in remembered;
   const hasNewHost = "host" in given;
   const addressFlags = hasJoined || hasNewHost ? ["join", "host", ...URL_FLAGS] : [];
-  return without(remembered, [...NOT_REMEMBERED, ...addressFlags, ...Object.keys(given)]);
+  const notWithJoin = hasJoined ? Object.keys(addressFlagsIn(remembered)) : [];
+  return without(remembered, [...NOT_REMEMBERED, ...addressFlags, ...notWithJoin, ...Object.keys(given)]);
+}
+
+/** The flags that a --join command must repeat, so that a listen address which was deleted does not come back. */
+export function addressFlagsIn(flags: FlagValues): FlagValues {
+  const isAddress = (name: string) => name.startsWith("listen-") || URL_FLAGS.some((flag) => flag === name);
+  return Object.fromEntries(Object.entries(flags).filter(([name]) => isAddress(name)));
 }
 
 export function argumentsOf(flags: FlagValues): string[] {

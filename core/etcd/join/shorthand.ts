@@ -142,6 +142,31 @@ export function urlFlagsFor(
   return Object.fromEntries([...client, ...peer].map((urls, at) => [URL_FLAGS[at], urls])) as UrlFlags;
 }
 
+/**
+ * For a joined member that resumes without URL flags. It keeps its ports, and the peer URLs that its cluster lists.
+ * It listens where --join would have it listen, unless that would open it further than it was.
+ */
+export function withUsualListeners(stored: UrlFlags): UrlFlags {
+  const peerUrls = stored["initial-advertise-peer-urls"];
+  const usual = urlFlagsFor(
+    { host: hostIn(peerUrls.split(",")[0]!), port: portIn(stored["advertise-client-urls"]) },
+    new Map([["initial-advertise-peer-urls", peerUrls]]),
+  );
+  const narrower = (flag: keyof UrlFlags) =>
+    exposureOf(stored[flag]) < exposureOf(usual[flag]) ? stored : usual;
+  return {
+    ...narrower("listen-client-urls"),
+    "listen-peer-urls": narrower("listen-peer-urls")["listen-peer-urls"],
+  };
+}
+
+/** 0 for loopback alone, 1 for some other address, and 2 for all. */
+function exposureOf(listenUrls: string): number {
+  const hosts = listenUrls.split(",").map(hostIn);
+  if (hosts.some(isWildcardHost)) return 2;
+  return hosts.every(isLoopback) ? 0 : 1;
+}
+
 /** The same command without the environment's flags, which must not be stored. */
 export function typedPart(shorthand: Shorthand): Shorthand {
   const { values } = readArguments(shorthand.rest);

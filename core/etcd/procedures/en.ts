@@ -117,14 +117,14 @@ export const PROCEDURES_EN = {
     compact:
       "Compact the history. This discards old values, so watchers that are behind must read their keys again. If that revision is already compacted, go on.",
     defragment:
-      "Defragment it to shrink its file. It serves no requests meanwhile, so wait until it is back.",
+      "Defragment it to shrink its file. It serves no requests meanwhile, so wait until it has caught up: a `get` from it alone then succeeds.",
     defragmentLearner:
       "Defragment it offline. A learner refuses to do so while it runs, and its full file would raise the alarm again.",
     disarm: "Disarm any alarm. Writes are rejected until then.",
     findLeader:
       "Check that every member answers, and see which one is the leader. If one is down, give it the new quota before it starts again.",
     raiseQuota:
-      "Set this in its configuration, and restart it. Go on only when every member answers again. Include learners: the smallest quota stops the whole cluster.",
+      "Set this in its configuration, and restart it. Go on only when every member answers, and this one has caught up: repeat the status, until its RAFT APPLIED INDEX reaches the leader’s in the previous table. Include learners: the smallest quota stops the whole cluster.",
   } satisfies Record<StepName, string>,
   withoutEtcdutl: "In etcd 3.4, use `etcdctl` instead of `etcdutl`.",
   withoutBump:

@@ -1,6 +1,7 @@
 // The texts of the page that attaches to a running cluster, in English, loaded with the page. `zh.ts` has the
 // same shape. Messages from etcd itself keep etcd's wording.
 
+import { catchingUpText, type Lag } from "#core/etcd/catch_up.ts";
 import type { EndpointError } from "./connection/endpoints.ts";
 import type { NoResponse } from "./connection/gateway.ts";
 import { adviceEn } from "./advice/en.ts";
@@ -128,6 +129,7 @@ export const attachEn = {
   answersWithoutLeader: (answering: number) => `${answering} responding, no leader.`,
   answersApart: (answering: number, apart: number) =>
     `${answering} responding, ${apart} out of touch with the leader.`,
+  answersCaughtUp: (answering: number, caughtUp: number) => `${answering} responding, ${caughtUp} caught up.`,
   quorumAnswers: (answering: number, needed: number): string =>
     answering >= needed
       ? `${answering} responding, ${
@@ -181,6 +183,10 @@ export const attachEn = {
     stalled: (leader: string, term: number, stalled: readonly string[]) => [
       `${leader} is the leader in term ${term}.`,
       `${stalled.join(", ")} ${stalled.length === 1 ? "is" : "are"} behind, and not catching up.`,
+    ],
+    catchingUp: (leader: string, term: number, lagging: readonly Lag<string>[]) => [
+      `${leader} is the leader in term ${term}.`,
+      lagging.map((lag) => `${lag.member} is ${catchingUpText(lag)}.`).join(" "),
     ],
     partly: (leader: string, term: number, silent: readonly string[]) => [
       `${leader} is the leader in term ${term}.`,

@@ -105,6 +105,7 @@ export const attachZh: AttachStrings = {
   quorum: (needed, voters) => `${voters} 个成员，法定人数为 ${needed}。`,
   answersWithoutLeader: (answering) => `${answering} 个有响应，没有领导者。`,
   answersApart: (answering, apart) => `${answering} 个有响应，其中 ${apart} 个与领导者失联。`,
+  answersCaughtUp: (answering, caughtUp) => `${answering} 个有响应，其中 ${caughtUp} 个已追上日志。`,
   quorumAnswers: (answering, needed) =>
     answering >= needed
       ? `${answering} 个有响应，${
@@ -153,6 +154,12 @@ export const attachZh: AttachStrings = {
     stalled: (leader, term, stalled) => [
       `${leader} 是任期 ${term} 的领导者。`,
       `${stalled.join("、")} 已经落后，而且没有在追赶。`,
+    ],
+    catchingUp: (leader, term, lagging) => [
+      `${leader} 是任期 ${term} 的领导者。`,
+      lagging.map(({ member, applied, committed }) =>
+        `${member} 正在追赶日志（${applied}/${committed} 条）。`
+      ).join(""),
     ],
     partly: (leader, term, silent) => [
       `${leader} 是任期 ${term} 的领导者。`,

@@ -4,7 +4,7 @@
 import type http from "node:http";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
-import { type FaultReport, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
+import { type FaultReport, LAGGING_QUERY, NO_FAULTS, readFaults } from "#core/etcd/link_faults.ts";
 import type { Member } from "#core/member/member.ts";
 import type { MemberOptions } from "#core/member/options.ts";
 import { refused, sendRefusal } from "#workers/routes/admit.js";
@@ -13,7 +13,10 @@ import type { PeerHttp } from "../peer/peer_http.ts";
 
 const BODY_BYTES_MAX = 64 * 1024;
 
+export type FindLagging = () => Promise<FaultReport["lagging"]>;
+
 interface Parts {
+  readonly findLagging: FindLagging;
   readonly member: Member;
   readonly network: PeerHttp;
   readonly options: MemberOptions;
@@ -48,12 +51,13 @@ export class FaultControl {
       }
       network.faults.replace(faults);
     }
+    const lagging = request.url?.endsWith(LAGGING_QUERY) ? await this.#parts.findLagging() : undefined;
     const report: FaultReport = {
       id: member.id,
       clusterId: this.#parts.options.clusterId,
       leader: member.leader,
       term: member.term,
-
+      lagging,
       members,
       connected: peers.filter((id) => network.stateOf(id) === "up"),
       ...network.faults.present,

@@ -20,7 +20,7 @@ import { V2Api } from "../v2/http.ts";
 import type { Versions } from "../version.ts";
 import { ApiHost } from "./api_host.ts";
 import type { ClientPort } from "./client_port.ts";
-import { FaultControl } from "./fault_control.ts";
+import { FaultControl, type FindLagging } from "./fault_control.ts";
 import { etcdGrpcMethods, etcdGrpcStreams, withCommonName } from "./grpc_methods.ts";
 import { createHttpServer, createMetricsServer, type MonitoringParts } from "./http_server.ts";
 import { JsonGateway } from "./json_gateway.ts";
@@ -64,7 +64,11 @@ export class MemberServices {
   constructor(
     parts: ServedMember,
     driver: MemberDriver,
-    state: { readonly versions: () => Versions; readonly leaderChangeCount: () => number },
+    { findLagging, ...state }: {
+      readonly versions: () => Versions;
+      readonly leaderChangeCount: () => number;
+      readonly findLagging: FindLagging;
+    },
   ) {
     const { config, member, options, network, tokens, namesUsers } = parts;
     const { bcryptCost, maxRequestBytes } = config;
@@ -91,7 +95,7 @@ export class MemberServices {
     this.#trace = config.traceServed || isByDefault
       ? new TraceStream(member, options.id, { isByDefault })
       : null;
-    this.#faults = new FaultControl(parts, isByDefault);
+    this.#faults = new FaultControl({ ...parts, findLagging }, isByDefault);
     const metrics = {
       api: this.#api,
       member,

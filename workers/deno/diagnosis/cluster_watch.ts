@@ -24,6 +24,7 @@ import { contentsOf } from "#core/etcd/diagnosis/ways.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import type { ServedMember } from "../api/member_services.ts";
 import type { HistoryGate } from "./history_gate.ts";
+import { findLaggingPeers } from "./lagging.ts";
 import type { PeerData } from "./peer_data.ts";
 
 const CHECK_MS = 500;
@@ -50,8 +51,8 @@ export interface Reader {
   readonly startLines: (members: readonly MemberInfo[]) => readonly string[];
   /** When the member's data directory was created. */
   readonly createdAtMs: number;
-  /** See `Finding.isStray`. */
-  readonly onStray: () => void;
+  /** Called when `Finding.isStray` begins or ceases to hold. */
+  readonly onStray: (isStray: boolean) => void;
 }
 
 type WatchedMember =
@@ -79,6 +80,7 @@ export class ClusterWatch {
   /** The texts that were logged, of problems that last. */
   #told = new Set<string>();
   #hadLeader = false;
+  #isStray = false;
   /** Since when a majority has been up without a leader. */
   #electingSinceMs = this.#startMs;
   #hadMajorityAtMs = this.#startMs;
@@ -107,6 +109,19 @@ export class ClusterWatch {
     else this.#log("error", lostLog(evidence));
   }
 
+  /** Checks an earlier finding again, because it leads to advice to delete data. Call it before `stop`. */
+  async confirmStray(): Promise<boolean> {
+    if (!this.#isStray) return false;
+    const findings = await this.#gather("keys").then(diagnose).catch(() => []);
+    this.#setStray(findings.some(({ isStray }) => isStray));
+    return this.#isStray;
+  }
+
+  #setStray(isStray: boolean): void {
+    if (isStray !== this.#isStray) this.#parts.reader?.onStray(isStray);
+    this.#isStray = isStray;
+  }
+
   async #check(): Promise<void> {
     let isSettled = false;
     try {
@@ -115,6 +130,7 @@ export class ClusterWatch {
       if (this.#hadLeader || member.machine.applied >= member.commit) {
         const evidence = await this.#gather(this.#comparesKeys ? "keys" : "suspects");
         if (this.#timer !== null) isSettled = this.#report(evidence);
+        await this.#reportHealth(evidence);
       }
     } catch (error) {
       // A member must not stop because its diagnosis fails.
@@ -253,14 +269,16 @@ export class ClusterWatch {
       // While the cluster works, a reminder would only push the story off the screen.
       const isMinor = this.#parts.reader?.isTerminal && evidence.leader === "known" && isOutage(finding);
       if (isMinor && this.#told.has(problems[at]!)) continue;
-      if (finding.isStray) this.#parts.reader?.onStray();
       this.#log("warn", finding);
       this.#told.add(problems[at]!);
       this.#reported.add(finding.kind);
     }
+    this.#setStray(
+      findings.some(({ isStray }, at) => isStray && (this.#isStray || this.#told.has(problems[at]!))),
+    );
     this.#told = this.#told.intersection(new Set([...previous, ...problems]));
     this.#reminders.keepOnly([...previous, ...problems]);
-    if (member.leader !== null && !lacksMajority) this.#reportEnd(evidence, findings.length === 0);
+    if (member.leader !== null && !lacksMajority) this.#reportMajority();
     this.#watchesFormer = findings.some(({ isMistake, kind }) => isMistake || kind === "fork");
     this.#comparesKeys = findings.some((one) => one.kind === "otherHistory" || concernsStray(one)) ||
       (findings.length === 0 && this.#reported.size > 0);
@@ -286,20 +304,33 @@ export class ClusterWatch {
     return members.length === 0 ? [] : this.#parts.reader?.startLines(members) ?? [];
   }
 
-  #reportEnd(evidence: Evidence, isHealthy: boolean): void {
-    const { log, member, config: { name } } = this.#parts;
-    const say = (diagnosis: string, msg: string) => log.info("diagnosis", msg, { msg, diagnosis });
+  #reportMajority(): void {
+    const { member, config: { name } } = this.#parts;
     const hadNoLeader = LEADERLESS.filter((kind) => this.#reported.delete(kind)).length > 0;
     const leader = member.machine.members.get(member.leader!);
     if (hadNoLeader) {
-      say(
+      this.#say(
         "majority",
         SAY_AT_START.hasMajority(name, leader?.name ? nameOrId(leader) : "another member").text,
       );
     }
-    if (!isHealthy || this.#reported.size === 0 || !allAgree(evidence)) return;
+  }
+
+  /** Closes the reported problems once none is left, and every member has the same data. */
+  async #reportHealth(evidence: Evidence): Promise<void> {
+    const { member, config: { name }, peers } = this.#parts;
+    const isOver = this.#reported.size > 0 && this.#previous.length === 0 && member.leader !== null;
+    if (!isOver || !allAgree(evidence)) return;
+    // The keys were compared only up to the lower revision.
+    const lagging = await findLaggingPeers({ member, peers, reaches: () => true });
+    if (lagging.length > 0 || this.#timer === null) return;
     this.#reported.clear();
-    say("healthy", SAY.agrees(name, contentsOf(evidence.holdings)).text);
+    this.#comparesKeys = false;
+    this.#say("healthy", SAY.agrees(name, contentsOf(holdingsOf(member))).text);
+  }
+
+  #say(diagnosis: string, msg: string): void {
+    this.#parts.log.info("diagnosis", msg, { msg, diagnosis });
   }
 }
 

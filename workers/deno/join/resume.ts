@@ -13,6 +13,7 @@ import {
   typedPart,
   URL_FLAGS,
   urlFlagsFor,
+  withUsualListeners,
 } from "#core/etcd/join/shorthand.ts";
 import { shownName } from "#core/etcd/story.ts";
 import type { MemberInfo } from "#core/member/io.ts";
@@ -127,7 +128,7 @@ function fitsFlags({ name, urls }: JoinRecord, shorthand: Shorthand): boolean {
     (!host?.port || host.port === portIn(urls["advertise-client-urls"]));
 }
 
-/** The stored URLs, as far as the flags do not change them. */
+/** The stored address and ports, as far as the flags do not change them. */
 function urlsFor({ name, urls }: JoinRecord, { host, given }: Shorthand): JoinRecord["urls"] | Refusal {
   const [peerUrl = ""] = urls["initial-advertise-peer-urls"].split(",");
   if (host?.port) return urlFlagsFor({ host: host.host, port: host.port }, given);
@@ -138,7 +139,7 @@ function urlsFor({ name, urls }: JoinRecord, { host, given }: Shorthand): JoinRe
   const moved = refusalOfHost(hostIn(peerUrl));
   return moved
     ? refusal(`this machine no longer has ${name}'s address, ${hostIn(peerUrl)}`, moved.remedy)
-    : urls;
+    : withUsualListeners(urls);
 }
 
 async function resumeFrom(dir: JoinedDir, { shorthand }: Join): Promise<Joiner | Removed | Refusal | null> {
@@ -163,7 +164,7 @@ async function resumeFrom(dir: JoinedDir, { shorthand }: Join): Promise<Joiner |
     return null;
   }
   if (own === undefined && dir.hasMember && await isRemoved(dir, added, members)) {
-    markStart(dir.path, "isRemoved");
+    markStart(dir.path, { isRemoved: true });
     return { kind: "removed", dir, name, id: added.id, hasQuorum: members !== null };
   }
   if (own === undefined && members !== null) {

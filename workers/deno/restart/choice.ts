@@ -2,6 +2,7 @@
 
 import { type Refusal, refusal } from "#core/base/refusal.ts";
 import {
+  addressFlagsIn,
   argumentsOf,
   flagsOf,
   flagsToKeep,
@@ -46,9 +47,10 @@ export async function chooseMember(command: Command): Promise<Choice | Refusal> 
     if (!joins && !isStopped(held)) {
       return refusal(`${shownName(name)} is already running`, "use its terminal, or stop it first");
     }
-    // --join resumes it, and adds the remembered flags.
+    // --join resumes it, and adds the remembered flags other than addresses.
     const join = cluster.slice(0, ADDRESS_COUNT_MAX).join();
-    return { kind: "choice", args: argumentsOf({ join, ...own, ...selectors }), lines: [] };
+    const addresses = "host" in given ? {} : addressFlagsIn(start?.flags ?? {});
+    return { kind: "choice", args: argumentsOf({ join, ...addresses, ...own, ...selectors }), lines: [] };
   }
   const kept = usesMemory ? flagsToKeep(start?.flags ?? {}, given) : {};
   return {

@@ -6,14 +6,13 @@ import { FLOTILLA } from "#core/base/command_name.ts";
 import { singleLine } from "#core/base/plain_text.ts";
 import { shellWord } from "#core/base/shell_word.ts";
 import { hasServed } from "#core/etcd/diagnosis/evidence.ts";
-import { flagText, type FlagValues, without } from "#core/etcd/join/remembered.ts";
+import { addressFlagsIn, flagText, type FlagValues, without } from "#core/etcd/join/remembered.ts";
 import { hostIn } from "#core/etcd/join/shorthand.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { listed, shownName } from "#core/etcd/story.ts";
 import { joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { type HeldMember, isKnown, isStopped, memberIn, membersInFolder } from "./folder.ts";
-import { recordIn } from "./start_file.ts";
 
 export function resumingLine(
   { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
@@ -44,14 +43,16 @@ function commandLines(lead: string, members: readonly HeldMember[], clientUrl?: 
   ].map(singleLine);
 }
 
-function resumeCommand({ name, dataDir, cluster }: HeldMember, clientUrl?: string): string {
+function resumeCommand({ name, dataDir, cluster, start }: HeldMember, clientUrl?: string): string {
   const isInFolder = dirname(resolve(dataDir)) === Deno.cwd();
   const isUnique = membersInFolder().filter((one) => one.name === name && isKnown(one)).length === 1;
   // A name that ends in a line break does not fit on one line.
   const selector = isInFolder && isUnique && !name.endsWith("\n")
     ? dataDir === "default.etcd" && name === "default" ? "" : ` --name ${shellWord(name)}`
     : ` --data-dir ${shellWord(dataDir)}`;
-  return (cluster === null ? `${FLOTILLA} member` : joinCommand(clientUrl ?? cluster[0]!)) + selector;
+  if (cluster === null) return `${FLOTILLA} member${selector}`;
+  const addresses = flagText(addressFlagsIn(start?.flags ?? {}));
+  return `${joinCommand(clientUrl ?? cluster[0]!)}${selector} ${addresses}`.trimEnd();
 }
 
 /**
@@ -87,16 +88,20 @@ function holds({ name, joined, start, cluster }: HeldMember, member: MemberInfo)
 
 /**
  * For a member that has stopped.
- * @param settings all that it ran with; null if a short command brings them back.
+ * @param end.settings all that it ran with; null if a short command brings them back.
+ * @param end.isStray by its diagnosis at the stop.
  */
 export function partingLines(
   { name, dataDir }: Pick<HeldMember, "name" | "dataDir">,
-  settings: FlagValues | null,
+  { settings, isStray }: { readonly settings: FlagValues | null; readonly isStray: boolean },
 ): string[] {
+  if (!hasFolder()) {
+    return [singleLine(`The folder in which ${shownName(name)} was started no longer exists.`)];
+  }
   const own = memberIn(dataDir), isShort = settings === null;
   if (isShort && !(own?.start && isKnown(own))) return [];
   const command = isShort ? resumeCommand(own!) : wholeCommand(settings);
-  if (recordIn(dataDir)?.isStray) {
+  if (isStray) {
     return [
       singleLine(`${dataDir} holds the separate cluster. Delete it unless you need its keys.`),
       // Not set apart as a command, because most strays are a mistake.
@@ -105,6 +110,15 @@ export function partingLines(
   }
   const lead = `To start ${shownName(name)} again, run this in ${Deno.cwd()}:`;
   return [singleLine(lead), singleLine(`  ${command}`), startOverLine(dataDir)];
+}
+
+function hasFolder(): boolean {
+  try {
+    Deno.cwd();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function wholeCommand(settings: FlagValues): string {

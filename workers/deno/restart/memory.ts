@@ -6,6 +6,7 @@ import { singleLine } from "#core/base/plain_text.ts";
 import type { MemberConfig } from "#core/etcd/flags/flags.ts";
 import { closingFlagsIn, lackingFlags } from "#core/etcd/join/closing_flags.ts";
 import {
+  addressFlagsIn,
   flagsToKeep,
   flagsToRemember,
   flagText,
@@ -16,7 +17,7 @@ import {
 } from "#core/etcd/join/remembered.ts";
 import { URL_FLAGS } from "#core/etcd/join/shorthand.ts";
 import { listed, shownName } from "#core/etcd/story.ts";
-import { startPathIn, type StartRecord } from "./start_file.ts";
+import { recordIn, startPathIn, type StartRecord } from "./start_file.ts";
 
 /**
  * One start of a member. From `Origin` it has `ambient`, `isTyped` (a person ran the command, and not a service
@@ -34,6 +35,21 @@ export interface Start extends Origin {
 export function settingsOf({ flags, ambient }: Pick<Start, "flags" | "ambient">): FlagValues {
   // As in etcd, a configuration file replaces the command line.
   return ambient["config-file"] ? ambient : { ...ambient, ...flags };
+}
+
+/** The flags that repeat a start which used no memory, even when they are typed on a terminal. */
+export function wholeSettings(start: Pick<Start, "flags" | "ambient">, config: MemberConfig): FlagValues {
+  const settings = settingsOf(start);
+  // --join may have chosen the name.
+  if ("join" in start.flags) return { ...settings, name: config.name };
+  const unapplied = flagsToKeep(recordIn(config.dataDir)?.flags ?? {}, settings);
+  if (hasClusterFlags(settings) || Object.keys(unapplied).length === 0) return settings;
+  // A command with URL flags is not completed from memory.
+  return {
+    ...settings,
+    "listen-client-urls": config.listenClientUrls.map(({ url }) => url).join(),
+    "advertise-client-urls": config.advertiseClientUrls.join(),
+  };
 }
 
 export function startWarnings(start: Start): string[] {
@@ -120,8 +136,8 @@ function rememberedFlags({ flags, ambient, earlier, isTyped }: Start): FlagValue
   // A full etcd command line replaces all that was remembered.
   const isFullCommand = hasClusterFlags(flags) && !("join" in flags);
   if (isFullCommand) return flagsToRemember(flags);
-  const choosesNewUrls = "host" in flags || "join" in flags;
-  const outdated = choosesNewUrls ? URL_FLAGS : [];
+  const replacedByHost = "host" in flags ? URL_FLAGS : [];
+  const outdated = "join" in flags ? Object.keys(addressFlagsIn(typedBefore)) : replacedByHost;
   return flagsToRemember({ ...without(typedBefore, outdated), ...flags });
 }
 

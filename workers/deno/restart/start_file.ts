@@ -24,7 +24,7 @@ export interface StartRecord {
   readonly peerUrls: readonly string[];
   /** It has learnt of its removal, so it cannot be resumed. */
   readonly isRemoved: boolean;
-  /** In its last run, it found that its cluster had taken the address of an older one. */
+  /** Its latest diagnosis found that its cluster had taken the address of an older one. */
   readonly isStray: boolean;
   /** Of the data directory. Unlike the file system's time, this survives a copy. */
   readonly createdAtMs?: number;
@@ -111,8 +111,8 @@ function holdsText(path: string, text: string): boolean {
   return exists(path) && Deno.statSync(path).size <= RECORD_BYTES_MAX && Deno.readTextFileSync(path) === text;
 }
 
-export function markStart(dataDir: string, mark: "isRemoved" | "isStray"): void {
+export function markStart(dataDir: string, marks: Partial<Pick<StartRecord, "isRemoved" | "isStray">>): void {
   const record = recordIn(dataDir);
   // Without the mark, the hints are only less exact.
-  if (record !== null) writeStart(dataDir, { ...record, [mark]: true });
+  if (record !== null) writeStart(dataDir, { ...record, ...marks });
 }

@@ -12,6 +12,7 @@ import {
   type LocalStatus,
 } from "#core/cluster/local_status.ts";
 import { siteOf } from "#core/cluster/sites/sites.ts";
+import { findLagging } from "../../deno/diagnosis/lagging.ts";
 import { ClusterError, notManaged } from "./cluster_error.ts";
 import type { LocalCluster, LocalMember } from "./local_cluster.ts";
 import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";
@@ -50,6 +51,20 @@ export class ClusterOperator {
       [...awake.map(({ name }) => name), ...unmanaged].find((name) => name === this.#watch.leader) ?? null;
     const wiped = members.filter((member) => this.wiped.has(member)).map(({ name }) => name);
     return { ...status, leader, nextName, wiped, unmanaged };
+  }
+
+  /** The status, with the members that can reach the leader and have not caught up with it. */
+  async statusWithProgress(): Promise<LocalStatus> {
+    const { cluster, status } = this;
+    const { leader } = status;
+    // A Procfile's processes may be proxies, which have no log.
+    if (leader === null || !status.hasRelays) return status;
+    const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, leader));
+    const lagging = await findLagging(near, async (member) => {
+      const raft = await raftStatusOf(member);
+      return typeof raft === "string" ? {} : raft;
+    });
+    return { ...status, catchingUp: lagging.map((lag) => ({ ...lag, member: lag.member.name })) };
   }
 
   /** Asks the members for the leader and the membership. */

@@ -12,13 +12,14 @@ import {
 } from "#core/cluster/actions/link_changes.ts";
 import { HEALTHY_LINK, type LinkCut } from "#core/cluster/network/links.ts";
 import type { LocalCommand, LocalStatus } from "#core/cluster/local_status.ts";
+import { catchingUpText } from "#core/etcd/catch_up.ts";
 import type { Faults } from "#core/etcd/link_faults.ts";
 import { ctlCommand, joinCommand } from "#core/etcd/usage_hints.ts";
 import type { MemberInfo } from "#core/member/io.ts";
 import { membersInFolder, USUAL_CLIENT_URLS } from "../../deno/restart/folder.ts";
 import { ClusterError } from "./cluster_error.ts";
 import { isLeaderWord, withFormerLeader } from "./former_leader.ts";
-import { askMember, findHandMembers, type HandMember } from "./hand_members.ts";
+import { askMember, askWhoLags, findHandMembers, type HandMember } from "./hand_members.ts";
 import { NO_DELAY } from "./relay_network.ts";
 import { commandsOf, membersNamed } from "./run_commands.ts";
 import { mayBeUp, sideLines } from "./side_lines.ts";
@@ -107,7 +108,9 @@ export class HandCluster {
     const { cuts } = this.status;
     if (verb !== "status" && verb !== "wait") await this.act(commandsOf(this.status, words));
     if (verb === "heal") await this.#waitForLinks(cuts);
-    const { status } = this, { leader } = status;
+    if (verb === "wait") await this.#waitForCatchUp(options);
+    const status = verb === "status" ? { ...this.status, catchingUp: await this.#catchingUp() } : this.status;
+    const { leader } = status;
     if (words.includes("--json")) return [JSON.stringify(status, null, 2)];
     if (verb === "wait") return [`The leader is ${leader}.`];
     const [running, others] = [true, false].map((is) =>
@@ -208,6 +211,24 @@ export class HandCluster {
       const isUp = members.some(({ name, running }) => name === leader && running);
       return isUp && near.length > voters.length / 2 ? null : `${leader} cannot reach a quorum`;
     }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
+  }
+
+  async #waitForCatchUp(options: WaitOptions): Promise<void> {
+    await waitFor("the members", async () => {
+      const [lag] = await this.#catchingUp() ?? [];
+      return lag === undefined ? null : `${lag.member} is ${catchingUpText(lag)}`;
+    }, { timeoutMs: WAIT_TIMEOUT_MS, ...options });
+  }
+
+  /** A member can also ask those on other machines. The leader reaches all that can catch up. */
+  async #catchingUp(): Promise<LocalStatus["catchingUp"]> {
+    const { leader, cuts } = this.status;
+    const isLeader = (id: MemberId | null) => id !== null && this.#nameOf(id) === leader;
+    const witness = this.#local.find(({ id }) => isLeader(id)) ??
+      this.#local.find((one) => isLeader(one.leader));
+    const lagging = witness && await askWhoLags(witness.url);
+    return lagging?.map((lag) => ({ ...lag, member: this.#nameOf(lag.member) }))
+      .filter(({ member }) => !cuts.some(({ from, to }) => from === leader && to === member));
   }
 
   /** Commands and the status use names where the types say IDs. */

@@ -5,7 +5,7 @@ import type { IncomingMessage } from "node:http";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { parsedJson } from "#core/base/json.ts";
 import { hostIn, portIn, shareUrl, urlOf } from "#core/etcd/join/shorthand.ts";
-import { type FaultReport, type Faults, FAULTS_PATH } from "#core/etcd/link_faults.ts";
+import { type FaultReport, type Faults, FAULTS_PATH, LAGGING_QUERY } from "#core/etcd/link_faults.ts";
 import { isLoopback } from "#core/etcd/setup/hosts.ts";
 import { readBody } from "../../deno/net/read_body.ts";
 import { requestPeer } from "../../deno/peer/peer_target.ts";
@@ -13,6 +13,8 @@ import { ClusterError } from "./cluster_error.ts";
 import { HOST } from "./members.ts";
 
 const ANSWER_MS_MAX = 3_000;
+/** The member first probes its peers, twice if they are slow. */
+const LAGGING_MS_MAX = 10_000;
 const ANSWER_BYTES_MAX = 1024 * 1024;
 
 export interface HandMember extends FaultReport {
@@ -59,16 +61,28 @@ function onLoopback(url: string): string {
  * @returns null if no such member answers.
  * @throws ClusterError if it refuses.
  */
-export async function askMember(url: string, faults?: Faults): Promise<HandMember | null> {
+export function askMember(url: string, faults?: Faults): Promise<HandMember | null> {
+  return ask(url, { path: FAULTS_PATH, msMax: ANSWER_MS_MAX, faults });
+}
+
+/** Undefined if the member does not tell. */
+export async function askWhoLags(url: string): Promise<FaultReport["lagging"]> {
+  return (await ask(url, { path: FAULTS_PATH + LAGGING_QUERY, msMax: LAGGING_MS_MAX }))?.lagging;
+}
+
+async function ask(
+  url: string,
+  { path, msMax, faults }: { readonly path: string; readonly msMax: number; readonly faults?: Faults },
+): Promise<HandMember | null> {
   const body = utf8(faults ? JSON.stringify(faults) : "");
   const options = {
     method: faults ? "POST" : "GET",
     headers: { "Content-Length": body.length },
     agent: false,
   };
-  const request = requestPeer(url, FAULTS_PATH, options, null)?.on("error", () => {});
+  const request = requestPeer(url, path, options, null)?.on("error", () => {});
   if (request === undefined) return null;
-  const deadline = setTimeout(() => request.destroy(new Error("no answer in time")), ANSWER_MS_MAX);
+  const deadline = setTimeout(() => request.destroy(new Error("no answer in time")), msMax);
   let status: number | undefined, text: string;
   try {
     const [response] = await once(request.end(body), "response") as [IncomingMessage];

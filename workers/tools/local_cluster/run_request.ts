@@ -36,12 +36,14 @@ export async function perform(
     case "list":
       return runner.names;
     case "status":
-    case "wait":
+    case "wait": {
       await (verb === "wait" ? operator.waitForLeader(options) : operator.refresh());
-      if (names.includes("--json")) return [JSON.stringify(operator.status, null, 2)];
-      if (verb === "wait") return [`The leader is ${operator.status.leader ?? "changing again"}.`];
-      if (operator.status.hasRelays) return statusLines(operator.status);
+      const status = verb === "wait" ? operator.status : await operator.statusWithProgress();
+      if (names.includes("--json")) return [JSON.stringify(status, null, 2)];
+      if (verb === "wait") return [`The leader is ${status.leader ?? "changing again"}.`];
+      if (status.hasRelays) return statusLines(status);
       return runner.names.map((name) => `${runner.isRunning(name) ? "*" : " "}${name}`);
+    }
     case "stop-all":
     case "restart-all": {
       await withNotices(runner.stopAll(), () => "the processes to stop", options);

@@ -1,6 +1,7 @@
 // The state of a local cluster, as `cluster run` prints it.
 
 import type { LocalStatus } from "#core/cluster/local_status.ts";
+import { catchingUpText } from "#core/etcd/catch_up.ts";
 
 /** A line for each member, with its faults. */
 export function memberLines(status: LocalStatus): string[] {
@@ -19,7 +20,7 @@ export function statusLines(status: LocalStatus): string[] {
 }
 
 function memberLine(
-  { cuts, delays, layout, wiped }: LocalStatus,
+  { cuts, delays, layout, wiped, catchingUp = [] }: LocalStatus,
   { name, site, running, paused, isLearner }: LocalStatus["members"][number],
   role: readonly string[],
 ): string {
@@ -28,6 +29,7 @@ function memberLine(
     paused ? "paused" : running ? "running" : "stopped",
     ...role,
     ...(isLearner ? ["learner"] : []),
+    ...catchingUp.filter(({ member }) => member === name).map(catchingUpText),
     ...(wiped.includes(name) ? ["wiped"] : []),
     ...(cutFrom.length > 0 ? [`cut off from ${cutFrom.join(" ")}`] : []),
     ...delays.filter(({ from }) => from === name).map(({ to, delayMs }) => `+${delayMs} ms to ${to}`),

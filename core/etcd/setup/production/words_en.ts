@@ -59,7 +59,7 @@ export const WORDS_EN = {
     howToChange:
       "Edit the file here and deploy it with `send.sh`. Restart one member at a time, the leader last, and continue only when `etcd-ctl endpoint health` passes for all of them. Deleting a file here does not delete it from the machines. To change the members, generate new files and unpack them over this folder. In a running cluster, a membership change also needs `member add` or `member remove`.",
     howToUpgrade:
-      "Upgrade one minor release at a time, and only from the latest patch of the current one. Read etcd's upgrade guide for that step, and take a snapshot. Generate the files for the next release. Then, one member at a time, install its programs, deploy its files and restart it.",
+      "Upgrade one minor release at a time, and only from the latest patch of the current one. Read etcd's upgrade guide for that step, and take a snapshot. Generate the files for the next release. Then, one member at a time, install its programs, deploy its files and restart it. Go on only when it has caught up, so that `etcd-ctl endpoint health` passes for all members.",
   },
   alerts: {
     EtcdNoQuorum: "No quorum reports a leader. Writes are failing, unless only scraping is broken.",

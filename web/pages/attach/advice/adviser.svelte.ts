@@ -3,6 +3,7 @@
 
 import { pause } from "../connection/pause.ts";
 import { appliedHistory } from "./availability.ts";
+import { nextRounds } from "./catching_up.ts";
 import { findDamagedMembers, type Findings, NO_FINDINGS } from "./corruption.ts";
 import { type AskMember, fetchHashes, hashCacheKey } from "./data_hashes.ts";
 import { collectAdvice } from "./duties.ts";
@@ -33,11 +34,9 @@ export class Adviser {
     for (let lastMs = performance.now(); !signal.aborted;) {
       const beganMs = performance.now();
       // A hidden tab's timers are late, and its readings may be old: that time does not count.
-      const applied = appliedHistory(
-        this.situation,
-        this.findings.applied,
-        Math.min(beganMs - lastMs, 2 * REFRESH_INTERVAL_MS),
-      );
+      const sinceMs = Math.min(beganMs - lastMs, 2 * REFRESH_INTERVAL_MS);
+      const applied = appliedHistory(this.situation, this.findings.applied, sinceMs);
+      const rounds = nextRounds(this.situation, this.findings.rounds, sinceMs);
       lastMs = beganMs;
       const basis = hashCacheKey(this.situation);
       const isAsked = basis !== null && basis !== this.findings.hashes?.basis;
@@ -50,6 +49,7 @@ export class Adviser {
       this.findings = {
         hashes,
         applied,
+        rounds,
         damaged: findDamagedMembers(this.situation, { ...this.findings, hashes }),
       };
       await pause(Math.max(REFRESH_INTERVAL_MS, REST_FACTOR * (performance.now() - beganMs)), signal);

@@ -5,7 +5,8 @@ import { countVoters, hasMajority, type Voter } from "#core/etcd/diagnosis/major
 import { SAY } from "#core/etcd/diagnosis/sentences.ts";
 import { isHealthUnknown } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
-import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
+import { laggingVoters, type Rounds } from "./catching_up.ts";
+import { type AnsweringMember, appliedIndex, isAnswering, labelsOf, type Situation } from "./situation.ts";
 import { type Advice, stepsToReach } from "./steps.ts";
 
 /**
@@ -54,7 +55,7 @@ export function stalledMembers(
 
 export function availabilityAdvice(
   situation: Situation,
-  history: AppliedHistory | undefined,
+  { applied: history, rounds }: { readonly applied?: AppliedHistory; readonly rounds?: Rounds },
 ): readonly Advice[] {
   const { members, leader, working, absent, quorum } = situation;
   const answering = members.filter(isAnswering);
@@ -72,9 +73,10 @@ export function availabilityAdvice(
   const silent = members.filter(({ state }) => state === "silent");
   if (silent.length > 0) {
     const unasked = absent.filter(isHealthUnknown);
-    const spare = silent.every(({ isLearner }) => isLearner)
-      ? null
-      : working.length + unasked.length - quorum;
+    const surplus = working.length + unasked.length - quorum;
+    const laggingCount = laggingVoters(situation, rounds).length;
+    const tolerated = surplus < 0 ? surplus : Math.max(0, surplus - laggingCount);
+    const spare = silent.every(({ isLearner }) => isLearner) ? null : tolerated;
     duties.push({ kind: "down", names: labelsOf(silent), spare, steps: stepsToReach(situation, silent) });
   }
   const cutOff = [
@@ -96,8 +98,4 @@ function lackOfMajority({ members }: Situation): readonly Reason[] {
     state: isAnswering(one) ? "up" : "unreachable",
   }));
   return hasMajority(voters) || voting.some(isHealthUnknown) ? [] : [SAY.clusterWaits(countVoters(voters))];
-}
-
-function appliedIndex({ status }: AnsweringMember): number {
-  return status.applied ?? status.index;
 }

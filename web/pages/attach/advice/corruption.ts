@@ -4,6 +4,7 @@
 import { LONG_TIMEOUT } from "#core/etcd/procedures/steps.ts";
 import type { ListedMember } from "../connection/responses.ts";
 import type { AppliedHistory } from "./availability.ts";
+import type { Rounds } from "./catching_up.ts";
 import { comparable, compare, type Comparison, type Hashes } from "./data_hashes.ts";
 import { stepCommand } from "./procedures.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
@@ -16,6 +17,7 @@ export interface Findings {
   readonly damaged: readonly ListedMember[];
   /** Absent if the members were polled only once. */
   readonly applied?: AppliedHistory;
+  readonly rounds?: Rounds;
 }
 
 export const NO_FINDINGS: Findings = { hashes: null, damaged: [] };

@@ -25,13 +25,13 @@ export function collectAdvice(situation: Situation, findings: Findings): readonl
     ];
   }
   const urgent = [
-    ...spaceAdvice(situation),
+    ...spaceAdvice(situation, findings.rounds),
     ...unstartedAdvice(situation, findings),
     ...replacementAdvice(situation, findings),
   ];
   // Skip availability advice whose steps the urgent advice already covers.
   const taken = new Set(urgent.flatMap(({ steps }) => steps.map(({ kind }) => kind)));
-  const availability = availabilityAdvice(situation, findings.applied)
+  const availability = availabilityAdvice(situation, findings)
     .filter(({ steps }) => steps.some(({ kind }) => !taken.has(kind)));
   return [...urgent, ...availability, ...slowDiskAdvice(situation)];
 }

@@ -17,7 +17,7 @@ const SHARED = PROCEDURES_EN.steps;
 const BY_HAND: Partial<Record<ProcedureName, string>> = {
   replace: "If a member’s data is gone for good, remove that member, and then let a new one join.",
   raiseQuota:
-    "Raise the quota. Stop each member in turn with Ctrl+C, and add this flag to the command that it prints. Then run `ctl alarm disarm`.",
+    "Raise the quota. Stop each member in turn with Ctrl+C, and add this flag to the command that it prints. Stop the next only when this one has caught up. Then run `ctl alarm disarm`.",
   restore: "If too many members are gone for good, the terminal of a surviving one says how to recover.",
   restoreBackup:
     "Stop all members, and restore your backup with `ctl snapshot restore`. Later writes are lost.",
@@ -115,6 +115,7 @@ export const adviceEn = {
         `First connect this page to ${listed(names)}, at ${
           form(names, "its own client URL", "their own client URLs")
         }.`,
+      awaitCatchUp: ({ names }) => `Wait until ${listed(names)} ${form(names, "has", "have")} caught up.`,
       goOnWithout: ({ names }) =>
         `Continue without ${
           listed(names)
@@ -140,12 +141,11 @@ export const adviceEn = {
   stop: (answer: StopAnswer): string =>
     byKind({
       learner: () => "Yes. It has no vote.",
-      yes: ({ left, needed, leads, behind, isFull }) =>
-        `Yes. ${left} others are responding and connected to the leader, and the quorum is ${needed}.` +
+      yes: ({ left, needed, leads, isFull }) =>
+        `Yes. ${left} others are responding and have caught up with the leader, and the quorum is ${needed}.` +
         (leads
           ? " It is the leader, but transfers leadership first if you stop it cleanly, as with Ctrl+C."
           : "") +
-        (behind === null ? "" : ` Writes may wait for ${behind}, which is far behind.`) +
         (isFull ? " Writes are rejected either way: the database is full." : "") +
         " What is on each disk is not reported.",
       no: ({ left, needed, apart }) =>
@@ -157,6 +157,8 @@ export const adviceEn = {
           : ` ${listed(apart)} ${
             form(apart, "is reachable, but does", "are reachable, but do")
           } not follow the leader.`),
+      notYet: ({ names }) =>
+        `Not yet. Writes would wait until ${listed(names)} ${form(names, "has", "have")} caught up.`,
       noQuorum: () => "Not now. There is no leader: restore the quorum first.",
       damaged: () => "Yes. Its data differs from the majority’s, and clients read it as long as it runs.",
       corrupt: () =>

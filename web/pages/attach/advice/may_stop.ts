@@ -4,6 +4,7 @@
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { isHealthUnknown } from "../connection/attached_nodes.ts";
 import type { HexId } from "../connection/responses.ts";
+import { caughtUpVoters } from "./catching_up.ts";
 import type { Findings } from "./corruption.ts";
 import { compare } from "./data_hashes.ts";
 import { labelsOf, type Situation } from "./situation.ts";
@@ -11,18 +12,18 @@ import { labelsOf, type Situation } from "./situation.ts";
 export type StopAnswer =
   /** It has no vote, so the quorum does not need it. */
   | { readonly kind: "learner" }
-  /** `behind` has applied much less than the others: writes may wait for it. */
   | {
     readonly kind: "yes";
     readonly left: number;
     readonly needed: number;
     readonly leads: boolean;
-    readonly behind: string | null;
     /** A NOSPACE alarm is active, so writes are rejected whether or not the member stops. */
     readonly isFull: boolean;
   }
   /** `apart` lists the members that respond but do not follow the leader. */
   | { readonly kind: "no"; readonly left: number; readonly needed: number; readonly apart: readonly string[] }
+  /** The quorum would need these members, which are not known to have caught up. */
+  | { readonly kind: "notYet"; readonly names: readonly string[] }
   /** The quorum is already lost. */
   | { readonly kind: "noQuorum" }
   /**
@@ -32,9 +33,6 @@ export type StopAnswer =
   | { readonly kind: "damaged" | "corrupt" }
   /** The answer depends on these members, which were not polled. */
   | { readonly kind: "unknown"; readonly names: readonly string[] };
-
-/** Catching up on this many entries takes a follower longer than a request's timeout. */
-const FAR_BEHIND = 5_000;
 
 /** Null for a member that does not answer. */
 export function mayStop(id: HexId, situation: Situation, findings: Findings): StopAnswer | null {
@@ -46,17 +44,11 @@ export function mayStop(id: HexId, situation: Situation, findings: Findings): St
   if (alarms.has("CORRUPT")) return { kind: isDamaged(id, situation, findings) ? "damaged" : "corrupt" };
   const others = working.filter((one) => one.id !== id);
   if (others.length >= needed) {
-    const newest = Math.max(...working.map(({ status }) => status.applied ?? 0));
-    const behind = others.filter(({ status }) => newest - (status.applied ?? newest) > FAR_BEHIND);
-    return {
-      kind: "yes",
-      left: others.length,
-      needed,
-      leads: leader === id,
-      isFull: alarms.has("NOSPACE"),
-      // With members to spare, writes need not wait for one that is behind.
-      behind: others.length - behind.length >= needed ? null : behind[0]!.label,
-    };
+    const ready = caughtUpVoters(situation, findings.rounds);
+    const behind = others.filter((one) => !ready.includes(one));
+    const left = others.length - behind.length;
+    if (left < needed) return { kind: "notYet", names: labelsOf(behind) };
+    return { kind: "yes", left, needed, leads: leader === id, isFull: alarms.has("NOSPACE") };
   }
   const rest = absent.filter((one) => one.id !== id);
   const notAsked = rest.filter(isHealthUnknown);
@@ -81,12 +73,13 @@ export type ChangeRisk =
   | { readonly kind: "corrupt" };
 
 export function riskOfRemoving(id: HexId, situation: Situation, findings: Findings): ChangeRisk | null {
-  const { members, working, alarms } = situation;
+  const { members, alarms } = situation;
   const member = members.find((one) => one.id === id);
   if (member === undefined || member.isLearner) return null;
   const isKnown = member.state === "unstarted" || findings.damaged.some((one) => one.id === id);
   if (alarms.has("CORRUPT") && !isKnown) return { kind: "corrupt" };
-  return quorumRisk(working.filter((one) => one.id !== id).length, voterCount(situation) - 1);
+  const others = caughtUpVoters(situation, findings.rounds).filter((one) => one.id !== id);
+  return quorumRisk(others.length, voterCount(situation) - 1);
 }
 
 /** A new voter counts towards the quorum size as soon as it is added, even before it starts. */

@@ -107,6 +107,10 @@ export function alarmsOf({ errors }: Status): readonly AlarmName[] {
   );
 }
 
+export function appliedIndex({ status }: AnsweringMember): number {
+  return status.applied ?? status.index;
+}
+
 export function labelsOf(members: readonly KnownMember[]): readonly string[] {
   return members.map(({ label }) => label);
 }

@@ -1,6 +1,7 @@
 // What to do about a database that is full, or nearly so. A member answers nothing while it defragments, so
 // that step needs the same care as a stop: one member at a time, and the leader last.
 
+import { laggingVoters, type Rounds } from "./catching_up.ts";
 import { stepCommand } from "./procedures.ts";
 import { type AnsweringMember, isAnswering, labelsOf, type Situation } from "./situation.ts";
 import { type Advice, moveLeader, type Step, stepsToReach } from "./steps.ts";
@@ -10,7 +11,7 @@ const NEARLY_FULL = 0.8;
 /** With less than this share in use, a defragmentation is enough, and the history can stay. */
 const WORTH_COMPACTING = 0.5;
 
-export function spaceAdvice(situation: Situation): readonly Advice[] {
+export function spaceAdvice(situation: Situation, rounds: Rounds | undefined): readonly Advice[] {
   const answering = situation.members.filter(isAnswering);
   if (situation.alarms.has("NOSPACE")) {
     // A member that reports no quota may be the full one.
@@ -23,8 +24,10 @@ export function spaceAdvice(situation: Situation): readonly Advice[] {
   const percent = Math.floor(100 * Math.max(...full.map((member) => quotaFraction(member)!)));
   const { working, absent, quorum } = situation;
   const mustWait = absent.length > 0 && working.length <= quorum;
+  const names = laggingVoters(situation, rounds).map(({ member }) => member.label);
   const steps = [
     ...(working.length === 0 ? [] : compaction(situation, full)),
+    ...(names.length === 0 ? [] : [{ kind: "awaitCatchUp", names, command: null } as const]),
     ...(mustWait ? stepsToReach(situation, absent) : defragmentation(situation, full)),
   ];
   return [{ kind: "nearlyFull", names: labelsOf(full), percent, steps }];

@@ -37,7 +37,7 @@ export type Step =
   & (
     | { readonly kind: "compareHashes" | "confirmHashes" | "decideByHashes" | "seekBackup" }
     | { readonly kind: "compact" | "disarm" | "disarmWithout" | "checkDisks" }
-    | { readonly kind: "bringBack" | "askToo" | "goOnWithout" | "defragmentLater" } & Names
+    | { readonly kind: "bringBack" | "askToo" | "awaitCatchUp" | "goOnWithout" | "defragmentLater" } & Names
     | { readonly kind: "saveSnapshot" | "moveLeader" | "remove" | "keepData" | "add" } & Name
     | { readonly kind: "checkPeers"; readonly urls: readonly string[] } & Names
     | { readonly kind: "defragment"; readonly pausesCluster: boolean } & Name

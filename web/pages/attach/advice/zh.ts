@@ -15,7 +15,7 @@ const SHARED = PROCEDURES_ZH.steps;
 const BY_HAND: Partial<Record<ProcedureName, string>> = {
   replace: "如果某个成员的数据已经找不回来，先移除它，再让一个新成员加入。",
   raiseQuota:
-    "提高配额：依次按 Ctrl+C 停止每个成员，在它给出的命令后面加上这个参数，最后运行 `ctl alarm disarm`。",
+    "提高配额：依次按 Ctrl+C 停止每个成员，在它给出的命令后面加上这个参数，等它追上日志后再停止下一个。最后运行 `ctl alarm disarm`。",
   restore: "如果太多成员已经无法恢复，幸存成员的终端会说明如何恢复集群。",
   restoreBackup: "停止所有成员，用 `ctl snapshot restore` 恢复备份。备份之后的写入会丢失。",
 };
@@ -99,6 +99,7 @@ export const adviceZh: AdviceStrings = {
           listed(names)
         }：对等地址（peer URL）、防火墙和对等证书。成员的日志里有具体的错误。`,
       askToo: ({ names }) => `先让本页面通过成员自己的客户端地址查询 ${listed(names)}。`,
+      awaitCatchUp: ({ names }) => `等 ${listed(names)} 追上日志。`,
       goOnWithout: ({ names }) =>
         `实在做不到，才撇开 ${listed(names)} 继续：这样每次碎片整理期间，读取也要等待。`,
       compact: () =>
@@ -120,10 +121,9 @@ export const adviceZh: AdviceStrings = {
   stop: (answer) =>
     byKind({
       learner: () => "可以。它没有投票权。",
-      yes: ({ left, needed, leads, behind, isFull }) =>
-        `可以。另外 ${left} 个成员有响应，与领导者的联系也正常，法定人数是 ${needed}。` +
+      yes: ({ left, needed, leads, isFull }) =>
+        `可以。另外 ${left} 个成员有响应，也已追上领导者，法定人数是 ${needed}。` +
         (leads ? "它是领导者：正常停止（如按 Ctrl+C）时，会先移交领导权。" : "") +
-        (behind === null ? "" : `${behind} 落后很多，写入可能要等它。`) +
         (isFull ? "停不停它，写入都会被拒绝：数据库已满。" : "") +
         "各成员磁盘上有什么，没有上报。",
       no: ({ left, needed, apart }) =>
@@ -131,6 +131,7 @@ export const adviceZh: AdviceStrings = {
           left === 0 ? "就没有可用的成员了" : `只剩 ${left} 个可用的成员`
         }，而法定人数是 ${needed}。` +
         (apart.length === 0 ? "" : `${listed(apart)} 虽然响应本页面，却没有跟随领导者。`),
+      notYet: ({ names }) => `暂时不可以。写入将一直等到 ${listed(names)} 追上日志。`,
       noQuorum: () => "现在不行。集群没有领导者：先恢复法定人数。",
       damaged: () => "可以。它的数据与多数成员不同，只要它还在运行，客户端就会读到这些数据。",
       corrupt: () => "现在不行。集群有 CORRUPT 告警，修复时可能要用到它的数据。",

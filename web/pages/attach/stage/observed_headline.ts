@@ -5,6 +5,7 @@ import { inEnglish } from "#core/etcd/diagnosis/sentences.ts";
 import { inChinese } from "#core/etcd/diagnosis/sentences_zh.ts";
 import { diagnoseMajority } from "#core/teaching/local_cluster/mod.ts";
 import { stalledMembers } from "../advice/availability.ts";
+import { laggingVoters } from "../advice/catching_up.ts";
 import { labelsOf } from "../advice/situation.ts";
 import type { AttachedNode } from "../connection/attached_nodes.ts";
 import type { Attachment } from "../connection/attachment.svelte.ts";
@@ -34,6 +35,11 @@ export function observedHeadline(
   if (apart.length > 0) return words.apart(name, leader.term, apart);
   const stalled = labelsOf(stalledMembers(situation, findings.applied));
   if (stalled.length > 0) return words.stalled(name, leader.term, stalled);
+  const lagging = laggingVoters(situation, findings.rounds).map((lag) => ({
+    ...lag,
+    member: lag.member.label,
+  }));
+  if (lagging.length > 0) return words.catchingUp(name, leader.term, lagging);
   const silent = unexplainedNodes(attachment).map(({ name }) => name);
   if (silent.length > 0) return words.partly(name, leader.term, silent);
   return isKnown ? null : words.whole(name, leader.term, answering, members.length);

@@ -1,6 +1,7 @@
 // How many voters of an attached cluster respond, as the top bar says it.
 
 import type { ReportedQuorum } from "#core/cluster/frame/frame.ts";
+import { caughtUpVoters } from "../advice/catching_up.ts";
 import type { Attachment } from "../connection/attachment.svelte.ts";
 import type { AttachStrings } from "../en.ts";
 
@@ -10,6 +11,7 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
   if (voters === 0 || (answering === 0 && loginProblem)) return undefined;
   // Voters that respond but do not follow the leader add no fault tolerance.
   const apart = adviser.situation.absent.filter(({ status, isLearner }) => status !== null && !isLearner);
+  const caughtUp = caughtUpVoters(adviser.situation, adviser.findings.rounds);
   return {
     pips: nodes.filter(({ id, isLearner }) => id !== null && !isLearner)
       .map(({ state }) => state === "answers" ? "up" : "unheard"),
@@ -18,6 +20,8 @@ export function observedQuorum(attachment: Attachment, text: AttachStrings): Rep
       ? text.answersWithoutLeader(answering)
       : apart.length > 0
       ? text.answersApart(answering, apart.length)
+      : answering >= needed && caughtUp.length < adviser.situation.working.length
+      ? text.answersCaughtUp(answering, caughtUp.length)
       : text.quorumAnswers(answering, needed),
   };
 }
