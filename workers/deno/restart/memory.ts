@@ -37,13 +37,14 @@ export function settingsOf({ flags, ambient }: Pick<Start, "flags" | "ambient">)
   return ambient["config-file"] ? ambient : { ...ambient, ...flags };
 }
 
-/** The flags that repeat a start which used no memory, even when they are typed on a terminal. */
+/** The flags that repeat a start which used no memory. Typed on a terminal, they bring back no old address. */
 export function wholeSettings(start: Pick<Start, "flags" | "ambient">, config: MemberConfig): FlagValues {
   const settings = settingsOf(start);
   // --join may have chosen the name.
   if ("join" in start.flags) return { ...settings, name: config.name };
   const unapplied = flagsToKeep(recordIn(config.dataDir)?.flags ?? {}, settings);
-  if (hasClusterFlags(settings) || Object.keys(unapplied).length === 0) return settings;
+  const hasAddress = "host" in unapplied || Object.keys(addressFlagsIn(unapplied)).length > 0;
+  if (hasClusterFlags(settings) || !hasAddress) return settings;
   // A command with URL flags is not completed from memory.
   return {
     ...settings,
