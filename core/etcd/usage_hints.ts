@@ -7,8 +7,17 @@ import type { MemberConfig } from "./flags/flags.ts";
 import { addressOf, CLIENT_PORT, shareUrl, urlOf } from "./join/shorthand.ts";
 import { isLoopback, isWildcardHost } from "./setup/hosts.ts";
 
+interface OwnProcess {
+  readonly pid: number;
+  readonly platform: string;
+}
+
 /** The commands name every voter, so that they still work when one is down. */
-export function usageHints(config: MemberConfig, members: readonly MemberInfo[]): string[] {
+export function usageHints(
+  config: MemberConfig,
+  members: readonly MemberInfo[],
+  running: OwnProcess,
+): string[] {
   const [own = ""] = config.advertiseClientUrls;
   const voters = voterUrls(members);
   const urls = voters.length > 0 ? voters : [own];
@@ -16,6 +25,7 @@ export function usageHints(config: MemberConfig, members: readonly MemberInfo[])
     [own, ...config.advertisePeerUrls].every((url) => url.startsWith("http:"));
   return [
     `The member serves clients at ${config.advertiseClientUrls.join(", ")}. Ctrl-C stops it.`,
+    processHint(running),
     "In another terminal:",
     ...(isPlain ? [`  Add a member:  ${joinCommand(urls.includes(own) ? own : urls[0]!, config)}`] : []),
     `  Write a key:   ${ctlCommand(urls)} put hello world`,
@@ -28,9 +38,9 @@ export function usageHints(config: MemberConfig, members: readonly MemberInfo[])
 }
 
 /** Where the member has a parent, the shell knows only the parent's ID, and SIGSTOP cannot be passed on. */
-export function processHint(pid: number, isWindows: boolean): string {
-  if (isWindows) return `To crash this member, run "taskkill /F /PID ${pid}".`;
-  return `To crash this member, run "kill -9 ${pid}". "kill -STOP ${pid}" freezes it, and -CONT resumes it.`;
+function processHint({ pid, platform }: OwnProcess): string {
+  if (platform === "win32") return `To crash it, run "taskkill /F /PID ${pid}".`;
+  return `To crash it, run "kill -9 ${pid}". "kill -STOP ${pid}" freezes it, and -CONT resumes it.`;
 }
 
 export function readHint(reachable: readonly MemberInfo[]): string[] {

@@ -18,7 +18,7 @@ import {
   originOf,
 } from "#core/etcd/join/remembered.ts";
 import { hostArguments, readShorthand, type Shorthand } from "#core/etcd/join/shorthand.ts";
-import { processHint, reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
+import { reachOf, takenPortHints, usageHints } from "#core/etcd/usage_hints.ts";
 import type { StartRefusal } from "#core/etcd/start/first_start.ts";
 import type { StopReason } from "#core/member/driver.ts";
 import { type ReleaseName, RELEASES } from "#core/member/release.ts";
@@ -206,8 +206,7 @@ async function welcome(
   if (local !== undefined) void narrateOwnCatchUp(local, tell, Promise.race([serving, ending]));
   await serving;
   if (local !== undefined) await narrate(local, tell, ending);
-  tell(processHint(Deno.pid, Deno.build.os === "windows"));
-  tell(...usageHints(config, local?.member.machine.members.list() ?? []));
+  tell(...usageHints(config, local?.member.machine.members.list() ?? [], process));
 }
 
 function withHints(refused: ListenRefusal, config: MemberConfig): Refusal {
