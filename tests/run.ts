@@ -3,11 +3,12 @@
 import { defineCommand, exitWithUsage, readArguments } from "#workers/tools/cli/tool.ts";
 import { recordDurations } from "./runner/durations.ts";
 import { jobsOf } from "./runner/jobs.ts";
-import { runAll, watchTests } from "./runner/pool.ts";
+import { runAll } from "./runner/pool.ts";
 import { missingPrerequisites } from "./runner/prerequisites.ts";
 import { Report } from "./runner/report.ts";
 import { rewriteTranscripts } from "./runner/rewrite.ts";
 import { featureNames, GROUP_NAMES, opensPages, select } from "./runner/selection.ts";
+import { watchTests } from "./runner/watch.ts";
 import { TEST_BROWSER } from "./support/chromium.ts";
 import { INSTALL_COMMAND } from "./support/skipped.ts";
 import { taskArguments } from "#workers/tools/local_members/member_command.ts";

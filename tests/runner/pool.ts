@@ -2,14 +2,11 @@
 
 import { getPriority, setPriority } from "node:os";
 import { setTimeout as delay } from "node:timers/promises";
-import { runDeno } from "#workers/command/launch.js";
-import { PAGE_SOURCES } from "../support/dom/bundle.ts";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
 import { nextJob, slotCount } from "./next_job.ts";
 import { ProcessorTime } from "./processor_time.ts";
 import type { Report } from "./report.ts";
-import { runsPage } from "./selection.ts";
 
 const CORES = navigator.hardwareConcurrency;
 /** At this niceness, a CPU-bound job gets a third as much CPU time as other jobs. */
@@ -23,7 +20,7 @@ const DIRECT_HOSTS = [
 ]
   .filter(Boolean).join();
 /** The user's proxy cannot reach the tests' servers. Tests of the installation still need it for the registry. */
-const WITHOUT_PROXY = { no_proxy: DIRECT_HOSTS, NO_PROXY: DIRECT_HOSTS };
+export const WITHOUT_PROXY = { no_proxy: DIRECT_HOSTS, NO_PROXY: DIRECT_HOSTS };
 
 /** A job's output, and whether it succeeded. */
 export interface Outcome {
@@ -62,20 +59,6 @@ export async function runAll(jobs: readonly Job[], report: Report): Promise<void
     running.set(job, run(job, !job.waits && queue.filter(({ waits }) => waits).length > slotCount(CORES)));
   }
   await builds.remove();
-}
-
-/** Hands the files to Deno's own watcher, until Ctrl-C. */
-export async function watchTests(files: readonly string[], filter: string | null): Promise<number> {
-  const args = [
-    "test",
-    "-A",
-    "--no-check",
-    // A page test loads the page as a bundle, so Deno does not find its sources among the imports.
-    files.some(runsPage) ? `--watch=${PAGE_SOURCES.join()}` : "--watch",
-    ...(filter === null ? [] : ["--filter", filter]),
-    ...files,
-  ];
-  return await runDeno(Deno.execPath(), args, { cwd: Deno.cwd(), env: WITHOUT_PROXY });
 }
 
 async function runJob(
