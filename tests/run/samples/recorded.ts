@@ -1,4 +1,4 @@
-// Recordings of a tab's live cluster. Unlike the hash of a simulated run, their digest covers each response.
+// Recordings of a tab's live cluster.
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
