@@ -17,7 +17,7 @@ import { ClusterError, notManaged } from "./cluster_error.ts";
 import type { LocalCluster, LocalMember } from "./local_cluster.ts";
 import { addToMembership, type CallOptions, findContact, removeOrPromote } from "./membership_calls.ts";
 import { labelOf, MembershipWatch } from "./membership_watch.ts";
-import { raftStatusOf, whyNotAllServing, whyNotServing } from "./probes.ts";
+import { positionOf, raftStatusOf, whyNotAllServing, whyNotServing } from "./probes.ts";
 import { describeFailures, quorumNote } from "./startup.ts";
 import { waitFor, type WaitOptions } from "./waiting.ts";
 
@@ -60,10 +60,7 @@ export class ClusterOperator {
     // A Procfile's processes may be proxies, which have no log.
     if (leader === null || !status.hasRelays) return status;
     const near = cluster.awake.filter(({ name }) => cluster.network.areConnected(name, leader));
-    const lagging = await findLagging(near, async (member) => {
-      const raft = await raftStatusOf(member);
-      return typeof raft === "string" ? {} : raft;
-    });
+    const lagging = await findLagging(near, positionOf);
     return { ...status, catchingUp: lagging.map((lag) => ({ ...lag, member: lag.member.name })) };
   }
 

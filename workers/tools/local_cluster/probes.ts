@@ -28,6 +28,12 @@ export async function raftStatusOf({ clientUrl }: LocalMember): Promise<RaftStat
   return vars["raft.status"] ?? vars.error ?? "it is starting";
 }
 
+/** Empty if the member does not respond. */
+export async function positionOf(member: LocalMember): Promise<Partial<RaftStatus>> {
+  const status = await raftStatusOf(member);
+  return typeof status === "string" ? {} : status;
+}
+
 /**
  * Null if the member serves clients. This tries a linearizable read, because /health also fails with a
  * NOSPACE alarm and, in etcd 3.4, with long round trips.

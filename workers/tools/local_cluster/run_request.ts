@@ -4,6 +4,7 @@ import { ClusterError } from "./cluster_error.ts";
 import type { ClusterOperator } from "./cluster_operator.ts";
 import { isLeaderWord, rememberLeader, withFormerLeader } from "./former_leader.ts";
 import type { CallOptions } from "./membership_calls.ts";
+import { waitForTurn } from "./rolling_restart.ts";
 import { COMMAND_USAGES, commandsOf, membersNamed } from "./run_commands.ts";
 import { sideLines } from "./side_lines.ts";
 import { memberLines, statusLines } from "./status_text.ts";
@@ -60,7 +61,11 @@ export async function perform(
     return [...memberLines(status), ...(verb === "isolate" || verb === "cut" ? sideLines(status) : [])];
   }
   if (names.length === 0) throw new ClusterError(`${verb} needs the name of a member or a process`);
-  for (const process of names.flatMap((name) => processesNamed(operator, name, verb))) {
+  const processes = names.flatMap((name) => processesNamed(operator, name, verb));
+  for (const [index, process] of processes.entries()) {
+    if (verb === "restart") {
+      await waitForTurn(operator.cluster, { process, restarted: processes.slice(0, index) }, options);
+    }
     await control(operator, verb, process, options);
   }
   return [];
