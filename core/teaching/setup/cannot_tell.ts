@@ -20,6 +20,7 @@ export type DoubtKind =
   // While a member is judged alone.
   | "variable" // A variable is used, but never set.
   | "setting" // The effect of a setting is not modelled.
+  | "unit" // A unit that is not pasted may supply the name.
   | "defaultRoute" // etcd would advertise the address of the machine's default route.
   | "resolve" // The result depends on what a host name resolves to.
   | "certificates" // The result depends on whether certificates are accepted.
@@ -30,6 +31,7 @@ export type DoubtKind =
   | "address" // The result depends on which addresses a machine has.
   | "discovery" // The result depends on what the discovery service or DNS answers.
   | "join" // A member joins a running cluster whose state is not shown.
+  | "data" // The log shows that members have data, which overrides some settings.
   | "timing" // The result depends on which member wins the election.
   | "twice" // One member appears twice.
   | "machines" // It is unclear whether two members share a machine.
@@ -41,6 +43,8 @@ export interface Doubt {
   readonly subject: string;
   /** Offsets in the paste. For a boundary, they are the lines on which the next file may begin. */
   readonly places: readonly number[];
+  /** Set if it leaves only this one setting open. */
+  readonly flag?: string;
 }
 
 const SUBJECT_LENGTH_MAX = 80;
@@ -71,6 +75,8 @@ export function attempt<Result>(work: () => Result): Result | CannotTell {
 }
 
 export const LIMITS = {
+  /** Characters in all. The other limits do not count a log. */
+  log: 10_000_000,
   characters: 100_000,
   lines: 3_000,
   /** Characters in one line. */

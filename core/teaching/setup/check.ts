@@ -4,8 +4,17 @@
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Doubt, doubt } from "./cannot_tell.ts";
+import { isCertain, isIncidental } from "./certainty.ts";
+import { certainDisagreement } from "./cluster/disagreements.ts";
+import { withLoggedData } from "./logged_data.ts";
 import type { Assumption } from "./cluster/assumptions.ts";
-import { type ClusterVerdict, type Fate, judgeCluster, noVerdict } from "./cluster/judge_cluster.ts";
+import {
+  type CheckedMember,
+  type ClusterVerdict,
+  type Fate,
+  judgeCluster,
+  noVerdict,
+} from "./cluster/judge_cluster.ts";
 import { couldChangeMember, doubtAbout } from "./cluster/outside_lines.ts";
 import { type Fault, fault, rankOf } from "./fault.ts";
 import { hasAllFlags } from "./member/etcd_flags.ts";
@@ -34,12 +43,7 @@ export interface Check extends Omit<ClusterVerdict, "fates"> {
   readonly clue: Clue | null;
 }
 
-export interface CheckedMember extends JudgedMember {
-  /** Whether it serves, waits or exits. Null if the cluster could not be judged. */
-  readonly fate: Fate | null;
-  /** The fault to show, out of those that it has alone and in the cluster. */
-  readonly fault: Fault | null;
-}
+export type { CheckedMember };
 
 /** @param picked overrides the release that the text names. */
 export function checkPaste(text: string, picked: SetupRelease | null = null): Check {
@@ -52,20 +56,39 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   // Some doubts concern every member: omitted lines, a line that may change a member, and an unclear release.
   const riskyLines = cut.outsideLines.filter((line) => couldChangeMember(line, judged));
   const harmlessLines = cut.outsideLines.filter((line) => !riskyLines.includes(line));
-  const omissionDoubt = cut.doubts.find(({ kind }) => kind === "placeholder");
-  const riskyLineDoubt = riskyLines[0] && doubtAbout(riskyLines[0]);
-  const sharedDoubt = omissionDoubt ?? riskyLineDoubt ?? releaseDoubt;
+  const omissionDoubts = cut.doubts.filter(({ kind }) => kind === "placeholder");
+  const sharedDoubts = [
+    ...omissionDoubts,
+    ...riskyLines.map(doubtAbout),
+    ...releaseDoubt ? [releaseDoubt] : [],
+  ];
+  const doubted = judged.map((member) =>
+    staysSound(member, riskyLines) ? member : withDoubts(member, sharedDoubts)
+  );
 
-  const blockingDoubt = firstDoubt(judged, cut.doubts) ?? sharedDoubt;
-  const canJudgeCluster = blockingDoubt === null && judged.length > 0;
-  const { fates, ...verdict } = canJudgeCluster
-    ? judgeCluster(judged, { ...context, surroundings: cut.surroundings })
-    : noVerdict(blockingDoubt ?? doubt("nothing"));
+  const doubts = [...judged.flatMap((member) => member.doubts), ...cut.doubts, ...sharedDoubts];
+  // A wrong boundary between two files would explain any other doubt, so a doubt about one comes first.
+  const firstDoubt = doubts.find(({ kind }) => kind === "boundary") ?? doubts[0];
+  const { surroundings } = cut;
+  const { fates, ...ofCluster } = judged.length > 0 && doubts.every(isIncidental)
+    ? judgeCluster(doubted, { ...context, surroundings })
+    : noVerdict(doubt("nothing"));
 
-  const members = judged.map((member, index) => {
-    const isInDoubt = sharedDoubt !== null && !staysSound(member, riskyLines);
-    return withFate(isInDoubt ? withDoubt(member, sharedDoubt) : member, fates[index] ?? null);
+  const onEmptyDisks = doubted.map((member, index) => {
+    const predicted = fates[index] ?? null;
+    // Of the faults between members, only this one rests on an incidental setting.
+    const isOpen = predicted?.fault?.kind === "sharedData" && !isCertain(predicted.fault, doubts);
+    const fate = isOpen ? null : predicted;
+    const differs = fate
+      ? null
+      : certainDisagreement(member, { members: doubted, added: surroundings.added });
+    return withFate(member, { fate, differs: differs && isCertain(differs, sharedDoubts) ? differs : null });
   });
+  const { members, ...verdict } = withLoggedData({
+    ...ofCluster,
+    ...firstDoubt && { outcome: "unknown", doubt: firstDoubt },
+    members: onEmptyDisks,
+  }, cut.log);
   const rules = members.length > 0 ? rulesAssumed(release, releaseDoubt) : [];
   return {
     ...verdict,
@@ -77,18 +100,16 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
     culprits: culpritsAmong(members),
     shared: cut.shared,
     skipped: harmlessLines.map(({ at }) => at),
-    clue: cut.clue,
+    clue: cut.log.clues[0] ?? null,
   };
+}
+
+export function exits({ exit, fate }: CheckedMember): boolean {
+  return exit !== null || fate?.state === "exits";
 }
 
 export function serves({ fate }: CheckedMember): boolean {
   return fate?.state === "serves";
-}
-
-/** A wrong boundary between two files would explain any other doubt, so a doubt about one comes first. */
-function firstDoubt(members: readonly JudgedMember[], textDoubts: readonly Doubt[]): Doubt | null {
-  const doubts = [...members.flatMap((member) => member.doubt ?? []), ...textDoubts];
-  return doubts.find(({ kind }) => kind === "boundary") ?? doubts[0] ?? null;
 }
 
 /**
@@ -101,17 +122,26 @@ function staysSound({ exit, warning, settings }: JudgedMember, riskyLines: reado
   return exit === null && warning === null && looksComplete;
 }
 
-function withDoubt(member: JudgedMember, why: Doubt): JudgedMember {
-  return { ...member, exit: null, warning: null, doubt: member.doubt ?? why };
+function withDoubts(member: JudgedMember, doubts: readonly Doubt[]): JudgedMember {
+  const kept = (found: Fault | null) => found && isCertain(found, doubts) ? found : null;
+  return {
+    ...member,
+    exit: kept(member.exit),
+    warning: kept(member.warning),
+    doubts: [...member.doubts, ...doubts],
+  };
 }
 
-function withFate(member: JudgedMember, fate: Fate | null): CheckedMember {
-  const { exit, warning } = member;
-  const found = fate?.fault ?? exit;
+function withFate(
+  member: JudgedMember,
+  { fate, differs }: { fate: Fate | null; differs: Fault | null },
+): CheckedMember {
+  const { exit, warning, doubts } = member;
+  const found = fate?.fault ?? exit ?? differs;
   // A command that has lost its flags is the likelier cause of whatever else is wrong.
   const isCut = found !== null && warning?.kind === "lostFlags";
   const shown = isCut ? fault("cut", { places: warning.places, log: found.log }) : found ?? warning;
-  return { ...member, fate, fault: shown };
+  return { ...member, fate, fault: shown, doubt: doubts[0] ?? null };
 }
 
 function culpritsAmong(members: readonly CheckedMember[]): CheckedMember[] {

@@ -40,6 +40,7 @@ export const FAULT_KINDS = [
   "notPublished", // Its container does not publish the port that its peers dial.
   "noRoute", // Its listed URL does not lead to its container.
   "lostFlags", // A missing backslash ends the command early, and it starts all the same.
+  "unservedUrl", // It advertises a URL on which it does not listen. A proxy may forward it.
 ] as const;
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
@@ -74,6 +75,12 @@ export function opensPorts(exit: Fault): boolean {
 /** Whether this fault stops or separates a member whichever others run. The later kinds are about reaching them. */
 export function failsRegardlessOfPeers(found: Fault): boolean {
   return rankOf(found) <= FAULT_KINDS.indexOf("list");
+}
+
+/** Whether a member that has data is unaffected: it ignores its list, token and state. (etcdserver.NewServer) */
+export function needsEmptyDisk(found: Fault): boolean {
+  const isInBootstrap = rankOf(found) >= FAULT_KINDS.indexOf("badList") && failsRegardlessOfPeers(found);
+  return isInBootstrap && found.kind !== "sharedData";
 }
 
 /** For a fault that is certain, although etcd may exit with the line of another. */

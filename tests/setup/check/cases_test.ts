@@ -46,6 +46,7 @@ Deno.test("a correction makes the cluster form, and is not offered where the tex
     "12-build-server.txt",
     "13-wiki-servers.txt",
     "23-start-script.txt",
+    "25-uat-files.txt",
     "31-dev-box.txt",
     "35-shared-blocks.txt",
     "62-one-disk.txt",

@@ -122,3 +122,25 @@ pageTest(
     await expect(page.getByText("ready to serve client requests")).toHaveCount(0);
   },
 );
+
+pageTest(
+  "files that say existing get no correction, and a long log counts beside them",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/setup/check`);
+    const box = page.getByLabel("Paste each machine’s file.");
+    const files = FILES.replaceAll('"new"', '"existing"');
+    const line = "Mar 03 09:12:40 kv0 etcd[911]: request cluster ID mismatch (got 1a want 2b)\n";
+
+    await box.fill(files + line.repeat(4_000));
+    await expect(verdictOf(page)).toHaveText(/The log shows a cluster ID mismatch.*members have data/s);
+    assert.deepEqual(await bandsOf(page), ["kv0", "kv1", "kv2"]);
+
+    await box.fill(FILES.replace("trial", "other") + line);
+    await expect(verdictOf(page)).toHaveText(/The log shows a cluster ID mismatch.*Only partly/s);
+
+    await box.fill(files);
+    await expect(verdictOf(page)).toHaveText("These files restart a cluster, and cannot found one.");
+    await expect(page.getByRole("button", { name: "Apply the correction" })).toHaveCount(0);
+  },
+);

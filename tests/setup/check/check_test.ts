@@ -159,6 +159,7 @@ Deno.test("loops, here-documents, shells inside units and Docker's networks are 
 Deno.test("a text beyond a limit is refused, and the limit is named", () => {
   const pastes: [string, string][] = [
     ["characters", "etcd\n".repeat(30_000)],
+    ["log", "x".repeat(10_000_001)],
     ["lines", "\n".repeat(5_000)],
     ["line", "x".repeat(5_000)],
     ["nesting", `services: ${"[".repeat(1_000)}`],

@@ -2,7 +2,7 @@
 
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { isLocal } from "../member/hosts.ts";
-import { isolatedContainer, isSet, type Member } from "../member/member.ts";
+import { ADVERTISE_CLIENT, isolatedContainer, isSet, type Member } from "../member/member.ts";
 import type { Machines } from "./machines.ts";
 
 export type Assumption =
@@ -25,7 +25,7 @@ export function assumptionsOf(members: readonly Member[], { machineByMember }: M
     ["firewall", hasAnyAddress],
     ["addresses", hasAnyAddress],
     ["oneMachine", withoutAddressCount > 1],
-    ["names", members.some(isListedByName)],
+    ["names", members.some(advertisesName)],
     ["certificates", members.some((one) => isSet(one, "cert-file") || isSet(one, "peer-cert-file"))],
     ["discovery", members.some((one) => isSet(one, "discovery"))],
   ];
@@ -33,7 +33,9 @@ export function assumptionsOf(members: readonly Member[], { machineByMember }: M
 }
 
 /** Docker resolves the names of containers itself. */
-function isListedByName(member: Member): boolean {
+function advertisesName(member: Member): boolean {
   return !isolatedContainer(member) &&
-    member.listedUrls.some(({ host }) => !isAddress(host) && !isLocal(host));
+    [...member.listedUrls, ...member.urls[ADVERTISE_CLIENT]].some(({ host }) =>
+      !isAddress(host) && !isLocal(host)
+    );
 }

@@ -17,7 +17,7 @@ import {
   placeOf,
   placesOf,
 } from "../member/member.ts";
-import { notListening } from "../member/own_entry.ts";
+import { notListening } from "../member/listeners.ts";
 import type { Container } from "../paste/launch.ts";
 import { type Machines, shareMachine } from "./machines.ts";
 import { DOCKER_ADDRESS } from "./ports.ts";

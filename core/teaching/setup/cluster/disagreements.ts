@@ -1,6 +1,8 @@
 // Finds why members that all run do not form one cluster: their --initial-cluster (the "list") or their token
 // differs, or they cannot reach each other.
 
+import { isCertain } from "../certainty.ts";
+import type { JudgedMember } from "../member/judge_member.ts";
 import { type Fault, fault } from "../fault.ts";
 import {
   CLUSTER_STATE,
@@ -31,7 +33,7 @@ export function listKey(member: Member): string {
 }
 
 interface Pasted {
-  readonly members: readonly Member[];
+  readonly members: readonly JudgedMember[];
   /** The members that `member add` commands announce. */
   readonly added: readonly AddedMember[];
 }
@@ -60,6 +62,19 @@ export function disagreement(member: Member, { members, added }: Pasted): Fault 
     other: commonToken ?? "",
     places: placesOf(member, CLUSTER_TOKEN),
   });
+}
+
+/** Where the cluster cannot be judged, the members whose list and token are known can still be compared. */
+export function certainDisagreement(
+  member: JudgedMember,
+  { members, added }: Pasted,
+): Fault | null {
+  const known = members.filter((one) =>
+    isSet(one, INITIAL_CLUSTER) && isCertain({ kind: "token", flag: CLUSTER_TOKEN }, one.doubts)
+  );
+  // More members than any list has may be several clusters, or several attempts.
+  const isOneCluster = known.some(({ entries }) => entries.size >= members.length);
+  return isOneCluster && known.includes(member) ? disagreement(member, { members: known, added }) : null;
 }
 
 interface Network {

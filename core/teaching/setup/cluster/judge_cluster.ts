@@ -10,7 +10,7 @@ import { bootstrap, type Cluster, hasQuorum } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
 import { type ClusterContext, withDiscoveredLists } from "./discovery.ts";
 import { isInProcessList, machinesOf, requireNoRepeats, requireProcfileOnOneMachine } from "./machines.ts";
-import { requireOneAddressEach, requireOwnAddresses } from "./own_addresses.ts";
+import { ownAddressDoubt, requireOneAddressEach } from "./own_addresses.ts";
 import { partitionsOf } from "./partitions.ts";
 import { earlyExits } from "./ports.ts";
 
@@ -29,8 +29,8 @@ export interface ClusterVerdict {
   readonly outcome: Outcome;
   /** Set exactly if the outcome is unknown. */
   readonly doubt: Doubt | null;
-  /** One for each member; none if a doubt has stopped the judgement. */
-  readonly fates: readonly Fate[];
+  /** One for each member; null or absent if a doubt leaves it open. Beside a doubt, only the faults are certain. */
+  readonly fates: readonly (Fate | null)[];
   /** The names of the members that are listed, but not pasted. */
   readonly missing: readonly string[];
   readonly assumptions: readonly Assumption[];
@@ -46,11 +46,20 @@ export interface Fate {
   readonly machine: string;
 }
 
+export interface CheckedMember extends JudgedMember {
+  /** Whether it serves, waits or exits. Null if the cluster could not be judged. */
+  readonly fate: Fate | null;
+  /** The fault to show, out of those that it has alone and in the cluster. */
+  readonly fault: Fault | null;
+  /** The doubt to show. */
+  readonly doubt: Doubt | null;
+}
+
 export function noVerdict(why: Doubt): ClusterVerdict {
   return { outcome: "unknown", doubt: why, fates: [], missing: [], assumptions: [] };
 }
 
-/** @param members none of which has a doubt of its own. */
+/** @param members whose own doubts are all incidental. */
 export function judgeCluster(members: readonly JudgedMember[], context: ClusterContext): ClusterVerdict {
   const verdict = attempt(() => judge(withDiscoveredLists(members, context), context));
   return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
@@ -67,34 +76,39 @@ function judge(members: readonly JudgedMember[], { surroundings, hosts }: Cluste
 
   const exits = earlyExits(members, machines);
   const started = members.filter((member) => !exits.has(member));
-  if (started.length > 0) requireOwnAddresses({ members, surroundings, hosts });
   const missing = missingFrom(members, started);
-  const partitions = partitionsOf(started, machines);
-  const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
-
-  const running = formed.clusters.flatMap((cluster) => cluster.running);
-  const fates = members.map((member): Fate => {
-    const machine = machines.machineByMember.get(member)!;
-    const cluster = formed.clusters.find((one) => one.running.includes(member));
-    if (cluster === undefined) {
-      return {
-        state: "exits",
-        fault: exits.get(member) ?? formed.exits.get(member)!,
-        cluster: null,
-        machine,
-      };
-    }
-    const fault = disagreement(member, { members, added }) ?? unreachability(member, { running, machines });
-    return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
+  const exitOf = (member: Member, fault = exits.get(member)): Fate | null =>
+    fault ? { state: "exits", fault, cluster: null, machine: machines.machineByMember.get(member)! } : null;
+  const fates = attempt(() => {
+    const partitions = partitionsOf(started, machines);
+    const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
+    const running = formed.clusters.flatMap((cluster) => cluster.running);
+    return members.map((member): Fate => {
+      const cluster = formed.clusters.find((one) => one.running.includes(member));
+      if (cluster === undefined) return exitOf(member, formed.exits.get(member))!;
+      const fault = disagreement(member, { members, added }) ?? unreachability(member, { running, machines });
+      const machine = machines.machineByMember.get(member)!;
+      return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
+    });
   });
+  if (fates instanceof CannotTell) {
+    return {
+      ...noVerdict(fates.doubt),
+      fates: members.map((one) => exitOf(one)),
+    };
+  }
 
   const outcome = outcomeOf(fates);
   const assumptions = assumptionsOf(members, machines);
   const verdict = { outcome, doubt: null, fates, missing, assumptions };
+  const addressDoubt = started.length > 0 ? ownAddressDoubt({ members, surroundings, hosts }) : null;
+  if (addressDoubt !== null) return { ...verdict, outcome: "unknown", doubt: addressDoubt };
   if (missing.length === 0) {
     // A failure without a fault means a join to a running cluster, and the paste does not show its state.
     const isExplained = outcome === "forms" || fates.some(({ fault }) => fault !== null);
-    return isExplained ? verdict : noVerdict(doubt("join", "", added.at(-1)?.at));
+    return isExplained
+      ? verdict
+      : noVerdict(doubt("join", "", added.at(-1)?.at ?? members[0]!.launch.span.from));
   }
   if (holdsWithoutMissing(verdict, members)) return { ...verdict, assumptions: [...assumptions, "absent"] };
   return { ...verdict, outcome: "unknown", doubt: doubt("missing") };
@@ -124,5 +138,5 @@ function outcomeOf(fates: readonly Fate[]): Outcome {
  */
 function holdsWithoutMissing({ outcome, fates }: ClusterVerdict, members: readonly Member[]): boolean {
   if (outcome === "forms") return members.every(isInProcessList);
-  return fates.some(({ fault }) => fault !== null && failsRegardlessOfPeers(fault));
+  return fates.some((fate) => fate?.fault && failsRegardlessOfPeers(fate.fault));
 }

@@ -23,7 +23,9 @@ export function couldChangeMember(line: OutsideLine, members: readonly Member[])
 
 export function doubtAbout(line: OutsideLine): Doubt {
   if (line.kind !== "setting") return doubt("command", line.program, line.at);
-  return line.form ? doubt("form", line.form, line.at) : doubt("outside", line.flag, line.at);
+  return line.form
+    ? doubt("form", line.form, line.at)
+    : { ...doubt("outside", line.flag, line.at), flag: line.flag };
 }
 
 function couldSettingChange({ flag, value, at }: OutsideSetting, members: readonly Member[]): boolean {

@@ -1,7 +1,7 @@
 // The check assumes that a machine has the addresses in its member's settings. This file looks for signs in the rest
 // of the paste that this is not so, such as a mention of NAT or the output of `ip addr`.
 
-import { CannotTell } from "../cannot_tell.ts";
+import { CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import { type Hosts, isLocal, resolved } from "../member/hosts.ts";
 import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
 import { listenersOf } from "../member/refusals.ts";
@@ -23,11 +23,11 @@ interface Paste {
   readonly hosts: Hosts;
 }
 
-/** @throws CannotTell if an address to listen on may not be the machine's own. */
-export function requireOwnAddresses({ members, surroundings: { remarks }, hosts }: Paste): void {
+/** Returns a doubt if an address to listen on may not be the machine's own. */
+export function ownAddressDoubt({ members, surroundings: { remarks }, hosts }: Paste): Doubt | null {
   const listeners = members.filter((member) => !isolatedContainer(member)).flatMap(listenersOf);
   const boundHosts = listeners.map(({ url }) => url.host).filter((host) => !isLocal(host));
-  if (boundHosts.length === 0) return;
+  if (boundHosts.length === 0) return null;
   const usedAddresses = new Set(members.flatMap((member) => addressesUsedBy(member, hosts)));
   const interfaceLines = remarks.filter(({ text }) => INTERFACE.test(text));
   const interfaceAddresses = interfaceLines.flatMap(({ text }) => addressesIn(text));
@@ -43,9 +43,10 @@ export function requireOwnAddresses({ members, surroundings: { remarks }, hosts 
     const givesSecondAddress = boundHost !== undefined && hasUnusedAddress && new Set(addresses).size === 2;
     const showsOtherInterface = INTERFACE.test(remark.text) && hasUnusedAddress && !isBoundToInterface;
     if (givesSecondAddress || showsOtherInterface || TRANSLATED_ADDRESS.test(remark.text)) {
-      throw new CannotTell("address", boundHost ?? boundHosts[0], startOf(remark));
+      return doubt("address", boundHost ?? boundHosts[0], startOf(remark));
     }
   }
+  return null;
 }
 
 /** @throws CannotTell if the paste gives several addresses for a name that a member uses. */

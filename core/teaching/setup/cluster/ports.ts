@@ -17,6 +17,7 @@ import {
   textOf,
 } from "../member/member.ts";
 import { type Listener, listenersOf, portFault } from "../member/refusals.ts";
+import { endpointsOf } from "../member/values.ts";
 import type { PublishedPort } from "../paste/launch.ts";
 import { isInProcessList, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
 
@@ -102,6 +103,8 @@ function isForeign({ flag, url: { host } }: Listener, { member, machines }: Star
   const advertisedHosts = advertisedUrls.map((url) => resolved(url.host, hosts));
   // An advertised name is assumed to lead to this address.
   if (advertisedHosts.some((advertised) => advertised === host || !isAddress(advertised))) return false;
+  const peerUrls = [...member.entries].flatMap(([name, urls]) => name === member.name ? [] : urls);
+  if (endpointsOf(peerUrls.join()).some((url) => resolved(url.host, hosts) === host)) return true;
   throw new CannotTell("address", host, placeOf(member, flag));
 }
 

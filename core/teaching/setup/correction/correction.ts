@@ -29,7 +29,7 @@ export function correctionOf(
   check: Check,
   picked: SetupRelease | null = null,
 ): Correction | null {
-  if (check.culprits.length === 0) return null;
+  if (check.culprits.length === 0 || isOverriddenByData(check)) return null;
   let best: { text: string; evidence: Evidence; check: Check } | null = null;
   for (const [candidate, evidence] of candidatesFor(text, check)) {
     const after = checkPaste(candidate, picked);
@@ -59,8 +59,13 @@ const IDENTITY_FAULTS: readonly FaultKind[] = [
   "noRoute",
 ];
 
-export function changesIdentity({ culprits }: Check): boolean {
-  return culprits.some(({ fault }) => IDENTITY_FAULTS.includes(fault!.kind));
+export function changesIdentity(check: Check): boolean {
+  return !isOverriddenByData(check) &&
+    check.culprits.some(({ fault }) => IDENTITY_FAULTS.includes(fault!.kind));
+}
+
+function isOverriddenByData({ culprits }: Check): boolean {
+  return culprits.some(({ doubt }) => doubt?.kind === "data");
 }
 
 /** Maps each corrected text to its evidence. The smaller changes come first. */

@@ -2,7 +2,7 @@
 // member, and the start gets further.
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
-import { type Check, type CheckedMember, serves } from "../check.ts";
+import { type Check, type CheckedMember, exits, serves } from "../check.ts";
 import { FAULT_KINDS, rankOf } from "../fault.ts";
 import { isLocal, isWildcard } from "../member/hosts.ts";
 import { ADVERTISE_FLAGS, LISTEN_FLAGS, type Member } from "../member/member.ts";
@@ -16,6 +16,7 @@ export function isHarmless(before: Check, after: Check): boolean {
   return before.members.every((old, index) => {
     const corrected = after.members[index]!;
     if (corrected.doubt !== null && old.doubt === null) return false;
+    if (corrected.warning !== null && old.fault === null) return false;
     if (exits(corrected) && !exits(old)) return false;
     if (serves(old) && !serves(corrected)) return false;
     // A member with data keeps its cluster ID, so a healthy one must not get another.
@@ -23,10 +24,6 @@ export function isHarmless(before: Check, after: Check): boolean {
     if (isHealthy && corrected.fate!.cluster!.id !== old.fate!.cluster!.id) return false;
     return staysReachable(old, corrected);
   });
-}
-
-function exits({ exit, fate }: CheckedMember): boolean {
-  return exit !== null || fate?.state === "exits";
 }
 
 /** No address becomes loopback, and no TLS is lost. A member that ran also keeps every URL that it had. */
@@ -96,6 +93,6 @@ function progressOf({ members, culprits }: Check): Progress {
 }
 
 function faultRankOf(culprit: CheckedMember | undefined): number {
-  if (culprit === undefined) return RANK_WITHOUT_FAULT;
+  if (culprit === undefined || culprit.fault!.kind === "unservedUrl") return RANK_WITHOUT_FAULT;
   return exits(culprit) ? rankOf(culprit.fate?.fault ?? culprit.exit!) : RANK_WITHOUT_EXIT;
 }

@@ -14,9 +14,7 @@ export type Evidence =
   /** The list is made of each member's own name and URL. */
   | "ownEntries"
   /** The paste has the `member add` for it. */
-  | "memberAdd"
-  /** The paste has every listed member, and none founds a cluster. */
-  | "noFounder";
+  | "memberAdd";
 
 export interface Proposal {
   readonly evidence: Evidence;

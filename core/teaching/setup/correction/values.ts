@@ -62,8 +62,6 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
         proposal("list", { name: nameFor(member, check) }),
         proposal("ownAddress", { [INITIAL_CLUSTER]: listWithOwnUrls(member, check) }),
       ];
-    case "noCluster":
-      return [proposal("noFounder", { [CLUSTER_STATE]: "new" })];
     case "notExisting":
       return [proposal("memberAdd", { [CLUSTER_STATE]: "existing" })];
     case "noClientUrl":

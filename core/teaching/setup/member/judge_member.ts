@@ -3,15 +3,17 @@
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { type Fault, fault, type FaultKind, opensPorts, withoutLogLine } from "../fault.ts";
+import { isCertain, isIncidental } from "../certainty.ts";
+import { type Fault, fault, type FaultKind, needsEmptyDisk, opensPorts, withoutLogLine } from "../fault.ts";
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
 import { type Member, memberOf, usesDiscovery } from "./member.ts";
-import { listenerWarning, listFault } from "./own_entry.ts";
-import { certificateFault, configFault, ownPortFault, walFault } from "./refusals.ts";
+import { listenerWarning, unservedUrlWarning } from "./listeners.ts";
+import { listFault } from "./own_entry.ts";
+import { CONFIG_CHECKS, ownPortFault, walFault } from "./refusals.ts";
 import { readSettings } from "./settings.ts";
-import { requireModelled } from "./unmodelled.ts";
+import { unmodelledDoubts } from "./unmodelled.ts";
 
 export interface JudgedMember extends Member, Judgement {
   /** Everything that etcd refuses while it reads the settings. */
@@ -26,7 +28,7 @@ export interface Judgement {
   readonly exit: Fault | null;
   /** A mistake with which it starts all the same. */
   readonly warning: Fault | null;
-  readonly doubt: Doubt | null;
+  readonly doubts: readonly Doubt[];
 }
 
 export interface Context {
@@ -34,46 +36,53 @@ export interface Context {
   readonly hosts: Hosts;
 }
 
-const SOUND: Judgement = { exit: null, warning: null, doubt: null };
+const SOUND: Judgement = { exit: null, warning: null, doubts: [] };
 
 export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const { settings, faults, doubts, ignored } = readSettings(launch, context.release);
   const member = memberOf(launch, settings);
-  const attempted = attempt(() => {
-    if (launch.doubt !== undefined) return { ...SOUND, doubt: launch.doubt };
-    if (doubts.length > 0) return { ...SOUND, exit: certainFault(faults, doubts), doubt: doubts[0]! };
-    if (faults.length > 0) return { ...SOUND, exit: faults[0]! };
-    return judge(member, context);
-  });
-  let judgement = attempted instanceof CannotTell ? { ...SOUND, doubt: attempted.doubt } : attempted;
+  const readingDoubts = launch.doubt ? [launch.doubt, ...doubts] : doubts;
+  let judgement = judge(member, { ...context, faults, readingDoubts });
   judgement = doubtIfFlotillaMayAccept(judgement, launch);
   judgement = doubtIfImageMayAddSetting(judgement, launch);
+  judgement = doubtIfUnitMayAddName(judgement, launch);
   judgement = blameLostFlags(judgement, launch);
   return { ...member, ...judgement, readingFaults: faults, ignored };
 }
 
-/** These faults lie in names and syntax, so they do not depend on the value of any setting. */
-const VALUE_INDEPENDENT: readonly FaultKind[] = ["notYaml", "unknownFlag", "setTwice"];
+/** Applies etcd's checks in its order, and keeps the first fault that no doubt could change. */
+function judge(
+  member: Member,
+  { release, hosts, faults, readingDoubts }: Context & {
+    faults: readonly Fault[];
+    readingDoubts: readonly Doubt[];
+  },
+): Judgement {
+  const doubts = [...readingDoubts];
+  const firstCertain = (...checks: ((member: Member, hosts: Hosts) => Fault | null)[]) => {
+    for (const check of checks) {
+      const found = attempt(() => check(member, hosts));
+      if (found instanceof CannotTell) doubts.push({ ...found.doubt, flag: flagAt(member, found.doubt) });
+      else if (found && isCertain(found, doubts)) return doubts.length > 0 ? withoutLogLine(found) : found;
+    }
+    return null;
+  };
+  const invalidConfig = firstCertain(...faults.map((found) => () => found), ...CONFIG_CHECKS);
+  if (invalidConfig !== null) return { exit: invalidConfig, warning: null, doubts };
 
-/** A fault with which the member exits, whatever its unknown variables hold. */
-function certainFault(faults: readonly Fault[], doubts: readonly Doubt[]): Fault | null {
-  const found = faults.find(({ kind }) => VALUE_INDEPENDENT.includes(kind));
-  const lacksOnlyValues = doubts.every(({ kind }) => kind === "variable");
-  return found && lacksOnlyValues ? withoutLogLine(found) : null;
-}
-
-/** Applies etcd's checks, in its order, to settings that it could read. */
-function judge(member: Member, { release, hosts }: Context): Judgement {
-  const invalidConfig = configFault(member);
-  if (invalidConfig !== null) return { ...SOUND, exit: invalidConfig };
-  const missingCertificate = certificateFault(member);
-  if (missingCertificate === null) requireModelled(member, release);
+  doubts.push(...unmodelledDoubts(member, release));
   // With discovery, the list of members comes from the others, so it is checked with the cluster.
   const hasList = !usesDiscovery(member);
-  const refusal = missingCertificate ?? (hasList ? listFault(member, hosts) : null) ?? walFault(member);
-  const exit = likelierFault(refusal, ownPortFault(member));
-  if (exit !== null) return { ...SOUND, exit };
-  return { ...SOUND, warning: hasList ? listenerWarning(member, hosts) : null };
+  const refusal = hasList ? firstCertain(listFault, walFault) : firstCertain(walFault);
+  const exit = likelierFault(refusal, firstCertain(ownPortFault));
+  const warning = hasList
+    ? firstCertain(listenerWarning, unservedUrlWarning)
+    : firstCertain(unservedUrlWarning);
+  return { exit, warning, doubts };
+}
+
+function flagAt({ settings }: Member, { places }: Doubt): string | undefined {
+  return [...settings].find(([, { at }]) => at === places[0])?.[0];
 }
 
 /** With both faults, etcd may log either. The refusal explains more, so it is shown, but without a log line. */
@@ -86,7 +95,10 @@ export function likelierFault(refusal: Fault | null, atPort: Fault | null): Faul
 function doubtIfFlotillaMayAccept(judgement: Judgement, { isFlotilla }: Launch): Judgement {
   const { exit } = judgement;
   if (!isFlotilla || exit === null || opensPorts(exit)) return judgement;
-  return { ...SOUND, doubt: doubt("setting", exit.flag, exit.places[0]) };
+  return {
+    ...SOUND,
+    doubts: [...judgement.doubts, doubt("setting", exit.flag || exit.value, exit.places[0])],
+  };
 }
 
 /** The faults that an added setting would fix. */
@@ -95,13 +107,32 @@ const ABSENCES: readonly FaultKind[] = ["noClientUrl", "noCertificate", "noName"
 function doubtIfImageMayAddSetting(judgement: Judgement, { container }: Launch): Judgement {
   const lacksSetting = judgement.exit !== null && ABSENCES.includes(judgement.exit.kind);
   if (!lacksSetting || !container?.mayAddSettings) return judgement;
-  return { ...SOUND, doubt: doubt("image", container.image.text, startOf(container.image)) };
+  return {
+    ...SOUND,
+    doubts: [...judgement.doubts, doubt("image", container.image.text, startOf(container.image))],
+  };
+}
+
+/** Debian's unit sets `ETCD_NAME` to the host name before it reads this file. */
+const DEBIAN_FILE = "/etc/default/etcd";
+
+function doubtIfUnitMayAddName(judgement: Judgement, launch: Launch): Judgement {
+  const { exit, doubts } = judgement;
+  if (exit === null || !lacksName(launch) || !needsEmptyDisk(exit)) return judgement;
+  const unitDoubt = { ...doubt("unit", "", exit.places[0]), flag: "name" };
+  if (!launch.paths?.includes(DEBIAN_FILE) || isCertain(exit, [unitDoubt])) return judgement;
+  return { ...judgement, exit: null, doubts: [...doubts, unitDoubt] };
+}
+
+/** Whether a file of variables has no name, and the unit that reads it is not pasted. */
+export function lacksName({ form, starter, env }: Launch): boolean {
+  return form === "environment" && starter === undefined && !env.has("ETCD_NAME");
 }
 
 /** A command that has lost its flags is the likelier cause of whatever else is wrong or unclear. */
 function blameLostFlags(judgement: Judgement, launch: Launch): Judgement {
   if (launch.cutAt === undefined) return judgement;
   const at = launch.cutAt - 1;
-  if (judgement.doubt !== null) return { ...SOUND, doubt: doubt("backslash", "", at) };
+  if (!judgement.doubts.every(isIncidental)) return { ...SOUND, doubts: [doubt("backslash", "", at)] };
   return { ...judgement, warning: fault("lostFlags", { places: [at] }) };
 }

@@ -5,18 +5,16 @@ import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
-import { hasHost, type Hosts, isLocal, isWildcard, resolved } from "./hosts.ts";
+import { hasHost, type Hosts, isLocal, resolved } from "./hosts.ts";
 import {
   ADVERTISE_PEER,
   advertisedUrls,
   INITIAL_CLUSTER,
   isJoining,
   isolatedContainer,
-  LISTEN_PEER,
   type Member,
   placeOf,
   placesOf,
-  textOf,
 } from "./member.ts";
 import { urlsError } from "./values.ts";
 
@@ -110,25 +108,4 @@ function resolveAlike({ listed, advertised, member, hosts }: UrlComparison): boo
   const unresolvedName = bothHosts.find((host) => !isAddress(host));
   if (unresolvedName === undefined || isListedForAnother || bothHosts.some(isLocal)) return false;
   throw new CannotTell("resolve", unresolvedName, placeOf(member, ADVERTISE_PEER));
-}
-
-/** Warns of a member that does not listen at its own listed URL. etcd starts all the same. */
-export function listenerWarning(member: Member, hosts: Hosts): Fault | null {
-  const accepts = (listener: Endpoint, url: Endpoint) => {
-    // A container's port may be published under another number.
-    const fitsPort = listener.port === url.port || isolatedContainer(member) !== undefined;
-    const isLoopbackOnly = isLocal(listener.host) && !isWildcard(listener.host);
-    const fitsHost = !isLoopbackOnly || isLocal(resolved(url.host, hosts));
-    return listener.scheme === url.scheme && fitsPort && fitsHost;
-  };
-  const listeners = member.urls[LISTEN_PEER];
-  const isListening = member.listedUrls.some((url) => listeners.some((listener) => accepts(listener, url)));
-  // Nothing dials a member that has neither peers nor an address of its own.
-  const isNeverDialled = member.entries.size === 1 && member.listedUrls.every(({ host }) => isLocal(host));
-  return isListening || isNeverDialled ? null : notListening(member, member.listedUrls[0]!);
-}
-
-export function notListening(member: Member, { url }: Endpoint): Fault {
-  const places = placesOf(member, LISTEN_PEER);
-  return fault("notListening", { flag: LISTEN_PEER, value: url, other: textOf(member, LISTEN_PEER), places });
 }

@@ -27,10 +27,8 @@ import {
 const HEARTBEATS_PER_ELECTION_MIN = 5;
 const ELECTION_MS_MAX = 50_000;
 
-/** The first reason for which etcd exits before it opens a port. */
-export function configFault(member: Member): Fault | null {
-  return bindNameFault(member) ?? methodFault(member) ?? timeoutFault(member) ?? clientUrlFault(member);
-}
+/** The reasons for which etcd exits before it opens a port. */
+export const CONFIG_CHECKS = [bindNameFault, methodFault, timeoutFault, clientUrlFault, certificateFault];
 
 function bindNameFault(member: Member): Fault | null {
   for (const flag of LISTEN_FLAGS) {
@@ -83,7 +81,7 @@ function clientUrlFault(member: Member): Fault | null {
 }
 
 /** An https listener needs a certificate, or `auto-tls`. */
-export function certificateFault(member: Member): Fault | null {
+function certificateFault(member: Member): Fault | null {
   for (const flag of LISTEN_FLAGS) {
     const isPeer = flag === LISTEN_PEER;
     const prefix = isPeer ? "peer-" : "";

@@ -54,6 +54,8 @@ export function readSettings(launch: Launch, release: SetupRelease): ReadSetting
 
 /** `--name`, `-name` or `--name=`. */
 const FLAG = /^--?(?<flag>[^=-][^=]*)[=]?/;
+/** The `name` of `--name=db1`, unless a variable is a part of it. */
+const FLAG_NAME = /(?<=^--?)\w[\w-]*(?==|$)/;
 /** Two hyphens alone end the flags, and Windows continues a line with a caret or a backtick. */
 const UNREAD_WORD = /^(?:--|[\^`]$)/;
 /** The verdict does not depend on these values, so a part of them may be unknown. */
@@ -82,8 +84,12 @@ class SettingsReader {
   readFlags(args: readonly Traced[]): void {
     let index = 0;
     while (index < args.length) {
-      const wordCount = this.#tried(() => this.#readFlag(args, index));
-      index += wordCount ?? 1;
+      const wordCount = this.#tried(
+        () => this.#readFlag(args, index),
+        FLAG_NAME.exec(args[index]!.text)?.[0],
+      );
+      // A flag that is in doubt may take the next word as its value.
+      index += wordCount ?? (FLAG.test(args[index + 1]?.text ?? "") ? 1 : 2);
     }
   }
 
@@ -121,7 +127,9 @@ class SettingsReader {
 
   readVariables(env: Environment): void {
     for (const { name, value } of env.values()) {
-      if (name.text.toUpperCase().startsWith("ETCD_")) this.#tried(() => this.#readVariable(name, value));
+      if (name.text.toUpperCase().startsWith("ETCD_")) {
+        this.#tried(() => this.#readVariable(name, value), flagOfVariable(name.text));
+      }
     }
   }
 
@@ -151,7 +159,7 @@ class SettingsReader {
     if (file.brokenKeys.length > 0) this.faults.push(notYamlFault(file));
     const entries = this.#tried(() => fileEntries(file)) ?? [];
     for (const { flag, entry } of entries) {
-      this.#tried(() => this.#readKey(flag, entry));
+      this.#tried(() => this.#readKey(flag, entry), flag ?? undefined);
     }
   }
 
@@ -179,7 +187,7 @@ class SettingsReader {
   #set({ flag, type }: TypedFlag, setting: Setting): void {
     this.settings.set(flag, setting);
     const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value);
-    if (!isUnknownPath) this.#tried(() => this.#checkValue({ flag, type }, setting));
+    if (!isUnknownPath) this.#tried(() => this.#checkValue({ flag, type }, setting), flag);
   }
 
   #checkValue({ flag, type }: TypedFlag, setting: Setting): void {
@@ -188,9 +196,9 @@ class SettingsReader {
     const placeholder = placeholderIn(value);
     const lacksRequiredUrls = type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag);
     if (placeholder !== undefined) {
-      this.doubts.push(placeholder);
+      this.doubts.push({ ...placeholder, flag });
     } else if (lacksRequiredUrls) {
-      this.doubts.push(doubt("setting", flag, at));
+      this.doubts.push({ ...doubt("setting", flag, at), flag });
     } else if (!isValid({ flag, type, text }, at)) {
       const log = badValueLog({ flag, type }, setting);
       const places = [at, startOf(value)];
@@ -210,10 +218,10 @@ class SettingsReader {
   }
 
   /** Runs the work, and records its doubt instead of throwing it. */
-  #tried<Result>(work: () => Result): Result | undefined {
+  #tried<Result>(work: () => Result, flag?: string): Result | undefined {
     const result = attempt(work);
     if (!(result instanceof CannotTell)) return result;
-    this.doubts.push(result.doubt);
+    this.doubts.push({ ...result.doubt, flag });
     return undefined;
   }
 }

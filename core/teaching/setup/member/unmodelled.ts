@@ -4,7 +4,7 @@
 import { parseCommandLine } from "#core/etcd/flags/flags.ts";
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
-import { CannotTell } from "../cannot_tell.ts";
+import { type Doubt, doubt } from "../cannot_tell.ts";
 import { flagsOf } from "./etcd_flags.ts";
 import {
   ADVERTISE_PEER,
@@ -49,22 +49,27 @@ const RISKY_SWITCHES =
   `force-new-cluster socket-reuse-port version enable-log-rotation experimental-memory-mlock
   experimental-enable-lease-checkpoint-persist experimental-enable-distributed-tracing`.split(/\s+/);
 
-/** @throws CannotTell for the first setting whose effect on a start is not modelled. */
-export function requireModelled(member: Member, release: SetupRelease): void {
-  for (const [flag, { value, at }] of member.settings) {
-    if (!isHarmless({ flag, text: value.text }, release)) throw new CannotTell("setting", flag, at);
-  }
-  requireUsualCertificates(member);
-  for (const flag of URL_FLAGS) {
-    if (member.urls[flag].some(isUnusualUrl)) throw new CannotTell("setting", flag, placeOf(member, flag));
+/** A doubt for each setting whose effect on a start is not modelled. */
+export function unmodelledDoubts(member: Member, release: SetupRelease): Doubt[] {
+  const risky = [...member.settings.keys()].filter((flag) =>
+    !isHarmless({ flag, text: textOf(member, flag) }, release)
+  );
+  const unusual = URL_FLAGS.filter((flag) => member.urls[flag].some(isUnusualUrl));
+  const doubts = [...risky, ...unusual].map((flag) => ({
+    ...doubt("setting", flag, placeOf(member, flag)),
+    flag,
+  }));
+  for (const flag of unusualCertificateFlags(member)) {
+    doubts.push({ ...doubt("certificates", member.name, placeOf(member, flag)), flag });
   }
   // A member that listens on 0.0.0.0 and keeps the default peer URL advertises the address of the machine's default
   // route instead. (UpdateDefaultClusterFromName)
   const usesDefaultRoute = textOf(member, ADVERTISE_PEER) === DEFAULT_PEER_URL &&
     member.urls[LISTEN_PEER].some(({ host }) => host === "0.0.0.0");
   if (usesDefaultRoute && (member.name === "default" || member.settings.has(INITIAL_CLUSTER))) {
-    throw new CannotTell("defaultRoute", "", placeOf(member, LISTEN_PEER));
+    doubts.push({ ...doubt("defaultRoute", "", placeOf(member, LISTEN_PEER)), flag: ADVERTISE_PEER });
   }
+  return doubts;
 }
 
 /** A URL without a host, with a port that the system picks, or with a link-local IPv6 address. */
@@ -103,15 +108,12 @@ function isAcceptedCipherList(text: string): boolean {
   return hasHttp2Suite && parseCommandLine([`--cipher-suites=${text}`], new Map()).kind === "config";
 }
 
-/** @throws CannotTell for a certificate or a key without the other, and for two rules about the peers' names. */
-function requireUsualCertificates(member: Member): void {
-  for (const prefix of ["", "peer-", "client-", "peer-client-"]) {
-    const pair = [`${prefix}cert-file`, `${prefix}key-file`];
-    const givenCount = pair.filter((flag) => isSet(member, flag)).length;
-    if (givenCount === 1) throw new CannotTell("certificates", member.name, placeOf(member, ...pair));
-  }
+/** A certificate or a key without the other, and two rules about the peers' names. */
+function unusualCertificateFlags(member: Member): string[] {
+  const halves = ["", "peer-", "client-", "peer-client-"].flatMap((prefix) => {
+    const given = [`${prefix}cert-file`, `${prefix}key-file`].filter((flag) => isSet(member, flag));
+    return given.length === 1 ? given : [];
+  });
   const rules = ["peer-cert-allowed-cn", "peer-cert-allowed-hostname"];
-  if (rules.every((flag) => isSet(member, flag))) {
-    throw new CannotTell("certificates", member.name, placeOf(member, ...rules));
-  }
+  return rules.every((flag) => isSet(member, flag)) ? [...halves, ...rules] : halves;
 }

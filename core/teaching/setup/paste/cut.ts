@@ -9,11 +9,11 @@ import { ExpansionBudget } from "./budget.ts";
 import { withInheritanceDoubt } from "./inheritance.ts";
 import { type Launch, valuesOf } from "./launch.ts";
 import { commentedOutIn, isComment, linesOf } from "./lines.ts";
-import { type Clue, clueIn, isLogLine } from "./logs.ts";
+import { isLogLine, type Log, withoutLog } from "./logs.ts";
 import { launchesOf } from "./pairing.ts";
 import { readBlocks, type Reading } from "./reader.ts";
 import { addedBy, type Surroundings, surroundingsOf } from "./surroundings.ts";
-import { endOf, type Span, startOf, trace, type Traced } from "./traced.ts";
+import { endOf, type Span, startOf, type Traced } from "./traced.ts";
 
 export interface Cut {
   /** One for each member, in the order of the text. */
@@ -24,8 +24,7 @@ export interface Cut {
   readonly outsideLines: readonly OutsideLine[];
   /** Hosts files, DNS records, `member add` commands and release numbers in the paste. */
   readonly surroundings: Surroundings;
-  /** The most telling line of a pasted log. */
-  readonly clue: Clue | null;
+  readonly log: Log;
   /** The doubts about text that belongs to no member. */
   readonly doubts: readonly Doubt[];
 }
@@ -34,7 +33,14 @@ export function cutPaste(text: string): Cut {
   const cut = attempt(() => cutWithinLimits(text));
   if (!(cut instanceof CannotTell)) return cut;
   const surroundings = surroundingsOf({ remarks: [], commands: [], releaseHints: [] });
-  return { launches: [], shared: [], outsideLines: [], surroundings, clue: null, doubts: [cut.doubt] };
+  return {
+    launches: [],
+    shared: [],
+    outsideLines: [],
+    surroundings,
+    log: { lines: [], clues: [], releaseHints: [] },
+    doubts: [cut.doubt],
+  };
 }
 
 /** Such as `cat > etcd.conf <<EOF`. */
@@ -52,18 +58,17 @@ const CONTINUED_AFTER_HASH = new RegExp(
  * without one, or if the paste has no member otherwise.
  */
 function cutWithinLimits(text: string): Cut {
-  checkLimit("characters", text.length);
-  const paste = trace(text);
+  const { paste, log } = withoutLog(text);
   const budget = new ExpansionBudget();
-  if (CONTINUED_AFTER_HASH.test(text)) return cutOf(paste, { isHashPrompt: true, budget });
-  const withComments = cutOf(paste, { isHashPrompt: false, budget });
+  if (CONTINUED_AFTER_HASH.test(paste.text)) return cutOf(paste, { isHashPrompt: true, budget, log });
+  const withComments = cutOf(paste, { isHashPrompt: false, budget, log });
   if (withComments.launches.length > 0) return withComments;
-  return cutOf(paste, { isHashPrompt: true, budget });
+  return cutOf(paste, { isHashPrompt: true, budget, log });
 }
 
 function cutOf(
   paste: Traced,
-  { isHashPrompt, budget }: { isHashPrompt: boolean; budget: ExpansionBudget },
+  { isHashPrompt, budget, log }: { isHashPrompt: boolean; budget: ExpansionBudget; log: Log },
 ): Cut {
   // A guide may set the same variables once for each machine. The paste is then read once for each.
   const alternatives = readingsOf(blocksOf(paste, isHashPrompt));
@@ -76,7 +81,8 @@ function cutOf(
     .map((launch) => withCommentedOut(launch, lines));
   // The readings differ only in variables, so any of them has the rest of the text.
   const reading = readings[0]!;
-  const surroundings = surroundingsOf(reading);
+  const releaseHints = [...reading.releaseHints, ...log.releaseHints];
+  const surroundings = surroundingsOf({ ...reading, releaseHints });
 
   const isInMember = (line: Traced) => launches.some(({ span }) => overlaps(span, line));
   const outside = lines.filter((line) => line.text !== "" && !isInMember(line));
@@ -87,7 +93,7 @@ function cutOf(
     shared: outside.filter(isShared).map((line) => ({ from: startOf(line), to: endOf(line) })),
     outsideLines: outsideLinesOf(unread, reading),
     surroundings,
-    clue: clueIn(unread),
+    log,
     doubts: reading.doubts,
   };
 }

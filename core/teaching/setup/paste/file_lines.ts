@@ -122,8 +122,8 @@ const SETTINGS_IN_OTHER_SYNTAX = [
   /^--[a-z]/, // --name
   /^ETCD_\w+=/, // ETCD_NAME=db1
 ];
-/** An indented line, or an item of a list. */
-const YAML_CONTINUATION = /^(?:\s|- )/;
+/** An indented line, an item of a list, or the bracket that closes a list or a map. */
+const YAML_CONTINUATION = /^(?:\s|- |[\]}])/;
 /** The top-level keys of a Compose file. */
 const COMPOSE_KEY = /^(?:version|services|networks|volumes|configs|secrets|x-.*)$/;
 

@@ -8,6 +8,7 @@ import { shellVariables, systemdVariables } from "./environment_file.ts";
 import { memberFiles } from "./excerpts.ts";
 import {
   baseName,
+  flagOfVariable,
   isEtcdVariable,
   type Launch,
   type PastedFile,
@@ -125,10 +126,15 @@ function launchOfFile(file: PastedFile, budget: ExpansionBudget): Launch {
   const launch = { form: "environment", span: file.span, paths: [file.path], args: [], env } as const;
   if (file.doubt !== undefined || PACKAGED_FILES.includes(file.path)) return { ...launch, doubt: file.doubt };
   const inShell = shellVariables(file.text, budget);
-  const differing = [...env.values()].find(({ name, value }) =>
+  const differing = [...env.values()].filter(({ name, value }) =>
     isEtcdVariable(name.text) && inShell.get(name.text)?.value.text !== value.text
   );
-  return { ...launch, doubt: differing && doubt("comment", differing.name.text, startOf(differing.name)) };
+  const doubts = differing.map(({ name }) => ({
+    ...doubt("comment", name.text, startOf(name)),
+    flag: flagOfVariable(name.text),
+  }));
+  // A launch has one doubt. If that stands for several, it is not confined to one setting.
+  return { ...launch, doubt: doubts.length > 1 ? { ...doubts[0]!, flag: undefined } : doubts[0] };
 }
 
 function withConfigFiles(readers: readonly Launch[], files: readonly PastedFile[]): Launch[] {

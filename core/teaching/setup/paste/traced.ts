@@ -22,17 +22,22 @@ export interface Span {
 
 /** Encloses an expansion whose value the paste does not give. It is a noncharacter, so no text needs it. */
 const UNRESOLVED_MARK = "\uffff";
+/** A `$(…)` in a here-document is read twice, so marks may be nested. */
+const AFTER_MARK = /(?<=\uffff)[^\uffff]+/g;
 /** Replaces each blank in an unresolved part, so that `$(hostname -s)` stays one word for the next parser. */
 const BLANK_IN_UNRESOLVED = "\ufffe";
+/** Follows the `$` of an unresolved variable, so that the next parser does not expand it. */
+const INERT_MARK = "\ufdd0";
+const DOLLAR_OF_VARIABLE = /\$(?=[\w{])/g;
 
 /** What shells, systemd and YAML skip. Unlike JavaScript, they keep a no-break space. */
 const BLANKS = " \t\r\n";
 /** What a parser drops between two words of a value. */
 const BLANKS_AND_QUOTING = `${BLANKS}"'\\`;
 
-/** Traces the whole paste, in which each character's offset is its index. */
-export function trace(text: string): Traced {
-  return { text, at: Array.from({ length: text.length }, (_, index) => index) };
+/** Traces a part of the paste that begins at this offset. */
+export function trace(text: string, from = 0): Traced {
+  return { text, at: Array.from({ length: text.length }, (_, index) => from + index) };
 }
 
 /** For text that the check supplies itself, such as a default value. */
@@ -121,7 +126,8 @@ export function endOf({ at }: Traced): number {
 /** Marks an expansion, such as `$HOST`, whose value the paste does not give. */
 export function unresolved(source: Traced): Traced {
   const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_UNRESOLVED), at: source.at };
-  return join([untraced(UNRESOLVED_MARK), oneWord, untraced(UNRESOLVED_MARK)]);
+  const inert = replace(oneWord, DOLLAR_OF_VARIABLE, (dollar) => join([dollar, untraced(INERT_MARK)]));
+  return join([untraced(UNRESOLVED_MARK), inert, untraced(UNRESOLVED_MARK)]);
 }
 
 export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
@@ -133,12 +139,11 @@ export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
  * @throws CannotTell if a part of it is unresolved.
  */
 export function requireResolved(traced: Traced): string {
-  const index = traced.text.indexOf(UNRESOLVED_MARK);
-  if (index < 0) return traced.text;
-  const expansion = withoutUnresolvedMarks(traced.text.split(UNRESOLVED_MARK)[1]!);
-  throw new CannotTell("variable", expansion, traced.at[index + 1]);
+  if (!hasUnresolved(traced)) return traced.text;
+  const [expansion = traced] = matches(traced, AFTER_MARK);
+  throw new CannotTell("variable", withoutUnresolvedMarks(expansion.text), startOf(expansion));
 }
 
 export function withoutUnresolvedMarks(text: string): string {
-  return text.replaceAll(UNRESOLVED_MARK, "").replaceAll(BLANK_IN_UNRESOLVED, " ");
+  return text.replaceAll(UNRESOLVED_MARK, "").replaceAll(INERT_MARK, "").replaceAll(BLANK_IN_UNRESOLVED, " ");
 }

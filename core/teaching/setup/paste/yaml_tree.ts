@@ -39,7 +39,8 @@ export function yamlTree(source: Traced): YamlNode {
   const parsed = parseDocument(source.text, { version: "1.1", uniqueKeys: false, prettyErrors: false });
   const [error] = parsed.errors;
   if (error !== undefined) {
-    const [errorStart] = error.pos;
+    // An unclosed bracket or quote is reported after the last character.
+    const errorStart = Math.min(error.pos[0], source.text.trimEnd().length - 1);
     throw new CannotTell("syntax", "YAML", startOf(slice(source, errorStart)));
   }
   return treeOf(parsed.contents, { source, anchors: new Map(), depth: 0 });

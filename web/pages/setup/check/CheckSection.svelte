@@ -17,7 +17,6 @@ import NextSteps from "./NextSteps.svelte";
 import NotChecked from "./NotChecked.svelte";
 import PasteBox from "./PasteBox.svelte";
 import { pasted } from "./pasted.svelte.ts";
-import { leadsWithClue } from "./scene.ts";
 import { verdictOf } from "./verdict.ts";
 import { checkZh } from "./zh.ts";
 
@@ -30,7 +29,8 @@ const check = $derived(checkPaste(pasted.text, pasted.release));
 const lines = $derived(markedLines(pasted.text, check));
 const bands = $derived(labelledBands(pasted.text, check, text));
 // A clue is a line of a pasted log that shows a cause which the settings cannot show.
-const clue = $derived(leadsWithClue(check) ? check.clue : null);
+const clue = $derived(check.clue);
+const areFatesKnown = $derived(check.doubt === null || check.doubt.kind === "missing");
 const clueLines = $derived(linesAt(pasted.text, clue ? [clue.at] : []));
 // The first option of the menu names the release that applies if the user picks none.
 const automaticCheck = $derived(pasted.release === null ? check : checkPaste(pasted.text));
@@ -118,7 +118,7 @@ function open(example: string): void {
       {#if check.members.length > 0}<MemberResults {check} {text} ongo={goTo} />{/if}
       <FaultNote {check} {text} onreveal={(line) => box.reveal(line)} ongo={goTo} />
       {#if check.outcome === "forms" && !clue}<NextSteps {check} {text} />{/if}
-      {#if isEmpty || (check.members[0]?.fate && !clue)}<CheckPicture {check} {text} />{/if}
+      {#if isEmpty || (areFatesKnown && !clue)}<CheckPicture {check} {text} />{/if}
       <NotChecked {check} {text} />
       <label class="hstack gap-8">
         <span class="sub nowrap">{text.release}</span>

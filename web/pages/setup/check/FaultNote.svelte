@@ -2,7 +2,7 @@
 // Shows the first fault in a pasted etcd configuration: its line, the reason, and a correction with a preview of the
 // lines that it would write. After a correction, it offers to undo it or to copy the result.
 import { changesIdentity, correctionOf } from "#core/teaching/setup/correction/correction.ts";
-import type { Check } from "#core/teaching/setup/check.ts";
+import { type Check, exits } from "#core/teaching/setup/check.ts";
 import { linesAt } from "#core/teaching/setup/marks.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import CodeText from "#web/kit/CodeText.svelte";
@@ -35,7 +35,7 @@ const newLines = $derived(correction ? addedLines(pasted.text, correction.text) 
 const newListenersAsCode = $derived(correction?.newListeners.map((url) => `\`${quotable(url)}\``) ?? []);
 const file = $derived(pasted.corrected && changedFile(pasted.corrected.before, pasted.text, check));
 const isWarning = $derived(
-  check.outcome === "forms" || (check.outcome === "unknown" && !check.culprits[0]?.exit),
+  check.outcome === "forms" || (check.outcome === "unknown" && !check.culprits.some(exits)),
 );
 
 /** The distinct lines that occur more often in `after` than in `before`, without their indentation. */
@@ -104,6 +104,8 @@ async function undo(): Promise<void> {
       {#each newLines.slice(0, PREVIEW_LINES_MAX) as line (line)}<ins class="mono text-code">
           {line}
         </ins>{/each}
+    {:else if check.culprits[0]?.doubt?.kind === "data"}
+      <p class="sub">{text.onlyWhenEmpty}</p>
     {:else}
       <p class="sub">{text.noCorrection}</p>
     {/if}

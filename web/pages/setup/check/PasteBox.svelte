@@ -18,17 +18,25 @@ let { value, bands, marked, placeholder, unreadLabel, onedit }: Props = $props()
 let scroller: HTMLElement;
 let box: HTMLTextAreaElement;
 
-// A text beyond the check's limits gets no copy, and the textarea shows it by itself.
-const lines = $derived(value === "" || value.length > LIMITS.characters ? [] : value.split("\n"));
-const copiedLines = $derived(lines.length > LIMITS.lines ? [] : lines);
-const rows = $derived(
-  copiedLines.map((text, index) => {
+const lines = $derived(value === "" || value.length > LIMITS.log ? [] : value.split("\n"));
+const isLong = $derived(value.length > LIMITS.characters || lines.length > LIMITS.lines);
+// A long text without members gets no copy, and the textarea shows it by itself.
+const rows = $derived(isLong && bands.length === 0 ? [] : rowsOf(lines));
+const firstUnread = $derived(rows.find(({ text, isPlain }) => isPlain && text.trim() !== ""));
+
+/** In a long text, which is mostly a log, the lines without a band or a mark share their rows. */
+function rowsOf(texts: readonly string[]) {
+  const found: { text: string; line: number; band: LabelledBand | undefined; isPlain: boolean }[] = [];
+  for (const [index, text] of texts.entries()) {
     const line = index + 1;
     const band = bands.find(({ firstLine, lastLine }) => firstLine <= line && line <= lastLine);
-    return { text, line, band };
-  }),
-);
-const firstUnread = $derived(rows.find(({ text, band }) => band === undefined && text.trim() !== ""));
+    const isPlain = band === undefined && !marked.includes(line);
+    const last = found.at(-1);
+    if (isLong && isPlain && last?.isPlain) last.text += `\n${text || " "}`;
+    else found.push({ text, line, band, isPlain });
+  }
+  return found;
+}
 
 export function focus(): void {
   box.focus({ preventScroll: true });

@@ -14,6 +14,7 @@ const ORDINALS = ["", "first", "second", "third", "fourth", "fifth", "sixth", "s
 const list = (items: readonly string[]) => new Intl.ListFormat("en-GB").format(items);
 
 const LIMIT_TEXTS: Readonly<Record<string, string>> = {
+  log: `${LIMITS.log.toLocaleString("en")} characters, including logs`,
   characters: `${LIMITS.characters.toLocaleString("en")} characters`,
   lines: `${LIMITS.lines.toLocaleString("en")} lines`,
   line: `${LIMITS.line.toLocaleString("en")} characters in a line`,
@@ -43,6 +44,10 @@ const doubts: Record<DoubtKind, (subject: string) => string> = {
   outside: (flag) =>
     `the marked line sets \`${flag}\` outside every member’s file, and may be meant for one.`,
   command: (program) => `the \`${program}\` command on the marked line may change a member.`,
+  unit: () =>
+    "`ETCD_NAME` is not set here, but Debian’s unit sets it to the host name. Paste the unit too, or set the name.",
+  data: () =>
+    "the log shows that members have data. Such a member ignores the list, the token and the state.",
   defaultRoute: () =>
     "without `initial-advertise-peer-urls`, etcd advertises the address of its default route, which is not in the text.",
   unread: () => "the marked line may change the result, and this check does not understand it.",
@@ -144,7 +149,7 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
   sharedData: ({ name, value, other }) =>
     `${name} and ${other} share the data directory \`${value}\`. Each needs its own.`,
   noCluster: () =>
-    "`existing` joins a running cluster, and none runs yet. The first members start with `new`.",
+    "`existing` needs the member’s data, or a running cluster to join. If the cluster has ever run, keep this state: members that have lost their data would otherwise serve an empty store.",
   joinList: ({ name }) =>
     `The list of ${name} must be the cluster’s members and ${name} itself, as \`member add\` prints it.`,
   noList: ({ name }) => `${name} has no \`initial-cluster\`, so it founds a cluster of its own.`,
@@ -162,6 +167,8 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     `${name} advertises \`${value}\`, which leads each of the others to itself.`,
   notListening: ({ name, value, other }) =>
     `Peers dial ${name} at \`${value}\`, but it listens for peers on \`${other}\`.`,
+  unservedUrl: ({ name, value, other }) =>
+    `${name} advertises \`${value}\`, but listens on \`${other}\`. That works only if a proxy, NAT or a published port forwards it.`,
   notPublished: ({ name, value }) =>
     `The others dial ${name} on the host’s port ${value}, which its container does not publish.`,
   noRoute: ({ name, value }) =>
@@ -201,7 +208,7 @@ const summaries: Record<FaultKind, string> = {
   urlTwice: "its list has one URL twice",
   walDir: "its log replaces its data",
   sharedData: "its data directory is in use",
-  noCluster: "it finds no cluster to join",
+  noCluster: "on an empty disk, it finds no cluster to join",
   joinList: "its list is not the cluster’s",
   noList: "it founds a cluster of its own",
   notExisting: "it founds a cluster instead of joining",
@@ -210,6 +217,7 @@ const summaries: Record<FaultKind, string> = {
   loopbackUrl: UNREACHABLE,
   notListening: UNREACHABLE,
   notPublished: UNREACHABLE,
+  unservedUrl: "it does not listen on a URL that it advertises",
   noRoute: UNREACHABLE,
   lostFlags: "its command ends too early",
 };
@@ -233,6 +241,15 @@ const clues: Record<ClueKind, { readonly title: string; readonly advice: string 
   wrongMembers: {
     title: "The log shows a list that is not the running cluster’s.",
     advice: "Run `etcdctl member add` first, and start the new member with the list that it prints.",
+  },
+  noCluster: {
+    title: "The log shows a member without data that finds no cluster to join.",
+    advice:
+      "If it has run before, check its data directory. Otherwise, start the members that have data first.",
+  },
+  restarted: {
+    title: "The log shows a member that already has data.",
+    advice: "It keeps the cluster of its first start. `etcdctl member list` shows which that is.",
   },
   permission: {
     title: "The log shows a file that etcd may not open.",
@@ -293,6 +310,8 @@ export const checkEn = {
   results: {
     sound: "Its own settings agree.",
     flawed: (summary: string) => `It starts, but ${summary}.`,
+    warned: (summary: string) => `Even if it starts, ${summary}.`,
+    ifEmpty: (summary: string) => `A fault only on an empty disk: ${summary}.`,
     exits: (summary: string) => `It exits: ${summary}.`,
     unknown: "Cannot tell.",
     missing: "No file.",
@@ -321,9 +340,10 @@ export const checkEn = {
     ownAddress: "The correction uses the address that the text gives this member.",
     ownEntries: "The correction builds the list from each member’s own name and URL.",
     memberAdd: "The correction follows the “member add” in the text.",
-    noFounder: "The text has every listed member, so the correction lets them found the cluster.",
   } satisfies Record<Evidence, string>,
   listensMore: (urls: string) => `etcd will then listen on ${urls}, where other machines can reach it.`,
+  onlyWhenEmpty: "This matters only when the member starts without data.",
+  unitMayName: " A unit that is not pasted could supply the name: Debian’s uses the host name.",
   noCorrection: "The text does not show a safe value, so there is no correction.",
   ignored: (names: string, lines: string, count: number) =>
     `etcd ignores ${names} (${count === 1 ? "line" : "lines"} ${lines}).`,
@@ -333,6 +353,7 @@ export const checkEn = {
       : `Lines ${lines} are outside every member, and are assumed to change none.`,
   verdict: {
     despiteLog: "The settings themselves would form one cluster, on empty disks.",
+    onlyRestart: "These files restart a cluster, and cannot found one.",
     soundSoFar: (count: number, why: string) =>
       `${count === 1 ? "This file is" : "These files are"} sound. Cannot tell about the cluster: ${why}`,
     forms: (count: number, name: string) =>

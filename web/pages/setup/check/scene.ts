@@ -64,7 +64,7 @@ export function logsOf(
   text: CheckStrings,
 ): { readonly names: string; readonly line: string }[] {
   // A pasted log is better evidence than a predicted one.
-  if (check.outcome === "unknown" || leadsWithClue(check)) return [];
+  if (check.outcome === "unknown" || check.clue !== null) return [];
   const lineOf = ({ fate }: CheckedMember) => {
     if (fate!.state === "exits") return fate!.fault!.log;
     if (fate!.state === "serves") return "ready to serve client requests";
@@ -75,14 +75,6 @@ export function logsOf(
     line,
     names: group.map((member) => labelOf(member, text)).join(", "),
   }));
-}
-
-/**
- * Whether the page shows a telling line of a pasted log (a clue) before its own verdict. If the settings fail, they
- * explain the log. Otherwise the log shows what they cannot.
- */
-export function leadsWithClue({ clue, outcome }: Check): boolean {
-  return clue !== null && (outcome === "forms" || outcome === "unknown");
 }
 
 const FILE_FORMS = ["unit", "environment", "yaml"];

@@ -3,8 +3,9 @@
 
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { Doubt } from "#core/teaching/setup/cannot_tell.ts";
-import type { Check, CheckedMember } from "#core/teaching/setup/check.ts";
+import { type Check, type CheckedMember, exits } from "#core/teaching/setup/check.ts";
 import type { Fate } from "#core/teaching/setup/cluster/judge_cluster.ts";
+import { lacksName } from "#core/teaching/setup/member/judge_member.ts";
 import type { CheckStrings } from "./en.ts";
 import { nameOf, quotable } from "./names.ts";
 
@@ -29,7 +30,9 @@ export function verdictOf(check: Check, text: CheckStrings): string {
       return verdict.split(new Set(clusters).size);
     }
     case "none":
-      return verdict.none(failures);
+      return members.every(({ fault }) => fault?.kind === "noCluster")
+        ? verdict.onlyRestart
+        : verdict.none(failures);
     case "unknown":
       return withoutVerdict(check, text);
   }
@@ -53,10 +56,18 @@ export interface MemberResult {
 }
 
 export function resultOf(member: CheckedMember, check: Check, text: CheckStrings): MemberResult {
-  const { exit, fate, fault, doubt } = member;
+  const { fault, doubt } = member;
   const { results, summaries } = text;
-  if (exit !== null || fate?.state === "exits") {
+  if (exits(member)) {
     return { kind: "exits", sentence: results.exits(summaries[fault!.kind]) };
+  }
+  if (fault !== null) {
+    const isKnownToStart = check.doubt === null || check.doubt.kind === "missing";
+    const phrase = isKnownToStart ? results.flawed : results.warned;
+    return {
+      kind: "flawed",
+      sentence: (doubt?.kind === "data" ? results.ifEmpty : phrase)(summaries[fault.kind]),
+    };
   }
   if (doubt !== null) {
     // The verdict has explained this doubt already, so the member's line does not repeat it.
@@ -66,8 +77,7 @@ export function resultOf(member: CheckedMember, check: Check, text: CheckStrings
       sentence: isInVerdict ? results.unknown : text.verdict.unknown(doubtText(doubt, text)),
     };
   }
-  if (fault === null) return { kind: "sound", sentence: results.sound };
-  return { kind: "flawed", sentence: results.flawed(summaries[fault.kind]) };
+  return { kind: "sound", sentence: results.sound };
 }
 
 /** Characters that look like ASCII, or like nothing: typographic quotes and dashes, full-width signs, odd spaces. */
@@ -88,6 +98,9 @@ export function reasonOf(check: Check, text: CheckStrings): string {
   // A description such as "the second member" needs a capital at the start of a sentence. A real name must not get one.
   const beginsWithDescription = !first.settings.has("name") && reason.startsWith(name);
   const sentence = beginsWithDescription ? reason[0]!.toUpperCase() + reason.slice(1) : reason;
+  if (lacksName(first.launch) && (flag === "name" || kind === "defaultList")) {
+    return sentence + text.unitMayName;
+  }
   const withoutComments = [flag, value, other, first.list].map((part) => part.split("#")[0]);
   const lookalike = LOOKALIKE.exec(withoutComments.join())?.[0];
   return lookalike === undefined ? sentence : sentence + text.lookalike(visible(lookalike));

@@ -4,6 +4,7 @@ import { LIMITS } from "#core/teaching/setup/cannot_tell.ts";
 import type { CheckStrings } from "./en.ts";
 
 const LIMIT_TEXTS: Readonly<Record<string, string>> = {
+  log: `连同日志共 ${LIMITS.log} 个字符`,
   characters: `${LIMITS.characters} 个字符`,
   lines: `${LIMITS.lines} 行`,
   line: `每行 ${LIMITS.line} 个字符`,
@@ -67,7 +68,7 @@ const summaries: CheckStrings["summaries"] = {
   urlTwice: "列表里有重复的地址",
   walDir: "日志目录会覆盖数据",
   sharedData: "数据目录已被占用",
-  noCluster: "找不到可加入的集群",
+  noCluster: "磁盘为空时，找不到可加入的集群",
   joinList: "它的列表与集群不符",
   noList: "会自己单独组成集群",
   notExisting: "会新建集群，而不是加入",
@@ -76,6 +77,7 @@ const summaries: CheckStrings["summaries"] = {
   loopbackUrl: UNREACHABLE,
   notListening: UNREACHABLE,
   notPublished: UNREACHABLE,
+  unservedUrl: "没有监听自己公布的某个地址",
   noRoute: UNREACHABLE,
   lostFlags: "命令提前结束了",
 };
@@ -98,6 +100,14 @@ const clues: CheckStrings["clues"] = {
   wrongMembers: {
     title: "日志显示列表与运行中的集群不符。",
     advice: "先运行 `etcdctl member add`，再用它输出的列表启动新成员。",
+  },
+  noCluster: {
+    title: "日志显示有成员没有数据，也找不到可加入的集群。",
+    advice: "如果它运行过，请检查它的数据目录；否则请先启动有数据的成员。",
+  },
+  restarted: {
+    title: "日志显示有成员已有数据。",
+    advice: "它会沿用首次启动时的集群。用 `etcdctl member list` 可以查看是哪个集群。",
   },
   permission: {
     title: "日志显示 etcd 无权打开某个文件。",
@@ -156,6 +166,8 @@ export const checkZh: CheckStrings = {
   results: {
     sound: "它自己的配置没有矛盾。",
     flawed: (summary) => `能启动，但${summary}。`,
+    warned: (summary) => `即使能启动，也有问题：${summary}。`,
+    ifEmpty: (summary) => `仅在磁盘为空时有问题：${summary}。`,
     exits: (summary) => `会退出：${summary}。`,
     unknown: "无法判断。",
     missing: "缺少配置。",
@@ -182,14 +194,16 @@ export const checkZh: CheckStrings = {
     ownAddress: "修正使用文本里给这个成员的地址。",
     ownEntries: "修正用各成员自己的名字和地址生成列表。",
     memberAdd: "修正依据的是文本里的 member add。",
-    noFounder: "文本包含列表里的全部成员，修正后由它们新建集群。",
   },
   listensMore: (urls) => `修正后 etcd 会监听 ${urls}，其他机器可以访问。`,
+  onlyWhenEmpty: "只有成员在没有数据时启动，这才有影响。",
+  unitMayName: "没有贴出的 unit 文件也可能提供名字，例如 Debian 的 unit 文件会使用主机名。",
   noCorrection: "文本里找不到可靠的值，因此不提供修正。",
   ignored: (names, lines) => `etcd 会忽略 ${names}（第 ${lines} 行）。`,
   skipped: (lines) => `第 ${lines} 行不属于任何成员，这里假设不影响结果。`,
   verdict: {
     despiteLog: "如果磁盘是空的，这些配置本身能组成一个集群。",
+    onlyRestart: "这些配置能重启已有的集群，但不能新建集群。",
     soundSoFar: (count, why) => `${count === 1 ? "这份" : "这几份"}配置没有问题。整个集群还无法判断：${why}`,
     forms: (count, name) =>
       count === 1 ? `能：${name} 组成单成员集群。` : `能：${count} 个成员组成一个集群。`,
@@ -210,6 +224,9 @@ export const checkZh: CheckStrings = {
     form: (form) => `这项检查不读取${FORMS[form]}。`,
     outside: (flag) => `标出的行设置了 \`${flag}\`。它不在任何成员的文件里，但可能属于某个成员。`,
     command: (program) => `标出的 \`${program}\` 命令可能改变某个成员。`,
+    unit: () =>
+      "这里没有设置 `ETCD_NAME`，但 Debian 的 unit 文件会把它设为主机名。请把 unit 文件也贴上，或写明名字。",
+    data: () => "日志显示成员已有数据。有数据的成员会忽略列表、令牌和状态。",
     defaultRoute: () =>
       "没有设置 `initial-advertise-peer-urls` 时，etcd 会公布默认路由的地址，而文本里没有这个地址。",
     unread: () => "标出的行可能影响结果，而这项检查读不懂它。",
@@ -284,7 +301,8 @@ export const checkZh: CheckStrings = {
       `${name} 公布的地址是 \`${other}\`，\`initial-cluster\` 里写的却是 \`${value}\`。`,
     urlTwice: ({ value }) => `\`initial-cluster\` 把 \`${value}\` 分给了两个成员。`,
     sharedData: ({ name, value, other }) => `${name} 和 ${other} 共用数据目录 \`${value}\`，应各用一个。`,
-    noCluster: () => "`existing` 表示加入运行中的集群，但现在还没有集群。首批成员应使用 `new`。",
+    noCluster: () =>
+      "`existing` 要求成员已有数据，或有运行中的集群可以加入。只要集群运行过，就不要改它，否则丢了数据的成员会用空的存储对外服务。",
     joinList: ({ name }) =>
       `${name} 的列表必须正好是集群现有成员加上它自己，即 \`member add\` 输出的那一行。`,
     noList: ({ name }) => `${name} 没有设置 \`initial-cluster\`，会自己单独组成集群。`,
@@ -300,6 +318,8 @@ export const checkZh: CheckStrings = {
     loopbackUrl: ({ name, value }) => `${name} 公布的是 \`${value}\`，其他成员连这个地址只会连到自己。`,
     notListening: ({ name, value, other }) =>
       `其他成员通过 \`${value}\` 连接 ${name}，它监听的却是 \`${other}\`。`,
+    unservedUrl: ({ name, value, other }) =>
+      `${name} 公布的是 \`${value}\`，监听的却是 \`${other}\`。只有经过代理、NAT 或端口映射转发才能连上。`,
     notPublished: ({ name, value }) =>
       `其他成员通过宿主机的 ${value} 端口连接 ${name}，但容器没有映射这个端口。`,
     noRoute: ({ name, value }) => `通过 \`${value}\` 连不到 ${name} 的容器，请检查它的网络、名字和地址。`,

@@ -1,0 +1,157 @@
+// Tests that "Will it start?" claims no more than it has checked, and hides nothing that it knows.
+
+import assert from "node:assert/strict";
+import { envNameOf } from "#core/etcd/flags/flag_table.ts";
+import { checkPaste, exits } from "#core/teaching/setup/check.ts";
+import { changesIdentity, correctionOf } from "#core/teaching/setup/correction/correction.ts";
+import { linesAt, markedLines } from "#core/teaching/setup/marks.ts";
+import { checkEn } from "#web/pages/setup/check/en.ts";
+import { reasonOf } from "#web/pages/setup/check/verdict.ts";
+import { summaryOf } from "./cases.ts";
+import { correctMembers, type Form, generatedPaste, WRITERS } from "./generated.ts";
+
+const correct = (form: Form, count = 3) => WRITERS[form](correctMembers(form, count));
+const SHELL = correct("shell");
+const faultsOf = (text: string) => checkPaste(text).members.map(({ fault }) => fault?.kind ?? "");
+const logged = (message: string) =>
+  `${JSON.stringify({ level: "warn", ts: "2024-03-03T09:12:40Z", msg: message, id: "0".repeat(300) })}\n`;
+
+const SENTENCES = [
+  "The machines have no public IP.",
+  "10.7.0.11 is also known as 10.9.0.1.",
+  "Later I may add --trusted-ca-file=/etc/ca.pem",
+];
+const SETTINGS = [["log-outputs", "/var/log/etcd.log"], ["auth-token", "jwt"], [
+  "log-level",
+  "$LEVEL",
+]] as const;
+
+/** Adds the setting before each member's token, in the same syntax. */
+function withSetting(text: string, [flag, value]: readonly [string, string]): string {
+  return text
+    .replace(/^( *(?:-e )?)ETCD_INITIAL_CLUSTER_TOKEN=\S+( \\)?$/gm, `$1${envNameOf(flag)}="${value}"$2\n$&`)
+    .replace(/^initial-cluster-token: /gm, `${flag}: ${flag === "log-outputs" ? `[${value}]` : value}\n$&`)
+    .replace(/^( +- )--initial-cluster-token=/gm, `$1--${flag}=${value}\n$&`)
+    .replaceAll("--initial-cluster-token ", `--${flag}=${value} $&`);
+}
+
+Deno.test("an unrelated setting or sentence hides no fault of a generated paste", () => {
+  const hidden: string[] = [];
+  let faultyCount = 0;
+  for (let seed = 0; seed < 100; seed++) {
+    const { text } = generatedPaste(seed);
+    const faults = faultsOf(text);
+    if (!faults.some(Boolean)) continue;
+    faultyCount += 1;
+
+    const variants = [
+      ...SENTENCES.map((one) => `${text}\n${one}\n`),
+      ...SETTINGS.map((one) => withSetting(text, one)),
+    ];
+    for (const [index, variant] of variants.entries()) {
+      const shown = faultsOf(variant);
+      if (`${shown}` !== `${faults}`) {
+        hidden.push(`seed ${seed}, variant ${index}: ${faults} became ${shown}`);
+      }
+    }
+  }
+  assert.deepEqual(hidden, []);
+  assert.ok(faultyCount > 40);
+});
+
+Deno.test("a doubt hides exactly the faults that it could change", () => {
+  const text = SHELL.replace("trial", "other");
+  const misnamed = SHELL.replace("--name kv0", "--name db0");
+
+  assert.deepEqual(faultsOf(text.replace(/--name kv\d/g, "--name $(hostname)")), ["token", "", ""]);
+  assert.deepEqual(faultsOf(`We used to run etcd 3.2.\n${text}`), ["token", "", ""]);
+  assert.deepEqual(faultsOf(`${misnamed}\nThen I set --election-timeout=900`), ["nameNotListed", "", ""]);
+  assert.deepEqual(faultsOf(`${misnamed}\nThen I set --name=kv0`), ["", "", ""]);
+  assert.deepEqual(faultsOf(text.replace("other", "$TOKEN")), ["", "", ""]);
+  assert.deepEqual(faultsOf(text.replace("--name", "--proxy on --name")), ["", "", ""]);
+  assert.deepEqual(faultsOf(`${text}\nsed -i s/other/trial/ start.sh`), ["", "", ""]);
+});
+
+Deno.test("members whose log shows data are not judged on empty disks", () => {
+  const restarted = logged("restarting local member");
+  const misnamed = SHELL.replace("--name kv0", "--name db0");
+
+  for (const files of [SHELL.replaceAll(" new", " existing"), SHELL.replace("trial", "other"), misnamed]) {
+    const check = checkPaste(files + restarted);
+
+    assert.equal(check.doubt?.kind, "data");
+    assert.ok(!check.members.some(exits) && !check.assumptions.includes("data") && !changesIdentity(check));
+    assert.equal(correctionOf(files + restarted, check), null);
+  }
+  const error = logged(`couldn't find local name "db0" in the initial cluster configuration`);
+  assert.equal(summaryOf(misnamed + restarted + error), "partly nameNotListed");
+  assert.equal(summaryOf(SHELL.replace("--name", "--nmae") + restarted), "partly unknownFlag");
+});
+
+Deno.test("a minute of log fits, and the lines after it keep their numbers", () => {
+  const files = SHELL.replace("trial", "other");
+  const [faultLine] = markedLines(files, checkPaste(files));
+  const noise = [
+    logged("slow"),
+    "Mar 03 09:12:40 kv0 etcd[911]: slow\r\n",
+    "2024-03-03 09:12:40.52 W | wal: slow\n",
+  ];
+
+  for (const line of noise) {
+    const text = line.repeat(6_000) + logged("request cluster ID mismatch") + files;
+    const check = checkPaste(text);
+
+    assert.deepEqual(linesAt(text, [check.clue!.at]), [6_001]);
+    assert.deepEqual(markedLines(text, check), [6_001 + faultLine!]);
+  }
+  assert.equal(checkPaste(`${files}{"level":"info","etcd-version":"3.4.23"}`).release, "3.4");
+});
+
+Deno.test("each advertised URL is compared with its member's listeners", () => {
+  const listening = (urls: string) => summaryOf(SHELL.replace(/(?<=listen-client-urls )\S+/, urls));
+  const published = (ports: string) =>
+    summaryOf(`docker run ${ports} images.test/etcd etcd --name a \\
+      --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://10.7.0.11:12379`);
+  const first = SHELL.split("# machine 1")[0]!;
+  const peerListener = /(?<=listen-peer-urls http:..)[\d.]+/;
+
+  assert.equal(listening("http://127.0.0.1:2379"), "forms unservedUrl");
+  assert.equal(listening("http://10.7.0.11:4001"), "forms unservedUrl");
+  assert.equal(listening("https://10.7.0.11:2379 --auto-tls"), "forms unservedUrl");
+  assert.equal(listening("http://0.0.0.0:2379"), "forms");
+  assert.equal(
+    summaryOf(SHELL.replace(/advertise-client-urls \S+/, "$&,http://127.0.0.1:2379")),
+    "forms unservedUrl",
+  );
+  assert.equal(published("-p 12379:2379"), "forms");
+  assert.equal(published("-p 2379:2379"), "forms unservedUrl");
+  assert.equal(summaryOf(first.replace(peerListener, "10.7.0.12")), "none foreignAddress");
+  assert.deepEqual(faultsOf(first.replace(peerListener, "192.168.0.5")), ["unservedUrl"]);
+});
+
+Deno.test("a YAML list may close in the first column, and an unclosed one is marked", () => {
+  const unclosed = `${correct("yaml", 1)}log-outputs: [\n  stderr\n`;
+
+  assert.equal(summaryOf(`${unclosed}]\nlog-level: info\n`), "forms");
+  assert.deepEqual(markedLines(unclosed, checkPaste(unclosed)), [14]);
+});
+
+Deno.test("an undefined variable in a here-document is named and marked", () => {
+  for (const form of ["unit", "shell", "yaml", "compose", "environment"] as const) {
+    const text = `cat > start <<EOF\n${correct(form, 1).replace("trial", "${TOKEN}")}\nEOF\n`;
+    const check = checkPaste(text);
+
+    // The outer shell expands the script's own variable too, before it is set.
+    const name = form === "shell" ? "$PEERS" : "${TOKEN}";
+    assert.equal(check.doubt?.subject, name, form);
+    assert.deepEqual(markedLines(text, check), linesAt(text, [text.indexOf(name)]), form);
+  }
+});
+
+Deno.test("a unit that is not pasted may supply the name", () => {
+  const [unit, file] = correct("environment", 1).replace(/ETCD_NAME.*\n/, "").split("# machine 0");
+
+  assert.equal(summaryOf(`# /etc/default/etcd${file}`), "unknown unit");
+  assert.match(reasonOf(checkPaste(file!), checkEn), /could supply the name/);
+  assert.doesNotMatch(reasonOf(checkPaste(`${unit}${file}`), checkEn), /could supply the name/);
+});
