@@ -342,7 +342,7 @@ export const ANSWER_EN = {
     moreData: (mb: number) =>
       `The cores follow etcd’s example for this many requests and clients. That example stores at most ${
         printCount(mb)
-      } MB, so test with your own data.`,
+      } MB. For millions of keys, etcd’s rule of thumb is 8 to 16 cores, so test with your own data.`,
     machineRule:
       "Memory should be at least twice the quota and twice the estimate. Many reads call for more.",
     watchers: (count: number, memory: string, traffic: string) => ({

@@ -303,7 +303,7 @@ export const ANSWER_ZH: AnswerStrings = {
     moreData: (mb) =>
       `核数取自 etcd 文档中请求量和客户端数相当的示例。那个示例最多只存 ${
         printCount(mb)
-      } MB，所以请用自己的数据测试。`,
+      } MB。键多达数百万个时，etcd 的经验值是 8 到 16 核，所以请用自己的数据测试。`,
     machineRule: "内存应不少于配额的两倍和估算值的两倍。读请求很多时需要更高的配置。",
     watchers: (count, memory, traffic) => ({
       title: `${printCount(count)} 个监听客户端约需 ${memory} 内存。`,
