@@ -14,6 +14,7 @@ import {
   readLesson,
   readPlan,
 } from "#core/teaching/lessons/mod.ts";
+import { MERGED_LESSONS } from "#core/teaching/lessons/course/merged_lessons.ts";
 import type { Language } from "#core/base/language.ts";
 import { type Essay, type EssayQuestion, parseEssay } from "#core/teaching/sizing/essay/essay_text.ts";
 
@@ -27,7 +28,9 @@ export function lessonSlugs(): readonly string[] {
         entry.isDirectory() && existsSync(`${LESSONS_FOLDER}${under}${entry.name}/lesson.txt`)
       )
       .map((entry) => `${under}${entry.name}`).sort();
-  return [...folders(""), ...folders("challenges/")];
+  // A merged lesson can keep its scenario, for `flotilla run`.
+  const merged = MERGED_LESSONS.map(({ slug }) => slug);
+  return [...folders(""), ...folders("challenges/")].filter((slug) => !merged.includes(slug));
 }
 
 export function lessonFiles(slug: string): LessonFiles {

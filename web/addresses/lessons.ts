@@ -6,6 +6,9 @@ import { hashOf, type LanguageCode } from "../app/router.ts";
 import { ESSAY_PATH, plainPath } from "./plain.ts";
 import { mergedInto } from "#core/teaching/lessons/course/merged_lessons.ts";
 
+/** In place of a step, this names a lesson's conclusion. */
+export const LESSON_END = "done";
+
 /** The part of an address that names a lesson. */
 export function lessonNameOf({ slug }: Lesson): string {
   return slug.replace(/^(challenges\/|\d\d-)/, "");

@@ -104,7 +104,8 @@ async function openStep(session: Session, name: string, step: string | null): Pr
   const lessonSession = new LessonSession(lesson, session, new CourseProgress());
   lessonSession.enter(session.page.router.scope.signal);
   // Step 1 is the lesson's first as released, so an embed keeps its cluster when a step is put before it.
-  lessonSession.begin(stepNamed(lesson, [name, step ?? "1"]));
+  const stepId = stepNamed(lesson, [name, step ?? "1"]);
+  lessonSession.begin(stepId === null ? null : lesson.steps.findIndex(({ id }) => id === stepId));
   const { language } = session.page;
   const { question } = lesson.texts[language];
   const words = lessonSession.view.step?.texts[language];

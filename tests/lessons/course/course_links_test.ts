@@ -59,7 +59,7 @@ Deno.test("every lesson has follow-up links, and every part ends with a challeng
   const numbered = lessons.filter(({ number }) => number !== null);
   for (const lesson of numbered) {
     if (numbered.findLast(({ part }) => part === lesson.part) !== lesson) continue;
-    const onward = ["committed-gone", "longest-outage", "no-leader", "gallery", "write"];
+    const onward = ["longest-outage", "no-leader", "gallery", "write"];
     assert.ok(after(lesson).some((name) => onward.includes(name)), `${lesson.slug} ends its part`);
   }
 });

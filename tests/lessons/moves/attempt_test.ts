@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { readPlan } from "#core/teaching/lessons/mod.ts";
-import { logRows } from "#core/teaching/lessons/moves/position.ts";
 import { PlayedGoal } from "./played_goal.ts";
 
 function problemsOf(...lines: string[]): string {
@@ -29,10 +28,20 @@ Deno.test("a leader's empty entry is drawn where it makes a voter refuse a log w
   assert.ok(goal.caption().includes("infra4 and infra5 refused: infra2’s log ends in a lower term."));
 });
 
-Deno.test("long logs are folded, but never at a log's last entry or last write", () => {
+Deno.test("long logs are folded, but the write to erase and the newest entry stay in view", () => {
   const goal = new PlayedGoal("commit/keep").take("restart 1");
 
   for (const member of [2, 3, 2, 3]) goal.take(`campaign ${member}`, "continue");
 
-  assert.deepEqual(logRows(goal.state.position, 13), [null, 14, null, 18]);
+  const drawn = goal.drawnLogs(4)[0].cells.map(({ index, label }) => `${index} ${label ?? "fold"}`);
+  assert.deepEqual(drawn, ["13 x=1", "14 y=2", "17 fold", "18 no-op"]);
+});
+
+Deno.test("only the fault that its conclusion describes solves the longest outage", () => {
+  const name = "longest-outage/only";
+  const moves = new PlayedGoal(name).state.offers.map(({ move }) => move);
+
+  const solving = moves.filter((move) => new PlayedGoal(name, [move]).state.stage === "reached");
+
+  assert.deepEqual(solving, [{ verb: "drop-incoming", target: "infra1" }]);
 });

@@ -63,10 +63,13 @@ pageTest("help is quiet, and each press of Show me makes one move", "blank", asy
 
   await says(page, "You cut off infra5.");
   await page.getByText("What could they do by themselves?").waitFor();
-  await press(page, "Show me", "infra5: Default read");
+  await expect(page.locator("[data-move]")).toHaveCount(8);
+  await press(page, "Show me");
+  await page.locator("[data-member=infra5]").click();
+  await press(page, "infra5: Default read");
   await says(page, "The read timed out.");
   await press(page, "Show me");
-  await says(page, "Stale: x=8 was already committed.");
+  await says(page, "Solved: the client read 7, although x is 8.");
 });
 
 pageTest(
@@ -93,6 +96,35 @@ pageTest("with a budget of one failure, the next one repairs the last", "blank",
   await says(page, "The write x=2 succeeded.");
   await page.getByRole("button", { name: "Fail site B" }).waitFor();
   await press(page, "Fail site A");
-  await says(page, "The write timed out.");
+  await says(page, "Solved: losing site A stops all writes.");
   await waitForPhase(page, "revealed");
+});
+
+pageTest(
+  "a write travels to the logs and back, and the next press ends its film",
+  "blank",
+  async ({ page, url }) => {
+    await page.goto(`${url}#/learn/stale-leader`);
+
+    await press(page, "infra1: Write x=8");
+
+    await draws(page, "client at infra1: put x=8, waiting");
+    await page.locator("[data-flight=append]").getByText("x=8").first().waitFor();
+    await draws(page, "infra5: x is 7");
+    await press(page, "infra1: Default read");
+    await draws(page, "infra5: x is 8");
+    await says(page, "Got x=8.");
+  },
+);
+
+pageTest("the challenges report the reader's own time and groups", "blank", async ({ page, url, note }) => {
+  await page.goto(`${url}#/learn/longest-outage`);
+  await press(page, "infra1: Isolate");
+  await says(page, "Your outage lasted");
+  await note("too short", page.locator("[data-caption]"));
+
+  await page.goto(`${url}#/learn/no-leader`);
+  await press(page, "infra1: Crash", "infra2: Isolate", "infra3: Isolate");
+
+  await says(page, "Solved: 4 members run without a leader, in groups of 2, 1 and 1.");
 });

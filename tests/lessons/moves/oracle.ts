@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { fromUtf8 } from "#core/base/bytes.ts";
 import { withLogOnDisk } from "#core/member/view/stopped_view.ts";
 import { voteLabelOf } from "#web/pages/lessons/moves/votes.ts";
+import { voteOf } from "#web/pages/lessons/picture/ballot.ts";
 import type { PlayedGoal } from "./played_goal.ts";
 
 /** The simulator's state. */
@@ -16,7 +17,9 @@ export function factsOf({ sim, runner }: PlayedGoal) {
   });
   const named = (name: string) => members.find((member) => member.name === name)!;
   const groupOf = (name: string) =>
-    members.filter(({ id, view }) => view !== null && !sim.network.isCut(named(name).id, id));
+    members.filter(({ id, view }) =>
+      view !== null && !sim.network.isCut(named(name).id, id) && !sim.network.isCut(id, named(name).id)
+    );
   const holdersOf = (write: string) =>
     members.filter(({ disk }) => disk.some(({ label }) => label === write));
   const requests = runner.cluster!.journal.history.operations;
@@ -28,9 +31,10 @@ type Facts = ReturnType<typeof factsOf>;
 export function judge(goal: PlayedGoal, before: Facts): void {
   const now = factsOf(goal);
   const votes = goal.state.report?.ballot ? judgeVotes(goal, now) : null;
-  if (votes === null && goal.step.shows) judgeLogs(goal, now);
+  if (votes === null && goal.step.shows.logs) judgeLogs(goal, now);
   const caption = goal.caption();
   assert.equal(caption.length > 0, goal.state.report !== null, "each move has a result");
+  assert.equal(/^Solved/.test(caption[0]), ["reached", "sizeDone"].includes(goal.state.stage), "Solved");
   for (const sentence of caption.flatMap((part) => part.split(/(?<=\.) (?=[A-Zi])/))) {
     const claim = CLAIMS.find(([pattern]) => pattern.test(sentence));
     assert.ok(claim, `no claim is known for: ${sentence}`);
@@ -43,13 +47,17 @@ export function judge(goal: PlayedGoal, before: Facts): void {
 
 /** Each drawn log ends where its disk does, and has the disk's entries. */
 function judgeLogs(goal: PlayedGoal, now: Facts): void {
-  const short = ({ index, term, label }) => `${index} t${term} ${label}`;
-  for (const { name, cells } of goal.drawnLogs()) {
-    const disk = now.named(name).disk.map(short);
-    assert.equal(short(cells.at(-1)), disk.at(-1), name);
-    assert.deepEqual(cells.map(short).filter((cell) => !disk.includes(cell)), [], name);
+  for (const { name, cells } of [2, 3, 4].flatMap((rowCount) => goal.drawnLogs(rowCount))) {
+    const { disk } = now.named(name);
+    assert.equal(cells.at(-1).index, disk.at(-1).index, name);
+    for (const { index, term, label } of cells) {
+      const stored = disk.find((entry) => entry.index === index);
+      assert.deepEqual([term, label ?? stored.label], [stored.term, stored.label], name);
+    }
   }
 }
+
+const DRAWN_VOTES = { itself: "itself", yes: "for", longer: "newerLog", laterTerm: "newerLog" };
 
 /** @returns each member's vote, as the drawn logs decide it. */
 function judgeVotes(goal: PlayedGoal, now: Facts) {
@@ -67,6 +75,7 @@ function judgeVotes(goal: PlayedGoal, now: Facts) {
 
     const part = ballot!.outcome.tally.parts.find(({ member }) => member === id)!;
     assert.equal(voteLabelOf(part, ballot!.outcome), vote, `the vote of ${name}`);
+    assert.equal(voteOf([ballot], id)?.kind, DRAWN_VOTES[vote], `the vote under ${name}`);
     assert.equal(deciding, vote === "longer" || vote === "laterTerm" ? own.index : undefined, "the outline");
     return { name, vote };
   });
@@ -77,6 +86,7 @@ function judgeVotes(goal: PlayedGoal, now: Facts) {
 
 const namesIn = (list: string) => list.match(/infra\d/g)!.join();
 const namesOf = (members) => members.map(({ name }) => name).join();
+const running = ({ members }: Facts) => members.filter(({ view }) => view !== null);
 const leads = (facts: Facts, name: string) => facts.named(name).view?.role === "leader";
 const isAlone = (facts: Facts, name: string) => facts.groupOf(name).every((member) => member.name === name);
 const pairOf = ({ key, value }) => `${fromUtf8(key)}=${fromUtf8(value)}`;
@@ -88,7 +98,49 @@ const inSite = (goal: PlayedGoal, site: string) =>
   goal.state.position.members.filter((one) => one.site === site);
 
 const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
+  // --- Achievements
+  [
+    /^Solved: the client read (?<old>\d+), although x is (?<newer>\d+)\.$/,
+    ({ old, newer }, { now }) =>
+      old !== newer && valueRead(now) === `x=${old}` && newestWrite(now) === `x=${newer}`,
+  ],
+  [
+    /^Solved: (?<count>\d) crashes stop a cluster of (?<all>\d)\.$/,
+    ({ count, all }, { now }) =>
+      latest(now).outcome !== "ok" && now.members.length === Number(all) &&
+      running(now).length === all - count,
+  ],
+  [
+    /^Solved: losing site (?<site>\w) stops all writes\.$/,
+    ({ site }, { now, goal }) =>
+      running(now).length < now.quorum &&
+      namesOf(inSite(goal, site)) === namesOf(now.members.filter(({ view }) => !view)),
+  ],
+  [
+    /^Solved: (?<count>\d) members run without a leader, in groups of (?<sizes>.+)\.$/,
+    ({ count, sizes }, { now }) => {
+      const groups = new Set(running(now).map(({ name }) => namesOf(now.groupOf(name))));
+      const found = [...groups].map((group) => group.split(",").length).sort().reverse();
+      return running(now).length === Number(count) && count >= now.quorum &&
+        !now.members.some(({ name }) => leads(now, name)) && found.join() === sizes.match(/\d/g).join();
+    },
+  ],
+  [/^(?<solved>Solved: y|Y)our outage lasted (?<ms>\d+) ms\.$/, ({ solved, ms }, { goal }) => {
+    const { actions, events } = goal.runner.cluster.run.moment();
+    const elected = events.findLast(({ event }) => event.kind === "role" && event.role === "leader");
+    return Math.abs(elected.atMs - actions.at(-1).atMs - ms) <= 1 && (solved !== "Y") === (ms >= 450);
+  }],
+  [
+    /^No outage: the leader kept its quorum\.$/,
+    (_, { now, before }) =>
+      leads(now, "infra1") && now.named("infra1").view.term === before.named("infra1").view.term,
+  ],
+
   // --- Moves
+  [/^You dropped all messages (?<way>to|from) (?<name>\w+)\.$/, ({ way, name }, { now, goal }) => {
+    const cuts = goal.sim.network.cuts();
+    return cuts.length === 4 && cuts.every(([from, to]) => (way === "to" ? to : from) === now.named(name).id);
+  }],
   [
     /^You crashed (?<name>\w+)\.$/,
     ({ name }, { now, before }) => before.named(name).view && !now.named(name).view,
@@ -153,7 +205,7 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
     ({ count, write }, { now }) => 5 - now.holdersOf(write).length === Number(count) && count < 3,
   ],
   [
-    /^Next, (?<name>\w+) adds an empty entry, as every new leader does, and sends its log\.$/,
+    /^Next, (?<name>\w+) sends its log\.$/,
     ({ name }, { now }) => leads(now, name),
   ],
   [
@@ -163,7 +215,7 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
   ],
 
   // --- The fate of a write
-  [/^(?<name>\w+) sent its log to every member that it reaches\.$/, ({ name }, { now }) => {
+  [/^(?<name>\w+) sent its log\.$/, ({ name }, { now }) => {
     const endOf = ({ disk }) => `${disk.at(-1).index} ${disk.at(-1).term}`;
     return leads(now, name) && now.groupOf(name).every((member) => endOf(member) === endOf(now.named(name)));
   }],
@@ -176,7 +228,10 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
     /^(?<write>\S+) is still on (?<names>.+)\.$/,
     ({ write, names }, { now }) => namesIn(names) === namesOf(now.holdersOf(write)),
   ],
-  [/^(?<write>\S+) is gone from every disk\.$/, ({ write }, { now }) => now.holdersOf(write).length === 0],
+  [
+    /^Solved: (?<write>\S+) is gone from every disk\.$/,
+    ({ write }, { now }) => now.holdersOf(write).length === 0,
+  ],
   [
     /^(?<write>\S+) is committed now, so it can no longer be erased\.$/,
     ({ write }, { now, before }) => before.holdersOf(write).length < 3 && now.holdersOf(write).length >= 3,
@@ -222,16 +277,9 @@ const CLAIMS: readonly (readonly [RegExp, (words, scene) => unknown])[] = [
         isStale === (goal.state.stage === "reached");
     },
   ],
-  [/^Stale: (?<write>\S+) was already committed\.$/, ({ write }, { now }) => write === newestWrite(now)],
-  [/^A serializable read asks no other member\.$/, (_, { now }) => latest(now).request.serializable],
   [
-    /^(?<name>\w+) had applied the log up to entry (?<applied>\d+), and (?:the newer value was in entry (?<newer>\d+)|could not know whether more was committed)\.$/,
-    ({ name, applied, newer }, { now }) => {
-      const entry = now.holdersOf(newestWrite(now))[0].disk.findLast(({ label }) =>
-        label === newestWrite(now)
-      );
-      return now.named(name).view.applied === Number(applied) && (!newer || entry.index === Number(newer));
-    },
+    /^(?<name>\w+) answered from its own store, without asking a quorum\.$/,
+    ({ name }, { now }) => latest(now).request.serializable && latest(now).member === now.named(name).id,
   ],
   [
     /^(?<name>\w+) first confirmed with a quorum \(3 of 5\) that it was still the leader\.$/,

@@ -1,18 +1,19 @@
 // A goal with free moves, played without a page: its attempt, what the page would show of it, and its simulator.
 
+import assert from "node:assert/strict";
 import { AccountBuilder } from "#core/cluster/account/account.ts";
 import { parseScenario, RecordedRun, ScenarioRunner } from "#core/teaching/lessons/mod.ts";
 import { Attempt, type Turn } from "#core/teaching/lessons/moves/attempt.ts";
-import { logRows } from "#core/teaching/lessons/moves/position.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonNameOf } from "#web/addresses/lessons.ts";
 import { movesEn } from "#web/pages/lessons/moves/en.ts";
 import { explain } from "#web/pages/lessons/moves/explain.ts";
-import { logColumns } from "#web/pages/lessons/moves/log_columns.ts";
+import { atTheVote, logTable } from "#web/pages/lessons/picture/log_table.ts";
 import { movesZh } from "#web/pages/lessons/moves/zh.ts";
 import { en } from "#web/text/en.ts";
 import { zh } from "#web/text/zh.ts";
 import { phrasing } from "#web/watch/account/phrasing.ts";
+import { SimPicture } from "#workers/browser/simulated/sim_picture.ts";
 import { eventsOf } from "#workers/browser/simulated/sim_events.ts";
 
 /** By a name such as "commit/lose". */
@@ -27,15 +28,18 @@ export const GOALS = new Map(
 const TEXTS = { en: { page: en, moves: movesEn }, zh: { page: zh, moves: movesZh } };
 
 export class PlayedGoal {
+  readonly name: string;
   readonly step;
   readonly runner = new ScenarioRunner({
     carry: RecordedRun.carry,
     onMoment: (moment) => this.attempt?.observe(moment),
   });
   readonly attempt: Attempt;
+  readonly #picture = new SimPicture();
 
   constructor(name: string, turns: readonly Turn[] = []) {
     const { lesson, step } = GOALS.get(name)!;
+    this.name = name;
     this.step = step;
     for (const { command } of parseScenario(step.setUp)) this.runner.run(command);
     const { runner } = this;
@@ -66,10 +70,19 @@ export class PlayedGoal {
     return explain(this.state, { ...voice, text: moves });
   }
 
-  /** By member: the entries that the picture draws, from top to bottom. */
-  drawnLogs() {
-    const rows = logRows(this.state.position, this.step.shows.from);
-    return logColumns(this.state, rows).map((column) => ({ ...column, cells: column.cells.filter(Boolean) }));
+  /** By member: the entries that the picture draws, from top to bottom. A fold gives the last of its entries. */
+  drawnLogs(rowCount = 3) {
+    const frame = this.#picture.of(this.runner.cluster!.run.moment!(), { events: [], clock: null });
+    const election = this.state.report?.ballot?.outcome;
+    const settings = { ...this.step.shows.logs, rowCount, election, subject: this.state.write?.index };
+    const { rows, logs } = logTable(election ? atTheVote(frame, election) : frame, settings);
+    assert.equal(rows.length, rowCount, "the logs keep their height");
+    return logs.map(({ id, slots, decidingRow }) => {
+      const cells = slots.filter(({ kind }) => kind !== "empty").map((slot, row) =>
+        slot.cell ?? { index: rows[row].first + slot.count - 1, term: slot.terms.at(-1) }
+      );
+      return { id, name: this.sim.member(id).info.name, cells, deciding: cells[decidingRow]?.index };
+    });
   }
 
   #account() {

@@ -40,7 +40,7 @@ export function search(name: string, moveCount: number) {
 }
 
 export function takeJudged(goal: PlayedGoal, turn: Turn): void {
-  const before = factsOf(goal);
+  const before = factsOf(goal.step.moves.isFromStart ? new PlayedGoal(goal.name) : goal);
   try {
     goal.attempt.take(turn);
     if (turn !== "concede") judge(goal, before);

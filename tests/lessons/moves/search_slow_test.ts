@@ -12,6 +12,8 @@ const SEARCHES = {
   "stale-leader/two": [3, ["open", "reached"]],
   "tolerance/stairs": [7, ["open", "reached"]],
   "two-sites/larger": [4, ["open", "reached"]],
+  "no-leader/only": [4, ["open", "reached"]],
+  "longest-outage/only": [2, ["open", "reached"]],
 };
 const WALK_COUNT = 8;
 const WALK_LENGTH = 25;

@@ -83,6 +83,6 @@ pageTest(
 
     await showAllControls(page);
 
-    await page.locator("[data-lesson]").getByText("New cluster for this step").waitFor();
+    await page.locator("[data-lesson]").getByText("New cluster").waitFor();
   },
 );

@@ -36,7 +36,7 @@ pageTest(
     await waitForPhase(page, "revealed");
     const verdict = page.locator("[data-verdict=next]");
     await expect(verdict).toHaveAttribute("data-right", "false");
-    await expect(verdict).toHaveText(/your prediction\s+Two of the three/, { useInnerText: true });
+    await expect(verdict).toHaveText(/your prediction\s+Two of three/, { useInnerText: true });
     await expect(verdict.locator(".right .reason")).toHaveText(/\S/, { useInnerText: true });
     await assertShown(
       () => page.locator("[data-announcement]").textContent(),

@@ -19,7 +19,8 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       "It sends the write to the leader",
       "succeeded",
       "infra3, leader",
-      "infra3: greeting=hello (term 3, committed)",
+      "client at infra1: put x=3, ✓ OK",
+      ...each([1, 2, 3], ": x is 3"),
     ],
   },
   election: {
@@ -33,7 +34,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       "There is no leader",
       /infra1, follower, (term \d).*infra5, 1 vote, \1/,
     ],
-    trial: ["Term 2", "All 5 members are connected", "infra1, leader, term 2", "infra5, follower, term 2"],
+    trial: ["Term 2", /^(?!.*(?:partition|stopped))/, "infra1, leader, term 2", "infra5, follower, term 2"],
   },
   commit: {
     quorum: [
@@ -50,7 +51,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     ],
     keep: ["", "infra2 and infra3 refused", "only 2 logs lack y=2"],
   },
-  "your-cluster": { run: ["", "All 5 members are connected", /infra1: x=1[^;]*x=2/] },
+  "your-cluster": { run: ["", /^(?!.*(?:partition|stopped))/, /infra1: x=1[^;]*x=2/] },
   "log-repair": {
     paused: ["None", ...each([2, 3, 4, 5], ": empty (term 3, committed)")],
     repair: ["Three", "infra1: x=1 (term 1, committed), x=2 (term 2, committed), x=3 (term 2, committed);"],
@@ -72,7 +73,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     own: ["x=2, from term 2", "infra5, follower", "infra5: x=1 (term 1, committed), x=2 (term 2, committed)"],
   },
   tolerance: {
-    stairs: ["", "The write timed out", "3 2 1 2 of 3 | 4 2 1 3 of 4 | 5 3 2 3 of 5"],
+    stairs: ["", "Solved: 3 crashes stop a cluster of 5", "3 2 1 2 of 3 | 4 2 1 3 of 4 | 5 3 2 3 of 5"],
     half: [
       "Four members",
       "split 2 | 2, no leader | ✕ left✕ right",
@@ -93,18 +94,18 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
       "Just as long",
       "4 copies",
       "One write takes 3 ms 3 ms 3 ms",
-      "330 writes/s ✓ keeps up ✓ keeps up ✕ falls behind",
-      "500 writes/s ✓ keeps up ✕ falls behind ✕ falls behind",
+      "(10 Mbit/s) ✓ keeps up ✕ falls behind ✕ falls behind",
+      "(1 Gbit/s) ✓ keeps up ✓ keeps up ✓ keeps up",
     ],
   },
   "two-sites": {
-    larger: ["", "The write timed out", ...each([1, 2, 3], ", Site A, stopped")],
+    larger: ["", "Solved: losing site A", ...each([1, 2, 3], ", Site A, stopped")],
     three: ["The last value, 2", "The read returned x=2", ...each([1, 2], ", Site A, stopped")],
-    distance: ["2 ms", "succeeded in 2 ms", "infra3, Site B, stopped"],
+    distance: ["2 ms", "succeeded in 2 ms", "infra3, Site B, stopped", /C ?30 ms/],
   },
   "forced-recovery": {
     force: ["The first value, 1", "The read returned x=1", /infra1: [^;]*x=3/],
-    even: ["x=1", "The read returned x=1", "infra3: x=1 (term 2, committed);"],
+    even: ["x=1", "The read returned x=1", /infra3: x=1 [^;=]*;/],
     split: ["Only site B", "infra4, Site B, leader", ...each([1, 2, 3], ", Site A, removed")],
   },
   "tie-breaker": {
@@ -139,16 +140,16 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     leader: ["About 50 ms", /succeeded in 5\d ms/, "infra3, leader"],
   },
   "stale-leader": {
-    two: ["", "Got x=7. Stale: x=8 was already committed", "infra5: x=7 (term 2, committed) |"],
-    linear: ["A timeout", "The read timed out", "infra1, leader"],
-    write: ["8", "The read returned x=8", /^(?!.*x=9)/],
+    two: ["", "the client read 7, although x is 8", "got x=7, stale", "infra5: x=7 (term 2, committed) |"],
+    linear: ["A timeout", "The read timed out", "infra1, leader", "CheckQuorum is off"],
+    write: ["8", "The read returned x=8", /^(?!.*x=9 \(term)/, "put x=9, ✕ timed out"],
     etcd: ["One side", "Network partition", "infra1, no leader", "infra4, leader"],
   },
   linearizable: {
     points: ["Yes", "The history is linearizable"],
     swapped: ["No", "There is no valid order"],
     unanswered: ["After C's read", "x=0x=2x=1", "The history is linearizable"],
-    "old-leader": ["No", "The read returned x=1", "infra1, leader", "x=2 (term 3, committed)"],
+    "old-leader": ["No", "The read returned x=1", "infra1, leader", "got x=1, stale", "infra3: x is 2"],
   },
   crash: {
     power: ["term vote log snapshot", "infra3, follower, term 2", "infra3: x=1 (term 2) |"],
@@ -180,7 +181,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
   membership: {
     two: ["They time out", "The write timed out", "infra2, not started"],
     learner: ["Only the write", "The change was rejected", "x=2 (term 2, committed)", "infra2, not started"],
-    promote: ["", "Both members are connected"],
+    promote: ["", "infra2, follower"],
     replace: ["remove add start", "succeeded", "infra4, follower", /^(?!.*infra3)/],
     silent: ["It accepts, and writes stop", "infra4, not started", "The write timed out", NO_QUORUM],
   },
@@ -208,15 +209,14 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     kill: ["It succeeds", "succeeded", "infra2, stopped", "The proxy is gone"],
   },
   leases: {
-    expire: ["When its time runs out", "key deleted", "leaseRevoke"],
+    expire: ["When its time runs out", "key deleted", "infra1: no api/2"],
     leader: ["6 seconds", "The lease has 6 s left"],
     replay: ["Three", "green, red, white"],
     compacted: ["An error message", "The watch failed"],
     race: ["One", "The comparison failed", "limit=15"],
   },
-  "committed-gone": { only: ["", "The read returned x=1", ...each([1, 2], ", stopped")] },
   "longest-outage": { only: ["", "cut in one direction", "infra1, no leader", "infra3, leader"] },
-  "no-leader": { only: ["", "The write timed out", ...each([1, 2, 3, 4, 5], ", no leader")] },
+  "no-leader": { only: ["", "timed out", "in groups of 2, 1, 1 and 1"] },
 };
 
 /** @returns how the step's answer or its final picture differs from the table. */

@@ -9,6 +9,7 @@ import type { Language } from "#core/base/language.ts";
 import { type Lesson, type LessonStep, parseScenario } from "#core/teaching/lessons/mod.ts";
 import { readCourse } from "#lessons/course.ts";
 import { lessonHash } from "#web/addresses/lessons.ts";
+import { DOUBLE_TAP_MS, DOUBLE_TAP_PIXELS } from "#web/pages/lessons/double_tap.ts";
 import { browserTest, listenForComplaints, newVisitor } from "../../support/browser.ts";
 import { readScreen, type Screen, type Spot } from "./screen.ts";
 import { pictureFaults } from "./final_pictures.ts";
@@ -115,8 +116,14 @@ async function guess(page: Page, { state, inputs }: Screen, { predictions }: Les
   }
 }
 
-function press(page: Page, { x, y }: Spot): Promise<void> {
-  return page.viewportSize()!.width === SCREENS.phone.viewport.width
-    ? page.touchscreen.tap(x, y)
-    : page.mouse.click(x, y);
+const lastTaps = new WeakMap<Page, Spot & { readonly atMs: number }>();
+
+async function press(page: Page, { x, y }: Spot): Promise<void> {
+  if (page.viewportSize()!.width !== SCREENS.phone.viewport.width) return await page.mouse.click(x, y);
+  // The page ignores the second half of a double tap, and only time tells it from a new tap.
+  const last = lastTaps.get(page);
+  const isSameSpot = last !== undefined && Math.hypot(x - last.x, y - last.y) < 2 * DOUBLE_TAP_PIXELS;
+  if (isSameSpot) await page.waitForTimeout(Math.max(0, last.atMs + DOUBLE_TAP_MS - performance.now()));
+  await page.touchscreen.tap(x, y);
+  lastTaps.set(page, { x, y, atMs: performance.now() });
 }

@@ -45,7 +45,7 @@ for (const [language, words] of Object.entries(ROUTE)) {
         onScreen: async ({ step, phase, action }) => {
           assert.doesNotMatch((await texts("main"))[0]!, words.site);
           if (phase === "revealed") taught[step] = await texts("[data-sizes] .current td");
-          if (action?.goal === "busy") taught["copies"] = await texts("[data-copies]");
+          if (action?.goal === "heavy") taught["copies"] = await texts("[data-copies]");
           if (action?.goal) assert.ok(await page.locator("[data-premise]").isVisible());
         },
       });

@@ -14,7 +14,7 @@ pageTest(
   async ({ page, url }) => {
     await page.goto(`${url}#/learn/tolerance/messages`);
     await answer(page, lesson.steps.at(-1)!);
-    for (const goal of ["busy", "heavy"]) await page.locator(`[data-goal=${goal}]`).click();
+    for (const goal of ["heavy", "usual"]) await page.locator(`[data-goal=${goal}]`).click();
     await page.getByRole("button", { name: "Finish" }).click();
 
     for (const [choice, placement] of [["five", "2+2+1"], ["three", "1+1+1"]]) {

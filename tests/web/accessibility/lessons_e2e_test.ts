@@ -32,7 +32,7 @@ browserTest("the lessons break no rule of axe", "blank", async ({ page, url }) =
 
   await page.goto(`${url}#/learn/commit/keep`);
   await page.getByRole("button", { name: "infra5: Campaign" }).press("Enter");
-  await page.locator("[data-vote=longer]").first().waitFor();
+  await page.locator(".deciding").first().waitFor();
   await checkAxe(page);
 
   await page.goto(`${url}#/learn/tolerance`);

@@ -5,6 +5,7 @@ import { guideAddress, lessonHash, lessonPosition, numberedOf } from "../../addr
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
 import type { LessonSession } from "./lesson_session.svelte.ts";
+import { leftStepsOf } from "./left_steps.ts";
 import { nextPages } from "./next_pages.ts";
 import NextOnPath from "./NextOnPath.svelte";
 import RealCommands from "./start/RealCommands.svelte";
@@ -51,7 +52,11 @@ const recalled = $derived(
 <ul class="links plain-list text-md">
   {#if guide}<li><a href={guide}>{text.guide}</a></li>{/if}
   {#each ways as { name, hash } (name)}<li><a data-way={name} href={hash}>{text.ways[name]}</a></li>{/each}
-  <li><a href={lessonHash(lesson, lesson.steps[0]!.id)}>{text.again}</a></li>
+  <li>
+    <a href={lessonHash(lesson, lesson.steps[0]!.id)} onclick={() => leftStepsOf(lesson).clear()}>
+      {text.again}
+    </a>
+  </li>
 </ul>
 
 <style>

@@ -19,6 +19,7 @@ import type { LessonSession } from "./lesson_session.svelte.ts";
 import type { LessonTable } from "./lesson_table.ts";
 import MovesPicture from "./moves/MovesPicture.svelte";
 import ClusterPicture from "./picture/ClusterPicture.svelte";
+import { shortWindow } from "./picture/compact.ts";
 import ProxyPicture from "./ProxyPicture.svelte";
 import StartPicture from "./start/StartPicture.svelte";
 import StepDots from "./StepDots.svelte";
@@ -38,7 +39,7 @@ const page = getPage();
 
 const TABLES = { starts: StartPicture, sizes: SizesTable };
 /** In a shorter window, the timeline is hidden to leave space for the question. */
-const TIMELINE_HEIGHT_MIN = 720;
+const TIMELINE_HEIGHT_MIN = { plain: 720, withLogs: 880 };
 
 const { lesson, view } = $derived(lessonSession);
 let showsAccount = $state(false);
@@ -51,13 +52,23 @@ const hasMoreControls = $derived(step !== null && pointsAtMembers);
 /** The fault tolerance table closes the lesson on sizes. */
 const hasFigure = $derived(step !== null || table === "sizes");
 const hasProxy = $derived(step?.goals.some(({ commands }) => commands[0]!.name === "proxy"));
+const hasLowerLayers = $derived(Boolean(step?.shows.logs || step?.shows.gauge || step?.shows.keys.length));
 const hasTimeline = $derived(
   table === null &&
     !page.phone &&
-    (innerHeight.current ?? 0) >= TIMELINE_HEIGHT_MIN &&
+    (innerHeight.current ?? 0) >= TIMELINE_HEIGHT_MIN[hasLowerLayers ? "withLogs" : "plain"] &&
     words !== undefined &&
     (words.earlier.length > 0 || (view.reachedCount > 0 && step!.goals.length > 1)),
 );
+/** A short phone cannot fit everything. Its page scrolls as a whole, so that the picture is never cut off. */
+const flows = $derived(page.phone && shortWindow.current && (table === null || table === "sizes"));
+const screenName = $derived(`${view.stepIndex} ${view.phase}`);
+
+/** Each new screen begins at the top, where the picture is. */
+function showsPicture(main: HTMLElement): void {
+  void screenName;
+  main.scrollTop = 0;
+}
 </script>
 
 {#if page.phone}
@@ -71,7 +82,12 @@ const hasTimeline = $derived(
   </header>
 {:else if hasMoreControls}<TopBarContent><AllControls /></TopBarContent>{/if}
 <div class="page-layout">
-  <main class={view.phase} class:alone={!hasFigure || table === "nothing"} data-table={table}>
+  <main
+    class={view.phase}
+    class:flows
+    {@attach showsPicture}
+    class:alone={!hasFigure || table === "nothing"}
+    data-table={table}>
     <LessonPanel {lessonSession} {text} />
     {#if hasFigure}
       {#key step}
@@ -81,12 +97,10 @@ const hasTimeline = $derived(
             <div class="drawing scrolls" tabindex={table === null || table === "moves" ? undefined : 0}>
               {#if table === null}
                 <ClusterPicture {lessonSession} step={step!} {text} />
-                {#if hasProxy && view.phase !== "asking"}<ProxyPicture
-                    crowd={lessonSession.figures.crowd}
-                    words={text.crowd} />{/if}
+                {#if hasProxy}<ProxyPicture crowd={lessonSession.figures.crowd} words={text.crowd} />{/if}
                 <WhatIfCard />
                 {#if view.phase === "revealed" && !step!.showsServers}
-                  <details class="mt-8" bind:open={showsAccount}>
+                  <details class="mt-8" class:crowded={hasLowerLayers} bind:open={showsAccount}>
                     <summary class="accent-text size-md">{page.text.watch.account}</summary>
                     {#if showsAccount}<div class="happened flex-column"><WhatHappened /></div>{/if}
                   </details>
@@ -194,6 +208,14 @@ main {
     flex: 1 0 auto;
     order: 1;
   }
+  main.flows {
+    gap: var(--s-4);
+  }
+  .flows > :global(section.lesson) {
+    --option-size: var(--t-md);
+    --question-size: 1em;
+  }
+  .flows .figure,
   .done .figure {
     flex: none;
   }
@@ -202,6 +224,12 @@ main {
   }
   .label {
     font-size: var(--t-sm);
+  }
+}
+/* The explanation needs the room. "All controls" still has the account. */
+@media (max-width: 799.9px) and (max-height: 819.9px) {
+  .crowded {
+    display: none;
   }
 }
 </style>

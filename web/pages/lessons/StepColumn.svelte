@@ -13,7 +13,7 @@ import {
   type PredictionAnswer,
   shuffledOptions,
 } from "#core/teaching/lessons/mod.ts";
-import { lessonHash } from "../../addresses/lessons.ts";
+import { LESSON_END, lessonHash } from "../../addresses/lessons.ts";
 import { getExplain } from "../../kit/prose/explain.svelte.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { LearnStrings } from "./en.ts";
@@ -85,15 +85,17 @@ function submit(event?: SubmitEvent): void {
 function goOn(): void {
   const [opened, { scope }] = [lessonSession, page.router];
   opened.next();
-  scope.go(lessonHash(opened.lesson, opened.view.step?.id));
+  scope.go(lessonHash(opened.lesson, opened.view.step?.id ?? LESSON_END));
 }
 
 function tryAgain(): void {
   wantsMore = false;
-  lessonSession.goTo(view.stepIndex);
+  lessonSession.tryAgain();
 }
 
-const hasTallPicture = $derived(step.shows !== null || step.showsBallot || lesson.sizes.length > 0);
+const hasTallPicture = $derived(
+  step.shows.logs !== null || step.shows.clients !== null || step.showsBallot || lesson.sizes.length > 0,
+);
 /** The options have little room. */
 const isCrowded = $derived(
   predictions.length > 1 || (page.phone && (phase === "revealed" || !view.hasCluster || hasTallPicture)),
@@ -233,10 +235,33 @@ form :global(.minor:hover) {
   .unfolded {
     height: 55dvh;
   }
+  :global(.flows) .room {
+    height: auto;
+  }
+  :global(.flows) .asks::before {
+    content: none;
+  }
+  :global(.flows) form {
+    display: contents;
+  }
+  :global(.flows) .actions:has(.btn) {
+    position: sticky;
+    bottom: calc(-1 * var(--s-12));
+    margin-bottom: calc(-1 * var(--s-12));
+    padding-block: var(--s-8);
+    background: var(--panel);
+  }
   .room.free {
     flex: none;
     height: auto;
     margin-bottom: 0;
+  }
+  /* On a short screen, the moves and their result come first, and the story scrolls. */
+  :global(.running) .free .story {
+    max-height: max(4.4em, 100dvh - 600px);
+  }
+  h1 {
+    --title-size: min(var(--t-xl), 5.3vw);
   }
   form.free {
     position: sticky;
@@ -248,6 +273,7 @@ form :global(.minor:hover) {
     background: var(--panel);
   }
   .story {
+    font-size: clamp(var(--t-sm), 4.1vw, var(--option-size));
     line-height: 1.45;
   }
   .revealed {

@@ -2,6 +2,7 @@
 // each lesson is in the lesson's folder.
 
 import { extraLabels } from "#web/app/extras.ts";
+import { sceneEn } from "./picture/en.ts";
 import { movesEn } from "./moves/en.ts";
 import { yourTurnEn } from "./your_turn/en.ts";
 import { sizesEn } from "./sizes/en.ts";
@@ -62,8 +63,8 @@ export const learnEn = {
   story: "About this step",
   background: "Background",
   getFlotilla: "How to get Flotilla",
-  newCluster: "New cluster for this step",
-  newClusters: "New clusters for this step",
+  newCluster: "New cluster",
+  newClusters: "New clusters",
   timeline: "What has happened",
   rigged: (what: string) => `Scripted setup: ${what}`,
   commit: "Test my prediction",
@@ -118,6 +119,7 @@ export const learnEn = {
     running: "running",
     isolated: "isolated",
     refused: "won't start",
+    forced: "forced",
     wiped: "empty disk",
     removed: "removed",
     notStarted: "not started",
@@ -139,9 +141,7 @@ export const learnEn = {
     alarm: "NOSPACE alarm",
     file: (kib: number) => `file ${kib} KiB`,
     inUse: (kib: number) => `in use ${kib} KiB`,
-    logKey: "Logs on disk. t2: term 2. Dashed: not known to be committed.",
     saving: "saving…",
-    snapshot: "snapshot",
     entry: (label: string, term: number, state: "writing" | "stored" | "committed") =>
       `${label} (term ${term}${
         { writing: ", not on disk yet", stored: "", committed: ", committed" }[state]
@@ -150,9 +150,7 @@ export const learnEn = {
   state: {
     leads: (name: string) => `${name} is the leader.`,
     reaches: (count: number, { all, hasLearners }: { all: number; hasLearners: boolean }) =>
-      `${count < all ? `${count} of ${all}` : all === 2 ? "Both" : `All ${all}`} ${
-        hasLearners ? "voters" : "members"
-      } are connected.`,
+      `${count} of ${all} ${hasLearners ? "voters" : "members"} are connected.`,
     alone: "It is the only voter.",
     servers: (count: number): string =>
       ["No server is running.", "One server is running.", "Two servers are running."][count] ??
@@ -203,7 +201,6 @@ export const learnEn = {
   ways: {
     title: "Or try",
     titleAtEnd: "What next",
-    "committed-gone": "A challenge: make a committed entry disappear",
     "longest-outage": "A challenge: the longest outage from one partition",
     "no-leader": "A challenge: no leader although a majority is running",
     gallery: "Raft bug gallery: see what breaks without each rule",
@@ -230,6 +227,7 @@ export const learnEn = {
   },
   machines: startEn,
   sizes: sizesEn,
+  scene: sceneEn,
   moves: movesEn,
   yourTurn: yourTurnEn,
   /** Clients that watch a key, with and without a proxy. */

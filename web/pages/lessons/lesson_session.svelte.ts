@@ -18,8 +18,7 @@ import {
   ScenarioError,
 } from "#core/teaching/lessons/mod.ts";
 import { questionFromWords } from "#core/teaching/what_if/named_question.ts";
-import type { MemberId } from "#core/base/ids.ts";
-import type { Member } from "#core/member/member.ts";
+import type { Scene, SceneSettings } from "#core/teaching/lessons/scene/scene.ts";
 import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
 import { printPlacement, printRoundTrips } from "#core/cluster/sites/placement_text.ts";
@@ -33,6 +32,9 @@ import type { Session } from "#web/watch/session.svelte.ts";
 import type { StageOwner } from "#web/watch/player/runs.svelte.ts";
 import { isLessonCommand } from "./command_kinds.ts";
 import { CommandPlayer, type CommandResult } from "./command_player.ts";
+import { FilmPlayer } from "./film_player.svelte.ts";
+import { asLeft, leftStepsOf } from "./left_steps.ts";
+import { tableOf } from "./lesson_table.ts";
 import { GoalPace } from "./goal_pace.ts";
 import { LessonFigures } from "./lesson_figures.svelte.ts";
 import { LessonStage } from "./lesson_stage.ts";
@@ -45,11 +47,14 @@ import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 
 /** "Show me" rests this long on each result before it presses the next button. */
 const BETWEEN_GOALS_MS = 1_200;
+/** The longest film of a free move, and of a scripted goal. */
+const [MOVE_FILM_MS, GOAL_FILM_MS] = [2_400, 5_000];
 
 export class LessonSession implements StageOwner {
   readonly lesson: Lesson;
   readonly progress: CourseProgress;
   readonly comparison: SizeComparison;
+  readonly film = new FilmPlayer();
   figures = $state.raw(new LessonFigures());
   view: LessonView;
   /** A goal is being played. */
@@ -116,15 +121,13 @@ export class LessonSession implements StageOwner {
   }
 
   /** Sets the stage for the requested step, or for the one at which the reader left the lesson. */
-  begin(stepId: string | null): void {
+  begin(stepIndex: number | null): void {
     const { steps } = this.lesson;
-    const asked = steps.findIndex(({ id }) => id === stepId);
-    if (asked >= 0 && asked !== this.#run.stepIndex) this.#run.goTo(asked);
-    if (this.#run.phase === "done") this.#run.goTo(0);
-    const isRevealed = this.#run.phase === "revealed";
-    this.#rebuild(isRevealed ? this.#run.step!.goals.length : 0);
-    // The reader's own moves are not stored.
-    if (isRevealed) this.#followAdvice();
+    const startsAgain = stepIndex === null && this.#run.phase === "done";
+    if (startsAgain) leftStepsOf(this.lesson).clear();
+    const index = startsAgain ? 0 : stepIndex ?? this.#run.stepIndex;
+    if (index !== this.#run.stepIndex || leftStepsOf(this.lesson).has(index)) this.goTo(index);
+    else this.#resumeStored();
     // The visitor's own cluster starts with the lesson, so that it has written its disks before the reload.
     if (!steps.some(({ goals }) => goals.some((goal) => pageToVisit(goal) === "page"))) return;
     this.#session.page.act(
@@ -133,6 +136,13 @@ export class LessonSession implements StageOwner {
         this.reportPageAction(["page", "reloaded"]);
       }),
     );
+  }
+
+  #resumeStored(): void {
+    const isRevealed = this.#run.phase === "revealed";
+    this.#rebuild(isRevealed ? this.#run.step!.goals.length : 0);
+    // The reader's own moves are not stored.
+    if (isRevealed) this.#followAdvice();
   }
 
   commit(prediction: string, answer: PredictionAnswer): void {
@@ -153,10 +163,23 @@ export class LessonSession implements StageOwner {
     else this.goTo(this.#run.stepIndex);
   }
 
+  /** Opens a step as the reader left it. */
   goTo(step: number): void {
+    this.#stop();
+    const left = leftStepsOf(this.lesson).get(step);
     this.#run.goTo(step);
     this.#isHinted = false;
-    this.reset();
+    for (const [prediction, answer] of Object.entries(left?.said ?? {})) this.#run.commit(prediction, answer);
+    this.#rebuild(left?.goalCount ?? 0, left?.turns);
+    if (!left?.isExample) return;
+    this.showsExample = true;
+    this.#publish();
+  }
+
+  /** Starts the step again, with its question. */
+  tryAgain(): void {
+    leftStepsOf(this.lesson).delete(this.#run.stepIndex);
+    this.goTo(this.#run.stepIndex);
   }
 
   /** Starts the experiment over. The prediction stays. */
@@ -212,6 +235,7 @@ export class LessonSession implements StageOwner {
   }
 
   take(turn: Turn): void {
+    this.film.skip();
     if (!this.#attempt?.canTake(turn)) return;
     const { turns, isRefusal } = this.#attempt.state;
     // The conclusion of an impossible goal describes a refusal, so the picture has to show one.
@@ -221,8 +245,16 @@ export class LessonSession implements StageOwner {
       return;
     }
     if (this.#run.hasStrayed || this.#nowMs !== this.#pausedAtMs) this.#rebuild(0, turns);
-    this.#takeAtOnce(turn);
+    const attempt = this.#attempt;
+    const beginFilm = () => this.#stage.beginFilm(this.#sceneSettings);
+    this.#stage.scripted(() => attempt.take(turn, this.#session.page.reducedMotion ? undefined : beginFilm));
+    const shots = this.#stage.endFilm();
     this.#showAttempt();
+    this.film.play(shots, MOVE_FILM_MS, () => {
+      if (attempt.state.stage !== "reached") return;
+      this.#run.conclude();
+      this.#publish();
+    });
   }
 
   undo(): void {
@@ -283,6 +315,7 @@ export class LessonSession implements StageOwner {
   /** Jumps to the end of the goal that is being played. */
   hurry(): void {
     this.#player.hurry();
+    this.film.skip();
   }
 
   /** "Show me" cannot act outside this page. */
@@ -304,8 +337,7 @@ export class LessonSession implements StageOwner {
   async #playGoal(commands: readonly ParsedCommand[]): Promise<boolean> {
     clearTimeout(this.#showTimer);
     this.playing = true;
-    this.#pace.start();
-    const result = await this.#player.play(commands, this.#session.page.reducedMotion);
+    const result = await this.#playCommands(commands);
     if (result === null) return false;
     // The step can do without the card, if it fails to load.
     if (commands[0]?.name === "ask") await this.#showAnswerTo(commands[0]).catch(() => {});
@@ -317,6 +349,22 @@ export class LessonSession implements StageOwner {
     return true;
   }
 
+  /** The lesson's own picture shows a film. The playground, the tables and a chosen speed follow the clock. */
+  async #playCommands(commands: readonly ParsedCommand[]): Promise<CommandResult | null> {
+    const { page, player } = this.#session;
+    const hasPicture = !page.settings.allControls && tableOf(this.lesson, this.#run.stepIndex) === null;
+    if (!hasPicture || !player.isAutoSpeed || page.reducedMotion) {
+      this.#pace.start();
+      return await this.#player.play(commands, page.reducedMotion);
+    }
+    this.#stage.beginFilm(this.#sceneSettings);
+    const result = await this.#player.play(commands, true);
+    if (result === null) return null;
+    const shots = this.#stage.endFilm();
+    const isComplete = await new Promise<boolean>((resolve) => this.film.play(shots, GOAL_FILM_MS, resolve));
+    return isComplete ? result : null;
+  }
+
   #endGoal(): void {
     this.#outcomes = [...this.#outcomes.slice(0, this.#run.reachedCount), this.#latest];
     this.#run.endGoal();
@@ -325,6 +373,8 @@ export class LessonSession implements StageOwner {
   #stop(): void {
     clearTimeout(this.#showTimer);
     this.#player.stop();
+    this.#stage.endFilm();
+    this.film.cancel();
     this.#pace.stop();
     this.#run.abandonGoal();
     this.playing = false;
@@ -338,10 +388,15 @@ export class LessonSession implements StageOwner {
     this.#publish();
   }
 
-  /** Frames do not carry a database's size. Null for a member that is not running. */
-  databaseOf(id: MemberId): Member["database"] | null {
-    const sim = this.#stage.runner.cluster?.sim;
-    return sim?.ids.includes(id) ? sim.member(id).member?.database ?? null : null;
+  /** What the picture draws now. */
+  get scene(): Scene {
+    return this.film.shot?.scene ?? this.#stage.scene(this.#sceneSettings);
+  }
+
+  get #sceneSettings(): SceneSettings {
+    const { step, startMs } = this.view;
+    const { shows } = step ?? this.lesson.steps.at(-1)!;
+    return { shows, startMs };
   }
 
   /** The virtual time for which the current goal has been playing. */
@@ -454,6 +509,7 @@ export class LessonSession implements StageOwner {
       );
     } else if (kind === "act" || kind === "asked" || kind === "cluster") {
       // An action of several parts, such as failing a site, is complete before any time passes.
+      this.film.skip();
       this.#stage.cluster?.resumeClock();
       this.#pace.explore();
     }
@@ -462,6 +518,7 @@ export class LessonSession implements StageOwner {
   #publish(): void {
     this.figures.update(this.#stage.runner.starts);
     this.view = this.#currentView();
+    leftStepsOf(this.lesson).set(this.view.stepIndex, asLeft(this.view, this.showsExample));
     void this.progress.save(this.#run.progress(), this.#run.phase === "done");
   }
 
@@ -482,7 +539,7 @@ export class LessonSession implements StageOwner {
       run: this.#stage.cluster?.frame.run,
       hasCluster: this.#stage.cluster !== null,
       isNewCluster: reachedCount === 0 && !hasStrayed && replacesCluster(this.lesson, stepIndex),
-      startMs: this.#startMs,
+      startMs: this.#attempt?.startMs ?? this.#startMs,
     };
   }
 }

@@ -6,10 +6,12 @@ import {
   type LessonMoment,
   parseCommand,
   parseScenario,
-  RecordedRun,
   RunReporter,
   ScenarioRunner,
 } from "#core/teaching/lessons/mod.ts";
+import { FilmRecorder, type Shot } from "#core/teaching/lessons/scene/film.ts";
+import { FilmedRun } from "#core/teaching/lessons/scene/filmed_run.ts";
+import { type Scene, sceneOf, type SceneSettings } from "#core/teaching/lessons/scene/scene.ts";
 import type { Account } from "#core/cluster/account/account.ts";
 import { planOf } from "#core/cluster/sim/sim_settings.ts";
 import { type RunListener, type RunOrigin, SimRun } from "#core/cluster/timeline/run.ts";
@@ -32,6 +34,7 @@ export class LessonStage {
   #handle: StageHandle | null = null;
   #runner: ScenarioRunner;
   #cluster: SimulatedCluster | null = null;
+  #run: FilmedRun | null = null;
   #recorded: AccountedRun | null = null;
   /** The run that the next cluster repeats; null for a cluster that starts from its plan. */
   #repeated: RunOrigin | null = null;
@@ -65,6 +68,32 @@ export class LessonStage {
   /** "What happened" on the newest cluster, whether or not it is on the stage. */
   get account(): Account {
     return accountOf(this.#recorded!);
+  }
+
+  /** The scene on the stage. Of the past and of other runs, only the frame is known. */
+  scene(settings: SceneSettings): Scene {
+    const { frame, player } = this.#settings.session;
+    const cluster = this.#cluster;
+    const isPresent = cluster !== null && player.lane.cluster === cluster && !player.isPast;
+    if (!isPresent) return { frame, clients: [], stores: new Map() };
+    return sceneOf(this.#runner.cluster!, cluster.frame, settings);
+  }
+
+  /** Records what commands do to the newest cluster, until `endFilm`. */
+  beginFilm(settings: SceneSettings): void {
+    const [run, cluster, scripted] = [this.#run!, this.#cluster!, this.#runner.cluster!];
+    cluster.pauseClock();
+    run.recorder = new FilmRecorder(run.sim, () => {
+      cluster.caughtUp();
+      return sceneOf(scripted, cluster.frame, settings);
+    });
+  }
+
+  /** Empty if nothing was being recorded. */
+  endFilm(): readonly Shot[] {
+    const shots = this.#run?.recorder?.finish() ?? [];
+    if (this.#run) this.#run.recorder = null;
+    return shots;
   }
 
   acquire(signal: AbortSignal): StageHandle {
@@ -139,6 +168,7 @@ export class LessonStage {
     const { session, onMoment } = this.#settings;
     return new ScenarioRunner({
       onMoment: (moment) => {
+        this.#run?.recorder?.observe(moment.what);
         if (!this.#isBeforeExperiment) onMoment(moment);
       },
       carry: (plan, journal) => {
@@ -154,7 +184,8 @@ export class LessonStage {
         this.#cluster.pauseClock();
         // A pace that the reader chose is kept.
         if (!session.player.isAutoSpeed) this.#cluster.speed(session.player.frame.clock.scale);
-        return new RecordedRun(run, reporter);
+        this.#run = new FilmedRun(run, reporter);
+        return this.#run;
       },
     });
   }

@@ -5,22 +5,22 @@ import { hashOf, PAGE_NAMES } from "#web/app/router.ts";
 import { lessonHash } from "../../addresses/lessons.ts";
 import { setupHash } from "../setup/sections.ts";
 
-const CHALLENGES = ["committed-gone", "longest-outage", "no-leader"] as const;
+const CHALLENGES = ["longest-outage", "no-leader"] as const;
 
 /** By lesson number; 0 is for unnumbered lessons. Lessons that are not listed get a default. */
 const SUGGESTIONS: Readonly<Record<number, readonly string[]>> = {
   1: ["play", "playground", "write"],
   2: ["play", "gallery", "write"],
-  3: ["play", "committed-gone", "write"],
+  3: ["play", "write"],
   4: ["no-leader", "playground"],
   8: ["play", "longest-outage", "gallery", "write"],
-  9: ["committed-gone", "gallery"],
+  9: ["no-leader", "gallery"],
   10: ["setup", "check", "attach"],
   11: ["setup", "attach"],
   12: ["incidents", "playground", "setup"],
   13: ["attach", "playground"],
-  14: ["incidents", "playground", "attach", "committed-gone", "gallery", "write"],
-  15: ["play", "committed-gone", "gallery"],
+  14: ["incidents", "playground", "attach", "gallery", "write"],
+  15: ["play", "gallery"],
   16: ["play", "possible", "gallery"],
   17: ["playground", "gallery"],
   18: ["gallery", "incidents"],

@@ -3,8 +3,9 @@
 import { type Lesson, OWN_CLUSTER } from "#core/teaching/lessons/course/lesson.ts";
 import { withDesign } from "#core/teaching/lessons/course/own_design.ts";
 import type { Scope } from "#web/app/router.svelte.ts";
+import { hashOf } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
-import { stepNamed } from "../../addresses/lessons.ts";
+import { LESSON_END, lessonNameOf, stepNamed } from "../../addresses/lessons.ts";
 import { LessonSession } from "./lesson_session.svelte.ts";
 import type { CourseProgress } from "./progress.svelte.ts";
 import { ownPlacement } from "./your_turn/attempts.ts";
@@ -20,8 +21,9 @@ export function enterLesson(
 ): void {
   const { place: { path, query }, signal } = scope;
   const lesson = named.slug === OWN_CLUSTER ? withOwnDesign(named, progress, query) : named;
-  const step = stepNamed(lesson, path);
-  if (step === null && path.length > 1) session.page.reportUnknown(["learn", ...path]);
+  const step = stepIndexIn(path, { lesson, progress });
+  const isUnknown = step === null && path.length > 1 && path[1] !== LESSON_END;
+  if (isUnknown) session.page.reportUnknown(["learn", ...path]);
   if (current?.lesson !== lesson) {
     // A drawer left open in the playground would take the space of the question.
     session.drawers.open = [];
@@ -31,10 +33,23 @@ export function enterLesson(
     current.begin(step);
   } else {
     current.enter(signal);
-    if (step === null || step === current.view.step?.id) current.show();
-    else current.goTo(lesson.steps.findIndex(({ id }) => id === step));
+    if (step === null || step === current.view.stepIndex) current.show();
+    else current.goTo(step);
   }
   if (session.page.phone) session.panels.phoneTab = "lesson";
+  if (step !== null || isUnknown) return;
+  // A lesson's own address means "where I was". Back needs one that keeps its meaning.
+  scope.replace(hashOf("learn", query, [lessonNameOf(lesson), current.view.step?.id ?? LESSON_END]));
+}
+
+/** The conclusion comes after the last step, and opens only for a reader who has finished the lesson. */
+function stepIndexIn(
+  path: readonly string[],
+  { lesson, progress }: { lesson: Lesson; progress: CourseProgress },
+): number | null {
+  if (path[1] === LESSON_END && progress.records.get(lesson.slug)?.done) return lesson.steps.length;
+  const named = stepNamed(lesson, path);
+  return named === null ? null : lesson.steps.findIndex(({ id }) => id === named);
 }
 
 /** The open lesson stays while its design is the same. */

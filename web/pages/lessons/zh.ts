@@ -3,6 +3,7 @@
 import { extraLabels } from "#web/app/extras.ts";
 import { startZh } from "./start/zh.ts";
 import type { LearnStrings } from "./en.ts";
+import { sceneZh } from "./picture/zh.ts";
 import { movesZh } from "./moves/zh.ts";
 import { yourTurnZh } from "./your_turn/zh.ts";
 import { sizesZh } from "./sizes/zh.ts";
@@ -111,6 +112,7 @@ export const learnZh: LearnStrings = {
     running: "运行中",
     isolated: "被隔离",
     refused: "拒绝启动",
+    forced: "强制重建",
     wiped: "磁盘已清空",
     removed: "已移除",
     notStarted: "未启动",
@@ -131,16 +133,14 @@ export const learnZh: LearnStrings = {
     alarm: "NOSPACE 告警",
     file: (kib) => `文件 ${kib} KiB`,
     inUse: (kib) => `已用 ${kib} KiB`,
-    logKey: "磁盘上的日志。t2 即任期 2；虚线：尚不知是否已提交。",
     saving: "写盘中…",
-    snapshot: "快照",
     entry: (label, term, state) =>
       `${label}（任期 ${term}${{ writing: "，尚未落盘", stored: "", committed: "，已提交" }[state]}）`,
   },
   state: {
     leads: (name) => `${name} 是领导者。`,
     reaches: (count, { all, hasLearners }) =>
-      `${all} 个${hasLearners ? "投票" : ""}成员${count === all ? "全部" : `中有 ${count} 个`}连通。`,
+      `${all} 个${hasLearners ? "投票" : ""}成员中有 ${count} 个连通。`,
     servers: (count) => count === 0 ? "没有服务器在运行。" : `有 ${count} 台服务器在运行。`,
     alone: "它是唯一的投票成员。",
     stale: (name) => `${name} 仍以为自己是领导者。`,
@@ -177,7 +177,6 @@ export const learnZh: LearnStrings = {
   ways: {
     title: "延伸学习",
     titleAtEnd: "接下来可以",
-    "committed-gone": "挑战：让已提交的条目消失",
     "longest-outage": "挑战：只切断一次，停机最久",
     "no-leader": "挑战：多数成员都在，却没有领导者",
     gallery: "Raft 错误实现：拿掉一条规则，看什么会坏",
@@ -203,6 +202,7 @@ export const learnZh: LearnStrings = {
   },
   machines: startZh,
   sizes: sizesZh,
+  scene: sceneZh,
   moves: movesZh,
   yourTurn: yourTurnZh,
   crowd: {

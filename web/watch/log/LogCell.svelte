@@ -4,7 +4,14 @@
 import type { LogCell } from "#core/member/view/view.ts";
 import { type CellSize, TWO_LINES_HEIGHT_MIN } from "./log_layout.ts";
 
-let { cell, command, size }: { cell: LogCell; command: string; size: CellSize } = $props();
+interface Props {
+  readonly cell: LogCell;
+  readonly command: string;
+  readonly size: CellSize;
+  /** In a low and wide cell, the command stands beside the term. */
+  readonly isInline?: boolean;
+}
+let { cell, command, size, isInline = false }: Props = $props();
 
 const INSET = 0.8;
 const { width, height } = $derived(size);
@@ -22,7 +29,7 @@ const hasCommand = $derived(height >= TWO_LINES_HEIGHT_MIN);
     rx="3" />
   {#if cell.safety === "applied"}<path class="cell-corner" d="M{width - 8} 1h7v7Z" />{/if}
   <text class="cell-term" class:on={isFilled} x={width / 2} y={height / 2 + (hasCommand ? -2 : 4.5)}>
-    {cell.term}
+    {cell.term}{#if isInline}<tspan dx="3" font-size="0.92em" font-weight="400">{command}</tspan>{/if}
   </text>
   {#if hasCommand}<text class="cell-op" class:on={isFilled} x={width / 2} y={height / 2 + 11}>
       {command}

@@ -5,7 +5,7 @@ import { getPage } from "#web/app/page.svelte.ts";
 import { type CellSize, TWO_LINES_HEIGHT_MIN } from "./log_layout.ts";
 import type { Fold } from "./log_slots.ts";
 
-let { fold, size }: { fold: Fold; size: CellSize } = $props();
+let { fold, size, isInline = false }: { fold: Fold; size: CellSize; isInline?: boolean } = $props();
 
 const page = getPage();
 const text = $derived(page.text.matrix);
@@ -21,6 +21,7 @@ const words = $derived.by(() => {
   const termRange = oldest === newest ? `${oldest}` : `${oldest}–${newest}`;
   const heading = kind === "snapshot" ? text.snapshot : termRange;
   if (count === 1 && !isPartial) return [heading];
+  if (isInline) return [`${heading} (${count})`];
   return height >= TWO_LINES_HEIGHT_MIN ? [heading, `(${count})`] : [`(${count})`];
 });
 const stripeWidth = $derived((width - 4) / terms.length);

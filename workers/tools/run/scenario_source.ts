@@ -29,8 +29,12 @@ const SCENARIO_FILE = {
  */
 export function loadScenario(name: string): Scenario | null {
   if (/^lesson:/i.test(name)) {
-    const asked = lessonName(name.toLowerCase().slice("lesson:".length)),
-      moved = mergedInto(asked.split("/"));
+    const asked = lessonName(name.toLowerCase().slice("lesson:".length));
+    // A challenge that has left the page keeps its own scenario.
+    const hasScenario = [...stepScenarios().keys()].some((step) =>
+      step === asked || step.startsWith(`${asked}/`)
+    );
+    const moved = hasScenario ? null : mergedInto(asked.split("/"));
     const step = moved ? `${moved.name}/${moved.step}` : asked, claim = CLAIMS[step];
     return { name, text: [stepText(step), ...claim?.moreLines ?? []].join("\n\n"), claim };
   }

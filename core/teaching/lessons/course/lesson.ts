@@ -80,11 +80,31 @@ export interface Goal {
 }
 
 /** The entries that the picture shows under each member. */
-export type ShownLogs =
-  /** The entries with these indexes, throughout the step. */
-  | { readonly kind: "logs"; readonly from: number; readonly to: number }
-  /** The latest client writes, once the answer is known. */
-  | { readonly kind: "writes" };
+export interface ShownLogs {
+  /** Null: the first entry after those that set up the cluster. */
+  readonly from: number | null;
+  /** Null: the ends of the logs, which are folded if they are long. */
+  readonly to: number | null;
+}
+
+/** What etcd has, and a step can do without. */
+export const DROPPED_RULES = ["checkQuorum", "preVote", "noOp", "oneChangeAtATime", "timers"] as const;
+
+/** What a step's picture draws around the members. */
+export interface Layers {
+  /**
+   * The members, such as `n1`, at which new clients are ready. Without any, the clients of the run's earlier
+   * requests are drawn. Null draws no clients.
+   */
+  readonly clients: readonly string[] | null;
+  readonly logs: ShownLogs | null;
+  /** The keys whose values are drawn in each member's store. */
+  readonly keys: readonly string[];
+  /** One more fact about each member. */
+  readonly gauge: "database" | "lease" | "revisions" | null;
+  /** The rule whose absence changes the step's outcome. */
+  readonly without: typeof DROPPED_RULES[number] | null;
+}
 
 export interface LessonStep {
   readonly id: string;
@@ -95,12 +115,7 @@ export interface LessonStep {
   readonly goals: readonly Goal[];
   /** The reader meets the step's one condition with these moves; null in a scripted step. */
   readonly moves: MoveRules | null;
-  readonly shows:
-    | ShownLogs
-    /** With free moves: the logs from this index to their ends. */
-    | { readonly kind: "ends"; readonly from: number }
-    | { readonly kind: "database" }
-    | null;
+  readonly shows: Layers;
   /** The lesson can be finished without this step. */
   readonly optional: boolean;
   /** The picture shows each member's vote. */

@@ -8,9 +8,10 @@ import { suggestion } from "../scenario_error.ts";
 import { conditionError } from "./condition_table.ts";
 import {
   type Board,
+  DROPPED_RULES,
   isValidAnswer,
+  type Layers,
   type LessonCondition,
-  type LessonStep,
   type Prediction,
   type PredictionAnswer,
   type PredictionKind,
@@ -50,7 +51,7 @@ export interface PlannedStep {
   readonly conditions: LessonCondition[];
   board: Board | null;
   moves: MoveRules | null;
-  shows: LessonStep["shows"];
+  shows: Layers;
   optional: boolean;
   showsBallot: boolean;
   showsVersion: boolean;
@@ -145,7 +146,7 @@ function emptyStep(id: string): PlannedStep {
     conditions: [],
     board: null,
     moves: null,
-    shows: null,
+    shows: { clients: null, logs: null, keys: [], gauge: null, without: null },
     optional: false,
     showsBallot: false,
     showsVersion: false,
@@ -167,7 +168,7 @@ function readStepSetting(
   else if (rest.join() === "ballot") step.showsBallot = true;
   else if (rest.join() === "version") step.showsVersion = true;
   else if (rest.join() === "servers") step.showsServers = true;
-  else step.shows = readShown(rest.join(" "), fail);
+  else step.shows = { ...step.shows, ...readLayer(rest, fail) };
 }
 
 /** Reports missing fields, unknown condition ids and unused `needs:`. */
@@ -200,7 +201,7 @@ function freeStepError({ predictions, conditions }: PlannedStep): string | null 
 
 /** `fail cut then-write one-failure` */
 function readMoves(words: readonly string[], fail: (message: string) => void): MoveRules {
-  const known = [...MOVE_KINDS, "then-write", "one-failure"];
+  const known = [...MOVE_KINDS, "then-write", "one-failure", "from-start"];
   for (const word of words.filter((word) => !known.includes(word))) {
     fail(`there is no move "${word}"${suggestion(word, known)}`);
   }
@@ -210,6 +211,7 @@ function readMoves(words: readonly string[], fail: (message: string) => void): M
     kinds,
     writesAfterMove: words.includes("then-write"),
     isOneFailure: words.includes("one-failure"),
+    isFromStart: words.includes("from-start"),
   };
 }
 
@@ -248,15 +250,30 @@ function readBoard([kind, name = ""]: readonly string[], fail: (message: string)
   return null;
 }
 
-function readShown(text: string, fail: (message: string) => void): LessonStep["shows"] {
-  if (text === "writes" || text === "database") return { kind: text };
-  // "logs 13-"
-  const openFrom = /^logs (?<from>\d+)-$/.exec(text)?.groups?.["from"];
-  if (openFrom !== undefined) return { kind: "ends", from: Number(openFrom) };
-  const [, from = 0, to = 0] = /^logs (\d+)-(\d+)$/.exec(text)?.map(Number) ?? [];
-  if (from >= 1 && from <= to && to - from < SHOWN_ENTRIES_MAX) return { kind: "logs", from, to };
+function readLayer([name, ...words]: readonly string[], fail: (message: string) => void): Partial<Layers> {
+  if (name === "database" || name === "lease" || name === "revisions") return { gauge: name };
+  if (name === "clients" && words.every((word) => /^n\d$/.test(word))) return { clients: words };
+  if (name === "store" && words.length > 0) return { keys: words };
+  const without = DROPPED_RULES.find((rule) => rule === words.join());
+  if (name === "without" && without) return { without };
+  const logs = name === "logs" || name === "writes" ? readLogRange(words.join(" ")) : null;
+  if (logs) return { logs };
   fail(
-    `expected show ballot, show version, show servers, show writes, show database, show logs <first>-, or show logs <first>-<last> with at most ${SHOWN_ENTRIES_MAX} entries`,
+    "expected show ballot, version, servers, database, lease, revisions, clients [<member>…], store <key>…, " +
+      `without ${
+        DROPPED_RULES.join("|")
+      }, or logs [<first>-[<last>]] with at most ${SHOWN_ENTRIES_MAX} entries`,
   );
-  return null;
+  return {};
+}
+
+/** "13-15", "13-" or nothing. */
+function readLogRange(text: string): Layers["logs"] {
+  if (text === "") return { from: null, to: null };
+  const range = /^(?<from>[1-9]\d*)-(?<to>\d*)$/.exec(text)?.groups;
+  if (range === undefined) return null;
+  const from = Number(range["from"]);
+  if (range["to"] === "") return { from, to: null };
+  const to = Number(range["to"]);
+  return from <= to && to - from < SHOWN_ENTRIES_MAX ? { from, to } : null;
 }

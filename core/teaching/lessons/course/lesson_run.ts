@@ -216,9 +216,7 @@ export class LessonRun {
    * @returns whether the reader performed the current goal's action, which begins that goal.
    */
   recognise(moment: LessonMoment): boolean {
-    // In a challenge, the reader's attempt must not set off the rest of the solution.
-    const isChallenge = this.lesson.part === "challenges";
-    const match = matchGoal(isChallenge ? undefined : this.goal?.commands[0], moment);
+    const match = matchGoal(this.goal?.commands[0], moment);
     if (this.#isGoalOpen) {
       // A cut link is reported once for each direction, and a what-if question again by its card.
       this.#hasStrayed ||= match !== null && !(match === "same" && moment.what.kind !== "asked");

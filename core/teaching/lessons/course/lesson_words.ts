@@ -9,7 +9,7 @@ import {
   type PredictionText,
   type StepText,
 } from "./lesson.ts";
-import { GUIDES } from "../moves/guides.ts";
+import { type GoalName, GUIDES } from "../moves/guides.ts";
 import type { Plan, PlannedStep } from "./lesson_plan.ts";
 import {
   CHARACTERS_MAX,
@@ -140,7 +140,7 @@ function readStepText(
 /** The turns that a step with free moves can advise. */
 function hintKeys({ moves, conditions: [condition] }: PlannedStep): readonly string[] {
   if (moves === null || condition === undefined) return [];
-  const verbs = GUIDES[condition.words[0]!]?.verbs ?? [];
+  const verbs = GUIDES[condition.words[0] as GoalName]?.verbs ?? [];
   return condition.impossible ? [...verbs, "concede"] : verbs;
 }
 

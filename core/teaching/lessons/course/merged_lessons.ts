@@ -2,7 +2,8 @@
 
 export interface MergedLesson {
   readonly slug: string;
-  readonly number: number;
+  /** Null for a challenge. */
+  readonly number: number | null;
   /** Its name in addresses. */
   readonly name: string;
   readonly into: { readonly slug: string; readonly name: string; readonly step: string };
@@ -19,6 +20,12 @@ export const MERGED_LESSONS: readonly MergedLesson[] = [
   intoTolerance(5, "odd-sizes", "four"),
   intoTolerance(6, "clean-cut", "half"),
   intoTolerance(7, "cost-of-size", "messages"),
+  {
+    slug: "challenges/committed-gone",
+    number: null,
+    name: "committed-gone",
+    into: { slug: "03-commit", name: "commit", step: "keep" },
+  },
 ];
 
 export interface MovedStep {
@@ -60,6 +67,6 @@ export function mergedInto(
   const found =
     MOVED_STEPS.find(({ from, number, into }) =>
       [nameOf(from), `${parseInt(from)}`].includes(lesson) && [into.step, number?.toString()].includes(step)
-    ) ?? MERGED_LESSONS.find(({ name, number }) => lesson === name || lesson === `${number}`);
+    ) ?? MERGED_LESSONS.find(({ name, number }) => lesson === name || lesson === number?.toString());
   return found?.into ?? null;
 }

@@ -62,7 +62,7 @@ function responseOutcome({ request, response, invokedAtMs, returnedAtMs }: Clien
   }
 }
 
-function pairOf({ key, value }: { readonly key: Uint8Array; readonly value: Uint8Array }): string {
+export function pairOf({ key, value }: { readonly key: Uint8Array; readonly value: Uint8Array }): string {
   const text = fromUtf8(value);
   return `${fromUtf8(key)}=${text.length > VALUE_LENGTH_MAX ? "…" : text}`;
 }

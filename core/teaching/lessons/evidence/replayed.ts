@@ -44,7 +44,7 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
   "meet-the-crew/write": {
     en: "A write through a follower succeeds.",
     zh: "通过跟随者写入成功。",
-    observations: [succeeds("put greeting hello at=follower")],
+    observations: [succeeds("put x 3 at=follower")],
   },
   "tolerance/stairs": {
     en:
@@ -163,7 +163,7 @@ export const CLAIMS: Readonly<Record<string, Claim>> = {
     en: "Of two transactions that compare the same revision, the second does not write.",
     zh: "两个事务比较同一个修订版本，第二个没有写入。",
     observations: [[
-      "txn mod(/config/limit)=2 then put /config/limit 15 else get /config/limit",
+      "txn mod(/config/limit)=2 then put /config/limit 15 else get /config/limit at=n3",
       "else",
       "then",
     ]],

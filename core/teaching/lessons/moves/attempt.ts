@@ -17,7 +17,9 @@ import type { LessonMoment } from "../course/lesson_events.ts";
 import { resized } from "../course/size_comparison.ts";
 import { parseScenario } from "../parse.ts";
 import type { ScenarioRunner } from "../scenario_runner.ts";
-import { type Guide, GUIDES } from "./guides.ts";
+import { workingLeader } from "../conditions/parts.ts";
+import { type StaleRead, staleReadOf } from "../scene/clients.ts";
+import { type GoalName, type Guide, GUIDES } from "./guides.ts";
 import { type Move, type MoveRules, type Offer, offersIn, repairOf } from "./moves.ts";
 import { holds, newestWriteIn, type Position } from "./position.ts";
 import { TurnBasedCluster } from "./turn_based_cluster.ts";
@@ -48,6 +50,11 @@ export interface Report {
 }
 
 export interface AttemptState {
+  readonly goal: GoalName;
+  /** For how long no leader had a quorum during the latest turn, if one has it again; otherwise 0. */
+  readonly outageMs: number;
+  /** The latest request, if it was a stale read. */
+  readonly staleRead: StaleRead | null;
   readonly stage: AttemptStage;
   readonly turns: readonly Turn[];
   /** After a campaign, its logs are those that the voters compared. */
@@ -84,7 +91,9 @@ export interface AttemptSettings {
 export class Attempt {
   readonly #settings: AttemptSettings;
   readonly #rules: MoveRules;
+  readonly #goal: GoalName;
   readonly #guide: Guide;
+  readonly #start: Position;
   readonly #write: LogCell | null;
   readonly #turns: Turn[] = [];
   readonly #downCounts: number[] = [];
@@ -92,6 +101,8 @@ export class Attempt {
   /** A generator that receives the cluster's events, and finishes once the goal is met. */
   #monitor: ConditionMonitor;
   #isMet = false;
+  #leaderlessSinceMs: number | null = null;
+  #outageMs = 0;
   #repair: Move | null = null;
   #canConcede = false;
   #state: AttemptState;
@@ -100,11 +111,12 @@ export class Attempt {
     const { moves, conditions: [condition] } = settings.step;
     this.#settings = settings;
     this.#rules = moves!;
-    const conditionName = condition!.words[0]!;
-    this.#guide = GUIDES[conditionName]!;
+    this.#goal = condition!.words[0] as GoalName;
+    this.#guide = GUIDES[this.#goal];
     this.#monitor = this.#openCondition();
     this.#cluster = new TurnBasedCluster(settings.runner, this.#rules);
     const position = this.#cluster.position();
+    this.#start = position;
     this.#write = this.#guide.isAboutWrite ? newestWriteIn(position)! : null;
     this.#state = this.#stateAt({ stage: "open", position, report: null });
   }
@@ -113,9 +125,23 @@ export class Attempt {
     return this.#state;
   }
 
+  /** The virtual time at which the set-up of the current cluster ended. */
+  get startMs(): number {
+    return this.#cluster.startMs;
+  }
+
   observe(moment: LessonMoment): void {
     if (this.#isMet) return;
+    if (this.#goal === "outage-by-one-cut") this.#timeOutage(moment);
     this.#isMet = this.#monitor.next(moment).done === true;
+  }
+
+  #timeOutage({ cluster, atMs }: LessonMoment): void {
+    if (workingLeader(cluster!) === null) this.#leaderlessSinceMs ??= atMs;
+    else if (this.#leaderlessSinceMs !== null) {
+      this.#outageMs = atMs - this.#leaderlessSinceMs;
+      this.#leaderlessSinceMs = null;
+    }
   }
 
   canTake(turn: Turn): boolean {
@@ -127,18 +153,23 @@ export class Attempt {
     );
   }
 
-  take(turn: Turn): void {
+  /** @param onPlay is called after the turn's preparations, just before the part that is worth watching. */
+  take(turn: Turn, onPlay?: () => void): void {
     assert(this.canTake(turn), `${JSON.stringify(turn)} is not offered`);
     this.#turns.push(turn);
     if (turn === "concede") this.#state = this.#stateAt({ ...this.#state, stage: "reached" });
     else if (this.#state.stage === "sizeDone") this.#startNextSize();
-    else this.#play(turn === "continue" ? null : turn);
+    else this.#play(turn === "continue" ? null : turn, onPlay);
   }
 
   #startNextSize(): void {
-    const { step, sizes, runner } = this.#settings;
+    const { step, sizes } = this.#settings;
     const finishedSizeCount = this.#downCounts.length;
-    const setUp = resized(step.setUp, sizes[finishedSizeCount]!);
+    this.#startCluster(resized(step.setUp, sizes[finishedSizeCount]!));
+  }
+
+  #startCluster(setUp: string): void {
+    const { runner } = this.#settings;
     for (const { command } of parseScenario(setUp)) runner.run(command);
     this.#cluster = new TurnBasedCluster(runner, this.#rules);
     this.#monitor = this.#openCondition();
@@ -155,13 +186,17 @@ export class Attempt {
   }
 
   /** @param move null plays what the new leader does. */
-  #play(move: Move | null): void {
-    const { readAccount } = this.#settings;
+  #play(move: Move | null, onPlay?: () => void): void {
+    const { step, readAccount } = this.#settings;
+    if (this.#rules.isFromStart && this.#state.report !== null) this.#startCluster(step.setUp);
+    this.#outageMs = 0;
     const before = this.#state.position;
     if (move && this.#rules.isOneFailure) this.#keepToOneFailure(move);
     const fromMs = this.#cluster.nowMs;
     const earlierIds = new Set(linesOf(readAccount()).map(({ id }) => id));
 
+    if (move?.verb === "campaign") this.#cluster.prepareCampaign(move.target);
+    onPlay?.();
     if (move === null) this.#cluster.settle();
     else this.#cluster.make(move);
     if (this.#rules.writesAfterMove) this.#cluster.write();
@@ -208,8 +243,14 @@ export class Attempt {
 
   #stateAt({ stage, position, report }: Pick<AttemptState, "stage" | "position" | "report">): AttemptState {
     const isOpen = stage === "open";
-    const offers = offersIn(position, this.#rules);
+    const nextFrom = this.#rules.isFromStart ? this.#start : position;
+    const offers = offersIn(nextFrom, this.#rules);
+    const { operations } = this.#settings.runner.cluster!.journal.history;
+    const latest = operations.at(-1);
     return {
+      goal: this.#goal,
+      outageMs: this.#outageMs,
+      staleRead: latest ? staleReadOf(latest, operations) : null,
       stage,
       position,
       report,
@@ -220,7 +261,7 @@ export class Attempt {
       repair: this.#repair,
       isImpossible: this.#settings.step.conditions[0]!.impossible,
       canConcede: isOpen && this.#canConcede,
-      advice: this.#adviceAt(stage, position),
+      advice: this.#adviceAt(stage, nextFrom),
       downCounts: [...this.#downCounts],
     };
   }

@@ -19,7 +19,7 @@ export interface Guide {
 }
 
 /** The key is the name of the condition that states the goal in lesson.txt. */
-export const GUIDES: Readonly<Record<string, Guide>> = {
+export const GUIDES = {
   // An "open" entry is one that is not committed.
   "open-entry-erased": {
     verbs: ["campaign", "restart", "rejoin"],
@@ -47,7 +47,19 @@ export const GUIDES: Readonly<Record<string, Guide>> = {
     isAboutWrite: false,
     nextMove: failLargestSite,
   },
-};
+  "down-with-majority": {
+    verbs: ["isolate", "restart"],
+    isAboutWrite: false,
+    nextMove: towardsScatteredMajority,
+  },
+  "outage-by-one-cut": {
+    verbs: ["drop-incoming"],
+    isAboutWrite: false,
+    nextMove: ({ members }) => moveOn("drop-incoming", members.find(({ isLeader }) => isLeader)!),
+  },
+} satisfies Readonly<Record<string, Guide>>;
+
+export type GoalName = keyof typeof GUIDES;
 
 function moveOn(verb: Verb, { name }: MemberPosition): Move {
   return { verb, target: name };
@@ -114,6 +126,12 @@ function failLargestSite({ members }: Position): Move {
   const largestFirst = [...membersBySite].toSorted(([, a], [, b]) => b.length - a.length);
   const [site] = largestFirst[0]!;
   return { verb: "fail", target: site };
+}
+
+function towardsScatteredMajority({ members }: Position): Move {
+  const stopped = members.filter(({ isRunning }) => !isRunning);
+  const isMajorityRunning = members.length - stopped.length >= majorityOf(members.length);
+  return isMajorityRunning ? moveOn("isolate", members.findLast(isConnected)!) : bringBack(stopped);
 }
 
 /** Repairs the first of these members that is stopped or isolated. There must be one. */

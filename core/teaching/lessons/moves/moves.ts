@@ -7,6 +7,8 @@ import type { MemberPosition, Position } from "./position.ts";
 export const MOVE_KINDS = [
   "crash",
   "isolate",
+  "drop-incoming",
+  "drop-outgoing",
   "campaign",
   "write",
   "read",
@@ -34,6 +36,8 @@ export interface MoveRules {
   readonly writesAfterMove: boolean;
   /** Each failure first repairs the one before it. */
   readonly isOneFailure: boolean;
+  /** Each move is made on a new copy of the step's cluster. */
+  readonly isFromStart: boolean;
 }
 
 /** One button. It keeps its place while its move changes between a failure and the repair. */
@@ -41,6 +45,11 @@ export interface Offer {
   readonly kind: MoveKind;
   readonly move: Move;
   readonly isPossible: boolean;
+}
+
+/** Whether a client makes this move, through the member that is its target. */
+export function isRequest(verb: Verb): boolean {
+  return verb === "write" || verb === "read" || verb === "serializable-read";
 }
 
 export function offersIn(position: Position, { kinds }: MoveRules): readonly Offer[] {

@@ -1,7 +1,7 @@
 // A position, as in a board game, is the state of a lesson's cluster between two of the reader's moves. It has all
 // that decides the outcome of the next move, and all that the lesson's picture draws.
 
-import type { LogIndex, MemberId, Term } from "#core/base/ids.ts";
+import type { MemberId, Term } from "#core/base/ids.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { LogCell } from "#core/member/view/view.ts";
 
@@ -43,22 +43,8 @@ export function newestWriteIn({ members }: Position): LogCell | undefined {
   return writes.toSorted((a, b) => a.index - b.index).at(-1);
 }
 
-/** With more rows than this, the logs are folded. */
-const UNFOLDED_ROWS_MAX = 4;
-
-/**
- * The log index of each row that the picture draws, from `first` on. Null stands for a run of folded (hidden) rows.
- * A log's last entry decides its votes and its last write decides its reads, so those are never folded.
- */
-export function logRows({ members }: Position, first: LogIndex): readonly (LogIndex | null)[] {
-  const lastIndexes = members.map(({ log }) => log.at(-1)!.index);
-  const rowCount = Math.max(...lastIndexes) - first + 1;
-  const indexes = Array.from({ length: rowCount }, (_, row) => first + row);
-  if (indexes.length <= UNFOLDED_ROWS_MAX) return indexes;
-
-  const lastWriteIndexes = members.map((member) => lastWriteOf(member)?.index);
-  const shown = new Set([...lastIndexes, ...lastWriteIndexes]);
-  const rows = indexes.map((index) => shown.has(index) ? index : null);
-  // Consecutive folded rows become one.
-  return rows.filter((index, row) => index !== null || rows[row - 1] !== null);
+/** The value of the next write: 2 after x=1. */
+export function nextValueIn(position: Position): number {
+  const newestLabel = newestWriteIn(position)?.label;
+  return Number(newestLabel?.split("=")[1] ?? 0) + 1;
 }

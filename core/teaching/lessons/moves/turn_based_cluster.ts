@@ -9,10 +9,10 @@ import { parseCommand } from "../parse.ts";
 import type { ScenarioRunner } from "../scenario_runner.ts";
 import type { ScriptCluster } from "../script_cluster.ts";
 import type { Move, MoveRules } from "./moves.ts";
-import { type MemberPosition, newestWriteIn, type Position } from "./position.ts";
+import { type MemberPosition, nextValueIn, type Position } from "./position.ts";
 
 /** The key that the moves write and read. */
-const KEY = "x";
+export const KEY = "x";
 
 /** Enough for a vote, or for an append that is rejected, its repetition and the commit. */
 const EXCHANGE_MS = 200;
@@ -24,6 +24,7 @@ const STOPPED_TICK_MS = 1e9;
 const SETTLING_HEARTBEAT_COUNT = 2;
 
 export class TurnBasedCluster {
+  readonly startMs: number;
   readonly #runner: ScenarioRunner;
   readonly #cluster: ScriptCluster;
   /** In a step where the reader starts the elections, no election timeout may start one first. */
@@ -36,6 +37,7 @@ export class TurnBasedCluster {
   constructor(runner: ScenarioRunner, { kinds }: MoveRules) {
     this.#runner = runner;
     this.#cluster = runner.cluster!;
+    this.startMs = this.nowMs;
     this.#areClocksStopped = kinds.includes("campaign");
     if (this.#areClocksStopped) this.#stopClocks();
   }
@@ -106,6 +108,9 @@ export class TurnBasedCluster {
       case "rejoin":
         this.#isolated.delete(target);
         return this.#change(this.#partition(this.#isolated));
+      case "drop-incoming":
+      case "drop-outgoing":
+        return this.#cutOneWay(target, verb === "drop-incoming");
       case "fail":
         return this.#change(`site fail ${target}`);
       case "repair":
@@ -122,10 +127,8 @@ export class TurnBasedCluster {
    * @param member receives the request. By default it is the leader or, without one, the first member that runs.
    */
   write(member?: string): void {
-    const newestLabel = newestWriteIn(this.position())?.label;
-    const newestValue = Number(newestLabel?.split("=")[1] ?? 0);
     const destination = member ? `at=${member}` : "";
-    this.#request(`put ${KEY} ${newestValue + 1} ${destination}`);
+    this.#request(`put ${KEY} ${nextValueIn(this.position())} ${destination}`);
   }
 
   /** Runs the cluster until it has come to rest. */
@@ -146,9 +149,9 @@ export class TurnBasedCluster {
    * A vote request with an old term is rejected regardless of the log. So the candidate first times out while cut
    * off, until its next term is higher than that of every running member. Then only the logs decide the votes.
    */
-  #campaign(name: string): void {
+  prepareCampaign(name: string): void {
     const { members } = this.position();
-    const { id, term } = members.find((member) => member.name === name)!;
+    const { term } = members.find((member) => member.name === name)!;
     const newestTerm = Math.max(...members.map((member) => member.term));
     const missedTermCount = newestTerm - term;
     if (missedTermCount > 0) {
@@ -159,9 +162,22 @@ export class TurnBasedCluster {
       }
       this.#run(this.#partition(this.#isolated));
     }
+  }
+
+  #campaign(name: string): void {
+    const { id } = this.position().members.find((member) => member.name === name)!;
     this.#run(`elect ${name}`);
     const { run, sim } = this.#cluster;
     run.runUntil(() => sim.view(id)!.role === "leader", EXCHANGE_MS);
+  }
+
+  #cutOneWay(name: string, isIncoming: boolean): void {
+    for (const { name: peer } of this.position().members) {
+      if (peer !== name) {
+        this.#run(isIncoming ? `cut ${peer} ${name} one-way` : `cut ${name} ${peer} one-way`);
+      }
+    }
+    this.settle();
   }
 
   /** The command that cuts each of these members off and connects the rest, such as "partition n1 | n2,n3". */

@@ -10,11 +10,15 @@ import type { ClientResponse } from "#core/member/io.ts";
 import type { WatchNotice } from "../course/lesson_events.ts";
 import type { ScriptRun } from "../script_run.ts";
 
-interface ClientStream {
+export interface ClientStream {
   readonly name: string;
   readonly member: MemberId;
   readonly fromRevision: Revision;
+  readonly key: string;
+  readonly openedAtMs: number;
   readonly received: string[];
+  /** The new value in each event, with null for a deletion. */
+  readonly values: (string | null)[];
   readonly onNotice: ((what: WatchNotice["what"], events: WatchNotice["events"]) => void) | null;
   state: "opening" | "open" | "closed" | "compacted" | "broken";
 }
@@ -59,7 +63,14 @@ export class ClientStreams {
       progressNotify: false,
       fragment: false,
     }, requireLeader);
-    this.#byRequest.set(requestId, { name, member, fromRevision, received: [], onNotice, state: "opening" });
+    const openedAtMs = this.#run!.sim.nowMs;
+    const settings = { name, member, key, fromRevision, openedAtMs, onNotice };
+    this.#byRequest.set(requestId, { ...settings, received: [], values: [], state: "opening" });
+  }
+
+  /** In the order in which they were opened. */
+  get all(): readonly Readonly<ClientStream>[] {
+    return [...this.#byRequest.values()];
   }
 
   /**
@@ -120,6 +131,7 @@ export class ClientStreams {
         revision: kv.modRevision,
       }));
       for (const event of events) stream.received.push(formatEvent(event));
+      for (const { kind, value } of events) stream.values.push(kind === "put" ? value : null);
       notify("events", events);
     }
     if (result.compactRevision > 0 && isLive(stream)) {

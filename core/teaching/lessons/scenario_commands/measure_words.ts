@@ -2,7 +2,7 @@
 // the sizing lab, so that a lesson and the lab always agree.
 
 import { LINK_PLANS, type LinkName, UNITS_PER_MS } from "../../sizing/links.ts";
-import { backlogUnderLoad, keepsUp } from "../../sizing/measured/heavy_load.ts";
+import { backlogUnderLoad, keepsUp, SLOW_LINK_MBIT } from "../../sizing/measured/heavy_load.ts";
 import { tryWrites, WRITES_PER_BLOCK } from "../../sizing/measured/writes.ts";
 import { usualCluster, withSites } from "../../sizing/model/description.ts";
 import { failurePlanOf, spreadOver } from "../../sizing/model/sizes_compared.ts";
@@ -14,7 +14,8 @@ import type { LessonEvent } from "../course/lesson_events.ts";
 
 export const MEASURE_USAGES = {
   years: "years <size> up=<share> [zones] [years=100] [seed=1]",
-  stress: "stress <size> [links=lan|zones|regions|straggler] [writes=100 | rate=<writes a second>] [seed=1]",
+  stress:
+    "stress <size> [links=lan|zones|regions|straggler] [writes=100 | rate=<writes a second> [mbit=10]] [seed=1]",
 } as const;
 
 export type MeasureVerb = keyof typeof MEASURE_USAGES;
@@ -22,6 +23,7 @@ export type MeasureVerb = keyof typeof MEASURE_USAGES;
 const YEARS_MAX = 100_000;
 const WRITES_MAX = 1_000;
 const RATE_MAX = 2_000;
+const LINK_MBIT_MAX = 100_000;
 
 export function runMeasureCommand(
   verb: MeasureVerb,
@@ -86,14 +88,18 @@ function stress(args: Arguments, onMeasured: (event: LessonEvent) => void): stri
 }
 
 function load(args: Arguments, writesPerSecond: number, onMeasured: (event: LessonEvent) => void): string {
+  const linkMbit = args.namedNumber("mbit", SLOW_LINK_MBIT);
   const seed = args.namedNumber("seed", 1);
   const size = parseSize(args);
   args.end();
   if (writesPerSecond < 1 || writesPerSecond > RATE_MAX) args.fail(`expected rate= of 1 to ${RATE_MAX}`);
-  const backlog = backlogUnderLoad({ size, writesPerSecond, seed });
+  if (linkMbit < SLOW_LINK_MBIT || linkMbit > LINK_MBIT_MAX) {
+    args.fail(`expected mbit= of ${SLOW_LINK_MBIT} to ${LINK_MBIT_MAX}`);
+  }
+  const backlog = backlogUnderLoad({ size, writesPerSecond, seed, linkMbit });
   const isKeepingUp = keepsUp(backlog, writesPerSecond);
   onMeasured({ kind: "load", size, backlog, isKeepingUp });
-  return `${size} members, ${writesPerSecond} writes/s of 1 KiB, leader's link 10 Mbit/s: ` +
+  return `${size} members, ${writesPerSecond} writes/s of 1 KiB, leader's link ${linkMbit} Mbit/s: ` +
     `${isKeepingUp ? "keeps up" : "falls behind"}, ${backlog.at(-1)} writes waiting`;
 }
 

@@ -1,4 +1,4 @@
-// Offers a steady rate of writes to a simulated cluster whose leader has a slow link. Clients do not wait for
+// Offers a steady rate of writes to a simulated cluster whose leader has a limited link. Clients do not wait for
 // responses, so writes pile up once the link is full.
 
 import { assert } from "#core/base/assert.ts";
@@ -8,15 +8,17 @@ import { Simulator } from "#core/cluster/sim/simulator.ts";
 import { putRequest } from "#core/member/kv/requests.ts";
 import { ETCD_RULES, ETCD_TIMING } from "#core/member/options.ts";
 
-/** 10 Mbit/s: slow enough to fill with a number of writes that a phone can simulate. */
-const LINK_BYTES_PER_SECOND = 1.25e6;
+/** Slow enough to fill with a number of writes that a phone can simulate. */
+export const SLOW_LINK_MBIT = 10;
+const BYTES_PER_MBIT = 125_000;
 const VALUE = new Uint8Array(1_024);
 export const LOAD_MS = 2_000;
 export const SAMPLE_MS = 100;
 
 /** The writes that are still waiting for their acknowledgement, at the start and after every `SAMPLE_MS`. */
 export function backlogUnderLoad(
-  { size, writesPerSecond, seed }: {
+  { size, writesPerSecond, seed, linkMbit = SLOW_LINK_MBIT }: {
+    readonly linkMbit?: number;
     readonly size: number;
     readonly writesPerSecond: number;
     readonly seed: number;
@@ -40,7 +42,7 @@ export function backlogUnderLoad(
   sim.runFor(SAMPLE_MS);
   const leader = sim.leader()!;
   // The followers' connections carry the same data, so each gets an equal share of the link.
-  const settings = { bytesPerSecond: Math.floor(LINK_BYTES_PER_SECOND / Math.max(1, size - 1)) };
+  const settings = { bytesPerSecond: Math.floor(linkMbit * BYTES_PER_MBIT / Math.max(1, size - 1)) };
   for (const to of sim.ids) if (to !== leader) sim.act({ kind: "link", from: leader, to, settings });
 
   const backlog = [0];

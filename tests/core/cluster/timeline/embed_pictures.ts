@@ -67,7 +67,7 @@ function lessons(usual: SimRun): readonly (readonly [string, SimRun])[] {
     }
     const names = lesson.number === null ? [] : [lesson.number, lessonNameOf(lesson)];
     for (const { number, name, into } of MERGED_LESSONS) {
-      if (into.slug === lesson.slug) names.push(number, name);
+      if (into.slug === lesson.slug && number !== null) names.push(number, name);
     }
     return names.map((name) => [`lesson-${name}`, run ?? usual] as const);
   });

@@ -52,12 +52,7 @@ function help(): void {
 
 <p class="hint sub" role="status" data-hint>{hint}</p>
 <div class="hstack wrap">
-  <!-- Once the goal is out of reach, going back is the only way on. -->
-  {#if stage === "outOfReach"}
-    {@render undoAndReset("btn big grow")}
-  {:else}
-    {@render undoAndReset("minor")}
-  {/if}
+  {@render undoAndReset(stage === "outOfReach" ? "minor bold" : "minor")}
   {#if stage === "open"}
     <!-- "Hint" and "Show me" are one element, so that it keeps the focus. -->
     <button type="button" class="minor" data-act={hint ? "show" : "hint"} onclick={help}>
@@ -88,6 +83,12 @@ function help(): void {
 .hint {
   font-size: var(--t-md);
   line-height: 1.35;
+}
+/* The hint appears on the side where it does not push the buttons away. */
+@media (min-width: 800px) {
+  .hint {
+    order: 1;
+  }
 }
 div {
   gap: 0 min(var(--s-20), 3.5vw);

@@ -1,7 +1,10 @@
 <script lang="ts">
 // A button for each move that a lesson step offers the reader, under the member, site or link that it acts on.
+// The client's requests share one row.
 import { type AttemptState, isMove } from "#core/teaching/lessons/moves/attempt.ts";
-import type { Move, Offer } from "#core/teaching/lessons/moves/moves.ts";
+import { isRequest, type Move, type Offer } from "#core/teaching/lessons/moves/moves.ts";
+import { nextValueIn } from "#core/teaching/lessons/moves/position.ts";
+import { KEY } from "#core/teaching/lessons/moves/turn_based_cluster.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import type { RowLayout } from "../picture/row_layout.ts";
 import type { MoveStrings } from "./en.ts";
@@ -9,19 +12,24 @@ import type { MoveStrings } from "./en.ts";
 interface Props {
   readonly attempt: AttemptState;
   readonly layout: RowLayout;
+  /** The name of the client's member. */
+  readonly through: string;
   readonly text: MoveStrings;
   readonly onmove: (move: Move) => void;
 }
-let { attempt, layout, text, onmove }: Props = $props();
+let { attempt, layout, through, text, onmove }: Props = $props();
 const page = getPage();
 const { offers, position, turns, stage } = $derived(attempt);
-const memberOffers = $derived(offers.filter(({ kind }) => kind !== "fail" && kind !== "cut"));
+const memberOffers = $derived(
+  offers.filter(({ kind }) => kind !== "fail" && kind !== "cut" && !isRequest(kind)),
+);
+const requestOffers = $derived(offers.filter(({ kind, move }) => isRequest(kind) && move.target === through));
 /** In the order of the layout's boxes, one for each site. */
 const siteOffers = $derived(offers.filter(({ kind }) => kind === "fail"));
 const linkOffer = $derived(offers.find(({ kind }) => kind === "cut"));
 
 function offersFor(memberName: string): readonly Offer[] {
-  return offers.filter(({ move }) => move.target === memberName);
+  return memberOffers.filter(({ move }) => move.target === memberName);
 }
 
 /** The button that had the focus is gone after "Continue" or "Undo". The member of the latest move gets it back. */
@@ -35,7 +43,9 @@ function regainsFocus(buttons: HTMLElement): void {
 </script>
 
 {#snippet button({ move, isPossible }: Offer, memberName?: string)}
-  {@const label = text.verbs[move.verb](move.target)}
+  {@const label = text.verbs[move.verb](
+    move.verb === "write" ? `${KEY}=${nextValueIn(position)}` : move.target,
+  )}
   <!-- An impossible move keeps its place and its focus. -->
   <button
     type="button"
@@ -60,8 +70,14 @@ function regainsFocus(buttons: HTMLElement): void {
       {/each}
     </div>
   {/if}
+  {#if requestOffers.length > 0}
+    <p class="muted">{text.through(through)}</p>
+    <div class="row requests">
+      {#each requestOffers as offer (offer.kind)}{@render button(offer, through)}{/each}
+    </div>
+  {/if}
   {#if siteOffers.length > 0}
-    <div class="row spread">
+    <div class="row spread" style:margin-left="{layout.boxes[0]!.left}px">
       {#each siteOffers as offer, siteIndex (offer.move.target)}
         {@const box = layout.boxes[siteIndex]!}
         <div class="vstack" style:width="{box.right - box.left}px">{@render button(offer)}</div>
@@ -78,12 +94,19 @@ function regainsFocus(buttons: HTMLElement): void {
 .spread {
   justify-content: space-between;
 }
+.requests {
+  gap: var(--s-4);
+}
+.requests .btn {
+  flex: 1;
+}
 .member {
   grid-template-columns: minmax(0, 1fr);
-  padding-inline: var(--s-2);
+  padding-inline: 1px;
 }
 .btn {
-  height: 40px;
+  height: clamp(32px, 4.9dvh, 40px);
+  min-height: 0;
   padding: 0;
   font-size: var(--t-md);
   line-height: 1.1;
@@ -98,8 +121,5 @@ function regainsFocus(buttons: HTMLElement): void {
 }
 .compact .member .btn {
   font-size: min(var(--t-sm), 3.1vw);
-}
-.compact .member .btn[data-move$="read"] {
-  font-size: min(var(--t-sm), 2.9vw);
 }
 </style>

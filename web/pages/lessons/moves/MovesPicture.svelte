@@ -1,23 +1,21 @@
 <script lang="ts">
-// The picture of a lesson step in which the reader chooses moves freely. It shows the members with their logs, the
-// move buttons or the votes under them, and the result of the latest move.
-import type { LessonStep } from "#core/teaching/lessons/mod.ts";
-import { logRows } from "#core/teaching/lessons/moves/position.ts";
+// The picture of a lesson step in which the reader chooses moves freely. It shows the drawing, the move
+// buttons under it, and the result of the latest move.
+import { type LessonStep, longName } from "#core/teaching/lessons/mod.ts";
+import { isMove } from "#core/teaching/lessons/moves/attempt.ts";
+import { isRequest } from "#core/teaching/lessons/moves/moves.ts";
+import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { phrasing } from "#web/watch/account/phrasing.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import { isCompactAt } from "../picture/compact.ts";
-import { groupsOf } from "../picture/groups.ts";
-import MemberRow from "../picture/MemberRow.svelte";
-import { INDEX_WIDTH, placesOf, rowLayout } from "../picture/row_layout.ts";
-import RowLogs from "../picture/RowLogs.svelte";
+import SceneLayers from "../picture/SceneLayers.svelte";
+import SceneNotes from "../picture/SceneNotes.svelte";
+import { sceneLayout } from "../picture/scene_layout.ts";
 import { explain } from "./explain.ts";
-import { logColumns } from "./log_columns.ts";
 import MoveButtons from "./MoveButtons.svelte";
 import ToleranceRows from "./ToleranceRows.svelte";
-import VoteRow from "./VoteRow.svelte";
 
 interface Props {
   readonly lessonSession: LessonSession;
@@ -26,52 +24,43 @@ interface Props {
 }
 let { lessonSession, step, text }: Props = $props();
 const page = getPage();
-const session = getSession();
 let width = $state(0);
 
-/** The state of the cluster that the page draws. */
-const { frame } = $derived(session);
-const { lesson, view } = $derived(lessonSession);
+const { lesson, view, film } = $derived(lessonSession);
 const attempt = $derived(view.attempt!);
 /** The state of the members after the latest move, what that move did, and how far the attempt has come. */
 const { position, report, stage } = $derived(attempt);
-/** The frame catches up with a move one animation frame later. */
-const isFrameBehind = $derived(frame.run?.hash !== view.run?.hash);
-/** False while the frame still shows the cluster of the previous size. */
-const hasAllMembers = $derived(frame.members.length === position.members.length);
-const showsMoves = $derived(stage !== "vote" && stage !== "reached");
+const isPlaying = $derived(film.shot !== null);
+const isSolved = $derived(!isPlaying && (stage === "reached" || stage === "sizeDone"));
 
-/** Without sites, the members stay in one box and in their order, so that no button moves. */
-const groups = $derived.by(() => {
-  const found = groupsOf(frame);
-  const hasSites = frame.layout !== undefined;
-  if (hasSites) return found;
-  const hasQuorum = found.some(({ state }) => state === "quorum");
-  return [{ site: null, members: frame.members, state: hasQuorum ? "quorum" : "noQuorum" } as const];
+const latestRequest = $derived(attempt.turns.filter(isMove).findLast(({ verb }) => isRequest(verb)));
+/** The client's member. The reader chooses it, and "Show me" and "Undo" move it along with the latest request. */
+let through = $derived(latestRequest?.target ?? step.shows.clients?.map(longName)[0] ?? "infra1");
+const choice = $derived(
+  step.moves!.kinds.some(isRequest) && view.phase === "running" ? { name: through, choose } : null,
+);
+
+/** There is one client, which goes from member to member. */
+const scene: Scene = $derived.by(() => {
+  const whole = lessonSession.scene;
+  const latest = whole.clients.slice(-1);
+  const chosen = position.members.find(({ name }) => name === choice?.name);
+  const hasMoved = chosen !== undefined && chosen.id !== latest[0]?.member;
+  return { ...whole, clients: hasMoved ? [{ kind: "idle", member: chosen.id }] : latest };
 });
-/** The log index of each row under the members. Null unless the step shows the ends of their logs. */
-const indexes = $derived(step.shows?.kind === "ends" ? logRows(position, step.shows.from) : null);
-const layout = $derived.by(() => {
-  const memberCounts = groups.map(({ members }) => members.length);
-  return rowLayout(memberCounts, {
-    left: indexes ? INDEX_WIDTH : 0,
-    right: width,
-    isCompact: isCompactAt(width, page),
-    lineCount: 2,
-  });
-});
-/** The x coordinate of each member. */
-const xs = $derived(placesOf(groups, layout));
-const isolated = $derived(position.members.filter(({ isIsolated }) => isIsolated).map(({ id }) => id));
+const layout = $derived(sceneLayout(scene.frame, step, { width, isCompact: isCompactAt(width, page) }));
+/** False while the stage still shows the cluster of the previous size. */
+const hasAllMembers = $derived(scene.frame.members.length === position.members.length);
 const [result, ...reasons] = $derived.by(() => {
+  if (isPlaying) return [];
   const nameOf = (id: string) => position.members.find((member) => member.id === id)!.name;
   return explain(attempt, { ...phrasing(page, nameOf), text: text.moves });
 });
 const sentenceSeparator = $derived(page.language === "zh" ? "" : " ");
 
-/** Svelte runs this again after each move, because it reads `report`. */
-function keepInView(caption: HTMLElement): void {
-  if (report !== null) caption.scrollIntoView({ block: "nearest" });
+function choose(name: string): void {
+  film.skip();
+  through = name;
 }
 </script>
 
@@ -80,45 +69,43 @@ function keepInView(caption: HTMLElement): void {
   class:compact={layout.isCompact}
   data-turns={attempt.turns.length}
   bind:clientWidth={width}>
-  {#if view.isNewCluster && attempt.turns.length === 0}
-    <p class="fresh accent-text bold" data-new-cluster>{text.newCluster}</p>
-  {:else if lessonSession.showsExample}
-    <p class="fresh accent-text bold">{text.moves.example}</p>
-  {/if}
+  {#if step.shows.without || view.stepIndex > 0 || lessonSession.showsExample}<SceneNotes
+      {lessonSession}
+      {step}
+      {text} />{/if}
   {#if width > 0 && hasAllMembers}
-    <MemberRow {groups} {layout} {isolated} hasMenus={false} {text} />
-    {#if indexes}
-      <RowLogs
-        columns={logColumns(attempt, indexes)}
-        acknowledged={lessonSession.figures.acknowledged}
-        {indexes}
-        {xs}
+    <SceneLayers
+      {lessonSession}
+      {step}
+      {scene}
+      {layout}
+      ballot={report?.ballot ? [report.ballot] : []}
+      {choice}
+      {text} />
+    {#if view.phase === "running"}
+      <MoveButtons
+        {attempt}
         {layout}
-        text={text.picture} />
-    {/if}
-    {#if report?.ballot}
-      <VoteRow election={report.ballot.outcome} {position} {layout} text={text.moves} />
-    {/if}
-    {#if showsMoves}
-      <MoveButtons {attempt} {layout} text={text.moves} onmove={(move) => lessonSession.take(move)} />
+        {through}
+        text={text.moves}
+        onmove={(move) => lessonSession.take(move)} />
     {/if}
   {/if}
-  <p
-    class="caption"
-    class:said={result}
-    role="status"
-    aria-busy={isFrameBehind}
-    data-caption
-    {@attach keepInView}>
-    <b>{result}</b>
+  {#if lesson.sizes.length > 0}<ToleranceRows
+      sizes={lesson.sizes}
+      {attempt}
+      {isPlaying}
+      text={text.sizes} />{/if}
+  <p class:said={result} class:solved={isSolved} role="status" aria-busy={isPlaying} data-caption>
+    <b>
+      {#if isSolved}<span class="tick" aria-hidden="true">✓</span>{/if}{result}
+    </b>
     {reasons.join(sentenceSeparator)}
   </p>
-  {#if lesson.sizes.length > 0}<ToleranceRows sizes={lesson.sizes} {attempt} text={text.sizes} />{/if}
 </div>
 
 <style>
 .picture {
-  position: relative;
   font-size: var(--t-lg);
   line-height: 22px;
 }
@@ -126,16 +113,11 @@ function keepInView(caption: HTMLElement): void {
   font-size: var(--t-sm);
   line-height: 17px;
 }
-.fresh {
-  position: absolute;
-  top: var(--s-4);
-  right: var(--s-8);
-  z-index: 1;
-  font-size: var(--t-xs);
+.solved {
+  box-shadow: inset 0 0 0 2px var(--accent);
 }
-.caption {
-  /* The hint and the buttons at the bottom of a phone cover this much. */
-  scroll-margin-bottom: 96px;
+.tick {
+  margin-right: var(--s-6);
 }
 .said {
   margin-top: var(--s-8);

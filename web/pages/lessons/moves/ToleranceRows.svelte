@@ -7,9 +7,11 @@ import type { LearnStrings } from "../en.ts";
 interface Props {
   readonly sizes: readonly number[];
   readonly attempt: AttemptState;
+  /** The latest move is still being shown, so its row stays open. */
+  readonly isPlaying: boolean;
   readonly text: LearnStrings["sizes"];
 }
-let { sizes, attempt, text }: Props = $props();
+let { sizes, attempt, isPlaying, text }: Props = $props();
 </script>
 
 <table class="full-width mt-8" data-sizes>
@@ -22,8 +24,9 @@ let { sizes, attempt, text }: Props = $props();
   </thead>
   <tbody>
     {#each sizes as size, row (size)}
-      {@const crashCount = attempt.downCounts[row]}
-      <tr class:current={size === attempt.position.members.length}>
+      {@const isCurrent = size === attempt.position.members.length}
+      {@const crashCount = isCurrent && isPlaying ? undefined : attempt.downCounts[row]}
+      <tr class:current={isCurrent}>
         <th scope="row">{size}</th>
         {#if crashCount === undefined}<td>?</td><td>?</td><td>?</td>
         {:else}

@@ -27,9 +27,44 @@ export function explain(state: AttemptState, wording: Wording): Explanation {
   const { report } = state;
   if (report === null) return [];
   const context = { ...wording, state };
+  const explanation = explainTurn(report, context);
+  if (state.stage !== "reached" && state.stage !== "sizeDone") return explanation;
+  // The achievement replaces the bare result. An impossible goal ends on a vote, which stays its reason.
+  return [achievementOf(context), ...explanation.slice(state.isImpossible ? 0 : 1)];
+}
+
+function achievementOf({ state, text: { solved } }: Context): string {
+  const { members } = state.position;
+  const running = members.filter(({ isRunning }) => isRunning);
+  switch (state.goal) {
+    case "open-entry-erased":
+      return solved.erased(state.write!.label);
+    case "committed-gone":
+      return solved.impossible(state.write!.label);
+    case "stale-read":
+      return solved.stale(state.staleRead!);
+    case "write-fails":
+      return solved.crashes(members.length - running.length, members.length);
+    case "stops-without":
+      return solved.site(state.report!.move!.target);
+    case "down-with-majority": {
+      const alone = running.filter(({ isIsolated }) => isIsolated).map(() => 1);
+      const groups = [running.length - alone.length, ...alone].filter((size) => size > 0);
+      return solved.scattered(running.length, groups);
+    }
+    case "outage-by-one-cut":
+      return solved.outage(Math.floor(state.outageMs));
+  }
+}
+
+function explainTurn(report: Report, context: Context): Explanation {
+  const { state, text } = context;
   if (report.ballot !== null) return explainVote(report.ballot, context);
   if (state.write !== null) return explainWriteToErase(report, context);
   const action = describeMove(report.move!, context);
+  if (state.goal === "outage-by-one-cut") {
+    return [text.outage(Math.floor(state.outageMs)), action!, ...sideEffectsIn(report, context)];
+  }
   const response = report.lines.find(({ request }) => request !== undefined);
   if (response === undefined) return [action!, ...sideEffectsIn(report, context)];
 
@@ -37,7 +72,7 @@ export function explain(state: AttemptState, wording: Wording): Explanation {
   // A missing quorum is reason enough for a failure. A success can need an election first.
   const sideEffects = response.outcome.kind === "failed" ? [] : sideEffectsIn(report, context);
   const isRepairDue = state.repair !== null && state.stage === "open";
-  const warning = isRepairDue ? wording.text.repairsFirst : null;
+  const warning = isRepairDue ? text.repairsFirst : null;
   return [result!, action, ...sideEffects, ...reasons, warning].filter((sentence) => sentence !== null);
 }
 
@@ -112,6 +147,8 @@ function explainResponse(line: Line, { state, words, names, text }: Context): Ex
     const timedOut = summary.kind === "read" ? text.timedOut.read : text.timedOut.write;
     return [timedOut, text.noQuorum(names.one(member), counts)];
   }
+  const { verb, target } = state.report!.move!;
+  if (verb === "serializable-read") return [lineText, text.ownStore(target)];
   return [lineText, words.why(outcome, names)];
 }
 
@@ -132,6 +169,8 @@ function describeMove({ verb, target }: Move, { state, words, names, text }: Con
       const { id } = state.position.members.find(({ name }) => name === target)!;
       return words.heading({ kind: verb, members: [id], leader: null }, names);
     }
+    case "drop-incoming":
+    case "drop-outgoing":
     case "rejoin":
     case "fail":
     case "repair":

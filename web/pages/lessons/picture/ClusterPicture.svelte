@@ -1,20 +1,20 @@
 <script lang="ts">
-// The picture of a step with a cluster: a caption, the members, and under them the next action or the
+// The picture of a step with a cluster: a caption, the drawing, and under it the next action or the
 // evidence.
-import { type LessonStep, optionOf, targetsOf } from "#core/teaching/lessons/mod.ts";
+import { type LessonStep, targetsOf } from "#core/teaching/lessons/mod.ts";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "#web/watch/session.svelte.ts";
 import type { LearnStrings } from "../en.ts";
 import GoalButton from "../GoalButton.svelte";
 import type { LessonSession } from "../lesson_session.svelte.ts";
 import { outcomeWords, serversCaption, stateCaption } from "./caption.ts";
-import { entriesOf, groupsOf, indexesOf, memberCalled } from "./groups.ts";
+import { memberCalled } from "./groups.ts";
 import { isCompactAt } from "./compact.ts";
-import MemberRow from "./MemberRow.svelte";
 import Pointer from "./Pointer.svelte";
-import RowDatabases from "./RowDatabases.svelte";
-import RowLogs from "./RowLogs.svelte";
-import { INDEX_WIDTH, labelColumns, middleOf, placesOf, rowLayout, type Span } from "./row_layout.ts";
+import { labelColumns, middleOf, type Span } from "./row_layout.ts";
+import SceneLayers from "./SceneLayers.svelte";
+import SceneNotes from "./SceneNotes.svelte";
+import { sceneLayout } from "./scene_layout.ts";
 import { accountOf } from "#web/watch/account/feed.ts";
 import { latestBallot } from "./ballot.ts";
 import BallotLines from "./BallotLines.svelte";
@@ -30,33 +30,23 @@ const session = getSession();
 
 let width = $state(0);
 
-const { frame } = $derived(session);
-const { phase, goal, hasStrayed, run, isNewCluster, startMs } = $derived(lessonSession.view);
+const { scene, film } = $derived(lessonSession);
+const { frame } = $derived(scene);
+const { phase, goal, hasStrayed, run, startMs } = $derived(lessonSession.view);
 const hidesQuorum = $derived(session.stage.overlay.hidesQuorum === true);
-const plannedSites = $derived(step.goals.flatMap(({ commands }) => optionOf(commands[0]!, "site") ?? []));
-const groups = $derived(groupsOf(frame, plannedSites));
-const layout = $derived(
-  rowLayout(
-    groups.map(({ members }) => members.length),
-    {
-      left: step.shows?.kind === "logs" ? INDEX_WIDTH : 0,
-      right: width,
-      isCompact: isCompactAt(width, page),
-      lineCount:
-        step.showsBallot || frame.plan.literal || frame.members.some(({ disk }) => disk?.slowMs) ? 3 : 2,
-    },
-  ),
-);
-const xs = $derived(placesOf(groups, layout));
+const layout = $derived(sceneLayout(frame, step, { width, isCompact: isCompactAt(width, page) }));
+const { groups, xs } = $derived(layout);
 const isPresent = $derived(!session.player.isPast);
 const ballot = $derived(
   step.showsBallot ? (void frame, latestBallot(accountOf(session.player.lane), startMs)) : [],
 );
-const isBehind = $derived(frame.run?.hash !== run?.hash || frame.run?.eventNumber !== run?.eventNumber);
+const isBehind = $derived(
+  session.frame.run?.hash !== run?.hash || session.frame.run?.eventNumber !== run?.eventNumber,
+);
 const isBusy = $derived(lessonSession.playing || (isPresent && !hasStrayed && isBehind));
 
 const [fact, meaning] = $derived.by(() => {
-  const isFull = isPresent && frame.members.some(({ id }) => lessonSession.databaseOf(id)?.hasAlarm);
+  const isFull = isPresent && frame.members.some(({ id }) => scene.stores.get(id)?.database.hasAlarm);
   const [state, consequence] = isFull
     ? text.state.alarm
     : (step.showsServers ? serversCaption : stateCaption)(frame, text.state);
@@ -66,6 +56,10 @@ const [fact, meaning] = $derived.by(() => {
   if (outcome.kind === "read" && !step.showsVersion) return [result, ""];
   return [result, detail || (state === text.state.stopped ? consequence : "")];
 });
+/** Where there are clients, they say the same. */
+const isCaptionDrawn = $derived(
+  step.shows.clients === null || (!layout.isCompact && step.shows.logs === null),
+);
 const labels = $derived(
   Object.entries(
     phase === "revealed" && !hasStrayed && isPresent && !isBusy ? step.texts[page.language].evidence : {},
@@ -93,28 +87,16 @@ function spanOf(words: readonly string[]): Span | null {
 </script>
 
 <div class="picture flex-column" class:compact={layout.isCompact} bind:clientWidth={width}>
-  <p class="caption" role="status" aria-busy={isBusy} data-caption>
-    {#if isNewCluster}<span class="fresh accent-text bold" data-new-cluster>{text.newCluster}</span>{/if}
+  <SceneNotes {lessonSession} {step} {text} />
+  <p class={isCaptionDrawn ? "caption" : "visually-hidden"} role="status" aria-busy={isBusy} data-caption>
     <b>{fact}</b> <span class="muted">{meaning}</span>
   </p>
   {#if width > 0}
-    <MemberRow {groups} {layout} ballot={isPresent ? ballot : []} isPlain={step.showsServers} {text} />
-    {#if step.shows?.kind === "database"}
-      {#if isPresent}<RowDatabases {lessonSession} {xs} {layout} text={text.picture} />{/if}
-    {:else if step.shows?.kind === "logs" || (step.shows?.kind === "writes" && phase === "revealed")}
-      {@const shown = step.shows}
-      <RowLogs
-        columns={frame.members.map((member) => ({ ...member, cells: entriesOf(member, shown) }))}
-        indexes={shown.kind === "logs" ? indexesOf(shown) : null}
-        acknowledged={lessonSession.figures.acknowledged}
-        {xs}
-        {layout}
-        text={text.picture} />
-    {/if}
+    <SceneLayers {lessonSession} {step} {scene} {layout} ballot={isPresent ? ballot : []} {text} />
     {#if goal !== null}
       <div class="accent-text">
         <Pointer
-          target={lessonSession.playing || lessonSession.awaitsHint ? null : spanOf(targetsOf(goal))}
+          target={lessonSession.awaitsHint ? null : spanOf(targetsOf(goal))}
           column={{ left: 0, right: width }}>
           <GoalButton {lessonSession} {text} />
         </Pointer>
@@ -127,13 +109,13 @@ function spanOf(words: readonly string[]): Span | null {
         </Pointer>
       {/each}
     </div>
-    {#if ballot.length > 0}<BallotLines {ballot} />{/if}
+    {#if ballot.length > 0 && !film.shot}<BallotLines {ballot} />{/if}
   {/if}
 </div>
 
 <style>
 .picture {
-  --reach: 30px;
+  --reach: 24px;
   font-size: var(--t-lg);
   line-height: 22px;
 }
@@ -142,14 +124,10 @@ function spanOf(words: readonly string[]): Span | null {
   flex-wrap: wrap;
   align-content: end;
   column-gap: var(--s-8);
-  min-height: calc(2 * var(--lh-xl));
-  margin-bottom: var(--s-16);
+  min-height: var(--lh-xl);
+  margin-bottom: var(--s-12);
   font-size: var(--t-xl);
   line-height: var(--lh-xl);
-}
-.fresh {
-  width: 100%;
-  font-size: var(--t-sm);
 }
 .label {
   padding: var(--s-4) var(--s-6) 0;
@@ -163,7 +141,7 @@ function spanOf(words: readonly string[]): Span | null {
   .caption {
     align-content: center;
     min-height: 36px;
-    margin: calc(-1 * var(--s-8)) 0 var(--s-4);
+    margin: 0;
     font-size: var(--t-md);
     line-height: 18px;
   }

@@ -6,17 +6,21 @@ import type { ElectionLine } from "#core/cluster/account/lines.ts";
 import { splitLeaders } from "#core/cluster/frame/reading.ts";
 import { roundTripMs } from "#core/cluster/sites/sites.ts";
 import { getPanels } from "#web/watch/panels.svelte.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
+import type { Snippet } from "svelte";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import type { LearnStrings } from "../en.ts";
 import { voteOf } from "./ballot.ts";
 import type { MemberGroup } from "./groups.ts";
-import { placesOf, type RowLayout } from "./row_layout.ts";
+import type { SceneLayout } from "./scene_layout.ts";
 import RowLinks from "./RowLinks.svelte";
-import RowMember from "./RowMember.svelte";
+import RowMember, { type ClientChoice } from "./RowMember.svelte";
 
 interface Props {
-  readonly groups: readonly MemberGroup[];
-  readonly layout: RowLayout;
+  readonly frame: ClusterFrame;
+  readonly layout: SceneLayout;
+  readonly choice: ClientChoice | null;
+  /** The messages, which are drawn over the members. */
+  readonly children: Snippet;
   /** The votes to show under the members. */
   readonly ballot?: readonly ElectionLine[];
   /** Whether members are drawn as servers with their data, without roles or terms. */
@@ -27,26 +31,43 @@ interface Props {
   readonly isolated?: readonly MemberId[];
   readonly text: LearnStrings;
 }
-let { groups, layout, ballot = [], isPlain = false, hasMenus = true, isolated = [], text }: Props = $props();
-const session = getSession();
+let {
+  frame,
+  choice,
+  children,
+  layout,
+  ballot = [],
+  isPlain = false,
+  hasMenus = true,
+  isolated = [],
+  text,
+}: Props = $props();
 const panels = getPanels();
 
-/** In the compact layout, a box that is narrower than this has room for the site's name only. */
-const NOTE_WIDTH_MIN = 120;
+/** The widths that a site's box needs for its whole note, and for the word "Site" beside a short one. */
+const WIDTHS_MIN = { compact: { note: 128, word: 100 }, wide: { note: 170, word: 110 } };
 
-const { frame } = $derived(session);
-/** The x coordinate of each member. */
-const xs = $derived(placesOf(groups, layout));
+const { groups, xs } = $derived(layout);
+const widthsMin = $derived(WIDTHS_MIN[layout.isCompact ? "compact" : "wide"]);
 const membersWithSites = $derived(
   groups.flatMap(({ members, site }) => members.map((member) => ({ member, site }))),
 );
 
 /** The note beside a site's name: why it does not serve, or else its round-trip time to the first site. */
-function noteOn({ site, state }: MemberGroup): string {
-  if (state !== "quorum") return text.picture[state];
+function noteOn({ site, state }: MemberGroup, width: number): string {
+  if (state !== "quorum") return width < widthsMin.word ? "" : text.picture[state];
   const firstSite = groups[0]!.site!;
   if (site === firstSite) return "";
-  return text.picture.distance(roundTripMs(frame.layout!, firstSite, site!), firstSite);
+  const ms = roundTripMs(frame.layout!, firstSite, site!);
+  return width < widthsMin.note ? `${ms} ms` : text.picture.distance(ms, firstSite);
+}
+
+/** A film is behind the ballot, and a member has not voted before it has reached the ballot's term. */
+function shownVoteOf({ id, view }: HostedMember) {
+  return voteOf(
+    ballot.filter(({ outcome }) => outcome.term <= (view?.term ?? 0)),
+    id,
+  );
 }
 
 function hasSplitBrainLeader({ members }: MemberGroup): boolean {
@@ -60,11 +81,12 @@ function openSiteMenu(site: string, button: HTMLElement): void {
 </script>
 
 {#snippet siteLabel(group: MemberGroup, width: number)}
-  <b class="nowrap">{text.picture.site(group.site!)}</b>
-  {#if !layout.isCompact || width >= NOTE_WIDTH_MIN}<span class="muted nowrap">{noteOn(group)}</span>{/if}
+  {@const note = noteOn(group, width)}
+  <b class="nowrap">{note && width < widthsMin.word ? group.site : text.picture.site(group.site!)}</b>
+  <span class="muted nowrap">{note}</span>
 {/snippet}
 
-<div class="relative" class:compact={layout.isCompact}>
+<div class="relative no-shrink" class:compact={layout.isCompact}>
   {#each groups as group, groupIndex (groupIndex)}
     {@const { left, right } = layout.boxes[groupIndex]!}
     <div
@@ -84,6 +106,8 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         </button>
       {:else if group.site !== null}
         <p class="site hstack wrap baseline">{@render siteLabel(group, right - left)}</p>
+      {:else if group.state === "noQuorum" && !isPlain}
+        <p class="site hstack"><span class="muted nowrap">{text.picture.noQuorum}</span></p>
       {/if}
     </div>
   {/each}
@@ -95,10 +119,12 @@ function openSiteMenu(site: string, button: HTMLElement): void {
     </div>
   {/each}
   <svg class="relative click-through full-width" height={layout.height}>
-    <RowLinks {groups} {xs} {layout} {isolated} text={text.picture} />
+    <RowLinks {frame} {layout} {isolated} text={text.picture} />
     {#each membersWithSites as { member, site } (member.id)}
       <RowMember
-        vote={voteOf(ballot, member.id)}
+        vote={shownVoteOf(member)}
+        {frame}
+        {choice}
         isIsolated={isolated.includes(member.id)}
         hasMenu={hasMenus}
         x={xs.get(member.id)!}
@@ -108,38 +134,50 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         {layout}
         text={text.picture} />
     {/each}
+    {@render children()}
   </svg>
 </div>
 
 <style>
+svg {
+  z-index: 1;
+  display: block;
+  overflow: visible;
+}
 .box {
+  --ground: var(--panel);
   position: absolute;
   inset-block: 0;
   border: 1px solid var(--line-strong);
   border-radius: var(--r-lg);
-  transition: background var(--d-slow);
+  background: var(--ground);
 }
 .quorum {
   border-color: var(--water-line);
-  background: var(--water);
+  --ground: var(--water);
 }
 .split {
   border-color: var(--violation);
-  background: var(--violation-wash);
+  --ground: var(--violation-wash);
 }
 .down {
-  background: var(--page);
+  --ground: var(--page);
 }
 .empty {
   border-style: dashed;
 }
 .wall {
   border: 2px dashed var(--ink-2);
-  background: var(--panel);
 }
 .site {
   column-gap: var(--s-6);
   padding: var(--s-12) 0 0 var(--s-12);
+}
+/* A client's line passes behind these words. */
+.site > :global(*) {
+  z-index: 1;
+  background: var(--ground);
+  line-height: 1.1;
 }
 .site span {
   font-size: var(--t-md);
@@ -148,7 +186,9 @@ svg :global(.member.clickable) {
   pointer-events: auto;
 }
 .compact .site {
-  padding: var(--s-6) 0 var(--s-2) var(--s-6);
+  flex-wrap: nowrap;
+  column-gap: var(--s-4);
+  padding: var(--s-4) 0 var(--s-6) var(--s-4);
 }
 .compact .site span {
   font-size: var(--t-mark);

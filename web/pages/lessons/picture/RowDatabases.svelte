@@ -1,24 +1,20 @@
 <script lang="ts">
 // Each member's database file against its quota, under the member.
-import type { MemberId } from "#core/base/ids.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
+import type { Scene } from "#core/teaching/lessons/scene/scene.ts";
 import type { LearnStrings } from "../en.ts";
-import type { LessonSession } from "../lesson_session.svelte.ts";
-import type { RowLayout } from "./row_layout.ts";
+import type { SceneLayout } from "./scene_layout.ts";
 
 interface Props {
-  readonly lessonSession: LessonSession;
-  readonly xs: ReadonlyMap<MemberId, number>;
-  readonly layout: RowLayout;
+  readonly scene: Scene;
+  readonly layout: SceneLayout;
   readonly text: LearnStrings["picture"];
 }
-let { lessonSession, xs, layout, text }: Props = $props();
-const session = getSession();
-const quotaBytes = $derived(session.frame.plan.limits?.quotaBytes);
+let { scene, layout, text }: Props = $props();
+const quotaBytes = $derived(scene.frame.plan.limits?.quotaBytes);
 const databases = $derived(
-  session.frame.members.map(({ id, view }) => ({
+  scene.frame.members.map(({ id, view }) => ({
     id,
-    size: lessonSession.databaseOf(id),
+    size: scene.stores.get(id)?.database,
     // Revision 1 is the empty store, and a compaction keeps the value at its own revision.
     valueCount: view ? view.revision + 1 - Math.max(2, view.compactRevision) : 0,
   })),
@@ -37,7 +33,7 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
         <div
           class="database"
           style:width="{layout.slotWidth - 12}px"
-          style:translate="calc({xs.get(id)}px - 50%)">
+          style:translate="calc({layout.xs.get(id)}px - 50%)">
           <div class="quota relative clips mb-4">
             <i class="file" style:width="{(100 * size.fileBytes) / quotaBytes}%"></i>
             <i

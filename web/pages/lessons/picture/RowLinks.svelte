@@ -1,24 +1,21 @@
 <script lang="ts">
-// Draws the network in a lesson's picture: partitions, single cut links, and messages in flight.
+// Draws the network in a lesson's picture: links, partitions and single cuts.
 import type { MemberId } from "#core/base/ids.ts";
-import { bundleFlights, flightProgress } from "#web/watch/stage/geometry/flight.ts";
-import { isHollow, markOf, shapePath, signPath } from "#web/kit/geometry/marks.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
 import type { LearnStrings } from "../en.ts";
-import { areApart, type MemberGroup } from "./groups.ts";
-import { arcBetween, type RowLayout } from "./row_layout.ts";
+import { areApart } from "./groups.ts";
+import { arcBetween } from "./row_layout.ts";
+import type { SceneLayout } from "./scene_layout.ts";
 
 interface Props {
-  readonly groups: readonly MemberGroup[];
-  readonly xs: ReadonlyMap<MemberId, number>;
-  readonly layout: RowLayout;
+  readonly frame: ClusterFrame;
+  readonly layout: SceneLayout;
   /** These have a wall around them, so their cut links are not drawn. */
   readonly isolated: readonly MemberId[];
   readonly text: LearnStrings["picture"];
 }
-let { groups, xs, layout, isolated, text }: Props = $props();
-const session = getSession();
-const { frame } = $derived(session);
+let { frame, layout, isolated, text }: Props = $props();
+const { groups, xs } = $derived(layout);
 const scale = $derived(layout.isCompact ? 0.65 : 1);
 const arc = (from: MemberId, to: MemberId) => arcBetween(layout, xs.get(from) ?? 0, xs.get(to) ?? 0);
 const isCut = (a: MemberId, b: MemberId) => frame.cuts.some(({ from, to }) => from === a && to === b);
@@ -50,15 +47,6 @@ const links = $derived.by(() => {
     }),
   );
 });
-/** A step can stop the clock during an election, and then the requests and votes stay where they are. */
-const flights = $derived(
-  bundleFlights(
-    frame.flights.filter(
-      ({ dropped, kind }) =>
-        !dropped && (frame.clock.paused ? markOf(kind).shape === "vote" : !session.still && !session.tooFast),
-    ),
-  ),
-);
 </script>
 
 {#each breaks as isBroken, gap (gap)}
@@ -87,19 +75,4 @@ const flights = $derived(
       transform="translate({at(0.5).x} {at(0.5).y}) scale({scale})"
       d={cutCount === 2 ? "M-5-5L5 5M5-5L-5 5" : arrow} />
   {/if}
-{/each}
-{#each flights as { key, lead } (key)}
-  {@const { shape, reply } = markOf(lead.kind)}
-  <g
-    data-flight={lead.kind}
-    {@attach (node: SVGGElement) =>
-      session.ticker.flow((nowMs) => {
-        const { x, y } = arc(lead.from, lead.to).at(Math.min(Math.max(flightProgress(lead, nowMs), 0), 1));
-        node.setAttribute("transform", `translate(${x} ${y})`);
-      })}>
-    <path
-      class="message {reply ? 'reply' : isHollow(shape) ? 'hollow' : 'solid'}"
-      d={shapePath(shape, reply, scale)} />
-    {#if reply}<path class="message-sign" d={signPath(shape, lead.reject, scale)} />{/if}
-  </g>
 {/each}

@@ -1,157 +1,128 @@
 <script lang="ts">
-// Draws the few log entries that a lesson step is about, in a column under each member. The columns either share
-// their rows, one for each log index, or list each member's latest writes.
-import type { LogIndex, MemberId } from "#core/base/ids.ts";
-import { entryLabel } from "#core/cluster/frame/reading.ts";
-import type { LogCell } from "#core/member/view/view.ts";
-import { fitLabel } from "#web/kit/geometry/text_fit.ts";
+// Draws each member's log as a column under it, with Watch's cells and folds.
+import type { MemberId } from "#core/base/ids.ts";
+import type { ClusterFrame } from "#core/cluster/frame/frame.ts";
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import type { LogCell as Cell } from "#core/member/view/view.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
+import { describeSlot, shortCommand, SIGNS } from "#web/watch/log/entry_words.ts";
+import LogCell from "#web/watch/log/LogCell.svelte";
+import LogFold from "#web/watch/log/LogFold.svelte";
+import type { Slot } from "#web/watch/log/log_slots.ts";
 import type { LearnStrings } from "../en.ts";
-import { isLost, type LogColumn } from "./groups.ts";
-import type { RowLayout } from "./row_layout.ts";
+import { isLost } from "./groups.ts";
+import type { DrawnLog, LogTable } from "./log_table.ts";
+import type { SceneLayout } from "./scene_layout.ts";
+import { entryWords } from "./scene_words.ts";
 
 interface Props {
-  readonly columns: readonly LogColumn[];
-  /** The index of each row, with null for folded rows. Null for columns of writes, which have no common rows. */
-  readonly indexes: readonly (LogIndex | null)[] | null;
+  readonly table: LogTable;
+  readonly frame: ClusterFrame;
   /** The labels, such as "x=1", of the writes whose success a client was told. */
   readonly acknowledged: ReadonlySet<string>;
-  /** The x coordinate of each member. */
-  readonly xs: ReadonlyMap<MemberId, number>;
-  readonly layout: RowLayout;
-  readonly text: LearnStrings["picture"];
+  readonly layout: SceneLayout;
+  readonly text: LearnStrings;
 }
-let { columns, indexes, acknowledged, xs, layout, text }: Props = $props();
+let { table, frame, acknowledged, layout, text }: Props = $props();
 const page = getPage();
-const session = getSession();
 
 /** What a screen reader is told for each `safety` of an entry, which says how far the entry has come. */
 const STATES = { memory: "writing", disk: "stored", committed: "committed", applied: "committed" } as const;
-/** In pixels. A row's height includes the gap between two cells. */
-const WIDE_SIZES = { rowHeight: 32, gap: 5, letterWidth: 8 };
-const COMPACT_SIZES = { rowHeight: 20, gap: 3, letterWidth: 6 };
-/** The classes `t0` to `t5` give each term its colour. */
-const TERM_COLOUR_COUNT = 6;
+/** In the drawing's own units, before it is enlarged. */
+const [ROW_HEIGHT, GAP, TERM_WIDTH, LETTER_WIDTH] = [22, 2, 13, 6];
+/** A narrower cell has a sign in place of a word such as "empty". */
+const WORD_WIDTH_MIN = 52;
+const WIDE_ZOOM = 1.35;
 
-const { frame } = $derived(session);
-const { isCompact } = $derived(layout);
-const { rowHeight, gap, letterWidth } = $derived(isCompact ? COMPACT_SIZES : WIDE_SIZES);
-const cellWidthMax = $derived(indexes ? 170 : 128);
-const cellWidth = $derived(Math.min(layout.slotWidth - 2 * gap, cellWidthMax));
-const cellHeight = $derived(rowHeight - gap);
-/** The room for the term, at the left of a cell. */
-const termWidth = $derived(indexes ? 2 * letterWidth + 2 : 0);
-const labelLengthMax = $derived(Math.floor((cellWidth - termWidth) / letterWidth));
-const rowCount = $derived(Math.max(...columns.map(({ cells }) => cells.length)));
-const hasEntries = $derived(columns.some(({ cells }) => cells.some(Boolean)));
-const description = $derived(columns.map(describeColumn).join("; "));
+const { matrix } = $derived(page.text);
+const zoom = $derived(layout.isCompact ? 1 : WIDE_ZOOM);
+const size = $derived({ width: layout.slotWidth / zoom - GAP, height: ROW_HEIGHT - GAP });
 
-function centreYOf(row: number): number {
-  return row * rowHeight + (rowHeight + gap) / 2;
+function commandOf(cell: Cell, member: MemberId): string {
+  if (cell.internal && size.width < WORD_WIDTH_MIN) return SIGNS[cell.internal.kind];
+  // The lessons count copies on disk, so an entry that waits for a slow disk must not look like one.
+  const isSaving =
+    cell.safety === "memory" && frame.members.some(({ id, disk }) => id === member && disk?.slowMs);
+  const command = isSaving ? text.picture.saving : entryWords(cell, frame, matrix.words);
+  return shortCommand(command, [], Math.floor((size.width - TERM_WIDTH) / LETTER_WIDTH));
 }
 
-/** In columns of writes, an acknowledged write is drawn as committed under every member that has it. */
-function drawnSafetyOf(entry: LogCell | null): LogCell["safety"] | undefined {
-  const isAcknowledgedWrite = !indexes && acknowledged.has(entry!.label);
-  return isAcknowledgedWrite ? "committed" : entry?.safety;
+function describeLog({ id, slots }: DrawnLog): string {
+  const entries = slots.filter(({ kind }) => kind !== "empty").map(describe);
+  return page.text.about(memberNameOf(frame, id), entries.join(", ") || "–");
 }
 
-function labelOf(cell: LogCell | "snapshot"): string {
-  if (cell === "snapshot") return text.snapshot;
-  return cell.internal ? page.text.matrix.words[cell.internal.kind] : entryLabel(frame, cell.label);
-}
-
-function describeColumn({ name, cells }: LogColumn): string {
-  const entries = cells.filter((cell) => cell !== null).map(describeCell);
-  return page.text.about(name, entries.join(", ") || "–");
-}
-
-function describeCell(cell: LogCell | "snapshot"): string {
-  return cell === "snapshot" ? text.snapshot : text.entry(labelOf(cell), cell.term, STATES[cell.safety]);
+function describe(slot: Slot): string {
+  if (slot.kind === "snapshot") return text.scene.snapshot;
+  if (slot.kind !== "entry") return describeSlot(slot, matrix);
+  const { cell } = slot;
+  return text.picture.entry(entryWords(cell, frame, matrix.words), cell.term, STATES[cell.safety]);
 }
 </script>
 
-{#snippet entryCell({ cells, deciding }: LogColumn, row: number)}
-  {@const cell = cells[row]!}
-  {@const entry = typeof cell === "object" ? cell : null}
-  {@const safety = drawnSafetyOf(entry)}
-  <g
-    class="t{(entry?.term ?? 0) % TERM_COLOUR_COUNT}"
-    class:lost={entry !== null && isLost(frame, entry, acknowledged)}
-    class:filled={safety === "committed" || safety === "applied"}>
-    <rect
-      class="cell {safety ?? cell ?? 'empty'}"
-      x={-cellWidth / 2}
-      y={-cellHeight / 2}
-      width={cellWidth}
-      height={cellHeight}
-      rx="4" />
-    <!-- Outlines the entry because of which the member refused its vote. -->
-    {#if entry && entry.index === deciding}
-      <rect
-        class="deciding"
-        x={-cellWidth / 2 - 1}
-        y={-cellHeight / 2 - 1}
-        width={cellWidth + 2}
-        height={cellHeight + 2}
-        rx="5" />
-    {/if}
-    <!-- The lesson's texts count copies on disk, so an entry that is only in memory must not look like one. -->
-    {#if safety === "memory"}<text class="member-note">{text.saving}</text>
-    {:else if cell}
-      {#if entry && termWidth > 0}<text x={gap - cellWidth / 2} text-anchor="start">t{entry.term}</text>{/if}
-      <text class:bold={!isCompact} x={entry ? termWidth / 2 : 0}>
-        {fitLabel(labelOf(cell), labelLengthMax)}
+<svg
+  class="full-width mt-4 no-shrink"
+  height={table.rows.length * ROW_HEIGHT * zoom}
+  role="img"
+  aria-label={table.logs.map(describeLog).join("; ")}>
+  {#each table.rows as { first, last }, row (row)}
+    <g transform="scale({zoom}) translate(0 {row * ROW_HEIGHT})">
+      <text class="heading member-note" x={layout.firstSlotLeft / zoom - 3} y="14">
+        {first < last ? `${first}–${last}` : `${row === 0 ? text.scene.log : ""} ${first}`}
       </text>
-    {/if}
-  </g>
-{/snippet}
-
-{#if hasEntries}
-  {#if indexes}<p class="small-label mt-4">{text.logKey}</p>{/if}
-  <svg
-    class="full-width text-middle mt-4 no-shrink"
-    class:compact={isCompact}
-    height={rowCount * rowHeight + 4}
-    role="img"
-    aria-label={description}>
-    {#each indexes ?? [] as index, row (row)}
-      <text class="member-note" x="0" y={centreYOf(row)} text-anchor="start">{index}</text>
-    {/each}
-    {#each columns as column (column.id)}
-      {#each column.cells, row (row)}
-        <g transform="translate({xs.get(column.id)} {centreYOf(row)})">
-          {#if indexes?.[row] === null}<text class="member-note">⋮</text>
-          {:else}{@render entryCell(column, row)}{/if}
+      {#each table.logs as { id, slots, decidingRow } (id)}
+        {@const slot = slots[row]!}
+        <g
+          class:lost={slot.kind === "entry" && isLost(frame, slot.cell, acknowledged)}
+          data-slot={memberNameOf(frame, id)}
+          transform="translate({layout.xs.get(id)! / zoom - size.width / 2} 0)">
+          {#if slot.kind === "empty"}<rect
+              class="cell empty"
+              x="1"
+              y="1"
+              width={size.width - 2}
+              height={size.height - 2}
+              rx="3" />
+          {:else if slot.kind === "entry"}<LogCell
+              cell={slot.cell}
+              command={commandOf(slot.cell, id)}
+              {size}
+              isInline />
+          {:else}<LogFold fold={slot} {size} isInline />{/if}
+          {#if row === decidingRow}
+            <rect class="halo" x="2" y="2" width={size.width - 4} height={size.height - 4} rx="3" />
+            <rect class="deciding" {...size} rx="4" />
+          {/if}
         </g>
       {/each}
-    {/each}
-  </svg>
-{/if}
+    </g>
+  {/each}
+</svg>
 
 <style>
-text {
-  font-size: var(--t-md);
-  dominant-baseline: central;
+svg {
+  display: block;
+  overflow: visible;
 }
-.compact text {
+.heading {
   font-size: var(--t-mark);
+  text-anchor: end;
 }
-.filled text {
-  fill: var(--hue-ink);
+.halo {
+  fill: none;
+  stroke: var(--panel);
+  stroke-width: 2;
 }
 .deciding {
   fill: none;
   stroke: var(--accent);
-  stroke-width: 3;
+  stroke-width: 2.5;
 }
-.lost rect {
+.lost :global(rect.cell) {
   fill: var(--violation-wash);
   stroke: var(--violation);
-  stroke-dasharray: none;
 }
-.lost text {
+.lost :global(text.cell-term) {
   fill: var(--violation-ink);
 }
 </style>

@@ -1,13 +1,20 @@
+<script module lang="ts">
+/** The member through which the reader's client sends its requests. */
+export interface ClientChoice {
+  readonly name: string;
+  readonly choose: (name: string) => void;
+}
+</script>
+
 <script lang="ts">
 // One member in a lesson's picture. Pressing it can open the same menu as in the playground.
 import DiscFace from "#web/kit/DiscFace.svelte";
-import type { HostedMember } from "#core/cluster/frame/frame.ts";
+import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { listsOf } from "#core/cluster/frame/quorum.ts";
 import { discOf, memberNameOf } from "#core/cluster/frame/reading.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { timerArc, timerRemaining } from "#web/watch/stage/geometry/rings.ts";
 import { getPage } from "#web/app/page.svelte.ts";
-import { getSession } from "#web/watch/session.svelte.ts";
 import { getPanels } from "#web/watch/panels.svelte.ts";
 import { getSelection } from "#web/watch/selection.svelte.ts";
 import RoleBadge from "#web/watch/stage/RoleBadge.svelte";
@@ -16,6 +23,7 @@ import type { RowLayout } from "./row_layout.ts";
 import type { Vote } from "./ballot.ts";
 
 interface Props {
+  readonly frame: ClusterFrame;
   readonly member: HostedMember;
   readonly site: string | null;
   readonly x: number;
@@ -25,16 +33,18 @@ interface Props {
   readonly isPlain: boolean;
   readonly isIsolated: boolean;
   readonly hasMenu: boolean;
+  /** In a step with free moves: pressing the member moves the client to it. */
+  readonly choice: ClientChoice | null;
   readonly layout: RowLayout;
   readonly text: LearnStrings["picture"];
 }
-let { member, site, x, vote, isPlain, isIsolated, hasMenu, layout, text }: Props = $props();
+let { frame, choice, member, site, x, vote, isPlain, isIsolated, hasMenu, layout, text }: Props = $props();
 const page = getPage();
-const session = getSession();
 const panels = getPanels();
 const selection = getSelection();
 /** A narrower slot has no room for the reason of a refusal. */
-const REASON_WIDTH_MIN = 138;
+const REASON_WIDTH_MIN = 128;
+const DISK_WIDTH_MIN = 64;
 
 const { radius, lineHeight, isCompact } = $derived(layout);
 const { view, name } = $derived(member);
@@ -62,11 +72,11 @@ const status = $derived.by(() => {
 });
 /** Under the paper's rules, members can disagree about who votes. */
 const voters = $derived(
-  session.frame.plan.literal && view
+  frame.plan.literal && view
     ? listsOf(view)
         .map((ids) =>
           ids
-            .map((id) => memberNameOf(session.frame, id).replace("infra", ""))
+            .map((id) => memberNameOf(frame, id).replace("infra", ""))
             .sort()
             .join(","),
         )
@@ -74,9 +84,10 @@ const voters = $derived(
     : null,
 );
 const disk = $derived(member.disk?.slowMs ? text.disk(member.disk.slowMs) : null);
+const forced = $derived(frame.forced?.includes(member.id) ? text.forced : null);
 const ballot = $derived.by(() => {
   if (vote === null || isStopped) return null;
-  if (vote.kind === "for") return text.vote.for(memberNameOf(session.frame, vote.candidate), isCompact);
+  if (vote.kind === "for") return text.vote.for(memberNameOf(frame, vote.candidate), isCompact);
   if (vote.kind === "itself") return text.vote.for(text.vote.itself, isCompact);
   return text.vote[layout.slotWidth < REASON_WIDTH_MIN ? "refused" : vote.kind];
 });
@@ -89,27 +100,26 @@ const label = $derived(
     voters,
     ballot,
     disk,
+    forced,
   ]
     .filter(Boolean)
     .join(", "),
 );
 
-function openMenu(event: Event & { currentTarget: SVGGElement }): void {
+function press(event: Event & { currentTarget: SVGGElement }): void {
   if (event instanceof KeyboardEvent && event.key !== "Enter" && event.key !== " ") return;
   event.preventDefault();
   event.stopPropagation();
+  if (choice) return choice.choose(name);
   const { right, top } = event.currentTarget.getBoundingClientRect();
   panels.openMenu({ kind: "member", name, x: right, y: top });
 }
 
-const menuButton = {
-  role: "button",
-  tabindex: 0,
-  "aria-haspopup": "menu",
-  onclick: openMenu,
-  oncontextmenu: openMenu,
-  onkeydown: openMenu,
-} as const;
+const behaviour = $derived.by(() => {
+  const button = { role: "button", tabindex: 0, onclick: press, onkeydown: press } as const;
+  if (choice) return { ...button, "aria-pressed": choice.name === name };
+  return hasMenu ? ({ ...button, "aria-haspopup": "menu", oncontextmenu: press } as const) : { role: "img" };
+});
 </script>
 
 <g
@@ -118,13 +128,15 @@ const menuButton = {
   style:transform="translate({x}px, {layout.y}px)">
   <g
     class="member"
-    class:clickable={hasMenu}
+    class:clickable={hasMenu || choice}
     aria-label={label}
     data-member={name}
     data-role={role}
     data-term={term}
-    {...hasMenu ? menuButton : { role: "img" }}>
-    <circle class={selection.name === name ? "selected-halo" : "hit"} r={Math.max(radius * 1.35, 22)} />
+    {...behaviour}>
+    <circle
+      class={(choice ?? selection).name === name ? "selected-halo" : "hit"}
+      r={Math.max(radius * 1.35, 22)} />
     {#if view && hasTimer}
       <circle class="timer-track" r={ring} stroke-width={radius / 9} />
       <path
@@ -151,7 +163,10 @@ const menuButton = {
         {isCompact || voters.includes("+") ? voters : text.voters(voters)}
       </text>
     {:else if ballot}<text class="status cast bold" y={3 * lineHeight}>{ballot}</text>
-    {:else if disk}<text class="status" y={3 * lineHeight}>{disk}</text>{/if}
+    {:else if forced}<text class="status cast bold" y={3 * lineHeight}>{forced}</text>
+    {:else if disk}<text class="status" y={3 * lineHeight}>
+        {layout.slotWidth < DISK_WIDTH_MIN ? `${member.disk!.slowMs} ms` : disk}
+      </text>{/if}
   </g>
 </g>
 
@@ -159,15 +174,16 @@ const menuButton = {
 .place {
   transition: transform var(--d-slow) var(--e-inout);
 }
-.cast {
-  fill: var(--accent);
-}
 .word {
   fill: var(--hue-ink);
 }
 .word,
 .status {
   font-size: var(--t-md);
+}
+.cast {
+  fill: var(--accent);
+  font-size: var(--t-sm);
 }
 .disc-number {
   font-size: var(--t-2xl);

@@ -15,12 +15,14 @@ export function stateCaption(frame: ClusterFrame, text: LearnStrings["state"]): 
   const stale = running.find((member) => member !== leader && member.view!.role === "leader");
   if (leader !== null) {
     const reached = answersTo(frame, leader).count + Number(isVoter(frame, leader));
-    const meaning = stale
-      ? text.stale(stale.name)
-      : voterCount === 1
-      ? text.alone
-      : text.reaches(reached, { all: voterCount, hasLearners: voterCount < frame.members.length });
-    return [text.leads(leader.name), meaning];
+    const leads = text.leads(leader.name);
+    if (stale) return [leads, text.stale(stale.name)];
+    if (voterCount === 1) return [leads, text.alone];
+    if (reached >= voterCount) return [leads, ""];
+    return [
+      leads,
+      text.reaches(reached, { all: voterCount, hasLearners: voterCount < frame.members.length }),
+    ];
   }
   if (lostBecause === "stopped" || lostBecause === "links") {
     const reach = running.filter((one) => isVoter(frame, one)).map((one) => answersTo(frame, one).count + 1);

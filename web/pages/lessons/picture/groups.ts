@@ -1,13 +1,12 @@
-// What a lesson's picture shows of a frame: the groups of members, and the entries under each member.
+// What a lesson's picture shows of a frame: the groups of members.
 
-import type { LogIndex, MemberId } from "#core/base/ids.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
 import { linkState } from "#core/cluster/network/links.ts";
 import { quorumIn } from "#core/cluster/frame/quorum.ts";
 import { connectivity, drawnRole, isUp, leaderOf, splitLeaders } from "#core/cluster/frame/reading.ts";
 import { bySite } from "#core/cluster/sites/sites.ts";
 import type { LogCell } from "#core/member/view/view.ts";
-import { longName, type ShownLogs } from "#core/teaching/lessons/mod.ts";
+import { longName } from "#core/teaching/lessons/mod.ts";
 
 export interface MemberGroup {
   /** Null in a cluster without sites, whose groups are the sides of a partition. */
@@ -54,32 +53,6 @@ export function areApart({ cuts }: ClusterFrame, a: MemberGroup, b: MemberGroup)
 export function memberCalled(frame: ClusterFrame, word: string): HostedMember | undefined {
   if (word === "leader") return leaderOf(frame) ?? undefined;
   return frame.members.find((member) => member.name === longName(word) || drawnRole(member) === word);
-}
-
-export interface LogColumn {
-  readonly id: MemberId;
-  readonly name: string;
-  readonly cells: ReturnType<typeof entriesOf>;
-  /** The entry because of which the member refused its vote. */
-  readonly deciding?: LogIndex | undefined;
-}
-
-const WRITE_COUNT_MAX = 3;
-
-/** One item for each row under the member. */
-export function entriesOf(
-  { view }: HostedMember,
-  shown: ShownLogs,
-): readonly (LogCell | "snapshot" | null)[] {
-  const log = view?.log ?? [];
-  if (shown.kind === "writes") return log.filter(({ label }) => label.includes("=")).slice(-WRITE_COUNT_MAX);
-  return indexesOf(shown).map((index) =>
-    log.find((cell) => cell.index === index) ?? (index <= (view?.snapshotIndex ?? 0) ? "snapshot" : null)
-  );
-}
-
-export function indexesOf({ from, to }: Extract<ShownLogs, { kind: "logs" }>): readonly LogIndex[] {
-  return Array.from({ length: to - from + 1 }, (_, row) => from + row);
 }
 
 /**

@@ -5,8 +5,8 @@ import type { MemberId } from "#core/base/ids.ts";
 import type { Point } from "#web/kit/geometry/angles.ts";
 import type { MemberGroup } from "./groups.ts";
 
-/** The room for the indexes of log entries, at the left of the row. */
-export const INDEX_WIDTH = 18;
+/** The room for the headings of logs and stores, at the left of the row. */
+export const HEADING_WIDTH = { compact: 33, wide: 52 };
 
 export interface Span {
   readonly left: number;
@@ -28,14 +28,21 @@ export interface RowLayout {
 }
 
 const WIDE = { gap: 44, slotMax: 200, radiusMax: 42, head: 76, lineHeight: 22, foot: 30 };
+/** Leaves room for logs below. */
+const LOW = { gap: 32, slotMax: 220, radiusMax: 36, head: 64, lineHeight: 20, foot: 21 };
 const COMPACT = { gap: 16, slotMax: 120, radiusMax: 21, head: 36, lineHeight: 15, foot: 13 };
 
 /** @param counts the number of members in each group. An empty group gets the room of one. */
 export function rowLayout(
   counts: readonly number[],
-  { left, right, isCompact, lineCount }: Span & { readonly isCompact: boolean; readonly lineCount: number },
+  { left, right, isCompact, lineCount, isLow = false }: Span & {
+    readonly isLow?: boolean;
+    readonly isCompact: boolean;
+    readonly lineCount: number;
+  },
 ): RowLayout {
-  const { gap, slotMax, radiusMax, head, lineHeight, foot } = isCompact ? COMPACT : WIDE;
+  const wide = isLow ? LOW : WIDE;
+  const { gap, slotMax, radiusMax, head, lineHeight, foot } = isCompact ? COMPACT : wide;
   const slotCount = counts.reduce((sum, count) => sum + Math.max(count, 1), 0);
   const share = (right - left - gap * (counts.length - 1)) / slotCount;
   const slotWidth = Math.min(slotMax, share);
@@ -87,4 +94,26 @@ export function labelColumns(targets: readonly Span[], width: number): readonly 
   if (second === undefined) return [{ left: 0, right: width }];
   const border = Math.min(Math.max((first! + second) / 2, width * 0.35), width * 0.65);
   return [{ left: 0, right: border }, { left: border, right: width }];
+}
+
+const BOX_GAP = 8;
+
+/** Centres each box on its `x`, as far as its neighbours and the edges allow. The boxes are ordered from the left. */
+export function sideBySide(
+  boxes: readonly { readonly x: number; readonly width: number }[],
+  widthMax: number,
+): readonly Span[] {
+  const room = widthMax - BOX_GAP * (boxes.length - 1);
+  const wanted = boxes.reduce((sum, { width }) => sum + width, 0);
+  const widths = boxes.map(({ width }) =>
+    wanted <= room ? width : Math.min(width, Math.max(room / boxes.length, room - wanted + width))
+  );
+  let leftMin = 0;
+  return boxes.map(({ x }, at) => {
+    const needed = widths.slice(at).reduce((sum, width) => sum + BOX_GAP + width);
+    const left = Math.max(leftMin, Math.min(x - widths[at]! / 2, widthMax - needed));
+    const right = left + widths[at]!;
+    leftMin = right + BOX_GAP;
+    return { left, right };
+  });
 }

@@ -31,7 +31,11 @@ const load = $derived.by(() => {
   const backlogs = recordings.flatMap(({ result }) => (result.kind === "load" ? [result.backlog] : []));
   if (backlogs.length === 0) return null;
   const waiting = backlogs.map((backlog) => backlog[Math.floor(playedMs / SAMPLE_MS)] ?? backlog.at(-1)!);
-  return { waiting, waitingMax: Math.max(1, ...backlogs.flat()) };
+  // All of a step's loads share one scale, so that a short queue looks short.
+  const earlier = rows
+    .flatMap(({ results }) => results ?? [])
+    .flatMap((one) => (one.kind === "load" ? one.backlog : []));
+  return { waiting, waitingMax: Math.max(1, ...earlier, ...backlogs.flat()) };
 });
 const showsCopies = $derived(load !== null || recordings[0]!.result.kind === "latency");
 const rows = $derived(
