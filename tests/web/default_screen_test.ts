@@ -12,7 +12,7 @@ import { leaderName, waitForLeader } from "./page_steps.ts";
 declare const flotilla: FlotillaConsole;
 
 pageTest(
-  "after Undo, the page says that the run is not saved, and leads back",
+  "after Undo, the page says that the run is a copy, and leads back",
   "site",
   async ({ page }) => {
     await openWatch(page);
@@ -22,7 +22,7 @@ pageTest(
     assert.equal(await page.locator("[data-unsaved]").count(), 0);
 
     await press(page, "Undo");
-    await page.getByText("This run is not saved.").waitFor();
+    await page.getByText("This is a simulated copy.").waitFor();
     await expect(accountOf(page)).toHaveText(/^(?![^]*You crashed)[^]*You wrote x=1/, { useInnerText: true });
     await press(page, "Back to your saved cluster");
 

@@ -151,9 +151,12 @@ $effect(() => {
     {/if}
   </section>
   {#if error === null && subject?.hasCluster}
-    <div class="picture columns" class:side-by-side={log === "beside"}>
+    <div
+      class="picture columns"
+      class:side-by-side={log === "beside"}
+      style:--log-height="{log === null ? 0 : 88 + 36 * session.members.length}px">
       <Stage form="embed" />
-      {#if log}<LogMatrix compact={log === "below"} hasCard={false} />{/if}
+      {#if log}<LogMatrix hasCard={false} />{/if}
     </div>
     <Notice />
   {/if}
@@ -244,7 +247,8 @@ footer {
   grid-template-columns: auto minmax(0, 1fr);
 }
 .picture {
-  grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+  /* The log leaves the stage at least 180 px. */
+  grid-template: minmax(0, 1fr) clamp(0px, 100% - 180px, var(--log-height)) / minmax(0, 1fr);
   min-height: 0;
 }
 .side-by-side {

@@ -348,14 +348,6 @@ export function overlap(a: Area, b: Area): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** The distance from the left edge to the first member or name between two heights. */
-export function roomAtLeft(areas: readonly Area[], top: number, bottom = Infinity): number {
-  return Math.min(
-    Infinity,
-    ...areas.filter((area) => area.top < bottom && top < area.bottom).map(({ left }) => left),
-  );
-}
-
 /** The right end of the ring between two heights. */
 export function ringEnd(areas: readonly Area[], top: number, bottom: number): number {
   return Math.max(

@@ -81,7 +81,7 @@ const rows = $derived.by(() => {
     <span class="small-label">{text.count(rows.length)}</span>
   </header>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroll scrolls" role="region" aria-label={text.what} tabindex="0">
+  <div class="scroll scrolls" role="group" aria-label={text.what} tabindex="0">
     <table>
       <thead class="visually-hidden">
         <tr>

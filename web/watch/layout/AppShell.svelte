@@ -96,7 +96,7 @@ const isFrozen = $derived(
 /* In a short window, a drawer is below the rest. */
 @media (max-height: 619.9px) {
   .app.drawer {
-    grid-template-rows: auto minmax(270px, 1fr) repeat(3, max-content);
+    grid-template-rows: auto minmax(310px, 1fr) repeat(3, max-content);
   }
   :global(#app:has(> .app.drawer)) {
     overflow-y: auto;

@@ -3,12 +3,12 @@
 import { getPage } from "#web/app/page.svelte.ts";
 import Notice from "#web/app/shell/Notice.svelte";
 import Boundary from "#web/kit/Boundary.svelte";
-import { areasOf, roomAtLeft, type StageForm } from "#web/kit/geometry/ring_layout.ts";
+import type { StageForm } from "#web/kit/geometry/ring_layout.ts";
 import FirstRun from "../intro/FirstRun.svelte";
 import { getSession } from "../session.svelte.ts";
 import { siteViewFor } from "../sites/site_view.svelte.ts";
 import Stage from "../stage/Stage.svelte";
-import StageKey, { KEY_HEIGHT } from "../stage/StageKey.svelte";
+import StageKey from "../stage/StageKey.svelte";
 import { afterIntro } from "./after_intro.svelte.ts";
 import type { Source } from "./source.ts";
 
@@ -47,13 +47,12 @@ const form = $derived.by((): StageForm => {
   bind:offsetHeight={height}>
   {#if !isIntro && !session.story}<div class="state" class:sited={siteViewFor(session.topology) !== null}>
       <Boundary><Headline isWide /></Boundary>
+      {#if allControls && form === "large" && !isLow}<StageKey />{/if}
     </div>{/if}
   <Boundary>
     <Stage {form}>
       {#snippet children(layout, box)}
         {#if isIntro}<FirstRun {layout} width={box.width} height={box.height} />
-        {:else if allControls && form !== "strip" && !page.narrow}
-          <StageKey room={roomAtLeft(areasOf(layout, form), box.height - KEY_HEIGHT)} />
         {/if}
         {#if source}{@render source.overStage(layout)}{:else}<Notice />{/if}
       {/snippet}

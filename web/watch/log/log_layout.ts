@@ -10,6 +10,7 @@ export interface LogRoom {
   /** Infinite on a page that scrolls. */
   readonly height: number;
   readonly names: readonly string[];
+  readonly lines: readonly Line[];
   readonly newestIndex: LogIndex;
   readonly hasSites: boolean;
   readonly showsCounts: boolean;
@@ -68,10 +69,13 @@ export function logLayout(room: LogRoom): LogLayout {
   const columnWidth = cellsWidth / columnCount;
 
   const isScrolling = room.height === Infinity;
-  const fitting = Math.floor((room.height / zoom - headHeight - MARKS_HEIGHT) / rowCount) - ROW_GAP;
-  const height = isScrolling
-    ? CELL_HEIGHT.scrolling
-    : Math.max(CELL_HEIGHT.min, Math.min(fitting, CELL_HEIGHT.max));
+  const heightBeside = (marksHeight: number) =>
+    Math.floor((room.height / zoom - headHeight - marksHeight) / rowCount) - ROW_GAP;
+  const presentMarksHeight = room.lines.reduce((sum, line) => sum + markHeightOf(line), 0);
+  // Commands matter more than room for marks that are not there yet.
+  const wanted = Math.max(heightBeside(MARKS_HEIGHT), TWO_LINES_HEIGHT_MIN);
+  const fitting = Math.min(wanted, heightBeside(presentMarksHeight), CELL_HEIGHT.max);
+  const height = isScrolling ? CELL_HEIGHT.scrolling : Math.max(fitting, CELL_HEIGHT.min);
   const heightWithMarks = headHeight + MARKS_HEIGHT + rowCount * (height + ROW_GAP);
   const heightMin = isScrolling ? 0 : Math.min(heightWithMarks, room.height / zoom);
   const cell = { width: columnWidth - COLUMN_GAP, height };
@@ -80,18 +84,17 @@ export function logLayout(room: LogRoom): LogLayout {
 
 /** The top of each line, followed by the bottom of the last one. */
 export function lineTops(lines: readonly Line[], { headHeight, cell }: LogLayout): number[] {
-  const heights = {
-    row: cell.height + ROW_GAP,
-    wall: WALL_HEIGHT,
-    commit: LABEL_HEIGHT,
-    conflict: LABEL_HEIGHT,
-  };
   const tops = [headHeight];
   for (const line of lines) {
-    const isBare = line.kind === "commit" && !line.hasLabel;
-    tops.push(tops.at(-1)! + (isBare ? BRACKET_HEIGHT : heights[line.kind]));
+    const height = line.kind === "row" ? cell.height + ROW_GAP : markHeightOf(line);
+    tops.push(tops.at(-1)! + height);
   }
   return tops;
+}
+
+function markHeightOf(line: Line): number {
+  if (line.kind === "commit") return line.hasLabel ? LABEL_HEIGHT : BRACKET_HEIGHT;
+  return { row: 0, wall: WALL_HEIGHT, conflict: LABEL_HEIGHT }[line.kind];
 }
 
 /** The left edge of an entry. Inside a fold, each entry takes an equal share of the column. */

@@ -13,7 +13,7 @@ import { logLayout, type LogRoom } from "./log_layout.ts";
 import { linesOf } from "./log_lines.ts";
 import { rowsOf } from "./log_rows.ts";
 
-type Room = Omit<LogRoom, "names" | "newestIndex">;
+type Room = Omit<LogRoom, "names" | "lines" | "newestIndex">;
 
 /** It reads `logFrame`, and never the stage's frame, which changes with every message. */
 export class LogPicture {
@@ -31,7 +31,7 @@ export class LogPicture {
   readonly layout = $derived.by(withStableIdentity(() => {
     const names = this.#session.logFrame.members.map(({ name }) => name);
     const newestIndex = Math.max(0, ...this.comparison.logs.map(({ lastIndex }) => lastIndex));
-    return logLayout({ ...this.#room(), names, newestIndex });
+    return logLayout({ ...this.#room(), names, lines: this.lines, newestIndex });
   }));
 
   readonly columns = $derived.by(withStableIdentity(() => {

@@ -63,7 +63,7 @@ export function diskCountAt(
     const isUnknown = !cell && !isCommitted && index <= (log?.lastIndex ?? Infinity);
     return { cell, isCommitted, isUnknown, hasVote: isVoter(frame, member) };
   });
-  const committedTerm = copies.find(({ cell, isCommitted }) => cell && isCommitted)?.cell!.term;
+  const committedTerm = copies.find(({ cell, isCommitted }) => cell && isCommitted)?.cell?.term;
   const onDisk = copies.filter(({ cell, isCommitted }) => cell ? cell.safety !== "memory" : isCommitted);
   const byTerm = Map.groupBy(onDisk, ({ cell }) => cell?.term ?? committedTerm);
   const [holders = []] = [...byTerm.values()].sort((a, b) => b.length - a.length);

@@ -55,7 +55,7 @@ export const stageZh: typeof stageEn = {
     healTitle: "恢复所有连接",
     count: (count) => `×${count}`,
     key: {
-      open: "这些记号是什么意思",
+      open: "图例",
       follower: "跟随者",
       candidate: "候选者",
       leader: "领导者",
