@@ -58,7 +58,7 @@ pageTest(
     await press(page, "Read x");
     await assertShown(() => fatesOf(page), ["lost", "committed", "got 2"]);
     await chapterOf(page, "x=2").click();
-    await assertShown(() => fatesOf(page), ["still open", "still open"]);
+    await assertShown(() => fatesOf(page), ["lost", "still open"]);
     await headlineOf(page).getByText(/^You wrote x=2 through infra\d\.$/).waitFor();
     await page.keyboard.press("n");
     await untilKept(page);
@@ -134,6 +134,48 @@ pageTest(
     await page.getByRole("button", { name: "Write x=2" }).waitFor();
   },
 );
+
+pageTest("the last run is offered even if the members start slowly", "site", async ({ page }) => {
+  await begin(page);
+  await write(page, 1);
+  await untilKept(page);
+  page.tab.workerDelayMs = 7_000;
+
+  await page.reload();
+
+  await press(page, "Open your last run");
+  await chapterOf(page, "x=1").waitFor();
+});
+
+pageTest("an action is saved at once, even after a slow save", "site", async ({ page }) => {
+  await begin(page);
+  await page.evaluate(() => {
+    const delaysMs = [2_000];
+    const estimate = () => new Promise((resolve) => setTimeout(() => resolve({}), delaysMs.pop() ?? 0));
+    Object.defineProperty(navigator, "storage", { value: { estimate } });
+  });
+  await write(page, 1);
+  await page.waitForTimeout(4_000);
+
+  await write(page, 2);
+  await page.waitForTimeout(1_000);
+  await page.reload();
+
+  await press(page, "Open your last run");
+  await chapterOf(page, "x=2").waitFor();
+});
+
+pageTest("a run that cannot be saved says so", "site", async ({ page }) => {
+  await begin(page);
+  await page.evaluate(() => {
+    // Adding a number to this throws.
+    Object.defineProperty(navigator, "storage", { value: { estimate: async () => ({ usage: 1n }) } });
+  });
+
+  await write(page, 1);
+
+  await page.getByRole("status").getByText("This run could not be saved").waitFor();
+});
 
 pageTest("a run that grows too long says so, and its earlier chapters are kept", "site", async ({ page }) => {
   await begin(page);

@@ -90,6 +90,26 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
     await page.waitForFunction((letter) => flotilla.run().letter !== letter, letter);
     await step(page, "ArrowRight");
   },
+  async actAndUndo(page, prng) {
+    const titles = () => page.locator("[data-chapter] b").allInnerTexts();
+    for (let round = 0; round < 3; round++) {
+      // The second action shares its moment with the first.
+      const earlier = await titles();
+      await page.keyboard.press("c");
+      await assertShown(async () => `${await titles()}` !== `${earlier}`, true);
+      const before = await titles();
+      const hasLeader = await page.evaluate(() => flotilla.leader() !== null);
+      await page.keyboard.press(prng.pick(hasLeader ? ["c", "g", "x", "z", "r", "d"] : ["c", "g"]));
+      await assertShown(async () => `${await titles()}` !== `${before}`, true);
+      if (prng.chance(500)) await playFor(page, 300);
+
+      await page.keyboard.press("u");
+
+      await page.getByRole("alert").getByText("Undone").waitFor();
+      await assertShown(titles, before);
+    }
+    await step(page, "ArrowRight");
+  },
   async backAndForth(page) {
     const atMs = await nowOf(page);
     await step(page, "ArrowLeft");
@@ -140,11 +160,12 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
     await goLive(page);
   },
   async reload(page) {
-    const before = await chaptersOf(page);
     await page.locator("[data-last-run=kept]").waitFor({ state: "attached" });
+    const before = await chaptersOf(page);
     await page.reload();
     await page.getByRole("button", { name: "Open your last run" }).click();
-    await assertShown(() => chaptersOf(page), before);
+    // The list can be a moment behind the run that is saved.
+    await assertShown(async () => (await chaptersOf(page)).slice(0, before.length), before);
     await page.getByRole("button", { name: "Back to your cluster" }).click();
     await begin(page);
   },

@@ -90,7 +90,7 @@ pageTest(
 
     await page.waitForFunction(() => flotilla.run().kind === "run");
     await page.locator("[data-headline] .caption").waitFor();
-    await page.locator(".stage .key svg").first().waitFor();
+    await page.getByRole("button", { name: "Legend" }).waitFor();
   },
 );
 

@@ -53,7 +53,6 @@ export class Page {
 
   readonly #phone = new MediaQuery("max-width: 799.9px");
   readonly #narrow = new MediaQuery("max-width: 959.9px");
-  readonly #wide = new MediaQuery("min-width: 1200px");
 
   readonly text = $derived.by(() => this.settings.text);
   readonly language = $derived.by(() => this.settings.language);
@@ -62,7 +61,6 @@ export class Page {
   readonly phone: boolean = $derived.by(() => this.#phone.current);
   /** Text is placed under the stage. */
   readonly narrow: boolean = $derived.by(() => this.#narrow.current);
-  readonly wide: boolean = $derived.by(() => this.#wide.current);
   readonly reducedMotion: boolean = $derived.by(() => prefersReducedMotion.current);
 
   constructor(settings: Settings) {

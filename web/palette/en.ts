@@ -60,7 +60,7 @@ export const paletteEn = {
       "Start one member or three locally over TCP, use etcdctl and open the live view. Generate the flags, configuration, systemd units, TLS certificates and production files for your machines. Will it start? Paste a configuration or a Compose file to find its mistake.",
   } as Readonly<Record<string, string>>,
   size: (size: number): string => (size === 1 ? "A new cluster of one" : `A new cluster of ${size} members`),
-  undo: "Undo the last fault",
+  undo: "Undo the last action",
   align: "Align the election timers",
   spread: "Stagger the election timers",
   bringBack: "Bring all members back",

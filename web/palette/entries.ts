@@ -95,7 +95,7 @@ function views(session: Session, words: PaletteStrings, other: PaletteStrings): 
     view("branch", text.runs.branch, foreign.runs.branch, () => page.act(player.branch()), "F"),
     view("share", text.runs.share, foreign.runs.share, () => session.page.act(sharing.share())),
     view("download", text.runs.download, foreign.runs.download, () => session.page.act(sharing.download())),
-    view("undo", words.undo, other.undo, () => page.act(operator.undo()), "U"),
+    view("undo", words.undo, other.undo, () => page.act(session.undo()), "U"),
     view("align", words.align, other.align, () => page.act(operator.setTimers("align")), "A"),
     view("spread", words.spread, other.spread, () => page.act(operator.setTimers("spread")), "T"),
     view("back", words.bringBack, other.bringBack, () => page.act(operator.bringAllBack()), "B"),

@@ -58,7 +58,7 @@ export const paletteZh: PaletteStrings = {
       "在本机通过 TCP 启动一个或三个成员，使用 etcdctl，打开实时视图。为自己的机器生成启动参数、配置、systemd unit 文件、TLS 证书和生产环境文件。能启动吗？粘贴配置或 Compose 文件，找出其中的错误。",
   },
   size: (size) => `新的集群：${size} 个成员`,
-  undo: "撤销上一次故障",
+  undo: "撤销上一次操作",
   align: "对齐所有计时器",
   spread: "错开计时器",
   bringBack: "恢复所有成员",

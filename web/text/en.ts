@@ -96,7 +96,7 @@ export const en = {
     remove: (name: string) => `Remove ${name}`,
     sites: "Start over, or place the members in sites",
     refused: {
-      add: "The cluster refused: it adds a voter only while all its voters are up and connected.",
+      add: "The cluster refused: too few voters are up and connected for a quorum of the larger cluster.",
       remove:
         "The cluster refused: without that member, too few connected voters would be left for a quorum.",
     },

@@ -6,6 +6,7 @@ import { createContext, untrack } from "svelte";
 import type { DiskImage } from "#core/base/disk.ts";
 import { isEtcdError } from "#core/base/etcd_error.ts";
 import type { ClientRequest, ClientResponse } from "#core/member/io.ts";
+import type { Press } from "#core/cluster/actions/operator_event.ts";
 import type { MemberView } from "#core/member/view/view.ts";
 import type { Cluster, FirstDisks } from "#workers/browser/cluster.ts";
 import type { ClockRecord, ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
@@ -70,14 +71,6 @@ const HAND_STEPS = 135;
 const FAST_FRAME_MS = 100;
 const FIRST_LEADER_MS_MAX = 20_000;
 
-/** Client requests that remove something, and therefore get an undo point. */
-const DESTRUCTIVE_REQUESTS: ReadonlySet<ClientRequest["kind"]> = new Set([
-  "deleteRange",
-  "compact",
-  "leaseRevoke",
-  "memberRemove",
-]);
-
 export class Session {
   readonly page: Page;
   readonly player: Player;
@@ -124,7 +117,6 @@ export class Session {
   /** Whether the last write failed because the database was full. */
   #isFull = false;
   #newest: ClusterFrame;
-  #requestCount = 0;
   #hasEntered = false;
   /** The lane that the run on the stage originally branched from. */
   #root: Lane;
@@ -237,11 +229,6 @@ export class Session {
     return this.drawers.clientRequests;
   }
 
-  /** How many actions and requests this page has made. */
-  get actionCount(): number {
-    return this.operator.actionCount + this.#requestCount;
-  }
-
   now(): number {
     return this.player.now();
   }
@@ -249,6 +236,21 @@ export class Session {
   /** Called at any input: from then on the page does not perform the first crash by itself. */
   touched(): void {
     this.firstRun.touched();
+  }
+
+  /** Takes back the visitor's last action, and says which that was. */
+  async undo(): Promise<void> {
+    const { page } = this;
+    const [undone, { undoName }] = await Promise.all([
+      this.operator.undo(),
+      import("./actions/undo_name.ts"),
+    ]);
+    if (undone === null) return;
+    const { actionCount } = this.operator;
+    this.operator.noticeWhile(
+      () => page.text.watch.undone(undoName(undone, page)),
+      () => this.operator.actionCount === actionCount,
+    );
   }
 
   // --- the cluster's clients, and its disks
@@ -275,21 +277,17 @@ export class Session {
     client: string,
     at: string | null,
     request: ClientRequest,
-    quiet = false,
+    press: Press = { id: this.operator.newPressId(), isLast: true },
   ): Promise<ClientResponse> {
     this.touched();
-    this.#requestCount += 1;
     const { client: asking } = this;
     await this.player.present();
-    if (DESTRUCTIVE_REQUESTS.has(request.kind)) this.operator.markUndoPoint();
     // This client's request has caused the branch, so the client stays on it and shows the response.
     this.client = asking;
-    const response = await this.clientRequests.ask(
-      client,
-      this.proxy.route(client, at, this.#newest),
-      request,
-      quiet,
-    );
+    const member = this.proxy.route(client, at, this.#newest);
+    const send = () => this.clientRequests.ask(client, member, request, press);
+    if (press.isLast) this.operator.noteRepeat(press.id, send);
+    const response = await send();
     if (request.kind === "put" || request.kind === "txn") this.#warnIfFull(response);
     return response;
   }
@@ -382,12 +380,12 @@ export class Session {
       this.player.runs.ownWasReplaced();
       this.page.notice = () => this.page.text.hosting.disksDeleted;
     };
+    void this.lastRun.load();
     const opened = await open(onDisksDeleted).catch((cause: Error) => Promise.reject(this.error = cause));
     const { problem, cluster: { frame } } = opened;
     if (problem !== undefined) reportSimulated(this.page, problem);
     const hasReturned = frame.returned !== null;
     if (hasReturned || problem === "otherTab") this.firstRun.phase = "done";
-    if (hasReturned) void this.lastRun.load();
     const wasVacant = this.isVacant;
     this.stage.adopt(opened.cluster);
     if (!wasVacant) return;

@@ -47,9 +47,9 @@ export interface ClusterControls {
   /**
    * Sends a client's request to the member `at` (null: to the leader). Resolves with its response, which can
    * be an error of etcd. Rejects when the member cannot be reached (`NotSent`) or never responds.
-   * @param quiet does not report the request as an event.
+   * @param press the visitor's action that it belongs to. Unless it is its last, the request is part of a load.
    */
-  request(at: string | null, request: ClientRequest, quiet?: boolean): Promise<ClientResponse>;
+  request(at: string | null, request: ClientRequest, press?: Press): Promise<ClientResponse>;
   /**
    * Opens a watch at the member `at` (null: at the leader). Delivers its responses until the returned
    * function is called or the stream ends; `onEnd` gets the reason as a plain sentence.
@@ -112,6 +112,8 @@ export interface ClusterMemory {
    * of a live cluster includes all that its members have reported, unless `isExact`.
    */
   branchAt(ms: number, isExact?: boolean): Promise<SimRun>;
+  /** The same just before the action with this first event. Null unless the simulator carried that out. */
+  branchBefore?(action: ClusterEvent): SimRun | null;
   /** The actions done to this cluster from this moment on, for a replay. */
   actionsSince(ms: number): Promise<readonly TimedAction[]>;
   /** For a run that begins with a recording of live members: when that recording ends. */

@@ -134,6 +134,7 @@ export class ClusterHost implements Cluster {
       record: (action) => this.#run.memory.noteAction(this.#actionMs, action),
       report: (action, notes) =>
         this.#report({ ...operatorEvent(action, (id) => this.#nameOf(id)), ...notes }),
+      reportLoad: (press) => this.#report({ kind: "operator", verb: "load", names: [], press }),
       changed: () => this.#sendLinks(),
     });
     this.#run = this.#newRun();
@@ -225,11 +226,11 @@ export class ClusterHost implements Cluster {
     await this.#actions.act(commands, press?.id);
   }
 
-  async request(at: string | null, request: ClientRequest, quiet = false): Promise<ClientResponse> {
+  async request(at: string | null, request: ClientRequest, press?: Press): Promise<ClientResponse> {
     this.#lifecycle.requireSettled();
     while (this.#actions.crashing !== null) await this.#afterCrash();
     const handle = at === null ? this.#memberSet.anyone : this.#localMember(at);
-    return await this.#actions.request(handle, request, quiet);
+    return await this.#actions.request(handle, request, press);
   }
 
   /** A crash takes a moment, and the actions after it keep their order. */

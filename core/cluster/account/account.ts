@@ -4,7 +4,7 @@
 import type { MemberId } from "../../base/ids.ts";
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { ClusterEvent } from "../events.ts";
-import type { OperatorEvent } from "../actions/operator_event.ts";
+import { FOLLOW_UP, isLoad, type OperatorEvent } from "../actions/operator_event.ts";
 import type { ClusterPlan } from "../plan.ts";
 import { Elections } from "./elections.ts";
 import { Faults } from "./faults.ts";
@@ -52,6 +52,7 @@ export class AccountBuilder {
   take({ number, atMs, member, event, cause, isScripted, unnumbered = [] }: ClusterEvent): void {
     if (event.kind === "operator" && event.verb.endsWith("Clock")) return;
     this.#ledger.nowMs = atMs;
+    this.#ledger.pressId = undefined;
     this.#ledger.isScripted = isScripted ?? false;
     if (this.#ledger.current === 0) this.#start(event, number);
     this.#faults.advance();
@@ -75,7 +76,9 @@ export class AccountBuilder {
   }
 
   #takeAction(event: OperatorEvent): void {
-    const { facts: action, sent, refusal } = event;
+    const { facts: action, sent, refusal, press } = event;
+    this.#ledger.pressId = press?.id;
+    if (isLoad(event)) return this.#requests.loads.announce(press?.id);
     if (sent) return this.#requests.send(sent);
     if (action?.kind === "cancel") {
       const { member, requestId } = action;
@@ -84,14 +87,20 @@ export class AccountBuilder {
     if (this.#faults.take(event)) this.#elections.closeLines();
     if (action?.kind === "crash") this.#stop(action.member);
     if (action?.kind === "wipe") this.#requests.wipe(action.member);
+    if (action?.kind === "force" || action?.kind === "restoreSnapshot") {
+      this.#requests.committed.force(action.member);
+    }
     if (action?.kind === "join") this.#logs.join(action.info.id);
     const started = action?.kind === "join"
       ? action.info.id
       : action?.kind === "restart"
       ? action.member
       : null;
-    if (started && refusal) this.#ledger.add({ kind: "notStarted", member: started, why: refusal });
-    else if (started) this.#cluster.expectStart(started);
+    // The simulator starts a newcomer again once it is on its side of a partition. Only that start counts.
+    const isFinal = action?.kind !== "join" || press?.id !== FOLLOW_UP.id;
+    if (started && refusal && isFinal) {
+      this.#ledger.add({ kind: "notStarted", member: started, why: refusal });
+    } else if (started) this.#cluster.expectStart(started);
     if (action) this.#requests.refresh();
   }
 

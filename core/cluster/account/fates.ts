@@ -21,6 +21,7 @@ export function fateOf(outcome: Outcome, isEntryTracked: boolean): Fate {
   switch (outcome.kind) {
     case "committed":
     case "lost":
+    case "destroyed":
     case "refused":
       return { kind: outcome.kind };
     case "read": {
@@ -32,7 +33,7 @@ export function fateOf(outcome: Outcome, isEntryTracked: boolean): Fate {
     case "waiting":
       return { kind: verdictOf(outcome.progress) ?? "open" };
     case "uncommitted":
-      return { kind: "open" };
+      return { kind: outcome.overtaken ? "lost" : "open" };
     case "failed":
       return { kind: isEntryTracked ? fateOfFailedWrite(outcome) : "unanswered" };
     default:
@@ -41,10 +42,11 @@ export function fateOf(outcome: Outcome, isEntryTracked: boolean): Fate {
 }
 
 /** The fate of a request without a response, if its entry has already decided it. */
-function verdictOf({ kind }: Progress): "committed" | "lost" | null {
+function verdictOf(progress: Progress): "committed" | "lost" | null {
   // The entry is committed, and only waits to be applied.
-  if (kind === "unapplied") return "committed";
-  return kind === "discarded" ? "lost" : null;
+  if (progress.kind === "unapplied") return "committed";
+  if (progress.kind === "replicating" && progress.overtaken) return "lost";
+  return progress.kind === "discarded" ? "lost" : null;
 }
 
 function fateOfFailedWrite(
@@ -61,7 +63,7 @@ function fateOfFailedWrite(
       return how === "timeout" && wasDropped ? "lost" : "unanswered";
     }
     case "replicating":
-      return "open";
+      return verdictOf(progress) ?? "open";
     default:
       return verdictOf(progress) ?? "unanswered";
   }

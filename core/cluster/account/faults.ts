@@ -2,7 +2,7 @@
 
 import type { MemberId } from "../../base/ids.ts";
 import { sidesAmong } from "../network/links.ts";
-import type { OperatorEvent } from "../actions/operator_event.ts";
+import { FOLLOW_UP, type OperatorEvent } from "../actions/operator_event.ts";
 import { namesAndAmounts } from "../sentences/action_amounts.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import type { Ledger, LineRef } from "./ledger.ts";
@@ -59,6 +59,10 @@ export class Faults {
     if (facts ? event.verb === "pin" || facts.kind === "transfer" : !OBSERVATIONS.includes(event.verb)) {
       return false;
     }
+    if (facts && facts.kind !== "join" && press?.id === FOLLOW_UP.id) {
+      this.#cluster.act(facts);
+      return false;
+    }
     // The leader that a page finds when it attaches is how its recording starts.
     if (event.verb === "found" && this.#ledger.sections.at(-1)!.heading.kind === "start") {
       this.#ledger.retitle({ kind: "other", verb: event.verb, names });
@@ -111,7 +115,7 @@ export class Faults {
 
   /** Adding a member is a request and then, without another press, the member's start. */
   #startsAddedMember({ facts, press }: OperatorEvent): boolean {
-    if (facts?.kind !== "join" || press !== undefined) return false;
+    if (facts?.kind !== "join" || (press ?? FOLLOW_UP).id !== FOLLOW_UP.id) return false;
     const { heading } = this.#ledger.sections.at(-1)!;
     return heading.kind === "request" && heading.request.kind === "add";
   }

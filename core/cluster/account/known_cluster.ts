@@ -10,7 +10,7 @@ import { nameAt } from "../identity.ts";
 import { type ClusterLinks, HEALTHY_LINKS, isLinkAction, linksAfter } from "../actions/link_changes.ts";
 import { isCut } from "../network/links.ts";
 import { type ClusterPlan, linkDelaysOf } from "../plan.ts";
-import { counts, type Obstacle, type Part, type Tally } from "./lines.ts";
+import { counts, type Obstacle, type Overtaking, type Part, type Tally } from "./lines.ts";
 
 /** The state before the first event of a recording that begins in the middle of a run. */
 export type Origin = Pick<ClusterFrame, "members" | "cuts" | "troubles" | "forced" | "hasLostDisk">;
@@ -31,6 +31,10 @@ export class KnownCluster {
   config: ConfState | null = null;
   /** The highest term that has had a leader. */
   ledTerm: Term = 0;
+  /** The latest commit, unless a deposed leader made it. */
+  lastCommit: Overtaking | null = null;
+  /** The member that last started on a wiped disk, unless a forced restart has begun a new cluster since. */
+  restartedEmpty: MemberId | null = null;
   /** Whether every fault is known. */
   isComplete = true;
   /** False once a rule is missing or a disk has lost data. */
@@ -75,7 +79,10 @@ export class KnownCluster {
       this.#member(action.member).state = action.kind === "pause" ? "paused" : "running";
     }
     if (action.kind === "wipe") this.#wiped.add(action.member);
-    this.isForced ||= action.kind === "force" || action.kind === "restoreSnapshot";
+    if (action.kind === "force" || action.kind === "restoreSnapshot") {
+      this.isForced = true;
+      this.restartedEmpty = null;
+    }
     if (this.isForced || action.kind === "wipe" || action.kind === "corruptDisk") this.isSafe = false;
   }
 
@@ -86,10 +93,17 @@ export class KnownCluster {
   take(id: MemberId, event: TraceEvent): void {
     if (event.kind === "stopped") this.#stop(id);
     if (event.kind === "recovered") this.#member(id).state = "running";
-    this.isForced ||= event.kind === "recovered" && this.#wiped.has(id);
+    if (event.kind === "recovered" && this.#wiped.delete(id)) {
+      this.isForced = true;
+      this.restartedEmpty = id;
+    }
     if (event.kind === "config" && id === this.leader) this.config = event.config;
     if (event.kind === "config") {
       for (const [member, urls] of event.facts?.peerUrls ?? []) this.names.set(member, nameAt(urls));
+    }
+    if (event.kind === "committed" && event.facts) {
+      const isNewest = this.isForced || event.facts.term >= (this.lastCommit?.decider.term ?? 0);
+      if (isNewest) this.lastCommit = { leader: id, decider: { index: event.index, term: event.facts.term } };
     }
     if (event.kind !== "role") return;
     Object.assign(this.#member(id), { role: event.role, term: event.term });

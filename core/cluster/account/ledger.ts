@@ -2,9 +2,9 @@
 // changed, so a reader can keep and compare them.
 
 import { fateOf, isWrite } from "./fates.ts";
-import type { Commit, Heading, Line, Outcome, Section } from "./lines.ts";
+import type { Commit, Heading, Line, LoadCounts, Outcome, Section } from "./lines.ts";
 
-/** Requests have a limit of their own, so that a load generator does not push out the elections. */
+/** Requests have a limit of their own, so that a script's many writes do not push out the elections. */
 export const REQUEST_COUNT_MAX = 200;
 export const ACTION_COUNT_MAX = 100;
 export const SECTION_LINES_MAX = 50;
@@ -17,6 +17,8 @@ export class Ledger {
   nowMs = 0;
   /** Whether that event is an action of a script or a recording. */
   isScripted = false;
+  /** The press of that action, if it has one. */
+  pressId: number | undefined;
   /** The latest section. */
   current = 0;
   /** The line that was added or finished last. */
@@ -52,6 +54,7 @@ export class Ledger {
       heading,
       lines: [],
       ...(this.isScripted && { isScripted: true }),
+      ...(this.pressId !== undefined && { pressId: this.pressId }),
       ...(continues && { continues }),
     });
     const isRequest = heading.kind === "request";
@@ -76,8 +79,17 @@ export class Ledger {
     if (section === undefined) return;
     const { fates = [] } = section;
     const fate = fateOf(outcome, isWrite(summary));
-    if (fates.at(-1)?.fate.kind === fate.kind) return;
+    const before = fates.at(-1)?.fate.kind;
+    // A client that still waits, or gives up, learns nothing new about a destroyed write.
+    if (before === fate.kind || (before === "destroyed" && "progress" in outcome)) return;
     this.#store({ ...section, fates: [...fates, { atMs: this.nowMs, fate }] });
+  }
+
+  count(id: number, what: keyof LoadCounts): void {
+    const section = this.#sections.get(id);
+    if (section === undefined) return;
+    const { counts = { writes: 0, reads: 0, failures: 0 } } = section;
+    this.#store({ ...section, counts: { ...counts, [what]: counts[what] + 1 } });
   }
 
   noteEntry(id: number, appended: Pick<Commit, "leader" | "entry">): void {

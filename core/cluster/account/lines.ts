@@ -16,11 +16,17 @@ export interface Section {
   readonly isScripted?: true;
   /** It is a further part of the action before it, such as the restart of a reboot. */
   readonly continues?: true;
+  /** The press of its action, by which Undo finds its name. */
+  readonly pressId?: number;
+  /** Under a load's heading: its requests that have ended. */
+  readonly counts?: LoadCounts;
   /** Under a request's heading: each change of its fate, in order. */
   readonly fates?: readonly { readonly atMs: number; readonly fate: Fate }[];
   /** Under a write's heading: its entry, once a leader has appended it. */
   readonly appended?: Pick<Commit, "leader" | "entry"> & { readonly atMs: number };
 }
+
+export type LoadCounts = Readonly<Record<"writes" | "reads" | "failures", number>>;
 
 /** A heading claims only that its lines came after it. */
 export type Heading =
@@ -38,7 +44,7 @@ export type Heading =
     readonly kind: "cut" | "mend";
     readonly links: readonly { readonly from: MemberId; readonly to: MemberId; readonly isOneWay: boolean }[];
   }
-  | { readonly kind: "heal" }
+  | { readonly kind: "heal" | "load" }
   /** Another cluster replaced this one, and that was undone. */
   | { readonly kind: "startOver" | "takeBack" }
   /** Any other action or observation, in the words of its event. */
@@ -204,6 +210,12 @@ export type RequestOutcome =
     readonly progress: Progress;
   }
   | ({ readonly kind: "lost" } & Loss)
+  /** A committed write that `leader` lacks. `holders` still have a copy. */
+  | (
+    & { readonly kind: "destroyed"; readonly holders: readonly MemberId[] }
+    & Risk
+    & Pick<Commit, "leader" | "entry">
+  )
   /** An older term's entry has reached a majority, as in the paper's Figure 8. */
   | ({ readonly kind: "uncommitted" } & Commit)
   | { readonly kind: "refused"; readonly member: MemberId; readonly error: string; readonly tally: Tally }
@@ -214,8 +226,10 @@ export type Fate =
   /** No verdict yet. A write stays open after a timeout for as long as it can still be committed. */
   | { readonly kind: "open" }
   | { readonly kind: "committed" }
-  /** The write is in no log, and on its way to none. */
+  /** The write can never be committed. */
   | { readonly kind: "lost" }
+  /** It was committed, and then lost to a fault that Raft does not cover. */
+  | { readonly kind: "destroyed" }
   | { readonly kind: "refused" }
   /** The client got no response, and nothing more is known. */
   | { readonly kind: "unanswered" }
@@ -249,6 +263,17 @@ export interface Commit {
   /** The entry of `laterTerm` that committed it. The tally then counts the copies of that entry. */
   readonly decider: LogPosition | null;
   readonly tally: Tally;
+  /** Set if copies remain, but the entry can no longer be committed. */
+  readonly overtaken?: Overtaking;
+}
+
+/** A leader's commit of a log that lacks an entry. */
+export type Overtaking = Pick<Loss, "leader" | "decider">;
+
+/** A fault after which a committed entry is no longer safe. */
+export interface Risk {
+  readonly member: MemberId;
+  readonly how: "wiped" | "forced";
 }
 
 /** No log holds the entry, and it can never be committed, because `leader` has committed `decider` without it. */

@@ -6,11 +6,13 @@ import type { LogIndex, MemberId } from "../../base/ids.ts";
 import type { EventFacts, RequestFacts, RequestSummary } from "../../member/facts/event_facts.ts";
 import { CANCELLED, type TraceEvent } from "../../member/trace.ts";
 import type { OperatorEvent } from "../actions/operator_event.ts";
+import { CommittedWrites } from "./committed_writes.ts";
 import { EntryCopies } from "./entry_copies.ts";
 import { isWrite } from "./fates.ts";
 import type { KnownCluster } from "./known_cluster.ts";
 import { type Ledger, type LineRef, REQUEST_COUNT_MAX } from "./ledger.ts";
 import type { MembershipChange, Obstacle, Outcome, Progress, Tally } from "./lines.ts";
+import { Loads } from "./loads.ts";
 import { membershipChange } from "./log_changes.ts";
 
 interface Request extends Omit<RequestFacts, "leader"> {
@@ -37,6 +39,8 @@ const { timeout, neverProposed, timeoutLeaderTransfer } = ETCD_ERRORS;
 const TIMEOUTS = [timeout, neverProposed, timeoutLeaderTransfer].map(({ message }) => message);
 
 export class Requests {
+  readonly loads: Loads;
+  readonly committed: CommittedWrites;
   readonly #ledger: Ledger;
   readonly #cluster: KnownCluster;
   /** Requests without an answer, and writes whose fate is undecided. */
@@ -50,6 +54,8 @@ export class Requests {
   constructor(ledger: Ledger, cluster: KnownCluster) {
     this.#ledger = ledger;
     this.#cluster = cluster;
+    this.loads = new Loads(ledger);
+    this.committed = new CommittedWrites(ledger);
   }
 
   /** A client has sent a request, which its member may never get to see. */
@@ -69,6 +75,8 @@ export class Requests {
 
   take(member: MemberId, event: TraceEvent): void {
     if (event.kind === "requested") return this.#begin(member, event);
+    if (event.kind === "responded") this.loads.answer(member, event.requestId, event.outcome === "ok");
+    this.committed.take(member, event);
     for (const request of this.#open) {
       if (request.copies?.commit === null && request.copies.take(member, event)) this.#followEntry(request);
       if (request.isAnswered) continue;
@@ -90,6 +98,7 @@ export class Requests {
   }
 
   stop(member: MemberId): void {
+    this.loads.stop(member);
     for (const request of this.#open) {
       if (request.member === member && !request.isAnswered) this.#fail(request, "disconnected");
     }
@@ -116,8 +125,9 @@ export class Requests {
   }
 
   wipe(member: MemberId): void {
+    this.committed.wipe(member);
     for (const request of this.#open) {
-      if (request.copies?.commit === null && request.copies.erase(member, "wiped")) {
+      if (request.copies?.commit === null && request.copies.wipe(member)) {
         this.#followEntry(request);
       }
     }
@@ -137,6 +147,9 @@ export class Requests {
       if (isSame) line = request.line;
       if (isSame) this.#open.delete(request);
     }
+    // Only a load generator sends puts and reads without announcing each.
+    const isGenerated = line === undefined && ["put", "read"].includes(facts.summary.kind);
+    if (isGenerated) return this.loads.receive(member, requestId, facts.summary);
     line ??= this.#newSection({ member, summary: facts.summary });
     const copies = isWrite(facts.summary) ? new EntryCopies(facts.entryId, this.#cluster) : null;
     const unanswered = { obstacle: null, confirmation: null, change: null, isAnswered: false };
@@ -163,6 +176,7 @@ export class Requests {
     const { summary, line } = request;
     const { appended, commit, loss } = request.copies!;
     if (appended !== null) this.#ledger.noteEntry(line.request!.section, appended);
+    if (commit !== null) this.committed.add(line, request.copies!);
     if (commit !== null && summary.kind === "put") {
       if (this.#puts.push({ ...summary, index: commit.entry.index }) > REQUEST_COUNT_MAX) this.#puts.shift();
     }

@@ -220,6 +220,7 @@ const ROWS = {
   put: { hint: "etcdctl put", command: ctl("put") },
   del: { hint: "etcdctl del", command: ctl("del") },
   get: {},
+  load: {},
   /** The page stops the clock itself when it is hidden, or late. */
   pauseClock: {},
   resumeClock: {},

@@ -128,25 +128,6 @@ export function needsSimulator({ kind }: ClusterCommand): boolean {
   return SIMULATOR_ONLY.some((only) => only === kind);
 }
 
-/** These remove nothing, so they need no undo. */
-const HARMLESS: ReadonlySet<ClusterCommand["kind"]> = new Set([
-  "restart",
-  "resume",
-  "freeDisk",
-  "restoreDisk",
-  "mend",
-  "mendBoth",
-  "link",
-  "frame",
-  "pin",
-  "promote",
-  "add",
-]);
-
-export function isHarmless(command: ClusterCommand): boolean {
-  return HARMLESS.has(command.kind) || ("delayMs" in command && command.delayMs === 0);
-}
-
 /** Client actions on a stream that one of its requests opened. */
 export type StreamAction =
   | {

@@ -14,8 +14,16 @@ import { nameAt } from "../identity.ts";
 /** One action of the visitor, which can consist of several commands. */
 export interface Press {
   readonly id: number;
-  /** Whether this is its last command. */
+  /** Whether this is its last command. A generated load has no last request. */
   readonly isLast: boolean;
+}
+
+/** Marks what the page does by itself to start a member that was added. The visitor's presses count from 1. */
+export const FOLLOW_UP: Press = { id: 0, isLast: true };
+
+/** Whether an event is the start of a generated load, or one of its requests. */
+export function isLoad({ verb, press }: OperatorEvent): boolean {
+  return verb === "load" || (press?.isLast === false && (verb === "put" || verb === "get"));
 }
 
 export interface ActionNotes {

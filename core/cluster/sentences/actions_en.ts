@@ -95,6 +95,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   put: (a) => `A client writes ${a}.`,
   del: (a) => [`A client deletes ${a}.`, " That is an entry in the log, too."],
   get: (a) => `A client reads ${a}.`,
+  load: () => "A generated load starts.",
   pauseClock: (why) =>
     why === "hidden"
       ? "The clock stops while the page is hidden."

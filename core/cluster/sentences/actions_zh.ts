@@ -93,6 +93,7 @@ const ACTION_SENTENCES: Readonly<Record<ActionVerb, ActionSentence>> = {
   put: (a) => `客户端写入 ${a}。`,
   del: (a) => [`客户端删除 ${a}。`, `${B}这也是一条日志条目。`],
   get: (a) => `客户端读取 ${a}。`,
+  load: () => "负载生成器开始发送请求。",
   pauseClock: (why) => why === "hidden" ? "页面在后台，时钟停住。" : "页面跟不上，时钟停住。",
   resumeClock: () => "时钟继续走。",
 };

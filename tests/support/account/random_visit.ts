@@ -84,8 +84,8 @@ export async function visit(cluster: Cluster, { seed, stepCount, floodCount = 0 
     });
     return own;
   };
-  const ask = (at: HostedMember, request: ClientRequest, quiet = false) =>
-    cluster.request(at.name, request, quiet).then((response) =>
+  const ask = (at: HostedMember, request: ClientRequest, press?: number) =>
+    cluster.request(at.name, request, press).then((response) =>
       response.kind === "error"
         ? `error: ${response.message}`
         : `ok${
@@ -201,7 +201,10 @@ export async function visit(cluster: Cluster, { seed, stepCount, floodCount = 0 
       await until(leader, 60_000);
       const request = putRequest({ key: utf8("flood"), value: utf8("1") });
       await Promise.allSettled(
-        Array.from({ length: 50 }, () => ask(leader() ?? members("running")[0]!, request, true)),
+        Array.from(
+          { length: 50 },
+          () => ask(leader() ?? members("running")[0]!, request, { id: 1_000, isLast: false }),
+        ),
       );
     }
     await pass(200);

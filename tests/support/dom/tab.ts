@@ -56,6 +56,8 @@ export class Tab {
     Promise.reject(new TypeError("Failed to fetch"));
   onLog: (line: string) => void = () => {};
   clipboard = "";
+  /** Added to the start of each worker, as on a busy machine. */
+  workerDelayMs = 0;
   window!: DomWindow;
   /** What the page sees as `globalThis`. */
   globals!: Globals;
@@ -163,7 +165,7 @@ export class Tab {
       removeEventListener: inside.removeEventListener.bind(inside),
       postMessage: inside.postMessage.bind(inside),
     });
-    loop.after(loop.prng.between(5, 60), () => this.#site.start(path, globals), realm);
+    loop.after(this.workerDelayMs + loop.prng.between(5, 60), () => this.#site.start(path, globals), realm);
     return Object.assign(outside, { terminate: () => realm.end() });
   }
 

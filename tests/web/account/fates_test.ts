@@ -1,4 +1,4 @@
-// The fate beside a request's heading, against what the members' stores hold in the end.
+// The fate beside a request's heading, against what the members' logs and stores hold.
 
 import assert from "node:assert/strict";
 import { utf8 } from "#core/base/bytes.ts";
@@ -6,62 +6,207 @@ import { Prng } from "#core/base/prng.ts";
 import { AccountBuilder } from "#core/cluster/account/account.ts";
 import { fateAt } from "#core/cluster/account/fates.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
+import { clientUrlsOf } from "#core/cluster/identity.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
+import { entryLabel } from "#core/member/view/entry_labels.ts";
+import { additionTo } from "#workers/browser/leader_requests.ts";
 import { eventOf, nameIn } from "#workers/browser/simulated/sim_events.ts";
+import { newcomersIn, placesIn } from "#workers/browser/simulated/sim_picture.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 
-/** Writes distinct keys between random faults, repairs everything, and commits a last write. */
-function randomRun(seed: number) {
-  const plan = { size: seed % 2 ? 3 : 5, profile: "teaching", rules: seed % 3 ? "etcd" : "textbook", seed };
-  const events = [], prng = new Prng(seed);
-  const run = new SimRun({ plan: { ...plan, behaviour: BEHAVIOUR } }, { onEvent: (one) => events.push(one) });
-  const { ids } = run.sim;
-  const pass = (ms: number) => run.advanceTo(run.nowMs + ms);
-  const put = (member, key: string) =>
-    run.act({ kind: "request", member, request: putRequest({ key: utf8(key), value: utf8("v") }) });
-  pass(600);
-  for (let step = 0; step < 30; step++) {
-    const member = (prng.chance(500) ? run.sim.leader() : null) ?? prng.pick(ids);
-    const kind = prng.pick(["put", "put", "put", "isolate", "heal", "crash", "restart", "pause", "resume"]);
-    if (kind === "put") put(member, `k${step}`);
-    else if (kind === "isolate") run.act({ kind: "partition", groups: [ids.filter((id) => id !== member)] });
-    else run.act({ kind, ...(kind !== "heal" && { member }) });
-    pass(prng.pick([0, 5, 20, 400, 1_400]));
-  }
-  run.act({ kind: "heal" });
-  for (const member of ids) for (const kind of ["restart", "resume"]) run.act({ kind, member });
-  pass(3_000);
-  put(run.sim.leader(), "last");
-  pass(500);
-  const builder = new AccountBuilder(run.plan);
-  for (const one of events) builder.take(eventOf(one, (id) => nameIn(run, id)));
-  const store = run.sim.member(run.sim.leader()).member;
-  const isStored = (key: string) => store.read(rangeRequest({ key: utf8(key) })).kvs.length > 0;
-  return { writes: builder.account.sections.filter(({ heading }) => heading.kind === "request"), isStored };
+/** A run with its account, and an oracle that reads the members' logs after every millisecond. */
+function watchedRun(plan) {
+  const events = [];
+  const run = new SimRun({
+    plan: { profile: "teaching", rules: "etcd", seed: 1, behaviour: BEHAVIOUR, ...plan },
+  }, { onEvent: (one) => events.push(one) });
+  const { sim } = run;
+  const members = () => sim.ids.flatMap((id) => sim.member(id).member ?? []);
+  /** When each write was first below a member's commit index. */
+  const committedMs = new Map();
+  const readUpTo = new WeakMap();
+  const readLogs = () => {
+    for (const member of members()) {
+      for (
+        let index = Math.max(member.firstIndex, (readUpTo.get(member) ?? 0) + 1);
+        index <= member.commit;
+        index++
+      ) {
+        const [key] = entryLabel(member.entryAt(index), []).split("=");
+        if (!committedMs.has(key)) committedMs.set(key, run.nowMs);
+      }
+      readUpTo.set(member, member.commit);
+    }
+  };
+  const pass = (ms: number) => {
+    for (let passed = 0; passed < ms; passed++) {
+      run.advanceTo(run.nowMs + 1);
+      readLogs();
+    }
+  };
+  const writes = () => {
+    const builder = new AccountBuilder(run.plan);
+    for (const one of events) builder.take(eventOf(one, (id) => nameIn(run, id)));
+    return builder.account.sections.filter(({ heading }) => heading.request?.kind === "put");
+  };
+  pass(900);
+  return {
+    run,
+    members,
+    committedMs,
+    pass,
+    writes,
+    leader: sim.leader(),
+    followers: sim.ids.filter((id) => id !== sim.leader()),
+    act: (member, ...kinds) => kinds.forEach((kind) => run.act({ kind, member })),
+    put: (member, key: string) =>
+      run.act({ kind: "request", member, request: putRequest({ key: utf8(key), value: utf8("v") }) }),
+    isolate: (...side) =>
+      run.act({ kind: "partition", groups: [side, sim.ids.filter((id) => !side.includes(id))] }),
+    history: () => writes()[0].fates.map(({ fate }) => fate.kind).join(" "),
+  };
 }
 
-Deno.test("a write ends as committed exactly if it is stored, and one that was called lost never is", () => {
-  const seen = new Set<string>();
-  for (let seed = 1; seed <= (IS_LONG_FORM ? 2_000 : 25); seed++) {
-    const { writes, isStored } = randomRun(seed);
+const FAULTS = [
+  "put",
+  "put",
+  "put",
+  "put",
+  "isolate",
+  "heal",
+  "crash",
+  "restart",
+  "pause",
+  "resume",
+  "resize",
+];
 
-    for (const write of writes) {
-      const { key } = write.heading.request, last = fateAt(write, Infinity)!.kind;
-      const history = write.fates!.map(({ fate }) => fate.kind);
-      const about = `seed ${seed}, ${key}: ${history}`;
-      assert.equal(last === "committed", isStored(key), about);
-      assert.notEqual(last, "open", about);
-      assert(
-        !isStored(key) ||
-          !write.fates!.some(({ fate, atMs }) => fateAt(write, atMs) === fate && fate.kind === "lost"),
-        about,
+/** Writes distinct keys between random faults, and repairs everything. */
+function randomRun(seed: number) {
+  const prng = new Prng(seed);
+  const limits = seed % 5 === 0 ? { snapshotCount: 8, catchUpEntries: 4 } : {};
+  const watched = watchedRun({
+    size: [3, 5, 3][seed % 3],
+    rules: seed % 7 < 4 ? "etcd" : "textbook",
+    seed,
+    limits,
+  });
+  const { run, run: { sim }, act, pass } = watched;
+  const startNewcomers = () => {
+    for (const { info, place, bootstrap } of newcomersIn(run, sim.views().map((view) => ({ view })))) {
+      run.act({
+        kind: "join",
+        info: { ...info, clientUrls: clientUrlsOf(place) },
+        members: bootstrap.members,
+      });
+    }
+  };
+  for (let step = 0; step < 30; step++) {
+    const member = (prng.chance(500) ? sim.leader() : null) ?? prng.pick(sim.ids);
+    const kind = seed % 2 === 0 && step === 12 ? "wipe" : prng.pick(FAULTS);
+    if (kind === "put") watched.put(member, `k${step}`);
+    else if (kind === "isolate") watched.isolate(member);
+    else if (kind === "wipe") {
+      // A wiped member starts only if no peer remembers it.
+      for (const id of sim.ids) act(id, "crash");
+      for (const id of sim.ids) if (prng.chance(700)) act(id, "wipe", "restart");
+    } else if (kind === "resize") {
+      const addition = () => additionTo(placesIn(run), { learner: false, unixSeconds: step }).request;
+      const request = sim.ids.length < 5 ? addition() : { kind: "memberRemove", member: prng.pick(sim.ids) };
+      run.act({ kind: "request", member, request });
+    } else run.act({ kind, ...(kind !== "heal" && { member }) });
+    pass(prng.pick([0, 5, 20, 400, 1_400]));
+    startNewcomers();
+  }
+  run.act({ kind: "heal" });
+  for (const member of sim.ids) act(member, "restart", "resume");
+  pass(3_000);
+  return watched;
+}
+
+Deno.test("each write's fate agrees with the members' logs, and none stays open once they agree", () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= (IS_LONG_FORM ? 2_000 : 44); seed++) {
+    const { run: { sim }, members, committedMs, writes } = randomRun(seed);
+    const areUp = sim.ids.every((id) => ["running", "removed"].includes(sim.member(id).state));
+    const doAgree = areUp && sim.leader() &&
+      new Set(members().map((one) => `${one.lastIndex} ${one.commit} ${one.kvHash}`)).size === 1;
+
+    for (const write of writes()) {
+      const { key } = write.heading.request;
+      const last = fateAt(write, Infinity)!.kind;
+      const history = write.fates.filter(({ fate, atMs }) => fateAt(write, atMs) === fate).map(({ fate }) =>
+        fate.kind
       );
+      const about = `seed ${seed}, ${key}: ${history}`;
+      const toldMs = write.fates.find(({ fate }) => fate.kind === "committed")?.atMs;
+      if (toldMs !== undefined) assert(toldMs >= committedMs.get(key) - 1, about);
+      // After a wipe, a follower can take its own entry for the one that its leader committed at that index.
+      if (sim.restartedEmpty.length === 0) {
+        assert.equal(toldMs <= committedMs.get(key), committedMs.has(key), about);
+        assert(!(committedMs.has(key) && /lost|destroyed/.test(`${history}`)), about);
+      }
       assert.equal(fateAt(write, write.atMs - 1), null);
       assert.notEqual(fateAt(write, write.atMs), null);
+      if (!doAgree) continue;
+      const isStored = members()[0].read(rangeRequest({ key: utf8(key) })).kvs.length > 0;
+      assert.equal(last === "committed", isStored, about);
+      if (write.appended) assert.match(last, /committed|lost|destroyed/, about);
       seen.add(last);
     }
   }
 
-  assert.deepEqual([...seen].sort(), ["committed", "lost", "unanswered"]);
+  for (const fate of ["committed", "destroyed", "lost", "unanswered"]) assert(seen.has(fate), fate);
+});
+
+Deno.test("a write that a deposed leader appends after its successor's commit is lost", () => {
+  const { leader, followers, act, put, pass, history } = watchedRun({ size: 3 });
+
+  act(leader, "pause");
+  put(followers[0], "x");
+  pass(3_000);
+  act(leader, "resume");
+  pass(500);
+
+  assert.equal(history(), "open unanswered lost");
+});
+
+Deno.test("a write is lost once a later leader commits without it, although a copy remains", () => {
+  const { leader, isolate, put, pass, history } = watchedRun({ size: 3 });
+
+  isolate(leader);
+  put(leader, "x");
+  pass(3_000);
+
+  assert.equal(history(), "open lost");
+});
+
+Deno.test("a forced restart destroys a committed write only if its member lacks it", () => {
+  for (const [forced, expected] of [[0, "open committed destroyed"], [1, "open committed"]]) {
+    const { leader, followers, isolate, act, put, pass, history } = watchedRun({ size: 3 });
+    isolate(followers[0]);
+    put(leader, "x");
+    pass(200);
+
+    act(followers[forced], "force");
+    pass(1_000);
+
+    assert.equal(history(), expected);
+  }
+});
+
+Deno.test("a write that a member got in a long append, which does not list it, is not called lost", () => {
+  const { run, leader, followers: [absent], act, put, pass, history } = watchedRun({ size: 3 });
+  act(absent, "crash");
+  for (let count = 0; count < 180; count++) put(leader, `k${count}`);
+  pass(500);
+  act(absent, "restart");
+  pass(1_000);
+
+  act(absent, "force");
+  pass(1_000);
+
+  assert.equal(run.sim.view(absent).keyCount, 180);
+  assert.equal(history(), "open committed");
 });

@@ -72,7 +72,8 @@ pageTest(
     await page.waitForFunction(() => flotilla.members().length === 4 && flotilla.leader() !== null);
     assert.equal(await page.evaluate(() => flotilla.get("kept")), null);
 
-    await page.keyboard.press("u");
+    // The read is an action too.
+    for (const key of "uu") await page.keyboard.press(key);
 
     await page.waitForFunction(() => flotilla.members().length === 3 && flotilla.leader() !== null);
     assert.equal((await page.evaluate(() => flotilla.get("kept")))?.value, "yes");

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A badge on a section of the event list "What happened". It says what has become of the section's client request,
-// such as "committed" or "lost", at the time that is shown. A section without a request has no badge.
+// such as "committed" or "lost", at the time that is shown. A load has its counts instead.
 import { fateAt } from "#core/cluster/account/fates.ts";
 import type { Fate, Section } from "#core/cluster/account/lines.ts";
 import type { AccountWords } from "./words.ts";
@@ -26,6 +26,7 @@ function lookOf(fate: Fate): "good" | "bad" | "undecided" {
     case "unanswered":
       return "undecided";
     case "lost":
+    case "destroyed":
     case "refused":
       return "bad";
   }
@@ -34,6 +35,8 @@ function lookOf(fate: Fate): "good" | "bad" | "undecided" {
 
 {#if fate !== null}
   <span class="fate size-sm {lookOf(fate)}" data-fate={fate.kind}>{words.fate(fate)}</span>
+{:else if section.counts && section.atMs <= shownMs}
+  <span class="fate size-sm" data-load>{words.counts(section.counts)}</span>
 {/if}
 
 <style>

@@ -34,6 +34,12 @@ export const accountEn: AccountWords = {
   line: (one, names) => [one.isApart ? `${subject(one.request!, names)}: ` : [], line(one, names)].flat(),
   series,
   fate,
+  counts: ({ writes, reads, failures }) =>
+    [
+      writes && plural(writes, "write", "writes"),
+      reads && plural(reads, "read", "reads"),
+      failures && `${failures} failed`,
+    ].filter(Boolean).join(", "),
   why,
   part,
   labels: {
@@ -141,6 +147,8 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
       );
     case "heal":
       return by("You healed the network.", "The network was healed.");
+    case "load":
+      return by("You started a generated load.", "A generated load started.");
     case "startOver":
       return by("You started over with a new cluster.", "A new cluster replaced this one.");
     case "takeBack":
@@ -183,6 +191,7 @@ const FATES = {
   open: "still open",
   committed: "committed",
   lost: "lost",
+  destroyed: "committed, then lost",
   refused: "refused",
   unanswered: "no answer",
   done: "done",
@@ -256,6 +265,10 @@ function line(line: Line, n: Names, isSeries = false): Rich | string {
       how === "discarded"
         ? `Lost: ${n.one(member)} discarded the last copy.`
         : `Lost: the last copy was gone after ${n.one(member)} ${how === "wiped" ? "was wiped" : "crashed"}.`,
+    destroyed: ({ leader, member, how }) =>
+      `Committed, but then lost: ${n.one(member)} was ${
+        how === "wiped" ? "wiped" : "forced to start a new cluster"
+      }, and ${leader === member ? "" : `${n.one(leader)} `}became leader without the write.`,
     discard: ({ member, writes, first, last }) =>
       `${n.one(member)} discarded ${
         writes.length > 0 && writes.length < 4 ? list(writes) : entries(first, last)

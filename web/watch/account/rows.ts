@@ -1,4 +1,4 @@
-// What a long list of chapters leaves out at first: a series of requests, such as a load generator's, repeated
+// What a long list of chapters leaves out at first: a series of requests, such as a script's, repeated
 // outcomes, and the lesser lines of earlier chapters.
 
 import type { Chapter } from "#core/cluster/account/chapters.ts";

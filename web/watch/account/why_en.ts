@@ -96,6 +96,14 @@ export function why(outcome: Outcome, n: Names): string {
     notStarted: ({ why }) => `It reported: ${n.reason(why)}.`,
     uncommitted: (one) => progress({ ...one, kind: "replicating" }, n),
     lost: (one) => loss(one, n),
+    destroyed: ({ entry, member, how, holders }) =>
+      `It was committed as ${
+        position(entry)
+      }. Raft keeps such an entry because every quorum includes a member that has it. ` +
+      (how === "wiped"
+        ? `That holds only while disks keep their data, and ${n.one(member)} had lost its log and its votes.`
+        : `A forced restart asks no quorum: it keeps only what ${n.one(member)} knew to be committed.`) +
+      (holders.length > 0 ? ` A copy remained on ${n.all(holders)}.` : ""),
     discard: ({ member, first, conflict, isSafe, rejected }) =>
       conflict === null
         ? UNKNOWN
@@ -166,7 +174,7 @@ function commitment({ leader, entry, laterTerm, decider, tally }: Commit, n: Nam
       : `So ${name} waited until ${enough} had entry ${decider.index}, from its own term. That committed every entry before it.`);
 }
 
-function loss({ entry, leader, decider }: Loss, n: Names): string {
+function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names): string {
   return `It was appended as ${position(entry)}, but ${n.one(leader)} committed a log without it, up to ${
     position(decider)
   }. Every later leader has that log, so the write can never be committed.`;
@@ -239,12 +247,12 @@ function progress(progress: Progress, n: Names): string {
       }) that it is still the leader.`,
     undecided: ({ leader, tally }) =>
       `The request was with ${n.one(leader)}, which needs a quorum (${quorum(tally)}) to carry it out.`,
-    replicating: ({ leader, entry, laterTerm, tally }) =>
-      `${n.one(leader)} appended it as ${position(entry)}. ` +
-      (laterTerm === null
-        ? `${n.one(leader)} can commit it once it knows that a quorum (${quorum(tally)}) has it on disk.`
-        : `Since then, term ${laterTerm} has had a leader. ${OLDER_COPIES} A new leader commits it only together with an entry of its own term.`) +
-      " Until then, it can still be discarded.",
+    replicating: ({ leader, entry, laterTerm, tally, overtaken }) =>
+      overtaken ? loss({ entry, ...overtaken }, n) : `${n.one(leader)} appended it as ${position(entry)}. ` +
+        (laterTerm === null
+          ? `${n.one(leader)} can commit it once it knows that a quorum (${quorum(tally)}) has it on disk.`
+          : `Since then, term ${laterTerm} has had a leader. ${OLDER_COPIES} A new leader commits it only together with an entry of its own term.`) +
+        " Until then, it can still be discarded.",
     unapplied: (commit) =>
       `${
         commitment(commit, n)

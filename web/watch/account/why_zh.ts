@@ -93,6 +93,12 @@ export function why(outcome: Outcome, n: Names): string {
     notStarted: ({ why }) => `它给出的原因是：${n.reason(why)}。`,
     uncommitted: (one) => progress({ ...one, kind: "replicating" }, n),
     lost: (one) => loss(one, n),
+    destroyed: ({ entry, member, how, holders }) =>
+      `它已作为${position(entry)}提交。Raft 能保住已提交的条目，是因为任何多数派里都有持有它的成员。` +
+      (how === "wiped"
+        ? `前提是磁盘不丢数据，而 ${n.one(member)} 丢失了日志和投票记录。`
+        : `强制重启不经过多数派，只保留 ${n.one(member)} 确知已提交的内容。`) +
+      (holders.length > 0 ? `当时 ${n.all(holders)} 上还留有副本。` : ""),
     discard: ({ member, first, conflict, isSafe, rejected }) =>
       conflict === null
         ? UNKNOWN
@@ -152,7 +158,7 @@ function commitment({ leader, entry, laterTerm, decider, tally }: Commit, n: Nam
       : `所以 ${name} 等到${quorum(tally)}写入了它自己任期的第 ${decider.index} 条，之前的条目才随之提交。`);
 }
 
-function loss({ entry, leader, decider }: Loss, n: Names): string {
+function loss({ entry, leader, decider }: Omit<Loss, "member" | "how">, n: Names): string {
   return `它曾是${position(entry)}，但 ${n.one(leader)} 提交到${
     position(decider)
   }的日志里没有它。之后的领导者都有这段日志，所以它不可能再被提交。`;
@@ -212,12 +218,12 @@ function progress(progress: Progress, n: Names): string {
     unconfirmed: ({ leader, tally }) =>
       `线性一致读之前，${n.one(leader)} 必须向${quorum(tally)}确认自己仍是领导者。`,
     undecided: ({ leader, tally }) => `请求交给了 ${n.one(leader)}，它需要${quorum(tally)}才能执行。`,
-    replicating: ({ leader, entry, laterTerm, tally }) =>
-      `${n.one(leader)} 把它追加为${position(entry)}。` +
-      (laterTerm === null
-        ? `${n.one(leader)} 得知${quorum(tally)}已写入磁盘后才能提交它。`
-        : `此后任期 ${laterTerm} 选出了领导者。${OLDER_COPIES}新领导者只能让它随自己任期的条目一起提交。`) +
-      "在此之前它仍可能被丢弃。",
+    replicating: ({ leader, entry, laterTerm, tally, overtaken }) =>
+      overtaken ? loss({ entry, ...overtaken }, n) : `${n.one(leader)} 把它追加为${position(entry)}。` +
+        (laterTerm === null
+          ? `${n.one(leader)} 得知${quorum(tally)}已写入磁盘后才能提交它。`
+          : `此后任期 ${laterTerm} 选出了领导者。${OLDER_COPIES}新领导者只能让它随自己任期的条目一起提交。`) +
+        "在此之前它仍可能被丢弃。",
     unapplied: (commit) =>
       `${commitment(commit, n)}写入是有效的，但收到请求的成员要等自己应用该条目后才响应。`,
     discarded: (one) => `${loss(one, n)}客户端不会得知这一点。`,

@@ -3,7 +3,7 @@
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import type { Reason } from "#core/base/reason.ts";
-import type { Fate, Heading, Line, Outcome, Parts } from "#core/cluster/account/lines.ts";
+import type { Fate, Heading, Line, LoadCounts, Outcome, Parts } from "#core/cluster/account/lines.ts";
 import type { LogPosition } from "#core/member/raft/log_position.ts";
 import type { Rich } from "#web/text/rich.ts";
 
@@ -25,6 +25,7 @@ export interface AccountWords {
   series(lines: readonly Line[], names: Names): Rich;
   /** A word or two beside a request's heading. */
   fate(fate: Fate): string;
+  counts(counts: LoadCounts): string;
   /** The paragraph under "Why?". */
   why(outcome: Outcome, names: Names): string;
   /** What follows a member's name in the table under it. */

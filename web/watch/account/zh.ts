@@ -34,6 +34,10 @@ export const accountZh: AccountWords = {
     [one.isApart ? `${subject(one.request!, names)}的结果：` : [], line(one, names)].flat(),
   series,
   fate,
+  counts: ({ writes, reads, failures }) =>
+    [writes && `写入 ${writes} 次`, reads && `读取 ${reads} 次`, failures && `失败 ${failures} 次`].filter(
+      Boolean,
+    ).join("，"),
   why,
   part,
   labels: {
@@ -132,6 +136,8 @@ function heading(heading: Heading, n: Names, isScripted = false): string | null 
       return by(`你让 ${n.all(heading.members)} 发起了选举。`, `${n.all(heading.members)} 被要求发起选举。`);
     case "heal":
       return by("你恢复了网络。", "网络恢复了。");
+    case "load":
+      return isScripted ? "负载生成器启动了。" : "你启动了负载生成器。";
     case "startOver":
       return by("你换了一个新集群，重新开始。", "新集群取代了这个集群。");
     case "takeBack":
@@ -167,6 +173,7 @@ const FATES = {
   open: "尚无定论",
   committed: "已提交",
   lost: "已丢失",
+  destroyed: "提交后丢失",
   refused: "被拒绝",
   unanswered: "没有响应",
   done: "已完成",
@@ -237,6 +244,10 @@ function line(line: Line, n: Names): Rich | string {
       `写入丢失，${n.one(member)} ${
         { discarded: "丢弃", crashed: "崩溃时失去", wiped: "清空磁盘时失去" }[how]
       }了最后一个副本。`,
+    destroyed: ({ leader, member, how }) =>
+      `已提交，但随后丢失：${n.one(member)} ${
+        how === "wiped" ? "的磁盘被清空" : "被强制新建集群"
+      }，新领导者 ${n.one(leader)} 没有这次写入。`,
     discard: ({ member, writes, first, last }) =>
       `${n.one(member)} 丢弃了${
         writes.length > 0 && writes.length < 4 ? ` ${list(writes)}` : entries(first, last)

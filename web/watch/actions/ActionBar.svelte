@@ -6,6 +6,7 @@ import Icon from "#web/kit/Icon.svelte";
 import { getPage } from "#web/app/page.svelte.ts";
 import { getSession } from "../session.svelte.ts";
 import { getPanels } from "../panels.svelte.ts";
+import { undoName } from "./undo_name.ts";
 
 const page = getPage();
 const session = getSession();
@@ -28,6 +29,7 @@ const down = $derived.by(
 let width = $state(0);
 const isCompact = $derived(width < 790);
 const hasTwoRows = $derived(page.phone || width < 550);
+const undoable = $derived((void session.logFrame, operator.undoable));
 const hasLeader = $derived(session.leader !== null);
 const nextValue = $derived(session.client.nextValue(session.logFrame));
 
@@ -123,9 +125,9 @@ const crashLabel = $derived.by(() => {
           type="button"
           class="btn"
           data-tool="undo"
-          title={text.undoTitle}
-          aria-disabled={operator.undoable.length === 0}
-          onclick={() => page.act(operator.undo())}>
+          title={undoable && text.undoTitle(undoName(undoable, page))}
+          aria-disabled={undoable === null}
+          onclick={() => page.act(session.undo())}>
           {text.undo}
         </button>
       </span>

@@ -30,7 +30,7 @@ export const helpEn = {
         ["H", "heal all links"],
         ["B", "bring all members back"],
         ["+", "add a member"],
-        ["U", "undo the last fault"],
+        ["U", "undo the last action"],
       ],
     },
     {

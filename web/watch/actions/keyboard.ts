@@ -98,7 +98,7 @@ const KEY_HANDLERS: Readonly<Record<string, KeyHandler>> = {
   a: (session) => session.page.act(session.operator.setTimers("align")),
   t: (session) => session.page.act(session.operator.setTimers("spread")),
   b: (session) => session.page.act(session.operator.bringAllBack()),
-  u: (session) => session.page.act(session.operator.undo()),
+  u: (session) => session.page.act(session.undo()),
   p: (session) => void (session.panels.tool = session.panels.tool === "knife" ? "select" : "knife"),
   q: askNext,
   s: drawer("spacetime"),

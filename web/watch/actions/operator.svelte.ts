@@ -3,7 +3,8 @@
 
 import type { MemberId } from "#core/base/ids.ts";
 import type { MemberAction } from "#core/cluster/actions/action_rows.ts";
-import { type ClusterCommand, type FrameFate, isHarmless } from "#core/cluster/actions/actions.ts";
+import type { ClusterEvent } from "#core/cluster/events.ts";
+import type { ClusterCommand, FrameFate } from "#core/cluster/actions/actions.ts";
 import type { ClusterFrame, Flight } from "#core/cluster/frame/frame.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import type { FirstDisks } from "#workers/browser/cluster.ts";
@@ -11,7 +12,9 @@ import type { ActionRow } from "./action_table.ts";
 import type { KeyClient } from "../clients/key_client.svelte.ts";
 import { demandMember, isUp, leaderOf, timingOf } from "#core/cluster/frame/reading.ts";
 import type { Player } from "../player/player.svelte.ts";
-import type { Lane } from "../player/runs.svelte.ts";
+import { droppedFrom } from "#workers/browser/event_log.ts";
+import { branchBefore, lastActionIn, type Repeat } from "./undo.ts";
+import { type Lane, rootOf } from "../player/runs.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import { abortable } from "#web/kit/abortable.ts";
 
@@ -30,81 +33,67 @@ export interface OperatorSession {
   replaceCluster(begin: () => Promise<void>): Promise<void>;
 }
 
-/**
- * Something that can be undone: an action in a run, or the replacement of the cluster that existed before
- * this one.
- */
+/** What Undo takes back: an action, given by its first event, or the replacement of the previous cluster. */
 export interface Undoable {
-  readonly kind: "deed" | "startOver";
   readonly lane: Lane;
-  readonly atMs: number;
-  /** Earlier actions with the same timestamp. While the clock is paused, all actions share one. */
-  readonly before: readonly ActionCommands[];
+  readonly action: ClusterEvent | "startOver";
 }
 
-/** The commands of one action. */
-type ActionCommands = readonly ClusterCommand[];
-
-const UNDO_COUNT_MAX = 20;
-/** The maximum number of same-timestamp actions that an undo replays. */
-const MOMENT_COUNT_MAX = 100;
-/** Undo goes back to this many virtual milliseconds before the action. */
-const UNDO_BEFORE_MS = 1;
+/** An undo repeats at most this many parts of earlier actions. */
+const REPEAT_COUNT_MAX = 1_000;
 
 export class Operator {
+  /** The visitor's actions and requests so far. Each has its number as the ID of its press. */
   actionCount = 0;
 
   readonly #player: Player;
   readonly #session: OperatorSession;
-  /** Actions that can be undone, from all runs, the newest last. */
-  #undoStack: readonly Undoable[] = $state.raw([]);
-  /** The actions at the latest moment. */
-  #latestActions: Undoable["before"] = [];
-  #latestActionTime: Pick<Undoable, "lane" | "atMs"> | null = null;
+  /** The latest actions on live members, which an undo may have to repeat. */
+  #repeats: readonly { readonly pressId: number; readonly repeat: Repeat }[] = [];
+  /** The run that began by replacing a cluster that can be brought back. */
+  #replacement: Lane | null = $state.raw(null);
   /**
    * Settles when the undo or the start over in progress does. An undo waits for it, so pressing twice undoes
    * two actions in order.
    */
-  #undoing: Promise<void> = Promise.resolve();
+  #undoing: Promise<unknown> = Promise.resolve();
 
   constructor(player: Player, session: OperatorSession) {
     this.#player = player;
     this.#session = session;
   }
 
-  /**
-   * What can be undone from the moment on the stage, the newest last. Actions of unrelated runs are left out.
-   */
-  get undoable(): readonly Undoable[] {
-    return this.#undoStack.filter((entry) => this.#player.runs.isBehind(entry));
+  /** The visitor's last action in the run on the stage. It changes with the frames. */
+  get undoable(): Undoable | null {
+    const { lane, archive } = this.#player;
+    const action = lastActionIn(archive);
+    if (action !== null) return { lane, action };
+    const isWhole = droppedFrom(archive).untilMs === undefined;
+    return isWhole && rootOf(lane) === this.#replacement ? { lane, action: "startOver" } : null;
+  }
+
+  newPressId(): number {
+    return ++this.actionCount;
   }
 
   /** Carries out all commands as one action, which is undone as one. */
   act(...commands: readonly ClusterCommand[]): Promise<void> {
-    const { lane, pastMs, branching, runs: { signal } } = this.#player;
-    // The action belongs to the branch that it begins, and is undone there.
-    if (pastMs !== null || branching !== null) {
-      return this.#try(() => this.#player.present()).then(() => this.act(...commands));
-    }
-    const id = ++this.actionCount;
-    const send = (command: ClusterCommand, at: number) =>
-      abortable(this.#player.act(command, { id, isLast: at === commands.length - 1 }), signal);
-    const run = async () => {
-      try {
-        for (const [at, command] of commands.entries()) await send(command, at);
-      } finally {
-        // An action that began a branch was not done to this run.
-        if (this.#player.lane !== lane) {
-          this.#latestActions = this.#latestActions.filter((action) => action !== commands);
-        }
-      }
-    };
-    const needsNoUndo = commands.every((command) =>
-      isHarmless(command) || (command.kind === "heal" && this.#session.newest.cuts.length === 0)
+    return this.actAs(this.newPressId(), commands);
+  }
+
+  /** The same for an action that can have further parts. */
+  actAs(id: number, commands: readonly ClusterCommand[]): Promise<void> {
+    const { signal } = this.#player.runs;
+    const pressAt = (at: number) => ({ id, isLast: at === commands.length - 1 });
+    this.noteRepeat(
+      id,
+      () => Promise.all(commands.map((command, at) => this.#player.lane.cluster.act(command, pressAt(at)))),
     );
-    if (!needsNoUndo) this.markUndoPoint();
-    this.#latestActions = [...this.#actionsNow(), commands].slice(-MOMENT_COUNT_MAX);
-    return this.#try(run);
+    return this.#try(async () => {
+      for (const [at, command] of commands.entries()) {
+        await abortable(this.#player.act(command, pressAt(at)), signal);
+      }
+    });
   }
 
   /**
@@ -121,7 +110,7 @@ export class Operator {
     const { page } = this.#session;
     return this.resolve(async (frame) => {
       const member = leaderOf(frame)?.id;
-      if (member === undefined) page.notice = () => page.text.verbs.off.noLeader;
+      if (member === undefined) this.#refuse((now) => leaderOf(now) ? null : page.text.verbs.off.noLeader);
       else if (intent === "crash") await this.act({ kind: "crash", member });
       else if (intent === "reboot") await this.act({ kind: "crash", member }, { kind: "restart", member });
       else {
@@ -136,8 +125,23 @@ export class Operator {
     return this.resolve(async (frame) => {
       const row = find(frame);
       if (row?.disabledReason === null) await this.perform(row);
-      // The row is looked up again, so that the notice follows the page's language.
-      else if (row !== undefined) this.#session.page.notice = () => find(frame)?.disabledReason ?? "";
+      else if (row !== undefined) this.#refuse((frame) => find(frame)?.disabledReason ?? null);
+    });
+  }
+
+  /** Shows a reason for as long as it holds. It is looked up each time, so it follows the page's language too. */
+  #refuse(reasonIn: (frame: ClusterFrame) => string | null): void {
+    const { newest } = this.#session;
+    this.noticeWhile(() => reasonIn(newest) ?? "", (frame) => reasonIn(frame) === reasonIn(newest));
+  }
+
+  /** Shows a notice until the first frame for which it no longer holds. */
+  noticeWhile(notice: () => string, holds: (frame: ClusterFrame) => boolean): void {
+    const { page } = this.#session;
+    page.notice = notice;
+    const stop = this.#player.subscribe((frame) => {
+      if (page.notice === notice && !holds(frame)) page.notice = null;
+      if (page.notice !== notice) stop();
     });
   }
 
@@ -157,7 +161,7 @@ export class Operator {
 
   /** Decides what happens to one message that is in flight. */
   steer(flight: Flight, fate: FrameFate): Promise<void> {
-    return this.#try(() => this.#player.steer(flight, fate));
+    return this.#try(() => this.#player.steer(flight, fate, { id: this.newPressId(), isLast: true }));
   }
 
   /** Restarts every stopped member and resumes every paused one. */
@@ -209,7 +213,7 @@ export class Operator {
     )
       .then(
         () => {
-          if (this.#player.runs.canTakeBack) this.#pushUndo("startOver", 0);
+          this.#replacement = this.#player.runs.canTakeBack ? this.#player.runs.lanes[0]! : null;
         },
       );
     this.#undoing = started.catch(() => {});
@@ -227,59 +231,44 @@ export class Operator {
   }
 
   /**
-   * Undoes the last action that can be undone. History is not rewritten: the cluster continues on a branch
-   * that begins just before the action, and earlier actions at the same moment are repeated there. A cluster
-   * that was replaced is restored from its disks. Rejects when the moment or the disks are gone.
+   * Takes back the last action. The cluster continues on a branch that begins just before it, and a cluster that
+   * was replaced is restored from its disks. Rejects when the moment or the disks are gone.
+   * @returns what was undone, if anything.
    */
-  undo(): Promise<void> {
+  undo(): Promise<Undoable | null> {
     const undone = abortable(this.#undoing, this.#player.runs.signal).then(() => this.#undoLast());
     this.#undoing = undone.catch(() => {});
     return undone;
   }
 
-  async #undoLast(): Promise<void> {
-    const last = this.undoable.at(-1);
-    if (last === undefined) return;
-    if (last.kind === "startOver") {
-      return await this.#session.replaceCluster(() => this.#try(() => this.#player.runs.takeBack()));
+  /** Call this with each part of an action. */
+  noteRepeat(pressId: number, repeat: Repeat): void {
+    if (this.#player.kind !== "live") return;
+    this.#repeats = [...this.#repeats, { pressId, repeat }].slice(-REPEAT_COUNT_MAX);
+  }
+
+  async #undoLast(): Promise<Undoable | null> {
+    const player = this.#player;
+    // A live member's crash is reported a moment after its press.
+    await abortable(player.lane.cluster.drain?.() ?? Promise.resolve(), player.runs.signal);
+    const last = this.undoable;
+    if (last === null) return null;
+    const { action } = last;
+    if (action === "startOver") {
+      await this.#session.replaceCluster(() => this.#try(() => player.runs.takeBack()));
+      return last;
     }
-    await this.#try(async () => {
-      await abortable(this.#player.seek(last.atMs - UNDO_BEFORE_MS), this.#player.runs.signal);
-      await this.#player.branch();
-      await Promise.all(last.before.map((commands) => this.act(...commands)));
-    });
-  }
-
-  /** Called in the present, before an action that can be undone. */
-  markUndoPoint(): void {
-    this.#pushUndo("deed", this.#nowMs);
-  }
-
-  #pushUndo(kind: Undoable["kind"], atMs: number): void {
-    const { lane, lanes } = this.#player.runs;
-    const known = this.#undoStack.filter((entry) =>
-      lanes.includes(entry.lane) || this.#player.runs.isBehind(entry)
-    );
-    this.#undoStack = [...known, { kind, lane, atMs, before: this.#actionsNow() }].slice(-UNDO_COUNT_MAX);
+    const wasPlaying = player.isMeantToPlay;
+    const missing = await this.#try(() => branchBefore(action, player));
+    // These wait for their responses, which "What happened" reports.
+    for (const { pressId, repeat } of this.#repeats) {
+      if (missing.includes(pressId)) repeat().catch(() => {});
+    }
+    if (wasPlaying) player.resume();
+    return last;
   }
 
   // --- Internals
-
-  /** The clock of a simulated run is slightly ahead of its members. */
-  get #nowMs(): number {
-    return Math.floor(this.#player.span?.toMs ?? this.#player.now());
-  }
-
-  /** The actions at this moment so far. */
-  #actionsNow(): Undoable["before"] {
-    const { lane } = this.#player;
-    const atMs = this.#nowMs;
-    if (this.#latestActionTime?.lane !== lane || this.#latestActionTime.atMs !== atMs) {
-      this.#latestActionTime = { lane, atMs };
-      this.#latestActions = [];
-    }
-    return this.#latestActions;
-  }
 
   /**
    * Actions reject with a plain sentence. The page shows the sentence, and the caller receives the rejection

@@ -3,7 +3,7 @@
 
 import { reasonOf } from "#core/base/reason.ts";
 import type { ClusterFrame, HostedMember } from "#core/cluster/frame/frame.ts";
-import { currentMembers, isUp, leaderOf } from "#core/cluster/frame/reading.ts";
+import { currentMembers, isUp, leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
 import { isAbortError } from "#web/kit/abortable.ts";
 import type { Strings } from "#web/text/en.ts";
 import { refusalOf } from "../account/words.ts";
@@ -34,7 +34,7 @@ export async function resize(session: Session, change: Resize): Promise<void> {
   session.proposal = null;
   if (disabledReason !== null) {
     // The reason is passed as a function, so that it follows a change of the page's language.
-    return session.proposePlan({ size }, () => menuRow().disabledReason!);
+    return offerNewCluster(session, { size, why: () => menuRow().disabledReason! });
   }
   const runAtStart = rootOf(player.lane);
   try {
@@ -44,8 +44,24 @@ export async function resize(session: Session, change: Resize): Promise<void> {
     if (isAbortError(error) || showsAnotherRun) return;
     // The proposal explains the failure, so the general notice of it is dropped.
     page.notice = null;
-    session.proposePlan({ size }, () => failureText(error, { change, text: page.text }));
+    offerNewCluster(session, { size, why: () => failureText(error, { change, text: page.text }) });
   }
+}
+
+/** The offer is withdrawn when the cluster's health changes, since its reason may no longer hold. */
+function offerNewCluster(session: Session, { size, why }: { size: number; why: () => string }): void {
+  session.proposePlan({ size }, why);
+  const { proposal } = session;
+  const health = healthOf(session.newest);
+  const stop = session.player.subscribe((frame) => {
+    if (session.proposal === proposal && healthOf(frame) !== health) session.proposal = null;
+    if (session.proposal !== proposal || proposal === null) stop();
+  });
+}
+
+function healthOf(frame: ClusterFrame): string {
+  const upIds = currentMembers(frame).filter(isUp).map(({ id }) => id);
+  return JSON.stringify([workingLeader(frame) !== null, upIds, frame.cuts]);
 }
 
 /** The buttons do what this row of the cluster's or a member's menu does. */

@@ -21,7 +21,8 @@ export const watchEn = {
   partition: "Partition",
   heal: "Heal the network",
   undo: "Undo",
-  undoTitle: "Go back to just before the last fault (U)",
+  undoTitle: (action: string) => `Undo (U): ${action}`,
+  undone: (action: string) => `Undone: ${action}`,
   choices: {
     write: "Write through which member?",
     read: "Read from which member?",
@@ -57,7 +58,8 @@ export const watchEn = {
   onlyOne: (name: string) => `Only ${name} can commit.`,
   olderLeader: ({ older, newer }: TwoLeaders) =>
     `${older.name} still leads term ${older.term}, because it has not heard of term ${newer.term}.`,
-  unsaved: "This run is not saved.",
-  unsavedWhy: "It is a simulated copy of your cluster, and a reload discards it.",
+  unsaved: "This is a simulated copy.",
+  unsavedWhy:
+    "Your cluster’s disks are as you left them. A reload returns to them, and offers your last run as a recording.",
   backToSaved: "Back to your saved cluster",
 };

@@ -21,7 +21,8 @@ export const watchZh: typeof watchEn = {
   partition: "网络分区",
   heal: "恢复网络",
   undo: "撤销",
-  undoTitle: "回到上一次故障之前（U）",
+  undoTitle: (action) => `撤销（U）：${action}`,
+  undone: (action) => `已撤销：${action}`,
   choices: { write: "通过哪个成员写入？", read: "从哪个成员读取？", crash: "让哪个成员崩溃或重启？" },
   through: (name) => `通过 ${name}`,
   from: (name) => `从 ${name}`,
@@ -46,7 +47,7 @@ export const watchZh: typeof watchEn = {
   onlyOne: (name) => `只有 ${name} 能提交。`,
   olderLeader: ({ older, newer }) =>
     `${older.name} 还不知道任期 ${newer.term}，所以仍是任期 ${older.term} 的领导者。`,
-  unsaved: "这次运行不会保存。",
-  unsavedWhy: "它是你的集群在模拟器中的副本，刷新页面后就会丢失。",
+  unsaved: "这是模拟器中的副本。",
+  unsavedWhy: "你的集群的磁盘保持原样。刷新页面会回到它，上一次的运行可作为录制打开。",
   backToSaved: "回到已保存的集群",
 };

@@ -6,6 +6,7 @@ import { utf8 } from "#core/base/bytes.ts";
 import { otherError } from "#core/base/etcd_error.ts";
 import type { MemberId } from "#core/base/ids.ts";
 import { ClientHistory } from "#core/cluster/verification/history.ts";
+import type { Press } from "#core/cluster/actions/operator_event.ts";
 import { learnerRefusal } from "#core/cluster/actions/etcd_refusals.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { isUp, leaderOf, workingLeader } from "#core/cluster/frame/reading.ts";
@@ -68,7 +69,7 @@ export class ClientRequests {
     client: string,
     at: string | null,
     request: ClientRequest,
-    quiet = false,
+    press?: Press,
   ): Promise<ClientResponse> {
     if (!this.#hasAsked) void this.#findBaseline();
     this.#hasAsked = true;
@@ -82,7 +83,7 @@ export class ClientRequests {
       // to ask.
       const isNamed = at === null && isUp(member) && member.view?.role !== "leader";
       const refusal = isAboutKeys(request) ? learnerRefusal(member.view, request) : null;
-      const response = refusal ?? await this.#cluster.request(isNamed ? member.name : at, request, quiet);
+      const response = refusal ?? await this.#cluster.request(isNamed ? member.name : at, request, press);
       noteAnswer(response);
       return response;
     } catch (error) {

@@ -57,6 +57,8 @@ export class Load {
 
   readonly #session: Session;
   #epoch = 0;
+  /** A whole load is one action. */
+  #pressId = 0;
   #counter = 0;
   #turn = 0;
 
@@ -69,6 +71,7 @@ export class Load {
     this.plan = plan;
     this.running = true;
     [this.answered, this.refused] = [0, 0];
+    this.#pressId = this.#session.operator.newPressId();
     const epoch = ++this.#epoch;
     const { player } = this.#session, { lane } = player;
     const leave = player.subscribe(() => {
@@ -108,8 +111,9 @@ export class Load {
     const request = name.startsWith("w")
       ? putRequest({ key, value: utf8(String(++this.#counter)) })
       : rangeRequest({ key, serializable });
+    const press = { id: this.#pressId, isLast: false };
     try {
-      return (await this.#session.request(name, this.#endpoint(), request, true)).kind === "ok";
+      return (await this.#session.request(name, this.#endpoint(), request, press)).kind === "ok";
     } catch {
       return false;
     }

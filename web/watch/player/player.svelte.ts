@@ -67,6 +67,11 @@ export class Player {
     return this.#isSettling ? "settling" : "paused";
   }
 
+  /** Whether the visitor wants the run to play, even if it waits at the moment. */
+  get isMeantToPlay(): boolean {
+    return this.isPast ? this.#playsOn : this.#isHeld || this.state === "playing";
+  }
+
   get lane(): Lane {
     return this.runs.lane;
   }
@@ -224,14 +229,17 @@ export class Player {
   /**
    * Begins a branch, by default at the playhead. It plays unless the visitor has paused.
    * @param isExact the branch begins at this very moment, even if live members are past it, and is paused.
+   * @param from its state, if it begins between two actions of that moment.
    */
-  async branch(whenMs = this.now(), isExact = false): Promise<void> {
+  async branch(whenMs = this.now(), isExact = false, from?: SimRun): Promise<void> {
     const { cluster } = this.lane, { members } = this.frame;
-    const isPaused = () => isExact || !this.#isMeantToPlay;
+    const isPaused = () => isExact || !this.isMeantToPlay;
     const atMs = isExact ? whenMs : Math.min(whenMs, cluster.span?.toMs ?? whenMs);
     this.#takeControl();
     if (this.#playhead.isMoving) this.#playhead.seek(whenMs).catch(() => {});
-    const done: Promise<void> = this.whileStill(() => this.runs.branch({ atMs, members, isExact, isPaused }))
+    const done: Promise<void> = this.whileStill(() =>
+      this.runs.branch({ atMs, members, isExact, from, isPaused })
+    )
       .finally(() => {
         if (this.#pendingBranch?.done === done) this.#pendingBranch = null;
       });
@@ -303,8 +311,8 @@ export class Player {
    * Decides what happens to one message that is in flight, or just was: then a branch begins before its
    * arrival.
    */
-  async steer(flight: Flight, fate: FrameFate): Promise<void> {
-    const nowMs = this.now(), wasPlaying = this.#isMeantToPlay;
+  async steer(flight: Flight, fate: FrameFate, press?: Press): Promise<void> {
+    const nowMs = this.now(), wasPlaying = this.isMeantToPlay;
     const isOnItsWay = flight.held === true || nowMs < flight.deliverAtMs;
     const branches = !isOnItsWay || this.pastMs !== null || this.kind === "live";
     if (branches) {
@@ -314,14 +322,14 @@ export class Player {
       await this.#branchOnce(flight.held === true ? nowMs : flyingAtMs, true);
     }
     try {
-      await this.lane.cluster.act(steering(flight, fate, this.lane.cluster.frame));
+      await this.lane.cluster.act(steering(flight, fate, this.lane.cluster.frame), press);
     } finally {
       if (branches && wasPlaying) this.lane.cluster.resumeClock();
     }
   }
 
-  async request(at: string | null, request: ClientRequest, quiet?: boolean): Promise<ClientResponse> {
-    return await (await this.present()).request(at, request, quiet);
+  async request(at: string | null, request: ClientRequest): Promise<ClientResponse> {
+    return await (await this.present()).request(at, request);
   }
 
   watch(...watched: Parameters<Cluster["watch"]>): () => void {
@@ -335,10 +343,6 @@ export class Player {
   }
 
   // --- Internals
-
-  get #isMeantToPlay(): boolean {
-    return this.isPast ? this.#playsOn : this.#isHeld || this.state === "playing";
-  }
 
   /** Cancels the steps that are under way. */
   #takeControl(): void {
@@ -396,7 +400,7 @@ export class Player {
   async #seek(ms: number): Promise<void> {
     const { span, lane: { cluster } } = this;
     if (span === null) return;
-    this.#playsOn = this.#isMeantToPlay;
+    this.#playsOn = this.isMeantToPlay;
     cluster.pauseClock();
     if (!this.isPast) void cluster.drain?.();
     try {

@@ -42,6 +42,8 @@ export interface BranchPoint extends Pick<ClusterFrame, "members"> {
   readonly atMs: number;
   /** The branch begins at this very moment, even if live members are past it. */
   readonly isExact: boolean;
+  /** The state to begin with, if the moment alone does not say it. */
+  readonly from?: SimRun | undefined;
   /** Asked when the branch is ready, since the visitor can pause meanwhile. */
   isPaused(): boolean;
 }
@@ -106,13 +108,13 @@ export class Runs {
   }
 
   /** Branches from the run on the stage. The branch takes the stage. */
-  async branch({ atMs, members, isExact, isPaused }: BranchPoint): Promise<void> {
+  async branch({ atMs, members, isExact, from, isPaused }: BranchPoint): Promise<void> {
     const parent = laneAt(this.lane, atMs);
     const { scale } = this.lane.cluster.frame.clock;
     // Do not await the import first, or a running cluster would move past `atMs` in the meantime.
     const [run, { SimulatedCluster, inheritedEvents }] = await abortable(
       abortable(
-        Promise.all([parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
+        Promise.all([from ?? parent.cluster.branchAt(atMs, isExact), import("./run_modules.ts")]),
         this.#generation.signal,
       ),
       this.signal,
@@ -189,19 +191,6 @@ export class Runs {
     const lane = this.#add(cluster, { stageOwner });
     this.#enter(lane);
     return lane;
-  }
-
-  /**
-   * Whether this moment of a run is in the past of the run on the stage: in the run itself, or before it
-   * branched off.
-   */
-  isBehind({ lane, atMs }: { readonly lane: Lane; readonly atMs: number }): boolean {
-    let untilMs = Infinity;
-    for (let own: Lane | null = this.lane; own !== null; own = own.parent) {
-      if (own === lane) return atMs <= untilMs;
-      untilMs = own.branchedAtMs;
-    }
-    return false;
   }
 
   #add(cluster: Cluster, of: Partial<Omit<Lane, "id" | "letter" | "cluster">> = {}): Lane {

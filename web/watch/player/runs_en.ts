@@ -25,6 +25,7 @@ export const runsEn = {
       noRoom: "The browser had no room to keep your last run.",
     },
     isNotKept: {
+      failed: "This run could not be saved, so a reload loses its newest chapters.",
       tooLong:
         "This run is now too long to keep: a reload loses its newest chapters. Share can save it as a file.",
       noRoom: "The browser has no room to keep this run, so a reload loses it. Share can save it as a file.",

@@ -1,24 +1,32 @@
 // Stores the shown run for the next visit, and loads the one from the previous visit. A page cannot store anything
 // while it unloads, so the run is stored soon after each change of its account (the list "What happened").
 
+import { reasonOf } from "#core/base/reason.ts";
 import type { Account } from "#core/cluster/account/account.ts";
 import type { KeepLimit, StoredRun } from "#workers/browser/last_run_store.ts";
 import type { Page } from "#web/app/page.svelte.ts";
 import type { Player } from "../player/player.svelte.ts";
 import type { Lane } from "../player/runs.svelte.ts";
 
-/** The least real time between a change and the save. */
-const DELAY_MS = 500;
-/** A save replays the run, which is slow. So the next one waits this many times as long as the last one took. */
+/** Real milliseconds between two looks at the run. */
+const DELAY_MS = 200;
+/**
+ * A save replays the run, which is slow. An action is saved at once, but any other change waits this many times
+ * as long as the last save took.
+ */
 const REST_FACTOR = 5;
 /** A recording of running members can miss a report that is still on its way. The next attempt has it. */
 const ATTEMPT_COUNT_MAX = 3;
+/** After that many failures, the page says so, and tries only this often. */
+const RETRY_MS = 10_000;
 
 interface KeptRun extends StoredRun {
   /** Identifies the run: the player has one lane for each. */
   readonly lane: Lane;
   /** The state of the account that was stored. */
   readonly version: string;
+  /** The section of the last action that was stored. */
+  readonly actionId: number;
 }
 
 export class LastRun {
@@ -28,7 +36,9 @@ export class LastRun {
   /** Recordings in a row that were incomplete. */
   #incompleteCount = 0;
   #isSavePending = false;
-  #restMs = 0;
+  /** Saves in a row that threw. */
+  #failureCount = $state(0);
+  #restEndMs = 0;
   readonly #player: Player;
   readonly #page: Page;
 
@@ -38,7 +48,8 @@ export class LastRun {
   }
 
   /** Why the shown run is not stored in full; null if nothing prevents that. */
-  get limit(): KeepLimit | null {
+  get limit(): KeepLimit | "failed" | null {
+    if (this.#failureCount >= ATTEMPT_COUNT_MAX) return "failed";
     return this.#keptOf(this.#player.lane)?.limit ?? null;
   }
 
@@ -63,13 +74,16 @@ export class LastRun {
     if (this.#isSavePending || !this.#isOwnPlayground) return;
     this.#isSavePending = true;
     setTimeout(async () => {
-      const startMs = performance.now();
-      // A failure, such as members that are still starting, is tried again at the next frame.
-      const next = await this.#save().catch(() => "waitForFrame");
-      this.#restMs = (performance.now() - startMs) * REST_FACTOR;
+      const next = await this.#save().catch((error) => this.#noteFailure(error));
       this.#isSavePending = false;
       if (next === "lookAgain") this.saveSoon();
-    }, Math.max(DELAY_MS, this.#restMs));
+    }, this.limit === "failed" ? RETRY_MS : DELAY_MS);
+  }
+
+  #noteFailure(error: unknown): "lookAgain" {
+    // Members that are still starting cannot be copied yet.
+    if (reasonOf(error).kind !== "tooEarly") this.#failureCount += 1;
+    return "lookAgain";
   }
 
   /**
@@ -90,8 +104,13 @@ export class LastRun {
     if (!this.#isOwnPlayground || this.limit === "tooLong") return "waitForFrame";
     const { lane } = this.#player;
     const account = accountOf(lane);
-    if (!hasOwnAction(account) || this.isUpToDate(account)) return "waitForFrame";
+    // A branch is stored even without actions, or the one that was undone would come back.
+    const isWorthStoring = hasOwnAction(account) || lane.parent !== null;
+    if (!isWorthStoring || this.isUpToDate(account)) return "waitForFrame";
+    const actionId = account.sections.at(-1)!.id;
+    if (this.#keptOf(lane)?.actionId === actionId && performance.now() < this.#restEndMs) return "lookAgain";
     const { keepRun } = await import("./keep_run.ts");
+    const startMs = performance.now();
     const kept = await keepRun(lane, {
       changedMs: Math.max(account.sections.at(-1)!.atMs, account.newest?.atMs ?? 0),
       earlierText: this.#keptOf(lane)?.fileText ?? null,
@@ -99,19 +118,22 @@ export class LastRun {
     });
     this.#incompleteCount = kept === "incomplete" ? this.#incompleteCount + 1 : 0;
     if (kept !== "incomplete" && kept !== "tooEarly") {
-      this.#kept = { ...kept, lane, version: versionOf(account) };
+      this.#kept = { ...kept, lane, version: versionOf(account), actionId };
+      this.#failureCount = 0;
+      this.#restEndMs = performance.now() + (performance.now() - startMs) * REST_FACTOR;
     }
     return "lookAgain";
   }
 }
 
-/** Changes with each new section or line, but not when the last line only counts another repetition. */
+/** Changes with each new section, line or request of a load, but not when the last line only counts another repetition. */
 function versionOf({ sections, newest }: Account): string {
   const lastSection = sections.at(-1);
-  return [lastSection?.id, lastSection?.atMs, newest?.id, newest?.isOpen].join();
+  const loadCounts = sections.findLast(({ counts }) => counts)?.counts;
+  return JSON.stringify([lastSection?.id, lastSection?.atMs, newest?.id, newest?.isOpen, loadCounts]);
 }
 
-/** Whether the visitor has done anything in this run. If not, it is not worth storing. */
+/** Whether the visitor has done anything in this run. */
 function hasOwnAction({ sections }: Account): boolean {
   return sections.some(({ heading, isScripted }) => heading.kind !== "start" && !isScripted);
 }

@@ -1,6 +1,7 @@
 // The run on the stage as a file: all of it, to be opened at the playhead.
 
 import { type ClusterEvent, isClockEvent } from "#core/cluster/events.ts";
+import { isLoad } from "#core/cluster/actions/operator_event.ts";
 import { type RecordingSource, writeRecording } from "#core/cluster/recording/write.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
@@ -77,7 +78,9 @@ function pressesIn(
   archive: readonly ClusterEvent[],
 ): Pick<RecordedPart, "presses"> {
   const presses = archive.flatMap(({ number, event, cause }) => {
-    const press = event.kind === "operator" ? event.press : cause?.press;
+    const action = event.kind === "operator" ? event : cause;
+    // A single request is a chapter by itself, so a reader does not need its press.
+    const press = action && (action.facts || isLoad(action)) ? action.press : undefined;
     return press && number > eventsBefore && number <= eventNumber
       ? [[number - eventsBefore, press.id, press.isLast] as const]
       : [];

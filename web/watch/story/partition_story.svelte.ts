@@ -30,7 +30,7 @@ export default class PartitionStory implements Story {
 
   constructor(session: Session) {
     this.#session = session;
-    this.#actionCount = session.actionCount;
+    this.#actionCount = session.operator.actionCount;
     const { player } = session, { lane } = player;
     const { signal } = this.#ended;
     signal.addEventListener(
@@ -38,7 +38,7 @@ export default class PartitionStory implements Story {
       player.subscribe(() => {
         const hasResumed = !this.isPlaying && !lane.cluster.frame.clock.paused;
         if (hasResumed || player.lane !== lane) this.#close();
-        else if (session.actionCount > this.#actionCount) this.end();
+        else if (session.operator.actionCount > this.#actionCount) this.end();
       }),
     );
     session.page.router.scope.signal.addEventListener("abort", () => this.#close(), { signal });

@@ -15,7 +15,8 @@ import {
   linksAfter,
 } from "#core/cluster/actions/link_changes.ts";
 import { type ListedMember, newcomers } from "#core/cluster/member_list.ts";
-import type { ActionNotes, Press } from "#core/cluster/actions/operator_event.ts";
+import { newcomerCuts } from "#core/cluster/actions/newcomer_cuts.ts";
+import { type ActionNotes, FOLLOW_UP, type Press } from "#core/cluster/actions/operator_event.ts";
 import { linkDelaysOf, TIMING } from "#core/cluster/plan.ts";
 import { cutOffFrom } from "#core/cluster/sites/site_commands.ts";
 import { layoutAfter } from "#core/cluster/sites/sites.ts";
@@ -54,6 +55,7 @@ export interface LiveActionsHost {
   readonly record: (action: ClusterAction) => void;
   /** Reports an action as an event. */
   readonly report: (action: ClusterAction, notes?: ActionNotes) => void;
+  readonly reportLoad: (press: Press) => void;
   /** Called after a change to the members, their disks or their links. */
   readonly changed: () => void;
 }
@@ -69,6 +71,8 @@ export class LiveActions {
   links: ClusterLinks = HEALTHY_LINKS;
   /** Set until a crashed member's last report has arrived. */
   crashing: Promise<void> | null = null;
+  /** The press of the latest load that was reported. */
+  #loadId: number | null = null;
 
   constructor(host: LiveActionsHost) {
     this.#host = host;
@@ -174,9 +178,9 @@ export class LiveActions {
       case "transfer":
       case "remove":
       case "promote":
-        return await this.#requestOrThrow(requireLeader(memberSet.leader), leaderRequest(command));
+        return await this.#requestOrThrow(requireLeader(memberSet.leader), leaderRequest(command), press);
       case "add":
-        return await this.#add(command.learner);
+        return await this.#add(command.learner, press);
       case "move":
       case "roundTrip": {
         const { home, changed } = this.#host;
@@ -197,7 +201,7 @@ export class LiveActions {
         return await stored;
       }
       case "request":
-        return await this.#requestOrThrow(this.#localMember(command.member), command.request);
+        return await this.#requestOrThrow(this.#localMember(command.member), command.request, press);
       case "join":
         throw new Failure(TAB_REASONS.joinsWhenAdded());
       case "restart":
@@ -305,17 +309,24 @@ export class LiveActions {
     return handle;
   }
 
-  async #add(learner: boolean): Promise<void> {
+  async #add(learner: boolean, press: Press | undefined): Promise<void> {
     const { home, memberSet } = this.#host;
     const unixSeconds = Math.floor(Date.now() / 1000);
     const { name, request } = additionTo(home.cluster.roster, { learner, unixSeconds });
-    await this.#requestOrThrow(requireLeader(memberSet.leader), request);
+    const leader = requireLeader(memberSet.leader);
+    await this.#requestOrThrow(leader, request, press);
     const handle = memberSet.named(name);
     // Recorded before the cuts, which name the member.
     if (handle.state === "stopped") this.#host.record(joinOf(handle.member));
     const members = memberSet.all.map(({ info: { id }, name }) => ({ id, name, state: "running" }));
-    const unreachable = cutOffFrom({ layout: home.layout, members, cuts: this.links.cuts }, name);
-    await this.act(unreachable.map((b) => ({ kind: "cutBoth", a: handle.info.id, b })));
+    const cluster = { layout: home.layout, members, cuts: this.links.cuts };
+    const newcomer = handle.info.id;
+    const bySite = cutOffFrom(cluster, name).map((b) => ({ kind: "cutBoth", a: newcomer, b } as const));
+    const byLeader = newcomerCuts(cluster, { newcomer, leader: leader.info.id });
+    // In a replay, the join comes before these cuts, and can be refused without them.
+    const needsRestart = byLeader.length > 0 && refusalOfStart(handle, memberSet.all, cluster.cuts) !== null;
+    await this.act([...bySite, ...byLeader], FOLLOW_UP.id);
+    if (needsRestart) this.#host.record({ kind: "restart", member: newcomer });
     // The member is listed before the response arrives, so it may have been started meanwhile.
     if (handle.state === "stopped") {
       await this.#start(handle, { kind: "join", info: handle.info, members: [] });
@@ -323,23 +334,27 @@ export class LiveActions {
   }
 
   /** @throws Error with the member's own message when it refuses. */
-  async #requestOrThrow(handle: MemberHandle, request: ClientRequest): Promise<void> {
-    const response = await this.request(handle, request);
+  async #requestOrThrow(handle: MemberHandle, request: ClientRequest, press?: Press): Promise<void> {
+    const response = await this.request(handle, request, press && { ...press, isLast: true });
     if (response.kind === "error") throw new Error(response.message);
   }
 
   /**
    * The member's response, which can be an error of etcd.
-   * @param quiet does not report the request as an event, because many clients at once would fill the list.
+   * A load is reported once, because its requests would fill the list of events.
    */
-  async request(handle: MemberHandle, request: ClientRequest, quiet = false): Promise<ClientResponse> {
+  async request(handle: MemberHandle, request: ClientRequest, press?: Press): Promise<ClientResponse> {
     requireRunning(handle);
     const { home, clock, record, report } = this.#host;
     // These two are parts of an action that is recorded as a whole.
     if (request.kind !== "campaign" && request.kind !== "pinElection") {
       const action = { kind: "request", member: handle.info.id, request } as const;
       record(action);
-      if (!quiet) report(action);
+      if (press?.isLast !== false) report(action, { press });
+      else if (press.id !== this.#loadId) {
+        this.#loadId = press.id;
+        this.#host.reportLoad(press);
+      }
     }
     const ask = handle.ask(request);
     const timing = TIMING[home.cluster.plan.profile];

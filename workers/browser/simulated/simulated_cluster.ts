@@ -13,7 +13,8 @@ import { clientUrlsOf } from "#core/cluster/identity.ts";
 import type { ListedMember } from "#core/cluster/member_list.ts";
 import { type ClusterEvent, EVENT_COUNT_MAX, eventsUntil } from "#core/cluster/events.ts";
 import type { ClusterFrame, Flight, HostedMember, MessageListener } from "#core/cluster/frame/frame.ts";
-import type { Press } from "#core/cluster/actions/operator_event.ts";
+import { newcomerCuts } from "#core/cluster/actions/newcomer_cuts.ts";
+import { FOLLOW_UP, type Press } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { additionTo, leaderRequest, requireLeader, validateDelay } from "../leader_requests.ts";
 import { type ClientCall, type Cluster, type FirstDisks, NotSent, type PastSpan } from "../cluster.ts";
@@ -249,13 +250,34 @@ export class SimulatedCluster implements Cluster {
     return Promise.resolve(this.#run.at(Math.floor(ms)).branch());
   }
 
+  branchBefore({ number, atMs }: ClusterEvent): SimRun | null {
+    const run = this.#run;
+    if (number <= run.eventsBefore) return null;
+    // A binary search among the actions of that moment, for the last one that begins before the event.
+    let low = run.actions.findIndex((action) => action.atMs === atMs);
+    let high = run.actions.findLastIndex((action) => action.atMs === atMs);
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if ((run.beforeAction(middle)?.eventNumber ?? 0) < number) low = middle;
+      else high = middle - 1;
+    }
+    return run.beforeAction(low);
+  }
+
   // --- Operations
 
   act(command: ClusterCommand, press?: Press): Promise<void> {
+    return this.#under(press, () => this.#act(command));
+  }
+
+  /** Marks the events of some synchronous work with a press. */
+  #under<T>(press: Press | undefined, work: () => T): T {
     this.#press = press;
-    const done = this.#act(command);
-    this.#press = undefined;
-    return done;
+    try {
+      return work();
+    } finally {
+      this.#press = undefined;
+    }
   }
 
   async #act(command: ClusterCommand): Promise<void> {
@@ -292,8 +314,18 @@ export class SimulatedCluster implements Cluster {
   async #add(learner: boolean): Promise<void> {
     const { unixSeconds } = this.#run.sim;
     const { name, request } = additionTo(this.#known, { learner, unixSeconds });
-    await this.#ask(requireLeader(this.#run.sim.leader()), request);
-    this.#join(this.#newcomers.find(({ info }) => info.name === name)!);
+    const leader = requireLeader(this.#run.sim.leader());
+    await this.#ask(leader, request);
+    const added = this.#newcomers.find(({ info }) => info.name === name)!;
+    const newcomer = added.info.id;
+    const cuts = newcomerCuts(this.frame, { newcomer, leader });
+    if (cuts.length === 0) return this.#join(added);
+    // Only a member that has joined has links to cut. No time passes in between, but it may have been refused.
+    this.#under(FOLLOW_UP, () => {
+      this.#join(added);
+      for (const cut of cuts) this.#do(cut);
+      if (this.#run.sim.member(newcomer).state === "refused") this.#do({ kind: "restart", member: newcomer });
+    });
   }
 
   /** Members that the cluster agreed to add and that have not been started. */
@@ -315,8 +347,9 @@ export class SimulatedCluster implements Cluster {
     });
   }
 
-  request(at: string | null, request: ClientRequest): Promise<ClientResponse> {
-    return this.#request(at === null ? this.#defaultMember() : this.#id(at), request);
+  request(at: string | null, request: ClientRequest, press?: Press): Promise<ClientResponse> {
+    const member = at === null ? this.#defaultMember() : this.#id(at);
+    return this.#under(press, () => this.#request(member, request));
   }
 
   #request(member: MemberId, request: ClientRequest): Promise<ClientResponse> {

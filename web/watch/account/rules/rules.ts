@@ -133,6 +133,7 @@ export function rulesOf(outcome: Outcome): readonly RuleName[] {
         notStarted: ["persist"],
         uncommitted: ["commit"],
         lost: ["conflict", "upToDate"],
+        destroyed: ["persist", "upToDate"],
         discard: ["conflict"],
         membership: ["membership", "majority"],
         committed: ["commit", "persist"],

@@ -47,6 +47,8 @@ class Interrupted extends Error {
 
 /** The state of one running command. Another part of the page can run a job alongside the terminal's own. */
 class Job {
+  /** A command is one action, however many requests it sends. */
+  pressId: number | null = null;
   isOver = false;
   onLine: ((line: string | null) => void) | null = null;
   interrupt: (() => void) | null = null;
@@ -233,13 +235,13 @@ export class Terminal extends LineInput {
         this.#print(step.stream === "out" ? "out" : "error", step.text);
         return undefined;
       case "request":
-        return await this.#request(step.endpoint, step.request);
+        return await this.#request(step, job);
       case "line":
         return await this.#nextLine(step.prompt, job);
       case "wait":
         return await this.#wait(step.ms, job);
       case "process":
-        return await this.#process(step.verb, step.name);
+        return await this.#process(step.verb, step.name, job);
       case "keepSnapshot":
         return await this.#keepSnapshot(step.endpoint, step.file);
       case "restoreSnapshot":
@@ -253,7 +255,10 @@ export class Terminal extends LineInput {
     }
   }
 
-  async #request(endpoint: string, request: ClientRequest): Promise<CtlAnswer> {
+  async #request(
+    { endpoint, request }: { endpoint: string; request: ClientRequest },
+    job: Job,
+  ): Promise<CtlAnswer> {
     const member = memberAt(this.#session, endpoint);
     if (member === null) {
       this.#print("note", `# ${this.#text.noEndpoint(endpoint)}`);
@@ -261,12 +266,19 @@ export class Terminal extends LineInput {
     }
     const beganMs = this.#session.now();
     try {
-      const response = await this.#session.request("shell", member.name, request);
+      const response = await this.#session.request("shell", member.name, request, {
+        id: this.#pressIdOf(job),
+        isLast: true,
+      });
       return { kind: "answered", response, tookMs: this.#session.now() - beganMs };
     } catch (error) {
       this.#note(reasonOf(error));
       return { kind: "unreachable" };
     }
+  }
+
+  #pressIdOf(job: Job): number {
+    return job.pressId ??= this.#session.operator.newPressId();
   }
 
   #nextLine(prompt: string, job: Job): Promise<string | null> {
@@ -293,7 +305,7 @@ export class Terminal extends LineInput {
     return undefined;
   }
 
-  async #process(verb: "start" | "stop" | "restart", process: string): Promise<string | null> {
+  async #process(verb: "start" | "stop" | "restart", process: string, job: Job): Promise<string | null> {
     const { members } = this.#session.newest;
     const place = /^etcd([1-9])$/.exec(process);
     const member = place === null
@@ -301,10 +313,10 @@ export class Terminal extends LineInput {
       : members[Number(place[1]) - 1];
     if (member === undefined) return `unknown proc: ${process}`;
     try {
-      if (verb !== "start" && member.state !== "stopped") {
-        await this.#session.operator.actOn("crash", member.name);
-      }
-      if (verb !== "stop") await this.#session.operator.actOn("restart", member.name);
+      const act = (kind: "crash" | "restart") =>
+        this.#session.operator.actAs(this.#pressIdOf(job), [{ kind, member: member.id }]);
+      if (verb !== "start" && member.state !== "stopped") await act("crash");
+      if (verb !== "stop") await act("restart");
       return null;
     } catch (error) {
       return reasonOf(error).text;

@@ -1,0 +1,23 @@
+// Names what Undo takes back, in the words of its chapter.
+
+import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import type { Page } from "#web/app/page.svelte.ts";
+import { accountOf } from "../account/feed.ts";
+import { phrasing } from "../account/phrasing.ts";
+import { eventName } from "../player/event_name.ts";
+import type { Undoable } from "./operator.svelte.ts";
+import { pressIdOf } from "./undo.ts";
+
+export function undoName({ lane, action }: Undoable, page: Page): string {
+  const { frame } = lane.cluster;
+  const account = accountOf(lane);
+  const { title } = phrasing(page, (id) => memberNameOf(frame, id, account.names.get(id)));
+  if (action === "startOver") return title({ heading: { kind: "startOver" } });
+  const section = account.sections.find(({ pressId, isScripted }) =>
+    pressId === pressIdOf(action) && !isScripted
+  );
+  // A command such as `endpoint status` has no chapter.
+  return section
+    ? title(section)
+    : eventName({ ...action, event: action.cause ?? action.event }, frame, page.text);
+}
