@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { freePorts } from "#workers/tools/local_members/member_process.ts";
 import { singleMemberFlags, withBench } from "../support/tools.ts";
 import { browserTest, newVisitor } from "../support/browser.ts";
+import { openTab } from "../support/page_parts.ts";
 import { connect, detach, ignoreNetworkErrors, leaderNode, row } from "./attach_steps.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 import { expect } from "../support/shown.ts";
@@ -79,6 +80,7 @@ browserTest(
     }
 
     assert.equal(askedCounts[second], before[second]);
+    await openTab(page, "Keys and members");
     await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
     await page.getByText("healthy", { exact: true }).waitFor();
     // An alarm is shown first, with the commands that clear it.
@@ -144,6 +146,7 @@ browserTest(
         await detach(visitor);
         await logInAs("ann", "annpw");
         await visitor.locator("[data-member=alone][data-role=leader]").waitFor();
+        await openTab(visitor, "Keys and members");
         await visitor.getByText("permission denied").waitFor();
         await visitor.getByLabel("Key prefix").fill("ann/");
         await row(visitor, "ann/1").getByText("hers").waitFor();

@@ -19,7 +19,7 @@ import {
   quoted,
   row,
 } from "./attach_steps.ts";
-import { accountOf } from "../support/page_parts.ts";
+import { accountOf, openTab } from "../support/page_parts.ts";
 import { TestCluster } from "../support/test_cluster.ts";
 import { install, reportSkipped } from "../support/skipped.ts";
 import { expect } from "../support/shown.ts";
@@ -38,6 +38,7 @@ async function checkFailover(
   // The release comes with an answer of its own, which can be later than the status.
   await leaderNode(page).and(page.getByLabel(release)).waitFor();
 
+  await openTab(page, "Keys and members");
   await gatewayPut(fleet.endpoints[1]!, "outside", "seen");
   await row(page, "outside").getByText("seen").waitFor();
   await page.getByText("Changes appear live.").waitFor();
@@ -64,16 +65,19 @@ async function checkFailover(
     [old, oldTerm] as const,
   );
   const next = (await leaderNode(page).getAttribute("data-member"))!;
+  await openTab(page, "What happened");
   await accountOf(page).getByText(`${old} stopped responding.`).first().waitFor();
   await accountOf(page).getByText(`${next} was elected in`).first()
     .waitFor();
   await page.locator("header").getByText("Quorum is 2 of 3.").waitFor();
 
+  await openTab(page, "Keys and members");
   await gatewayPut(fleet.endpoints[fleet.names.indexOf(next)]!, "after", "the fall");
   await row(page, "after").getByText("the fall").waitFor();
 
   await fleet.launch(fleet.names.indexOf(old));
   await page.locator(`[data-member=${old}][data-state=answers]`).waitFor();
+  await openTab(page, "What happened");
   await accountOf(page).getByText(`${old} responded again.`).first().waitFor();
 
   await detach(page);
@@ -84,6 +88,7 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
   await connect(page, url, fleet.endpoints);
   await leaderNode(page).waitFor();
   await page.locator("[data-member][data-state=answers]").nth(2).waitFor();
+  await openTab(page, "Keys and members");
   const pane = page.getByRole("complementary");
   await pane.getByRole("button", { name: "Members", exact: true }).click();
   await pane.locator("[data-row]").first().getByText("Applied index").waitFor();
@@ -103,10 +108,13 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
     { polling: 500 },
   );
   const newcomer = (await page.locator("[data-member][data-state=unstarted]").getAttribute("data-member"))!;
+  await openTab(page, "What happened");
   await accountOf(page).getByText(`${newcomer} was added as a learner.`).waitFor();
+  await openTab(page, "Keys and members");
   await pane.getByRole("button", { name: `Remove ${newcomer}` }).click();
   await pane.getByRole("button", { name: "Remove it" }).click();
   await page.locator("[data-member][data-state=unstarted]").waitFor({ state: "detached" });
+  await openTab(page, "What happened");
   await accountOf(page).getByText(`${newcomer} was removed.`).waitFor();
 
   const granted = await fetch(`http://${fleet.endpoints[0]}/v3/lease/grant`, {
@@ -114,6 +122,7 @@ async function changeMembersAndLeases({ page, url, complaints }: BrowserTest, fl
     body: JSON.stringify({ TTL: 600, ID: "-4818471203321290000" }),
   });
   assert.equal(granted.status, 200, await granted.text());
+  await openTab(page, "Keys and members");
   await pane.getByRole("button", { name: "Leases" }).click();
   const hex = BigInt.asUintN(64, -4818471203321290000n).toString(16);
   await pane.locator(`[data-lease="${hex}"]`).getByText(/left of 600 s/).waitFor();
@@ -182,6 +191,7 @@ browserTest(
       const before = { "b": "b's", "k\x01": "\xff\0v", "k\\x01": "C:\\x86\ntwo lines" };
       for (const [key, value] of Object.entries(before)) await gatewayPut(endpoint, key, value);
       await connect(page, url, [endpoint]);
+      await openTab(page, "Keys and members");
       const [key, value] = [
         page.getByLabel("Key", { exact: true }),
         page.getByLabel("Value", { exact: true }),
@@ -287,6 +297,7 @@ browserTest(
       await page.goto(`${url}#/attach`);
       await look("form");
       await connect(page, url, [`127.0.0.1:${ports![0]}`]);
+      await openTab(page, "Keys and members");
       await row(page, "k").waitFor();
       for (const [scheme, width] of [["light", 1440], ["dark", 390]] as const) {
         await page.emulateMedia({ colorScheme: scheme });

@@ -12,7 +12,7 @@ import { eventually } from "#workers/tools/local_members/member_process.ts";
 import { browserTest } from "../support/browser.ts";
 import { enableAuth, ROOT_LOGIN, writes } from "./terminal.ts";
 import { untilWhole } from "../attach/attach_steps.ts";
-import { accountOf, headlineOf } from "../support/page_parts.ts";
+import { accountOf, headlineOf, openTab } from "../support/page_parts.ts";
 import { expect } from "../support/shown.ts";
 
 const shows = (what: string, isSo: () => boolean) => eventually(what, () => Promise.resolve(isSo() || null));
@@ -109,6 +109,7 @@ liveViewTest(
     await logIn("The user name or password is wrong.", ROOT_LOGIN.password);
     await untilWhole(page, 2);
 
+    await openTab(page, "Keys and members");
     await page.getByRole("button", { name: "Members", exact: true }).click();
     await page.getByRole("combobox", { name: "Site" }).selectOption("B");
     await page.getByRole("button", { name: "Add", exact: true }).click();

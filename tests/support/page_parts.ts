@@ -12,3 +12,5 @@ export const drawingOf = (page: Page): Locator => page.locator(".stage > svg");
 export const quorumOf = (page: Page): Locator => page.locator("header .quorum .words:not([aria-hidden])");
 export const alertWith = (page: Page, text: string): Locator =>
   page.getByRole("alert").filter({ hasText: text });
+export const openTab = (page: Page, name: "What happened" | "Keys and members"): Promise<void> =>
+  page.getByRole("tab", { name }).click();

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { SETUP_RELEASES } from "#core/etcd/setup/form.ts";
 import { connect, ignoreNetworkErrors } from "../../attach/attach_steps.ts";
 import { browserTest } from "../../support/browser.ts";
+import { openTab } from "../../support/page_parts.ts";
 import { programOf } from "../../support/etcd_releases.ts";
 import { IS_LONG_FORM } from "../../support/long_form.ts";
 import { reportSkipped } from "../../support/skipped.ts";
@@ -57,6 +58,7 @@ const SOURCES: readonly Source[] = [{
   scheme: "http",
   open: (page, url, { voters }) => async (title) => {
     await connect(page, url, voters.map(({ clientUrl }) => clientUrl));
+    await openTab(page, "Keys and members");
     const steps = await procedureOnPage(page, title);
     await page.goto("about:blank");
     return steps;
