@@ -31,7 +31,7 @@ export interface JobOptions {
 
 /** All source that tsconfig.json leaves to Deno. */
 const DENO_SOURCES = [
-  ...["core", "bin", "lessons", "web/public", "vite.config.ts"],
+  ...["core", "bin", "docs/examples", "lessons", "web/public", "vite.config.ts"],
   ...["deno", "tools", "bundle", "command", "routes"].map((name) => `workers/${name}`),
   ...(existsSync("extras") ? readdirSync("extras") : [])
     .flatMap((name) => ["core", "tools", "extra.js"].map((part) => `extras/${name}/${part}`)),

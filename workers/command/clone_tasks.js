@@ -18,7 +18,7 @@ import { pathOf } from "./project.js";
  */
 export async function runTask(name, args) {
   const isOfVite = name === "play" || name === "build" || name === "preview";
-  requirePackages(isOfVite ? "page" : "tests");
+  requirePackages(isOfVite || name === "example" ? "page" : "tests");
   const deno = findDeno(), cwd = pathOf("");
   if (isOfVite) return await runDeno(deno, [...viteArguments(name), ...args], { cwd, env: {} });
   const env = isAbsolute(deno) && process.platform !== "win32"
