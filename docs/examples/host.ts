@@ -5,7 +5,7 @@ import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { type DiskImage, withOps } from "#core/base/disk.ts";
 import { defaultOptions } from "#core/cluster/default_options.ts";
 import { initialMembers } from "#core/cluster/identity.ts";
-import { MemberDriver } from "#core/member/driver.ts";
+import { MemberDriver, type StopReason } from "#core/member/driver.ts";
 import type { ClientRequest, ClientResponse, MemberInfo } from "#core/member/io.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import { Member } from "#core/member/member.ts";
@@ -25,6 +25,10 @@ const network: Network = {
   close() {},
 };
 
+function onStopped(reason: StopReason): never {
+  throw new Error("a member stopped", { cause: reason });
+}
+
 function start(info: MemberInfo): Member {
   const disk: Disk = {
     write({ ops }, onWritten) {
@@ -38,7 +42,7 @@ function start(info: MemberInfo): Member {
   if (recovery.kind === "refused") throw new Error(recovery.message);
   const { member, outputs } = recovery;
   const schedule = (flush: () => void) => queueMicrotask(flush);
-  const host = { member, disk, network, schedule, onTrace() {}, onStopped: console.error };
+  const host = { member, disk, network, schedule, onTrace() {}, onStopped };
   drivers.set(info.id, new MemberDriver(host, outputs));
   return member;
 }
