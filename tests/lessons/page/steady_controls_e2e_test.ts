@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { browserTest, newVisitor } from "../../support/browser.ts";
 import { waitForPhase } from "../page_steps.ts";
-import { SCREENS } from "../playthrough/reader.ts";
+import { SCREENS, waitOutDoubleTap } from "../playthrough/reader.ts";
 
 browserTest("a double tap on Next step leaves the next question open", "blank", async ({ url }) => {
   await using context = await newVisitor({ ...SCREENS.phone, reducedMotion: "reduce" });
@@ -31,7 +31,8 @@ browserTest("a double tap on Next step leaves the next question open", "blank", 
   await tapAt(0.15);
 
   assert.equal(await page.locator("[data-lesson]").getAttribute("data-phase"), "asking");
-  await tapAt(1);
+  await waitOutDoubleTap(page);
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
   await waitForPhase(page, "running");
 });
 

@@ -116,14 +116,19 @@ async function guess(page: Page, { state, inputs }: Screen, { predictions }: Les
   }
 }
 
-const lastTaps = new WeakMap<Page, Spot & { readonly atMs: number }>();
+const lastTaps = new WeakMap<Page, Spot>();
 
 async function press(page: Page, { x, y }: Spot): Promise<void> {
   if (page.viewportSize()!.width !== SCREENS.phone.viewport.width) return await page.mouse.click(x, y);
-  // The page ignores the second half of a double tap, and only time tells it from a new tap.
   const last = lastTaps.get(page);
   const isSameSpot = last !== undefined && Math.hypot(x - last.x, y - last.y) < 2 * DOUBLE_TAP_PIXELS;
-  if (isSameSpot) await page.waitForTimeout(Math.max(0, last.atMs + DOUBLE_TAP_MS - performance.now()));
+  if (isSameSpot) await waitOutDoubleTap(page);
   await page.touchscreen.tap(x, y);
-  lastTaps.set(page, { x, y, atMs: performance.now() });
+  lastTaps.set(page, { x, y });
+}
+
+/** The page ignores the second half of a double tap, and only time tells it from a new tap. */
+export async function waitOutDoubleTap(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await page.waitForTimeout(DOUBLE_TAP_MS);
 }

@@ -7,6 +7,8 @@ export const DOUBLE_TAP_PIXELS = 24;
 export class DoubleTapGuard {
   #isTouch = false;
   #last: { readonly click: MouseEvent; readonly control: Element } | null = null;
+  /** When the result of the last press was drawn. On a slow device, that is long after the press. */
+  #drawnAtMs = 0;
 
   notePointer({ pointerType }: PointerEvent): void {
     this.#isTouch = pointerType !== "mouse";
@@ -23,13 +25,17 @@ export class DoubleTapGuard {
     if (isInLesson && last !== null && control !== last.control && this.#repeats(click, last.click)) {
       click.preventDefault();
       click.stopPropagation();
-    } else this.#last = { click, control };
+      return;
+    }
+    this.#last = { click, control };
+    this.#drawnAtMs = Infinity;
+    requestAnimationFrame(() => this.#drawnAtMs = performance.now());
   }
 
   /** Every browser counts the clicks of a mouse, but a count of taps cannot be relied on. */
   #repeats(click: MouseEvent, earlier: MouseEvent): boolean {
     if (!this.#isTouch) return click.detail > 1;
     const distance = Math.hypot(click.clientX - earlier.clientX, click.clientY - earlier.clientY);
-    return distance < DOUBLE_TAP_PIXELS && click.timeStamp - earlier.timeStamp < DOUBLE_TAP_MS;
+    return distance < DOUBLE_TAP_PIXELS && click.timeStamp - this.#drawnAtMs < DOUBLE_TAP_MS;
   }
 }

@@ -49,12 +49,14 @@ const table = $derived.by(() => {
     subject: attempt?.write?.index,
   });
 });
+/** Which writes are lost is known only in the end. */
+const acknowledged = $derived(phase === "revealed" ? figures.acknowledged : new Set<string>());
 /** Explains the least obvious thing in the logs. */
 const key = $derived.by(() => {
   const slots = table?.logs.flatMap(({ slots }) => slots) ?? [];
   const cells = slots.flatMap((slot) => (slot.kind === "entry" ? slot.cell : []));
   if (film.shot) return "";
-  if (cells.some((cell) => isLost(frame, cell, figures.acknowledged))) return text.scene.key.lost;
+  if (cells.some((cell) => isLost(frame, cell, acknowledged))) return text.scene.key.lost;
   if (slots.some(({ kind }) => kind === "snapshot")) return page.text.matrix.signs.snapshot;
   if (slots.some(({ kind }) => kind === "fold")) return page.text.matrix.signs.fold;
   // Beside the conclusion, a small screen has room only for the rare signs.
@@ -82,7 +84,7 @@ const key = $derived.by(() => {
     {text}>
     <RowFlights {scene} {film} {startMs} isPlain={step.showsServers} {layout} text={text.scene} />
   </MemberRow>
-  {#if table}<RowLogs {table} {frame} acknowledged={figures.acknowledged} {layout} {text} />{/if}
+  {#if table}<RowLogs {table} {frame} {acknowledged} {layout} {text} />{/if}
   <RowStores {scene} {step} {layout} text={text.scene} />
   {#if shows.gauge === "database"}<RowDatabases {scene} {layout} text={text.picture} />{/if}
   {#if table && (key || phase !== "revealed")}<p
