@@ -34,7 +34,7 @@ export const boardsEn = {
   lists: {
     how:
       "The two rows are the sides of a partition. Select a member to move it across. Each side counts votes using the configuration that it knows.",
-    sides: { earlier: "Has not heard of the change", later: "Has heard of the change" },
+    sides: { earlier: "Lacks the latest entry", later: "Has the latest entry" },
     lists: { old: "old config", next: "new config" },
     count: (count: number, all: number, needed: number) => `${count} of ${all}, needs ${needed}`,
     move: (name: string, side: string) => `${name}: ${side}. Move it to the other side`,

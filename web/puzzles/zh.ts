@@ -29,7 +29,7 @@ export const boardsZh: BoardStrings = {
   },
   lists: {
     how: "网络分区把成员分成两边。点一个成员，把它移到另一边。每一边都按自己知道的成员列表计票。",
-    sides: { earlier: "还不知道这次变更", later: "已经知道这次变更" },
+    sides: { earlier: "还没有最新的条目", later: "已有最新的条目" },
     lists: { old: "旧列表", next: "新列表" },
     count: (count, all, needed) => `${all} 个里有 ${count} 个，需要 ${needed} 个`,
     move: (name, side) => `${name}：${side}。把它移到另一边`,

@@ -32,7 +32,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     prevote: [
       "A follower, in infra5's term",
       "There is no leader",
-      /infra1, follower, (term \d).*infra5, 1 vote, \1/,
+      /infra1, stepped down, (term \d).*infra5, 1 vote, \1/,
     ],
     trial: ["Term 2", /^(?!.*(?:partition|stopped))/, "infra1, leader, term 2", "infra5, follower, term 2"],
   },
@@ -143,7 +143,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     two: ["", "the client read 7, although x is 8", "got x=7, stale", "infra5: x=7 (term 2, committed) |"],
     linear: ["A timeout", "The read timed out", "infra1, leader", "CheckQuorum is off"],
     write: ["8", "The read returned x=8", /^(?!.*x=9 \(term)/, "put x=9, ✕ timed out"],
-    etcd: ["One side", "Network partition", "infra1, no leader", "infra4, leader"],
+    etcd: ["One side", "Network partition", "infra1, stepped down", "infra4, leader"],
   },
   linearizable: {
     points: ["Yes", "The history is linearizable"],
@@ -215,7 +215,7 @@ const FINAL_PICTURES: Readonly<Record<string, Readonly<Record<string, Expectatio
     compacted: ["An error message", "The watch failed"],
     race: ["One", "The comparison failed", "limit=15"],
   },
-  "longest-outage": { only: ["", "cut in one direction", "infra1, no leader", "infra3, leader"] },
+  "longest-outage": { only: ["", "cut in one direction", "infra1, stepped down", "infra3, leader"] },
   "no-leader": { only: ["", "timed out", "in groups of 2, 1, 1 and 1"] },
 };
 

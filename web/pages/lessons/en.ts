@@ -120,6 +120,7 @@ export const learnEn = {
     isolated: "isolated",
     refused: "won't start",
     forced: "forced",
+    steppedDown: "stepped down",
     wiped: "empty disk",
     removed: "removed",
     notStarted: "not started",

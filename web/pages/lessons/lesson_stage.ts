@@ -75,7 +75,7 @@ export class LessonStage {
     const { frame, player } = this.#settings.session;
     const cluster = this.#cluster;
     const isPresent = cluster !== null && player.lane.cluster === cluster && !player.isPast;
-    if (!isPresent) return { frame, clients: [], stores: new Map() };
+    if (!isPresent) return { frame, clients: [], steppedDown: [], stores: new Map() };
     return sceneOf(this.#runner.cluster!, cluster.frame, settings);
   }
 

@@ -113,6 +113,7 @@ export const learnZh: LearnStrings = {
     isolated: "被隔离",
     refused: "拒绝启动",
     forced: "强制重建",
+    steppedDown: "已退位",
     wiped: "磁盘已清空",
     removed: "已移除",
     notStarted: "未启动",

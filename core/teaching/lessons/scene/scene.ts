@@ -16,6 +16,8 @@ export interface Scene {
   readonly clients: readonly Client[];
   /** A member that is not running has none. */
   readonly stores: ReadonlyMap<MemberId, Store>;
+  /** The members that have given up leadership during the step, and know no other leader. */
+  readonly steppedDown: readonly MemberId[];
 }
 
 export interface Store {
@@ -44,12 +46,18 @@ export function sceneOf(
     const { member } = sim.member(id);
     if (member !== null) stores.set(id, storeOf(member, shows));
   }
-  if (shows.clients === null) return { frame, stores, clients: [] };
+  const steppedDown = formerLeaders(cluster, startMs).filter((id) => sim.member(id).member?.leader === null);
+  if (shows.clients === null) return { frame, stores, steppedDown, clients: [] };
 
   const readyNames = shows.clients.map(longName);
   const ready = frame.members.filter(({ name }) => readyNames.includes(name)).map(({ id }) => id);
   const fromMs = ready.length > 0 ? startMs : 0;
-  return { frame, stores, clients: clientsOf(cluster.journal, { fromMs, ready }) };
+  return { frame, stores, steppedDown, clients: clientsOf(cluster.journal, { fromMs, ready }) };
+}
+
+function formerLeaders({ journal }: ScriptCluster, sinceMs: number): readonly MemberId[] {
+  const changes = journal.events.filter(({ event, atMs }) => event.kind === "role" && atMs >= sinceMs);
+  return changes.filter(({ roleBefore }) => roleBefore === "leader").map(({ member }) => member);
 }
 
 function storeOf(member: Member, { keys, gauge }: Layers): Store {

@@ -29,6 +29,7 @@ interface Props {
   readonly hasMenus?: boolean;
   /** Members that are cut off, but keep their place in the row. Each gets a dashed outline. */
   readonly isolated?: readonly MemberId[];
+  readonly steppedDown: readonly MemberId[];
   readonly text: LearnStrings;
 }
 let {
@@ -40,6 +41,7 @@ let {
   isPlain = false,
   hasMenus = true,
   isolated = [],
+  steppedDown,
   text,
 }: Props = $props();
 const panels = getPanels();
@@ -125,6 +127,7 @@ function openSiteMenu(site: string, button: HTMLElement): void {
         vote={shownVoteOf(member)}
         {frame}
         {choice}
+        hasSteppedDown={steppedDown.includes(member.id)}
         isIsolated={isolated.includes(member.id)}
         hasMenu={hasMenus}
         x={xs.get(member.id)!}

@@ -48,6 +48,7 @@ const flights = $derived(
 
 function isShown({ kind, from, to, dropped, sentAtMs, deliverAtMs }: Flight): boolean {
   if (dropped || !layout.xs.has(from) || !layout.xs.has(to)) return false;
+  if (isPlain && (markOf(kind).reply || /vote/i.test(kind))) return false;
   const { shot } = film;
   if (shot) {
     if (sentAtMs < startMs || (kind.startsWith("heartbeat") && !showsHeartbeats)) return false;

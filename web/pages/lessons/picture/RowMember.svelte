@@ -31,6 +31,7 @@ interface Props {
   readonly vote: Vote | null;
   /** Drawn as a server with its data, without a role or a term. */
   readonly isPlain: boolean;
+  readonly hasSteppedDown: boolean;
   readonly isIsolated: boolean;
   readonly hasMenu: boolean;
   /** In a step with free moves: pressing the member moves the client to it. */
@@ -38,13 +39,27 @@ interface Props {
   readonly layout: RowLayout;
   readonly text: LearnStrings["picture"];
 }
-let { frame, choice, member, site, x, vote, isPlain, isIsolated, hasMenu, layout, text }: Props = $props();
+let {
+  frame,
+  choice,
+  member,
+  site,
+  x,
+  vote,
+  isPlain,
+  isIsolated,
+  hasSteppedDown,
+  hasMenu,
+  layout,
+  text,
+}: Props = $props();
 const page = getPage();
 const panels = getPanels();
 const selection = getSelection();
 /** A narrower slot has no room for the reason of a refusal. */
 const REASON_WIDTH_MIN = 128;
-const DISK_WIDTH_MIN = 64;
+/** Nor has one that is narrower than this for a note of two words. */
+const NOTE_WIDTH_MIN = 64;
 
 const { radius, lineHeight, isCompact } = $derived(layout);
 const { view, name } = $derived(member);
@@ -52,9 +67,12 @@ const { role, outline } = $derived.by(() => {
   const disc = discOf(member);
   return isPlain && disc.role !== "stopped" ? ({ role: "follower", outline: "follower" } as const) : disc;
 });
-const data = $derived(
-  view?.log.findLast(({ label, safety }) => label.includes("=") && safety === "applied")?.label ?? "",
-);
+const hasRoom = $derived(layout.slotWidth >= NOTE_WIDTH_MIN);
+/** Its copy of the newest committed write. It has that on disk even while it restarts. */
+const data = $derived.by(() => {
+  const commit = Math.max(...frame.members.map((one) => one.view?.commit ?? 0));
+  return view?.log.findLast(({ label, index }) => label.includes("=") && index <= commit)?.label ?? "";
+});
 const isStopped = $derived(role === "stopped");
 const term = $derived(view?.term ?? 0);
 const ring = $derived(radius * 1.22);
@@ -68,6 +86,7 @@ const status = $derived.by(() => {
   if (isPlain && !isStopped) return text.running;
   if (isIsolated && !isStopped) return text.isolated;
   if (role === "candidate" && hasMenu) return text.votes(view!.votes.filter(({ granted }) => granted).length);
+  if (hasSteppedDown && (role === "pre-candidate" || role === "follower") && hasRoom) return text.steppedDown;
   return role === "pre-candidate" ? text.timedOut : page.text.roles[role];
 });
 /** Under the paper's rules, members can disagree about who votes. */
@@ -165,7 +184,7 @@ const behaviour = $derived.by(() => {
     {:else if ballot}<text class="status cast bold" y={3 * lineHeight}>{ballot}</text>
     {:else if forced}<text class="status cast bold" y={3 * lineHeight}>{forced}</text>
     {:else if disk}<text class="status" y={3 * lineHeight}>
-        {layout.slotWidth < DISK_WIDTH_MIN ? `${member.disk!.slowMs} ms` : disk}
+        {hasRoom ? disk : `${member.disk!.slowMs} ms`}
       </text>{/if}
   </g>
 </g>

@@ -78,6 +78,7 @@ const key = $derived.by(() => {
     {layout}
     {ballot}
     {choice}
+    steppedDown={scene.steppedDown}
     isolated={isolated ?? []}
     isPlain={step.showsServers}
     hasMenus={step.moves === null}
