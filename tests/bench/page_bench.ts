@@ -2,6 +2,7 @@
 // The site in a fresh profile of real Chromium: how soon it is interactive, what a frame costs while a
 // cluster runs, and how quickly a past moment is shown when the time bar is dragged.
 
+import { mean } from "d3";
 import type { Page } from "playwright-core";
 import type { FlotillaConsole } from "#web/watch/console/console_api.ts";
 import { closeAll, visit } from "../support/browser.ts";
@@ -10,8 +11,9 @@ import { frameTimes, quantile } from "./frame_times.ts";
 declare const flotilla: FlotillaConsole;
 
 const ROUND_COUNT = 5;
+const LONG_LOAD = { scale: 1 / 40, realMs: 25 * 60_000 };
 
-await medianOf("page, first visit to first leader, ms", () => firstLeaderMs());
+await medianOf("page, first visit to running members, ms", () => firstMembersMs());
 await frames("frame, 5 members in teaching time, ms", 5, async () => {});
 await frames("frame, 9 members under Stress, ms", 9, async (page) => {
   await page.evaluate(() => {
@@ -24,17 +26,18 @@ await frames("frame, 9 members under Stress, ms", 9, async (page) => {
     for (let hand = 0; hand < 8; hand++) write(hand, 1);
   });
 });
+await framesAfterLongLoad();
 await scrubbing();
 await measuringAll();
 await closeAll();
 
-/** From opening the page until a leader is drawn. Target: 1,500 ms. */
-function firstLeaderMs(): Promise<number> {
+/** From opening the page until running members are drawn. The intro then shows their election slowly. */
+function firstMembersMs(): Promise<number> {
   return visit("site", async (page, url) => {
     const startedMs = performance.now();
     await page.goto(url);
     // A locator would look only twice a second.
-    await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
+    await page.waitForFunction(() => document.querySelector('[data-role="follower"]') !== null);
     return performance.now() - startedMs;
   });
 }
@@ -63,6 +66,31 @@ async function frames(what: string, size: number, begin: (page: Page) => Promise
       `p95; median ${quantile(costs, 0.5).toFixed(1)}, ${costs.length} frames`,
       1,
     );
+  });
+}
+
+/**
+ * The mean cost of a frame at the end of a long load, as a ratio to its beginning. The time between them passes at
+ * full speed. Target: 1.5.
+ */
+async function framesAfterLongLoad(): Promise<void> {
+  await visit("site", async (page, url) => {
+    const meanCostMs = async () => {
+      await page.evaluate((scale) => flotilla.speed(scale), LONG_LOAD.scale);
+      return mean(await frameTimes(page, 12_000))!;
+    };
+    await openWith(page, url, 3);
+    await page.keyboard.press("m");
+    await page.locator("button[data-load]").click();
+    await page.keyboard.press("m");
+    const firstMs = await meanCostMs();
+
+    await page.evaluate(() => flotilla.speed(1));
+    const endMs = await page.evaluate(() => flotilla.run().nowMs) + LONG_LOAD.realMs * LONG_LOAD.scale;
+    await page.waitForFunction((ms) => flotilla.run().nowMs > ms, endMs, { timeout: 300_000 });
+    const lastMs = await meanCostMs();
+    const note = `${firstMs.toFixed(1)} ms, then ${lastMs.toFixed(1)} ms`;
+    report("frame after 25 minutes' load, ratio", lastMs / firstMs, note, 2);
   });
 }
 

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-// The waits after the README's commands: from `deno task play` to a leader on screen, in a browser that is
+// The waits after the README's commands: from `deno task play` to running members, in a browser that is
 // already open, and from there to the lessons; from `deno task cluster start` to the first put; and a `ctl get`.
 //
 //   deno task bench start [--with-clone DIR] [--with-etcd [PATH]]
@@ -42,7 +42,7 @@ async function play(root: string): Promise<number[]> {
     const printedMs = performance.now() - startedMs;
     await page.goto(address.exec(task.output)![1]!);
     // A locator would look only twice a second.
-    await page.waitForFunction(() => document.querySelector('[data-role="leader"]') !== null);
+    await page.waitForFunction(() => document.querySelector('[data-role="follower"]') !== null);
     const ledMs = performance.now();
     await page.evaluate(() => location.hash = "#/learn");
     await page.waitForFunction(() => document.querySelector('nav a[href="#/learn"][aria-current]') !== null);
@@ -74,7 +74,7 @@ for (const { root } of clones) await play(root), await clusterStart(root, []);
 
 const visits = await inTurns(clones, ROUND_COUNT, ({ root }) => play(root));
 await browser.close();
-const VISIT_ROWS = ["ms from play to a leader on screen", "  to its address", "ms to open Lessons"];
+const VISIT_ROWS = ["ms from play to running members", "  to its address", "ms to open Lessons"];
 print(visits(VISIT_ROWS.map((what) => ({ what }))), clones);
 
 const starters = [
