@@ -1,6 +1,8 @@
 // Undo takes back one action, on live members and in the simulator alike.
 
 import assert from "node:assert/strict";
+import { lastActionIn } from "#web/watch/actions/undo.ts";
+import { ARCHIVE_COUNT_MAX, keepByTime } from "#workers/browser/event_log.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { makeLeader, openPlayground, openRun } from "../support/watch_steps.ts";
@@ -140,4 +142,17 @@ pageTest("a refusal goes when its cause does", "blank", async ({ page, url }) =>
   await page.evaluate(() => flotilla.resumeClock());
 
   await expect(refusals).toHaveCount(0);
+});
+
+Deno.test("a load whose beginning is no longer kept is not undone in part", () => {
+  const archive = [];
+  const note = (atMs, id) => keepByTime(archive, { atMs, event: { kind: "operator", press: { id } } });
+  for (let atMs = 0; atMs < ARCHIVE_COUNT_MAX; atMs++) note(atMs, 1);
+  assert.equal(lastActionIn(archive).atMs, 0);
+
+  note(ARCHIVE_COUNT_MAX, 1);
+  assert.equal(lastActionIn(archive), null);
+
+  note(ARCHIVE_COUNT_MAX, 2);
+  assert.equal(lastActionIn(archive), archive.at(-1));
 });

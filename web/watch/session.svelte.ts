@@ -49,6 +49,9 @@ import { type Caption, captionOf } from "./player/caption.ts";
 import { latestChanges } from "./player/steps.ts";
 import { requestsIn } from "./clients/recorded_requests.ts";
 
+/** Real milliseconds. The notice lies over the stage, so it goes by itself. */
+const UNDO_NOTICE_MS = 5_000;
+
 /** Starts the visitor's own cluster. */
 export type OpenCluster = (onDisksDeleted: () => void) => Promise<OwnCluster>;
 
@@ -247,9 +250,10 @@ export class Session {
     ]);
     if (undone === null) return;
     const { actionCount } = this.operator;
+    const endMs = performance.now() + UNDO_NOTICE_MS;
     this.operator.noticeWhile(
       () => page.text.watch.undone(undoName(undone, page)),
-      () => this.operator.actionCount === actionCount,
+      () => this.operator.actionCount === actionCount && performance.now() < endMs,
     );
   }
 

@@ -2,6 +2,7 @@
 // ordered list.
 
 import type { MemberId } from "#core/base/ids.ts";
+import { FOLLOW_UP } from "#core/cluster/actions/operator_event.ts";
 import { type ClusterEvent, EVENT_COUNT_MAX } from "#core/cluster/events.ts";
 import type { Flight } from "#core/cluster/frame/frame.ts";
 
@@ -14,6 +15,8 @@ const OLD_ROLE_COUNT_MAX = 1_000;
 /** What is known of the events that an archive has dropped to make room. */
 export interface DroppedEvents {
   readonly untilMs?: number;
+  /** The newest action that they belong to; 0 if there is none. */
+  readonly lastPressId: number;
   /** Changes of role stay longer: under load, the other events fill an archive in a few seconds. */
   readonly roles: readonly ClusterEvent[];
 }
@@ -105,10 +108,18 @@ export function keepByTime(archive: ClusterEvent[], event: ClusterEvent): void {
   archive.splice(place, 0, event);
   if (archive.length <= ARCHIVE_COUNT_MAX) return;
   const gone = archive.splice(0, ARCHIVE_COUNT_MAX / 4);
-  const roles = [...droppedFrom(archive).roles, ...gone.filter(({ event }) => event.kind === "role")];
-  dropped.set(archive, { untilMs: gone.at(-1)!.atMs, roles: roles.slice(-OLD_ROLE_COUNT_MAX) });
+  const before = droppedFrom(archive);
+  const lastPressId = gone.reduce((id, one) => Math.max(id, pressIdOf(one) ?? 0), before.lastPressId);
+  const roles = [...before.roles, ...gone.filter(({ event }) => event.kind === "role")];
+  dropped.set(archive, { untilMs: gone.at(-1)!.atMs, lastPressId, roles: roles.slice(-OLD_ROLE_COUNT_MAX) });
 }
 
 export function droppedFrom(archive: readonly ClusterEvent[]): DroppedEvents {
-  return dropped.get(archive) ?? { roles: [] };
+  return dropped.get(archive) ?? { lastPressId: 0, roles: [] };
+}
+
+/** The press that an event belongs to, if this visitor made it. */
+export function pressIdOf({ event, cause, isScripted }: ClusterEvent): number | null {
+  const press = event.kind === "operator" ? event.press : cause?.press;
+  return press === undefined || press.id === FOLLOW_UP.id || isScripted ? null : press.id;
 }

@@ -1,24 +1,19 @@
 // Takes back the visitor's last action, by branching just before it. Nothing is rewritten. The run's own events
 // say what can be undone, since each action's events carry the number of its press.
 
-import { FOLLOW_UP } from "#core/cluster/actions/operator_event.ts";
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { abortable } from "#web/kit/abortable.ts";
+import { droppedFrom, pressIdOf } from "#workers/browser/event_log.ts";
 import type { Player } from "../player/player.svelte.ts";
 
 /** Does a part of an action again, on the run that is now on the stage. It takes effect at once. */
 export type Repeat = () => Promise<unknown>;
 
-/** The press that an event belongs to, if this visitor made it. */
-export function pressIdOf({ event, cause, isScripted }: ClusterEvent): number | null {
-  const press = event.kind === "operator" ? event.press : cause?.press;
-  return press === undefined || press.id === FOLLOW_UP.id || isScripted ? null : press.id;
-}
-
 /** The first event of the newest action. An older one, such as a load, can have later events. */
 export function lastActionIn(archive: readonly ClusterEvent[]): ClusterEvent | null {
   let last: ClusterEvent | null = null;
-  let lastId = 0;
+  // A load whose beginning was dropped could be undone only in part.
+  let lastId = droppedFrom(archive).lastPressId;
   for (const event of archive) {
     const id = pressIdOf(event) ?? 0;
     if (id > lastId) [last, lastId] = [event, id];

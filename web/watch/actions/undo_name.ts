@@ -2,11 +2,11 @@
 
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { Page } from "#web/app/page.svelte.ts";
+import { pressIdOf } from "#workers/browser/event_log.ts";
 import { accountOf } from "../account/feed.ts";
 import { phrasing } from "../account/phrasing.ts";
 import { eventName } from "../player/event_name.ts";
 import type { Undoable } from "./operator.svelte.ts";
-import { pressIdOf } from "./undo.ts";
 
 export function undoName({ lane, action }: Undoable, page: Page): string {
   const { frame } = lane.cluster;
