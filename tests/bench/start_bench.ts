@@ -43,10 +43,10 @@ async function play(root: string): Promise<number[]> {
     await page.goto(address.exec(task.output)![1]!);
     // A locator would look only twice a second.
     await page.waitForFunction(() => document.querySelector('[data-role="follower"]') !== null);
-    const ledMs = performance.now();
+    const runningMs = performance.now();
     await page.evaluate(() => location.hash = "#/learn");
     await page.waitForFunction(() => document.querySelector('nav a[href="#/learn"][aria-current]') !== null);
-    return [ledMs - startedMs, printedMs, performance.now() - ledMs];
+    return [runningMs - startedMs, printedMs, performance.now() - runningMs];
   }).finally(() => page.close());
 }
 
