@@ -65,7 +65,7 @@ for (const width of [1280, 390]) {
         // On a phone, a lesson's top bar has only the way back.
         if (width < 800 && to.startsWith("learn/")) await page.goBack();
         else {
-          await expect(more).toBeFocused();
+          await expect(page.getByRole("dialog", { name: "More" })).toBeFocused();
           await page.getByRole("link", { name: "Raft bug gallery", exact: true }).first().click();
           await expect(page).toHaveURL(/#\/gallery$/);
         }
