@@ -142,6 +142,40 @@ campusTest("an install follows the lockfile, and keeps the test tools", async ({
   assert.equal(again.output, "tool\n");
 });
 
+const VITE_TASK = "clone/workers/command/build/vite_task.ts";
+
+campusTest("the usual commands run their tasks, with their arguments", async ({ clone }) => {
+  clone.installDeno();
+  await clone.run("npm install");
+  for (const path of [VITE_TASK, "clone/test.js"]) clone.write(path, "console.log(Deno.args.join());");
+  const tasks = {
+    "npm run -s dev --": "play",
+    "npm run -s build --": "build",
+    "npm run -s preview --": "preview",
+    "npm run -s check --": "types",
+    "deno task -q dev": "play",
+    "./flotilla dev": "play",
+  };
+
+  for (const [command, task] of Object.entries(tasks)) {
+    assert.equal((await clone.run(`${command} --flag 'a b'`)).output, `${task},--flag,a b\n`, command);
+  }
+});
+
+campusTest("the usual commands end with npm", async ({ clone }) => {
+  await clone.run("npm install; mkfifo started");
+  const waiting =
+    `Deno.writeTextFileSync("started", ""); setTimeout(() => console.log("left over"), 20_000);`;
+  for (const path of [VITE_TASK, "clone/test.js"]) clone.write(path, waiting);
+
+  for (const script of ["dev", "build", "preview", "check"]) {
+    // The output ends when the last process has exited.
+    const { output } = await clone.run(`npm run -s ${script} & cat started; kill $!`);
+
+    assert.equal(output, "", script);
+  }
+});
+
 const FIRST_INSTALLS = [
   "npm install",
   "npm ci",

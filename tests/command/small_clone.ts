@@ -7,20 +7,21 @@ import process from "node:process";
 import { PLATFORM } from "#workers/command/platform.js";
 import { pathOf } from "#workers/command/project.js";
 import { DENO_VERSION } from "#workers/command/runtimes.js";
+import denoJson from "../../deno.json" with { type: "json" };
+import packageJson from "../../package.json" with { type: "json" };
 import { findProgram } from "../support/programs.ts";
 import type { MockRegistry } from "./mock_registry.ts";
 
 export const OTHER_CPU = process.arch === "x64" ? "arm64" : "x64";
 
 const DENO_PACKAGE = `@deno/${PLATFORM}`;
-const BEFORE_TASK = "deno run --no-config -RE --allow-run workers/command/before_task.js";
 
 const DENO_JSON = {
   nodeModulesDir: "manual",
   nodeModulesLinker: "hoisted",
   tasks: {
-    build: { command: `${BEFORE_TASK} page && deno run -A workers/command/build/vite_task.ts` },
-    test: { command: `${BEFORE_TASK} && deno run -A test.js` },
+    ...denoJson.tasks,
+    test: { ...denoJson.tasks.test, command: "deno run -A test.js" },
   },
 };
 const PACKAGE_JSON = {
@@ -28,11 +29,7 @@ const PACKAGE_JSON = {
   version: "1.0.0",
   type: "module",
   workspaces: [".ci/test_tools"],
-  scripts: {
-    start: "node bin/start.cjs",
-    test: "node bin/test.cjs",
-    prepare: "node workers/command/build/prepare.js",
-  },
+  scripts: packageJson.scripts,
   devDependencies: { page: "1.0.0" },
   optionalDependencies: { [DENO_PACKAGE]: DENO_VERSION },
 };

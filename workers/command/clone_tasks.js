@@ -17,6 +17,7 @@ import { pathOf } from "./project.js";
  * @returns {Promise<number>} the exit code
  */
 export async function runTask(name, args) {
+  if (name === "dev") return await runTask("play", args);
   const isOfVite = name === "play" || name === "build" || name === "preview";
   requirePackages(isOfVite || name === "example" ? "page" : "tests");
   const deno = findDeno(), cwd = pathOf("");

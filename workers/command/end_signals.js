@@ -2,11 +2,13 @@
 
 import process from "node:process";
 import { ignoreHangupWithoutTerminal, IGNORES_HANGUP } from "./hangup.js";
-import { isTask } from "./project.js";
+import { isTask, pathOf } from "./project.js";
 
 /** @type {readonly NodeJS.Signals[]} */
 const SIGNALS = IGNORES_HANGUP ? ["SIGINT", "SIGTERM"] : ["SIGINT", "SIGTERM", "SIGHUP"];
 const PARENT_CHECK_MS = 500;
+/** Not `test`: the tests inherit npm's variables, and some start members that must outlive their shell. */
+const OWN_SCRIPTS = ["start", "dev", "build", "preview", "check", "lint"];
 
 /**
  * Calls `end` with each signal that asks this process to end. npm's shell does not forward signals, and
@@ -18,9 +20,8 @@ const PARENT_CHECK_MS = 500;
 export function onEndSignal(end) {
   ignoreHangupWithoutTerminal();
   for (const signal of SIGNALS) process.on(signal, end);
-  const isUnderNpm = ["exec", "start"].includes(process.env.npm_command ?? "");
   const parent = process.ppid;
-  const timer = !isUnderNpm && !isTask ? undefined : setInterval(() => {
+  const timer = !isUnderNpm() && !isTask ? undefined : setInterval(() => {
     if (process.ppid === parent) return;
     clearInterval(timer);
     end("SIGTERM");
@@ -29,4 +30,11 @@ export function onEndSignal(end) {
     clearInterval(timer);
     for (const signal of SIGNALS) process.off(signal, end);
   };
+}
+
+/** `npm run` in another project does not count, because its script may leave a member in the background. */
+function isUnderNpm() {
+  const { npm_command: command, npm_lifecycle_event: script = "", npm_package_json: manifest } = process.env;
+  if (command === "exec" || command === "start") return true;
+  return manifest === pathOf("package.json") && OWN_SCRIPTS.includes(script);
 }

@@ -25,7 +25,9 @@ export function version() {
   return JSON.parse(readFileSync(pathOf("package.json"), "utf8")).version;
 }
 
-/** @returns {readonly string[]} the names of the tasks in deno.json; none in the package */
+/** @returns {readonly string[]} the names of the tasks in deno.json that people run; none in the package */
 export function cloneTasks() {
-  return isCheckout ? Object.keys(JSON.parse(readFileSync(pathOf("deno.json"), "utf8")).tasks) : [];
+  if (!isCheckout) return [];
+  const { tasks } = JSON.parse(readFileSync(pathOf("deno.json"), "utf8"));
+  return Object.keys(tasks).filter((name) => !name.startsWith("install:"));
 }

@@ -11,9 +11,14 @@ import type { Place } from "#web/app/router.ts";
 import type { Session } from "#web/watch/session.svelte.ts";
 import { CourseProgress } from "./progress.svelte.ts";
 
+/** Plain `tsc` cannot see what a component exports. */
+type LessonCode =
+  & typeof import("./OpenLesson.svelte")
+  & Pick<typeof import("./open_lesson.svelte.ts"), "enterLesson" | "openedLesson">;
+
 const progress = new CourseProgress();
 /** A lesson needs the simulator, which is most of the download. The list of lessons does not wait for that. */
-export const lessonCode = () => import("./OpenLesson.svelte");
+export const lessonCode = () => import("./OpenLesson.svelte") as Promise<LessonCode>;
 
 const SUBPAGES = new Map<string, () => Promise<{ readonly default: Part["component"] }>>([
   [EXAM_SLUG, () => import("./exam/ExamPage.svelte")],
