@@ -176,6 +176,17 @@ campusTest("the usual commands end with npm", async ({ clone }) => {
   }
 });
 
+campusTest("a package that the user adds is pinned, and survives the launcher's install", async (campus) => {
+  const { clone, registry } = campus;
+  registry.publish({ name: "mine", version: "1.2.3" }, { "index.js": "" });
+  await clone.run("npm install -D mine; rm -r node_modules");
+
+  assert.match((await clone.run("./flotilla build")).output, PAGE);
+
+  assert.match((await clone.run("cat package.json")).output, /"mine": ?"1\.2\.3"/);
+  assert.equal(clone.has("node_modules/mine"), true);
+});
+
 const FIRST_INSTALLS = [
   "npm install",
   "npm ci",
@@ -189,6 +200,8 @@ for (const first of FIRST_INSTALLS) {
   campusTest(`after ${first}, no command installs again, and the lockfiles are unchanged`, async (campus) => {
     const { clone, registry, plain } = campus, env = { NPM_CONFIG_REGISTRY: plain };
     clone.installDeno();
+    // Only this command saves the lockfile, so only it needs one in npm's layout, as the real one is.
+    if (first === "npm install") await clone.run("npm install --package-lock-only", env);
     const before = await clone.run("cat package-lock.json package.json");
     const installed = await clone.run(`${first}; touch node_modules/page/witness`, env);
     assert.equal(installed.code, 0, installed.output);
