@@ -220,7 +220,7 @@ for (const first of FIRST_INSTALLS) {
   });
 }
 
-for (const command of ["npm test", "deno task test"]) {
+for (const command of ["npm test", "deno task -q test"]) {
   campusTest(
     `a first ${command} adds the test tools, and leaves the page's packages alone`,
     async ({ clone }) => {
