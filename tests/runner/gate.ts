@@ -7,6 +7,7 @@ const SAFETY_SEARCHES = [
   "tests/core/member/cluster_journal_slow_test.ts",
   "tests/core/member/large_data_slow_test.ts",
   "tests/core/member/wal/crash_slow_test.ts",
+  "tests/diagnosis/advice_short_slow_test.ts",
   "tests/simulator/broken_slow_test.ts",
   "tests/simulator/model_checker_slow_test.ts",
   "tests/simulator/seeds_slow_test.ts",
