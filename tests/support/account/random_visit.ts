@@ -4,6 +4,7 @@
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { Prng } from "#core/base/prng.ts";
 import type { ClusterCommand } from "#core/cluster/actions/actions.ts";
+import type { Press } from "#core/cluster/actions/operator_event.ts";
 import type { HostedMember } from "#core/cluster/frame/frame.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
 import type { ClientRequest } from "#core/member/io.ts";
@@ -84,7 +85,7 @@ export async function visit(cluster: Cluster, { seed, stepCount, floodCount = 0 
     });
     return own;
   };
-  const ask = (at: HostedMember, request: ClientRequest, press?: number) =>
+  const ask = (at: HostedMember, request: ClientRequest, press?: Press) =>
     cluster.request(at.name, request, press).then((response) =>
       response.kind === "error"
         ? `error: ${response.message}`
