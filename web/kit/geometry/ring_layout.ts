@@ -308,6 +308,7 @@ export interface Area {
 /** Half the width of a label above or below its disc, and the height of a label. CSS pixels. */
 const ABOVE_HALF = 125;
 const BELOW_HALF = 56;
+const NAME_AND_ROLE_HALF = 90;
 const LABEL_HEIGHT = 24;
 
 /** The areas of discs and labels, independent of the labels' current text. */
@@ -318,7 +319,8 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
     const disc = { left: x - pad, right: x + pad, top: y - pad, bottom: y + pad };
     const hasNamesOnly = form === "phone" && places[0]!.labelSide === "above";
     const width = Math.min(labelRoom, hasNamesOnly ? NAME_WIDTH : LABEL_WIDTH);
-    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : form === "large" ? BELOW_HALF : ABOVE_HALF;
+    const aboveHalf = form === "phone" ? NAME_WIDTH / 2 : form === "large" ? NAME_AND_ROLE_HALF : ABOVE_HALF;
+    const belowHalf = form === "large" ? NAME_AND_ROLE_HALF : BELOW_HALF;
     const labelHeight = form === "large" ? STACKED_LABEL_HEIGHT : LABEL_HEIGHT;
     const beside = { top: y - LABEL_HEIGHT, bottom: y + LABEL_HEIGHT * 1.5 };
     switch (labelSide) {
@@ -335,8 +337,8 @@ export function areasOf({ places, scale }: RingLayout, form: StageForm): Area[] 
         }];
       case "below":
         return [disc, {
-          left: x - BELOW_HALF,
-          right: x + BELOW_HALF,
+          left: x - belowHalf,
+          right: x + belowHalf,
           top: y + reach,
           bottom: y + reach + labelHeight,
         }];
