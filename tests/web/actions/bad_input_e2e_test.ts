@@ -22,9 +22,9 @@ browserTest(
     await page.locator("[data-answer=put]").waitFor();
 
     assert.equal((await page.evaluate((key) => flotilla.get(key), key))?.value.length, 10_000);
+    await page.keyboard.press("Escape");
     const words = await page.locator("[data-section=request]").first().innerText();
     assert.ok(words.length < 600, `${words.length} characters beside the stage`);
-    await page.keyboard.press("Escape");
     await page.locator("[data-drawer=events]").click();
     const events = page.locator(".events .scroll");
     await events.locator("[data-event=operator]").first().waitFor();
