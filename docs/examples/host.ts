@@ -1,5 +1,5 @@
 // The smallest host: a disk, a network and a clock around three members. One crashes, and recovers from its WAL.
-// Run it with: ./flotilla example docs/examples/host.ts
+// Run it with: deno run docs/examples/host.ts
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import { type DiskImage, withOps } from "#core/base/disk.ts";

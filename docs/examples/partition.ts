@@ -1,5 +1,5 @@
 // An experiment on the simulator: partition five members, and print what each side can do.
-// Run it with: ./flotilla example docs/examples/partition.ts
+// Run it with: deno run docs/examples/partition.ts
 
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import type { MemberId } from "#core/base/ids.ts";

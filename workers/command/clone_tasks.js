@@ -19,7 +19,7 @@ import { pathOf } from "./project.js";
 export async function runTask(name, args) {
   if (name === "dev") return await runTask("play", args);
   const isOfVite = name === "play" || name === "build" || name === "preview";
-  requirePackages(isOfVite || name === "example" ? "page" : "tests");
+  requirePackages(isOfVite ? "page" : "tests");
   const deno = findDeno(), cwd = pathOf("");
   if (isOfVite) return await runDeno(deno, [...viteArguments(name), ...args], { cwd, env: {} });
   const env = isAbsolute(deno) && process.platform !== "win32"
