@@ -119,7 +119,8 @@ export class Snapshots {
 
   /** The snapshot is durable. False when a newer one was installed meanwhile. */
   onSaved(snapshot: Snapshot): boolean {
-    if (this.#saving?.snapshot === snapshot) this.#saving = null;
+    // In a restored member, the two are separate objects.
+    if (this.#saving?.snapshot.meta.index === snapshot.meta.index) this.#saving = null;
     if (snapshot.meta.index <= this.latestIndex) return false;
     this.#keep(snapshot);
     return true;

@@ -1,6 +1,7 @@
 // Tests saving snapshots, sending them to followers, and compacting the log that they replace.
 
 import assert from "node:assert/strict";
+import { Member } from "#core/member/member.ts";
 import { StateMachine } from "#core/member/replication/state_machine.ts";
 import type { Entry } from "#core/member/raft/types.ts";
 import { message } from "#core/member/raft/message.ts";
@@ -82,4 +83,26 @@ Deno.test("a leader discards fully replicated entries, and sends a snapshot to a
 
   const again = recoverMember(member.options, member.disk);
   assert.equal(again.member.lastIndex, member.instance.lastIndex);
+});
+
+Deno.test("a copy that is made during any write of a snapshot goes on as the member does", () => {
+  const member = new ManualMember(memberOptions(3, { snapshotCount: SNAPSHOT_COUNT }));
+  const index = member.instance.lastIndex;
+  const entries = Array.from({ length: SNAPSHOT_COUNT }, (_, at): Entry => (
+    { index: index + 1 + at, term: TERM, kind: "normal", data: new Uint8Array(0) }
+  ));
+  const commit = index + SNAPSHOT_COUNT;
+  const writesIn = (outputs) => outputs.filter(({ kind }) => kind === "write");
+  member.holdsWrites = true;
+  member.receive(message({ from: B, to: A, term: TERM, kind: "append", logTerm: 1, index, entries, commit }));
+
+  while (member.isWriting) {
+    const copy = Member.restore(member.options, member.instance.capture());
+    const before = writesIn(member.outputs);
+    member.finishWrite();
+    const outputs = copy.handle([{ kind: "written", writeId: before.at(-1).write.writeId }]);
+    assert.deepEqual(writesIn(outputs), writesIn(member.outputs).slice(before.length));
+  }
+
+  assert.equal(member.instance.capture().consensus.latestSnapshot.meta.index, commit);
 });
