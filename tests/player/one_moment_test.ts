@@ -34,19 +34,19 @@ Deno.test("partitions, a heal and a site's failure each take effect at one momen
   await tab.untilLed();
   const { host, loop } = tab, player = new Player(host);
 
-  for (const [id, commandsIn] of ACTIONS.entries()) {
+  for (const [at, commandsIn] of ACTIONS.entries()) {
     const before = faultsOf(host.frame), commands = commandsIn(host.frame);
     tab.stall("infra5", 40);
     // Time passes between the commands, as on a slow machine.
     for (const command of commands) {
-      await loop.settle(host.act(command, { id, isLast: command === commands.at(-1) }));
+      await loop.settle(host.act(command, { id: at + 1, isLast: command === commands.at(-1) }));
       await loop.pass(3);
     }
     const after = faultsOf(host.frame);
     await loop.pass(300);
 
     const chapters = chaptersOf(accountOf(player.lane).sections), { atMs } = chapters.at(-1)!;
-    assert.equal(chapters.length, id + 2);
+    assert.equal(chapters.length, at + 2);
     const timesMs = host.archive.filter(isAction).slice(-commands.length).map((one) => one.atMs);
     assert.deepEqual([...new Set(timesMs)], [atMs]);
     assert.deepEqual(faultsOf(await loop.settle(host.frameAt(atMs - 1))), before);
@@ -88,7 +88,7 @@ Deno.test("a split vote, a reboot and an added member are one chapter each", asy
     rowOf("splitVote"),
   ];
 
-  for (const [id, commandsIn] of actions.entries()) {
+  for (const [at, commandsIn] of actions.entries()) {
     await loop.pass(1_500);
     const commands = commandsIn(host.frame);
     for (const command of commands) {

@@ -1,7 +1,6 @@
 // Runs each example by the command that docs/core.md gives, and compares it with the output shown there.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { pathOf } from "#workers/command/project.js";
 
@@ -13,8 +12,9 @@ for (const name of ["host.ts", "partition.ts"]) {
   Deno.test(`the example ${name} prints what the manual shows`, () => {
     const path = `docs/examples/${name}`;
 
-    const output = execFileSync(Deno.execPath(), ["run", path], { cwd: pathOf(""), encoding: "utf8" });
+    const result = new Deno.Command(Deno.execPath(), { args: ["run", path], cwd: pathOf("") }).outputSync();
 
-    assert.equal(output, shown.get(path));
+    assert(result.success, new TextDecoder().decode(result.stderr));
+    assert.equal(new TextDecoder().decode(result.stdout), shown.get(path));
   });
 }

@@ -18,6 +18,7 @@ Deno.test("a watch in the terminal goes on while a lesson runs another command t
     now: () => 0,
     settings: { language: "en" },
     drawers: { watches: [] },
+    operator: { newPressId: () => 1 },
     request: () =>
       Promise.resolve({ kind: "ok", header, result: { kind: "put", revision: 2, prevKv: null } }),
     watch: (_at: string, _create: unknown, respond: (response: ClientResponse) => void) => {
