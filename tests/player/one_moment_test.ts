@@ -92,7 +92,7 @@ Deno.test("a split vote, a reboot and an added member are one chapter each", asy
     await loop.pass(1_500);
     const commands = commandsIn(host.frame);
     for (const command of commands) {
-      await loop.settle(host.act(command, { id, isLast: command === commands.at(-1) }));
+      await loop.settle(host.act(command, { id: at + 1, isLast: command === commands.at(-1) }));
     }
   }
   await loop.pass(100);
