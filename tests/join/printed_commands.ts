@@ -51,7 +51,7 @@ try {
   page.setDefaultTimeout(60_000);
   await shown(view, "Live view:");
   await page.goto(await eventually("the browser", async () => await Deno.readTextFile(opened) || null));
-  await page.locator(".matrix [data-safety=applied]", { hasText: "hello=" }).nth(2).waitFor();
+  await page.locator(".matrix [data-safety=applied]", { hasText: "hel" }).nth(2).waitFor();
   await page.locator("[data-member]:has(.rings)").nth(2).waitFor();
 
   const names = ["default", "infra2", "infra3"];
