@@ -100,7 +100,7 @@ export class EntryCopies {
     const { lastCommit, restartedEmpty } = this.#cluster;
     // A member with a disk from before a wipe can return, and overwrite what was committed since.
     if (restartedEmpty !== null) this.risk = { member: restartedEmpty, how: "wiped" };
-    // A deposed leader that has not heard of it yet appends entries whose fate is already decided.
+    // A stale leader can append an entry after a later term's commit has ruled it out.
     if (lastCommit !== null && lastCommit.decider.term > appended.entry.term) this.#overtake(lastCommit);
   }
 

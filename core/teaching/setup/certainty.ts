@@ -5,7 +5,7 @@ import type { Fault, FaultKind } from "./fault.ts";
 
 /** With these, etcd may start as something else than a member with a list. */
 const CHANGES_ALL = /^(?:proxy|version|force-new-cluster|config-file|discovery(?:-srv|-token|-endpoints)?)$/;
-/** The settings that say who a member is, and where. */
+/** The settings for a member's identity and addresses. */
 const PLACES_MEMBER = /^name$|^initial-cluster|-(?:peer|client)-urls$|^socket-reuse-port$/;
 const LIST = /^initial-cluster(?:-state)?$/;
 const NAME_AND_LIST = /^(?:name|initial-cluster)$/;
