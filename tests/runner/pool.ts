@@ -1,6 +1,7 @@
 // Runs jobs side by side. A failed test is never retried.
 
 import { getPriority, setPriority } from "node:os";
+import process from "node:process";
 import { setTimeout as delay } from "node:timers/promises";
 import { Builds } from "./builds.ts";
 import type { Job } from "./jobs.ts";
@@ -31,7 +32,15 @@ export interface Outcome {
   readonly processorSeconds: number | null;
 }
 
+const termination = new AbortController();
+const TERMINATED_EXIT_CODE = 143;
+
 export async function runAll(jobs: readonly Job[], report: Report): Promise<void> {
+  // Ctrl-C reaches every process, but SIGTERM only this one.
+  process.once("SIGTERM", () => {
+    termination.abort();
+    Deno.exit(TERMINATED_EXIT_CODE);
+  });
   const queue = [...jobs];
   const builds = new Builds(jobs);
   const running = new Map<Job, Promise<void>>();
@@ -72,6 +81,7 @@ async function runJob(
   const startedMs = performance.now();
   const child = new Deno.Command(Deno.execPath(), {
     args: [...job.args],
+    signal: termination.signal,
     stdin: "null",
     stdout: "piped",
     stderr: "piped",
