@@ -6,7 +6,6 @@ import type { LogComparison } from "#core/cluster/frame/log_comparison.ts";
 import { type Disc, discOf, entryLabel, leaderOf } from "#core/cluster/frame/reading.ts";
 import { cellAt } from "#core/cluster/frame/reported_log.ts";
 import { isCut } from "#core/cluster/network/links.ts";
-import type { LogCell } from "#core/member/view/view.ts";
 import { wordWidth } from "#web/kit/geometry/text_fit.ts";
 import { shortCommand, SIGNS } from "./entry_words.ts";
 import type { Column } from "./log_columns.ts";
@@ -41,19 +40,20 @@ export function rowsOf({ frame, comparison: { logs, conflicts }, columns, cellWi
   const leader = frame.reported ? null : leaderOf(frame)?.view;
   const unitsMax = Math.floor((cellWidth - 3) / wordWidth("x", CELL_FONT_SIZE));
 
-  /** The neighbours come from all logs, so that the copies of an entry read the same. */
-  function commandOf({ index, label, internal }: LogCell): string {
-    if (internal) return SIGNS[internal.kind];
-    const nearby = logs.flatMap((log) =>
-      [index - 1, index, index + 1].flatMap((at) => cellAt(log, at) ?? [])
-    );
-    return shortCommand(label, nearby.map((cell) => entryLabel(frame, cell.label)), unitsMax);
-  }
+  // A column's neighbours come from all logs, so that the copies of an entry read the same.
+  const neighbours = columns.map(({ first }) => {
+    const cells = logs.flatMap((log) => [first - 1, first, first + 1].flatMap((at) => cellAt(log, at) ?? []));
+    const labels = new Set(cells.map(({ label }) => label));
+    return [...labels].map((label) => entryLabel(frame, label));
+  });
 
-  function labelled(slot: Slot, column: Column): RowSlot {
+  function labelled(slot: Slot, at: number): RowSlot {
+    const column = columns[at]!;
     if (slot.kind !== "entry") return { ...slot, column, command: "" };
     const cell = { ...slot.cell, label: entryLabel(frame, slot.cell.label) };
-    return { kind: "entry", cell, column, command: commandOf(cell) };
+    const { internal, label } = cell;
+    const command = internal ? SIGNS[internal.kind] : shortCommand(label, neighbours[at]!, unitsMax);
+    return { kind: "entry", cell, column, command };
   }
 
   return frame.members.map((member) => {
@@ -69,7 +69,7 @@ export function rowsOf({ frame, comparison: { logs, conflicts }, columns, cellWi
       id,
       name,
       disc: discOf(member),
-      slots: log ? columns.map((column) => labelled(slotOf(log, column), column)) : null,
+      slots: log ? columns.map((column, at) => labelled(slotOf(log, column), at)) : null,
       report: report?.log ? { ...report.log, applied: view?.applied ?? 0 } : null,
       conflictIndex: conflict?.index ?? null,
       progress: progress ? { match: progress.match, next: progress.next, isRepair } : null,
