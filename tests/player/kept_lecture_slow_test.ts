@@ -165,6 +165,22 @@ pageTest("an action is saved at once, even after a slow save", "site", async ({ 
   await chapterOf(page, "x=2").waitFor();
 });
 
+pageTest("saves rest during a script's stream of writes", "site", async ({ page }) => {
+  await begin(page);
+
+  const saveCount = await page.evaluate(async () => {
+    let count = 0;
+    const estimate = () => new Promise((resolve) => setTimeout(() => resolve({ usage: count++ }), 500));
+    Object.defineProperty(navigator, "storage", { value: { estimate } });
+    const endMs = performance.now() + 2_500;
+    while (performance.now() < endMs) await flotilla.put("x", "1");
+    return count;
+  });
+
+  assert.equal(saveCount, 1);
+  await untilKept(page);
+});
+
 pageTest("a run that cannot be saved says so", "site", async ({ page }) => {
   await begin(page);
   await page.evaluate(() => {

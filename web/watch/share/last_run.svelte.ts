@@ -11,8 +11,8 @@ import type { Lane } from "../player/runs.svelte.ts";
 /** Real milliseconds between two looks at the run. */
 const DELAY_MS = 200;
 /**
- * A save replays the run, which is slow. An action is saved at once, but any other change waits this many times
- * as long as the last save took.
+ * A save replays the run, which is slow. An action is saved as soon as a look finds no newer one. Any other change,
+ * and a script's stream of actions, waits this many times as long as the last save took.
  */
 const REST_FACTOR = 5;
 /** A recording of running members can miss a report that is still on its way. The next attempt has it. */
@@ -39,6 +39,8 @@ export class LastRun {
   /** Saves in a row that threw. */
   #failureCount = $state(0);
   #restEndMs = 0;
+  /** The last action at the previous look. */
+  #seenActionId = 0;
   readonly #player: Player;
   readonly #page: Page;
 
@@ -108,7 +110,9 @@ export class LastRun {
     const isWorthStoring = hasOwnAction(account) || lane.parent !== null;
     if (!isWorthStoring || this.isUpToDate(account)) return "waitForFrame";
     const actionId = account.sections.at(-1)!.id;
-    if (this.#keptOf(lane)?.actionId === actionId && performance.now() < this.#restEndMs) return "lookAgain";
+    const isUrgent = actionId !== this.#keptOf(lane)?.actionId && actionId === this.#seenActionId;
+    this.#seenActionId = actionId;
+    if (!isUrgent && performance.now() < this.#restEndMs) return "lookAgain";
     const { keepRun } = await import("./keep_run.ts");
     const startMs = performance.now();
     const kept = await keepRun(lane, {
