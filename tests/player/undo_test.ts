@@ -1,8 +1,7 @@
 // Undo takes back one action, on live members and in the simulator alike.
 
 import assert from "node:assert/strict";
-import { lastActionIn } from "#web/watch/actions/undo.ts";
-import { ARCHIVE_COUNT_MAX, keepByTime } from "#workers/browser/event_log.ts";
+import { ARCHIVE_COUNT_MAX, keepByTime, lastActionIn } from "#workers/browser/event_log.ts";
 import { pageTest } from "../support/in_process.ts";
 import { assertShown, expect } from "../support/shown.ts";
 import { makeLeader, openPlayground, openRun } from "../support/watch_steps.ts";
@@ -60,6 +59,28 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
     assert.equal((await page.evaluate(() => flotilla.get("x"))).value, "2");
   });
 
+  pageTest(
+    `an addition that is under way survives the Undo of a later action: ${kind}`,
+    opens,
+    async ({ page, url }) => {
+      await open(page, url);
+      await makeLeader(page, "infra2");
+      for (const key of ["1", "i", "Escape"]) await page.keyboard.press(key);
+      await page.evaluate(() => flotilla.speed(1 / 1000));
+      await page.getByRole("button", { name: "Add infra4" }).click();
+      await runFor(page, 2);
+      await page.keyboard.press("c");
+      assert.equal(await page.evaluate(() => flotilla.members().length), 3);
+
+      await page.keyboard.press("u");
+      await page.getByRole("alert").getByText("Undone: You wrote").waitFor();
+      await page.evaluate(() => flotilla.speed(1));
+
+      await page.waitForFunction(() => flotilla.members()[3]?.leader === "infra2");
+      assert.equal(await page.evaluate(() => flotilla.cuts().length), 6);
+    },
+  );
+
   pageTest(`a terminal command is one action: ${kind}`, opens, async ({ page, url }) => {
     await open(page, url);
     await page.evaluate(() => flotilla.put("x", "1"));
@@ -81,9 +102,14 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
       await page.evaluate(() => flotilla.put("x", "1"));
       await page.keyboard.press("v");
       await page.getByRole("button", { name: /^Stress/ }).click();
-      await page.waitForFunction(() =>
-        +document.querySelector("[data-answered]")?.getAttribute("data-answered") > 30
-      );
+      const untilAnswered = (count) =>
+        page.waitForFunction(
+          (count) => +document.querySelector("[data-answered]")?.getAttribute("data-answered") > count,
+          count,
+        );
+      await untilAnswered(0);
+      const midwayMs = await page.evaluate(() => flotilla.run().nowMs);
+      await untilAnswered(30);
       await page.getByRole("button", { name: "Stop", exact: true }).click();
       await runFor(page, 200);
       const counts = `${await page.evaluate(() => flotilla.members()[0].revision - 2)} writes`;
@@ -92,6 +118,9 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
         await expect(shown.locator("[data-chapter]")).toHaveCount(3);
       };
       await checkChapters(page);
+      await page.evaluate((ms) => flotilla.lookAt(ms), midwayMs);
+      await expect(page.locator("[data-chapter] [data-load]")).toHaveCount(0);
+      await page.evaluate(() => flotilla.lookAt(null));
       await page.getByRole("button", { name: /^Share/ }).click();
       const link = await page.locator("[data-run-link]").inputValue();
       await asAnotherVisitor(async (reader) => {

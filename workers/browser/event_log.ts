@@ -15,13 +15,13 @@ const OLD_ROLE_COUNT_MAX = 1_000;
 /** What is known of the events that an archive has dropped to make room. */
 export interface DroppedEvents {
   readonly untilMs?: number;
-  /** The newest action that they belong to; 0 if there is none. */
-  readonly lastPressId: number;
   /** Changes of role stay longer: under load, the other events fill an archive in a few seconds. */
   readonly roles: readonly ClusterEvent[];
 }
 
 const dropped = new WeakMap<readonly ClusterEvent[], DroppedEvents>();
+/** The first event of each archive's newest action. An older action, such as a load, can have later events. */
+const lastActions = new WeakMap<readonly ClusterEvent[], ClusterEvent>();
 
 export class EventLog {
   #events: ClusterEvent[] = [];
@@ -102,20 +102,30 @@ export class EventLog {
 
 /** Inserts an event by its time, which is nearly always at the end. */
 export function keepByTime(archive: ClusterEvent[], event: ClusterEvent): void {
-  if (archive.length === 0) dropped.delete(archive);
+  if (archive.length === 0) {
+    dropped.delete(archive);
+    lastActions.delete(archive);
+  }
+  const last = lastActions.get(archive);
+  if ((pressIdOf(event) ?? 0) > (last ? pressIdOf(last)! : 0)) lastActions.set(archive, event);
   let place = archive.length;
   while (place > 0 && archive[place - 1]!.atMs > event.atMs) place -= 1;
   archive.splice(place, 0, event);
   if (archive.length <= ARCHIVE_COUNT_MAX) return;
   const gone = archive.splice(0, ARCHIVE_COUNT_MAX / 4);
-  const before = droppedFrom(archive);
-  const lastPressId = gone.reduce((id, one) => Math.max(id, pressIdOf(one) ?? 0), before.lastPressId);
-  const roles = [...before.roles, ...gone.filter(({ event }) => event.kind === "role")];
-  dropped.set(archive, { untilMs: gone.at(-1)!.atMs, lastPressId, roles: roles.slice(-OLD_ROLE_COUNT_MAX) });
+  const roles = [...droppedFrom(archive).roles, ...gone.filter(({ event }) => event.kind === "role")];
+  dropped.set(archive, { untilMs: gone.at(-1)!.atMs, roles: roles.slice(-OLD_ROLE_COUNT_MAX) });
 }
 
 export function droppedFrom(archive: readonly ClusterEvent[]): DroppedEvents {
-  return dropped.get(archive) ?? { lastPressId: 0, roles: [] };
+  return dropped.get(archive) ?? { roles: [] };
+}
+
+/** The first event of the visitor's newest action, while it is kept: a load must not be undone in part. */
+export function lastActionIn(archive: readonly ClusterEvent[]): ClusterEvent | null {
+  const last = lastActions.get(archive);
+  const { untilMs = -Infinity } = droppedFrom(archive);
+  return last !== undefined && last.atMs > untilMs ? last : null;
 }
 
 /** The press that an event belongs to, if this visitor made it. */

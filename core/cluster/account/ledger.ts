@@ -89,7 +89,7 @@ export class Ledger {
     const section = this.#sections.get(id);
     if (section === undefined) return;
     const { counts = { writes: 0, reads: 0, failures: 0 } } = section;
-    this.#store({ ...section, counts: { ...counts, [what]: counts[what] + 1 } });
+    this.#store({ ...section, counts: { ...counts, [what]: counts[what] + 1, atMs: this.nowMs } });
   }
 
   noteEntry(id: number, appended: Pick<Commit, "leader" | "entry">): void {

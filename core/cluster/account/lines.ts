@@ -18,8 +18,8 @@ export interface Section {
   readonly continues?: true;
   /** The press of its action, by which Undo finds its name. */
   readonly pressId?: number;
-  /** Under a load's heading: its requests that have ended. */
-  readonly counts?: LoadCounts;
+  /** Under a load's heading: its requests that have ended, and when the last of them did. */
+  readonly counts?: LoadCounts & { readonly atMs: number };
   /** Under a request's heading: each change of its fate, in order. */
   readonly fates?: readonly { readonly atMs: number; readonly fate: Fate }[];
   /** Under a write's heading: its entry, once a leader has appended it. */

@@ -16,6 +16,8 @@ export interface Press {
   readonly id: number;
   /** Whether this is its last command. A generated load has no last request. */
   readonly isLast: boolean;
+  /** On a request to add a member: the page starts that member when the cluster has agreed. Not stored. */
+  readonly startsMember?: true;
 }
 
 /** Marks what the page does by itself to start a member that was added. The visitor's presses count from 1. */

@@ -35,7 +35,7 @@ function lookOf(fate: Fate): "good" | "bad" | "undecided" {
 
 {#if fate !== null}
   <span class="fate size-sm {lookOf(fate)}" data-fate={fate.kind}>{words.fate(fate)}</span>
-{:else if section.counts && section.atMs <= shownMs}
+{:else if section.counts && section.counts.atMs <= shownMs}
   <span class="fate size-sm" data-load>{words.counts(section.counts)}</span>
 {/if}
 

@@ -3,23 +3,11 @@
 
 import type { ClusterEvent } from "#core/cluster/events.ts";
 import { abortable } from "#web/kit/abortable.ts";
-import { droppedFrom, pressIdOf } from "#workers/browser/event_log.ts";
+import { pressIdOf } from "#workers/browser/event_log.ts";
 import type { Player } from "../player/player.svelte.ts";
 
 /** Does a part of an action again, on the run that is now on the stage. It takes effect at once. */
 export type Repeat = () => Promise<unknown>;
-
-/** The first event of the newest action. An older one, such as a load, can have later events. */
-export function lastActionIn(archive: readonly ClusterEvent[]): ClusterEvent | null {
-  let last: ClusterEvent | null = null;
-  // A load whose beginning was dropped could be undone only in part.
-  let lastId = droppedFrom(archive).lastPressId;
-  for (const event of archive) {
-    const id = pressIdOf(event) ?? 0;
-    if (id > lastId) [last, lastId] = [event, id];
-  }
-  return last;
-}
 
 /**
  * Puts a paused branch without this action on the stage. The simulator can branch between two actions of one

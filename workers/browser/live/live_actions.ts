@@ -314,7 +314,7 @@ export class LiveActions {
     const unixSeconds = Math.floor(Date.now() / 1000);
     const { name, request } = additionTo(home.cluster.roster, { learner, unixSeconds });
     const leader = requireLeader(memberSet.leader);
-    await this.#requestOrThrow(leader, request, press);
+    await this.#requestOrThrow(leader, request, press && { ...press, startsMember: true });
     const handle = memberSet.named(name);
     // Recorded before the cuts, which name the member.
     if (handle.state === "stopped") this.#host.record(joinOf(handle.member));

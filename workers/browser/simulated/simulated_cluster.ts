@@ -20,6 +20,7 @@ import { additionTo, leaderRequest, requireLeader, validateDelay } from "../lead
 import { type ClientCall, type Cluster, type FirstDisks, NotSent, type PastSpan } from "../cluster.ts";
 import { keepByTime } from "../event_log.ts";
 import { newcomersIn, placesIn, SimPicture } from "./sim_picture.ts";
+import { PendingStarts } from "./pending_starts.ts";
 import { earlierCalls } from "./earlier_calls.ts";
 import { asScripted, eventOf, eventsAhead, eventsOf, nameIn } from "./sim_events.ts";
 import { LeadingClock, RUN_SCALE_MAX } from "../virtual_clock.ts";
@@ -64,6 +65,7 @@ export class SimulatedCluster implements Cluster {
   readonly #archive: ClusterEvent[] = [];
   #events: ClusterEvent[] = [];
   #picture: SimPicture;
+  readonly #pendingStarts = new PendingStarts();
   readonly #waiting = new Map<number, Waiting>();
   readonly #watching = new Map<number, Watching>();
   #frame: ClusterFrame | null = null;
@@ -315,8 +317,16 @@ export class SimulatedCluster implements Cluster {
     const { unixSeconds } = this.#run.sim;
     const { name, request } = additionTo(this.#known, { learner, unixSeconds });
     const leader = requireLeader(this.#run.sim.leader());
-    await this.#ask(leader, request);
-    const added = this.#newcomers.find(({ info }) => info.name === name)!;
+    const press = this.#press && { ...this.#press, startsMember: true } as const;
+    await this.#under(press, () => this.#ask(leader, request));
+    this.#startAdded(name, leader);
+  }
+
+  /** Does nothing before the cluster has agreed, or if the member has been started. */
+  #startAdded(name: string, asked: MemberId): void {
+    const added = this.#newcomers.find(({ info }) => info.name === name);
+    if (added === undefined) return;
+    const leader = this.#run.sim.leader() ?? asked;
     const newcomer = added.info.id;
     const cuts = newcomerCuts(this.frame, { newcomer, leader });
     if (cuts.length === 0) return this.#join(added);
@@ -415,6 +425,7 @@ export class SimulatedCluster implements Cluster {
     this.#events = [];
     this.#picture = new SimPicture();
     this.#openCalls.clear();
+    this.#pendingStarts.leaders.clear();
     this.#run = new SimRun({ plan: { ...plan, behaviour: BEHAVIOUR } }, this.#listener);
     this.#clock = this.#newClock(this.#clock.record.scale);
     this.#changed();
@@ -439,6 +450,10 @@ export class SimulatedCluster implements Cluster {
       if (behindMs > playMsMax) this.#clock = this.#newClock(this.#clock.record.scale);
     }
     if (this.#run.violation !== null) this.endWait();
+    // Any action would drop the recorded ones ahead.
+    else if (!this.hasFuture) {
+      this.#pendingStarts.leaders.forEach((asked, name) => this.#startAdded(name, asked));
+    }
     if (this.#run.violation !== null && !this.#clock.record.paused) {
       this.#clock.pause(null);
       this.#changed();
@@ -517,6 +532,7 @@ export class SimulatedCluster implements Cluster {
 
   #recordEvent(event: ClusterEvent): void {
     keepByTime(this.#archive, event);
+    this.#pendingStarts.take(event);
     this.#events.push(event);
     if (this.#events.length > EVENT_COUNT_MAX * 2) this.#events = this.#events.slice(-EVENT_COUNT_MAX);
   }
