@@ -54,6 +54,7 @@ const ENGLISH = {
   replayDiffers: () => "its replay differs from what was recorded",
   keysReordered: () =>
     "a program has rewritten its JSON, and its checksum no longer matches; use the original",
+  damagedState: () => "This run cannot go on: the saved cluster that it began from appears to be damaged.",
   badCluster: () => "the cluster in it cannot be read",
   runGone: () => "it no longer exists",
   notFetched: () => "it cannot be fetched",

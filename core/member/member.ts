@@ -398,6 +398,11 @@ export class Member {
     return kvHashOf(this.#consensus.machine, this.#options);
   }
 
+  /** What its last start found on the disk. */
+  get recovered(): MemberView["recovered"] {
+    return this.#recovered;
+  }
+
   /**
    * This member as plain data, for display. It walks over the newest entries. The hash of the keys is cached
    * until they change.

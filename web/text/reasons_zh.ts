@@ -98,6 +98,7 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
   eventNotReached: (number) => `它到不了事件 ${number}`,
   replayDiffers: () => "重放的结果与录制时不同",
   keysReordered: () => "它的 JSON 被其他程序改写过，校验和已不匹配；请使用原文件",
+  damagedState: () => "这次运行无法继续：它起始时所用的集群存档似乎已损坏。",
   badCluster: () => "其中的集群无法读取",
   runGone: () => "它已不在那里",
   notFetched: () => "无法下载",

@@ -40,7 +40,7 @@ import {
   type RunReading,
   versionOf,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { CAPTURED_CLUSTER } from "#core/cluster/timeline/saved_runs/run_schema.ts";
+import { invalidStateField } from "#core/cluster/timeline/saved_runs/run_schema.ts";
 import { packBytes, unpackBytes } from "#core/cluster/timeline/saved_runs/packed_bytes.ts";
 import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { savedStateFromBytes, savedStateToBytes } from "#core/cluster/timeline/saved_runs/state_bytes.ts";
@@ -223,8 +223,9 @@ async function readMoment(packed: string, version: number, open: ClusterPlan): P
   if (bytes === null) return { kind: "broken", why: PART_MISSING };
   try {
     const { plan, state, eventNumber } = savedStateFromBytes(bytes, open);
-    if (!v.is(CAPTURED_CLUSTER, state)) return refusalOf("c");
-    return { kind: "run", file: { plan, actions: [], from: state, eventsBefore: eventNumber, at: null } };
+    if (invalidStateField(state, plan) !== null) return refusalOf("c");
+    const from = { ...state, isUnverified: true } as const;
+    return { kind: "run", file: { plan, actions: [], from, eventsBefore: eventNumber, at: null } };
   } catch {
     return { kind: "broken", why: REASONS.badCluster() };
   }

@@ -45,6 +45,8 @@ export interface SimulatorState {
   readonly forced?: readonly MemberId[];
   /** Those of them that were restored from a snapshot. */
   readonly restored?: readonly MemberId[];
+  /** It was read from a file or a link, and no replay led to it. This mark is never saved. */
+  readonly isUnverified?: true;
 }
 
 export class Simulator {

@@ -10,6 +10,7 @@ import type { MemberId } from "../../base/ids.ts";
 import { invariantsFor } from "../verification/broken_rule_invariants.ts";
 import { ClusterInvariants, type ClusterInvariantsState } from "../verification/cluster_invariants.ts";
 import { RealTimeOrder, type RealTimeOrderState } from "../verification/real_time_order.ts";
+import { ViewInvariants } from "../verification/view_invariants.ts";
 import { ServedOnce } from "../verification/served_once.ts";
 import { type RunViolation, Violation } from "../violation.ts";
 import type { TraceEvent } from "../../member/trace.ts";
@@ -22,6 +23,7 @@ import { etcdRefusal } from "../actions/etcd_refusals.ts";
 import { REASONS } from "../reasons.ts";
 import type { ClusterEvent, UnnumberedEvent } from "../events.ts";
 import type { ActionNotes } from "../actions/operator_event.ts";
+import { checkViews, damagedStateAt, isExplainedByFaults } from "./unverified_state.ts";
 
 /** A run that is searched for an event measures its pace over this long, and may get this many times faster. */
 const PACE_MS = 60_000;
@@ -86,6 +88,8 @@ export class SimRun {
   #invariants: ClusterInvariants;
   /** Null when a rule is removed that does not affect responses. */
   #order: RealTimeOrder | null;
+  /** Null unless the first state is unverified. */
+  readonly #views: ViewInvariants | null;
   /** Watches with responses that are read at once. */
   #watches: Map<number, MemberId>;
   #nowMs: number;
@@ -110,6 +114,7 @@ export class SimRun {
     const watched = invariantsFor(this.plan);
     this.#invariants = new ClusterInvariants(at?.invariants, watched);
     this.#order = watched?.has("linearizable") === false ? null : new RealTimeOrder(at?.order);
+    this.#views = this.from?.isUnverified ? new ViewInvariants() : null;
     this.#watches = new Map(at?.watches ?? []);
     const state = at?.sim ?? this.from ?? undefined;
     const checkers: SimObserver[] = this.#order === null
@@ -118,6 +123,7 @@ export class SimRun {
     if (watched?.has("servedOnce")) checkers.push(new ServedOnce());
     this.#sim = new Simulator(settingsOf(this.plan), [...checkers, this.#observer()], state);
     this.#keyframes = [at ?? this.#capture()];
+    this.#checkViews();
   }
 
   get sim(): Simulator {
@@ -185,6 +191,7 @@ export class SimRun {
       this.#doDue();
     }
     if (this.#nowMs === untilMs) this.#doDue();
+    this.#checkViews();
   }
 
   /**
@@ -211,6 +218,7 @@ export class SimRun {
       this.#runTo(Math.max(target, this.#nowMs));
       this.#doDue();
     }
+    this.#checkViews();
     return true;
   }
 
@@ -397,7 +405,10 @@ export class SimRun {
 
   #observer(): SimObserver {
     return {
-      onTrace: (record: TraceRecord) => this.#emit(record.member, record.event),
+      onTrace: ({ member, event }: TraceRecord) => {
+        this.#views?.takeEvent(member, event);
+        this.#emit(member, event);
+      },
       onFactEvent: (member, event) => this.#unnumbered.push({ atMs: this.#simNowMs, member, event }),
       onSend: (from, to, frame, isLost) =>
         this.#listener.onSend?.(from, to, frame.bytes, this.#simNowMs, isLost),
@@ -442,7 +453,21 @@ export class SimRun {
     return (this.#sim as Simulator | undefined)?.nowMs ?? this.#nowMs;
   }
 
+  #checkViews(): void {
+    if (this.#views === null || this.#violation !== null) return;
+    try {
+      checkViews(this.#sim, this.#views);
+    } catch (error) {
+      this.#reportViolation(error);
+    }
+  }
+
   #reportViolation(error: unknown): void {
+    if (this.from?.isUnverified && !isExplainedByFaults(this.#sim, error)) {
+      this.#nowMs = Math.floor(this.#sim.nowMs);
+      this.#violation = damagedStateAt(this.#sim.nowMs, this.#eventNumber);
+      return;
+    }
     if (!(error instanceof Violation) && !(error instanceof InvariantViolation)) throw error;
     this.#nowMs = Math.floor(this.#sim.nowMs);
     this.#violation = {

@@ -5,9 +5,7 @@ import { ask } from "#core/teaching/what_if/ask.ts";
 import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import type { MemberId } from "#core/base/ids.ts";
-import { Failure } from "#core/base/reason.ts";
-import { REASONS } from "#core/cluster/reasons.ts";
-import { showsDamagedState, whyReplayFailed } from "#core/cluster/timeline/saved_runs/damaged_state.ts";
+import { damageIn } from "#core/cluster/timeline/unverified_state.ts";
 import {
   codeIn,
   openRun,
@@ -15,6 +13,7 @@ import {
   RUN_TEXT_MAX,
   type RunFile,
   type RunReading,
+  whyReplayFailed,
 } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { namedMessage } from "#core/cluster/frame/named_message.ts";
 import type { SimRun } from "#core/cluster/timeline/run.ts";
@@ -72,7 +71,6 @@ function playOut(run: SimRun, { verdict }: RunFile): void {
     const actionMs = run.actions[run.actions.length - run.aheadCount]?.atMs ?? endMs;
     run.advanceTo(Math.max(run.nowMs + SLICE_MS, Math.min(run.sim.nextAtMs, actionMs)));
   }
-  if (showsDamagedState(run)) throw new Failure(REASONS.badCluster());
 }
 
 /**
@@ -118,6 +116,8 @@ function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
   const { run, agrees } = opening;
   // The judge saves a run at the moment before its mistake.
   if (at === null || (plan.learner?.kind === "program" && question === null)) playOut(run, file);
+  const damage = damageIn(run.violation);
+  if (damage !== null) return failed(`this run is broken: ${damage.text}`);
   const rows = run.sim.views().map(({ name, role, term, commit, applied, kvHash }) =>
     `  ${name}  ${role}, term ${term}, committed ${commit}, applied ${applied}, keys ${kvHash}`
   );

@@ -8,11 +8,12 @@ import { sitesOfPlan } from "../../sites/sites.ts";
 import type { TimedAction } from "../../actions/actions.ts";
 import type { RunViolation } from "../../violation.ts";
 import { plainFromJson, plainToJson } from "./plain_json.ts";
-import { SimRun } from "../run.ts";
+import { type RunListener, SimRun } from "../run.ts";
 import { packState, unpackState } from "./state_text.ts";
-import type { Reason } from "#core/base/reason.ts";
+import { InvariantViolation } from "#core/base/assert.ts";
+import { type Reason, reasonOf } from "#core/base/reason.ts";
 import { REASONS } from "../../reasons.ts";
-import { showsDamagedState, whyReplayFailed } from "./damaged_state.ts";
+import { damageIn } from "../unverified_state.ts";
 import { jsonMistake } from "./json_mistake.ts";
 import { readRecordedFields, recordedActions, recordedFields, type RecordedPart } from "./recorded_part.ts";
 import { mistakeIn, type RunFields } from "./run_schema.ts";
@@ -109,11 +110,6 @@ const FIRST_FIELD = /^\s*\{\s*["']?flotillaRun\b/i;
 
 /** When nothing happens for longer than this, no member's clock is running. */
 const QUIET_MS_MAX = 60_000;
-/**
- * A run that continues a captured cluster is first tried for this long, in virtual milliseconds. In that time
- * every member ticks and sends.
- */
-const TRIAL_MS = 300;
 
 export type RunReading =
   | { readonly kind: "run"; readonly file: RunFile }
@@ -218,7 +214,7 @@ type ValidFields = RunFields & { readonly plan: ClusterPlan };
 function readFields(fields: ValidFields, version: number): RunReading {
   const { plan, actions, eventsBefore = 0, at, verdict, playheadMs } = fields;
   const from = parseLiveState(fields.from);
-  if (from === undefined) return { kind: "broken", why: REASONS.badCluster() };
+  if (from === undefined) return { kind: "broken", why: REASONS.badRunField("from") };
   const file: RunFile = {
     plan: planOfVersion(knownPlan(plan), version),
     actions: actions.map(([atMs, action]) => ({ atMs, action })),
@@ -262,20 +258,23 @@ export type Opening =
  * Replays a run to the moment that its file names. `agrees`: the replay has the same hash as the original run
  * there.
  */
-export function openRun(file: RunFile): Opening {
+export function openRun(file: RunFile, listener: RunListener = {}): Opening {
   try {
-    const run = new SimRun(file);
-    // A state that was edited by hand can load without an error and fail at its next step.
-    const trial = file.from === null ? null : run.copy();
-    trial?.advanceTo(run.nowMs + TRIAL_MS);
+    const run = new SimRun(file, listener);
     const opening = advanceToPlace(run, file);
-    // What the sender saw is shown, even if it is a bug of ours.
+    const why = damageIn(run.violation);
+    // What the sender saw is shown up to its end, which may be a bug of ours.
     const hasReplayed = file.live !== undefined || run.eventNumber > file.eventsBefore;
-    if (trial === null || (hasReplayed && run.hash === file.at?.hash)) return opening;
-    return [trial, run].some(showsDamagedState) ? { kind: "broken", why: REASONS.badCluster() } : opening;
+    return why === null || (hasReplayed && run.hash === file.at?.hash) ? opening : { kind: "broken", why };
   } catch (error) {
     return { kind: "broken", why: whyReplayFailed(file, error) };
   }
+}
+
+/** Why a replay has thrown this error, without the engine's words for a field that is missing. */
+export function whyReplayFailed({ from }: RunFile, error: unknown): Reason {
+  const isInternal = error instanceof TypeError || error instanceof InvariantViolation;
+  return from && isInternal ? REASONS.badRunField("from") : reasonOf(error);
 }
 
 function advanceToPlace(run: SimRun, file: RunFile): Opening {
@@ -322,7 +321,7 @@ function knownPlan(
 function parseLiveState(packed: unknown): SimulatorState | null | undefined {
   if (packed === undefined) return null;
   try {
-    return unpackState(packed);
+    return { ...unpackState(packed), isUnverified: true };
   } catch {
     return undefined;
   }

@@ -3,11 +3,13 @@
 import * as v from "valibot";
 import type { Reason } from "#core/base/reason.ts";
 import { COUNT, integerIn, invalidField, numberIn } from "#core/base/schema.ts";
-import { invalidPlanField } from "../../plan.ts";
+import { type ClusterPlan, invalidPlanField } from "../../plan.ts";
 import { REASONS } from "../../reasons.ts";
 import { HELD_AT_MS } from "../../sim/event_queue.ts";
 import { isSiteLayout } from "../../sites/sites.ts";
+import { hasCorrectRules } from "../unverified_state.ts";
 import { ACTION, DELAY_MS, LINK_SETTINGS, MEMBER_INFO, TICK_EVERY_MS } from "./saved_actions.ts";
+import { CORRECT_MEMBERS, DISK, MEMBER_LIST } from "./saved_members.ts";
 import { MEMBER_ID } from "./saved_requests.ts";
 
 export const RUN_ACTIONS_MAX = 20_000;
@@ -30,8 +32,8 @@ const QUEUE = v.pipe(
   ]),
 );
 
-/** What the simulator keeps around its members. Their own states are checked by a trial, in `openRun`. */
-export const CAPTURED_CLUSTER = v.object({
+/** What the simulator keeps around its members. */
+const CAPTURED_CLUSTER = v.object({
   queue: QUEUE,
   network: v.object({
     base: LINK_SETTINGS,
@@ -41,6 +43,8 @@ export const CAPTURED_CLUSTER = v.object({
   }),
   slots: v.array(v.object({
     info: MEMBER_INFO,
+    bootstrap: v.object({ members: MEMBER_LIST }),
+    disk: DISK,
     state: v.picklist(["running", "paused", "stopped", "refused", "removed"]),
     tickEveryMs: TICK_EVERY_MS,
     diskDelayMs: v.object({ min: DELAY_MS, max: DELAY_MS }),
@@ -50,10 +54,16 @@ export const CAPTURED_CLUSTER = v.object({
   nextRequestId: COUNT,
 });
 
+/** The path of the first invalid field of a captured cluster, as for `invalidField`. */
+export function invalidStateField(state: unknown, plan: ClusterPlan): string | null {
+  return invalidField(CAPTURED_CLUSTER, state) ??
+    (hasCorrectRules(plan) ? invalidField(CORRECT_MEMBERS, state) : null);
+}
+
 /** The plan has a check of its own, which the page's first load needs. A recording is checked by its digest. */
 const RUN = v.object({
   actions: v.array(v.tuple([integerIn(0, HELD_AT_MS), ACTION])),
-  from: v.optional(CAPTURED_CLUSTER),
+  from: v.optional(v.unknown()),
   fromHash: v.optional(HASH),
   eventsBefore: v.optional(COUNT),
   at: v.nullish(v.tuple([COUNT, v.string(), v.optional(COUNT)])),
@@ -72,7 +82,7 @@ export type RunFields = v.InferOutput<typeof RUN>;
 
 /** @returns null if these are `RunFields` with a valid plan. */
 export function mistakeIn(fields: Readonly<Record<string, unknown>>): Reason | null {
-  const { plan, actions } = fields;
+  const { plan, actions, from } = fields;
   const planField = invalidPlanField(plan);
   if (planField !== null) return REASONS.badRunField(plan ? `plan.${planField}` : "plan");
   if (Array.isArray(actions) && actions.length > RUN_ACTIONS_MAX) {
@@ -80,6 +90,8 @@ export function mistakeIn(fields: Readonly<Record<string, unknown>>): Reason | n
   }
   const path = invalidField(RUN, fields);
   if (path !== null) return reasonFor(path);
+  const stateField = from === undefined ? null : invalidStateField(from, plan as ClusterPlan);
+  if (stateField !== null) return REASONS.badRunField(stateField ? `from.${stateField}` : "from");
   const timesMs = (fields as RunFields).actions.map(([atMs]) => atMs);
   const early = timesMs.findIndex((atMs, index) => atMs < (timesMs[index - 1] ?? 0));
   return early === -1 ? null : REASONS.badActionTime(early + 1);

@@ -10,7 +10,7 @@ type Slot = SimulatorState["slots"][number];
 type KvText = Uint8Array;
 
 /** The state with every store as bytes: plain data for `plainToJson`. */
-export function packState(state: SimulatorState): unknown {
+export function packState({ isUnverified: _, ...state }: SimulatorState): unknown {
   return {
     ...state,
     slots: state.slots.map((slot) => withKv(slot, (kv) => KvStore.restore(kv as KvStoreState).encode())),

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { fileOf, openRun, readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
+import { damageIn } from "#core/cluster/timeline/unverified_state.ts";
+import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { compare, putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 
@@ -94,15 +96,86 @@ Deno.test("a link is refused with the parameter at fault", async () => {
   }
 });
 
-Deno.test("a captured cluster that was given more leaders is refused, and not shown as a fault of Raft", () => {
+/** A file that begins with a captured cluster, and the places of its leader and a follower. */
+function captured() {
   const run = new SimRun(JSON.parse(RUN));
-  run.advanceTo(5_000);
-  const text = runFileToText({ ...fileOf(run), from: run.sim.capture(), eventsBefore: run.eventNumber });
+  run.advanceTo(3_000);
+  const file = JSON.parse(
+    runFileToText({ ...fileOf(run), from: run.sim.capture(), eventsBefore: run.eventNumber }),
+  );
+  const leader = run.sim.ids.indexOf(run.sim.leader()!), follower = (leader + 1) % 3;
+  return { file, leader, follower, slot: file.from.slots[follower] };
+}
 
-  const reading = readRunText(text.replaceAll('"role":"follower"', '"role":"leader"'));
-
+function opening(file: object) {
+  const reading = readRunText(JSON.stringify(file));
   assert(reading.kind === "run");
-  assert.partialDeepStrictEqual(openRun(reading.file), { why: { kind: "badCluster" } });
+  return openRun(reading.file);
+}
+
+function opened(file: object): SimRun {
+  const result = opening(file);
+  assert(result.kind === "open");
+  return result.run;
+}
+
+Deno.test("a captured member that contradicts itself is refused with the field", () => {
+  const { file, follower, slot } = captured();
+
+  slot.member.consensus.raft.core.log.commit += 1;
+
+  const field = `from.slots.${follower}.member.consensus.raft.core.log.commit`;
+  assert.equal(problem(JSON.stringify(file)), `its field "${field}" is missing or invalid`);
+});
+
+Deno.test("a captured cluster that was given more leaders is refused, and not shown as a fault of Raft", () => {
+  const { file, slot } = captured();
+
+  slot.member.consensus.raft.core.role = "leader";
+
+  assert.partialDeepStrictEqual(opening(file), { why: { kind: "badRunField", values: ["from"] } });
+});
+
+Deno.test("damage that shows late, beside a corrupted disk, is blamed on the file", () => {
+  const { file, leader, slot } = captured();
+  slot.disk = file.from.slots[leader].disk;
+  const run = opened(file);
+  run.act({ kind: "corruptDisk", member: run.sim.ids[leader]!, how: "rot", draw: 1 });
+  run.advanceTo(5_000);
+  assert.equal(run.violation, null);
+
+  run.act({ kind: "crash", member: slot.info.id });
+  run.act({ kind: "restart", member: slot.info.id });
+
+  assert.notEqual(damageIn(run.violation), null);
+});
+
+Deno.test("a captured cluster still shows what a disk causes by losing an acknowledged write", () => {
+  const { file, slot } = captured();
+  // As after a crash during a write, which lets corruption reach the end of the log.
+  slot.disk.newest = { $m: [] };
+  const start = opened(file), member = slot.info.id;
+  start.act({ kind: "crash", member });
+
+  const violations = Array.from({ length: 20 }, (_, draw) => {
+    const run = start.branch();
+    run.act({ kind: "corruptDisk", member, how: "rot", draw });
+    run.act({ kind: "restart", member });
+    run.advanceTo(run.nowMs + 200);
+    return run.violation;
+  });
+
+  assert(violations.some((violation) => violation !== null));
+  assert.deepEqual(violations.filter(damageIn), []);
+});
+
+Deno.test("a captured cluster still shows the violation that a weakened rule causes", () => {
+  const record = galleryRecord("oneVotePerTerm")!, file = galleryFile(record);
+  const run = opened(JSON.parse(runFileToText({ ...file, from: new SimRun(file).sim.capture(), at: null })));
+
+  run.advanceTo(record.endMs + 1);
+
+  assert.equal(run.violation?.invariant, "oneLeaderPerTerm");
 });
 
 Deno.test("a request may hold an int64 beyond the safe integers, as early releases saved it", () => {
