@@ -1,6 +1,9 @@
 // The runs and links that releases have written. Each line of a file holds one sample's fields, between tabs.
 
 import assert from "node:assert/strict";
+import { StateHash } from "#core/base/bytes.ts";
+import { inKeyOrder } from "#core/cluster/recording/key_order.ts";
+import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { openRun, readRunText, type RunFile } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { readRunQuery } from "#workers/share/run_link.ts";
 
@@ -10,6 +13,8 @@ export interface Sample {
   readonly laterHash: string;
   /** A file's text, or a link's query. */
   readonly saved: string;
+  /** The hash of all responses up to `laterHash`, whose contents a run's own hash leaves out. */
+  readonly responsesHash: string;
 }
 
 export const RELEASED = new URL("released/", import.meta.url);
@@ -19,8 +24,8 @@ export function releasedSamples(folder = RELEASED): readonly Sample[] {
   return files.sort().flatMap((file) => {
     const lines = Deno.readTextFileSync(new URL(file, folder)).trim().split("\n");
     return lines.map((line) => {
-      const [name, laterHash, saved] = line.split("\t") as [string, string, string];
-      return { name: `${file}: ${name}`, laterHash, saved };
+      const [name, laterHash, saved, responsesHash] = line.split("\t") as [string, string, string, string];
+      return { name: `${file}: ${name}`, laterHash, saved, responsesHash };
     });
   });
 }
@@ -31,12 +36,16 @@ export async function readSample(saved: string): Promise<RunFile> {
   return reading.file;
 }
 
-export async function laterHashOf(saved: string): Promise<string> {
-  const opening = openRun(await readSample(saved));
+export async function hashesOf(saved: string): Promise<Pick<Sample, "laterHash" | "responsesHash">> {
+  const responses = new StateHash();
+  const opening = openRun(await readSample(saved), {
+    onResponse: (requestId, response) =>
+      responses.addNumber(requestId).addText(plainToJson(inKeyOrder(response))),
+  });
   if (opening.kind === "broken") assert.fail(opening.why.text);
   const { run, agrees } = opening;
   assert(agrees, 'its hash has changed: see "Fix the member" in CONTRIBUTING.md');
   run.advanceTo(run.nowMs + 2_000);
   assert.equal(run.violation, null);
-  return run.hash;
+  return { laterHash: run.hash, responsesHash: responses.digest() };
 }

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { fileOf, NEWEST_RUN_VERSION, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
 import { runQuery, stateQuery } from "#workers/share/run_link.ts";
 import { recordedFaults, recordedRequests } from "./recorded.ts";
-import { laterHashOf, RELEASED } from "./sample.ts";
+import { hashesOf, RELEASED } from "./sample.ts";
 import { fuzzedRun, scriptedRuns } from "./simulated.ts";
 
 const FUZZER_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
@@ -34,7 +34,10 @@ export async function writeSamples(folder: URL): Promise<void> {
   const file = new URL(`format_${NEWEST_RUN_VERSION}.txt`, folder);
   if (existsSync(file)) return;
   let text = "";
-  for (const [name, saved] of await newSamples()) text += `${name}\t${await laterHashOf(saved)}\t${saved}\n`;
+  for (const [name, saved] of await newSamples()) {
+    const { laterHash, responsesHash } = await hashesOf(saved);
+    text += `${name}\t${laterHash}\t${saved}\t${responsesHash}\n`;
+  }
   await Deno.writeTextFile(file, text);
 }
 
