@@ -240,6 +240,16 @@ export class SimRun {
     return why;
   }
 
+  /** @throws RangeError now, if an action ahead would throw it when its time comes. */
+  checkActionsAhead(): void {
+    const ids = [...this.#sim.ids];
+    for (let index = this.#actionCount; index < this.#actions.length; index++) {
+      const { action } = this.#actions[index]!;
+      requireMembers(action, index, ids);
+      if (action.kind === "join") ids.push(action.info.id);
+    }
+  }
+
   /** The number of the next request or watch. */
   get nextRequestId(): number {
     return this.#sim.nextRequestId;
@@ -340,10 +350,7 @@ export class SimRun {
       due = this.#actions[this.#actionCount]
     ) {
       if (due.atMs > this.#nowMs || this.#violation !== null) break;
-      const unknownMember = this.#unknownMemberIn(due.action);
-      if (unknownMember !== null) {
-        throw new RangeError(`action ${this.#actionCount + 1} is done to ${unknownMember}, who is no member`);
-      }
+      requireMembers(due.action, this.#actionCount, this.#sim.ids);
       this.#do(due.action);
     }
     if (this.#verdict !== null && this.#nowMs >= this.#verdict.atMs) this.#violation ??= this.#verdict;
@@ -498,6 +505,13 @@ export class SimRun {
     if (this.#keyframes.length <= KEYFRAME_COUNT_MAX) return;
     const half = Math.floor(this.#keyframes.length / 2);
     this.#keyframes = this.#keyframes.filter((_, at) => at === 0 || at >= half || at % 2 === 0);
+  }
+}
+
+function requireMembers(action: ClusterAction, index: number, ids: readonly MemberId[]): void {
+  const unknown = membersIn(action).find((id) => !ids.includes(id));
+  if (unknown !== undefined) {
+    throw new RangeError(`action ${index + 1} is done to ${unknown}, who is no member`);
   }
 }
 

@@ -13,7 +13,7 @@ import { packState, unpackState } from "./state_text.ts";
 import { InvariantViolation } from "#core/base/assert.ts";
 import { type Reason, reasonOf } from "#core/base/reason.ts";
 import { REASONS } from "../../reasons.ts";
-import { damageIn } from "../unverified_state.ts";
+import { damageIn, hasCorrectRules } from "../unverified_state.ts";
 import { jsonMistake } from "./json_mistake.ts";
 import { readRecordedFields, recordedActions, recordedFields, type RecordedPart } from "./recorded_part.ts";
 import { mistakeIn, type RunFields } from "./run_schema.ts";
@@ -262,6 +262,8 @@ export function openRun(file: RunFile, listener: RunListener = {}): Opening {
   try {
     const run = new SimRun(file, listener);
     const opening = advanceToPlace(run, file);
+    // With changed rules, a run may end before it reaches such an action.
+    if (run.violation === null && hasCorrectRules(file.plan)) run.checkActionsAhead();
     const why = damageIn(run.violation);
     // What the sender saw is shown up to its end, which may be a bug of ours.
     const hasReplayed = file.live !== undefined || run.eventNumber > file.eventsBefore;

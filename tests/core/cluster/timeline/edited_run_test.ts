@@ -119,6 +119,15 @@ function opened(file: object): SimRun {
   return result.run;
 }
 
+Deno.test("a later action on a member that the captured cluster lacks is refused at once", () => {
+  const { file, follower, slot } = captured();
+  file.actions = [[9_000, { kind: "crash", member: slot.info.id }]];
+
+  file.from.slots.splice(follower, 1);
+
+  assert.match(JSON.stringify(opening(file)), /action 1 is done to \w+, who is no member/);
+});
+
 Deno.test("a captured member that contradicts itself is refused with the field", () => {
   const { file, follower, slot } = captured();
 
