@@ -78,6 +78,7 @@ export const AUTH_REQUESTS: readonly ClientRequest[] = [
   { kind: "userRevokeRole", name: "guest", role: "guest" },
   { kind: "roleDelete", name: "guest" },
   { kind: "userDelete", name: "guest" },
+  { kind: "authStatus" },
   { kind: "authEnable" },
   { kind: "passwordOf", name: "root" },
   { kind: "authenticate", name: "root", simpleToken: "abcdefghijklmnop" },
