@@ -158,6 +158,16 @@ for (const [kind, opens, open] of [["live", "site", openPlayground], ["simulated
   );
 }
 
+pageTest("a paused run differs from the one whose action was undone", "blank", async ({ page, url }) => {
+  await openRun(page, url);
+  await page.evaluate(() => flotilla.pauseClock());
+  for (const key of "xu") await page.keyboard.press(key);
+
+  await page.getByRole("button", { name: /^Compare with/ }).click();
+
+  await page.locator("[data-parting] button").waitFor();
+});
+
 pageTest("a refusal goes when its cause does", "blank", async ({ page, url }) => {
   await openRun(page, url);
   await page.evaluate(() => flotilla.pauseClock());

@@ -79,18 +79,20 @@ export function divergenceOf(mine: Lane, other: Lane): Divergence | null {
     const [a, b] = [mineStops[at] ?? null, otherStops[at] ?? null];
     if (a === null && b === null) return null;
     if (a !== null && b !== null && sameEvent(a, b)) continue;
-    // If one run has not passed this time yet, the event may still happen there.
-    if (a === null && b!.atMs >= reached(mine)) return null;
-    if (b === null && a!.atMs >= reached(other)) return null;
+    if (a === null && mayStillHappen(b!, mine)) return null;
+    if (b === null && mayStillHappen(a!, other)) return null;
     const atMs = Math.min(a?.atMs ?? Infinity, b?.atMs ?? Infinity);
     return { atMs, mine: a, other: b };
   }
   return null;
 }
 
-/** The time up to which all events have been recorded. The clock may be slightly ahead of it. */
-function reached({ cluster }: Lane): number {
-  return cluster.span?.toMs ?? cluster.now();
+/** A run that has only just reached an event's time can still have it, unless it is an action, as after Undo. */
+function mayStillHappen({ atMs, event, cause }: ClusterEvent, { cluster }: Lane): boolean {
+  // The clock may be slightly ahead of what has been recorded.
+  const reachedMs = cluster.span?.toMs ?? cluster.now();
+  const isAction = event.kind === "operator" || cause !== undefined;
+  return isAction ? atMs > reachedMs : atMs >= reachedMs;
 }
 
 function sameEvent(a: ClusterEvent, b: ClusterEvent): boolean {

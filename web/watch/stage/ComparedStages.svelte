@@ -87,6 +87,9 @@ const name = (event: ClusterEvent | null) =>
 .half + .half {
   border-left: 1px solid var(--line-strong);
 }
+.half :global(.matrix) {
+  padding-inline: var(--s-8);
+}
 header {
   padding: var(--s-12) var(--s-20) 0;
 }
