@@ -1,6 +1,7 @@
 <script lang="ts">
 // A text box that shows what was read: a labelled band beside each member's lines, and the other lines dimmed.
 // A textarea cannot style its lines, so the visible text is a copy behind it, which wraps in the same way.
+// A long text is too slow to wrap twice. The textarea shows it unwrapped, over empty rows with the bands and marks.
 import { LIMITS } from "#core/teaching/setup/cannot_tell.ts";
 import type { LabelledBand } from "./names.ts";
 
@@ -20,8 +21,9 @@ let box: HTMLTextAreaElement;
 
 const lines = $derived(value === "" || value.length > LIMITS.log ? [] : value.split("\n"));
 const isLong = $derived(value.length > LIMITS.characters || lines.length > LIMITS.lines);
-// A long text without members gets no copy, and the textarea shows it by itself.
+// A long text without members needs no rows.
 const rows = $derived(isLong && bands.length === 0 ? [] : rowsOf(lines));
+const longestLine = $derived(lines.reduce((longest, { length }) => Math.max(longest, length), 0));
 const firstUnread = $derived(rows.find(({ text, isPlain }) => isPlain && text.trim() !== ""));
 
 /** In a long text, which is mostly a log, the lines without a band or a mark share their rows. */
@@ -38,6 +40,10 @@ function rowsOf(texts: readonly string[]) {
   return found;
 }
 
+function copyOf(text: string): string {
+  return (isLong ? text.replace(/[^\n]+/g, " ") : text) || " ";
+}
+
 export function focus(): void {
   box.focus({ preventScroll: true });
 }
@@ -46,6 +52,7 @@ export function focus(): void {
 export function reveal(line: number): void {
   const row = scroller.querySelector<HTMLElement>(`[data-line="${line}"]`);
   if (row) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 3;
+  scroller.scrollLeft = 0;
 }
 
 /** Puts the caret at the start of the line. */
@@ -65,7 +72,10 @@ function oninput(): void {
 </script>
 
 <div class="scroller" bind:this={scroller}>
-  <div class="layers mono text-code relative">
+  <div
+    class="layers mono text-code relative"
+    class:unwrapped={isLong && rows.length > 0}
+    style:--longest-line="{Math.min(longestLine, LIMITS.line)}ch">
     <div aria-hidden="true" translate="no">
       {#each rows as row (row.line)}
         <div
@@ -76,7 +86,7 @@ function oninput(): void {
           class:first={row.band?.firstLine === row.line}
           data-line={row.line}>
           {#if row.band?.firstLine === row.line}<b class="label" data-band>{row.band.label}</b>
-          {:else if row === firstUnread}<b class="label">{unreadLabel}</b>{/if}<span>{row.text || " "}</span>
+          {:else if row === firstUnread}<b class="label">{unreadLabel}</b>{/if}<span>{copyOf(row.text)}</span>
         </div>
       {/each}
     </div>
@@ -191,6 +201,13 @@ textarea {
 .has-copy {
   overflow: hidden;
   color: transparent;
+}
+.unwrapped {
+  min-width: calc(var(--gutter) + var(--longest-line) + var(--s-16));
+}
+.unwrapped textarea {
+  color: var(--ink);
+  white-space: pre;
 }
 .has-copy::selection {
   background: color-mix(in srgb, var(--accent) 25%, transparent);
