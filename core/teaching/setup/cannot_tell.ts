@@ -12,6 +12,7 @@ export type DoubtKind =
   | "backslash" // A line may lack its backslash.
   | "unread" // A line that may matter is not understood.
   | "placeholder" // A value looks like `<your IP>` or `...`.
+  | "template" // A value looks like `{{ name }}`.
   | "file" // A command reads a file that is not pasted.
   | "pairing" // It is unclear which command reads which file.
   | "comment" // systemd and a shell read a variable differently.
@@ -31,7 +32,7 @@ export type DoubtKind =
   | "address" // The result depends on which addresses a machine has.
   | "discovery" // The result depends on what the discovery service or DNS answers.
   | "join" // A member joins a running cluster whose state is not shown.
-  | "data" // The log shows that members have data, which overrides some settings.
+  | "data" // The log shows that a member has data, which overrides some settings.
   | "timing" // The result depends on which member wins the election.
   | "twice" // One member appears twice.
   | "machines" // It is unclear whether two members share a machine.

@@ -1,55 +1,69 @@
 // Says which faults a doubt could change. Any other fault is certain, and is shown beside the doubt.
 
-import type { Doubt } from "./cannot_tell.ts";
+import type { Doubt, DoubtKind } from "./cannot_tell.ts";
 import type { Fault, FaultKind } from "./fault.ts";
 
-/** With these, etcd may start as something else than a member with a list. */
-const CHANGES_ALL = /^(?:proxy|version|force-new-cluster|config-file|discovery(?:-srv|-token|-endpoints)?)$/;
-/** The settings for a member's identity and addresses. */
-const PLACES_MEMBER = /^name$|^initial-cluster|-(?:peer|client)-urls$|^socket-reuse-port$/;
-const LIST = /^initial-cluster(?:-state)?$/;
+/** With these, etcd may not read its other settings. */
+const CHANGES_ALL = /^(?:version|config-file)$/;
+/** With these, etcd may start as something other than a member with a list. It validates its settings first. */
+const CHANGES_ROLE = /^(?:proxy|force-new-cluster|discovery(?:-srv|-token|-endpoints)?)$/;
+const IN_VALIDATION: readonly FaultKind[] = [
+  "noValue",
+  "strayWord",
+  "badValue",
+  "fileType",
+  "bindName",
+  "timeouts",
+];
+/** The settings that say which member runs where. */
+const PLACES_MEMBER = /^(?:name|initial-cluster|socket-reuse-port)$|-peer-urls$/;
+const STATE = /^initial-cluster-state$/;
 const NAME_AND_LIST = /^(?:name|initial-cluster)$/;
-const OWN_ENTRY = /^(?:name|initial-cluster(?:-state)?|initial-advertise-peer-urls)$/;
+const OWN_ENTRY = /^(?:name|initial-cluster(?:-state)?)$/;
 const CERTIFICATE = /(?:auto-tls|cert-file|key-file)$/;
 
-/** What a fault depends on besides its own flag. For any other kind, that is `PLACES_MEMBER`. */
-const INPUTS: Partial<Record<FaultKind, RegExp | null>> = {
-  notYaml: null,
-  unknownFlag: null,
-  badValue: null,
-  fileType: null,
-  setTwice: null,
-  bindName: null,
-  badList: null,
-  urlTwice: null,
+/** What a fault depends on besides its own flag. */
+const INPUTS: Partial<Record<FaultKind, RegExp>> = {
   timeouts: /^(?:heartbeat-interval|election-timeout)$/,
+  noClientUrl: /^listen-client-urls$/,
   noCertificate: CERTIFICATE,
   bareVariable: CERTIFICATE,
+  foreignAddress: /^initial-advertise-peer-urls$/,
+  portInUse: /^listen-|^socket-reuse-port$/,
   nameCommentedOut: NAME_AND_LIST,
   noName: NAME_AND_LIST,
   nameNotListed: NAME_AND_LIST,
+  defaultList: OWN_ENTRY,
   urlNotListed: OWN_ENTRY,
   walDir: /^(?:name|data-dir)$/,
-  token: LIST,
-  list: LIST,
-  notListening: OWN_ENTRY,
-  unservedUrl: /-urls$/,
+  noCluster: /^initial-cluster/,
+  joinList: /^initial-cluster/,
+  noList: STATE,
+  notExisting: NAME_AND_LIST,
+  token: STATE,
+  list: STATE,
+  notListening: PLACES_MEMBER,
 };
 
-/** These lie in names and syntax, so they do not depend on any variable's value. */
+const ABOUT_VALUE: readonly DoubtKind[] = ["variable", "placeholder", "template"];
+/** These lie in names and syntax, so they do not depend on any value. */
 const IN_SYNTAX: readonly FaultKind[] = ["notYaml", "unknownFlag", "setTwice"];
 const VARIES_BY_RELEASE: readonly FaultKind[] = ["unknownFlag", "fileType", "setTwice", "bindName"];
 
 export function isCertain(found: Pick<Fault, "kind" | "flag">, doubts: readonly Doubt[]): boolean {
-  const { [found.kind]: inputs = PLACES_MEMBER } = INPUTS;
+  const isInSyntax = IN_SYNTAX.includes(found.kind);
   return doubts.every(({ kind, flag }) => {
     if (kind === "release") return !VARIES_BY_RELEASE.includes(found.kind);
-    if (kind === "variable" && IN_SYNTAX.includes(found.kind)) return true;
-    return flag !== undefined && flag !== found.flag && !CHANGES_ALL.test(flag) && !inputs?.test(flag);
+    if (isInSyntax && ABOUT_VALUE.includes(kind)) return true;
+    if (flag === undefined || flag === found.flag || CHANGES_ALL.test(flag)) return false;
+    if (CHANGES_ROLE.test(flag)) return isInSyntax || IN_VALIDATION.includes(found.kind);
+    if (found.kind === "unservedUrl") return !flag.endsWith(found.flag.replace("listen", "advertise"));
+    return !INPUTS[found.kind]?.test(flag);
   });
 }
 
-/** Whether a doubt may stop a member, but cannot change which cluster it looks for, or where. */
+/** Whether it is still known which member runs where, so that the cluster's faults can be looked for. */
 export function isIncidental({ kind, flag }: Doubt): boolean {
-  return kind === "release" || (flag !== undefined && !CHANGES_ALL.test(flag) && !PLACES_MEMBER.test(flag));
+  if (flag === undefined) return kind === "release";
+  return ![CHANGES_ALL, CHANGES_ROLE, PLACES_MEMBER].some((flags) => flags.test(flag));
 }

@@ -13,14 +13,15 @@ import {
   type ClusterVerdict,
   type Fate,
   judgeCluster,
+  judgeUnplaced,
   noVerdict,
 } from "./cluster/judge_cluster.ts";
 import { couldChangeMember, doubtAbout } from "./cluster/outside_lines.ts";
-import { type Fault, fault, rankOf } from "./fault.ts";
+import { type Fault, fault, type FaultKind, rankOf } from "./fault.ts";
 import { hasAllFlags } from "./member/etcd_flags.ts";
 import { type Hosts, hostsOf } from "./member/hosts.ts";
 import { type JudgedMember, judgeMember } from "./member/judge_member.ts";
-import { INITIAL_CLUSTER } from "./member/member.ts";
+import { CLUSTER_TOKEN, INITIAL_CLUSTER, isJoining } from "./member/member.ts";
 import type { OutsideLine } from "./paste/outside_lines.ts";
 import { cutPaste } from "./paste/cut.ts";
 import type { Clue } from "./paste/logs.ts";
@@ -45,6 +46,9 @@ export interface Check extends Omit<ClusterVerdict, "fates"> {
 
 export type { CheckedMember };
 
+/** A doubt about any member can change these. */
+const CAUSED_BY_OTHERS: readonly FaultKind[] = ["portInUse", "sharedData", "noCluster", "joinList"];
+
 /** @param picked overrides the release that the text names. */
 export function checkPaste(text: string, picked: SetupRelease | null = null): Check {
   const cut = cutPaste(text);
@@ -56,7 +60,9 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   // Some doubts concern every member: omitted lines, a line that may change a member, and an unclear release.
   const riskyLines = cut.outsideLines.filter((line) => couldChangeMember(line, judged));
   const harmlessLines = cut.outsideLines.filter((line) => !riskyLines.includes(line));
-  const omissionDoubts = cut.doubts.filter(({ kind }) => kind === "placeholder");
+  const omissionDoubts = cut.doubts.filter(({ kind, subject }) =>
+    kind === "placeholder" || subject === "template"
+  );
   const sharedDoubts = [
     ...omissionDoubts,
     ...riskyLines.map(doubtAbout),
@@ -72,17 +78,19 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   const { surroundings } = cut;
   const { fates, ...ofCluster } = judged.length > 0 && doubts.every(isIncidental)
     ? judgeCluster(doubted, { ...context, surroundings })
-    : noVerdict(doubt("nothing"));
+    : { ...noVerdict(doubt("nothing")), fates: judgeUnplaced(doubted, context) };
 
   const onEmptyDisks = doubted.map((member, index) => {
+    const holds = (found: Fault) => {
+      const involved = CAUSED_BY_OTHERS.includes(found.kind) ? judged : [member];
+      return isCertain(found, [...involved.flatMap(effectiveDoubts), ...sharedDoubts]);
+    };
     const predicted = fates[index] ?? null;
-    // Of the faults between members, only this one rests on an incidental setting.
-    const isOpen = predicted?.fault?.kind === "sharedData" && !isCertain(predicted.fault, doubts);
-    const fate = isOpen ? null : predicted;
+    const fate = predicted?.fault && !holds(predicted.fault) ? null : predicted;
     const differs = fate
       ? null
       : certainDisagreement(member, { members: doubted, added: surroundings.added });
-    return withFate(member, { fate, differs: differs && isCertain(differs, sharedDoubts) ? differs : null });
+    return withFate(member, { fate, differs: differs && holds(differs) ? differs : null });
   });
   const { members, ...verdict } = withLoggedData({
     ...ofCluster,
@@ -120,6 +128,11 @@ function staysSound({ exit, warning, settings }: JudgedMember, riskyLines: reado
   const lacksOutsideSetting = riskyLines.some((line) => line.kind === "setting" && !settings.has(line.flag));
   const looksComplete = settings.has(INITIAL_CLUSTER) || !lacksOutsideSetting;
   return exit === null && warning === null && looksComplete;
+}
+
+/** A member that joins ignores its token. */
+function effectiveDoubts(member: JudgedMember): Doubt[] {
+  return member.doubts.filter(({ flag }) => flag !== CLUSTER_TOKEN || !isJoining(member));
 }
 
 function withDoubts(member: JudgedMember, doubts: readonly Doubt[]): JudgedMember {

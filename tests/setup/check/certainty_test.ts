@@ -2,13 +2,14 @@
 
 import assert from "node:assert/strict";
 import { envNameOf } from "#core/etcd/flags/flag_table.ts";
+import { memberIdFor } from "#core/member/wire/etcd_ids.ts";
 import { checkPaste, exits } from "#core/teaching/setup/check.ts";
 import { changesIdentity, correctionOf } from "#core/teaching/setup/correction/correction.ts";
 import { linesAt, markedLines } from "#core/teaching/setup/marks.ts";
 import { checkEn } from "#web/pages/setup/check/en.ts";
 import { reasonOf } from "#web/pages/setup/check/verdict.ts";
 import { summaryOf } from "./cases.ts";
-import { correctMembers, type Form, generatedPaste, WRITERS } from "./generated.ts";
+import { correctMembers, type Form, FORMS, generatedPaste, WRITERS } from "./generated.ts";
 
 const correct = (form: Form, count = 3) => WRITERS[form](correctMembers(form, count));
 const SHELL = correct("shell");
@@ -21,10 +22,13 @@ const SENTENCES = [
   "10.7.0.11 is also known as 10.9.0.1.",
   "Later I may add --trusted-ca-file=/etc/ca.pem",
 ];
-const SETTINGS = [["log-outputs", "/var/log/etcd.log"], ["auth-token", "jwt"], [
-  "log-level",
-  "$LEVEL",
-]] as const;
+const PLACEHOLDERS = ["<your value>", "{{ value | default('a') }}", "...", "***", "10.0.x.x"];
+const SETTINGS = [
+  ["log-outputs", "/var/log/etcd.log"],
+  ["auth-token", "jwt"],
+  ["log-level", "$LEVEL"],
+  ...PLACEHOLDERS.flatMap((value) => [["snapshot-count", value], ["trusted-ca-file", value]] as const),
+] as const;
 
 /** Adds the setting before each member's token, in the same syntax. */
 function withSetting(text: string, [flag, value]: readonly [string, string]): string {
@@ -45,8 +49,8 @@ Deno.test("an unrelated setting or sentence hides no fault of a generated paste"
     faultyCount += 1;
 
     const variants = [
-      ...SENTENCES.map((one) => `${text}\n${one}\n`),
-      ...SETTINGS.map((one) => withSetting(text, one)),
+      `${text}\n${SENTENCES[seed % SENTENCES.length]}\n`,
+      ...SETTINGS.filter((_, index) => index % 4 === seed % 4).map((one) => withSetting(text, one)),
     ];
     for (const [index, variant] of variants.entries()) {
       const shown = faultsOf(variant);
@@ -70,6 +74,82 @@ Deno.test("a doubt hides exactly the faults that it could change", () => {
   assert.deepEqual(faultsOf(text.replace("other", "$TOKEN")), ["", "", ""]);
   assert.deepEqual(faultsOf(text.replace("--name", "--proxy on --name")), ["", "", ""]);
   assert.deepEqual(faultsOf(`${text}\nsed -i s/other/trial/ start.sh`), ["", "", ""]);
+});
+
+Deno.test("a placeholder withholds the verdict, and hides only the faults that depend on its setting", () => {
+  const [list, token, state] = ["initial-cluster", "initial-cluster-token", "initial-cluster-state"];
+  const advertise = "initial-advertise-peer-urls";
+  // The fault, the setting that causes it, its value, and the other settings on which it depends.
+  const mistakes = [
+    ["token", token, "other", state],
+    ["nameNotListed", "name", "db", list],
+    ["urlNotListed", advertise, "http://10.7.0.9:1", "name", list, state],
+    ["timeouts", "heartbeat-interval", "100", "election-timeout"],
+    ["bindName", "listen-client-urls", "http://db:2379"],
+    ["notListening", "listen-peer-urls", "http://0.0.0.0:1", "name", list, advertise],
+    ["foreignAddress", "listen-client-urls", "http://10.7.0.11:2379", advertise],
+  ] as const;
+  const onOwnMachines = FORMS.filter((form) => form !== "procfile" && form !== "compose");
+  let turn = 0;
+  for (const [kind, flag, value, ...inputs] of mistakes) {
+    for (const open of Object.keys(correctMembers("shell", 1)[0]!)) {
+      const forms = kind === "notListening" || kind === "foreignAddress" ? onOwnMachines : FORMS;
+      const form = forms[turn++ % forms.length]!;
+      const members = correctMembers(form, 3);
+      Object.assign(members[2]!, {
+        [flag]: value,
+        [open]: PLACEHOLDERS[turn % PLACEHOLDERS.length],
+      });
+      const text = WRITERS[form](members);
+
+      const check = checkPaste(text);
+
+      assert.deepEqual([check.outcome, check.doubt?.flag], ["unknown", open], text);
+      assert.equal(check.members[2]!.fault?.kind === kind, ![flag, ...inputs].includes(open), text);
+    }
+  }
+});
+
+Deno.test("several open variables hide no other fault, but an open word or line does", () => {
+  const files = correct("environment").replace(/^[^#]*/, "").replace("trial", "other");
+  const adding = (lines: string) => faultsOf(files.replace("ETCD_DATA_DIR", `${lines}\n$&`))[0];
+
+  assert.equal(adding("ETCD_LOG_LEVEL=info # a\nETCD_METRICS=basic # b\nETCD_CORS=a b"), "token");
+  assert.equal(faultsOf(files.replace(/kv0=[^"]*/g, "{{ list }}"))[0], "token");
+  assert.equal(
+    faultsOf(files.replace(/ETCD_INITIAL_CLUSTER=.*\n/, "").replace('"kv1"', "<name>"))[0],
+    "noList",
+  );
+  assert.equal(faultsOf(files.replaceAll("new", "existing").replace('"kv1"', "<name>"))[0], "noCluster");
+  for (const open of ["...", "{{ more }}", "{% if a %}"]) {
+    assert.equal(adding(open), "");
+    assert.equal(faultsOf(SHELL.replace("trial", `other ${open}`))[0], "");
+  }
+});
+
+Deno.test("a log counts for the member that wrote it", () => {
+  const misnamed = SHELL.replace("--name kv0", "--name db0");
+  const idOf = (index: number) => memberIdFor([`http://10.7.0.1${index + 1}:2380`], "trial");
+  const restarts: ((name: string, id: string) => string)[] = [
+    (name) => `{"level":"info","member-initialized":true,"name":"${name}"}`,
+    (_, id) => `{"level":"info","msg":"restarting local member","local-member-id":"${id}"}`,
+    (name) => `Mar 03 09:12:40 ${name} etcd[911]: restarting member`,
+    (name) => `${name}-1  | ${logged("restarting local member")}`,
+  ];
+
+  for (const restart of restarts) {
+    assert.equal(checkPaste(misnamed + restart("db0", idOf(0))).doubt?.subject, "db0");
+    assert.equal(summaryOf(misnamed + restart("kv1", idOf(1))), "partly nameNotListed");
+  }
+  assert.equal(summaryOf(SHELL.replaceAll(" new", " existing") + restarts[0]!("kv1", "")), "unknown data");
+  for (
+    const message of [
+      `member ${idOf(0)} has already been bootstrapped`,
+      "server has been already initialized",
+    ]
+  ) {
+    assert.equal(summaryOf(misnamed + logged(message)), "partly nameNotListed");
+  }
 });
 
 Deno.test("members whose log shows data are not judged on empty disks", () => {

@@ -133,7 +133,9 @@ pageTest(
     const line = "Mar 03 09:12:40 kv0 etcd[911]: request cluster ID mismatch (got 1a want 2b)\n";
 
     await box.fill(files + line.repeat(4_000));
-    await expect(verdictOf(page)).toHaveText(/The log shows a cluster ID mismatch.*members have data/s);
+    await expect(verdictOf(page)).toHaveText(
+      /The log shows a cluster ID mismatch.*at least one member has data/s,
+    );
     assert.deepEqual(await bandsOf(page), ["kv0", "kv1", "kv2"]);
 
     await box.fill(FILES.replace("trial", "other") + line);

@@ -100,7 +100,7 @@ Deno.test("what could change the verdict and is not understood gives no verdict"
     ["variable", shell.replace("trial", "$TOKEN")],
     ["variable", shell.replace("kv0 ", "$(hostname) ")],
     ["variable", correct("unit").replace("kv0 ", "%H ")],
-    ["form", shell.replace("kv0 ", "{{ name }} ")],
+    ["template", shell.replace("kv0 ", "{{ name }} ")],
     ["placeholder", shell.replace("kv0 ", "<your name> ")],
     ["missing", shell.split("# machine 2")[0]!],
     ["twice", shell + shell.split("# machine 2")[1]],

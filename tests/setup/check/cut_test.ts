@@ -144,7 +144,7 @@ Deno.test("a refusal names the form", () => {
   const url = "http://10.7.0.11:2380";
   const forms = {
     "Kubernetes": CASES.find(({ file }) => file.includes("static-pods"))!.text,
-    "template": "ETCD_NAME={{ inventory_hostname }}\nETCD_LISTEN_PEER_URLS=http://{{ ip }}:2380",
+    "template": "ETCD_NAME={% include name %}\nETCD_LISTEN_PEER_URLS=http://{{ ip }}:2380",
     "Ansible": `- name: Start it\n  shell: etcd --listen-peer-urls ${url}`,
     "cloud-init": `#cloud-config\ncoreos:\n  etcd2:\n    listen-peer-urls: ${url}`,
     "Dockerfile": `FROM debian\nCMD etcd --listen-peer-urls ${url}`,

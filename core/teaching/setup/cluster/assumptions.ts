@@ -7,6 +7,7 @@ import type { Machines } from "./machines.ts";
 
 export type Assumption =
   | "data" // The data directories are empty.
+  | "otherData" // The data that a log shows is this cluster's, and the other directories are empty.
   | "firewall" // No firewall blocks the ports.
   | "addresses" // Each machine has the address that it advertises.
   | "oneMachine" // The members without an address of their own share a machine.

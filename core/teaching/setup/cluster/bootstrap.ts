@@ -131,7 +131,7 @@ function joinFault(joiner: Member, { configuration }: Cluster): Fault | null {
   return fault("joinList", { ...details, log: "unmatched member while checking PeerURLs" });
 }
 
-function noClusterFault(member: Member, clusters: readonly Cluster[]): Fault {
+export function noClusterFault(member: Member, clusters: readonly Cluster[]): Fault {
   const log = clusters.length === 0 ? "cannot fetch cluster info from peer urls" : "";
   return fault("noCluster", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE), log });
 }

@@ -17,6 +17,7 @@ import {
   usesDiscovery,
 } from "../member/member.ts";
 import type { AddedMember } from "../paste/surroundings.ts";
+import { hasUnresolved } from "../paste/traced.ts";
 import { configurationOf, isAdded } from "./bootstrap.ts";
 import { dialFault } from "./dialling.ts";
 import type { Machines } from "./machines.ts";
@@ -28,7 +29,7 @@ export function mostCommon(values: readonly string[]): string | undefined {
 }
 
 /** Is equal for two members if their lists have the same URLs, whatever the names and the order. */
-export function listKey(member: Member): string {
+function listKey(member: Member): string {
   return configurationOf(member).join(" ");
 }
 
@@ -38,43 +39,42 @@ interface Pasted {
   readonly added: readonly AddedMember[];
 }
 
-/** Why this member derives another cluster ID than the others. */
-export function disagreement(member: Member, { members, added }: Pasted): Fault | null {
+/** Why this member derives another cluster ID than the others. A setting that is in doubt is not compared. */
+export function disagreement(member: JudgedMember, { members, added }: Pasted): Fault | null {
   if (isJoining(member)) return null;
   if (isAdded(member, added)) {
     return fault("notExisting", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE) });
   }
   const founders = members.filter((one) => !isJoining(one) && !isAdded(one, added));
-  if (founders.length < 2) return null;
-  const ofList = { flag: INITIAL_CLUSTER, places: placesOf(member, INITIAL_CLUSTER) };
-  if (!member.settings.has(INITIAL_CLUSTER) && !usesDiscovery(member)) return fault("noList", ofList);
-  const commonList = mostCommon(founders.map(listKey));
-  if (listKey(member) !== commonList) {
-    const other = founders.find((one) => listKey(one) === commonList)?.list ?? "";
-    return fault("list", { ...ofList, value: member.list, other });
+  const difference = (kind: "list" | "token", flag: string) => {
+    const valueOf = (one: Member) => kind === "list" ? one.list : textOf(one, flag);
+    const keyOf = kind === "list" ? listKey : valueOf;
+    const known = founders.filter(({ doubts }) => isCertain({ kind, flag }, doubts));
+    const common = mostCommon(known.map(keyOf));
+    if (known.length < 2 || !known.includes(member) || keyOf(member) === common) return null;
+    const model = known.find((one) => keyOf(one) === common);
+    const places = placesOf(member, flag);
+    return fault(kind, { flag, value: valueOf(member), other: model ? valueOf(model) : "", places });
+  };
+  if (founders.length > 1 && !member.settings.has(INITIAL_CLUSTER) && !usesDiscovery(member)) {
+    return fault("noList", { flag: INITIAL_CLUSTER, places: placesOf(member, INITIAL_CLUSTER) });
   }
-  const token = textOf(member, CLUSTER_TOKEN);
-  const commonToken = mostCommon(founders.map((one) => textOf(one, CLUSTER_TOKEN)));
-  if (token === commonToken || isSet(member, "discovery")) return null;
-  return fault("token", {
-    flag: CLUSTER_TOKEN,
-    value: token,
-    other: commonToken ?? "",
-    places: placesOf(member, CLUSTER_TOKEN),
-  });
+  return difference("list", INITIAL_CLUSTER) ??
+    (isSet(member, "discovery") ? null : difference("token", CLUSTER_TOKEN));
 }
 
-/** Where the cluster cannot be judged, the members whose list and token are known can still be compared. */
-export function certainDisagreement(
-  member: JudgedMember,
-  { members, added }: Pasted,
-): Fault | null {
-  const known = members.filter((one) =>
-    isSet(one, INITIAL_CLUSTER) && isCertain({ kind: "token", flag: CLUSTER_TOKEN }, one.doubts)
+/** Where the cluster cannot be judged, the members that have a list, or are in one, can still be compared. */
+export function certainDisagreement(member: JudgedMember, { members, added }: Pasted): Fault | null {
+  const listing = members.filter((one) =>
+    isSet(one, INITIAL_CLUSTER) ||
+    members.some((other) => other !== one && (other.entries.has(one.name) || listsMember(other, one)))
   );
+  const haveOwnNames = new Set(members.map(({ name }) => name)).size === members.length;
+  const shareOpenList = haveOwnNames &&
+    members.every(({ list }) => list === member.list && hasUnresolved({ text: list }));
   // More members than any list has may be several clusters, or several attempts.
-  const isOneCluster = known.some(({ entries }) => entries.size >= members.length);
-  return isOneCluster && known.includes(member) ? disagreement(member, { members: known, added }) : null;
+  const isOneCluster = shareOpenList || listing.some(({ entries }) => entries.size >= members.length);
+  return isOneCluster && listing.includes(member) ? disagreement(member, { members: listing, added }) : null;
 }
 
 interface Network {

@@ -2,11 +2,11 @@
 // serves, waits for a quorum, or exits.
 
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { failsRegardlessOfPeers, type Fault } from "../fault.ts";
-import type { JudgedMember } from "../member/judge_member.ts";
-import { advertisedUrls, type Member } from "../member/member.ts";
+import { failsRegardlessOfPeers, type Fault, withoutLogLine } from "../fault.ts";
+import type { Context, JudgedMember } from "../member/judge_member.ts";
+import { advertisedUrls, isJoining, type Member } from "../member/member.ts";
 import { type Assumption, assumptionsOf } from "./assumptions.ts";
-import { bootstrap, type Cluster, hasQuorum } from "./bootstrap.ts";
+import { bootstrap, type Cluster, hasQuorum, noClusterFault } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
 import { type ClusterContext, withDiscoveredLists } from "./discovery.ts";
 import { isInProcessList, machinesOf, requireNoRepeats, requireProcfileOnOneMachine } from "./machines.ts";
@@ -63,6 +63,26 @@ export function noVerdict(why: Doubt): ClusterVerdict {
 export function judgeCluster(members: readonly JudgedMember[], context: ClusterContext): ClusterVerdict {
   const verdict = attempt(() => judge(withDiscoveredLists(members, context), context));
   return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
+}
+
+/** The exits that can be found although it is not known which member runs where. */
+export function judgeUnplaced(members: readonly JudgedMember[], { hosts }: Context): (Fate | null)[] {
+  const machines = machinesOf(members, hosts);
+  const exits = attempt(() => earlyExits(members, machines));
+  const hasNoFounder = members.every(isJoining) && missingFrom(members, members).length === 0;
+  return members.map((member) => {
+    const early = exits instanceof CannotTell ? undefined : exits.get(member);
+    const isSure = early?.kind === "foreignAddress" ||
+      (early?.kind !== "sameName" && isInProcessList(member));
+    const found = (isSure && early) || (hasNoFounder && noClusterFault(member, []));
+    if (!found || member.exit !== null) return null;
+    return {
+      state: "exits",
+      fault: withoutLogLine(found),
+      cluster: null,
+      machine: machines.machineByMember.get(member)!,
+    };
+  });
 }
 
 /** @throws CannotTell from each `require…`, where the paste leaves open what runs on which machine. */

@@ -2,7 +2,8 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import { hasHost, type Hosts, isLocal, resolved } from "../member/hosts.ts";
-import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
+import { isolatedContainer, type Member, textOf, URL_FLAGS } from "../member/member.ts";
+import { hasUnresolved } from "../paste/traced.ts";
 
 export interface Machines {
   readonly hosts: Hosts;
@@ -58,7 +59,9 @@ export function isInProcessList({ launch }: Member): boolean {
 
 /** @throws CannotTell if nothing shows where the member runs: no address, no list of processes, and no listed peer. */
 export function requireOneMachine(member: Member, { machineByMember }: Machines): void {
-  const isStated = machineByMember.get(member) !== "" || isInProcessList(member) || member.entries.size > 1;
+  const mayHaveAddress = URL_FLAGS.some((flag) => hasUnresolved({ text: textOf(member, flag) }));
+  const isStated = machineByMember.get(member) !== "" || isInProcessList(member) ||
+    (member.entries.size > 1 && !mayHaveAddress);
   if (!isStated) throw new CannotTell("machines", member.name, member.launch.span.from);
 }
 

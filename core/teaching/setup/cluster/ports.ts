@@ -19,6 +19,7 @@ import {
 import { type Listener, listenersOf, portFault } from "../member/refusals.ts";
 import { endpointsOf } from "../member/values.ts";
 import type { PublishedPort } from "../paste/launch.ts";
+import { hasPlaceholder } from "../paste/placeholders.ts";
 import { isInProcessList, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
 
 /** Docker gives containers addresses from 172.17 to 172.31 unless it is told otherwise. */
@@ -148,7 +149,7 @@ function dataFault({ member, neighbours, machines }: Start): Fault | null {
   requireOneMachine(member, machines);
   const places = placesOf(member, "data-dir");
   // Commands in separate terminals may run in separate folders.
-  if (!path.startsWith("/") && !isInProcessList(member)) {
+  if (hasPlaceholder(path) || (!path.startsWith("/") && !isInProcessList(member))) {
     throw new CannotTell("setting", "data-dir", places[0]);
   }
   return fault("sharedData", { flag: "data-dir", value: dataDirOf(member), other: holder.name, places });

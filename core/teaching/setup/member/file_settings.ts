@@ -2,7 +2,7 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ConfigFile } from "../paste/launch.ts";
-import { hasUnresolved, startOf, type Traced, untraced } from "../paste/traced.ts";
+import { join, startOf, type Traced, untraced } from "../paste/traced.ts";
 import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
 import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
 
@@ -66,10 +66,7 @@ const YAML_TYPES = {
  */
 export function yamlTypeOf({ flag, type, node }: FileSetting, at: number): YamlNode["kind"] {
   const expected = LIST_VALUED_FLAGS.includes(flag) ? "list" : YAML_TYPES[type];
-  const isUnknown = scalarsOf(node).some(hasUnresolved);
-  if (node.kind !== expected && (LOOSELY_TYPED.includes(flag) || isUnknown)) {
-    throw new CannotTell("setting", flag, at);
-  }
+  if (node.kind !== expected && LOOSELY_TYPED.includes(flag)) throw new CannotTell("setting", flag, at);
   return expected;
 }
 
@@ -79,7 +76,7 @@ const MAY_BE_EMPTY = ["initial-cluster-token", "initial-cluster"];
 /** The value as its flag would have it; null if the file leaves the default. */
 export function fileValueOf({ flag, type, node }: FileSetting): Traced | null {
   if (node.kind === "map") return null;
-  if (node.kind === "list") return untraced(scalarsOf(node).map(({ text }) => text).join());
+  if (node.kind === "list") return join(scalarsOf(node), ",");
   if (node.text === "" && !MAY_BE_EMPTY.includes(flag)) return null;
   if (node.kind === "string" || YAML_TYPES[type] === "string") return node;
   // YAML has other ways to write a value, such as `yes` and `0x10`.

@@ -3,14 +3,14 @@
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { isCertain, isIncidental } from "../certainty.ts";
+import { isCertain } from "../certainty.ts";
 import { type Fault, fault, type FaultKind, needsEmptyDisk, opensPorts, withoutLogLine } from "../fault.ts";
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
 import { type Member, memberOf, usesDiscovery } from "./member.ts";
-import { listenerWarning, unservedUrlWarning } from "./listeners.ts";
-import { listFault } from "./own_entry.ts";
+import { listenerWarning, UNSERVED_URL_CHECKS } from "./listeners.ts";
+import { listFault, repeatedUrlFault } from "./own_entry.ts";
 import { CONFIG_CHECKS, ownPortFault, walFault } from "./refusals.ts";
 import { readSettings } from "./settings.ts";
 import { unmodelledDoubts } from "./unmodelled.ts";
@@ -41,7 +41,7 @@ const SOUND: Judgement = { exit: null, warning: null, doubts: [] };
 export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const { settings, faults, doubts, ignored } = readSettings(launch, context.release);
   const member = memberOf(launch, settings);
-  const readingDoubts = launch.doubt ? [launch.doubt, ...doubts] : doubts;
+  const readingDoubts = [launch.doubt ?? [], launch.variableDoubts ?? [], doubts].flat();
   let judgement = judge(member, { ...context, faults, readingDoubts });
   judgement = doubtIfFlotillaMayAccept(judgement, launch);
   judgement = doubtIfImageMayAddSetting(judgement, launch);
@@ -73,11 +73,9 @@ function judge(
   doubts.push(...unmodelledDoubts(member, release));
   // With discovery, the list of members comes from the others, so it is checked with the cluster.
   const hasList = !usesDiscovery(member);
-  const refusal = hasList ? firstCertain(listFault, walFault) : firstCertain(walFault);
+  const refusal = hasList ? firstCertain(listFault, repeatedUrlFault, walFault) : firstCertain(walFault);
   const exit = likelierFault(refusal, firstCertain(ownPortFault));
-  const warning = hasList
-    ? firstCertain(listenerWarning, unservedUrlWarning)
-    : firstCertain(unservedUrlWarning);
+  const warning = (hasList ? firstCertain(listenerWarning) : null) ?? firstCertain(...UNSERVED_URL_CHECKS);
   return { exit, warning, doubts };
 }
 
@@ -133,6 +131,8 @@ export function lacksName({ form, starter, env }: Launch): boolean {
 function blameLostFlags(judgement: Judgement, launch: Launch): Judgement {
   if (launch.cutAt === undefined) return judgement;
   const at = launch.cutAt - 1;
-  if (!judgement.doubts.every(isIncidental)) return { ...SOUND, doubts: [doubt("backslash", "", at)] };
+  if (!isCertain({ kind: "lostFlags", flag: "" }, judgement.doubts)) {
+    return { ...SOUND, doubts: [doubt("backslash", "", at)] };
+  }
   return { ...judgement, warning: fault("lostFlags", { places: [at] }) };
 }

@@ -38,22 +38,19 @@ export function notListening(member: Member, { url }: Endpoint): Fault {
   return fault("notListening", { flag: LISTEN_PEER, value: url, other: textOf(member, LISTEN_PEER), places });
 }
 
-/** Warns of the first advertised URL, for peers or for clients, that leads to no listener. */
-export function unservedUrlWarning(member: Member, hosts: Hosts): Fault | null {
-  for (const advertiseFlag of ADVERTISE_FLAGS) {
-    const flag = advertiseFlag === ADVERTISE_PEER ? LISTEN_PEER : LISTEN_CLIENT;
-    const listeners = member.urls[flag];
-    // etcd derives the default URL from such a listener. (UpdateDefaultClusterFromName)
-    if (!member.settings.has(advertiseFlag) && listeners[0]?.host === "0.0.0.0") continue;
-    const unserved = member.urls[advertiseFlag].find((url) =>
-      !listeners.some((listener) => leadsTo(listener, { url, member, hosts }))
-    );
-    if (unserved === undefined) continue;
-    const places = placesOf(member, flag, advertiseFlag);
-    return fault("unservedUrl", { flag, value: unserved.url, other: textOf(member, flag), places });
-  }
-  return null;
-}
+/** For peers and for clients: each warns of the first advertised URL that leads to no listener. */
+export const UNSERVED_URL_CHECKS = ADVERTISE_FLAGS.map((advertiseFlag) => (member: Member, hosts: Hosts) => {
+  const flag = advertiseFlag === ADVERTISE_PEER ? LISTEN_PEER : LISTEN_CLIENT;
+  const listeners = member.urls[flag];
+  // etcd derives the default URL from such a listener. (UpdateDefaultClusterFromName)
+  if (!member.settings.has(advertiseFlag) && listeners[0]?.host === "0.0.0.0") return null;
+  const unserved = member.urls[advertiseFlag].find((url) =>
+    !listeners.some((listener) => leadsTo(listener, { url, member, hosts }))
+  );
+  if (unserved === undefined) return null;
+  const places = placesOf(member, flag, advertiseFlag);
+  return fault("unservedUrl", { flag, value: unserved.url, other: textOf(member, flag), places });
+});
 
 function leadsTo(
   listener: Endpoint,

@@ -33,6 +33,12 @@ export function listFault(member: Member, hosts: Hosts): Fault | null {
   }
   if (!member.entries.has(member.name)) return nameFault(member);
   if (!isJoining(member) && !advertisesListedUrls(member, hosts)) return urlFault(member);
+  return repeatedUrlFault(member);
+}
+
+export function repeatedUrlFault(member: Member): Fault | null {
+  const places = placesOf(member, INITIAL_CLUSTER);
+  const urls = [...member.entries.values()].flat();
   const repeated = urls.find((url, index) => urls.indexOf(url) < index);
   if (!repeated) return null;
   return fault("urlTwice", { flag: INITIAL_CLUSTER, value: repeated, places, log: "has duplicate url" });

@@ -5,10 +5,10 @@
 import { envNameOf, FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { visible } from "#core/etcd/flags/stray_characters.ts";
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
-import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
+import { attempt, CannotTell, type Doubt } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
 import { type ConfigFile, type Environment, flagOfVariable, type Launch } from "../paste/launch.ts";
-import { placeholderIn } from "../paste/placeholders.ts";
+import { hasPlaceholder } from "../paste/placeholders.ts";
 import {
   hasUnresolved,
   requireResolved,
@@ -172,8 +172,9 @@ class SettingsReader {
       return;
     }
     if (node.kind === "null") return;
-    const expected = yamlTypeOf({ flag, type, node }, at);
     const value = fileValueOf({ flag, type, node });
+    // An unresolved value may have any type.
+    const expected = value && hasUnresolved(value) ? node.kind : yamlTypeOf({ flag, type, node }, at);
     if (node.kind === expected) {
       if (value !== null) this.#set({ flag, type }, { source: "file", value, at });
       return;
@@ -186,20 +187,17 @@ class SettingsReader {
   /** Records the setting even if its value is invalid or in doubt. */
   #set({ flag, type }: TypedFlag, setting: Setting): void {
     this.settings.set(flag, setting);
-    const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value);
+    const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value) &&
+      !hasPlaceholder(setting.value.text);
     if (!isUnknownPath) this.#tried(() => this.#checkValue({ flag, type }, setting), flag);
   }
 
   #checkValue({ flag, type }: TypedFlag, setting: Setting): void {
     const { value, at } = setting;
     const text = requireResolved(value);
-    const placeholder = placeholderIn(value);
     const lacksRequiredUrls = type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag);
-    if (placeholder !== undefined) {
-      this.doubts.push({ ...placeholder, flag });
-    } else if (lacksRequiredUrls) {
-      this.doubts.push({ ...doubt("setting", flag, at), flag });
-    } else if (!isValid({ flag, type, text }, at)) {
+    if (lacksRequiredUrls) throw new CannotTell("setting", flag, at);
+    if (!isValid({ flag, type, text }, at)) {
       const log = badValueLog({ flag, type }, setting);
       const places = [at, startOf(value)];
       this.faults.push(fault("badValue", { flag, value: text, other: type, places, log }));
@@ -232,7 +230,7 @@ const UNIT_DIRECTIVE = /^\w+=/;
 function strayWordFault(word: Traced, previous: Traced | undefined): Fault {
   const value = requireResolved(word);
   const at = startOf(word);
-  if (UNREAD_WORD.test(value) || placeholderIn(word)) throw new CannotTell("unread", value, at);
+  if (UNREAD_WORD.test(value)) throw new CannotTell("unread", value, at);
   // A directive such as `Restart=always` gets here through the backslash on the line before it.
   const isDirective = UNIT_DIRECTIVE.test(value);
   const shownAt = isDirective ? (previous?.written?.to ?? at) - 1 : at;

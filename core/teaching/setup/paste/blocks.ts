@@ -27,6 +27,7 @@ import {
   linesOf,
 } from "./lines.ts";
 import { formBegunBy } from "./other_forms.ts";
+import { omissionIn, withPlaceholdersMarked } from "./placeholders.ts";
 import { endOf, join, slice, type Span, startOf, type Traced, trim } from "./traced.ts";
 
 export type BlockKind =
@@ -55,7 +56,7 @@ export interface Block {
   readonly host: string;
   /** The number of its paragraph. Blank lines, comments and prose separate the paragraphs. */
   readonly paragraph: number;
-  /** Set if one of its boundaries is unclear. */
+  /** Set if one of its boundaries is unclear, or if lines are left out. */
   readonly doubt: Doubt | undefined;
 }
 
@@ -82,13 +83,15 @@ export function blocksOf(paste: Traced, isHashPrompt: boolean): Block[] {
     for (const [index, found] of foundBlocks.entries()) {
       const { kind, host = "", doubt } = found;
       if (index > 0 || isCommentary(found)) paragraph += 1;
+      const written = join(found.lines, "\n");
+      const text = isCommentary(found) ? written : withPlaceholdersMarked(written);
       blocks.push({
         kind,
-        text: join(found.lines, "\n"),
+        text,
         span: spanOf(found, lines),
         host,
         paragraph,
-        doubt,
+        doubt: omissionIn(text) ?? doubt,
       });
       at = found.end;
     }

@@ -165,7 +165,7 @@ class Service {
     const env = new Map<string, Variable>();
     const bareVariables: Traced[] = [];
     const takeFromShell = (name: Traced) => {
-      const variable = this.#shell.variables.get(name.text);
+      const variable = this.#shell.variables.get(requireResolved(name));
       if (variable) env.set(name.text, variable);
       else bareVariables.push(name);
     };

@@ -23,8 +23,8 @@ export function configFileOf(source: Traced): ConfigFile {
 
 /** Everything up to the first colon or equals sign. */
 const KEY = String.raw`[^:：=]+[:：=]\s*`;
-/** The start of a quoted string, a list or a block scalar. */
-const OPENING_MARK = String.raw`["'[>|]`;
+/** The start of a quoted string, a list, a block scalar or an unresolved value. */
+const OPENING_MARK = String.raw`["'[>|\uffff]`;
 /** One word, and at most a comment after it. */
 const SINGLE_WORD = String.raw`[!-~]*\s*(?:#.*)?$`;
 const URL_START = String.raw`\S+://`;

@@ -7,7 +7,8 @@ import type { Doubt } from "../cannot_tell.ts";
 import { promptOf } from "./command_lines.ts";
 import { boundariesOf, type Entry } from "./file_boundaries.ts";
 import { commentedOutIn, dedented, indentOf, isBlank, isComment, isFence, isSeparator } from "./lines.ts";
-import { startOf, type Traced } from "./traced.ts";
+import { withPlaceholdersMarked } from "./placeholders.ts";
+import { startOf, type Traced, untraced } from "./traced.ts";
 import { hasOpenQuote, withoutQuotesAndComments } from "./words.ts";
 
 export interface FileLines {
@@ -97,7 +98,8 @@ const MORE_OF_VALUE = /^(?!ETCD_).*["',]/;
 /** Whether the line only assigns a variable, as opposed to `NAME=db1 etcd …`. */
 export function isVariable(line: string): boolean {
   if (!ASSIGNMENT.test(line)) return false;
-  return PLAIN_ETCD_VARIABLE.test(line) || !SHELL_SYNTAX.test(withoutQuotesAndComments(line));
+  const { text } = withPlaceholdersMarked(untraced(line));
+  return PLAIN_ETCD_VARIABLE.test(text) || !SHELL_SYNTAX.test(withoutQuotesAndComments(text));
 }
 
 export function variableFilesAt(lines: readonly Traced[], at: number): FileLines[] {

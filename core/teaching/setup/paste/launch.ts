@@ -40,6 +40,8 @@ export interface Launch {
   readonly commentedOut?: readonly CommentedOut[];
   /** Set if the text does not show all that etcd gets. */
   readonly doubt?: Doubt | undefined;
+  /** Each of these leaves only one variable open. */
+  readonly variableDoubts?: readonly Doubt[];
 }
 
 /** A file of variables or YAML, before it is known which command reads it. */
@@ -175,7 +177,7 @@ export function isEtcdVariable(name: string): boolean {
 
 /** Such as `--listen-peer-urls http://…` or `initial-cluster: $PEERS`. */
 const FLAG_WITH_URLS =
-  /(?:initial|listen|advertise)-[a-z-]{1,30}["']?[=:： ]\s{0,9}["']?[^\s:]{0,80}(?::\/\/|\$|\{\{)/;
+  /(?:initial|listen|advertise)-[a-z-]{1,30}["']?[=:： ]\s{0,9}["']?[^\s:]{0,80}(?::\/\/|\$|\{\{|\uffff)/;
 /** Such as `ETCD_NAME=` or `ETCD_INITIAL_CLUSTER:`. */
 const IDENTIFYING_VARIABLE = /\bETCD_(?:NAME|INITIAL_|LISTEN_|ADVERTISE_|DISCOVERY)\w{0,30}["']?\s?[=:]/;
 

@@ -20,13 +20,15 @@ const CLUES = {
   noName: /lookup \S.{0,400}no such host/,
   blocked: /dial tcp \S+ (?:connect: no route to host|i\/o timeout)/,
   refused: /dial tcp \S+ (?:connect|getsockopt): connection refused/,
-  restarted: /restarting (?:local )?member|already (?:been )?initialized|"member-initialized": ?true/,
+  // "Already initialized" shows no data: etcd also logs it after a first start that failed.
+  restarted: /restarting (?:local )?member|"member-initialized": ?true/,
 } as const;
 
 export type ClueKind = keyof typeof CLUES;
 
 export interface Clue {
   readonly kind: ClueKind;
+  readonly line: string;
   readonly at: number;
 }
 
@@ -46,7 +48,7 @@ export function isLogLine(line: string): boolean {
 
 export interface Log {
   readonly lines: readonly string[];
-  /** The first line of each kind, and the most telling kind first. */
+  /** The most telling kind first. */
   readonly clues: readonly Clue[];
   /** Where it names etcd's release. */
   readonly releaseHints: readonly Traced[];
@@ -90,8 +92,8 @@ export function withoutLog(text: string): { readonly paste: Traced; readonly log
     }
   }
   const clues = (Object.keys(CLUES) as ClueKind[]).flatMap((kind) => {
-    const first = logLines.find(({ line }) => CLUES[kind].test(line));
-    return first ? [{ kind, at: first.at }] : [];
+    const telling = logLines.filter(({ line }) => CLUES[kind].test(line));
+    return telling.map((found) => ({ ...found, kind }));
   });
   return {
     paste: join(kept),

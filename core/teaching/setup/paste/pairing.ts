@@ -4,7 +4,7 @@
 import { attemptWithinLimits, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import type { ExpansionBudget } from "./budget.ts";
 import { configFileOf } from "./config_file.ts";
-import { shellVariables, systemdVariables } from "./environment_file.ts";
+import { systemdVariables } from "./environment_file.ts";
 import { memberFiles } from "./excerpts.ts";
 import {
   baseName,
@@ -16,6 +16,7 @@ import {
   unreadableLaunch,
 } from "./launch.ts";
 import type { Reading } from "./reader.ts";
+import { Shell } from "./shell.ts";
 import { type Span, startOf } from "./traced.ts";
 
 /** The units of etcd's packages read these. */
@@ -125,16 +126,16 @@ function launchOfFile(file: PastedFile, budget: ExpansionBudget): Launch {
   const env = systemdVariables(file.text);
   const launch = { form: "environment", span: file.span, paths: [file.path], args: [], env } as const;
   if (file.doubt !== undefined || PACKAGED_FILES.includes(file.path)) return { ...launch, doubt: file.doubt };
-  const inShell = shellVariables(file.text, budget);
+  const shell = new Shell(budget);
+  shell.run(file.text, { command() {}, file() {} });
   const differing = [...env.values()].filter(({ name, value }) =>
-    isEtcdVariable(name.text) && inShell.get(name.text)?.value.text !== value.text
+    isEtcdVariable(name.text) && shell.variables.get(name.text)?.value.text !== value.text
   );
-  const doubts = differing.map(({ name }) => ({
+  const variableDoubts = differing.map(({ name }) => ({
     ...doubt("comment", name.text, startOf(name)),
     flag: flagOfVariable(name.text),
   }));
-  // A launch has one doubt. If that stands for several, it is not confined to one setting.
-  return { ...launch, doubt: doubts.length > 1 ? { ...doubts[0]!, flag: undefined } : doubts[0] };
+  return { ...launch, variableDoubts };
 }
 
 function withConfigFiles(readers: readonly Launch[], files: readonly PastedFile[]): Launch[] {

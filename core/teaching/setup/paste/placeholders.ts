@@ -1,30 +1,42 @@
 // Finds templates, redacted addresses and omitted lines, which hide what etcd would really get.
 
 import { type Doubt, doubt } from "../cannot_tell.ts";
-import type { Traced } from "./traced.ts";
+import { matches, replace, startOf, type Traced, unresolved, withoutUnresolvedMarks } from "./traced.ts";
 
-/** The start of `{{ name }}` or `{% if … %}`. */
-const TEMPLATE = /\{\{|\{%/;
 const PLACEHOLDERS = [
+  /\{\{(?:.{0,200}?\}\})?|\{%(?:.{0,200}?%\})?/, // {{ name }} or {% for … %}
   /(?<!<)<\p{L}[\p{L}\w .-]{0,30}>/u, // <your IP>, but not the here-document in `cat <<EOF > file`
-  /\bx{1,3}\.x{1,3}\b|\.x{1,3}:/i, // 10.0.x.x
-  /\*\*\*/,
-  /\.\.\.|…/,
+  /\bx{1,3}\.x{1,3}\b|\.x{1,3}(?=:)/, // 10.0.x.x
+  /\*{3,}|\.{3,}|…/,
 ];
-const COMMENT = /(?<!\S)#.*/g;
+const COMMENT = /(?<!\S)#.*/;
+const COMMENT_OR_PLACEHOLDER = new RegExp(
+  [COMMENT, ...PLACEHOLDERS].map(({ source }) => source).join("|"),
+  "giu",
+);
 
-export function placeholderIn({ text, at }: Traced): Doubt | undefined {
-  // Blanks replace each comment, so that the offsets of the other characters stay the same.
-  const code = text.replace(COMMENT, (comment) => " ".repeat(comment.length));
-  const template = TEMPLATE.exec(code);
-  if (template !== null) return doubt("form", "template", at[template.index]);
-  const found = PLACEHOLDERS.map((pattern) => pattern.exec(code)).find((match) => match !== null);
-  return found && doubt("placeholder", found[0], at[found.index]);
+/** Makes each placeholder an unresolved part of its word, so that it leaves only its own setting open. */
+export function withPlaceholdersMarked(code: Traced): Traced {
+  return replace(
+    code,
+    COMMENT_OR_PLACEHOLDER,
+    (found) => found.text.startsWith("#") ? found : unresolved(found),
+  );
+}
+
+export function hasPlaceholder(value: string): boolean {
+  return withoutUnresolvedMarks(value).search(COMMENT_OR_PLACEHOLDER) >= 0;
 }
 
 const ONLY_DOTS = /^[.…]+$/;
+/** A template's own line, or its condition around a flag. */
+const TEMPLATE_LINE = /^\{%|^\{\{.*\}\}$|^[^#]*?\{%-? ?(?:if|else).{0,200}\s(?:--|\\$)/;
 
-/** A line of dots, which stands for lines that were left out. */
-export function isOmission(line: string): boolean {
-  return ONLY_DOTS.test(line);
+/** Finds a line that stands for other lines, and so could hold any setting. */
+export function omissionIn(code: Traced): Doubt | undefined {
+  for (const line of matches(code, /\S.*/g)) {
+    const written = withoutUnresolvedMarks(line.text).trim();
+    if (ONLY_DOTS.test(written)) return doubt("placeholder", written, startOf(line));
+    if (TEMPLATE_LINE.test(written)) return doubt("form", "template", startOf(line));
+  }
 }

@@ -16,7 +16,6 @@ import {
   unreadableStarter,
 } from "./launch.ts";
 import { formBegunBy } from "./other_forms.ts";
-import { isOmission, placeholderIn } from "./placeholders.ts";
 import { Shell } from "./shell.ts";
 import { matches, type Span, startOf, type Traced } from "./traced.ts";
 import { unitStarter } from "./unit.ts";
@@ -132,7 +131,7 @@ class Reader {
     for (const [index, block] of blocks.entries()) {
       const failure = attemptWithinLimits(() => this.#readBlock(block, depth));
       if (failure instanceof CannotTell) this.#recordFailure(block, failure.doubt);
-      if (isOmission(block.text.text)) this.#recordOmission(block, [blocks[index - 1], blocks[index + 1]]);
+      if (block.kind === "prose") this.#recordOmission(block, [blocks[index - 1], blocks[index + 1]]);
       this.#path = this.#pathAfter(block);
       if (block.kind !== "shell" && block.kind !== "comment") this.#previous = null;
       if (block.kind === "separator") this.#isAfterSeparator = true;
@@ -162,15 +161,15 @@ class Reader {
   }
 
   /** An unreadable block with etcd's settings becomes a member with a doubt. Any other block is skipped. */
-  #recordFailure({ text, span }: Block, failure: Doubt): void {
+  #recordFailure({ text, span, doubt }: Block, failure: Doubt): void {
     const isMember = hasSetting(text.text) || RUNS_ETCD.test(text.text) || failure.kind === "image";
-    if (isMember) this.#reading.starters.push(unreadableStarter(span, placeholderIn(text) ?? failure));
+    if (isMember) this.#reading.starters.push(unreadableStarter(span, doubt ?? failure));
   }
 
   /** Dots next to a member's settings stand for more of them. */
-  #recordOmission({ text }: Block, neighbours: readonly (Block | undefined)[]): void {
+  #recordOmission({ doubt }: Block, neighbours: readonly (Block | undefined)[]): void {
     const touchesSettings = neighbours.some((one) => one && !isCommentary(one) && hasSetting(one.text.text));
-    if (touchesSettings) this.#reading.doubts.push(doubt("placeholder", text.text, startOf(text)));
+    if (doubt && touchesSettings) this.#reading.doubts.push(doubt);
   }
 
   /** Returns the path that this block announces for the next file, as in "# /etc/default/etcd" or `vi etcd.conf`. */
@@ -191,7 +190,7 @@ class Reader {
 
   #addFile(files: PastedFile[], { text, span, doubt }: Block): void {
     const isAfterSeparator = this.#isAfterSeparator;
-    files.push({ text, span, path: this.#path, isAfterSeparator, doubt: placeholderIn(text) ?? doubt });
+    files.push({ text, span, path: this.#path, isAfterSeparator, doubt });
     this.#isAfterSeparator = false;
     checkLimit("members", files.length / FILES_PER_MEMBER_MAX);
   }
@@ -216,7 +215,7 @@ class Reader {
     const form = block.kind === "procfile" ? "procfile" : "shell";
     const starters = startersOf({ words, env }, { form, span, host, budget: this.#shell.budget });
     if (starters.length > 0) {
-      this.#addStarters(starters, placeholderIn(block.text));
+      this.#addStarters(starters, block.doubt);
       this.#previous = { block, end: words.at(-1)!.written?.to ?? span.to };
       return;
     }
@@ -266,7 +265,7 @@ class Reader {
   #readUnit(block: Block): void {
     const starter = unitStarter(block, this.#shell.budget);
     if (starter === null) this.#reading.otherPrograms.push(block.span);
-    else this.#addStarters([starter], placeholderIn(block.text) ?? block.doubt);
+    else this.#addStarters([starter], block.doubt);
   }
 
   #readOtherForm({ text, span }: Block): void {

@@ -1,10 +1,10 @@
 // Traced text remembers the offset in the pasted text of each of its characters. A value keeps these offsets
 // through quotes, variables and aliases, so that a fault can be marked and corrected where it was written.
 //
-// A part of a value may be unresolved, such as `$HOST` in a paste that never sets HOST. That part stays in the
-// text between two marks, and raises a doubt only if a result depends on it.
+// A part of a value may be unresolved, such as `$HOST` in a paste that never sets HOST, or `<your IP>`. That part
+// stays in the text between two marks, and raises a doubt only if a result depends on it.
 
-import { CannotTell } from "../cannot_tell.ts";
+import { CannotTell, type DoubtKind } from "../cannot_tell.ts";
 
 export interface Traced {
   readonly text: string;
@@ -22,13 +22,11 @@ export interface Span {
 
 /** Encloses an expansion whose value the paste does not give. It is a noncharacter, so no text needs it. */
 const UNRESOLVED_MARK = "\uffff";
-/** A `$(…)` in a here-document is read twice, so marks may be nested. */
+const MARKS = /\uffff/g;
 const AFTER_MARK = /(?<=\uffff)[^\uffff]+/g;
-/** Replaces each blank in an unresolved part, so that `$(hostname -s)` stays one word for the next parser. */
-const BLANK_IN_UNRESOLVED = "\ufffe";
-/** Follows the `$` of an unresolved variable, so that the next parser does not expand it. */
-const INERT_MARK = "\ufdd0";
-const DOLLAR_OF_VARIABLE = /\$(?=[\w{])/g;
+/** In an unresolved part, a noncharacter stands in for each of these, so that the next parser sees one plain word. */
+const SYNTAX = " \t\n$`\\\"'<>{}()[]|&;#*%,:=.…";
+const FIRST_STAND_IN = 0xfdd0;
 
 /** What shells, systemd and YAML skip. Unlike JavaScript, they keep a no-break space. */
 const BLANKS = " \t\r\n";
@@ -125,9 +123,12 @@ export function endOf({ at }: Traced): number {
 
 /** Marks an expansion, such as `$HOST`, whose value the paste does not give. */
 export function unresolved(source: Traced): Traced {
-  const oneWord = { text: source.text.replace(/\s/g, BLANK_IN_UNRESOLVED), at: source.at };
-  const inert = replace(oneWord, DOLLAR_OF_VARIABLE, (dollar) => join([dollar, untraced(INERT_MARK)]));
-  return join([untraced(UNRESOLVED_MARK), inert, untraced(UNRESOLVED_MARK)]);
+  const { text, at } = replace(source, MARKS, () => untraced(""));
+  const inert = text.replace(
+    /\W/g,
+    (sign) => SYNTAX.includes(sign) ? String.fromCharCode(FIRST_STAND_IN + SYNTAX.indexOf(sign)) : sign,
+  );
+  return join([untraced(UNRESOLVED_MARK), { text: inert, at }, untraced(UNRESOLVED_MARK)]);
 }
 
 export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
@@ -140,10 +141,20 @@ export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
  */
 export function requireResolved(traced: Traced): string {
   if (!hasUnresolved(traced)) return traced.text;
-  const [expansion = traced] = matches(traced, AFTER_MARK);
-  throw new CannotTell("variable", withoutUnresolvedMarks(expansion.text), startOf(expansion));
+  const [part = traced] = matches(traced, AFTER_MARK);
+  const written = withoutUnresolvedMarks(part.text);
+  if (written.startsWith("{%")) throw new CannotTell("form", "template", startOf(part));
+  throw new CannotTell(kindOfUnresolved(written), written, startOf(part));
+}
+
+function kindOfUnresolved(written: string): DoubtKind {
+  if (written.startsWith("{{")) return "template";
+  return /^(?:[<.…]|\*\*|x+\.)/i.test(written) ? "placeholder" : "variable";
 }
 
 export function withoutUnresolvedMarks(text: string): string {
-  return text.replaceAll(UNRESOLVED_MARK, "").replaceAll(INERT_MARK, "").replaceAll(BLANK_IN_UNRESOLVED, " ");
+  return text.replace(MARKS, "").replace(
+    /\W/g,
+    (sign) => SYNTAX[sign.charCodeAt(0) - FIRST_STAND_IN] ?? sign,
+  );
 }

@@ -46,12 +46,15 @@ const doubts: Record<DoubtKind, (subject: string) => string> = {
   command: (program) => `the \`${program}\` command on the marked line may change a member.`,
   unit: () =>
     "`ETCD_NAME` is not set here, but Debian’s unit sets it to the host name. Paste the unit too, or set the name.",
-  data: () =>
-    "the log shows that members have data. Such a member ignores the list, the token and the state.",
+  data: (name) =>
+    `the log shows that ${
+      name || "at least one member"
+    } has data. Such a member ignores the list, the token and the state.`,
   defaultRoute: () =>
     "without `initial-advertise-peer-urls`, etcd advertises the address of its default route, which is not in the text.",
   unread: () => "the marked line may change the result, and this check does not understand it.",
   placeholder: (text) => `\`${text}\` looks like a placeholder.`,
+  template: (text) => `\`${text}\` is left for a template to fill in.`,
   file: (path) => `\`${path}\` is needed, and is not in the text.`,
   pairing: () => "the text does not show which command reads which file.",
   comment: (name) => `systemd and a shell read \`${name}\` differently. Paste the unit too.`,
@@ -390,6 +393,7 @@ export const checkEn = {
   assumed: (items: readonly string[]) => `Assumed, not checked: ${items.join("; ")}.`,
   assumptions: {
     data: "data directories are empty and writable",
+    otherData: "the data that the log shows is this cluster’s, and the other data directories are empty",
     firewall: "firewalls are open",
     addresses: "each machine has the address that it advertises",
     oneMachine: "members without an address of their own share one machine",

@@ -226,11 +226,13 @@ export const checkZh: CheckStrings = {
     command: (program) => `标出的 \`${program}\` 命令可能改变某个成员。`,
     unit: () =>
       "这里没有设置 `ETCD_NAME`，但 Debian 的 unit 文件会把它设为主机名。请把 unit 文件也贴上，或写明名字。",
-    data: () => "日志显示成员已有数据。有数据的成员会忽略列表、令牌和状态。",
+    data: (name) =>
+      `日志显示${name ? ` ${name} ` : "至少有一个成员"}已有数据。有数据的成员会忽略列表、令牌和状态。`,
     defaultRoute: () =>
       "没有设置 `initial-advertise-peer-urls` 时，etcd 会公布默认路由的地址，而文本里没有这个地址。",
     unread: () => "标出的行可能影响结果，而这项检查读不懂它。",
     placeholder: (text) => `\`${text}\` 像是占位符。`,
+    template: (text) => `\`${text}\` 的值要由模板填入。`,
     file: (path) => `还需要 \`${path}\`，文本里没有。`,
     pairing: () => "看不出哪条命令读取哪个文件。",
     comment: (name) => `systemd 和 shell 对 \`${name}\` 的解析不同，请把 unit 文件也贴上。`,
@@ -342,6 +344,7 @@ export const checkZh: CheckStrings = {
   assumed: (items) => `以下是假设，未经检查：${items.join("；")}。`,
   assumptions: {
     data: "数据目录为空且可写",
+    otherData: "日志显示的数据属于这个集群，其余数据目录为空",
     firewall: "防火墙已放行",
     addresses: "每台机器都拥有它公布的地址",
     oneMachine: "没有独立地址的成员在同一台机器上",
