@@ -47,18 +47,29 @@ export interface Start {
 
 export function bootstrap(start: Start): Bootstrap {
   const founders = start.running.filter((member) => !isJoining(member));
-  let state: Bootstrap = { clusters: foundedBy(founders, start), exits: new Map() };
-  for (const addition of start.added) state = afterAddition(state, { addition, start });
+  const clusters = foundedBy(founders, start);
+  const exits = new Map<Member, Fault>();
+  // Each `member add` runs on the first cluster, and then the member that it announces starts.
+  for (const addition of start.added) {
+    const grown = withAddition(clusters[0], addition);
+    clusters[0] = grown;
+    const joiner = start.running.find((member) => isJoining(member) && isAdded(member, [addition]));
+    if (joiner === undefined) continue;
+    const isConnected = start.partitions.get(joiner) === start.partitions.get(grown.running[0]!);
+    if (!isConnected) throw new CannotTell("join", joiner.name, placeOf(joiner, INITIAL_CLUSTER));
+    const refusal = joinFault(joiner, grown);
+    if (refusal !== null) exits.set(joiner, refusal);
+    else clusters[0] = { ...grown, running: [...grown.running, joiner] };
+  }
 
-  const mayHaveCluster = state.clusters.some(hasQuorum) || start.isIncomplete;
+  const mayHaveCluster = clusters.some(hasQuorum) || start.isIncomplete;
   const neverAdded = start.running.filter((member) => isJoining(member) && !isAdded(member, start.added));
-  const exits = new Map(state.exits);
   for (const member of neverAdded) {
     // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
     if (mayHaveCluster) throw new CannotTell("join", member.name, placeOf(member, CLUSTER_STATE));
-    exits.set(member, noClusterFault(member, state.clusters));
+    exits.set(member, noClusterFault(member, clusters));
   }
-  return { clusters: state.clusters, exits };
+  return { clusters, exits };
 }
 
 export function hasQuorum({ running, configuration }: Cluster): boolean {
@@ -93,28 +104,13 @@ function foundedBy(founders: readonly Member[], { partitions }: Start): Cluster[
   });
 }
 
-/** Runs `member add` on the first cluster, and then starts the member that it announces. */
-function afterAddition(
-  { clusters, exits }: Bootstrap,
-  { addition, start }: { addition: AddedMember; start: Start },
-): Bootstrap {
-  const [asked, ...others] = clusters;
+function withAddition(asked: Cluster | undefined, addition: AddedMember): Cluster {
   const urls = addition.peerUrls.toSorted().join();
   // etcd refuses to add a member twice, or while another one is absent.
   const isAccepted = asked !== undefined && asked.running.length === asked.configuration.length &&
     !asked.configuration.includes(urls);
   if (!isAccepted) throw new CannotTell("join", "", addition.at);
-
-  const grown = { ...asked, configuration: [...asked.configuration, urls].sort() };
-  const joiner = start.running.find((member) => isJoining(member) && isAdded(member, [addition]));
-  if (joiner === undefined) return { clusters: [grown, ...others], exits };
-  const isConnected = start.partitions.get(joiner) === start.partitions.get(asked.running[0]!);
-  if (!isConnected) throw new CannotTell("join", joiner.name, placeOf(joiner, INITIAL_CLUSTER));
-  const refusal = joinFault(joiner, grown);
-  if (refusal !== null) {
-    return { clusters: [grown, ...others], exits: new Map([...exits, [joiner, refusal]]) };
-  }
-  return { clusters: [{ ...grown, running: [...grown.running, joiner] }, ...others], exits };
+  return { ...asked, configuration: [...asked.configuration, urls].sort() };
 }
 
 /** The joiner's list must be the cluster's configuration. (membership.ValidateClusterAndAssignIDs) */

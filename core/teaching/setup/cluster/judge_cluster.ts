@@ -9,7 +9,13 @@ import { type Assumption, assumptionsOf } from "./assumptions.ts";
 import { bootstrap, type Cluster, hasQuorum, noClusterFault } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
 import { type ClusterContext, withDiscoveredLists } from "./discovery.ts";
-import { isInProcessList, machinesOf, requireNoRepeats, requireProcfileOnOneMachine } from "./machines.ts";
+import {
+  isInProcessList,
+  type Machines,
+  machinesOf,
+  requireNoRepeats,
+  requireProcfileOnOneMachine,
+} from "./machines.ts";
 import { ownAddressDoubt, requireOneAddressEach } from "./own_addresses.ts";
 import { partitionsOf } from "./partitions.ts";
 import { earlyExits } from "./ports.ts";
@@ -75,13 +81,7 @@ export function judgeUnplaced(members: readonly JudgedMember[], { hosts }: Conte
     const isSure = early?.kind === "foreignAddress" ||
       (early?.kind !== "sameName" && isInProcessList(member));
     const found = (isSure && early) || (hasNoFounder && noClusterFault(member, []));
-    if (!found || member.exit !== null) return null;
-    return {
-      state: "exits",
-      fault: withoutLogLine(found),
-      cluster: null,
-      machine: machines.machineByMember.get(member)!,
-    };
+    return found && member.exit === null ? exitOf(member, withoutLogLine(found), machines) : null;
   });
 }
 
@@ -97,25 +97,22 @@ function judge(members: readonly JudgedMember[], { surroundings, hosts }: Cluste
   const exits = earlyExits(members, machines);
   const started = members.filter((member) => !exits.has(member));
   const missing = missingFrom(members, started);
-  const exitOf = (member: Member, fault = exits.get(member)): Fate | null =>
-    fault ? { state: "exits", fault, cluster: null, machine: machines.machineByMember.get(member)! } : null;
   const fates = attempt(() => {
     const partitions = partitionsOf(started, machines);
     const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
     const running = formed.clusters.flatMap((cluster) => cluster.running);
     return members.map((member): Fate => {
       const cluster = formed.clusters.find((one) => one.running.includes(member));
-      if (cluster === undefined) return exitOf(member, formed.exits.get(member))!;
+      if (cluster === undefined) {
+        return exitOf(member, formed.exits.get(member) ?? exits.get(member), machines)!;
+      }
       const fault = disagreement(member, { members, added }) ?? unreachability(member, { running, machines });
       const machine = machines.machineByMember.get(member)!;
       return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
     });
   });
   if (fates instanceof CannotTell) {
-    return {
-      ...noVerdict(fates.doubt),
-      fates: members.map((one) => exitOf(one)),
-    };
+    return { ...noVerdict(fates.doubt), fates: members.map((one) => exitOf(one, exits.get(one), machines)) };
   }
 
   const outcome = outcomeOf(fates);
@@ -132,6 +129,10 @@ function judge(members: readonly JudgedMember[], { surroundings, hosts }: Cluste
   }
   if (holdsWithoutMissing(verdict, members)) return { ...verdict, assumptions: [...assumptions, "absent"] };
   return { ...verdict, outcome: "unknown", doubt: doubt("missing") };
+}
+
+function exitOf(member: Member, fault: Fault | undefined, { machineByMember }: Machines): Fate | null {
+  return fault ? { state: "exits", fault, cluster: null, machine: machineByMember.get(member)! } : null;
 }
 
 /** The names in `initial-cluster` that match no pasted member, by name or by URL. */

@@ -30,20 +30,17 @@ export function correctionOf(
   picked: SetupRelease | null = null,
 ): Correction | null {
   if (check.culprits.length === 0 || isOverriddenByData(check)) return null;
-  let best: { text: string; evidence: Evidence; check: Check } | null = null;
+  let best: Correction | null = null;
+  let toBeat = check;
+  const needsEmptyData = changesIdentity(check);
   for (const [candidate, evidence] of candidatesFor(text, check)) {
     const after = checkPaste(candidate, picked);
-    if (!isHarmless(check, after) || !getsFurther(best?.check ?? check, after)) continue;
-    best = { text: candidate, evidence, check: after };
+    if (!isHarmless(check, after) || !getsFurther(toBeat, after)) continue;
+    best = { text: candidate, evidence, newListeners: newListeners(check, after), needsEmptyData };
+    toBeat = after;
     if (after.culprits.length === 0) break;
   }
-  if (best === null) return null;
-  return {
-    text: best.text,
-    evidence: best.evidence,
-    newListeners: newListeners(check, best.check),
-    needsEmptyData: changesIdentity(check),
-  };
+  return best;
 }
 
 /** A member that ran with one of these has stored another cluster, or another URL for itself. */

@@ -5,7 +5,7 @@ import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { type Check, type CheckedMember, exits, serves } from "../check.ts";
 import { FAULT_KINDS, rankOf } from "../fault.ts";
 import { isLocal, isWildcard } from "../member/hosts.ts";
-import { ADVERTISE_FLAGS, LISTEN_FLAGS, type Member } from "../member/member.ts";
+import { LISTEN_FLAGS, type Member, URL_FLAGS } from "../member/member.ts";
 
 export function isHarmless(before: Check, after: Check): boolean {
   // "missing" only says that some listed members are not pasted, which shows once the pasted ones start.
@@ -28,7 +28,7 @@ export function isHarmless(before: Check, after: Check): boolean {
 
 /** No address becomes loopback, and no TLS is lost. A member that ran also keeps every URL that it had. */
 function staysReachable(old: CheckedMember, corrected: Member): boolean {
-  const given = [...ADVERTISE_FLAGS, ...LISTEN_FLAGS].filter((flag) => old.settings.has(flag));
+  const given = URL_FLAGS.filter((flag) => old.settings.has(flag));
   return given.every((flag) => {
     const before = old.urls[flag];
     const after = corrected.urls[flag];
@@ -62,34 +62,20 @@ export function newListeners(before: Check, after: Check): string[] {
   });
 }
 
-/** How far a start gets. More is better in each field. */
-interface Progress {
-  /** The size of the largest cluster that serves. */
-  readonly servingCount: number;
-  readonly runningCount: number;
-  /** How late the first fault comes. */
-  readonly faultRank: number;
-}
-
 /** Among members that all run, one fault is no better than another. */
 const RANK_WITHOUT_EXIT = FAULT_KINDS.length;
 const RANK_WITHOUT_FAULT = RANK_WITHOUT_EXIT + 1;
 
-export function getsFurther(before: Check, after: Check): boolean {
-  const old = progressOf(before);
-  const corrected = progressOf(after);
-  if (corrected.servingCount !== old.servingCount) return corrected.servingCount > old.servingCount;
-  if (corrected.runningCount !== old.runningCount) return corrected.runningCount > old.runningCount;
-  return corrected.faultRank > old.faultRank;
-}
+/** In order of weight: the largest cluster that serves, the members that run, and how late the first fault comes. */
+const MEASURES: readonly ((check: Check) => number)[] = [
+  ({ members }) => Math.max(0, ...members.filter(serves).map(({ fate }) => fate!.cluster!.running.length)),
+  ({ members }) => members.filter((member) => !exits(member)).length,
+  ({ culprits }) => faultRankOf(culprits[0]),
+];
 
-function progressOf({ members, culprits }: Check): Progress {
-  const clusterSizes = members.filter(serves).map(({ fate }) => fate!.cluster!.running.length);
-  return {
-    servingCount: Math.max(0, ...clusterSizes),
-    runningCount: members.filter((member) => !exits(member)).length,
-    faultRank: faultRankOf(culprits[0]),
-  };
+export function getsFurther(before: Check, after: Check): boolean {
+  const gains = MEASURES.map((measure) => measure(after) - measure(before));
+  return (gains.find((gain) => gain !== 0) ?? 0) > 0;
 }
 
 function faultRankOf(culprit: CheckedMember | undefined): number {

@@ -4,7 +4,7 @@
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import { isCertain } from "../certainty.ts";
-import { type Fault, fault, type FaultKind, needsEmptyDisk, opensPorts, withoutLogLine } from "../fault.ts";
+import { type Fault, fault, type FaultKind, opensPorts, withoutLogLine } from "../fault.ts";
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
@@ -43,9 +43,11 @@ export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const member = memberOf(launch, settings);
   const readingDoubts = [launch.doubt ?? [], launch.variableDoubts ?? [], doubts].flat();
   let judgement = judge(member, { ...context, faults, readingDoubts });
-  judgement = doubtIfFlotillaMayAccept(judgement, launch);
-  judgement = doubtIfImageMayAddSetting(judgement, launch);
-  judgement = doubtIfUnitMayAddName(judgement, launch);
+  const excuse = judgement.exit && excuseFor(judgement.exit, launch);
+  if (excuse) {
+    const warning = excuse.kind === "unit" ? judgement.warning : null;
+    judgement = { exit: null, warning, doubts: [...judgement.doubts, excuse] };
+  }
   judgement = blameLostFlags(judgement, launch);
   return { ...member, ...judgement, readingFaults: faults, ignored };
 }
@@ -89,37 +91,23 @@ export function likelierFault(refusal: Fault | null, atPort: Fault | null): Faul
   return atPort === null ? refusal : withoutLogLine(refusal);
 }
 
-/** Flotilla's member accepts more than etcd does before it opens a port. */
-function doubtIfFlotillaMayAccept(judgement: Judgement, { isFlotilla }: Launch): Judgement {
-  const { exit } = judgement;
-  if (!isFlotilla || exit === null || opensPorts(exit)) return judgement;
-  return {
-    ...SOUND,
-    doubts: [...judgement.doubts, doubt("setting", exit.flag || exit.value, exit.places[0])],
-  };
-}
-
 /** The faults that an added setting would fix. */
 const ABSENCES: readonly FaultKind[] = ["noClientUrl", "noCertificate", "noName", "defaultList"];
-
-function doubtIfImageMayAddSetting(judgement: Judgement, { container }: Launch): Judgement {
-  const lacksSetting = judgement.exit !== null && ABSENCES.includes(judgement.exit.kind);
-  if (!lacksSetting || !container?.mayAddSettings) return judgement;
-  return {
-    ...SOUND,
-    doubts: [...judgement.doubts, doubt("image", container.image.text, startOf(container.image))],
-  };
-}
-
 /** Debian's unit sets `ETCD_NAME` to the host name before it reads this file. */
 const DEBIAN_FILE = "/etc/default/etcd";
 
-function doubtIfUnitMayAddName(judgement: Judgement, launch: Launch): Judgement {
-  const { exit, doubts } = judgement;
-  if (exit === null || !lacksName(launch) || !needsEmptyDisk(exit)) return judgement;
+/** Why the member may start despite this fault, through something that the paste does not show. */
+function excuseFor(exit: Fault, launch: Launch): Doubt | null {
+  const { isFlotilla, container, paths } = launch;
+  // Flotilla's member accepts more than etcd does before it opens a port.
+  if (isFlotilla && !opensPorts(exit)) return doubt("setting", exit.flag || exit.value, exit.places[0]);
+  if (container?.mayAddSettings && ABSENCES.includes(exit.kind)) {
+    return doubt("image", container.image.text, startOf(container.image));
+  }
   const unitDoubt = { ...doubt("unit", "", exit.places[0]), flag: "name" };
-  if (!launch.paths?.includes(DEBIAN_FILE) || isCertain(exit, [unitDoubt])) return judgement;
-  return { ...judgement, exit: null, doubts: [...doubts, unitDoubt] };
+  return lacksName(launch) && paths?.includes(DEBIAN_FILE) && !isCertain(exit, [unitDoubt])
+    ? unitDoubt
+    : null;
 }
 
 /** Whether a file of variables has no name, and the unit that reads it is not pasted. */

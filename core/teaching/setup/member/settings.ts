@@ -48,8 +48,7 @@ export function readSettings(launch: Launch, release: SetupRelease): ReadSetting
   reader.readFlags(launch.args);
   if (launch.file === undefined) reader.readVariables(launch.env);
   else reader.readFile(launch.file, launch.env);
-  const { settings, faults, doubts, ignored } = reader;
-  return { settings, faults, doubts, ignored };
+  return reader;
 }
 
 /** `--name`, `-name` or `--name=`. */
@@ -121,7 +120,7 @@ class SettingsReader {
     const valueInWord = hasEqualsSign ? slice(word, head.length) : untraced("true");
     const value = isOneWord ? valueInWord : lastWord;
     const whole = lastWord.written && { from: at, to: lastWord.written.to };
-    this.#set({ flag, type }, { source: "flag", value, at, whole });
+    this.#tried(() => this.#set({ flag, type }, { source: "flag", value, at, whole }), flag);
     return isOneWord ? 1 : 2;
   }
 
@@ -189,10 +188,7 @@ class SettingsReader {
     this.settings.set(flag, setting);
     const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value) &&
       !hasPlaceholder(setting.value.text);
-    if (!isUnknownPath) this.#tried(() => this.#checkValue({ flag, type }, setting), flag);
-  }
-
-  #checkValue({ flag, type }: TypedFlag, setting: Setting): void {
+    if (isUnknownPath) return;
     const { value, at } = setting;
     const text = requireResolved(value);
     const lacksRequiredUrls = type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag);

@@ -5,7 +5,7 @@ import { CannotTell, checkLimit } from "../cannot_tell.ts";
 import { dockerRun } from "./docker.ts";
 import {
   baseName,
-  isEtcd,
+  ETCD_PROGRAM,
   type Launch,
   type Origin,
   type Starter,
@@ -30,7 +30,7 @@ export function startersOf(command: Command, origin: Origin): Starter[] {
   checkLimit("nesting", depth, startOf(program));
   const inside = { ...origin, depth: depth + 1 };
   const name = baseName(program.text);
-  if (isEtcd(program.text)) return memberStarters({ args, env, isFlotilla: false }, origin);
+  if (ETCD_PROGRAM.test(program.text)) return memberStarters({ args, env, isFlotilla: false }, origin);
   if (name === "flotilla" && args[0]?.text === "member") {
     return memberStarters({ args: args.slice(1), env, isFlotilla: true }, origin);
   }
@@ -58,7 +58,6 @@ function scriptStarters({ words: [option, script], env }: Command, origin: Origi
   const starters: Starter[] = [];
   const isValid = new Shell(origin.budget, env).run(script, {
     command: (words, scriptEnv) => starters.push(...startersOf({ words, env: scriptEnv }, origin)),
-    file() {},
   });
   if (!isValid && !hasUnresolved(script)) throw new CannotTell("syntax", "shell", startOf(script));
   return starters;

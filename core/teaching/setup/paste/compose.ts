@@ -4,16 +4,9 @@
 import { attemptWithinLimits, CannotTell } from "../cannot_tell.ts";
 import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
-import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
+import { commandOf, environmentOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
 import { shellVariables } from "./environment_file.ts";
-import {
-  type Container,
-  type Environment,
-  hasSetting,
-  type Starter,
-  unreadableStarter,
-  type Variable,
-} from "./launch.ts";
+import { type Container, type Environment, hasSetting, type Starter, unreadableStarter } from "./launch.ts";
 import type { Shell } from "./shell.ts";
 import {
   endOf,
@@ -28,7 +21,7 @@ import {
   unresolved,
   untraced,
 } from "./traced.ts";
-import { assignmentIn, quotedWords } from "./words.ts";
+import { quotedWords } from "./words.ts";
 import { childOf, scalarsOf, type YamlMap, type YamlNode } from "./yaml_tree.ts";
 
 /** These keys change which containers run, or how they find each other. The check does not model them. */
@@ -162,23 +155,13 @@ class Service {
   /** `environment` is a list of `NAME=value`, or a map. A name without a value takes the one that the shell has. */
   #environment() {
     const node = this.#child("environment");
-    const env = new Map<string, Variable>();
-    const bareVariables: Traced[] = [];
-    const takeFromShell = (name: Traced) => {
-      const variable = this.#shell.variables.get(requireResolved(name));
-      if (variable) env.set(name.text, variable);
-      else bareVariables.push(name);
-    };
-    for (const word of this.#values("environment")) {
-      const variable = assignmentIn(word);
-      if (variable) env.set(variable.name.text, variable);
-      else takeFromShell(word);
-    }
-    const mapEntries = node?.kind === "map" ? node.entries : [];
-    for (const [name, entry] of mapEntries) {
-      const [value] = scalarsOf(entry.node);
-      if (value) env.set(name, { name: entry.key, value: this.#interpolated(value) });
-      else takeFromShell(entry.key);
+    const entries = node?.kind === "map" ? [...node.entries.values()] : [];
+    const namesAlone = entries.filter((entry) => entry.node.kind === "null").map(({ key }) => key);
+    const words = [...this.#values("environment"), ...namesAlone];
+    const { env, bareVariables } = environmentOf(words, this.#shell.variables);
+    for (const { key } of entries) {
+      const [value] = this.#values(key.text, node);
+      if (value) env.set(key.text, { name: key, value });
     }
     return { env, bareVariables };
   }

@@ -1,8 +1,9 @@
 // The rules that `docker run` and Compose share: what an image runs, and how published ports and volumes are written.
 
 import { CannotTell } from "../cannot_tell.ts";
-import type { Container, PublishedPort } from "./launch.ts";
+import type { Container, Environment, PublishedPort, Variable } from "./launch.ts";
 import { requireResolved, startOf, type Traced, untraced } from "./traced.ts";
+import { assignmentIn } from "./words.ts";
 
 /** Such as `quay.io/coreos/etcd:v3.5.30` or `etcd-arm64`. */
 export const ETCD_IMAGE = /(?:^|\/)etcd(?:-a\w+64)?(?:[:@]|$)/;
@@ -35,6 +36,18 @@ export function commandOf({ image, entrypoint, command }: ContainerCommand): rea
   // An image such as `$IMAGE` may be etcd's.
   requireResolved(image);
   return [];
+}
+
+/** Reads words such as `NAME=value`. A name alone takes the shell's value, and is "bare" if the shell has none. */
+export function environmentOf(words: readonly Traced[], shellEnv: Environment) {
+  const env = new Map<string, Variable>();
+  const bareVariables: Traced[] = [];
+  for (const word of words) {
+    const variable = assignmentIn(word) ?? shellEnv.get(requireResolved(word));
+    if (variable) env.set(variable.name.text, variable);
+    else bareVariables.push(word);
+  }
+  return { env, bareVariables };
 }
 
 // The parts of `[ADDRESS:][OUTER:]INNER[/tcp]`. Both ports may be ranges: `127.0.0.1:2379-2380:2379-2380`.

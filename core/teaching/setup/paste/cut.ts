@@ -31,16 +31,7 @@ export interface Cut {
 
 export function cutPaste(text: string): Cut {
   const cut = attempt(() => cutWithinLimits(text));
-  if (!(cut instanceof CannotTell)) return cut;
-  const surroundings = surroundingsOf({ remarks: [], commands: [], releaseHints: [] });
-  return {
-    launches: [],
-    shared: [],
-    outsideLines: [],
-    surroundings,
-    log: { lines: [], clues: [], releaseHints: [] },
-    doubts: [cut.doubt],
-  };
+  return cut instanceof CannotTell ? { ...cutWithinLimits(""), doubts: [cut.doubt] } : cut;
 }
 
 /** Such as `cat > etcd.conf <<EOF`. */

@@ -1,18 +1,10 @@
 // Reads a `docker run` command that starts etcd: its options, its container, and the command inside it.
 
 import { CannotTell } from "../cannot_tell.ts";
-import { commandOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
+import { commandOf, environmentOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
 import { dockerVariables } from "./environment_file.ts";
-import {
-  type Container,
-  type Environment,
-  hasSetting,
-  type Origin,
-  type Starter,
-  type Variable,
-} from "./launch.ts";
+import { type Container, type Environment, hasSetting, type Origin, type Starter } from "./launch.ts";
 import { requireResolved, slice, startOf, type Traced, untraced } from "./traced.ts";
-import { assignmentIn } from "./words.ts";
 import type { Command } from "./wrappers.ts";
 
 /** Options without a value, such as `-dit` and `--rm`. */
@@ -56,7 +48,7 @@ export function dockerRun({ args, shellEnv, origin, startersOf }: DockerRun): St
   if (image === undefined || !mentionsEtcd) return [];
 
   const words = commandOf({ image, entrypoint: valuesOf(options, "entrypoint"), command });
-  const { env, bareVariables } = environmentOf(options, shellEnv);
+  const { env, bareVariables } = environmentOf(valuesOf(options, "env"), shellEnv);
   const runsEtcd = startersOf({ words, env }, origin).length > 0;
   if (!runsEtcd) return [];
   const unread = options.find(({ name }) => !READ_OPTIONS.includes(name) && !HARMLESS_OPTION.test(name));
@@ -75,18 +67,6 @@ export function dockerRun({ args, shellEnv, origin, startersOf }: DockerRun): St
       return starters.flatMap((starter) => starter.start(null));
     },
   }];
-}
-
-/** Reads each `-e`. A bare variable is an `-e NAME` for which the shell has no value either. */
-function environmentOf(options: readonly Option[], shellEnv: Environment) {
-  const env = new Map<string, Variable>();
-  const bareVariables: Traced[] = [];
-  for (const word of valuesOf(options, "env")) {
-    const variable = assignmentIn(word) ?? shellEnv.get(requireResolved(word));
-    if (variable) env.set(variable.name.text, variable);
-    else bareVariables.push(word);
-  }
-  return { env, bareVariables };
 }
 
 /** The options end at the image, which is the first operand. */

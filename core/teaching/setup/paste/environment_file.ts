@@ -89,8 +89,6 @@ export function shellVariables(file: Traced, budget: ExpansionBudget): Environme
     command([program]) {
       throw new CannotTell("syntax", "shell", startOf(program!));
     },
-    // A here-document that writes a file sets no variable.
-    file() {},
   });
   if (!isValid) throw new CannotTell("syntax", "shell", startOf(file));
   return shell.variables;

@@ -30,7 +30,6 @@ export function memberFiles(files: readonly PastedFile[], isRead: boolean): Past
 }
 
 /** @param largestSize the number of settings in the largest file of the paste. */
-
 function isExcerpt(file: PastedFile, largestSize: number): boolean {
   const flags = flagsIn(file);
   const hasUrls = [...flags].some((flag) => flag.endsWith("-urls"));

@@ -148,12 +148,7 @@ export function baseName(path: string): string {
 }
 
 /** Such as `etcd`, `/usr/bin/etcd` or `C:\etcd.exe`. */
-const ETCD_PROGRAM = /(?:^|[/\\])etcd(?:\.exe)?$/;
-
-export function isEtcd(program: string): boolean {
-  return ETCD_PROGRAM.test(program);
-}
-
+export const ETCD_PROGRAM = /(?:^|[/\\])etcd(?:\.exe)?$/;
 const PROXY_SUBCOMMANDS = ["grpc-proxy", "gateway"];
 /** `--version`, `--help` or `-h`, each with one hyphen or two. */
 const PRINTS_AND_EXITS = /^--?(?:version|help|h)$/;

@@ -127,7 +127,7 @@ function launchOfFile(file: PastedFile, budget: ExpansionBudget): Launch {
   const launch = { form: "environment", span: file.span, paths: [file.path], args: [], env } as const;
   if (file.doubt !== undefined || PACKAGED_FILES.includes(file.path)) return { ...launch, doubt: file.doubt };
   const shell = new Shell(budget);
-  shell.run(file.text, { command() {}, file() {} });
+  shell.run(file.text);
   const differing = [...env.values()].filter(({ name, value }) =>
     isEtcdVariable(name.text) && shell.variables.get(name.text)?.value.text !== value.text
   );
@@ -145,12 +145,10 @@ function withConfigFiles(readers: readonly Launch[], files: readonly PastedFile[
       return { ...reader, doubt: reader.doubt ?? absent };
     });
   }
-  const unpairedLaunches = () => files.flatMap((file) => launchesOfConfigFile({ file }));
-  if (readers.length === 0) return unpairedLaunches();
   // The file replaces every flag, so outside containers it does not matter which of many commands reads it.
   const hasContainers = readers.some(({ container }) => container !== undefined);
   const canBePaired = readers.length === 1 || readers.length === files.length;
-  if (!hasContainers && !canBePaired) return unpairedLaunches();
+  if (!hasContainers && !canBePaired) return files.flatMap((file) => launchesOfConfigFile({ file }));
   const pairs = paired({ readers, files, pathsOf: (launch) => [configPathOf(launch)!] });
   return pairs.flatMap(launchesOfConfigFile);
 }

@@ -182,9 +182,7 @@ class Reader {
   }
 
   #addStarters(starters: readonly Starter[], doubt: Doubt | undefined): void {
-    for (const starter of starters) {
-      this.#reading.starters.push(doubt === undefined ? starter : amendedStarter(starter, { doubt }));
-    }
+    this.#reading.starters.push(...starters.map((starter) => amendedStarter(starter, { doubt })));
     checkLimit("members", this.#reading.starters.length / STARTERS_PER_MEMBER_MAX);
   }
 
@@ -252,7 +250,7 @@ class Reader {
     if (names.some(isEtcdVariable)) this.#addFile(this.#reading.variableFiles, block);
     // Later commands can expand these variables, unless a here-document only writes them to some other file.
     const reachesShell = depth === 0 || LOADED_FILE.test(this.#path);
-    if (reachesShell) this.#shell.run(block.text, { command() {}, file() {} });
+    if (reachesShell) this.#shell.run(block.text);
   }
 
   #readCompose(block: Block): void {

@@ -23,8 +23,8 @@ import {
 import { assignmentIn } from "./words.ts";
 
 export interface ShellListener {
-  command(words: readonly Traced[], env: Environment): void;
-  file(path: string, content: Traced): void;
+  command?(words: readonly Traced[], env: Environment): void;
+  file?(path: string, content: Traced): void;
 }
 
 /** What a command costs of the expansion budget besides its words, so that loops without any words end too. */
@@ -70,7 +70,7 @@ export class Shell {
   }
 
   /** @returns false if the text is not valid shell. Its variables are then unknown. */
-  run(source: Traced, listener: ShellListener): boolean {
+  run(source: Traced, listener: ShellListener = {}): boolean {
     checkNesting(source);
     checkLimit("nesting", matches(source, NESTED_CONSTRUCT).length);
     const script = parse(source.text);
@@ -156,7 +156,7 @@ export class Shell {
     const wasBuiltIn = this.#runBuiltIn(program.text, rest);
     if (wasBuiltIn) return;
     const content = this.#hereDocument(node, source);
-    if (content === null) return listener.command(words, env);
+    if (content === null) return listener.command?.(words, env);
 
     // The file's path follows `>`, or is an argument of this command or of the next one in the pipeline.
     const redirectTargets = node.redirects.flatMap((redirect) =>
@@ -165,7 +165,7 @@ export class Shell {
     const pipedWords = piped ? this.#words(piped, source) : [];
     const candidates = [...redirectTargets, ...words, ...pipedWords];
     const path = candidates.find(({ text }) => LOOKS_LIKE_PATH.test(text) && text !== "/dev/null");
-    listener.file(path?.text ?? "", content);
+    listener.file?.(path?.text ?? "", content);
   }
 
   /** Yields the assignments before a command one at a time, because each may use the one before it. */

@@ -34,8 +34,15 @@ export function unwrapped(command: Command, depth = 0): Command {
   checkLimit("nesting", depth);
   const options = leadingOptions(rest, optionsWithValue);
   const keepsEnvironment = program !== "sudo" || options.some(({ text }) => KEEPS_ENVIRONMENT.test(text));
-  const inner = { words: rest.slice(options.length), env: keepsEnvironment ? command.env : new Map() };
-  return unwrapped(withAssignments(inner), depth + 1);
+  const env = new Map(keepsEnvironment ? command.env : []);
+  const words = rest.slice(options.length);
+  // Leading `NAME=value` words belong to the environment.
+  for (const variable of words.map(assignmentIn)) {
+    if (variable === null) break;
+    env.set(variable.name.text, variable);
+    words.shift();
+  }
+  return unwrapped({ words, env }, depth + 1);
 }
 
 /** Returns the options at the start of the words, with their values. */
@@ -45,15 +52,4 @@ function leadingOptions(words: readonly Traced[], optionsWithValue: readonly str
     count += optionsWithValue.includes(words[count]!.text) ? 2 : 1;
   }
   return words.slice(0, count);
-}
-
-/** Moves the leading `NAME=value` words into the environment. */
-function withAssignments(command: Command): Command {
-  const env = new Map(command.env);
-  for (const [index, word] of command.words.entries()) {
-    const variable = assignmentIn(word);
-    if (variable === null) return { words: command.words.slice(index), env };
-    env.set(variable.name.text, variable);
-  }
-  return { words: [], env };
 }
