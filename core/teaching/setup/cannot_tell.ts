@@ -44,7 +44,7 @@ export interface Doubt {
   readonly subject: string;
   /** Offsets in the paste. For a boundary, they are the lines on which the next file may begin. */
   readonly places: readonly number[];
-  /** Set if it leaves only this one setting open. */
+  /** Set if it leaves only this one setting open. A container's network counts as the setting "network". */
   readonly flag?: string;
 }
 

@@ -16,7 +16,7 @@ const IN_VALIDATION: readonly FaultKind[] = [
   "timeouts",
 ];
 /** The settings that say which member runs where. */
-const PLACES_MEMBER = /^(?:name|initial-cluster|socket-reuse-port)$|-peer-urls$/;
+const PLACES_MEMBER = /^(?:name|initial-cluster|socket-reuse-port|network)$|-peer-urls$/;
 const STATE = /^initial-cluster-state$/;
 const NAME_AND_LIST = /^(?:name|initial-cluster)$/;
 const OWN_ENTRY = /^(?:name|initial-cluster(?:-state)?)$/;
@@ -28,7 +28,7 @@ const INPUTS: Partial<Record<FaultKind, RegExp>> = {
   noClientUrl: /^listen-client-urls$/,
   noCertificate: CERTIFICATE,
   bareVariable: CERTIFICATE,
-  foreignAddress: /^initial-advertise-peer-urls$/,
+  foreignAddress: /^(?:initial-advertise-peer-urls|network)$/,
   portInUse: /^listen-|^socket-reuse-port$/,
   nameCommentedOut: NAME_AND_LIST,
   noName: NAME_AND_LIST,
@@ -57,7 +57,9 @@ export function isCertain(found: Pick<Fault, "kind" | "flag">, doubts: readonly 
     if (isInSyntax && ABOUT_VALUE.includes(kind)) return true;
     if (flag === undefined || flag === found.flag || CHANGES_ALL.test(flag)) return false;
     if (CHANGES_ROLE.test(flag)) return isInSyntax || IN_VALIDATION.includes(found.kind);
-    if (found.kind === "unservedUrl") return !flag.endsWith(found.flag.replace("listen", "advertise"));
+    if (found.kind === "unservedUrl") {
+      return flag !== "network" && !flag.endsWith(found.flag.replace("listen", "advertise"));
+    }
     return !INPUTS[found.kind]?.test(flag);
   });
 }

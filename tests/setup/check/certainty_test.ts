@@ -121,6 +121,11 @@ Deno.test("several open variables hide no other fault, but an open word or line 
     "noList",
   );
   assert.equal(faultsOf(files.replaceAll("new", "existing").replace('"kv1"', "<name>"))[0], "noCluster");
+  assert.equal(faultsOf(correct("docker").replace("trial", "other").replace("host", "<net>"))[0], "token");
+  assert.equal(
+    faultsOf(correct("compose").replace("trial", "other").replace("image", "ports: [{{ port }}]\n    $&"))[0],
+    "token",
+  );
   for (const open of ["...", "{{ more }}", "{% if a %}"]) {
     assert.equal(adding(open), "");
     assert.equal(faultsOf(SHELL.replace("trial", `other ${open}`))[0], "");

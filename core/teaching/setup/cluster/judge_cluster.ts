@@ -4,7 +4,7 @@
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import { failsRegardlessOfPeers, type Fault, withoutLogLine } from "../fault.ts";
 import type { Context, JudgedMember } from "../member/judge_member.ts";
-import { advertisedUrls, isJoining, type Member } from "../member/member.ts";
+import { advertisedUrls, isJoining, type Member, usesDiscovery } from "../member/member.ts";
 import { type Assumption, assumptionsOf } from "./assumptions.ts";
 import { bootstrap, type Cluster, hasQuorum, noClusterFault } from "./bootstrap.ts";
 import { disagreement, unreachability } from "./disagreements.ts";
@@ -75,7 +75,8 @@ export function judgeCluster(members: readonly JudgedMember[], context: ClusterC
 export function judgeUnplaced(members: readonly JudgedMember[], { hosts }: Context): (Fate | null)[] {
   const machines = machinesOf(members, hosts);
   const exits = attempt(() => earlyExits(members, machines));
-  const hasNoFounder = members.every(isJoining) && missingFrom(members, members).length === 0;
+  const hasNoFounder = members.every((one) => isJoining(one) && !usesDiscovery(one)) &&
+    missingFrom(members, members).length === 0;
   return members.map((member) => {
     const early = exits instanceof CannotTell ? undefined : exits.get(member);
     const isSure = early?.kind === "foreignAddress" ||

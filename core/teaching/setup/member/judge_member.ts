@@ -41,7 +41,9 @@ const SOUND: Judgement = { exit: null, warning: null, doubts: [] };
 export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const { settings, faults, doubts, ignored } = readSettings(launch, context.release);
   const member = memberOf(launch, settings);
-  const readingDoubts = [launch.doubt ?? [], launch.variableDoubts ?? [], doubts].flat();
+  const readingDoubts = [launch.doubt, launch.container?.doubt, launch.variableDoubts, doubts].flatMap((
+    some,
+  ) => some ?? []);
   let judgement = judge(member, { ...context, faults, readingDoubts });
   const excuse = judgement.exit && excuseFor(judgement.exit, launch);
   if (excuse) {

@@ -4,7 +4,15 @@
 import { attemptWithinLimits, CannotTell } from "../cannot_tell.ts";
 import type { Block } from "./blocks.ts";
 import { startersOf } from "./commands.ts";
-import { commandOf, environmentOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
+import {
+  commandOf,
+  environmentOf,
+  ETCD_IMAGE,
+  type Network,
+  networkOrDoubt,
+  publishedPorts,
+  volumeOf,
+} from "./container.ts";
 import { shellVariables } from "./environment_file.ts";
 import { type Container, type Environment, hasSetting, type Starter, unreadableStarter } from "./launch.ts";
 import type { Shell } from "./shell.ts";
@@ -24,17 +32,10 @@ import {
 import { quotedWords } from "./words.ts";
 import { childOf, scalarsOf, type YamlMap, type YamlNode } from "./yaml_tree.ts";
 
-/** These keys change which containers run, or how they find each other. The check does not model them. */
-const UNREAD_KEYS = [
-  "extends",
-  "profiles",
-  "scale",
-  "extra_hosts",
-  "dns",
-  "links",
-  "external_links",
-  "domainname",
-];
+/** These keys change which containers run. The check does not model them. */
+const UNREAD_KEYS = ["extends", "profiles", "scale"];
+/** Nor these, which change how they find each other. */
+const UNREAD_NETWORK_KEYS = ["extra_hosts", "dns", "links", "external_links", "domainname"];
 
 /** `$$`, `$NAME` or `${NAME:-default}`. */
 const INTERPOLATION = /\$\$|\$\w+|\$\{[^${}]*\}/g;
@@ -106,7 +107,7 @@ class Service {
     }
     this.#requireModelled();
     const container = {
-      ...this.#network(name, project),
+      ...networkOrDoubt(() => this.#network(name, project)),
       image,
       mayAddSettings: !this.#node.entries.has("entrypoint") && !ETCD_IMAGE.test(image.text),
       project,
@@ -135,18 +136,23 @@ class Service {
 
   /** @throws CannotTell if the service has a key, or a value of one, that the check does not model. */
   #requireModelled(): void {
+    const replicas = scalarsOf(childOf(this.#child("deploy"), "replicas"));
+    this.#refuse(UNREAD_KEYS);
+    if (replicas.some(({ text }) => text !== "1")) this.#refuse(["deploy"]);
+  }
+
+  #requireModelledNetwork(): void {
     const dependencies = childrenOf(this.#child("depends_on"));
     const conditions = dependencies.flatMap((dependency) => scalarsOf(childOf(dependency, "condition")));
-    const replicas = scalarsOf(childOf(this.#child("deploy"), "replicas"));
-    const networkModes = this.#values("network_mode");
-
-    const unreadKeys = [...UNREAD_KEYS];
-    if (conditions.some(({ text }) => text !== "service_started")) unreadKeys.push("depends_on");
-    if (replicas.some(({ text }) => text !== "1")) unreadKeys.push("deploy");
-    if (networkModes.some(({ text }) => !MODELLED_NETWORK_MODES.includes(text))) {
-      unreadKeys.push("network_mode");
+    this.#refuse(UNREAD_NETWORK_KEYS);
+    if (conditions.some(({ text }) => text !== "service_started")) this.#refuse(["depends_on"]);
+    if (this.#texts("network_mode").some((mode) => !MODELLED_NETWORK_MODES.includes(mode))) {
+      this.#refuse(["network_mode"]);
     }
-    for (const name of unreadKeys) {
+  }
+
+  #refuse(names: readonly string[]): void {
+    for (const name of names) {
       const key = this.#node.entries.get(name)?.key;
       if (key) throw new CannotTell("setting", key.text, startOf(key));
     }
@@ -167,10 +173,8 @@ class Service {
   }
 
   /** `networks` is a list of names, or a map from each name to the service's aliases and address there. */
-  #network(
-    name: string,
-    project: string,
-  ): Pick<Container, "name" | "names" | "addresses" | "networks" | "ports"> {
+  #network(name: string, project: string): Network {
+    this.#requireModelledNetwork();
     const node = this.#child("networks");
     const attachments = childrenOf(node);
     const ofAttachments = (key: string) => attachments.flatMap((attachment) => this.#values(key, attachment));

@@ -1,6 +1,6 @@
 // The rules that `docker run` and Compose share: what an image runs, and how published ports and volumes are written.
 
-import { CannotTell } from "../cannot_tell.ts";
+import { attemptWithinLimits, CannotTell } from "../cannot_tell.ts";
 import type { Container, Environment, PublishedPort, Variable } from "./launch.ts";
 import { requireResolved, startOf, type Traced, untraced } from "./traced.ts";
 import { assignmentIn } from "./words.ts";
@@ -48,6 +48,16 @@ export function environmentOf(words: readonly Traced[], shellEnv: Environment) {
     else bareVariables.push(word);
   }
   return { env, bareVariables };
+}
+
+export type Network = Pick<Container, "name" | "names" | "addresses" | "networks" | "ports" | "doubt">;
+
+/** A doubt about a container's network leaves etcd's own settings known. */
+export function networkOrDoubt(read: () => Network): Network {
+  const result = attemptWithinLimits(read);
+  if (!(result instanceof CannotTell)) return result;
+  const doubt = { ...result.doubt, flag: "network" };
+  return { name: "", names: [], addresses: [], networks: [], ports: [], doubt };
 }
 
 // The parts of `[ADDRESS:][OUTER:]INNER[/tcp]`. Both ports may be ranges: `127.0.0.1:2379-2380:2379-2380`.

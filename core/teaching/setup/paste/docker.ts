@@ -1,7 +1,15 @@
 // Reads a `docker run` command that starts etcd: its options, its container, and the command inside it.
 
 import { CannotTell } from "../cannot_tell.ts";
-import { commandOf, environmentOf, ETCD_IMAGE, publishedPorts, volumeOf } from "./container.ts";
+import {
+  commandOf,
+  environmentOf,
+  ETCD_IMAGE,
+  type Network,
+  networkOrDoubt,
+  publishedPorts,
+  volumeOf,
+} from "./container.ts";
 import { dockerVariables } from "./environment_file.ts";
 import { type Container, type Environment, hasSetting, type Origin, type Starter } from "./launch.ts";
 import { requireResolved, slice, startOf, type Traced, untraced } from "./traced.ts";
@@ -51,8 +59,6 @@ export function dockerRun({ args, shellEnv, origin, startersOf }: DockerRun): St
   const { env, bareVariables } = environmentOf(valuesOf(options, "env"), shellEnv);
   const runsEtcd = startersOf({ words, env }, origin).length > 0;
   if (!runsEtcd) return [];
-  const unread = options.find(({ name }) => !READ_OPTIONS.includes(name) && !HARMLESS_OPTION.test(name));
-  if (unread) throw new CannotTell("setting", `--${unread.name}`, startOf(unread.value));
 
   const container = { ...containerOf(image, options), bareVariables };
   const inside: Origin = { ...origin, container, form: origin.form === "unit" ? "unit" : "docker" };
@@ -99,11 +105,20 @@ function containerOf(image: Traced, options: readonly Option[]): Omit<Container,
     image,
     mayAddSettings: all("entrypoint").length === 0 && !ETCD_IMAGE.test(image.text),
     project: "",
+    volumes: [...all("volume").map(volumeOf), ...mounts],
+    ...networkOrDoubt(() => networkOf(options)),
+  };
+}
+
+function networkOf(options: readonly Option[]): Network {
+  const unread = options.find(({ name }) => !READ_OPTIONS.includes(name) && !HARMLESS_OPTION.test(name));
+  if (unread) throw new CannotTell("setting", `--${unread.name}`, startOf(unread.value));
+  const all = (name: string) => valuesOf(options, name);
+  return {
     name: all("name").at(-1)?.text ?? "",
     names: ["name", "hostname", "network-alias"].flatMap(all).map(({ text }) => text),
     addresses: all("ip").map(requireResolved),
     networks: all("network").length > 0 ? all("network").map(requireResolved) : ["bridge"],
     ports: all("publish").flatMap(publishedPorts),
-    volumes: [...all("volume").map(volumeOf), ...mounts],
   };
 }

@@ -92,6 +92,8 @@ export interface Container {
   readonly volumes: readonly { readonly source: string; readonly target: string }[];
   /** The variables that are passed without a value, as in `-e ETCD_NAME`, and that the paste does not set. */
   readonly bareVariables: readonly Traced[];
+  /** Set if its names, addresses, networks and ports are unknown. */
+  readonly doubt?: Doubt;
 }
 
 /** Docker's `-p host:outer:inner`. */
