@@ -18,6 +18,7 @@ interface Props {
 let { value, bands, marked, placeholder, unreadLabel, onedit }: Props = $props();
 let scroller: HTMLElement;
 let box: HTMLTextAreaElement;
+let isPastingLong = $state(false);
 
 const lines = $derived(value === "" || value.length > LIMITS.log ? [] : value.split("\n"));
 const isLong = $derived(value.length > LIMITS.characters || lines.length > LIMITS.lines);
@@ -64,7 +65,13 @@ export function moveTo(line: number): void {
   reveal(line);
 }
 
+/** The browser lays out a paste before it reports the input, so wrapping must end before that. */
+function onpaste({ clipboardData }: ClipboardEvent): void {
+  isPastingLong = (clipboardData?.getData("text").length ?? 0) > LIMITS.characters;
+}
+
 function oninput(): void {
+  isPastingLong = false;
   // Typing adds one character at a time.
   const isPaste = box.value.length > value.length + 1;
   onedit(box.value, isPaste);
@@ -74,7 +81,7 @@ function oninput(): void {
 <div class="scroller" bind:this={scroller}>
   <div
     class="layers mono text-code relative"
-    class:unwrapped={isLong && rows.length > 0}
+    class:wide={isLong && rows.length > 0}
     style:--longest-line="{Math.min(longestLine, LIMITS.line)}ch">
     <div aria-hidden="true" translate="no">
       {#each rows as row (row.line)}
@@ -97,10 +104,12 @@ function oninput(): void {
       {value}
       {placeholder}
       class:has-copy={rows.length > 0}
+      class:unwrapped={isLong || isPastingLong}
       spellcheck="false"
       autocomplete="off"
       autocapitalize="off"
       translate="no"
+      {onpaste}
       {oninput}></textarea>
   </div>
 </div>
@@ -202,10 +211,10 @@ textarea {
   overflow: hidden;
   color: transparent;
 }
-.unwrapped {
+.wide {
   min-width: calc(var(--gutter) + var(--longest-line) + var(--s-16));
 }
-.unwrapped textarea {
+.unwrapped {
   color: var(--ink);
   white-space: pre;
 }
