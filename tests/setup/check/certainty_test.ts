@@ -126,6 +126,10 @@ Deno.test("several open variables hide no other fault, but an open word or line 
     faultsOf(correct("compose").replace("trial", "other").replace("image", "ports: [{{ port }}]\n    $&"))[0],
     "token",
   );
+  for (const side of ["client", "peer"]) {
+    const text = correct("yaml").replace("trial", `other\n${side}-transport-security: {{ tls }}`);
+    assert.deepEqual([faultsOf(text)[0], checkPaste(text).outcome], ["token", "unknown"]);
+  }
   for (const open of ["...", "{{ more }}", "{% if a %}"]) {
     assert.equal(adding(open), "");
     assert.equal(faultsOf(SHELL.replace("trial", `other ${open}`))[0], "");

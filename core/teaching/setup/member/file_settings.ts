@@ -2,7 +2,7 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ConfigFile } from "../paste/launch.ts";
-import { join, startOf, type Traced, untraced } from "../paste/traced.ts";
+import { hasUnresolved, join, startOf, type Traced, untraced } from "../paste/traced.ts";
 import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
 import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
 
@@ -34,6 +34,10 @@ export function fileEntries({ entries }: ConfigFile): FileEntry[] {
 
 function sectionEntries({ key, node }: YamlEntry, prefix: string): FileEntry[] {
   if (node.kind === "null") return [];
+  // A placeholder for the section leaves each of its settings open, and no other.
+  if (node.kind === "string" && hasUnresolved(node)) {
+    return SECTION_KEYS.map((name) => ({ flag: prefix + name, entry: { key, node } }));
+  }
   if (node.kind !== "map") throw new CannotTell("setting", key.text, startOf(key));
   const relevant = [...node.entries].filter(([name]) => !CERTIFICATE_KEYS.includes(name));
   return relevant.map(([name, entry]) => ({
