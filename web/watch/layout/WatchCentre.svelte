@@ -90,6 +90,8 @@ const form = $derived.by((): StageForm => {
   position: relative;
   z-index: 1;
   grid-area: state;
+  display: grid;
+  grid-template: 100% / minmax(0, 1fr) auto;
   height: 92px;
   padding: var(--s-12) var(--s-24) 0;
   pointer-events: none;
