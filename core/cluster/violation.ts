@@ -49,6 +49,11 @@ export interface RunViolation {
   readonly eventNumber: number;
 }
 
+/** Whether a run has ended because of the saved state that it began from, and not by a fault of Raft. */
+export function isDamage(violation: RunViolation | null | undefined): boolean {
+  return violation?.reason?.kind === "damagedState";
+}
+
 export class Violation extends Error {
   override name = "Violation";
   readonly invariant: InvariantName;

@@ -111,3 +111,28 @@ function brokenRun(): string {
   Object.assign(log, { entries: log.entries.with(-1, { ...entry, data }) });
   return plainToJson({ ...JSON.parse(text), actions: [], from: state, eventsBefore: 100, at: undefined });
 }
+
+pageTest("damage to a saved cluster that shows late is not called a violation", "site", async ({ page }) => {
+  const run = new SimRun({ plan: { size: 3, profile: "etcd", rules: "etcd", seed: 1 } });
+  run.advanceTo(3_000);
+  const saved = { ...fileOf(run), from: run.sim.capture(), eventsBefore: run.eventNumber };
+  const file = JSON.parse(runFileToText(saved));
+  const [damaged, other] = file.from.slots;
+  damaged.disk = other.disk;
+  await openPlayground(page);
+  await page.getByRole("button", { name: "Files", exact: true }).click();
+  const buffer = Buffer.from(JSON.stringify(file));
+  await page.locator("input[type=file]").setInputFiles({
+    name: "x.json",
+    mimeType: "application/json",
+    buffer,
+  });
+  await page.waitForFunction(() => flotilla.run().kind === "run");
+
+  await page.evaluate((name) => flotilla.crash(name), damaged.info.name);
+  await page.getByRole("button", { name: /^Restart infra/ }).click();
+
+  await page.getByRole("alert").getByText("appears to be damaged").waitFor();
+  await expect(page.locator("[data-violation]")).toHaveCount(0);
+  await expect(page.locator("[data-invariants]")).toHaveText(/No invariant is checked/);
+});

@@ -7,7 +7,7 @@ import { REASONS } from "../reasons.ts";
 import type { ClusterPlan } from "../plan.ts";
 import type { Simulator } from "../sim/simulator.ts";
 import type { ViewInvariants } from "../verification/view_invariants.ts";
-import { type RunViolation, Violation } from "../violation.ts";
+import { isDamage, type RunViolation, Violation } from "../violation.ts";
 
 export function hasCorrectRules({ broken, learner }: Pick<ClusterPlan, "broken" | "learner">): boolean {
   return broken === undefined && learner === undefined;
@@ -47,5 +47,5 @@ export function damagedStateAt(atMs: number, eventNumber: number): RunViolation 
 
 /** The refusal for a run that has ended because of its first state; otherwise null. */
 export function damageIn(violation: RunViolation | null): Reason | null {
-  return violation?.reason?.kind === "damagedState" ? REASONS.badRunField("from") : null;
+  return isDamage(violation) ? REASONS.badRunField("from") : null;
 }

@@ -2,7 +2,7 @@
 // views are compared only if no restart can lie between them.
 
 import type { ClusterFrame } from "../frame/frame.ts";
-import type { InvariantName } from "../violation.ts";
+import { type InvariantName, isDamage } from "../violation.ts";
 import { invariantsFor } from "./broken_rule_invariants.ts";
 import { SHOWN_INVARIANTS, ViewInvariants } from "./view_invariants.ts";
 
@@ -30,8 +30,11 @@ const JUDGED_AT_END: readonly InvariantName[] = ["convergence", "leadershipStays
 
 /** The invariants that the page may say hold in this run, because it checks them as the run plays. */
 export function checkedInvariants(
-  { plan, forced, hasLostDisk, reported }: Pick<ClusterFrame, "plan" | "forced" | "hasLostDisk" | "reported">,
+  { plan, forced, hasLostDisk, reported, violation }: Pick<
+    ClusterFrame,
+    "plan" | "forced" | "hasLostDisk" | "reported" | "violation"
+  >,
 ): readonly InvariantName[] {
-  if (forced !== undefined || hasLostDisk || reported !== undefined) return [];
+  if (forced !== undefined || hasLostDisk || reported !== undefined || isDamage(violation)) return [];
   return [...invariantsFor(plan) ?? SHOWN_INVARIANTS].filter((name) => !JUDGED_AT_END.includes(name));
 }

@@ -9,7 +9,8 @@ import { EventDescriber, isNotable } from "#core/cluster/sentences/event_describ
 import type { Description } from "#core/cluster/sentences/sentences.ts";
 import type { Lane } from "./runs.svelte.ts";
 import type { Page } from "#web/app/page.svelte.ts";
-import type { Reason } from "#core/base/reason.ts";
+import { Failure, type Reason } from "#core/base/reason.ts";
+import { isDamage } from "#core/cluster/violation.ts";
 import type { Player } from "./player.svelte.ts";
 
 export const STOP_NAMES = [
@@ -57,7 +58,8 @@ export class RunMonitor {
   handleFrame(frame: ClusterFrame): readonly Description[] {
     const fresh = frame.events.filter(({ number }) => number > this.lastEventNumber);
     const notable = fresh.map((event) => this.#describer.describe(event, frame)).filter(isNotable);
-    this.#checkInvariants(frame);
+    if (isDamage(frame.violation)) this.#page.report(new Failure(frame.violation!.reason!));
+    else this.#checkInvariants(frame);
     if (this.#hitsBreakpoint(fresh, notable)) {
       const { stopAt } = this;
       const page = this.#page;

@@ -25,6 +25,7 @@ import { earlierCalls } from "./earlier_calls.ts";
 import { asScripted, eventOf, eventsAhead, eventsOf, nameIn } from "./sim_events.ts";
 import { LeadingClock, RUN_SCALE_MAX } from "../virtual_clock.ts";
 import { Failure, type Reason, reasonOf } from "#core/base/reason.ts";
+import { isDamage } from "#core/cluster/violation.ts";
 import { REASONS } from "#core/cluster/reasons.ts";
 import { TAB_REASONS } from "../reasons.ts";
 import type { RecordedPart } from "#core/cluster/timeline/saved_runs/recorded_part.ts";
@@ -541,7 +542,9 @@ export class SimulatedCluster implements Cluster {
 
   #do(action: ClusterAction): void {
     if (this.#run.violation !== null) {
-      throw new Failure(TAB_REASONS.afterViolation());
+      throw new Failure(
+        isDamage(this.#run.violation) ? REASONS.damagedState() : TAB_REASONS.afterViolation(),
+      );
     }
     this.#isPageActing = true;
     const why = this.#run.act(action);
