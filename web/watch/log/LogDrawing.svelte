@@ -49,7 +49,6 @@ function moveFocus(event: KeyboardEvent): void {
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <svg
-  class:hurried={session.tooFast}
   width={layout.width * layout.zoom}
   height={height * layout.zoom}
   viewBox="0 0 {Math.max(layout.width, 1)} {height}"
@@ -94,8 +93,8 @@ function moveFocus(event: KeyboardEvent): void {
 </svg>
 
 <style>
-/* At this speed, a fade from state to state is not visible, and would take all the browser's painting time. */
-.hurried :global(.cell) {
+/* A cell is reused when the columns shift, so a fade would give its entry the colour of another. */
+svg :global(.cell) {
   transition: none;
 }
 </style>
