@@ -47,6 +47,8 @@ export default defineConfig(({ command }) => ({
     emptyOutDir: true,
     // The oldest supported browsers. workers/browser/polyfills.ts has the functions that they lack.
     target: ["safari16.4", "firefox115", "chrome109"],
+    // In kB. The largest chunks are the extras' workers, which load on demand. A test limits the first load.
+    chunkSizeWarningLimit: 1_000,
     rolldownOptions: {
       checks,
       output: {
