@@ -90,8 +90,6 @@ const form = $derived.by((): StageForm => {
   position: relative;
   z-index: 1;
   grid-area: state;
-  display: grid;
-  grid-template: 100% / minmax(0, 1fr) auto;
   height: 92px;
   padding: var(--s-12) var(--s-24) 0;
   pointer-events: none;
@@ -109,6 +107,10 @@ const form = $derived.by((): StageForm => {
 .state :global(:is(h2, p)) {
   width: fit-content;
   pointer-events: auto;
+}
+/* Room for the Legend button. */
+.centre:not(.stacked, .low) .state :global(.detail) {
+  padding-right: 64px;
 }
 .centre:not(.small) .state :global(h2[data-step]) {
   font-size: var(--t-3xl);

@@ -68,9 +68,9 @@ const messages = $derived<{ shape: MessageShape; reply: boolean; word: string }[
 
 <style>
 .key {
-  position: relative;
-  align-self: end;
-  margin-right: calc(-1 * var(--s-12));
+  position: absolute;
+  right: var(--s-12);
+  bottom: 0;
   pointer-events: auto;
 }
 .key > :global(.float) {
