@@ -122,7 +122,7 @@ toolTest(
         await send(socket, Buffer.from(ask.repeat(200)));
       }
       for (let i = 0; i < 5; i++) await served();
-      assert(memoryBytes() - before < 4 * GROWTH_BYTES_MAX, `${memoryBytes() - before} bytes more`);
+      assert(memoryBytes() - before < GROWTH_BYTES_MAX, `${memoryBytes() - before} bytes more`);
       for (const socket of sockets) socket.destroy();
       await served();
     });

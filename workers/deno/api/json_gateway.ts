@@ -143,6 +143,8 @@ function answerOnce(exchange: Exchange, method: EtcdMethod, bodyBytesMax: number
     const onAnswer = (answer: UnaryAnswer) => {
       isAnswered = true;
       done("why" in answer ? "invalidArgument" : "code" in answer ? answer.code : "ok");
+      // A pipelined response that waits for its turn gets no "close". Serializing it would only delay others.
+      if (request.socket.destroyed) return;
       if ("why" in answer) sendError(host, response, malformed(answer.why));
       else if ("code" in answer) sendError(host, response, answer);
       else if (answer.large === null) sendValue(response, answer.toJson());
