@@ -54,7 +54,11 @@ const ENGLISH = {
   replayDiffers: () => "its replay differs from what was recorded",
   keysReordered: () =>
     "a program has rewritten its JSON, and its checksum no longer matches; use the original",
-  damagedState: () => "This run cannot go on: the saved cluster that it began from appears to be damaged.",
+  damagedState: (hasCorruptedDisk: boolean) =>
+    "This run cannot go on. The saved cluster that it began from may be damaged, or " +
+    (hasCorruptedDisk ? "a corrupted disk may have lost a write." : "Flotilla may have a bug."),
+  failsFromState: () => 'its replay fails, and the saved cluster in its field "from" may be damaged',
+  unverifiedStart: () => "This run began from a saved cluster, so damage to the file could also cause this.",
   badCluster: () => "the cluster in it cannot be read",
   runGone: () => "it no longer exists",
   notFetched: () => "it cannot be fetched",

@@ -49,7 +49,7 @@ export interface RunViolation {
   readonly eventNumber: number;
 }
 
-/** Whether a run has ended because of the saved state that it began from, and not by a fault of Raft. */
+/** Whether a run has ended with a failure that the saved state it began from could have caused. */
 export function isDamage(violation: RunViolation | null | undefined): boolean {
   return violation?.reason?.kind === "damagedState";
 }

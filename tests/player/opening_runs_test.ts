@@ -3,6 +3,7 @@
 
 import { Buffer } from "node:buffer";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
+import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { fileOf, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
@@ -132,7 +133,31 @@ pageTest("damage to a saved cluster that shows late is not called a violation", 
   await page.evaluate((name) => flotilla.crash(name), damaged.info.name);
   await page.getByRole("button", { name: /^Restart infra/ }).click();
 
-  await page.getByRole("alert").getByText("appears to be damaged").waitFor();
+  await page.getByRole("alert").getByText("may be damaged, or Flotilla may have a bug").waitFor();
   await expect(page.locator("[data-violation]")).toHaveCount(0);
   await expect(page.locator("[data-invariants]")).toHaveText(/No invariant is checked/);
 });
+
+pageTest(
+  "a violation after a saved cluster with a weakened rule warns of the file",
+  "site",
+  async ({ page }) => {
+    const record = galleryRecord("oneVotePerTerm")!;
+    const file = galleryFile(record);
+    const run = new SimRun({ ...file, from: new SimRun(file).sim.capture() });
+    run.advanceTo(record.endMs + 1);
+    const buffer = Buffer.from(runFileToText(fileOf(run)));
+    await openPlayground(page);
+    await page.getByRole("button", { name: "Files", exact: true }).click();
+
+    await page.locator("input[type=file]").setInputFiles({
+      name: "x.json",
+      mimeType: "application/json",
+      buffer,
+    });
+
+    await expect(page.locator("[data-violation=oneLeaderPerTerm]")).toContainText(
+      "damage to the file could also",
+    );
+  },
+);

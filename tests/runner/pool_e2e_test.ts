@@ -1,4 +1,4 @@
-// Whoever ends `npm run check` or the tests expects their processes to end too.
+// Stopping `npm run check` or the test runner must stop its child processes too.
 
 import assert from "node:assert/strict";
 import { LINUX, toolTest } from "../support/programs.ts";

@@ -2,6 +2,7 @@
 // The embedded view: the stage, its caption and the time bar. It fits a height of 320 px and a phone's width.
 // Where there is room, it adds the chapters, the log and the speed.
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import { REASONS } from "#core/cluster/reasons.ts";
 import { situationOf } from "#core/cluster/frame/situation.ts";
 import { innerHeight, innerWidth } from "svelte/reactivity/window";
 import { RunChapters } from "../watch/account/run_chapters.svelte.ts";
@@ -125,6 +126,7 @@ $effect(() => {
           broken.eventNumber,
           page.text.list(broken.members.map((id) => memberNameOf(session.frame, id))),
         )}
+        {#if session.frame.isUnverified}{page.text.reason(REASONS.unverifiedStart())}{/if}
       </p>
     {:else if !begun && subject}
       <h1 class="size-lg">{subject.title}</h1>

@@ -156,6 +156,8 @@ export interface ClusterFrame {
   readonly forced?: readonly MemberId[];
   /** A member has run on a wiped disk, so Raft guarantees nothing any more. */
   readonly hasLostDisk?: true;
+  /** The run began from a state in a file, which Raft may never have reached. */
+  readonly isUnverified?: true;
   /** Members that were removed and have stopped. Events can still name them. */
   readonly former?: readonly { readonly id: MemberId; readonly name: string }[];
   /** Live members with a worker that has reported no progress for several seconds. The clock stands until it does. */

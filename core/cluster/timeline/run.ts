@@ -23,7 +23,7 @@ import { etcdRefusal } from "../actions/etcd_refusals.ts";
 import { REASONS } from "../reasons.ts";
 import type { ClusterEvent, UnnumberedEvent } from "../events.ts";
 import type { ActionNotes } from "../actions/operator_event.ts";
-import { checkViews, damagedStateAt, isExplainedByFaults } from "./unverified_state.ts";
+import { checkViews, damagedStateAt, isExpected } from "./unverified_state.ts";
 
 /** A run that is searched for an event measures its pace over this long, and may get this many times faster. */
 const PACE_MS = 60_000;
@@ -470,9 +470,9 @@ export class SimRun {
   }
 
   #reportViolation(error: unknown): void {
-    if (this.from?.isUnverified && !isExplainedByFaults(this.#sim, error)) {
+    if (this.from?.isUnverified && !isExpected(this.plan, error)) {
       this.#nowMs = Math.floor(this.#sim.nowMs);
-      this.#violation = damagedStateAt(this.#sim.nowMs, this.#eventNumber);
+      this.#violation = damagedStateAt(this.#sim, this.#eventNumber);
       return;
     }
     if (!(error instanceof Violation) && !(error instanceof InvariantViolation)) throw error;

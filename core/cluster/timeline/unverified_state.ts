@@ -26,10 +26,10 @@ export function checkViews(sim: Simulator, checker: ViewInvariants): void {
   if (violation !== null) throw new Violation(violation.invariant, violation.members, violation.reason);
 }
 
-/** Whether the run's own faults can cause this error. A wiped disk is not among them, since it ends the checks. */
-export function isExplainedByFaults(sim: Simulator, error: unknown): boolean {
+/** A run with changed rules exists to show its violation. That is shown with `REASONS.unverifiedStart`. */
+export function isExpected(plan: ClusterPlan, error: unknown): boolean {
   const isViolation = error instanceof Violation || error instanceof InvariantViolation;
-  return isViolation && (!hasCorrectRules(sim.plan) || hasLostLastWrite(sim));
+  return isViolation && !hasCorrectRules(plan);
 }
 
 /** Recovery refuses a corrupted disk, unless the damage is in the last write: it drops that one as torn. */
@@ -40,12 +40,15 @@ function hasLostLastWrite(sim: Simulator): boolean {
   });
 }
 
-export function damagedStateAt(atMs: number, eventNumber: number): RunViolation {
-  const reason = REASONS.damagedState();
-  return { invariant: "assertion", members: [], message: reason.text, reason, atMs, eventNumber };
+/** The cause cannot be known, so the reason lists the possible ones. */
+export function damagedStateAt(sim: Simulator, eventNumber: number): RunViolation {
+  // After a second restart, nothing shows whether such a disk lost a write.
+  const hasCorruptedDisk = sim.ids.some((id) => sim.member(id).damaged);
+  const reason = REASONS.damagedState(hasCorruptedDisk);
+  return { invariant: "assertion", members: [], message: reason.text, reason, atMs: sim.nowMs, eventNumber };
 }
 
-/** The refusal for a run that has ended because of its first state; otherwise null. */
+/** The refusal for a run that has ended in this way; otherwise null. */
 export function damageIn(violation: RunViolation | null): Reason | null {
-  return isDamage(violation) ? REASONS.badRunField("from") : null;
+  return isDamage(violation) ? REASONS.failsFromState() : null;
 }

@@ -13,7 +13,7 @@ export interface Sample {
   readonly laterHash: string;
   /** A file's text, or a link's query. */
   readonly saved: string;
-  /** The hash of all responses up to `laterHash`, whose contents a run's own hash leaves out. */
+  /** The hash of all responses up to `laterHash`. A run's own hash does not cover their contents. */
   readonly responsesHash: string;
 }
 

@@ -4,6 +4,7 @@
 // ends after a set time.
 import { getSession } from "../session.svelte.ts";
 import { memberNameOf } from "#core/cluster/frame/reading.ts";
+import { REASONS } from "#core/cluster/reasons.ts";
 import { eventName } from "./event_name.ts";
 import { isDecisive, isSignificant } from "./time_events.ts";
 import { getPage } from "#web/app/page.svelte.ts";
@@ -53,6 +54,7 @@ const { outcome } = $derived(session.stage.overlay);
     </h2>
     <p class="where">{text.brokenAt(broken.eventNumber, names)}</p>
     <p>{explanation}</p>
+    {#if session.frame.isUnverified}<p class="muted">{page.text.reason(REASONS.unverifiedStart())}</p>{/if}
     {#if outcome}<outcome.component {...outcome.props} />{/if}
     <h3 class="text-sm mt-8 sub">{text.decided}</h3>
     <ol class="plain-list">

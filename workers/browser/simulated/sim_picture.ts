@@ -101,6 +101,7 @@ export class SimPicture {
       ...(run.sim.network.layout !== undefined && { layout: run.sim.network.layout }),
       ...(run.sim.forced.length > 0 && { forced: run.sim.forced }),
       ...(run.sim.restartedEmpty.length > 0 && { hasLostDisk: true }),
+      ...(run.from?.isUnverified && { isUnverified: true }),
       former: gone.map((id) => ({ id, name: run.sim.member(id).info.name })),
       nextName: nextMember([...placesIn(run), ...waiting])?.name ?? null,
       events,

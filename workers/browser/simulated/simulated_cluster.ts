@@ -543,7 +543,7 @@ export class SimulatedCluster implements Cluster {
   #do(action: ClusterAction): void {
     if (this.#run.violation !== null) {
       throw new Failure(
-        isDamage(this.#run.violation) ? REASONS.damagedState() : TAB_REASONS.afterViolation(),
+        isDamage(this.#run.violation) ? this.#run.violation.reason! : TAB_REASONS.afterViolation(),
       );
     }
     this.#isPageActing = true;

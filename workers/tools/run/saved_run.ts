@@ -5,6 +5,8 @@ import { ask } from "#core/teaching/what_if/ask.ts";
 import { type NamedQuestion, resolveQuestion } from "#core/teaching/what_if/named_question.ts";
 import { ANSWERS_EN } from "#core/teaching/what_if/sentences_en.ts";
 import type { MemberId } from "#core/base/ids.ts";
+import { REASONS } from "#core/cluster/reasons.ts";
+import { isDamage } from "#core/cluster/violation.ts";
 import { damageIn } from "#core/cluster/timeline/unverified_state.ts";
 import {
   codeIn,
@@ -117,7 +119,8 @@ function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
   // The judge saves a run at the moment before its mistake.
   if (at === null || (plan.learner?.kind === "program" && question === null)) playOut(run, file);
   const damage = damageIn(run.violation);
-  if (damage !== null) return failed(`this run is broken: ${damage.text}`);
+  // `openRun` has refused a failure before the saved moment, unless the sender saw it too.
+  if (damage !== null && at === null) return failed(`this run is broken: ${damage.text}`);
   const rows = run.sim.views().map(({ name, role, term, commit, applied, kvHash }) =>
     `  ${name}  ${role}, term ${term}, committed ${commit}, applied ${applied}, keys ${kvHash}`
   );
@@ -135,9 +138,7 @@ function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
     ...(file.playheadMs === undefined ? [] : [`the page opens it at ${file.playheadMs} ms`]),
     `event ${run.eventNumber} at ${run.nowMs} ms, hash ${run.hash}`,
     ...rows,
-    ...(run.violation === null
-      ? []
-      : [`broken: ${run.violation.invariant}: ${namedMessage(run.violation, plan)}`]),
+    ...violationLines(run),
     ...(at === null
       ? []
       : [agrees ? "the same as when it was saved" : `the hash differs from the saved one: ${at.hash}`]),
@@ -151,6 +152,13 @@ function playFile(file: RunFile, question: NamedQuestion | null): Outcome {
     }
   }
   return { lines, code: agrees ? 0 : 1 };
+}
+
+function violationLines({ violation, plan, from }: SimRun): readonly string[] {
+  if (violation === null) return [];
+  if (isDamage(violation)) return [violation.message];
+  const line = `broken: ${violation.invariant}: ${namedMessage(violation, plan)}`;
+  return from?.isUnverified ? [line, REASONS.unverifiedStart().text] : [line];
 }
 
 function answerLines(run: SimRun, named: NamedQuestion): readonly string[] {

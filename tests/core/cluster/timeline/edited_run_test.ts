@@ -7,7 +7,8 @@ import { plainToJson } from "#core/cluster/timeline/saved_runs/plain_json.ts";
 import { damageIn } from "#core/cluster/timeline/unverified_state.ts";
 import { galleryFile, galleryRecord } from "#core/cluster/timeline/gallery/mod.ts";
 import { compare, putRequest, rangeRequest, txnRequest } from "#core/member/kv/requests.ts";
-import { readRunQuery } from "#workers/share/run_link.ts";
+import { readRunQuery, runQuery } from "#workers/share/run_link.ts";
+import { playShared } from "#workers/tools/run/saved_run.ts";
 
 const RUN = `{
   "flotillaRun": 2,
@@ -119,6 +120,12 @@ function opened(file: object): SimRun {
   return result.run;
 }
 
+/** What `flotilla run` prints for a link to this run. */
+async function printed(run: SimRun): Promise<string> {
+  const { lines } = await playShared(`#/run?${await runQuery(fileOf(run))}`);
+  return lines.join("\n");
+}
+
 Deno.test("a later action on a member that the captured cluster lacks is refused at once", () => {
   const { file, follower, slot } = captured();
   file.actions = [[9_000, { kind: "crash", member: slot.info.id }]];
@@ -142,10 +149,10 @@ Deno.test("a captured cluster that was given more leaders is refused, and not sh
 
   slot.member.consensus.raft.core.role = "leader";
 
-  assert.partialDeepStrictEqual(opening(file), { why: { kind: "badRunField", values: ["from"] } });
+  assert.partialDeepStrictEqual(opening(file), { why: { kind: "failsFromState" } });
 });
 
-Deno.test("damage that shows late, beside a corrupted disk, is blamed on the file", () => {
+Deno.test("damage that shows late, beside a corrupted disk, is not shown as a fault of Raft", async () => {
   const { file, leader, slot } = captured();
   slot.disk = file.from.slots[leader].disk;
   const run = opened(file);
@@ -157,34 +164,19 @@ Deno.test("damage that shows late, beside a corrupted disk, is blamed on the fil
   run.act({ kind: "restart", member: slot.info.id });
 
   assert.notEqual(damageIn(run.violation), null);
+  assert.match(await printed(run), /^This run cannot go on.*\nthe same as when it was saved/m);
 });
 
-Deno.test("a captured cluster still shows what a disk causes by losing an acknowledged write", () => {
-  const { file, slot } = captured();
-  // As after a crash during a write, which lets corruption reach the end of the log.
-  slot.disk.newest = { $m: [] };
-  const start = opened(file), member = slot.info.id;
-  start.act({ kind: "crash", member });
-
-  const violations = Array.from({ length: 20 }, (_, draw) => {
-    const run = start.branch();
-    run.act({ kind: "corruptDisk", member, how: "rot", draw });
-    run.act({ kind: "restart", member });
-    run.advanceTo(run.nowMs + 200);
-    return run.violation;
-  });
-
-  assert(violations.some((violation) => violation !== null));
-  assert.deepEqual(violations.filter(damageIn), []);
-});
-
-Deno.test("a captured cluster still shows the violation that a weakened rule causes", () => {
+Deno.test("a captured cluster still shows the violation that a weakened rule causes", async () => {
   const record = galleryRecord("oneVotePerTerm")!, file = galleryFile(record);
   const run = opened(JSON.parse(runFileToText({ ...file, from: new SimRun(file).sim.capture(), at: null })));
 
   run.advanceTo(record.endMs + 1);
 
-  assert.equal(run.violation?.invariant, "oneLeaderPerTerm");
+  assert.match(
+    await printed(run),
+    /^broken: oneLeaderPerTerm.*\n.*damage to the file could also cause this/m,
+  );
 });
 
 Deno.test("a request may hold an int64 beyond the safe integers, as early releases saved it", () => {
