@@ -42,6 +42,8 @@ export type Situation =
   | { readonly kind: "twoMajorities"; readonly names: readonly string[] }
   /** The same after a forced restart. */
   | { readonly kind: "splitBrain"; readonly names: readonly string[] }
+  /** Several leaders in one term, which correct Raft never has. None of them supersedes another. */
+  | { readonly kind: "rivals"; readonly names: readonly string[]; readonly term: Term }
   | { readonly kind: "waiting"; readonly next: string }
   | { readonly kind: "campaign" }
   /** `absent`: the voters out of reach that have not voted in this term, and could still decide it. */
@@ -72,6 +74,8 @@ export function situationOf(frame: ClusterFrame): Situation {
   if (split.length > 0) return { kind: "splitBrain", names: split.map(({ name }) => name) };
   const outside = outsiders(frame).filter(isUp);
   if (outside.length > 0) return { kind: "outsiders", names: outside.map(({ name }) => name) };
+  const rivals = rivalsIn(frame);
+  if (rivals) return rivals;
   const splitVote = lostBecause === null && workingLeader(frame) === null && splitVoteIn(frame, needed);
   if (splitVote) return splitVote;
   // A leader is also stale once its followers have entered a higher term.
@@ -102,6 +106,13 @@ export function situationOf(frame: ClusterFrame): Situation {
   const next = nextToTimeOut(frame);
   if (next !== null) return { kind: "waiting", next: next.member.name };
   return { kind: "campaign" };
+}
+
+function rivalsIn({ members }: ClusterFrame): Situation | null {
+  const leaders = members.filter((member) => isUp(member) && member.view!.role === "leader");
+  const term = Math.max(...leaders.map(({ view }) => view!.term));
+  const names = leaders.filter(({ view }) => view!.term === term).map(({ name }) => name);
+  return names.length > 1 ? { kind: "rivals", names, term } : null;
 }
 
 /** Several candidates in the newest term, none of which can still get a quorum from the voters it reaches. */

@@ -35,6 +35,7 @@ export function situation(now: Situation): Rich {
         now.answers === null ? "" : `, but hears from ${now.answers} of ${now.peers} peers`
       }. It cannot commit anything.`,
     ],
+    rivals: (now) => [`${list(now.names)} each lead `, term(now.term), "."],
     twoMajorities: (
       { names },
     ) => [`${list(names)} are both leaders, each with a majority of its own configuration.`],

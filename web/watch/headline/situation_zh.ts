@@ -26,6 +26,7 @@ export function situation(now: Situation): Rich {
         now.answers === null ? "" : `，${B}但${answersOf(now.answers, now.peers)}`
       }。${B}它什么都无法提交。`,
     ],
+    rivals: (now) => [`${list(now.names)} 都是`, term(now.term), "的领导者。"],
     twoMajorities: ({ names }) => [`${list(names)} 都是领导者，${B}各自拥有自己列表的多数。`],
     splitBrain: ({ names }) => [bold("脑裂。"), `${B}${list(names)} ${B}都在接受写入。`],
     waiting: ({ next }) => [`现在没有领导者。${B}${next} 的选举计时器${B}会最先到期。`],
