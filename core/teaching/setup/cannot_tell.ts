@@ -46,6 +46,8 @@ export interface Doubt {
   readonly places: readonly number[];
   /** Set if it leaves only this one setting open. A container's network counts as the setting "network". */
   readonly flag?: string;
+  /** The setting is a list of URLs, and the doubt cannot change those that are written out. */
+  readonly isPartial?: boolean;
 }
 
 const SUBJECT_LENGTH_MAX = 80;

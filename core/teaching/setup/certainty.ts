@@ -3,18 +3,13 @@
 import type { Doubt, DoubtKind } from "./cannot_tell.ts";
 import type { Fault, FaultKind } from "./fault.ts";
 
+type Kinds = readonly FaultKind[];
+
 /** With these, etcd may not read its other settings. */
 const CHANGES_ALL = /^(?:version|config-file)$/;
 /** With these, etcd may start as something other than a member with a list. It validates its settings first. */
 const CHANGES_ROLE = /^(?:proxy|force-new-cluster|discovery(?:-srv|-token|-endpoints)?)$/;
-const IN_VALIDATION: readonly FaultKind[] = [
-  "noValue",
-  "strayWord",
-  "badValue",
-  "fileType",
-  "bindName",
-  "timeouts",
-];
+const IN_VALIDATION: Kinds = ["noValue", "strayWord", "badValue", "fileType", "bindName", "timeouts"];
 /** The settings that say which member runs where. */
 const PLACES_MEMBER = /^(?:name|initial-cluster|socket-reuse-port|network)$|-peer-urls$/;
 const STATE = /^initial-cluster-state$/;
@@ -25,42 +20,39 @@ const CERTIFICATE = /(?:auto-tls|cert-file|key-file)$/;
 /** What a fault depends on besides its own flag. */
 const INPUTS: Partial<Record<FaultKind, RegExp>> = {
   timeouts: /^(?:heartbeat-interval|election-timeout)$/,
-  noClientUrl: /^listen-client-urls$/,
   noCertificate: CERTIFICATE,
   bareVariable: CERTIFICATE,
   foreignAddress: /^(?:initial-advertise-peer-urls|network)$/,
-  portInUse: /^listen-|^socket-reuse-port$/,
+  portInUse: /^listen-|^(?:socket-reuse-port|network)$/,
   nameCommentedOut: NAME_AND_LIST,
   noName: NAME_AND_LIST,
   nameNotListed: NAME_AND_LIST,
   defaultList: OWN_ENTRY,
   urlNotListed: OWN_ENTRY,
-  walDir: /^(?:name|data-dir)$/,
   noCluster: /^initial-cluster/,
-  joinList: /^initial-cluster/,
+  joinList: STATE,
   noList: STATE,
   notExisting: NAME_AND_LIST,
   token: STATE,
   list: STATE,
-  notListening: PLACES_MEMBER,
 };
 
-const ABOUT_VALUE: readonly DoubtKind[] = ["variable", "placeholder", "template"];
+export const isAboutValue = (kind: DoubtKind) => ["variable", "placeholder", "template"].includes(kind);
 /** These lie in names and syntax, so they do not depend on any value. */
-const IN_SYNTAX: readonly FaultKind[] = ["notYaml", "unknownFlag", "setTwice"];
-const VARIES_BY_RELEASE: readonly FaultKind[] = ["unknownFlag", "fileType", "setTwice", "bindName"];
+const IN_SYNTAX: Kinds = ["notYaml", "unknownFlag", "setTwice"];
+const VARIES_BY_RELEASE: Kinds = ["unknownFlag", "fileType", "setTwice", "bindName"];
+/** These say that something is absent, so they need every listen URL. */
+const NEED_ALL_URLS: Kinds = ["notListening", "unservedUrl"];
 
-export function isCertain(found: Pick<Fault, "kind" | "flag">, doubts: readonly Doubt[]): boolean {
+export function isCertain(found: Pick<Fault, "kind" | "flag" | "inputs">, doubts: readonly Doubt[]): boolean {
   const isInSyntax = IN_SYNTAX.includes(found.kind);
-  return doubts.every(({ kind, flag }) => {
+  return doubts.every(({ kind, flag, isPartial }) => {
     if (kind === "release") return !VARIES_BY_RELEASE.includes(found.kind);
-    if (isInSyntax && ABOUT_VALUE.includes(kind)) return true;
+    if (isInSyntax && isAboutValue(kind)) return true;
+    if (isPartial && !(flag!.startsWith("listen") && NEED_ALL_URLS.includes(found.kind))) return true;
     if (flag === undefined || flag === found.flag || CHANGES_ALL.test(flag)) return false;
     if (CHANGES_ROLE.test(flag)) return isInSyntax || IN_VALIDATION.includes(found.kind);
-    if (found.kind === "unservedUrl") {
-      return flag !== "network" && !flag.endsWith(found.flag.replace("listen", "advertise"));
-    }
-    return !INPUTS[found.kind]?.test(flag);
+    return !(found.inputs ?? INPUTS[found.kind])?.test(flag);
   });
 }
 

@@ -4,24 +4,23 @@
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Doubt, doubt } from "./cannot_tell.ts";
-import { isCertain, isIncidental } from "./certainty.ts";
-import { certainDisagreement } from "./cluster/disagreements.ts";
+import { isAboutValue, isCertain, isIncidental } from "./certainty.ts";
 import { withLoggedData } from "./logged_data.ts";
 import type { Assumption } from "./cluster/assumptions.ts";
 import {
   type CheckedMember,
   type ClusterVerdict,
   type Fate,
+  faultsWithoutVerdict,
   judgeCluster,
-  judgeUnplaced,
   noVerdict,
 } from "./cluster/judge_cluster.ts";
 import { couldChangeMember, doubtAbout } from "./cluster/outside_lines.ts";
-import { type Fault, fault, type FaultKind, rankOf } from "./fault.ts";
+import { type Fault, fault, rankOf, stopsMember } from "./fault.ts";
 import { hasAllFlags } from "./member/etcd_flags.ts";
 import { type Hosts, hostsOf } from "./member/hosts.ts";
 import { type JudgedMember, judgeMember } from "./member/judge_member.ts";
-import { CLUSTER_TOKEN, INITIAL_CLUSTER, isJoining } from "./member/member.ts";
+import { CLUSTER_STATE, INITIAL_CLUSTER } from "./member/member.ts";
 import type { OutsideLine } from "./paste/outside_lines.ts";
 import { cutPaste } from "./paste/cut.ts";
 import type { Clue } from "./paste/logs.ts";
@@ -46,14 +45,11 @@ export interface Check extends Omit<ClusterVerdict, "fates"> {
 
 export type { CheckedMember };
 
-/** A doubt about any member can change these. */
-const CAUSED_BY_OTHERS: readonly FaultKind[] = ["portInUse", "sharedData", "noCluster", "joinList"];
-
 /** @param picked overrides the release that the text names. */
 export function checkPaste(text: string, picked: SetupRelease | null = null): Check {
   const cut = cutPaste(text);
   const { release, isNamed, doubt: releaseDoubt } = releaseOf(cut, picked);
-  const context = { release, hosts: hostsOf(cut.surroundings.hosts) };
+  const context = { release, hosts: hostsOf(cut.surroundings.hosts), surroundings: cut.surroundings };
 
   const judged = cut.launches.map((launch) => judgeMember(launch, context));
 
@@ -75,22 +71,21 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   const doubts = [...judged.flatMap((member) => member.doubts), ...cut.doubts, ...sharedDoubts];
   // A wrong boundary between two files would explain any other doubt, so a doubt about one comes first.
   const firstDoubt = doubts.find(({ kind }) => kind === "boundary") ?? doubts[0];
-  const { surroundings } = cut;
   const { fates, ...ofCluster } = judged.length > 0 && doubts.every(isIncidental)
-    ? judgeCluster(doubted, { ...context, surroundings })
-    : { ...noVerdict(doubt("nothing")), fates: judgeUnplaced(doubted, context) };
+    ? judgeCluster(doubted, context)
+    : noVerdict(doubt("nothing"));
+  const candidates = faultsWithoutVerdict(doubted, context);
 
   const onEmptyDisks = doubted.map((member, index) => {
     const holds = (found: Fault) => {
-      const involved = CAUSED_BY_OTHERS.includes(found.kind) ? judged : [member];
-      return isCertain(found, [...involved.flatMap(effectiveDoubts), ...sharedDoubts]);
+      const ofOthers = judged.flatMap((other) => doubtsBearingOn(found, other));
+      return isCertain(found, [...member.doubts, ...ofOthers, ...sharedDoubts]);
     };
-    const predicted = fates[index] ?? null;
-    const fate = predicted?.fault && !holds(predicted.fault) ? null : predicted;
-    const differs = fate
-      ? null
-      : certainDisagreement(member, { members: doubted, added: surroundings.added });
-    return withFate(member, { fate, differs: differs && holds(differs) ? differs : null });
+    const fate = fates[index];
+    if (fate && (!fate.fault || holds(fate.fault))) return withFate(member, fate, fate.fault);
+    const found = candidates[index]!.find(holds) ?? member.exit;
+    const exit: Fate = { state: "exits", fault: found, cluster: null };
+    return withFate(member, found && stopsMember(found) ? exit : null, found);
   });
   const { members, ...verdict } = withLoggedData({
     ...ofCluster,
@@ -112,8 +107,8 @@ export function checkPaste(text: string, picked: SetupRelease | null = null): Ch
   };
 }
 
-export function exits({ exit, fate }: CheckedMember): boolean {
-  return exit !== null || fate?.state === "exits";
+export function exits({ fate }: CheckedMember): boolean {
+  return fate?.state === "exits";
 }
 
 export function serves({ fate }: CheckedMember): boolean {
@@ -130,9 +125,13 @@ function staysSound({ exit, warning, settings }: JudgedMember, riskyLines: reado
   return exit === null && warning === null && looksComplete;
 }
 
-/** A member that joins ignores its token. */
-function effectiveDoubts(member: JudgedMember): Doubt[] {
-  return member.doubts.filter(({ flag }) => flag !== CLUSTER_TOKEN || !isJoining(member));
+/** The doubts about another member that could change this fault. */
+function doubtsBearingOn({ kind, value, other }: Fault, { name, doubts }: JudgedMember): readonly Doubt[] {
+  // A member whose state is open has already been counted as a founder.
+  const isCounted = (one: Doubt) => one.flag === CLUSTER_STATE && isAboutValue(one.kind);
+  if (kind === "noCluster") return doubts.filter((one) => !isCounted(one));
+  const holder = kind === "sameName" ? value : ["portInUse", "sharedData"].includes(kind) && other;
+  return name === holder || kind === "joinList" ? doubts : [];
 }
 
 function withDoubts(member: JudgedMember, doubts: readonly Doubt[]): JudgedMember {
@@ -145,12 +144,8 @@ function withDoubts(member: JudgedMember, doubts: readonly Doubt[]): JudgedMembe
   };
 }
 
-function withFate(
-  member: JudgedMember,
-  { fate, differs }: { fate: Fate | null; differs: Fault | null },
-): CheckedMember {
-  const { exit, warning, doubts } = member;
-  const found = fate?.fault ?? exit ?? differs;
+function withFate(member: JudgedMember, fate: Fate | null, found: Fault | null): CheckedMember {
+  const { warning, doubts } = member;
   // A command that has lost its flags is the likelier cause of whatever else is wrong.
   const isCut = found !== null && warning?.kind === "lostFlags";
   const shown = isCut ? fault("cut", { places: warning.places, log: found.log }) : found ?? warning;

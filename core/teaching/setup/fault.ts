@@ -56,6 +56,8 @@ export interface Fault {
   readonly places: readonly number[];
   /** A part of the line with which etcd exits; empty if it does not. */
   readonly log: string;
+  /** The settings besides `flag` that it follows from, if they are not the usual ones for its kind. */
+  readonly inputs?: RegExp | undefined;
 }
 
 export function fault(kind: FaultKind, details: Partial<Fault>): Fault {
@@ -70,6 +72,10 @@ export function rankOf({ kind }: Fault): number {
 /** Whether etcd gets as far as its ports before it exits with this fault. Their certificates are loaded first. */
 export function opensPorts(exit: Fault): boolean {
   return rankOf(exit) >= FAULT_KINDS.indexOf("noCertificate");
+}
+
+export function stopsMember(found: Fault): boolean {
+  return rankOf(found) <= FAULT_KINDS.indexOf("joinList");
 }
 
 /** Whether this fault stops or separates a member whichever others run. The later kinds are about reaching them. */

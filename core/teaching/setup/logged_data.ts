@@ -34,7 +34,7 @@ export function withLoggedData(verdict: Verdict, log: Log): Verdict {
   };
   const clueAbout = (member: Member) => evidence.find((clue) => mayShowData(member, clue));
   const withdrawn = verdict.members.filter((member) => {
-    const found = member.fate?.fault ?? member.exit ?? member.fault;
+    const found = member.fate?.fault ?? member.fault;
     if (found === null || !needsEmptyDisk(found)) return false;
     const isConfirmed = errorLines(found, log).some((line) => (writerOf(line) ?? member) === member);
     return !isConfirmed && (IN_JOINING.includes(found.kind) || clueAbout(member) !== undefined);

@@ -10,6 +10,7 @@ import { checkEn } from "#web/pages/setup/check/en.ts";
 import { reasonOf } from "#web/pages/setup/check/verdict.ts";
 import { summaryOf } from "./cases.ts";
 import { correctMembers, type Form, FORMS, generatedPaste, WRITERS } from "./generated.ts";
+import { findingsOf } from "./witnesses.ts";
 
 const correct = (form: Form, count = 3) => WRITERS[form](correctMembers(form, count));
 const SHELL = correct("shell");
@@ -83,11 +84,11 @@ Deno.test("a placeholder withholds the verdict, and hides only the faults that d
   const mistakes = [
     ["token", token, "other", state],
     ["nameNotListed", "name", "db", list],
-    ["urlNotListed", advertise, "http://10.7.0.9:1", "name", list, state],
+    ["urlNotListed", advertise, "http://10.7.0.9:1", list, state],
     ["timeouts", "heartbeat-interval", "100", "election-timeout"],
     ["bindName", "listen-client-urls", "http://db:2379"],
-    ["notListening", "listen-peer-urls", "http://0.0.0.0:1", "name", list, advertise],
-    ["foreignAddress", "listen-client-urls", "http://10.7.0.11:2379", advertise],
+    ["notListening", "listen-peer-urls", "http://0.0.0.0:1"],
+    ["foreignAddress", "listen-client-urls", "http://10.7.0.11:2379"],
   ] as const;
   const onOwnMachines = FORMS.filter((form) => form !== "procfile" && form !== "compose");
   let turn = 0;
@@ -108,6 +109,32 @@ Deno.test("a placeholder withholds the verdict, and hides only the faults that d
       assert.equal(check.members[2]!.fault?.kind === kind, ![flag, ...inputs].includes(open), text);
     }
   }
+});
+
+Deno.test("a placeholder hides a fault exactly if some value in its place would cure it", () => {
+  // Each of these has another kind of mistake.
+  const seeds = [4, 11, 12, 15, 56, 62, 87, 253, 265, 322];
+  const findings = seeds.flatMap((seed) => [...findingsOf(seed)]);
+
+  assert.deepEqual(findings.filter(({ isShown, witness }) => isShown !== (witness === undefined)), []);
+  assert.ok(findings.some(({ isShown }) => isShown) && findings.some(({ isShown }) => !isShown));
+});
+
+Deno.test("a URL that no entry has is a fault under any name", () => {
+  const text = SHELL.replace("--name kv0", "--name $NAME").replace(/(advertise-peer-urls \S+)80/, "$190");
+
+  assert.match(reasonOf(checkPaste(text), checkEn), /2390`, but `initial-cluster` lists no member there/);
+});
+
+Deno.test("a correction does not overwrite a placeholder", () => {
+  const listening = (urls: string) => {
+    const text = SHELL.replace(/(?<=listen-client-urls )\S+/, urls);
+    assert.equal(faultsOf(text)[0], "foreignAddress");
+    return correctionOf(text, checkPaste(text));
+  };
+
+  assert.equal(listening("http://10.7.0.12:2379")?.text, SHELL);
+  assert.equal(listening("http://10.7.0.12:2379,$MORE"), null);
 });
 
 Deno.test("several open variables hide no other fault, but an open word or line does", () => {

@@ -8,7 +8,7 @@ import { laidOut, type Layout } from "./layout.ts";
 export const FORMS = ["shell", "environment", "yaml", "unit", "procfile", "docker", "compose"] as const;
 export type Form = (typeof FORMS)[number];
 
-type Settings = Record<string, string>;
+export type Settings = Record<string, string>;
 type Mistake = (own: Settings, next: Settings, index: number) => void;
 
 const LIST = "initial-cluster", ADVERTISE = "initial-advertise-peer-urls", LISTEN = "listen-peer-urls";
@@ -120,7 +120,7 @@ export function generatedPaste(seed: number): GeneratedPaste {
 const SETTING_LINE = /^(?:ETCD_\w+=|[a-z-]+: (?!etcd)| +(?:- )?--[a-z-]+| +-e \w+)/gm;
 
 /** In one member, or in all. */
-function makeMistake(members: Settings[], prng: Prng): string {
+export function makeMistake(members: Settings[], prng: Prng): string {
   const name = prng.pick(Object.keys(MISTAKES));
   const only = prng.pick([null, ...members.keys()]);
   const before = structuredClone(members);

@@ -67,7 +67,7 @@ export function bootstrap(start: Start): Bootstrap {
   for (const member of neverAdded) {
     // It joins if it was added by a command that is not in the paste, or if it starts after a majority.
     if (mayHaveCluster) throw new CannotTell("join", member.name, placeOf(member, CLUSTER_STATE));
-    exits.set(member, noClusterFault(member, clusters));
+    exits.set(member, noClusterFault(member, clusters[0] ? "" : "cannot fetch cluster info from peer urls"));
   }
   return { clusters, exits };
 }
@@ -127,7 +127,6 @@ function joinFault(joiner: Member, { configuration }: Cluster): Fault | null {
   return fault("joinList", { ...details, log: "unmatched member while checking PeerURLs" });
 }
 
-export function noClusterFault(member: Member, clusters: readonly Cluster[]): Fault {
-  const log = clusters.length === 0 ? "cannot fetch cluster info from peer urls" : "";
+export function noClusterFault(member: Member, log: string): Fault {
   return fault("noCluster", { flag: CLUSTER_STATE, places: placesOf(member, CLUSTER_STATE), log });
 }

@@ -13,13 +13,16 @@ import {
   isOn,
   isSet,
   LISTEN_PEER,
+  listsMember,
   type Member,
   placeOf,
   placesOf,
+  textOf,
 } from "../member/member.ts";
 import { notListening } from "../member/listeners.ts";
 import type { Container } from "../paste/launch.ts";
-import { type Machines, shareMachine } from "./machines.ts";
+import { isKnown } from "../paste/traced.ts";
+import { isPlaced, type Machines, shareMachine } from "./machines.ts";
 import { DOCKER_ADDRESS } from "./ports.ts";
 
 /** One attempt to connect to one URL. */
@@ -33,20 +36,20 @@ interface Call {
 }
 
 /** Returns why the caller reaches the target at none of its URLs, or null if it reaches it. */
-export function dialFault(
-  { caller, target, machines }: Pick<Call, "caller" | "target" | "machines">,
-): Fault | null {
+export function dialFault(caller: Member, target: Member, machines: Machines): Fault | null {
   const faults = target.listedUrls.map((url) =>
     callFault({ caller, target, url, host: resolved(url.host, machines.hosts), machines })
   );
-  if (faults.includes(null)) return null;
-  return faults[0] ?? null;
+  return faults[0] && !faults.includes(null) ? { ...faults[0], inputs: target.dialInputs } : null;
 }
 
 function callFault(call: Call): Fault | null {
   const { caller, target, url, host, machines } = call;
-  const sharesLoopback = !isolatedContainer(caller) && shareMachine([caller, target], machines);
-  if (isLocal(host) && !sharesLoopback) return urlFault("loopbackUrl", call);
+  // Wherever the target is, it cannot share the loopback of peers on two machines.
+  const peers = [...machines.machineByMember.keys()].filter((one) => listsMember(one, target));
+  const areApart = isPlaced(caller, machines) && (isPlaced(target, machines) ? [target] : peers)
+    .some((one) => isPlaced(one, machines) && !shareMachine([caller, one], machines));
+  if (isLocal(host) && (areApart || isolatedContainer(caller))) return urlFault("loopbackUrl", call);
   const portOrFault = portReached(call);
   if (typeof portOrFault !== "number") return portOrFault;
   const isListening = target.urls[LISTEN_PEER].some((listener) =>
@@ -58,11 +61,8 @@ function callFault(call: Call): Fault | null {
 }
 
 function urlFault(kind: "loopbackUrl" | "noRoute", { target, url }: Call): Fault {
-  return fault(kind, {
-    flag: ADVERTISE_PEER,
-    value: url.url,
-    places: placesOf(target, ADVERTISE_PEER, INITIAL_CLUSTER),
-  });
+  const flag = isKnown(textOf(target, ADVERTISE_PEER)) ? ADVERTISE_PEER : INITIAL_CLUSTER;
+  return fault(kind, { flag, value: url.url, places: placesOf(target, flag, INITIAL_CLUSTER) });
 }
 
 function cannotTell(kind: "address" | "resolve", { target, host }: Call): CannotTell {

@@ -3,7 +3,7 @@
 
 import { isCertain } from "../certainty.ts";
 import type { JudgedMember } from "../member/judge_member.ts";
-import { type Fault, fault } from "../fault.ts";
+import { type Fault, fault, needsEmptyDisk, rankOf } from "../fault.ts";
 import {
   CLUSTER_STATE,
   CLUSTER_TOKEN,
@@ -14,30 +14,25 @@ import {
   type Member,
   placesOf,
   textOf,
+  urlsInList,
   usesDiscovery,
 } from "../member/member.ts";
-import type { AddedMember } from "../paste/surroundings.ts";
-import { hasUnresolved } from "../paste/traced.ts";
+import type { Surroundings } from "../paste/surroundings.ts";
+import { isKnown } from "../paste/traced.ts";
 import { configurationOf, isAdded } from "./bootstrap.ts";
 import { dialFault } from "./dialling.ts";
 import type { Machines } from "./machines.ts";
 
-/** The value that more than half of the members have, and at least two. */
-export function mostCommon(values: readonly string[]): string | undefined {
-  const countOf = (value: string) => values.filter((other) => other === value).length;
-  return values.find((value) => countOf(value) > Math.max(1, values.length / 2));
+/** Whether two lists differ, whatever their open hosts are. */
+function listsDiffer(one: Member, other: Member): boolean {
+  const [own, theirs] = [urlsInList(one), urlsInList(other)];
+  const keyOf = (member: Member) => configurationOf(member).join(" ");
+  if ([...own, ...theirs].every(isKnown)) return keyOf(one) !== keyOf(other);
+  const unmatched = own.filter((url) => isKnown(url) && !theirs.includes(url));
+  return own.length !== theirs.length || unmatched.length > theirs.filter((url) => !isKnown(url)).length;
 }
 
-/** Is equal for two members if their lists have the same URLs, whatever the names and the order. */
-function listKey(member: Member): string {
-  return configurationOf(member).join(" ");
-}
-
-interface Pasted {
-  readonly members: readonly JudgedMember[];
-  /** The members that `member add` commands announce. */
-  readonly added: readonly AddedMember[];
-}
+type Pasted = Pick<Surroundings, "added"> & { readonly members: readonly JudgedMember[] };
 
 /** Why this member derives another cluster ID than the others. A setting that is in doubt is not compared. */
 export function disagreement(member: JudgedMember, { members, added }: Pasted): Fault | null {
@@ -48,11 +43,16 @@ export function disagreement(member: JudgedMember, { members, added }: Pasted): 
   const founders = members.filter((one) => !isJoining(one) && !isAdded(one, added));
   const difference = (kind: "list" | "token", flag: string) => {
     const valueOf = (one: Member) => kind === "list" ? one.list : textOf(one, flag);
-    const keyOf = kind === "list" ? listKey : valueOf;
+    const differ = kind === "list" ? listsDiffer : (a: Member, b: Member) => valueOf(a) !== valueOf(b);
     const known = founders.filter(({ doubts }) => isCertain({ kind, flag }, doubts));
-    const common = mostCommon(known.map(keyOf));
-    if (known.length < 2 || !known.includes(member) || keyOf(member) === common) return null;
-    const model = known.find((one) => keyOf(one) === common);
+    const isCommon = (one: Member) => known.filter((other) => !differ(one, other)).length > known.length / 2;
+    const model = known.find(isCommon);
+    // An open value may side with this member, so one that etcd refuses does not count against it.
+    const isRefused = ({ exit }: JudgedMember) =>
+      exit && (kind === "list" ? needsEmptyDisk(exit) : exit.flag === flag);
+    const rivals = known.length < founders.length ? known.filter((one) => !isRefused(one)) : known;
+    const isOdd = !isCommon(member) && rivals.some((one) => differ(member, one));
+    if (!known.includes(member) || !isOdd) return null;
     const places = placesOf(member, flag);
     return fault(kind, { flag, value: valueOf(member), other: model ? valueOf(model) : "", places });
   };
@@ -63,28 +63,19 @@ export function disagreement(member: JudgedMember, { members, added }: Pasted): 
     (isSet(member, "discovery") ? null : difference("token", CLUSTER_TOKEN));
 }
 
-/** Where the cluster cannot be judged, the members that have a list, or are in one, can still be compared. */
+/** Where the cluster cannot be judged, the members that have a name or a list can still be compared. */
 export function certainDisagreement(member: JudgedMember, { members, added }: Pasted): Fault | null {
-  const listing = members.filter((one) =>
-    isSet(one, INITIAL_CLUSTER) ||
-    members.some((other) => other !== one && (other.entries.has(one.name) || listsMember(other, one)))
-  );
   const haveOwnNames = new Set(members.map(({ name }) => name)).size === members.length;
-  const shareOpenList = haveOwnNames &&
-    members.every(({ list }) => list === member.list && hasUnresolved({ text: list }));
-  // More members than any list has may be several clusters, or several attempts.
-  const isOneCluster = shareOpenList || listing.some(({ entries }) => entries.size >= members.length);
+  const listing = members.filter(({ settings }) => settings.has(INITIAL_CLUSTER) || settings.has("name"));
+  // A repeated name among more members than any list has may be a second attempt.
+  const isOneCluster = haveOwnNames || listing.some(({ entries }) => entries.size >= members.length);
   return isOneCluster && listing.includes(member) ? disagreement(member, { members: listing, added }) : null;
 }
 
-interface Network {
-  readonly running: readonly Member[];
-  readonly machines: Machines;
-}
-
-/** Why one of the members that list this one cannot dial it. */
-export function unreachability(target: Member, { running, machines }: Network): Fault | null {
-  const callers = running.filter((member) => member !== target && listsMember(member, target));
-  const faults = callers.map((caller) => dialFault({ caller, target, machines }));
-  return faults.find((found) => found !== null) ?? null;
+/** Why one of the running members that list this one cannot dial it. */
+export function unreachability(target: Member, running: readonly Member[], machines: Machines): Fault | null {
+  const mayList = (one: Member) => listsMember(one, target) || !isKnown(textOf(one, INITIAL_CLUSTER));
+  const callers = running.filter((one) => one !== target && mayList(one));
+  const faults = callers.flatMap((caller) => dialFault(caller, target, machines) ?? []);
+  return faults.sort((a, b) => rankOf(a) - rankOf(b))[0] ?? null;
 }

@@ -1,22 +1,18 @@
 // The third stage of "Will it start?": predicts what the members do when they all start on empty disks. Each one
 // serves, waits for a quorum, or exits.
 
+import { majorityOf } from "#core/member/raft/quorum.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
+import { isCertain } from "../certainty.ts";
 import { failsRegardlessOfPeers, type Fault, withoutLogLine } from "../fault.ts";
-import type { Context, JudgedMember } from "../member/judge_member.ts";
+import type { JudgedMember } from "../member/judge_member.ts";
 import { advertisedUrls, isJoining, type Member, usesDiscovery } from "../member/member.ts";
 import { type Assumption, assumptionsOf } from "./assumptions.ts";
 import { bootstrap, type Cluster, hasQuorum, noClusterFault } from "./bootstrap.ts";
-import { disagreement, unreachability } from "./disagreements.ts";
+import { certainDisagreement, disagreement, unreachability } from "./disagreements.ts";
 import { type ClusterContext, withDiscoveredLists } from "./discovery.ts";
-import {
-  isInProcessList,
-  type Machines,
-  machinesOf,
-  requireNoRepeats,
-  requireProcfileOnOneMachine,
-} from "./machines.ts";
-import { ownAddressDoubt, requireOneAddressEach } from "./own_addresses.ts";
+import { isInProcessList, machinesOf, requireLayout } from "./machines.ts";
+import { ownAddressDoubt } from "./own_addresses.ts";
 import { partitionsOf } from "./partitions.ts";
 import { earlyExits } from "./ports.ts";
 
@@ -35,8 +31,8 @@ export interface ClusterVerdict {
   readonly outcome: Outcome;
   /** Set exactly if the outcome is unknown. */
   readonly doubt: Doubt | null;
-  /** One for each member; null or absent if a doubt leaves it open. Beside a doubt, only the faults are certain. */
-  readonly fates: readonly (Fate | null)[];
+  /** One for each member; none if a doubt leaves them open. Beside a doubt, only the faults are certain. */
+  readonly fates: readonly Fate[];
   /** The names of the members that are listed, but not pasted. */
   readonly missing: readonly string[];
   readonly assumptions: readonly Assumption[];
@@ -48,12 +44,10 @@ export interface Fate {
   readonly fault: Fault | null;
   /** Null if it exits. */
   readonly cluster: Cluster | null;
-  /** The address or name of its machine; empty if it has none. */
-  readonly machine: string;
 }
 
 export interface CheckedMember extends JudgedMember {
-  /** Whether it serves, waits or exits. Null if the cluster could not be judged. */
+  /** Whether it serves, waits or exits. Null if a doubt leaves that open. */
   readonly fate: Fate | null;
   /** The fault to show, out of those that it has alone and in the cluster. */
   readonly fault: Fault | null;
@@ -71,55 +65,56 @@ export function judgeCluster(members: readonly JudgedMember[], context: ClusterC
   return verdict instanceof CannotTell ? noVerdict(verdict.doubt) : verdict;
 }
 
-/** The exits that can be found although it is not known which member runs where. */
-export function judgeUnplaced(members: readonly JudgedMember[], { hosts }: Context): (Fate | null)[] {
-  const machines = machinesOf(members, hosts);
-  const exits = attempt(() => earlyExits(members, machines));
-  const hasNoFounder = members.every((one) => isJoining(one) && !usesDiscovery(one)) &&
-    missingFrom(members, members).length === 0;
+/** For each member, the faults that need no verdict on the cluster, earliest first. A doubt may still change them. */
+export function faultsWithoutVerdict(members: readonly JudgedMember[], context: ClusterContext): Fault[][] {
+  const { added } = context.surroundings;
+  const machines = machinesOf(members, context.hosts);
+  const isLaidOut = !(attempt(() => requireLayout(members, machines, context)) instanceof CannotTell);
+  const { exits } = earlyExits(members, machines);
+  const started = members.filter((one) => !exits.has(one));
+  const callers = started.filter(({ doubts }) => isCertain({ kind: "noRoute", flag: "network" }, doubts));
+  const founders = started.filter((one) => !isJoining(one));
+  const hasNoCluster = added.length === 0 && !members.some(usesDiscovery) &&
+    missingFrom(members, members).length === 0 &&
+    founders.every(({ entries }) => founders.length < majorityOf(entries.size));
   return members.map((member) => {
-    const early = exits instanceof CannotTell ? undefined : exits.get(member);
-    const isSure = early?.kind === "foreignAddress" ||
-      (early?.kind !== "sameName" && isInProcessList(member));
-    const found = (isSure && early) || (hasNoFounder && noClusterFault(member, []));
-    return found && member.exit === null ? exitOf(member, withoutLogLine(found), machines) : null;
+    const early = isLaidOut ? exits.get(member) : undefined;
+    const ownExits = early ? [member.doubts.length > 0 ? withoutLogLine(early) : early] : [];
+    if (member.exit !== null) return ownExits;
+    return [
+      ...ownExits,
+      hasNoCluster && isJoining(member)
+        ? { ...noClusterFault(member, ""), inputs: /^initial-cluster$/ }
+        : null,
+      certainDisagreement(member, { members, added }),
+      isLaidOut ? attempt(() => unreachability(member, callers, machines)) : null,
+    ].flatMap((found) => found instanceof CannotTell ? [] : found ?? []);
   });
 }
 
-/** @throws CannotTell from each `require…`, where the paste leaves open what runs on which machine. */
-function judge(members: readonly JudgedMember[], { surroundings, hosts }: ClusterContext): ClusterVerdict {
-  // The members that a `member add` in the paste announces.
-  const { added } = surroundings;
-  const machines = machinesOf(members, hosts);
-  requireOneAddressEach({ members, surroundings, hosts });
-  requireNoRepeats(members, machines);
-  requireProcfileOnOneMachine(members, machines);
+function judge(members: readonly JudgedMember[], context: ClusterContext): ClusterVerdict {
+  const { added } = context.surroundings;
+  const machines = machinesOf(members, context.hosts);
+  requireLayout(members, machines, context);
 
-  const exits = earlyExits(members, machines);
+  const { exits, unclear } = earlyExits(members, machines);
+  if (unclear[0]) throw unclear[0];
   const started = members.filter((member) => !exits.has(member));
   const missing = missingFrom(members, started);
-  const fates = attempt(() => {
-    const partitions = partitionsOf(started, machines);
-    const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
-    const running = formed.clusters.flatMap((cluster) => cluster.running);
-    return members.map((member): Fate => {
-      const cluster = formed.clusters.find((one) => one.running.includes(member));
-      if (cluster === undefined) {
-        return exitOf(member, formed.exits.get(member) ?? exits.get(member), machines)!;
-      }
-      const fault = disagreement(member, { members, added }) ?? unreachability(member, { running, machines });
-      const machine = machines.machineByMember.get(member)!;
-      return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster, machine };
-    });
+  const partitions = partitionsOf(started, machines);
+  const formed = bootstrap({ running: started, partitions, added, isIncomplete: missing.length > 0 });
+  const running = formed.clusters.flatMap((cluster) => cluster.running);
+  const fates = members.map((member): Fate => {
+    const cluster = formed.clusters.find((one) => one.running.includes(member)) ?? null;
+    if (!cluster) return { state: "exits", fault: formed.exits.get(member) ?? exits.get(member)!, cluster };
+    const fault = disagreement(member, { members, added }) ?? unreachability(member, running, machines);
+    return { state: hasQuorum(cluster) ? "serves" : "waits", fault, cluster };
   });
-  if (fates instanceof CannotTell) {
-    return { ...noVerdict(fates.doubt), fates: members.map((one) => exitOf(one, exits.get(one), machines)) };
-  }
 
   const outcome = outcomeOf(fates);
   const assumptions = assumptionsOf(members, machines);
   const verdict = { outcome, doubt: null, fates, missing, assumptions };
-  const addressDoubt = started.length > 0 ? ownAddressDoubt({ members, surroundings, hosts }) : null;
+  const addressDoubt = started.length > 0 ? ownAddressDoubt(members, context) : null;
   if (addressDoubt !== null) return { ...verdict, outcome: "unknown", doubt: addressDoubt };
   if (missing.length === 0) {
     // A failure without a fault means a join to a running cluster, and the paste does not show its state.
@@ -130,10 +125,6 @@ function judge(members: readonly JudgedMember[], { surroundings, hosts }: Cluste
   }
   if (holdsWithoutMissing(verdict, members)) return { ...verdict, assumptions: [...assumptions, "absent"] };
   return { ...verdict, outcome: "unknown", doubt: doubt("missing") };
-}
-
-function exitOf(member: Member, fault: Fault | undefined, { machineByMember }: Machines): Fate | null {
-  return fault ? { state: "exits", fault, cluster: null, machine: machineByMember.get(member)! } : null;
 }
 
 /** The names in `initial-cluster` that match no pasted member, by name or by URL. */
@@ -160,5 +151,5 @@ function outcomeOf(fates: readonly Fate[]): Outcome {
  */
 function holdsWithoutMissing({ outcome, fates }: ClusterVerdict, members: readonly Member[]): boolean {
   if (outcome === "forms") return members.every(isInProcessList);
-  return fates.some((fate) => fate?.fault && failsRegardlessOfPeers(fate.fault));
+  return fates.some(({ fault }) => fault && failsRegardlessOfPeers(fault));
 }

@@ -2,8 +2,10 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import { hasHost, type Hosts, isLocal, resolved } from "../member/hosts.ts";
-import { isolatedContainer, type Member, textOf, URL_FLAGS } from "../member/member.ts";
-import { hasUnresolved } from "../paste/traced.ts";
+import { ADVERTISE_PEER, isolatedContainer, type Member, textOf, URL_FLAGS } from "../member/member.ts";
+import { isKnown } from "../paste/traced.ts";
+import type { ClusterContext } from "./discovery.ts";
+import { requireOneAddressEach } from "./own_addresses.ts";
 
 export interface Machines {
   readonly hosts: Hosts;
@@ -28,10 +30,7 @@ export function machinesOf(members: readonly Member[], hosts: Hosts): Machines {
 /** Lists each host once for every setting of the member that names it. */
 function mentionedHosts(member: Member, hosts: Hosts): string[] {
   const urlsBySetting = [member.listedUrls, ...URL_FLAGS.map((flag) => member.urls[flag])];
-  return urlsBySetting.flatMap((urls) => {
-    const distinct = new Set(urls.map(({ host }) => resolved(host, hosts)));
-    return [...distinct];
-  });
+  return urlsBySetting.flatMap((urls) => [...new Set(urls.map(({ host }) => resolved(host, hosts)))]);
 }
 
 /** In a tie, the first one wins. */
@@ -57,30 +56,37 @@ export function isInProcessList({ launch }: Member): boolean {
   return launch.form === "procfile" || launch.form === "compose";
 }
 
+/** Whether the member's machine is the same whatever its open URLs are. */
+export function isPlaced(member: Member, { machineByMember, hosts }: Machines): boolean {
+  const open = URL_FLAGS.filter((flag) => !isKnown(textOf(member, flag)));
+  const isInEntry = (flag: string) => flag === ADVERTISE_PEER && member.listedUrls.length > 0;
+  if (isInProcessList(member) || open.every(isInEntry)) return true;
+  const machine = machineByMember.get(member);
+  return machine !== "" &&
+    member.listedUrls.every(({ host }) => isLocal(host) || resolved(host, hosts) === machine);
+}
+
 /** @throws CannotTell if nothing shows where the member runs: no address, no list of processes, and no listed peer. */
-export function requireOneMachine(member: Member, { machineByMember }: Machines): void {
-  const mayHaveAddress = URL_FLAGS.some((flag) => hasUnresolved({ text: textOf(member, flag) }));
-  const isStated = machineByMember.get(member) !== "" || isInProcessList(member) ||
-    (member.entries.size > 1 && !mayHaveAddress);
+export function requireOneMachine(member: Member, machines: Machines): void {
+  const isStated = machines.machineByMember.get(member) !== "" || isInProcessList(member) ||
+    member.entries.size > 1;
   if (!isStated) throw new CannotTell("machines", member.name, member.launch.span.from);
 }
 
-/** @throws CannotTell if a name recurs among more members than any list has. It is probably a second attempt. */
-export function requireNoRepeats(members: readonly Member[], machines: Machines): void {
+/** @throws CannotTell where the paste leaves open what runs on which machine. */
+export function requireLayout(members: readonly Member[], machines: Machines, context: ClusterContext): void {
+  requireOneAddressEach(members, context);
+
+  // A name that recurs among more members than any list has is probably a second attempt.
   const listSize = Math.max(...members.map(({ entries }) => entries.size));
-  if (members.length <= listSize) return;
-  for (const [index, member] of members.entries()) {
+  const repeat = members.length > listSize && members.find((member, index) => {
     const earlierWithName = members.slice(0, index).filter(({ name }) => name === member.name);
     const isNamedInCluster = listSize > 1 && member.settings.has("name");
-    const isRepeat = earlierWithName.some((other) =>
-      isNamedInCluster || shareMachine([member, other], machines)
-    );
-    if (isRepeat) throw new CannotTell("twice", member.name, member.launch.span.from);
-  }
-}
+    return earlierWithName.some((other) => isNamedInCluster || shareMachine([member, other], machines));
+  });
+  if (repeat) throw new CannotTell("twice", repeat.name, repeat.launch.span.from);
 
-/** @throws CannotTell if a Procfile's members have different addresses: it may be one file, or one per machine. */
-export function requireProcfileOnOneMachine(members: readonly Member[], machines: Machines): void {
+  // A Procfile whose members have different addresses may be one file, or one per machine.
   const processes = members.filter(({ launch }) => launch.form === "procfile" && !launch.host);
   const apart = processes.find((one) => !shareMachine([one, processes[0]!], machines));
   if (apart) throw new CannotTell("machines", apart.name, apart.launch.span.from);

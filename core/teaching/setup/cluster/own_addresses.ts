@@ -5,8 +5,8 @@ import { CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
 import { type Hosts, isLocal, resolved } from "../member/hosts.ts";
 import { isolatedContainer, type Member, URL_FLAGS } from "../member/member.ts";
 import { listenersOf } from "../member/refusals.ts";
-import type { Surroundings } from "../paste/surroundings.ts";
 import { startOf } from "../paste/traced.ts";
+import type { ClusterContext } from "./discovery.ts";
 
 const IPV4 = /(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?!\w|\.\d)/g;
 /** Such as "public IP", "behind NAT" or "公网". */
@@ -17,14 +17,9 @@ const INTERFACE = /\binet (?:addr:)?\d/;
 /** A netmask, a network or a broadcast address. */
 const NO_MACHINE = /^255\.|\.(?:0|255)$/;
 
-interface Paste {
-  readonly members: readonly Member[];
-  readonly surroundings: Surroundings;
-  readonly hosts: Hosts;
-}
-
 /** Returns a doubt if an address to listen on may not be the machine's own. */
-export function ownAddressDoubt({ members, surroundings: { remarks }, hosts }: Paste): Doubt | null {
+export function ownAddressDoubt(members: readonly Member[], context: ClusterContext): Doubt | null {
+  const { surroundings: { remarks }, hosts } = context;
   const listeners = members.filter((member) => !isolatedContainer(member)).flatMap(listenersOf);
   const boundHosts = listeners.map(({ url }) => url.host).filter((host) => !isLocal(host));
   if (boundHosts.length === 0) return null;
@@ -50,11 +45,11 @@ export function ownAddressDoubt({ members, surroundings: { remarks }, hosts }: P
 }
 
 /** @throws CannotTell if the paste gives several addresses for a name that a member uses. */
-export function requireOneAddressEach({ members, surroundings, hosts }: Paste): void {
+export function requireOneAddressEach(members: readonly Member[], context: ClusterContext): void {
   const used = new Set(members.flatMap(hostsIn));
   // `hosts` lacks exactly the names that have several addresses.
-  const unclear = surroundings.hosts.findLast(({ name }) =>
-    name !== "localhost" && used.has(name) && !hosts.has(name)
+  const unclear = context.surroundings.hosts.findLast(({ name }) =>
+    name !== "localhost" && used.has(name) && !context.hosts.has(name)
   );
   if (unclear) throw new CannotTell("resolve", unclear.name, unclear.at);
 }

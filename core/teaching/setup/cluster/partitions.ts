@@ -15,12 +15,8 @@ export function partitionsOf(running: readonly Member[], machines: Machines): Ma
   const peersOf = (member: Member) =>
     running.filter((other) => other !== member && (listsMember(member, other) || listsMember(other, member)));
   const canTalk = (one: Member, other: Member) =>
-    dialFault({ caller: one, target: other, machines }) === null ||
-    dialFault({ caller: other, target: one, machines }) === null;
-  const links = new Map<Member, Member[]>();
-  for (const member of running) {
-    links.set(member, peersOf(member).filter((peer) => canTalk(member, peer)));
-  }
+    dialFault(one, other, machines) === null || dialFault(other, one, machines) === null;
+  const links = new Map(running.map((one) => [one, peersOf(one).filter((peer) => canTalk(one, peer))]));
 
   const partitions = new Map<Member, number>();
   for (const [index, first] of running.entries()) {

@@ -20,7 +20,7 @@ import { type Listener, listenersOf, portFault } from "../member/refusals.ts";
 import { endpointsOf } from "../member/values.ts";
 import type { PublishedPort } from "../paste/launch.ts";
 import { hasPlaceholder } from "../paste/placeholders.ts";
-import { isInProcessList, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
+import { isInProcessList, isPlaced, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
 
 /** Docker gives containers addresses from 172.17 to 172.31 unless it is told otherwise. */
 export const DOCKER_ADDRESS = /^172\.(?:1[7-9]|2\d|3[01])\./;
@@ -33,17 +33,22 @@ interface Start {
   readonly machines: Machines;
 }
 
-/** Returns the fault of each member that exits before it looks for the others. */
-export function earlyExits(members: readonly JudgedMember[], machines: Machines): Map<Member, Fault> {
+/** Returns the fault of each member that exits before it looks for the others, and the doubts about the rest. */
+export function earlyExits(members: readonly JudgedMember[], machines: Machines) {
   const exits = new Map<Member, Fault>();
-  for (const [index, member] of members.entries()) {
-    const running = members.slice(0, index).filter((earlier) => !exits.has(earlier));
-    const neighbours = running.filter((earlier) => shareMachine([member, earlier], machines));
+  const unclear: CannotTell[] = [];
+  const running: Member[] = [];
+  for (const member of members) {
+    const neighbours = running.filter((earlier) =>
+      shareMachine([member, earlier], machines) && isPlaced(member, machines) && isPlaced(earlier, machines)
+    );
     const start = { member, neighbours, machines };
-    const exit = containerFault(start) ?? startFault(start);
-    if (exit !== null) exits.set(member, exit);
+    const exit = attempt(() => containerFault(start) ?? startFault(start));
+    if (exit instanceof CannotTell) unclear.push(exit);
+    else if (exit === null) running.push(member);
+    else exits.set(member, exit);
   }
-  return exits;
+  return { exits, unclear };
 }
 
 function startFault(start: Start): Fault | null {
@@ -64,17 +69,14 @@ function bindFault(start: Start): Fault | null {
     const { flag, url } = listener;
     if (isForeign(listener, start)) {
       const log = "bind: cannot assign requested address";
-      return fault("foreignAddress", {
-        flag,
-        value: `${url.host}:${url.port}`,
-        places: placesOf(member, flag),
-        log,
-      });
+      const inputs = member.listedUrls.length > 0 ? member.dialInputs : undefined;
+      const value = `${url.host}:${url.port}`;
+      return fault("foreignAddress", { flag, value, places: placesOf(member, flag), log, inputs });
     }
     const holder = sharingPorts.find((one) => listenersOf(one).some((theirs) => overlap(theirs.url, url)));
     if (holder === undefined) continue;
     requireOneMachine(member, machines);
-    if (holder.name !== member.name) return portFault({ member, listener, holder });
+    if (holder.name !== member.name) return portFault(member, listener, holder);
     // A copied file may be meant for another machine, where the error would be another.
     return fault("sameName", { flag: "name", value: member.name, places: placesOf(member, "name", flag) });
   }

@@ -4,7 +4,8 @@
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { type Check, checkPaste } from "../check.ts";
 import type { FaultKind } from "../fault.ts";
-import type { Member } from "../member/member.ts";
+import { type Member, textOf } from "../member/member.ts";
+import { isKnown } from "../paste/traced.ts";
 import { type Edit, edited, settingEdits } from "./edits.ts";
 import { getsFurther, isHarmless, newListeners } from "./harm.ts";
 import type { Evidence, Proposal } from "./proposal.ts";
@@ -96,8 +97,9 @@ function plansFor(text: string, check: Check): Plan[] {
 
 function editsOf(plan: Plan, { text, isInPlace }: { text: string; isInPlace: boolean }): Edit[] {
   return plan.flatMap(({ member, proposal: { edits = [], values = {} } }) => {
+    // An open value is neither copied nor overwritten.
     const valueEdits = Object.entries(values).flatMap(([flag, value]) =>
-      settingEdits(text, { member, flag, value, isInPlace })
+      isKnown(value + textOf(member, flag)) ? settingEdits(text, { member, flag, value, isInPlace }) : []
     );
     return [...edits, ...valueEdits];
   });

@@ -80,5 +80,5 @@ export function getsFurther(before: Check, after: Check): boolean {
 
 function faultRankOf(culprit: CheckedMember | undefined): number {
   if (culprit === undefined || culprit.fault!.kind === "unservedUrl") return RANK_WITHOUT_FAULT;
-  return exits(culprit) ? rankOf(culprit.fate?.fault ?? culprit.exit!) : RANK_WITHOUT_EXIT;
+  return exits(culprit) ? rankOf(culprit.fate!.fault!) : RANK_WITHOUT_EXIT;
 }

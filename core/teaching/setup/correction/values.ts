@@ -4,7 +4,7 @@
 import { type Endpoint, isBindable } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import type { Check, CheckedMember } from "../check.ts";
-import { mostCommon } from "../cluster/disagreements.ts";
+import { machinesOf } from "../cluster/machines.ts";
 import { hasHost, type Hosts, isLocal, isWildcard, resolved } from "../member/hosts.ts";
 import {
   ADVERTISE_CLIENT,
@@ -22,6 +22,7 @@ import {
   ownListPart,
   textOf,
   type UrlFlag,
+  urlsInList,
 } from "../member/member.ts";
 import { listedNameOf } from "../member/own_entry.ts";
 import type { Evidence, Proposal } from "./proposal.ts";
@@ -69,12 +70,18 @@ export function valueProposals(member: CheckedMember, check: Check): Proposal[] 
     case "bindName":
       return [proposal("ownAddress", listenersWithAddresses(member, check))];
     case "foreignAddress":
-      return [proposal("ownAddress", { [flag]: listenersOnOwnMachine(member, flag as UrlFlag) })];
+      return [proposal("ownAddress", { [flag]: listenersOnOwnMachine(member, flag as UrlFlag, check) })];
     case "notListening":
       return [proposal("ownAddress", { [LISTEN_PEER]: listenersWithListed(member, check) })];
     default:
       return [];
   }
+}
+
+/** The value that more than half of the members have, and at least two. */
+function mostCommon(values: readonly string[]): string | undefined {
+  const countOf = (value: string) => values.filter((other) => other === value).length;
+  return values.find((value) => countOf(value) > Math.max(1, values.length / 2));
 }
 
 /** If any of the values is missing, the proposal changes nothing. */
@@ -90,8 +97,8 @@ const LIST_FAULTS = ["nameNotListed", "defaultList", "urlNotListed", "urlTwice",
 export function commonListProposal(check: Check): Proposal {
   const { members, culprits, missing } = check;
   const canBeListed = (member: Member) => {
-    const listedUrlCount = [...member.entries.values()].flat().length;
-    const expectsThisSize = !member.settings.has(INITIAL_CLUSTER) || listedUrlCount === members.length;
+    const expectsThisSize = !member.settings.has(INITIAL_CLUSTER) ||
+      urlsInList(member).length === members.length;
     return !isJoining(member) && member.settings.has(ADVERTISE_PEER) && advertisesOwnUrls(member, check) &&
       expectsThisSize;
   };
@@ -193,9 +200,9 @@ function listenersWithAddresses(member: Member, { hosts }: Check): Record<string
 }
 
 /** Moves the listeners of this flag, except the local ones, to the address of the member's container or machine. */
-function listenersOnOwnMachine(member: CheckedMember, flag: UrlFlag): string | undefined {
+function listenersOnOwnMachine(member: Member, flag: UrlFlag, { members, hosts }: Check): string | undefined {
   const container = isolatedContainer(member);
-  const machine = container ? container.addresses[0] : member.fate?.machine;
+  const machine = container ? container.addresses[0] : machinesOf(members, hosts).machineByMember.get(member);
   if (!machine || !isAddress(machine)) return undefined;
   const urls = member.urls[flag].map((url) => isLocal(url.host) ? url.url : withHost(url, machine));
   return [...new Set(urls)].join();

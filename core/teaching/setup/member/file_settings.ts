@@ -2,7 +2,7 @@
 
 import { CannotTell } from "../cannot_tell.ts";
 import type { ConfigFile } from "../paste/launch.ts";
-import { hasUnresolved, join, startOf, type Traced, untraced } from "../paste/traced.ts";
+import { isKnown, join, startOf, type Traced, untraced } from "../paste/traced.ts";
 import { scalarsOf, type YamlEntry, type YamlNode } from "../paste/yaml_tree.ts";
 import { type FlagType, NOT_FILE_KEYS } from "./etcd_flags.ts";
 
@@ -35,7 +35,7 @@ export function fileEntries({ entries }: ConfigFile): FileEntry[] {
 function sectionEntries({ key, node }: YamlEntry, prefix: string): FileEntry[] {
   if (node.kind === "null") return [];
   // A placeholder for the section leaves each of its settings open, and no other.
-  if (node.kind === "string" && hasUnresolved(node)) {
+  if (node.kind === "string" && !isKnown(node.text)) {
     return SECTION_KEYS.map((name) => ({ flag: prefix + name, entry: { key, node } }));
   }
   if (node.kind !== "map") throw new CannotTell("setting", key.text, startOf(key));

@@ -3,16 +3,16 @@
 
 import type { SetupRelease } from "#core/etcd/setup/form.ts";
 import { attempt, CannotTell, type Doubt, doubt } from "../cannot_tell.ts";
-import { isCertain } from "../certainty.ts";
+import { isAboutValue, isCertain } from "../certainty.ts";
 import { type Fault, fault, type FaultKind, opensPorts, withoutLogLine } from "../fault.ts";
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
-import { type Member, memberOf, usesDiscovery } from "./member.ts";
+import { hasSeparateUrls, type Member, memberOf, usesDiscovery } from "./member.ts";
 import { listenerWarning, UNSERVED_URL_CHECKS } from "./listeners.ts";
 import { listFault, repeatedUrlFault } from "./own_entry.ts";
 import { CONFIG_CHECKS, ownPortFault, walFault } from "./refusals.ts";
-import { readSettings } from "./settings.ts";
+import { type ReadSettings, readSettings } from "./settings.ts";
 import { unmodelledDoubts } from "./unmodelled.ts";
 
 export interface JudgedMember extends Member, Judgement {
@@ -36,15 +36,15 @@ export interface Context {
   readonly hosts: Hosts;
 }
 
-const SOUND: Judgement = { exit: null, warning: null, doubts: [] };
-
 export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const { settings, faults, doubts, ignored } = readSettings(launch, context.release);
   const member = memberOf(launch, settings);
-  const readingDoubts = [launch.doubt, launch.container?.doubt, launch.variableDoubts, doubts].flatMap((
-    some,
-  ) => some ?? []);
-  let judgement = judge(member, { ...context, faults, readingDoubts });
+  const ofSettings = doubts.map((one) =>
+    isAboutValue(one.kind) && hasSeparateUrls(member, one.flag) ? { ...one, isPartial: true } : one
+  );
+  const ofLaunch = [launch.doubt, launch.container?.doubt, launch.variableDoubts];
+  const readingDoubts = [...ofLaunch.flatMap((some) => some ?? []), ...ofSettings];
+  let judgement = judge(member, { faults, doubts: readingDoubts }, context);
   const excuse = judgement.exit && excuseFor(judgement.exit, launch);
   if (excuse) {
     const warning = excuse.kind === "unit" ? judgement.warning : null;
@@ -55,26 +55,20 @@ export function judgeMember(launch: Launch, context: Context): JudgedMember {
 }
 
 /** Applies etcd's checks in its order, and keeps the first fault that no doubt could change. */
-function judge(
-  member: Member,
-  { release, hosts, faults, readingDoubts }: Context & {
-    faults: readonly Fault[];
-    readingDoubts: readonly Doubt[];
-  },
-): Judgement {
-  const doubts = [...readingDoubts];
+function judge(member: Member, read: Pick<ReadSettings, "faults" | "doubts">, context: Context): Judgement {
+  const doubts = [...read.doubts];
   const firstCertain = (...checks: ((member: Member, hosts: Hosts) => Fault | null)[]) => {
     for (const check of checks) {
-      const found = attempt(() => check(member, hosts));
+      const found = attempt(() => check(member, context.hosts));
       if (found instanceof CannotTell) doubts.push({ ...found.doubt, flag: flagAt(member, found.doubt) });
       else if (found && isCertain(found, doubts)) return doubts.length > 0 ? withoutLogLine(found) : found;
     }
     return null;
   };
-  const invalidConfig = firstCertain(...faults.map((found) => () => found), ...CONFIG_CHECKS);
+  const invalidConfig = firstCertain(...read.faults.map((found) => () => found), ...CONFIG_CHECKS);
   if (invalidConfig !== null) return { exit: invalidConfig, warning: null, doubts };
 
-  doubts.push(...unmodelledDoubts(member, release));
+  doubts.push(...unmodelledDoubts(member, context.release));
   // With discovery, the list of members comes from the others, so it is checked with the cluster.
   const hasList = !usesDiscovery(member);
   const refusal = hasList ? firstCertain(listFault, repeatedUrlFault, walFault) : firstCertain(walFault);
@@ -122,7 +116,7 @@ function blameLostFlags(judgement: Judgement, launch: Launch): Judgement {
   if (launch.cutAt === undefined) return judgement;
   const at = launch.cutAt - 1;
   if (!isCertain({ kind: "lostFlags", flag: "" }, judgement.doubts)) {
-    return { ...SOUND, doubts: [doubt("backslash", "", at)] };
+    return { exit: null, warning: null, doubts: [doubt("backslash", "", at)] };
   }
   return { ...judgement, warning: fault("lostFlags", { places: [at] }) };
 }

@@ -4,6 +4,7 @@
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { type Fault, fault } from "../fault.ts";
+import { isKnown } from "../paste/traced.ts";
 import { hasHost, type Hosts, isLocal, isWildcard, resolved } from "./hosts.ts";
 import {
   ADVERTISE_FLAGS,
@@ -34,8 +35,8 @@ export function listenerWarning(member: Member, hosts: Hosts): Fault | null {
 }
 
 export function notListening(member: Member, { url }: Endpoint): Fault {
-  const places = placesOf(member, LISTEN_PEER);
-  return fault("notListening", { flag: LISTEN_PEER, value: url, other: textOf(member, LISTEN_PEER), places });
+  const details = { flag: LISTEN_PEER, places: placesOf(member, LISTEN_PEER), inputs: member.dialInputs };
+  return fault("notListening", { ...details, value: url, other: textOf(member, LISTEN_PEER) });
 }
 
 /** For peers and for clients: each warns of the first advertised URL that leads to no listener. */
@@ -44,12 +45,14 @@ export const UNSERVED_URL_CHECKS = ADVERTISE_FLAGS.map((advertiseFlag) => (membe
   const listeners = member.urls[flag];
   // etcd derives the default URL from such a listener. (UpdateDefaultClusterFromName)
   if (!member.settings.has(advertiseFlag) && listeners[0]?.host === "0.0.0.0") return null;
-  const unserved = member.urls[advertiseFlag].find((url) =>
+  const usesEntry = flag === LISTEN_PEER && !isKnown(textOf(member, advertiseFlag));
+  const unserved = (usesEntry ? member.listedUrls : member.urls[advertiseFlag]).find((url) =>
     !listeners.some((listener) => leadsTo(listener, { url, member, hosts }))
   );
   if (unserved === undefined) return null;
   const places = placesOf(member, flag, advertiseFlag);
-  return fault("unservedUrl", { flag, value: unserved.url, other: textOf(member, flag), places });
+  const inputs = usesEntry ? member.dialInputs : new RegExp(`^(?:network|${advertiseFlag})$`);
+  return fault("unservedUrl", { flag, value: unserved.url, other: textOf(member, flag), places, inputs });
 });
 
 function leadsTo(

@@ -3,7 +3,7 @@
 
 import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import type { Container, Launch } from "../paste/launch.ts";
-import { startOf } from "../paste/traced.ts";
+import { isKnown, startOf } from "../paste/traced.ts";
 import type { Settings } from "./settings.ts";
 import { endpointsOf, isTrue } from "./values.ts";
 
@@ -39,6 +39,8 @@ export interface Member extends Listing {
   readonly launch: Launch;
   readonly settings: Settings;
   readonly name: string;
+  /** The settings that decide where its peers dial it. */
+  readonly dialInputs: RegExp;
   readonly urls: Readonly<Record<UrlFlag, readonly Endpoint[]>>;
 }
 
@@ -58,8 +60,22 @@ export function memberOf(launch: Launch, settings: Settings): Member {
   const given = settings.get(INITIAL_CLUSTER)?.value.text ?? DEFAULT_LIST;
   // Without a list, a named member founds a cluster of its own. (UpdateDefaultClusterFromName)
   const isAlone = given === DEFAULT_LIST && name !== "default";
-  const list = isAlone ? ownListPart({ name, urls }) : given;
-  return { launch, settings, name, urls, ...listingOf(list, name) };
+  const advertised = textOf({ settings }, ADVERTISE_PEER);
+  const ownList = isKnown(advertised) ? ownListPart({ name, urls }) : `${name}=${advertised}`;
+  const member = { launch, settings, name, urls, ...listingOf(isAlone ? ownList : given, name) };
+  const dialInputs = /^initial-(?:advertise|cluster-state)|^network$/;
+  if (given === DEFAULT_LIST) return { ...member, dialInputs };
+  if (isKnown(name + given)) return { ...member, dialInputs: /^(?:name|initial-cluster|network)$/ };
+  // A founder starts only if its entry has the URLs that it advertises, so these stand in for an open entry.
+  const isFounder = textOf(member, CLUSTER_STATE) === "new";
+  return { ...member, dialInputs, listedUrls: isFounder && isKnown(advertised) ? urls[ADVERTISE_PEER] : [] };
+}
+
+/** Whether what is open in this setting leaves its other URLs as they are, and a list's names and size too. */
+export function hasSeparateUrls({ entries }: Member, flag = ""): boolean {
+  if (flag !== INITIAL_CLUSTER) return flag.startsWith("listen");
+  const isOneUrl = (url: string) => isKnown(url) || /:\d+$/.test(url);
+  return [...entries].every(([name, urls]) => isKnown(name) && urls.every(isOneUrl));
 }
 
 export function listingOf(list: string, ownName: string): Listing {
@@ -84,10 +100,13 @@ export function advertisedUrls({ urls }: Member): string[] {
   return urls[ADVERTISE_PEER].map(({ url }) => url);
 }
 
+export function urlsInList({ entries }: Member): string[] {
+  return [...entries.values()].flat();
+}
+
 /** Whether the member's list has one of the peer's URLs. */
 export function listsMember(member: Member, peer: Member): boolean {
-  const urlsInList = [...member.entries.values()].flat();
-  return peer.listedUrls.some(({ url }) => urlsInList.includes(url));
+  return peer.listedUrls.some(({ url }) => urlsInList(member).includes(url));
 }
 
 /** The value of a setting, or else etcd's default, or else an empty string. */

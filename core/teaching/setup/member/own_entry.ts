@@ -5,6 +5,7 @@ import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { CannotTell, checkLimit } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
+import { isKnown } from "../paste/traced.ts";
 import { hasHost, type Hosts, isLocal, resolved } from "./hosts.ts";
 import {
   ADVERTISE_PEER,
@@ -15,8 +16,9 @@ import {
   type Member,
   placeOf,
   placesOf,
+  urlsInList,
 } from "./member.ts";
-import { urlsError } from "./values.ts";
+import { endpointsOf, urlsError } from "./values.ts";
 
 /** Only bounds the length of a list that the check accepts. etcd has no such limit. */
 const URLS_PER_MEMBER_MAX = 4;
@@ -24,21 +26,25 @@ const URLS_PER_MEMBER_MAX = 4;
 /** Why etcd refuses the member's list. */
 export function listFault(member: Member, hosts: Hosts): Fault | null {
   const places = placesOf(member, INITIAL_CLUSTER);
-  const urls = [...member.entries.values()].flat();
-  checkLimit("members", urls.length / URLS_PER_MEMBER_MAX, places[0]);
+  checkLimit("members", urlsInList(member).length / URLS_PER_MEMBER_MAX, places[0]);
   for (const [name, listed] of member.entries) {
-    const log = urlsError(listed, places[0]!);
+    const log = urlsError(listed.filter(isKnown), places[0]!);
     const value = [name, listed.join()].filter(Boolean).join("=");
     if (log !== undefined) return fault("badList", { flag: INITIAL_CLUSTER, value, places, log });
   }
-  if (!member.entries.has(member.name)) return nameFault(member);
-  if (!isJoining(member) && !advertisesListedUrls(member, hosts)) return urlFault(member);
-  return repeatedUrlFault(member);
+  if (isKnown(member.name) && !member.entries.has(member.name)) return nameFault(member);
+  // An open name may be that of any entry.
+  const own = isKnown(member.name) ? [member.entries.get(member.name)!] : [...member.entries.values()];
+  const hasOwnPort = (url: string) =>
+    member.urls[ADVERTISE_PEER].some(({ port }) => url.endsWith(`:${port}`));
+  const mayFit = (urls: readonly string[]) =>
+    urls.every(isKnown) ? advertises(member, urls, hosts) : urls.every(hasOwnPort);
+  return isJoining(member) || own.some(mayFit) ? repeatedUrlFault(member) : urlFault(member, own.flat());
 }
 
 export function repeatedUrlFault(member: Member): Fault | null {
   const places = placesOf(member, INITIAL_CLUSTER);
-  const urls = [...member.entries.values()].flat();
+  const urls = urlsInList(member).filter(isKnown);
   const repeated = urls.find((url, index) => urls.indexOf(url) < index);
   if (!repeated) return null;
   return fault("urlTwice", { flag: INITIAL_CLUSTER, value: repeated, places, log: "has duplicate url" });
@@ -67,15 +73,15 @@ function nameFault(member: Member): Fault {
   return fault("nameCommentedOut", { ...details, flag: "name", places: [comment.hash.from, ...places] });
 }
 
-function urlFault(member: Member): Fault {
-  const listed = member.entries.get(member.name)!;
+function urlFault(member: Member, listed: readonly string[]): Fault {
   const advertised = advertisedUrls(member);
   const hasSingleUrls = listed.length === 1 && advertised.length === 1;
   const log =
     `--initial-cluster has ${member.name}=${listed} but missing from --${ADVERTISE_PEER}=${advertised}`;
   return fault(member.settings.has(INITIAL_CLUSTER) ? "urlNotListed" : "defaultList", {
     flag: ADVERTISE_PEER,
-    value: listed.join(),
+    value: isKnown(member.name) ? listed.join() : "",
+    inputs: isKnown(member.name) ? undefined : /^initial-cluster(?:-state)?$/,
     other: advertised.join(),
     places: placesOf(member, ADVERTISE_PEER, INITIAL_CLUSTER),
     log: hasSingleUrls ? log : "",
@@ -83,26 +89,18 @@ function urlFault(member: Member): Fault {
 }
 
 /** etcd resolves names before it compares a member's URLs with its entry. (netutil.URLStringsEqual) */
-function advertisesListedUrls(member: Member, hosts: Hosts): boolean {
+function advertises(member: Member, entry: readonly string[], hosts: Hosts): boolean {
   const advertised = member.urls[ADVERTISE_PEER];
   const isAdvertised = (listed: Endpoint) =>
     advertised.some(({ url }) => url === listed.url) ||
-    advertised.some((url) => resolveAlike({ listed, advertised: url, member, hosts }));
-  // `listedUrls` has no duplicates, so the entry as it is written is counted too.
-  const writtenCount = member.entries.get(member.name)!.length;
-  const haveSameCount = writtenCount === advertised.length && member.listedUrls.length === advertised.length;
-  return haveSameCount && member.listedUrls.every(isAdvertised);
-}
-
-interface UrlComparison {
-  readonly listed: Endpoint;
-  readonly advertised: Endpoint;
-  readonly member: Member;
-  readonly hosts: Hosts;
+    advertised.some((url) => resolveAlike([listed, url], member, hosts));
+  const distinct = endpointsOf(entry.join());
+  return [entry, distinct].every(({ length }) => length === advertised.length) &&
+    distinct.every(isAdvertised);
 }
 
 /** @throws CannotTell if the answer depends on a name that the paste does not resolve. */
-function resolveAlike({ listed, advertised, member, hosts }: UrlComparison): boolean {
+function resolveAlike([listed, advertised]: [Endpoint, Endpoint], member: Member, hosts: Hosts): boolean {
   if (listed.scheme !== advertised.scheme || listed.port !== advertised.port) return false;
   // etcd resolves every name but this one.
   if (listed.host === "localhost" || advertised.host === "localhost") return false;
@@ -110,7 +108,7 @@ function resolveAlike({ listed, advertised, member, hosts }: UrlComparison): boo
   if (bothHosts[0] === bothHosts[1]) return true;
   if (bothHosts.every((host) => hasHost(isolatedContainer(member), host))) return true;
 
-  const isListedForAnother = [...member.entries.values()].flat().includes(advertised.url);
+  const isListedForAnother = urlsInList(member).includes(advertised.url);
   const unresolvedName = bothHosts.find((host) => !isAddress(host));
   if (unresolvedName === undefined || isListedForAnother || bothHosts.some(isLocal)) return false;
   throw new CannotTell("resolve", unresolvedName, placeOf(member, ADVERTISE_PEER));

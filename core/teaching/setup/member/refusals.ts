@@ -7,7 +7,7 @@ import { type Endpoint, isBindable, overlap } from "#core/etcd/flags/urls.ts";
 import { CannotTell } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
 import { flagOfVariable } from "../paste/launch.ts";
-import { hasUnresolved, startOf } from "../paste/traced.ts";
+import { isKnown, startOf } from "../paste/traced.ts";
 import {
   ADVERTISE_CLIENT,
   dataDirOf,
@@ -77,6 +77,9 @@ function clientUrlFault(member: Member): Fault | null {
   const mayBeProxy = isSet(member, "discovery") || !["", "off"].includes(textOf(member, "proxy"));
   if (mayBeProxy) throw new CannotTell("setting", ADVERTISE_CLIENT, placeOf(member, LISTEN_CLIENT));
   const log = "--advertise-client-urls is required when --listen-client-urls is set explicitly";
+  // An open variable may be empty, which etcd takes as unset.
+  const { source, value } = settings.get(LISTEN_CLIENT)!;
+  if (source === "variable" && !isKnown(value.text.charAt(0))) return null;
   return fault("noClientUrl", { flag: ADVERTISE_CLIENT, places: placesOf(member, LISTEN_CLIENT), log });
 }
 
@@ -113,20 +116,15 @@ export function listenersOf(member: Member): Listener[] {
   return LISTEN_FLAGS.flatMap((flag) => member.urls[flag].map((url) => ({ flag, url })));
 }
 
-interface PortConflict {
-  readonly member: Member;
-  readonly listener: Listener;
-  /** The member that has the port already. */
-  readonly holder: Member;
-}
-
-export function portFault({ member, listener: { flag, url }, holder }: PortConflict): Fault {
+/** @param holder the member that has the port already. */
+export function portFault(member: Member, { flag, url }: Listener, holder: Member): Fault {
   return fault("portInUse", {
     flag,
     value: `${url.host}:${url.port}`,
     other: holder.name,
     places: placesOf(member, flag),
     log: "bind: address already in use",
+    inputs: holder === member ? /^listen-|^socket-reuse-port$/ : undefined,
   });
 }
 
@@ -136,7 +134,7 @@ export function ownPortFault(member: Member): Fault | null {
   const second = listeners.find((one, index) =>
     listeners.slice(0, index).some((other) => collide(one, other))
   );
-  return second ? portFault({ member, listener: second, holder: member }) : null;
+  return second ? portFault(member, second, member) : null;
 }
 
 function collide(one: Listener, other: Listener): boolean {
@@ -155,13 +153,14 @@ export function walFault(member: Member): Fault | null {
     walParts.every((part, index) => part === snapshotParts[index]);
   const places = placesOf(member, "wal-dir");
   // A path such as `.`, `../x` or `$DIR` may lead anywhere. One that ends in "wal" is trusted to be the log's own.
-  const isUnclear = walParts.length === 0 || walParts.includes("..") || hasUnresolved({ text: walDir });
+  const isUnclear = walParts.length === 0 || walParts.includes("..") || !isKnown(walDir);
   if (isUnclear && (containsSnapshots || !walDir.endsWith("wal"))) {
     throw new CannotTell("setting", "wal-dir", places[0]);
   }
   if (!containsSnapshots) return null;
   const log = "member/snap: no such file or directory";
-  return fault("walDir", { flag: "wal-dir", value: walDir, other: dataDirOf(member), places, log });
+  const inputs = isSet(member, "data-dir") ? /^data-dir$/ : /^(?:name|data-dir)$/;
+  return fault("walDir", { flag: "wal-dir", value: walDir, other: dataDirOf(member), places, log, inputs });
 }
 
 /** An absolute path begins with an empty part. */

@@ -10,7 +10,7 @@ import { type Fault, fault } from "../fault.ts";
 import { type ConfigFile, type Environment, flagOfVariable, type Launch } from "../paste/launch.ts";
 import { hasPlaceholder } from "../paste/placeholders.ts";
 import {
-  hasUnresolved,
+  isKnown,
   requireResolved,
   slice,
   type Span,
@@ -173,7 +173,7 @@ class SettingsReader {
     if (node.kind === "null") return;
     const value = fileValueOf({ flag, type, node });
     // An unresolved value may have any type.
-    const expected = value && hasUnresolved(value) ? node.kind : yamlTypeOf({ flag, type, node }, at);
+    const expected = value && !isKnown(value.text) ? node.kind : yamlTypeOf({ flag, type, node }, at);
     if (node.kind === expected) {
       if (value !== null) this.#set({ flag, type }, { source: "file", value, at });
       return;
@@ -186,7 +186,7 @@ class SettingsReader {
   /** Records the setting even if its value is invalid or in doubt. */
   #set({ flag, type }: TypedFlag, setting: Setting): void {
     this.settings.set(flag, setting);
-    const isUnknownPath = PATH_FLAG.test(flag) && hasUnresolved(setting.value) &&
+    const isUnknownPath = PATH_FLAG.test(flag) && !isKnown(setting.value.text) &&
       !hasPlaceholder(setting.value.text);
     if (isUnknownPath) return;
     const { value, at } = setting;
@@ -224,13 +224,14 @@ class SettingsReader {
 const UNIT_DIRECTIVE = /^\w+=/;
 
 function strayWordFault(word: Traced, previous: Traced | undefined): Fault {
-  const value = requireResolved(word);
+  // A space in a list cuts off an entry, which is no flag whatever its host is.
+  const value = /^[\w.-]+=http/.test(word.text) ? word.text : requireResolved(word);
   const at = startOf(word);
   if (UNREAD_WORD.test(value)) throw new CannotTell("unread", value, at);
   // A directive such as `Restart=always` gets here through the backslash on the line before it.
   const isDirective = UNIT_DIRECTIVE.test(value);
   const shownAt = isDirective ? (previous?.written?.to ?? at) - 1 : at;
-  const log = `'${value}' is not a valid flag`;
+  const log = isKnown(value) ? `'${value}' is not a valid flag` : "";
   return fault("strayWord", { value, other: previous?.text ?? "", places: [shownAt, at], log });
 }
 

@@ -4,7 +4,7 @@ import { durationMs } from "#core/etcd/flags/duration.ts";
 import { integerOf } from "#core/etcd/flags/integer.ts";
 import { type Endpoint, parseUrl } from "#core/etcd/flags/urls.ts";
 import { CannotTell } from "../cannot_tell.ts";
-import { hasUnresolved } from "../paste/traced.ts";
+import { isKnown } from "../paste/traced.ts";
 import type { FlagType } from "./etcd_flags.ts";
 
 const TRUE_WORDS = ["1", "t", "T", "true", "TRUE", "True"];
@@ -71,6 +71,6 @@ function urlError(text: string, at: number): string | undefined {
 /** The distinct URLs of a list, without those that are invalid or unresolved. */
 export function endpointsOf(text: string): Endpoint[] {
   const distinct = new Set(text.split(",").map((url) => url.trim()));
-  const known = [...distinct].filter((url) => !hasUnresolved({ text: url }));
+  const known = [...distinct].filter((url) => isKnown(url));
   return known.map(parseUrl).filter((url): url is Endpoint => !("why" in url));
 }

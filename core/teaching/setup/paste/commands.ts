@@ -13,7 +13,7 @@ import {
   startsMember,
 } from "./launch.ts";
 import { Shell } from "./shell.ts";
-import { hasUnresolved, startOf } from "./traced.ts";
+import { isKnown, startOf } from "./traced.ts";
 import { type Command, unwrapped } from "./wrappers.ts";
 
 const CONTAINER_TOOLS = ["docker", "podman", "nerdctl"];
@@ -59,6 +59,6 @@ function scriptStarters({ words: [option, script], env }: Command, origin: Origi
   const isValid = new Shell(origin.budget, env).run(script, {
     command: (words, scriptEnv) => starters.push(...startersOf({ words, env: scriptEnv }, origin)),
   });
-  if (!isValid && !hasUnresolved(script)) throw new CannotTell("syntax", "shell", startOf(script));
+  if (!isValid && isKnown(script.text)) throw new CannotTell("syntax", "shell", startOf(script));
   return starters;
 }

@@ -4,7 +4,7 @@
 import { FLAGS_BY_NAME } from "#core/etcd/flags/flag_table.ts";
 import { baseName, flagOfVariable, isEtcdVariable } from "./launch.ts";
 import { formOfSetting, type OtherForm } from "./other_forms.ts";
-import { hasUnresolved, startOf, type Traced } from "./traced.ts";
+import { isKnown, startOf, type Traced } from "./traced.ts";
 
 export type OutsideLine = OutsideSetting | OutsideCommand;
 
@@ -105,6 +105,6 @@ export function outsideCommandOf(words: readonly Traced[]): OutsideCommand | nul
   if (!editsInPlace) return null;
   const [_script, ...paths] = args.filter((arg) => !arg.startsWith("-"));
   const mayEditMemberFile = line.toLowerCase().includes("etcd") ||
-    paths.some((path) => LOCAL_SETTINGS_FILE.test(path) || hasUnresolved({ text: path }));
+    paths.some((path) => LOCAL_SETTINGS_FILE.test(path) || !isKnown(path));
   return { ...command, paths, kind: mayEditMemberFile ? "interferes" : "edits" };
 }

@@ -9,7 +9,7 @@ import { type Environment, hasSetting, type Variable } from "./launch.ts";
 import { checkNesting } from "./nesting.ts";
 import {
   decoded,
-  hasUnresolved,
+  isKnown,
   join,
   matches,
   requireResolved,
@@ -122,7 +122,7 @@ export class Shell {
     const values = (node.wordlist ?? []).flatMap((word) => this.#fields(word, source));
     for (const value of values) {
       // A loop over unknown values raises a doubt only if it may start a member.
-      if (hasUnresolved(value) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
+      if (!isKnown(value.text) && !mayStartMember(loop.text)) return this.#forgetVariablesOf(loop);
       requireResolved(value);
       this.variables.set(node.name.value, { name, value });
       this.#visit(node.body, script);
@@ -241,7 +241,7 @@ export class Shell {
     const fields: Traced[][] = [[]];
     for (const part of word.parts) {
       const value = this.#part(part, source);
-      const isSplit = part.type.endsWith("Expansion") && !hasUnresolved(value);
+      const isSplit = part.type.endsWith("Expansion") && isKnown(value.text);
       if (!isSplit) {
         fields.at(-1)!.push(value);
         continue;

@@ -3,7 +3,7 @@
 
 import { isLogLine } from "./logs.ts";
 import { hasSetting } from "./launch.ts";
-import { hasUnresolved, startOf, type Traced } from "./traced.ts";
+import { isKnown, startOf, type Traced } from "./traced.ts";
 
 export interface Surroundings {
   /** From lines of /etc/hosts. */
@@ -82,7 +82,7 @@ export function surroundingsOf({ remarks, commands, releaseHints }: Sources): Su
 export function addedBy(words: readonly Traced[]): AddedMember | null {
   const line = lineOf(words);
   const urls = MEMBER_ADD.exec(line)?.groups?.urls;
-  if (urls === undefined || hasUnresolved({ text: urls })) return null;
+  if (urls === undefined || !isKnown(urls)) return null;
   if (!line.includes("etcdctl") || line.includes("--learner")) return null;
   return { peerUrls: urls.split(","), at: startOf(words[0]!) };
 }

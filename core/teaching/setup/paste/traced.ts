@@ -131,8 +131,8 @@ export function unresolved(source: Traced): Traced {
   return join([untraced(UNRESOLVED_MARK), { text: inert, at }, untraced(UNRESOLVED_MARK)]);
 }
 
-export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
-  return text.includes(UNRESOLVED_MARK);
+export function isKnown(text: string): boolean {
+  return !text.includes(UNRESOLVED_MARK);
 }
 
 /**
@@ -140,7 +140,7 @@ export function hasUnresolved({ text }: Pick<Traced, "text">): boolean {
  * @throws CannotTell if a part of it is unresolved.
  */
 export function requireResolved(traced: Traced): string {
-  if (!hasUnresolved(traced)) return traced.text;
+  if (isKnown(traced.text)) return traced.text;
   const [part = traced] = matches(traced, AFTER_MARK);
   const written = withoutUnresolvedMarks(part.text);
   if (written.startsWith("{%")) throw new CannotTell("form", "template", startOf(part));

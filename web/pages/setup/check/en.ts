@@ -147,7 +147,9 @@ const faults: Record<FaultKind, (facts: Facts) => string> = {
     `etcd empties \`${value}\` to create its log there, and so deletes its own data. \`wal-dir\` needs a directory of its own.`,
   lostFlags: () => "The command ends here, so etcd never gets the flags below.",
   urlNotListed: ({ name, value, other }) =>
-    `${name} advertises \`${other}\`, but \`initial-cluster\` lists it at \`${value}\`.`,
+    `${name} advertises \`${other}\`, but \`initial-cluster\` lists ${
+      value ? `it at \`${value}\`` : "no member there"
+    }.`,
   urlTwice: ({ value }) => `\`initial-cluster\` gives \`${value}\` to two members.`,
   sharedData: ({ name, value, other }) =>
     `${name} and ${other} share the data directory \`${value}\`. Each needs its own.`,

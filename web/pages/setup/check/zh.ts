@@ -300,7 +300,9 @@ export const checkZh: CheckStrings = {
       `etcd 创建日志时会清空 \`${value}\`，连自己的数据也一起删掉。\`wal-dir\` 需要单独的目录。`,
     lostFlags: () => "命令到这里就结束了，etcd 收不到下面的参数。",
     urlNotListed: ({ name, value, other }) =>
-      `${name} 公布的地址是 \`${other}\`，\`initial-cluster\` 里写的却是 \`${value}\`。`,
+      `${name} 公布的地址是 \`${other}\`，\`initial-cluster\` 里${
+        value ? `写的却是 \`${value}\`` : "却没有成员用这个地址"
+      }。`,
     urlTwice: ({ value }) => `\`initial-cluster\` 把 \`${value}\` 分给了两个成员。`,
     sharedData: ({ name, value, other }) => `${name} 和 ${other} 共用数据目录 \`${value}\`，应各用一个。`,
     noCluster: () =>
