@@ -109,7 +109,7 @@ function* openingsOf(own: Settings, others: readonly Settings[]) {
       yield {
         flag,
         value: withHost(OPEN),
-        values: [given, ...[...given.match(/(?<=\/\/)[\w.]+/g) ?? [], addressOf(9)].map(withHost)],
+        values: [given, ...[...given.match(/(?<=\/\/)[\w.]+/g) ?? [], "localhost"].map(withHost)],
       };
     }
   }
