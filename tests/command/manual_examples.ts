@@ -52,6 +52,10 @@ const CONTEXTS: readonly Context[] = [
   },
   { has: "./flotilla member", before: ["cd ../clone"], after: START_OVER },
   { has: "./flotilla", before: ["cd ../clone"] },
+  {
+    has: "deno run docs/examples",
+    before: ["cd ../clone", "./flotilla sizing", 'deno() { node_modules/@deno/*/deno "$@"; }'],
+  },
   { has: "cluster start", separately: true, after: "etcdctl put hello world" },
   { has: "--host 192.168.1.5", before: ["ip address add 192.168.1.5 dev lo"] },
   { has: "cluster run isolate leader", before: MEMBERS },
