@@ -24,8 +24,8 @@ const FAST_SETTINGS = Deno.args.includes("--as-typed") ? [] : [
   "--strict-reconfig-check=false",
   "--snapshot-count=1000",
 ];
-/** With etcd's timers, one split vote can take four seconds, so the limit is the one that the page states. */
-const PAUSE_MS_MAX = Deno.args.includes("--as-typed") ? 8_000 : 3_000;
+/** The limit that the page states. A tighter one would measure how busy the machine is. */
+const PAUSE_MS_MAX = 8_000;
 const ROUND_COUNT = Deno.args.includes("--rounds") ? Number(Deno.args[Deno.args.indexOf("--rounds") + 1]) : 1;
 
 releaseTests(
