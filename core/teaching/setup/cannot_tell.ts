@@ -48,6 +48,8 @@ export interface Doubt {
   readonly flag?: string;
   /** The setting is a list of URLs, and the doubt cannot change those that are written out. */
   readonly isPartial?: boolean;
+  /** Only hosts are open in this setting. */
+  readonly isInHost?: boolean;
 }
 
 const SUBJECT_LENGTH_MAX = 80;

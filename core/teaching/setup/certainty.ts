@@ -43,12 +43,17 @@ const IN_SYNTAX: Kinds = ["notYaml", "unknownFlag", "setTwice"];
 const VARIES_BY_RELEASE: Kinds = ["unknownFlag", "fileType", "setTwice", "bindName"];
 /** These say that something is absent, so they need every listen URL. */
 const NEED_ALL_URLS: Kinds = ["notListening", "unservedUrl"];
+/** Their checks let an open host match any other. */
+const ALLOW_OPEN_HOSTS: Kinds = [...NEED_ALL_URLS, "urlNotListed"];
 
 export function isCertain(found: Pick<Fault, "kind" | "flag" | "inputs">, doubts: readonly Doubt[]): boolean {
   const isInSyntax = IN_SYNTAX.includes(found.kind);
-  return doubts.every(({ kind, flag, isPartial }) => {
+  return doubts.every(({ kind, flag, isPartial, isInHost }) => {
     if (kind === "release") return !VARIES_BY_RELEASE.includes(found.kind);
     if (isInSyntax && isAboutValue(kind)) return true;
+    // Only the known parts of a value are validated.
+    if (found.kind === "badValue" && flag === found.flag && isAboutValue(kind)) return true;
+    if (isInHost && ALLOW_OPEN_HOSTS.includes(found.kind)) return true;
     if (isPartial && !(flag!.startsWith("listen") && NEED_ALL_URLS.includes(found.kind))) return true;
     if (flag === undefined || flag === found.flag || CHANGES_ALL.test(flag)) return false;
     if (CHANGES_ROLE.test(flag)) return isInSyntax || IN_VALIDATION.includes(found.kind);

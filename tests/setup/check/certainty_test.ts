@@ -126,6 +126,33 @@ Deno.test("a URL that no entry has is a fault under any name", () => {
   assert.match(reasonOf(checkPaste(text), checkEn), /2390`, but `initial-cluster` lists no member there/);
 });
 
+Deno.test("the scheme, port and syntax of a URL are checked although its host is open", () => {
+  const template = `etcd --name a --initial-cluster a=http://$IP:2380,b=http://$B:2380 \\
+    --initial-advertise-peer-urls http://$IP:2380 --listen-peer-urls http://$IP:2380 \\
+    --advertise-client-urls http://$IP:2379 --listen-client-urls http://$IP:2379`;
+  const cases = [
+    ["listen-peer-urls", "http://$OTHER:2380", undefined],
+    ["listen-peer-urls", "http://127.0.0.1:2380", undefined],
+    ["listen-peer-urls", "http://$IP:$PORT", undefined],
+    ["listen-peer-urls", "http://$IP:2390", "unservedUrl"],
+    ["listen-peer-urls", "http://0.0.0.0:2379", "portInUse"],
+    ["listen-peer-urls", "http://$IP:2379", "portInUse"],
+    ["listen-client-urls", "https://$IP:2379", "noCertificate"],
+    ["advertise-client-urls", "http://$IP:4001", "unservedUrl"],
+    ["advertise-client-urls", "http://$IP:2379/", "badValue"],
+    ["initial-advertise-peer-urls", "http://$IP:2390", "urlNotListed"],
+    ["initial-advertise-peer-urls", "https://$IP:2380", "urlNotListed"],
+  ];
+
+  for (const [flag, url, kind] of cases) {
+    const text = template.replace(new RegExp(`(?<=--${flag} )\\S+`), url!);
+    const check = checkPaste(text);
+
+    assert.equal(check.members[0]!.fault?.kind, kind, `${flag} ${url}`);
+    assert.equal(check.outcome, "unknown");
+  }
+});
+
 Deno.test("a correction does not overwrite a placeholder", () => {
   const listening = (urls: string) => {
     const text = SHELL.replace(/(?<=listen-client-urls )\S+/, urls);

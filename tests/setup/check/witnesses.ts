@@ -10,6 +10,7 @@ const LIST = "initial-cluster";
 const ADVERTISE = "initial-advertise-peer-urls";
 const STATE = "initial-cluster-state";
 const OPEN = "<open>";
+const HOST = /(?<=\/\/)[\w.]+(?=:)/;
 const FRESH_VALUES: readonly (readonly [RegExp, ...string[]])[] = [
   [/^name$|-dir$|-token$/, "fresh", "default", "etcd-cluster"],
   [/-state$/, "existing"],
@@ -95,13 +96,21 @@ export function* findingsOf(seed: number): Generator<Finding> {
   }
 }
 
-/** Each whole value, one more listen URL, and the last host in the list, with the values that could stand there. */
+/** Each whole value, one host in it, and one more listen URL, with the values that could stand there. */
 function* openingsOf(own: Settings, others: readonly Settings[]) {
   for (const [flag, given] of Object.entries(own)) {
     // A switch takes no value, so a word after it could be any flag.
     if (given === "true") continue;
     const values = valuesFor(flag, own, others);
     yield { flag, value: OPEN, values };
+    if (flag.endsWith("-urls") && HOST.test(given)) {
+      const hosts = new Set(values.flatMap((url) => HOST.exec(url) ?? []));
+      yield {
+        flag,
+        value: given.replace(HOST, OPEN),
+        values: [...hosts].map((host) => given.replace(HOST, host)),
+      };
+    }
     if (flag.startsWith("listen")) {
       yield { flag, value: `${given},${OPEN}`, values: values.map((url) => `${given},${url}`) };
     } else if (flag === LIST) {

@@ -15,6 +15,7 @@ import {
   LISTEN_PEER,
   listsMember,
   type Member,
+  outlinesIn,
   placeOf,
   placesOf,
   textOf,
@@ -52,7 +53,7 @@ function callFault(call: Call): Fault | null {
   if (isLocal(host) && (areApart || isolatedContainer(caller))) return urlFault("loopbackUrl", call);
   const portOrFault = portReached(call);
   if (typeof portOrFault !== "number") return portOrFault;
-  const isListening = target.urls[LISTEN_PEER].some((listener) =>
+  const isListening = outlinesIn(target, LISTEN_PEER).some((listener) =>
     listener.port === portOrFault && listener.scheme === url.scheme && acceptsHost(listener, call)
   );
   if (!isListening) return notListening(target, url);
@@ -123,7 +124,7 @@ function sharesNetwork(call: Call): boolean {
 function acceptsHost(listener: Endpoint, call: Call): boolean {
   const { host } = call;
   const bound = resolved(listener.host, call.machines.hosts);
-  if (isWildcard(bound)) return true;
+  if (isWildcard(bound) || !isKnown(bound)) return true;
   // A call enters a container at its own address. A listener on a foreign one would have stopped the member.
   if (isolatedContainer(call.target)) return !isLocal(bound);
   if (bound === host) return true;

@@ -1,7 +1,6 @@
 // Simulates the members' starts in order, up to the point where they look for each other. By then each needs its
 // container, its addresses, its ports and its data directory, which an earlier member on its machine may have taken.
 
-import { overlap } from "#core/etcd/flags/urls.ts";
 import { isAddress } from "#core/etcd/start/member_flags.ts";
 import { attempt, CannotTell } from "../cannot_tell.ts";
 import { type Fault, fault, opensPorts, withoutLogLine } from "../fault.ts";
@@ -16,10 +15,11 @@ import {
   placesOf,
   textOf,
 } from "../member/member.ts";
-import { type Listener, listenersOf, portFault } from "../member/refusals.ts";
+import { clash, type Listener, listenersOf, portFault } from "../member/refusals.ts";
 import { endpointsOf } from "../member/values.ts";
 import type { PublishedPort } from "../paste/launch.ts";
 import { hasPlaceholder } from "../paste/placeholders.ts";
+import { isKnown } from "../paste/traced.ts";
 import { isInProcessList, isPlaced, type Machines, requireOneMachine, shareMachine } from "./machines.ts";
 
 /** Docker gives containers addresses from 172.17 to 172.31 unless it is told otherwise. */
@@ -73,7 +73,7 @@ function bindFault(start: Start): Fault | null {
       const value = `${url.host}:${url.port}`;
       return fault("foreignAddress", { flag, value, places: placesOf(member, flag), log, inputs });
     }
-    const holder = sharingPorts.find((one) => listenersOf(one).some((theirs) => overlap(theirs.url, url)));
+    const holder = sharingPorts.find((one) => listenersOf(one).some((theirs) => clash(theirs, listener)));
     if (holder === undefined) continue;
     requireOneMachine(member, machines);
     if (holder.name !== member.name) return portFault(member, listener, holder);
@@ -90,7 +90,7 @@ function bindFault(start: Start): Fault | null {
 function isForeign({ flag, url: { host } }: Listener, { member, machines }: Start): boolean {
   const { machineByMember, hosts } = machines;
   const container = isolatedContainer(member);
-  if (isLocal(host) || container?.addresses.includes(host)) return false;
+  if (!isKnown(host) || isLocal(host) || container?.addresses.includes(host)) return false;
   if (container) {
     // With published ports, an address outside Docker's ranges is the machine's, which the container lacks.
     const isMachineAddress = container.ports.some(({ outer }) => outer > 0) && !DOCKER_ADDRESS.test(host);

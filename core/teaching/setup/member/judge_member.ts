@@ -8,7 +8,7 @@ import { type Fault, fault, type FaultKind, opensPorts, withoutLogLine } from ".
 import type { Launch } from "../paste/launch.ts";
 import { startOf, type Traced } from "../paste/traced.ts";
 import type { Hosts } from "./hosts.ts";
-import { hasSeparateUrls, type Member, memberOf, usesDiscovery } from "./member.ts";
+import { hasOutlines, hasSeparateUrls, type Member, memberOf, usesDiscovery } from "./member.ts";
 import { listenerWarning, UNSERVED_URL_CHECKS } from "./listeners.ts";
 import { listFault, repeatedUrlFault } from "./own_entry.ts";
 import { CONFIG_CHECKS, ownPortFault, walFault } from "./refusals.ts";
@@ -40,7 +40,9 @@ export function judgeMember(launch: Launch, context: Context): JudgedMember {
   const { settings, faults, doubts, ignored } = readSettings(launch, context.release);
   const member = memberOf(launch, settings);
   const ofSettings = doubts.map((one) =>
-    isAboutValue(one.kind) && hasSeparateUrls(member, one.flag) ? { ...one, isPartial: true } : one
+    isAboutValue(one.kind)
+      ? { ...one, isPartial: hasSeparateUrls(member, one.flag), isInHost: hasOutlines(member, one.flag) }
+      : one
   );
   const ofLaunch = [launch.doubt, launch.container?.doubt, launch.variableDoubts];
   const readingDoubts = [...ofLaunch.flatMap((some) => some ?? []), ...ofSettings];

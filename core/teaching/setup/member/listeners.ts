@@ -13,6 +13,7 @@ import {
   LISTEN_CLIENT,
   LISTEN_PEER,
   type Member,
+  outlinesIn,
   placesOf,
   textOf,
 } from "./member.ts";
@@ -26,7 +27,7 @@ export function listenerWarning(member: Member, hosts: Hosts): Fault | null {
     const fitsHost = !isLoopbackOnly || isLocal(resolved(url.host, hosts));
     return listener.scheme === url.scheme && fitsPort && fitsHost;
   };
-  const listeners = member.urls[LISTEN_PEER];
+  const listeners = outlinesIn(member, LISTEN_PEER);
   const isListening = member.listedUrls.some((url) => listeners.some((listener) => accepts(listener, url)));
   // Nothing dials a member that has neither peers nor an address of its own.
   const isNeverDialled = member.listedUrls.length === 0 ||
@@ -42,11 +43,13 @@ export function notListening(member: Member, { url }: Endpoint): Fault {
 /** For peers and for clients: each warns of the first advertised URL that leads to no listener. */
 export const UNSERVED_URL_CHECKS = ADVERTISE_FLAGS.map((advertiseFlag) => (member: Member, hosts: Hosts) => {
   const flag = advertiseFlag === ADVERTISE_PEER ? LISTEN_PEER : LISTEN_CLIENT;
-  const listeners = member.urls[flag];
+  const listeners = outlinesIn(member, flag);
   // etcd derives the default URL from such a listener. (UpdateDefaultClusterFromName)
-  if (!member.settings.has(advertiseFlag) && listeners[0]?.host === "0.0.0.0") return null;
-  const usesEntry = flag === LISTEN_PEER && !isKnown(textOf(member, advertiseFlag));
-  const unserved = (usesEntry ? member.listedUrls : member.urls[advertiseFlag]).find((url) =>
+  const firstHost = listeners[0]?.host ?? "";
+  if (!member.settings.has(advertiseFlag) && (firstHost === "0.0.0.0" || !isKnown(firstHost))) return null;
+  const usesEntry = flag === LISTEN_PEER && !isKnown(textOf(member, advertiseFlag)) &&
+    member.listedUrls.length > 0;
+  const unserved = (usesEntry ? member.listedUrls : outlinesIn(member, advertiseFlag)).find((url) =>
     !listeners.some((listener) => leadsTo(listener, { url, member, hosts }))
   );
   if (unserved === undefined) return null;
@@ -64,12 +67,14 @@ function leadsTo(
   // A call to 0.0.0.0 arrives on loopback.
   const host = isWildcard(url.host) ? "127.0.0.1" : resolved(url.host, hosts);
   const container = isolatedContainer(member);
+  if (!isKnown(host) && listener.port === url.port) return true;
   if (container !== undefined && !hasHost(container, host)) {
     const published = container.ports.find(({ outer }) => outer === url.port);
     if (published) return listener.port === published.inner && (isWildcard(bound) || !isLocal(bound));
     if (isAddress(host) && !isLocal(host)) return false;
   }
   // A name is assumed to lead to the listener's address.
-  const fitsHost = isWildcard(bound) || bound === host || (!isAddress(host) && !isLocal(bound));
+  const fitsHost = !isKnown(bound) || isWildcard(bound) || bound === host ||
+    (!isAddress(host) && !isLocal(bound));
   return fitsHost && listener.port === url.port;
 }

@@ -5,7 +5,7 @@ import type { Endpoint } from "#core/etcd/flags/urls.ts";
 import type { Container, Launch } from "../paste/launch.ts";
 import { isKnown, startOf } from "../paste/traced.ts";
 import type { Settings } from "./settings.ts";
-import { endpointsOf, isTrue } from "./values.ts";
+import { endpointsOf, isTrue, outlinesOf } from "./values.ts";
 
 export const ADVERTISE_PEER = "initial-advertise-peer-urls";
 export const ADVERTISE_CLIENT = "advertise-client-urls";
@@ -76,6 +76,16 @@ export function hasSeparateUrls({ entries }: Member, flag = ""): boolean {
   if (flag !== INITIAL_CLUSTER) return flag.startsWith("listen");
   const isOneUrl = (url: string) => isKnown(url) || /:\d+$/.test(url);
   return [...entries].every(([name, urls]) => isKnown(name) && urls.every(isOneUrl));
+}
+
+/** Whether this is a setting of URLs whose schemes and ports are all known. */
+export function hasOutlines(member: Member, flag = ""): boolean {
+  return flag.endsWith("-urls") && textOf(member, flag).split(",").every((url) => outlinesOf(url).length > 0);
+}
+
+/** Unlike `member.urls`, these include URLs with an open host, which the caller must let match any host. */
+export function outlinesIn(member: Member, flag: UrlFlag): Endpoint[] {
+  return outlinesOf(textOf(member, flag));
 }
 
 export function listingOf(list: string, ownName: string): Listing {

@@ -14,11 +14,13 @@ import {
   isJoining,
   isolatedContainer,
   type Member,
+  outlinesIn,
   placeOf,
   placesOf,
+  textOf,
   urlsInList,
 } from "./member.ts";
-import { endpointsOf, urlsError } from "./values.ts";
+import { checkableUrls, endpointsOf, outlinesOf, urlsError } from "./values.ts";
 
 /** Only bounds the length of a list that the check accepts. etcd has no such limit. */
 const URLS_PER_MEMBER_MAX = 4;
@@ -28,17 +30,21 @@ export function listFault(member: Member, hosts: Hosts): Fault | null {
   const places = placesOf(member, INITIAL_CLUSTER);
   checkLimit("members", urlsInList(member).length / URLS_PER_MEMBER_MAX, places[0]);
   for (const [name, listed] of member.entries) {
-    const log = urlsError(listed.filter(isKnown), places[0]!);
+    const log = urlsError(checkableUrls(listed), places[0]!);
     const value = [name, listed.join()].filter(Boolean).join("=");
     if (log !== undefined) return fault("badList", { flag: INITIAL_CLUSTER, value, places, log });
   }
   if (isKnown(member.name) && !member.entries.has(member.name)) return nameFault(member);
   // An open name may be that of any entry.
   const own = isKnown(member.name) ? [member.entries.get(member.name)!] : [...member.entries.values()];
-  const hasOwnPort = (url: string) =>
-    member.urls[ADVERTISE_PEER].some(({ port }) => url.endsWith(`:${port}`));
+  const fitsOutline = (url: string) =>
+    outlinesIn(member, ADVERTISE_PEER).some(({ scheme, port }) =>
+      url.endsWith(`:${port}`) && outlinesOf(url).every((listed) => listed.scheme === scheme)
+    );
   const mayFit = (urls: readonly string[]) =>
-    urls.every(isKnown) ? advertises(member, urls, hosts) : urls.every(hasOwnPort);
+    isKnown(urls.join() + textOf(member, ADVERTISE_PEER))
+      ? advertises(member, urls, hosts)
+      : urls.every(fitsOutline);
   return isJoining(member) || own.some(mayFit) ? repeatedUrlFault(member) : urlFault(member, own.flat());
 }
 
@@ -74,7 +80,7 @@ function nameFault(member: Member): Fault {
 }
 
 function urlFault(member: Member, listed: readonly string[]): Fault {
-  const advertised = advertisedUrls(member);
+  const advertised = outlinesIn(member, ADVERTISE_PEER).map(({ url }) => url);
   const hasSingleUrls = listed.length === 1 && advertised.length === 1;
   const log =
     `--initial-cluster has ${member.name}=${listed} but missing from --${ADVERTISE_PEER}=${advertised}`;

@@ -7,6 +7,7 @@ import { type Endpoint, isBindable, overlap } from "#core/etcd/flags/urls.ts";
 import { CannotTell } from "../cannot_tell.ts";
 import { type Fault, fault } from "../fault.ts";
 import { flagOfVariable } from "../paste/launch.ts";
+import { hasPlaceholder } from "../paste/placeholders.ts";
 import { isKnown, startOf } from "../paste/traced.ts";
 import {
   ADVERTISE_CLIENT,
@@ -19,6 +20,7 @@ import {
   LISTEN_FLAGS,
   LISTEN_PEER,
   type Member,
+  outlinesIn,
   placeOf,
   placesOf,
   textOf,
@@ -88,7 +90,7 @@ function certificateFault(member: Member): Fault | null {
   for (const flag of LISTEN_FLAGS) {
     const isPeer = flag === LISTEN_PEER;
     const prefix = isPeer ? "peer-" : "";
-    const httpsUrl = member.urls[flag].find(({ scheme }) => scheme === "https");
+    const httpsUrl = outlinesIn(member, flag).find(({ scheme }) => scheme === "https");
     const hasCertificate = isOn(member, `${prefix}auto-tls`) || isSet(member, `${prefix}cert-file`) ||
       isSet(member, `${prefix}key-file`);
     if (httpsUrl === undefined || hasCertificate) continue;
@@ -113,7 +115,7 @@ export interface Listener {
 
 /** In the order in which etcd opens them. */
 export function listenersOf(member: Member): Listener[] {
-  return LISTEN_FLAGS.flatMap((flag) => member.urls[flag].map((url) => ({ flag, url })));
+  return LISTEN_FLAGS.flatMap((flag) => outlinesIn(member, flag).map((url) => ({ flag, url })));
 }
 
 /** @param holder the member that has the port already. */
@@ -137,10 +139,17 @@ export function ownPortFault(member: Member): Fault | null {
   return second ? portFault(member, second, member) : null;
 }
 
+/** Two open hosts may differ even if they are written alike, but a wildcard takes the port from any host. */
+export function clash({ url: one }: Listener, { url: other }: Listener): boolean {
+  return overlap(one, other) && (isKnown(one.host) || isKnown(other.host));
+}
+
 function collide(one: Listener, other: Listener): boolean {
   // One client port can serve both http and https.
   const isShared = one.flag === other.flag && one.flag !== LISTEN_PEER && one.url.host === other.url.host;
-  return overlap(one.url, other.url) && !isShared;
+  // Within one member, a variable has one value.
+  const isTaken = hasPlaceholder(one.url.host) ? clash(one, other) : overlap(one.url, other.url);
+  return isTaken && !isShared;
 }
 
 /** etcd empties the WAL directory when it creates the log, so it must not hold the snapshots. (wal.Create) */

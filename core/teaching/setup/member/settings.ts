@@ -21,7 +21,7 @@ import {
 import type { YamlEntry } from "../paste/yaml_tree.ts";
 import { flagsOf, type FlagType, hasAllFlags } from "./etcd_flags.ts";
 import { fileEntries, fileValueOf, yamlTypeOf } from "./file_settings.ts";
-import { isValid, urlsError } from "./values.ts";
+import { checkableUrls, isValid, urlsError } from "./values.ts";
 
 export interface Setting {
   readonly source: "flag" | "variable" | "file";
@@ -190,14 +190,15 @@ class SettingsReader {
       !hasPlaceholder(setting.value.text);
     if (isUnknownPath) return;
     const { value, at } = setting;
-    const text = requireResolved(value);
-    const lacksRequiredUrls = type === "urls" && text === "" && !OPTIONAL_URLS.includes(flag);
+    const text = type === "urls" ? checkableUrls(value.text.split(",")).join() : requireResolved(value);
+    const lacksRequiredUrls = type === "urls" && value.text === "" && !OPTIONAL_URLS.includes(flag);
     if (lacksRequiredUrls) throw new CannotTell("setting", flag, at);
     if (!isValid({ flag, type, text }, at)) {
       const log = badValueLog({ flag, type }, setting);
       const places = [at, startOf(value)];
-      this.faults.push(fault("badValue", { flag, value: text, other: type, places, log }));
+      this.faults.push(fault("badValue", { flag, value: value.text, other: type, places, log }));
     }
+    requireResolved(value);
   }
 
   /**

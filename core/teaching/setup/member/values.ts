@@ -74,3 +74,21 @@ export function endpointsOf(text: string): Endpoint[] {
   const known = [...distinct].filter((url) => isKnown(url));
   return known.map(parseUrl).filter((url): url is Endpoint => !("why" in url));
 }
+
+const AROUND_HOST = /^(https?):\/\/(.+):(\d+)$/;
+
+/** The same, with those in which only the host is unresolved, such as `http://$IP:2380`. */
+export function outlinesOf(text: string): Endpoint[] {
+  const distinct = new Set(text.split(",").map((url) => url.trim()));
+  return [...distinct].flatMap((url) => {
+    const [, scheme, host = "", port] = AROUND_HOST.exec(url) ?? [];
+    if (isKnown(host)) return endpointsOf(url);
+    return endpointsOf(`${scheme}://host:${port}`).map((outline) => ({ ...outline, host, url }));
+  });
+}
+
+/** The URLs whose syntax can be checked, with a stand-in for each unresolved host. */
+export function checkableUrls(urls: readonly string[]): string[] {
+  const standIn = (host: string) => isKnown(host) ? host : "host";
+  return urls.map((url) => url.replace(/(?<=^\w+:\/\/).+(?=:\d)/, standIn)).filter(isKnown);
+}
