@@ -146,3 +146,11 @@ pageTest(
     await expect(page.getByRole("button", { name: "Apply the correction" })).toHaveCount(0);
   },
 );
+
+pageTest("a pasted log is not labelled as unread", "blank", async ({ page, url }) => {
+  await page.goto(`${url}#/setup/check`);
+
+  await page.locator("[data-config-box]").fill('etcd --name a\n{"level":"warn","msg":"slow"}\nAny ideas?\n');
+
+  await expect(page.locator(".line").filter({ hasText: "not read" })).toContainText("Any ideas?");
+});

@@ -3,6 +3,7 @@
 // A textarea cannot style its lines, so the visible text is a copy behind it, which wraps in the same way.
 // A long text is too slow to wrap twice. The textarea shows it unwrapped, over empty rows with the bands and marks.
 import { LIMITS } from "#core/teaching/setup/cannot_tell.ts";
+import { isLogLine } from "#core/teaching/setup/paste/logs.ts";
 import type { LabelledBand } from "./names.ts";
 
 interface Props {
@@ -25,7 +26,9 @@ const isLong = $derived(value.length > LIMITS.characters || lines.length > LIMIT
 // A long text without members needs no rows.
 const rows = $derived(isLong && bands.length === 0 ? [] : rowsOf(lines));
 const longestLine = $derived(lines.reduce((longest, { length }) => Math.max(longest, length), 0));
-const firstUnread = $derived(rows.find(({ text, isPlain }) => isPlain && text.trim() !== ""));
+const firstUnread = $derived(
+  rows.find(({ text, isPlain }) => isPlain && text.trim() !== "" && !isLogLine(text.slice(0, LIMITS.line))),
+);
 
 /** In a long text, which is mostly a log, the lines without a band or a mark share their rows. */
 function rowsOf(texts: readonly string[]) {
