@@ -57,7 +57,8 @@ const ENGLISH = {
   damagedState: (hasCorruptedDisk: boolean) =>
     "This run cannot go on. The saved cluster that it began from may be damaged, or " +
     (hasCorruptedDisk ? "a corrupted disk may have lost a write." : "Flotilla may have a bug."),
-  failsFromState: () => 'its replay fails, and the saved cluster in its field "from" may be damaged',
+  failsFromState: (name: string) =>
+    `its replay fails, and the saved cluster in its field "${name}" may be damaged`,
   unverifiedStart: () => "This run began from a saved cluster, so damage to the file could also cause this.",
   badCluster: () => "the cluster in it cannot be read",
   runGone: () => "it no longer exists",

@@ -101,7 +101,7 @@ export const REASONS_ZH: WalPhrases & FilePhrases & ClusterPhrases & ViolationPh
   damagedState: (hasCorruptedDisk) =>
     "这次运行无法继续。可能是起始时的集群存档已损坏，也可能是" +
     (hasCorruptedDisk ? "损坏的磁盘丢失了一次写入。" : "本程序有缺陷。"),
-  failsFromState: () => "重放失败，字段“from”中的集群存档可能已损坏",
+  failsFromState: (name) => `重放失败，字段“${name}”中的集群存档可能已损坏`,
   unverifiedStart: () => "这次运行始于集群存档，因此文件损坏也可能导致这一结果。",
   badCluster: () => "其中的集群无法读取",
   runGone: () => "它已不在那里",

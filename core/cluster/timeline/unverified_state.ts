@@ -50,5 +50,5 @@ export function damagedStateAt(sim: Simulator, eventNumber: number): RunViolatio
 
 /** The refusal for a run that has ended in this way; otherwise null. */
 export function damageIn(violation: RunViolation | null): Reason | null {
-  return isDamage(violation) ? REASONS.failsFromState() : null;
+  return isDamage(violation) ? REASONS.failsFromState("from") : null;
 }

@@ -276,7 +276,7 @@ export function openRun(file: RunFile, listener: RunListener = {}): Opening {
 /** Why a replay has thrown this error, without the engine's words for a field that is missing. */
 export function whyReplayFailed({ from }: RunFile, error: unknown): Reason {
   const isInternal = error instanceof TypeError || error instanceof InvariantViolation;
-  return from && isInternal ? REASONS.failsFromState() : reasonOf(error);
+  return from && isInternal ? REASONS.failsFromState("from") : reasonOf(error);
 }
 
 function advanceToPlace(run: SimRun, file: RunFile): Opening {

@@ -6,7 +6,7 @@ import type { ClusterAction } from "#core/cluster/actions/actions.ts";
 import { BEHAVIOUR } from "#core/cluster/behaviour.ts";
 import { SimRun } from "#core/cluster/timeline/run.ts";
 import { readRunText, runFileToText } from "#core/cluster/timeline/saved_runs/run_file.ts";
-import { PUT } from "../../../run/samples/requests.ts";
+import { PUT } from "#tests/run/samples/requests.ts";
 
 function drawFault(run: SimRun, prng: Prng): readonly ClusterAction[] {
   const { ids } = run.sim;
