@@ -79,7 +79,8 @@ export function faultsWithoutVerdict(members: readonly JudgedMember[], context: 
     founders.every(({ entries }) => founders.length < majorityOf(entries.size));
   return members.map((member) => {
     const early = isLaidOut ? exits.get(member) : undefined;
-    const ownExits = early ? [member.doubts.length > 0 ? withoutLogLine(early) : early] : [];
+    const earlyExits = early ? [early] : [];
+    const ownExits = member.doubts.length > 0 ? earlyExits.map(withoutLogLine) : earlyExits;
     if (member.exit !== null) return ownExits;
     return [
       ...ownExits,
