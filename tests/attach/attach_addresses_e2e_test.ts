@@ -41,61 +41,6 @@ browserTest(
 );
 
 browserTest(
-  "an address from the list of members is polled until its member is removed, and /health is never requested",
-  "blank",
-  async ({ page, url, complaints }) => {
-    const [first, second] = ["127.0.0.1:2001", "127.0.0.1:2002"];
-    let isSecondHere = true, healthCount = 0;
-    let errors: readonly string[] = [];
-    const askedCounts = { [first]: 0, [second]: 0 };
-    const members = (["1", "2"] as const).map((ID, at) => ({
-      ID,
-      name: `infra${ID}`,
-      peerURLs: [`http://127.0.0.1:300${ID}`],
-      clientURLs: [`http://${[first, second][at]}`],
-    }));
-    await page.route(/:200[12]\//, async (route) => {
-      const { host, pathname, port } = new URL(route.request().url());
-      if (pathname === "/v3/maintenance/status") askedCounts[host]! += 1;
-      if (pathname === "/health") healthCount += 1;
-      if (host === second && !isSecondHere) return await route.abort("connectionrefused");
-      const header = { cluster_id: "1", member_id: port.at(-1), revision: "1", raft_term: "2" };
-      const json = pathname === "/v3/cluster/member/list"
-        ? { header, members: isSecondHere ? members : members.slice(0, 1) }
-        : { header, version: "3.4.23", leader: "1", raftTerm: "2", raftIndex: "3", errors };
-      await route.fulfill({ json, headers: { "access-control-allow-origin": "*" } });
-    });
-    await connect(page, url, [first]);
-    await page.locator("[data-member=infra2][data-state=answers]").waitFor();
-
-    isSecondHere = false;
-    await page.locator("[data-member=infra2]").waitFor({ state: "detached" });
-    // A request from before the removal can still be on its way here; it arrives before any later one.
-    await page.waitForRequest(`http://${first}/v3/maintenance/status`);
-    const before = { ...askedCounts };
-    // A silent address would be polled again after two seconds at this point, one that answers every half
-    // second.
-    while (askedCounts[first]! < before[first]! + 6) {
-      await page.waitForRequest(`http://${first}/v3/maintenance/status`);
-    }
-
-    assert.equal(askedCounts[second], before[second]);
-    await openTab(page, "Keys and members");
-    await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
-    await page.getByText("healthy", { exact: true }).waitFor();
-    // An alarm is shown first, with the commands that clear it.
-    errors = ["memberID:1 alarm:NOSPACE "];
-    const duty = page.getByRole("alert").filter({ hasText: "Writes are rejected: the database is full." });
-    await duty.getByRole("button", { name: "Show the steps" }).click();
-    await page.getByText(`etcdctl --endpoints=http://${first} alarm disarm`).waitFor();
-    // For each request of /health, etcd 3.4 writes an entry to its log.
-    assert.equal(healthCount, 0);
-    await detach(page);
-    ignoreNetworkErrors(complaints);
-  },
-);
-
-browserTest(
   "a cluster with users, over TLS: the page names what the browser needs, and a user sees only the permitted keys",
   "blank",
   async ({ page, url, complaints }) => {

@@ -14,6 +14,15 @@ export class MockMembers {
   term = 2;
   readonly stopped = new Set<number>();
   readonly applied = new Map<number, number>();
+  errors: readonly string[] = [];
+  /** The list of members, and the older lists that single members still return. */
+  listed = NUMBERS;
+  readonly staleLists = new Map<number, readonly number[]>();
+  /** The IDs of members that have taken over another's port, and of other clusters, by port. */
+  readonly replacements = new Map<number, number>();
+  readonly clusterIds = new Map<number, number>();
+  /** Every request so far, as "PORT PATH". */
+  readonly requests: string[] = [];
   #pollCount = 0;
   readonly #page: DomPage;
   readonly #traces = new Map<number, ReadableStreamDefaultController<Uint8Array>>();
@@ -22,6 +31,7 @@ export class MockMembers {
     this.#page = page as unknown as DomPage;
     this.#page.tab.onFetch = (address) => {
       const { port, pathname } = new URL(address);
+      this.requests.push(`${port} ${pathname}`);
       return this.stopped.has(+port)
         ? Promise.reject(new TypeError("Failed to fetch"))
         : Promise.resolve(this.#answer(+port, pathname));
@@ -36,7 +46,7 @@ export class MockMembers {
 
   /** Sends the present term and leader on a member's trace stream. */
   beat(number: number, events: readonly object[] = [], messages: readonly object[] = []): void {
-    const id = String(number), view = unknownView({ id, name: `n${id}`, voters: [] });
+    const id = String(this.#idAt(number)), view = unknownView({ id, name: `n${id}`, voters: [] });
     const role = number === this.leader ? "leader" : "follower";
     const glance = { ...view, role, term: this.term, leader: String(this.leader), heard: [] };
     this.#traces.get(number)!.enqueue(
@@ -44,8 +54,17 @@ export class MockMembers {
     );
   }
 
+  #idAt(port: number): number {
+    return this.replacements.get(port) ?? port;
+  }
+
   #answer(number: number, path: string): Response {
-    const header = { cluster_id: "9", member_id: String(number), revision: "1", raft_term: this.term };
+    const header = {
+      cluster_id: String(this.clusterIds.get(number) ?? 9),
+      member_id: String(this.#idAt(number)),
+      revision: "1",
+      raft_term: this.term,
+    };
     switch (path) {
       case "/version":
         return Response.json({ etcdserver: "3.4.0", flotilla: "1.0.0", trace: "/trace" });
@@ -64,9 +83,14 @@ export class MockMembers {
           leader: this.leader,
           raftTerm: this.term,
           raftAppliedIndex: this.applied.get(number),
+          errors: this.errors,
         });
       case "/v3/cluster/member/list": {
-        const members = NUMBERS.map((ID) => ({ ID, name: `n${ID}`, clientURLs: [`http://127.0.0.1:${ID}`] }));
+        const members = (this.staleLists.get(number) ?? this.listed).map((port) => ({
+          ID: this.#idAt(port),
+          name: `n${this.#idAt(port)}`,
+          clientURLs: [`http://127.0.0.1:${port}`],
+        }));
         return Response.json({ header, members });
       }
       default:

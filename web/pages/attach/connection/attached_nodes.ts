@@ -1,5 +1,5 @@
 // Computes the nodes on the ring: first the listed members, each matched to an endpoint, then the endpoints
-// that belong to no known member yet.
+// that belong to no listed member.
 
 import { majorityOf } from "#core/member/raft/quorum.ts";
 import { type Endpoint, hostOf, readEndpoint } from "./endpoints.ts";
@@ -32,6 +32,7 @@ export type NodeState =
 export interface AttachedNode {
   /** Unique for each node, and stable over time. */
   readonly key: string;
+  /** Null for an address that is not known to be a member's. Such a node does not count towards the quorum. */
   readonly id: HexId | null;
   readonly name: string;
   readonly isLearner: boolean;
@@ -60,6 +61,11 @@ export function nodesOf(
   members: readonly ListedMember[] | null,
   endpoints: readonly EndpointReading[],
 ): readonly AttachedNode[] {
+  const listedIds = new Set(members?.map(({ id }) => id));
+  const isUnlisted = ({ status }: EndpointReading) =>
+    listedIds.size > 0 && status !== null && !listedIds.has(status.header.memberId);
+  // A removed member exits, and its address is then not drawn.
+  const hasLeft = (reading: EndpointReading) => isUnlisted(reading) && !reading.answers;
   const free = new Set(endpoints);
   const claimEndpoint = (matches: (reading: EndpointReading) => boolean): EndpointReading | null => {
     const found = [...free].filter(matches);
@@ -69,7 +75,7 @@ export function nodesOf(
     return best;
   };
   const listed = [...members ?? []].sort(byName).map((member): AttachedNode => {
-    const urls = member.clientUrls.map(readEndpoint).filter((one) => typeof one === "string");
+    const urls = advertisedEndpoints(member);
     const reading = claimEndpoint(({ status }) => status?.header.memberId === member.id) ??
       claimEndpoint(({ endpoint, status }) => status === null && urls.includes(endpoint));
     return {
@@ -83,9 +89,9 @@ export function nodesOf(
       state: reading !== null ? stateOf(reading) : member.name === "" ? "unstarted" : "notAsked",
     };
   });
-  const others = [...free].map((reading): AttachedNode => ({
+  const others = [...free].filter((reading) => !hasLeft(reading)).map((reading): AttachedNode => ({
     key: reading.endpoint,
-    id: reading.status?.header.memberId ?? null,
+    id: isUnlisted(reading) ? null : reading.status?.header.memberId ?? null,
     name: hostOf(reading.endpoint),
     isLearner: false,
     peerUrls: [],
@@ -94,6 +100,10 @@ export function nodesOf(
     state: members === null && reading.answers ? "asking" : stateOf(reading),
   }));
   return [...listed, ...others].slice(0, NODE_COUNT_MAX);
+}
+
+export function advertisedEndpoints({ clientUrls }: ListedMember): readonly Endpoint[] {
+  return clientUrls.map(readEndpoint).filter((one) => typeof one === "string");
 }
 
 /** Shortens an ID so that it fits on the ring and is still distinctive. */

@@ -14,7 +14,14 @@ import { mergedRates, type Rate } from "../stage/link_rates.ts";
 import type { LocalControl } from "./local_control.svelte.ts";
 import { pause } from "./pause.ts";
 import { type Login, type LoginProblem, loginProblemOf } from "./login.ts";
-import { type AttachedNode, countVoters, type Leadership, leadershipOf, nodesOf } from "./attached_nodes.ts";
+import {
+  advertisedEndpoints,
+  type AttachedNode,
+  countVoters,
+  type Leadership,
+  leadershipOf,
+  nodesOf,
+} from "./attached_nodes.ts";
 import { type EventEntry, EventObserver, nodeNameOf, type ObservedEvent } from "../stage/observed_events.ts";
 import { decimalOf, type HexId, type ListedMember, readMembers } from "./responses.ts";
 import type { Ballot } from "./trace_watch.svelte.ts";
@@ -86,20 +93,19 @@ export class Attachment {
     ),
   );
   readonly quorum = $derived(countVoters(this.nodes));
-  readonly source: EndpointWatch | null = $derived.by(() => {
-    const answering = this.own.filter(({ answers }) => answers);
-    return this.endpoints.find(({ endpoint }) => endpoint === this.chosen) ??
-      answering.find(({ status }) => status!.header.memberId === this.leader?.id) ??
-      answering[0] ?? null;
-  });
-  /** Client URLs that members advertise on machines that the visitor did not name. */
-  readonly offers: readonly Endpoint[] = $derived(
-    [
-      ...new Set(
-        this.nodes.flatMap(({ state, offered }) => state === "notAsked" && offered !== null ? [offered] : []),
-      ),
-    ],
+  readonly #answering: readonly EndpointWatch[] = $derived(this.own.filter(({ answers }) => answers));
+  readonly #leading: EndpointWatch | undefined = $derived(
+    this.#answering.find(({ status }) => status!.header.memberId === this.leader?.id),
   );
+  readonly source: EndpointWatch | null = $derived(
+    this.endpoints.find(({ endpoint }) => endpoint === this.chosen) ?? this.#leading ?? this.#answering[0] ??
+      null,
+  );
+  /** Client URLs that members advertise, and that are not polled. */
+  readonly offers: readonly Endpoint[] = $derived.by(() => {
+    const offered = new Set(this.nodes.flatMap(({ offered }) => offered ?? []));
+    return [...offered].filter((endpoint) => !this.#isPolled(endpoint));
+  });
 
   #abort = new AbortController();
   #wakeMembers = new AbortController();
@@ -176,11 +182,7 @@ export class Attachment {
 
   /** Polls one more address. */
   alsoAsk(endpoint: Endpoint): void {
-    if (
-      this.endpoints.some((one) => one.endpoint === endpoint) ||
-      this.endpoints.length >= 2 * ENDPOINT_COUNT_MAX
-    ) return;
-    this.endpoints = [...this.endpoints, this.#watch(endpoint, true, this.#abort.signal)];
+    this.#startPolling(endpoint, { isNamed: true });
   }
 
   /** Adds an event that the page itself has caused. */
@@ -221,6 +223,20 @@ export class Attachment {
   async #askAt(endpoint: Endpoint, path: string): Promise<RequestResult<Json>> {
     const watch = this.endpoints.find((one) => one.endpoint === endpoint);
     return await watch?.gateway.ask(path, {}, HASH_MS_MAX) ?? { kind: "silent", why: "unreachable" };
+  }
+
+  #isPolled(endpoint: Endpoint): boolean {
+    return this.endpoints.some((watch) => watch.endpoint === endpoint);
+  }
+
+  #startPolling(endpoint: Endpoint, { isNamed }: { readonly isNamed: boolean }): void {
+    if (this.#isPolled(endpoint) || this.endpoints.length >= 2 * ENDPOINT_COUNT_MAX) return;
+    this.endpoints = [...this.endpoints, this.#watch(endpoint, isNamed, this.#abort.signal)];
+  }
+
+  #stopPolling(watch: EndpointWatch): void {
+    watch.close();
+    this.endpoints = this.endpoints.filter((other) => other !== watch);
   }
 
   #watch(endpoint: Endpoint, isNamed: boolean, signal: AbortSignal): EndpointWatch {
@@ -270,7 +286,7 @@ export class Attachment {
 
   async #pollMembers(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      const asked = await this.source?.gateway.ask("/v3/cluster/member/list", {});
+      const asked = await this.#mostUpToDate()?.gateway.ask("/v3/cluster/member/list", {});
       if (signal.aborted) return;
       if (asked?.kind === "ok") this.#updateMembers(readMembers(asked.value));
       // An open watch survives `auth enable`, but the runner's membership changes need the login.
@@ -283,6 +299,12 @@ export class Attachment {
     }
   }
 
+  /** A member that is behind returns an old list of members. */
+  #mostUpToDate(): EndpointWatch | undefined {
+    const appliedBy = ({ status }: EndpointWatch) => status!.applied ?? status!.index;
+    return this.#leading ?? this.#answering.toSorted((a, b) => appliedBy(b) - appliedBy(a))[0];
+  }
+
   /** Whether the list has a name for each member that answers: a new member gets its name when it starts. */
   #isEveryoneNamed(): boolean {
     const named = new Set(this.members?.filter(({ name }) => name !== "").map(({ id }) => id));
@@ -292,23 +314,28 @@ export class Attachment {
   #updateMembers(members: readonly ListedMember[] | null): void {
     if (members === null || members.length === 0) return;
     this.members = members;
+    for (const watch of this.endpoints) this.#followList(watch, members);
     const named = this.endpoints.filter(({ isNamed }) => isNamed).map(({ endpoint }) => endpoint);
-    for (const { offered } of this.nodes) {
-      if (offered === null || this.endpoints.length >= 2 * ENDPOINT_COUNT_MAX) continue;
-      if (!isNamedHost(offered, named)) continue;
-      this.endpoints = [...this.endpoints, this.#watch(offered, false, this.#abort.signal)];
+    for (const offer of this.offers) {
+      if (isNamedHost(offer, named)) this.#startPolling(offer, { isNamed: false });
     }
-    // An address that came from the list is dropped together with its member.
-    const gone = this.endpoints.filter((watch) => !watch.isNamed && !watch.answers && !this.#isListed(watch));
-    for (const watch of gone) watch.close();
-    this.endpoints = this.endpoints.filter((watch) => !gone.includes(watch));
     this.#handleUpdate(this.#abort.signal);
   }
 
-  #isListed(watch: EndpointWatch): boolean {
-    return this.nodes.some(({ endpoint, id }) =>
-      endpoint === watch.endpoint && this.members?.some((one) => one.id === id)
-    );
+  #followList(watch: EndpointWatch, members: readonly ListedMember[]): void {
+    const { endpoint, status, answers, isNamed } = watch;
+    if (!this.#isAdvertised(endpoint)) {
+      // An address that came from the list is dropped together with its member, which may still be answering.
+      if (!isNamed) this.#stopPolling(watch);
+      return;
+    }
+    const isReplaced = !answers && status !== null &&
+      !members.some(({ id }) => id === status.header.memberId);
+    if (isReplaced) watch.reset();
+  }
+
+  #isAdvertised(endpoint: Endpoint): boolean {
+    return this.members?.flatMap(advertisedEndpoints).includes(endpoint) ?? false;
   }
 
   /**
@@ -322,9 +349,7 @@ export class Attachment {
     for (const watch of this.endpoints.filter(({ error }) => error?.kind === "silent")) {
       const member = members.find(({ clientUrl }) => clientUrl === watch.endpoint);
       if (member?.running && !member.paused) watch.retry();
-      if (member !== undefined || this.#isListed(watch)) continue;
-      watch.close();
-      this.endpoints = this.endpoints.filter((other) => other !== watch);
+      if (member === undefined && !this.#isAdvertised(watch.endpoint)) this.#stopPolling(watch);
     }
   }
 

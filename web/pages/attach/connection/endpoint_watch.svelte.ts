@@ -92,6 +92,16 @@ export class EndpointWatch {
     this.#wake.abort();
   }
 
+  /** Drops all that is known of the member that was at this address, and polls at once. */
+  reset(): void {
+    this.status = null;
+    this.figures = null;
+    this.error = null;
+    this.answeredAtMs = null;
+    this.silentSinceMs = null;
+    this.retry();
+  }
+
   async #pollStatus(): Promise<void> {
     while (!this.#signal.aborted) {
       const beganMs = performance.now();

@@ -112,13 +112,15 @@ export class EventObserver {
 
   #addMemberEvents(before: readonly AttachedNode[], after: readonly AttachedNode[], nowMs: number): void {
     const known = new Map(before.filter(({ id }) => id !== null).map((node) => [node.id, node]));
+    for (const { id, name } of known.values()) {
+      if (!after.some((node) => node.id === id)) this.#add(nowMs, { kind: "removed", name });
+    }
     for (const node of after) {
       if (node.id === null) continue;
       const old = known.get(node.id);
-      known.delete(node.id);
       if (old === undefined) {
         // An address that is identified for the first time is not a new member.
-        if (!before.some(({ endpoint }) => endpoint !== null && endpoint === node.endpoint)) {
+        if (!before.some(({ id, endpoint }) => id === null && endpoint === node.endpoint)) {
           this.#add(nowMs, { kind: "added", name: node.name, isLearner: node.isLearner });
         }
         continue;
@@ -134,7 +136,6 @@ export class EventObserver {
       if (didRespond && node.state === "silent") this.#add(nowMs, { kind: "silent", name });
       if (old.state === "silent" && node.state === "answers") this.#add(nowMs, { kind: "back", name });
     }
-    for (const { name } of known.values()) this.#add(nowMs, { kind: "removed", name });
   }
 
   #add(atMs: number, what: ObservedEvent): void {
