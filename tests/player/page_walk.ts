@@ -160,8 +160,7 @@ const MOVES: Record<string, (page: Page, prng: Prng, walker: Walker) => Promise<
     await goLive(page);
   },
   async reload(page) {
-    await page.locator("[data-last-run=kept]").waitFor({ state: "attached" });
-    const before = await chaptersOf(page);
+    const before = await keptChaptersOf(page);
     await page.reload();
     await page.getByRole("button", { name: "Open your last run" }).click();
     // The list can be a moment behind the run that is saved.
@@ -193,6 +192,19 @@ export async function walkPage(page: Page, seed: number, walker: Walker): Promis
       throw new Error(`${name}, after ${moves.slice(0, at).join(", ")}`, { cause });
     });
   }
+}
+
+/** Reads the mark and the list in one task. A redraw between the two could add a chapter that is not kept yet. */
+async function keptChaptersOf(page: Page): Promise<readonly string[]> {
+  let chapters: readonly string[] | null = null;
+  await assertShown(async () => {
+    chapters = await page.evaluate(() => {
+      if (document.querySelector("[data-last-run=kept]") === null) return null;
+      return [...document.querySelectorAll("[data-section]")].map((one) => one.getAttribute("data-section"));
+    });
+    return chapters === null ? "due" : "kept";
+  }, "kept");
+  return chapters!;
 }
 
 async function pause(page: Page): Promise<void> {
