@@ -196,15 +196,11 @@ export async function walkPage(page: Page, seed: number, walker: Walker): Promis
 
 /** Reads the mark and the list in one task. A redraw between the two could add a chapter that is not kept yet. */
 async function keptChaptersOf(page: Page): Promise<readonly string[]> {
-  let chapters: readonly string[] | null = null;
-  await assertShown(async () => {
-    chapters = await page.evaluate(() => {
-      if (document.querySelector("[data-last-run=kept]") === null) return null;
-      return [...document.querySelectorAll("[data-section]")].map((one) => one.getAttribute("data-section"));
-    });
-    return chapters === null ? "due" : "kept";
-  }, "kept");
-  return chapters!;
+  const chapters = await page.waitForFunction(() => {
+    if (document.querySelector("[data-last-run=kept]") === null) return false;
+    return [...document.querySelectorAll("[data-section]")].map((one) => one.getAttribute("data-section"));
+  });
+  return await chapters.jsonValue();
 }
 
 async function pause(page: Page): Promise<void> {

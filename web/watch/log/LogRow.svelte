@@ -47,8 +47,9 @@ const comingIndexes = $derived.by(() => {
     height={size.height}
     barWidth={row.report?.beyond ? Math.min(xOf(row.report.applied + 1) - cellsX, width - 10) : 0} />
 {:else}
-  <!-- By place: under load or on a seek every index changes, and building all cells anew is slow. -->
-  {#each row.slots as slot, at (at)}
+  <!-- By place: under load or on a seek every index changes, and building all cells anew is slow. By kind too:
+       on a resize, Svelte can update a cell's own blocks before the branch that would have removed that cell. -->
+  {#each row.slots as slot, at (`${at} ${slot.kind}`)}
     <!-- With the keyboard, the column's header does the same. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <g

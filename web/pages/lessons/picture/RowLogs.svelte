@@ -70,7 +70,8 @@ function describe(slot: Slot): string {
       <text class="heading member-note" x={layout.firstSlotLeft / zoom - 3} y="14">
         {first < last ? `${first}–${last}` : `${row === 0 ? text.scene.log : ""} ${first}`}
       </text>
-      {#each table.logs as { id, slots, decidingRow } (id)}
+      <!-- Keyed by kind too, for the reason that LogRow gives. -->
+      {#each table.logs as { id, slots, decidingRow } (`${id} ${slots[row]?.kind}`)}
         {@const slot = slots[row]!}
         <g
           class:lost={slot.kind === "entry" && isLost(frame, slot.cell, acknowledged)}
