@@ -86,6 +86,34 @@ pageTest("a member that is behind does not supply the list", "blank", async ({ p
   assert.deepEqual(await drawn(page), ["n1", "n2", "n3"]);
 });
 
+pageTest("the list is kept while only a member that is behind answers", "blank", async ({ page, url }) => {
+  const members = await attach(page, url, 1);
+  members.applied.set(1, 5).set(2, 9).set(3, 9);
+  members.leader = 2;
+  await nextRequests(members);
+
+  members.staleLists.set(1, [1, 2]);
+  members.stopped.add(2).add(3);
+  await nextRequests(members);
+  assert.deepEqual(await drawn(page), ["n1", "n2", "n3"]);
+  assert.match(await quorumOf(page), /2 of 3/);
+
+  // Once it has applied more than the others were known to have, its list is the newer one.
+  members.applied.set(1, 10);
+  await accountOf(page).getByText("n3 was removed.").waitFor();
+});
+
+pageTest("an address that answers for no listed member is labelled so", "blank", async ({ page, url }) => {
+  const members = await attach(page, url, 3);
+  await page.getByRole("tab", { name: "Keys and members" }).click();
+  await page.getByRole("complementary").getByRole("button", { name: "Members", exact: true }).click();
+
+  members.listed = [1, 2];
+
+  await page.getByRole("img", { name: /^127\.0\.0\.1:3, not in member list/ }).waitFor();
+  await page.locator("[data-row='127.0.0.1:3']").getByText("not in member list").waitFor();
+});
+
 pageTest("the list stays current while the chosen member is down", "blank", async ({ page, url }) => {
   const members = await attach(page, url, 3);
   await page.getByRole("tab", { name: "Keys and members" }).click();

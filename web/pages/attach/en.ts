@@ -148,6 +148,7 @@ export const attachEn = {
     asking: "connecting",
     notAsked: "not polled",
     unstarted: "not started",
+    unlisted: "not in member list",
   },
   release: (release: { etcd: string; flotilla: string | null }) =>
     release.flotilla === null ? `etcd ${release.etcd}` : `Flotilla ${release.flotilla}`,
@@ -172,7 +173,7 @@ export const attachEn = {
         ? "It is the only member."
         : answering < count
         ? `${answering} of ${count} members respond.`
-        : `All ${count} members respond.`,
+        : `${count === 2 ? "Both" : `All ${count}`} members respond.`,
     ],
     apart: (leader: string, term: number, apart: readonly string[]) => [
       `${leader} is the leader in term ${term}.`,

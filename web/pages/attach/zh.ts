@@ -124,6 +124,7 @@ export const attachZh: AttachStrings = {
     asking: "正在查询",
     notAsked: "未查询",
     unstarted: "未启动",
+    unlisted: "不在成员列表中",
   },
   release: ({ etcd, flotilla }) => (flotilla === null ? `etcd ${etcd}` : `Flotilla ${flotilla}`),
   askedEvery: "每 0.5 秒查询一次",

@@ -299,10 +299,15 @@ export class Attachment {
     }
   }
 
-  /** A member that is behind returns an old list of members. */
+  /**
+   * A member that is behind returns an old list of members. So once there is a list, it is not replaced by
+   * that of a member that has applied less than one that has fallen silent.
+   */
   #mostUpToDate(): EndpointWatch | undefined {
-    const appliedBy = ({ status }: EndpointWatch) => status!.applied ?? status!.index;
-    return this.#leading ?? this.#answering.toSorted((a, b) => appliedBy(b) - appliedBy(a))[0];
+    const appliedBy = ({ status }: EndpointWatch) => status?.applied ?? status?.index ?? 0;
+    const compared = this.members?.length ? this.own : this.#answering;
+    const most = Math.max(...compared.map(appliedBy));
+    return this.#leading ?? this.#answering.find((watch) => appliedBy(watch) === most);
   }
 
   /** Whether the list has a name for each member that answers: a new member gets its name when it starts. */

@@ -28,3 +28,8 @@ export function roleOf(node: AttachedNode, watch: EndpointWatch | null): Attache
   if (status.leader === status.header.memberId) return "leader";
   return status.isLearner || node.isLearner ? "learner" : "follower";
 }
+
+/** The word under a node's name. A removed member reports its old role until it exits. */
+export function labelOf(node: AttachedNode, watch: EndpointWatch | null): AttachedRole | "unlisted" {
+  return node.state === "answers" && node.id === null ? "unlisted" : roleOf(node, watch);
+}

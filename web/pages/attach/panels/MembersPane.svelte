@@ -6,7 +6,7 @@ import { readEndpoint } from "../connection/endpoints.ts";
 import { getAttachment } from "../connection/attachment.svelte.ts";
 import type { Json, RequestResult } from "../connection/gateway.ts";
 import { mayStop, riskOfAdding, riskOfRemoving } from "../advice/may_stop.ts";
-import { roleOf } from "../connection/member_reading.ts";
+import { labelOf } from "../connection/member_reading.ts";
 import { failureSentence } from "./notice.ts";
 import type { AttachedNode } from "../connection/attached_nodes.ts";
 import { readAddedId } from "../connection/responses.ts";
@@ -77,7 +77,7 @@ const promote = (node: AttachedNode) =>
     {@const stop = node.id === null ? null : mayStop(node.id, situation, findings)}
     <section data-row={node.name}>
       <p class="of mb-4">
-        <b>{node.name}</b> <span class="sub">{words.text.roles[roleOf(node, watch)]}</span>
+        <b>{node.name}</b> <span class="sub">{words.text.roles[labelOf(node, watch)]}</span>
       </p>
       {#if status}
         <dl class="dl">

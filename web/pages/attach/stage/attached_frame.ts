@@ -10,7 +10,7 @@ import type { AttachedNode } from "../connection/attached_nodes.ts";
 import type { Attachment } from "../connection/attachment.svelte.ts";
 import type { EndpointWatch } from "../connection/endpoint_watch.svelte.ts";
 import { hostOf } from "../connection/endpoints.ts";
-import { roleOf } from "../connection/member_reading.ts";
+import { labelOf, roleOf } from "../connection/member_reading.ts";
 
 /** Its times are milliseconds since 1970, by the page's clock. */
 export function attachedFrame(
@@ -117,7 +117,7 @@ function reportOf(
   watch: EndpointWatch | null,
   { nowMs, text }: { readonly nowMs: number; readonly text: AttachStrings },
 ): MemberReport {
-  const role = text.roles[roleOf(node, watch)];
+  const role = text.roles[labelOf(node, watch)];
   const host = node.endpoint ?? node.offered;
   const address = host === null ? node.peerUrls[0] ?? "" : hostOf(host);
   const status = watch?.status ?? null;
