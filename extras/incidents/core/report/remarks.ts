@@ -127,9 +127,12 @@ export function remarksOfTimeline(timeline: Timeline): readonly Remark[] {
 
 function standstills({ tallies, fromMs, openedAtMs, commands }: Timeline): readonly Remark[] {
   const found = new Map<number, Extract<Remark, { kind: "standstill" }>>();
-  for (const  of of["writes", "reads"] as const) {
-    const gaps = gapsOf(tallies.map((tally) => tally[`${of}Answered`] === 0 && tally[`${of}Lost`] > 0))
-      .map(({ at, seconds }) => ({ atMs: fromMs + at * SECOND_MS, ms: seconds * SECOND_MS }));
+  for (const requests of ["writes", "reads"] as const) {
+    const isDead = tallies.map((tally) => tally[`${requests}Answered`] === 0 && tally[`${requests}Lost`] > 0);
+    const gaps = gapsOf(isDead).map(({ at, seconds }) => ({
+      atMs: fromMs + at * SECOND_MS,
+      ms: seconds * SECOND_MS,
+    }));
     // If service was already intermittent before the operator began, no gap can be blamed on a command.
     if (gaps.filter(({ atMs }) => atMs < openedAtMs).length > 1) continue;
     for (const { atMs, ms } of gaps.filter((gap) => gap.atMs > openedAtMs)) {
@@ -138,10 +141,10 @@ function standstills({ tallies, fromMs, openedAtMs, commands }: Timeline): reado
         atMs <= (one.endedAtMs ?? Infinity) + EFFECT_MS
       );
       const other = found.get(command);
-      const both = other !== undefined && other.of !== of
+      const both = other !== undefined && other.of !== requests
         ? { of: "all", ms: Math.min(ms, other.ms) } as const
         : {};
-      if (command >= 0) found.set(command, { kind: "standstill", of, ms, command, ...both });
+      if (command >= 0) found.set(command, { kind: "standstill", of: requests, ms, command, ...both });
     }
   }
   return [...found.values()].toSorted((a, b) => a.command - b.command);
