@@ -1,6 +1,6 @@
 // A seeded random walk over the player's buttons and keys, in virtual time.
 
-import { pageTest } from "../support/in_process.ts";
+import { pageWalk } from "../support/in_process.ts";
 import { walkPage } from "./page_walk.ts";
 
 async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise<void> {
@@ -11,9 +11,9 @@ async function delayWorkers({ tab: { loop, workers } }, busyMs: number): Promise
 }
 
 for (let seed = 1; seed <= 4; seed++) {
-  pageTest(
+  pageWalk(
     `the player's buttons and keys keep their rules, seed ${seed}`,
-    { opens: "site", seed },
+    seed,
     ({ page, asAnotherVisitor }) =>
       walkPage(page, seed, {
         withReader: asAnotherVisitor,

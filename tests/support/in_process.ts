@@ -1,6 +1,6 @@
 // Page tests: the real components, workers and members run in this process, in a DOM library and virtual time.
-// They read like browser tests, and share their steps. Each test is a new visitor, and is repeatable: a seed
-// decides every delay and every random number, and so the first leader.
+// They read like browser tests, and share their steps. Each test is a new visitor, and is repeatable: delays
+// are constant, and a seed decides every random number, and so the first leader.
 //
 // Any error of the page or a worker fails the test, and so does a final text that differs from its transcript
 // (transcript.ts). There is no layout, no network and only one tab, so test those, and focus, pictures and
@@ -9,6 +9,7 @@
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Locator, Page } from "playwright-core";
+import { Prng } from "#core/base/prng.ts";
 import { pageBundle, ROOT } from "./dom/bundle.ts";
 import { expectInProcess } from "./dom/expect.ts";
 import type { DomLocator } from "./dom/locator.ts";
@@ -17,6 +18,7 @@ import { linesOf, shortened } from "./dom/page_text.ts";
 import { Site, SITE_URL, Tab } from "./dom/tab.ts";
 import type { Device } from "./dom/window.ts";
 import { useWaiting } from "./shown.ts";
+import { CONSTANT_DELAYS, type Delays, randomDelays } from "./simulated_tab/delays.ts";
 import { Transcript } from "./transcript.ts";
 
 interface Visit {
@@ -72,6 +74,23 @@ export function pageTest(
   Deno.test({ name, fn, sanitizeOps: false, sanitizeResources: false });
 }
 
+/**
+ * A walk or a search on the playground. The seed also decides every delay, so each message shifts all later
+ * ones, and there is no transcript.
+ */
+export function pageWalk(
+  name: string,
+  seed: number,
+  run: (test: Omit<PageTest, "note">) => Promise<void>,
+): void {
+  const fn = () =>
+    withVisitor({ seed, delays: randomDelays(new Prng(seed)) }, async (visit) => {
+      await openPlayground(visit.page);
+      await run({ ...visit, asAnotherVisitor });
+    });
+  Deno.test({ name, fn, sanitizeOps: false, sanitizeResources: false });
+}
+
 /** Read from the stack, because test files share a process, and Deno's test context names only its entry. */
 function callingTestFile(): string {
   // For example: at file:///clone/tests/web/story_test.ts:12:1
@@ -90,11 +109,11 @@ function asAnotherVisitor(run: (page: Page) => Promise<void>): Promise<void> {
 }
 
 async function withVisitor(
-  { seed = 1, ...device }: Visitor,
+  { seed = 1, delays = CONSTANT_DELAYS, ...device }: Visitor & { readonly delays?: Delays },
   run: (visit: Visit) => Promise<void>,
 ): Promise<void> {
   site ??= pageBundle().then((bundle) => new Site(bundle));
-  const tab = new Tab(await site, { ...LAPTOP, ...device }, seed),
+  const tab = new Tab(await site, { ...LAPTOP, ...device }, { seed, delays }),
     page = new DomPage(tab),
     { complaints } = tab;
   using _waiting = useWaiting({

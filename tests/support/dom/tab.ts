@@ -7,6 +7,7 @@ import { compileFunction } from "node:vm";
 import { Storage } from "happy-dom";
 import { Prng } from "#core/base/prng.ts";
 import { channelGlobals, Port } from "../simulated_tab/channels.ts";
+import type { Delays } from "../simulated_tab/delays.ts";
 import { EventLoop, Realm, type Task } from "../simulated_tab/event_loop.ts";
 import { TabStorage } from "../simulated_tab/storage.ts";
 import { stubGlobals } from "../stub_globals.ts";
@@ -22,6 +23,12 @@ const EPOCH_MS = 1_700_000_000_000;
 
 type Globals = Record<string, unknown>;
 type Entries = Readonly<Record<string, () => Promise<unknown>>>;
+
+interface Chance {
+  /** Of the page's random numbers. */
+  readonly seed: number;
+  readonly delays: Delays;
+}
 
 /** The compiled script and its styles, which all tabs of a process share. */
 export class Site {
@@ -69,10 +76,10 @@ export class Tab {
   readonly #sessionStorage = new Storage();
   readonly #stubs: Disposable;
 
-  constructor(site: Site, device: Device, seed: number) {
+  constructor(site: Site, device: Device, { seed, delays }: Chance) {
     this.#site = site;
     this.#device = device;
-    this.loop = new EventLoop(seed);
+    this.loop = new EventLoop(delays);
     const { setImmediate, ...storage } = new TabStorage(this.loop).globals();
     const channels = channelGlobals(this.loop);
     this.#shared = {
@@ -165,7 +172,11 @@ export class Tab {
       removeEventListener: inside.removeEventListener.bind(inside),
       postMessage: inside.postMessage.bind(inside),
     });
-    loop.after(this.workerDelayMs + loop.prng.between(5, 60), () => this.#site.start(path, globals), realm);
+    loop.after(
+      this.workerDelayMs + loop.delays.workerStartMs(),
+      () => this.#site.start(path, globals),
+      realm,
+    );
     return Object.assign(outside, { terminate: () => realm.end() });
   }
 
@@ -196,15 +207,18 @@ export class Tab {
     };
   }
 
-  /** Seeded, so that a test has the same first leader every time. */
+  /**
+   * Seeded, so that a test has the same first leader every time. Each source has its own generator: Comlink
+   * draws an ID for every call, which must not change the next cluster's seed.
+   */
   #chance(seed: number): Globals {
-    const prng = new Prng(seed);
-    const getRandomValues = (array: Uint8Array) => array.set(array.map(() => prng.nextUint32())) ?? array;
+    const [values, uuids, fractions] = [new Prng(seed), new Prng(seed), new Prng(seed)];
+    const getRandomValues = (array: Uint8Array) => array.set(array.map(() => values.nextUint32())) ?? array;
     return {
-      crypto: { getRandomValues, randomUUID: () => `${prng.nextUint32()}`, subtle: crypto.subtle },
+      crypto: { getRandomValues, randomUUID: () => `${uuids.nextUint32()}`, subtle: crypto.subtle },
       Math: Object.create(Math, {
         ...Object.getOwnPropertyDescriptors(Math),
-        random: { value: () => prng.nextUint32() / 2 ** 32 },
+        random: { value: () => fractions.nextUint32() / 2 ** 32 },
       }),
     };
   }

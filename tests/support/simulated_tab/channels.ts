@@ -4,7 +4,7 @@ import type { EventLoop, Realm } from "./event_loop.ts";
 
 type Listener = (event: { readonly data: unknown }) => void;
 
-/** Delivers in order, after a seeded delay, to the realm that listens. Messages wait for a listener. */
+/** Delivers in order, after a delay, to the realm that listens. Messages wait for a listener. */
 export class Port {
   peer: Port | null = null;
   readonly #loop: EventLoop;
@@ -42,7 +42,7 @@ export class Port {
     if (!this.#realm.isAlive) return;
     this.#lastDeliveryMs = Math.max(
       this.#lastDeliveryMs,
-      this.#loop.nowMs + delayMs + this.#loop.latencyMs(),
+      this.#loop.nowMs + delayMs + this.#loop.delays.messageMs(),
     );
     this.#loop.at(
       this.#lastDeliveryMs,
@@ -99,9 +99,9 @@ function lockManager(loop: EventLoop) {
       const released = Promise.resolve(queues.get(name)).then(() =>
         new Promise<void>((release) => {
           if (!realm.isAlive) return release();
-          realm.onEnd.push(() => loop.after(loop.prng.below(60), release, loop.browser));
+          realm.onEnd.push(() => loop.after(loop.delays.lockReleaseMs(), release, loop.browser));
           held.add(name);
-          loop.after(loop.latencyMs(), () => hold().then(release), realm);
+          loop.after(loop.delays.messageMs(), () => hold().then(release), realm);
         }).then(() => void held.delete(name))
       );
       queues.set(name, released);

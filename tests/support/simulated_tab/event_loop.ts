@@ -1,10 +1,10 @@
-// One seeded event loop in virtual time, for a page and all its workers.
+// One event loop in virtual time, for a page and all its workers.
 
 import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { setImmediate } from "node:timers";
 import { Heap } from "#core/base/heap.ts";
-import { Prng } from "#core/base/prng.ts";
+import type { Delays } from "./delays.ts";
 
 /** A page or a worker. Once it has ended, none of its tasks runs. */
 export class Realm {
@@ -30,7 +30,7 @@ export interface Task {
 
 export class EventLoop {
   nowMs = 0;
-  readonly prng: Prng;
+  readonly delays: Delays;
   /** The realm of the browser itself, which never ends. */
   readonly browser = new Realm();
   page = new Realm();
@@ -38,8 +38,8 @@ export class EventLoop {
   readonly #tasks = new Heap<Task>((a, b) => a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order));
   #order = 0;
 
-  constructor(seed: number) {
-    this.prng = new Prng(seed);
+  constructor(delays: Delays) {
+    this.delays = delays;
   }
 
   /** The realm of the running code. The test itself counts as the page. */
@@ -59,11 +59,6 @@ export class EventLoop {
     const task = { atMs, order: this.#order++, realm, run };
     this.#tasks.push(task);
     return task;
-  }
-
-  /** Mostly under a millisecond, and now and then as long as on a busy machine. */
-  latencyMs(): number {
-    return this.prng.below(this.prng.chance(30) ? 300 : 10) / 10;
   }
 
   async until(what: string, isDone: () => boolean): Promise<void> {

@@ -56,7 +56,7 @@ export class TabStorage {
   #schedule(task: () => void): void {
     const loop = this.#loop;
     if (this.#held !== null) return void this.#held.push(task);
-    this.#lastTaskMs = Math.max(this.#lastTaskMs, loop.nowMs + 0.1 + loop.latencyMs() / 2);
+    this.#lastTaskMs = Math.max(this.#lastTaskMs, loop.nowMs + 0.1 + loop.delays.messageMs() / 2);
     loop.at(this.#lastTaskMs, task, loop.browser);
   }
 

@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { type Endpoint, expose } from "comlink";
 import { utf8 } from "#core/base/bytes.ts";
+import { Prng } from "#core/base/prng.ts";
 import type { ClusterPlan } from "#core/cluster/plan.ts";
 import { putRequest, rangeRequest } from "#core/member/kv/requests.ts";
 import { ClusterHost } from "#workers/browser/cluster_host.ts";
@@ -12,6 +13,7 @@ import { Historian } from "#workers/browser/live/historian.ts";
 import { MemberRuntime } from "#workers/browser/live/member_runtime.ts";
 import { PLAIN_STATE, stubGlobals } from "../stub_globals.ts";
 import { channelGlobals, Port } from "./channels.ts";
+import { randomDelays } from "./delays.ts";
 import { EventLoop, Realm } from "./event_loop.ts";
 import { TabStorage } from "./storage.ts";
 // The page loads these lazily, which would take real time.
@@ -29,7 +31,7 @@ export class SimulatedTab {
   readonly #globals: Disposable;
 
   constructor(seed: number) {
-    const loop = this.loop = new EventLoop(seed);
+    const loop = this.loop = new EventLoop(randomDelays(new Prng(seed)));
     this.storage = new TabStorage(loop);
     const startWorker = this.#startWorker.bind(this), ignore = () => {};
     const events = { addEventListener: ignore, removeEventListener: ignore };
@@ -125,7 +127,7 @@ export class SimulatedTab {
     this.#workers.set(realm, name);
     const serve = () =>
       expose(name === "historian" ? new Historian() : new MemberRuntime(), inside as unknown as Endpoint);
-    if (!this.stalled.has(name)) loop.after(loop.prng.between(5, 60), serve, realm);
+    if (!this.stalled.has(name)) loop.after(loop.delays.workerStartMs(), serve, realm);
     return Object.assign(outside, { terminate });
   }
 }
