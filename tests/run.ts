@@ -19,7 +19,7 @@ const COMMAND = defineCommand({
   about:
     `Without arguments: format, lint, types, the in-process tests and the smoke tests. This needs only Node.
   all      adds the slow searches and the end-to-end tests; ${INSTALL_COMMAND} installs what they need
-  gate     those of them that CI runs on every change, after the default run
+  gate     those of them that CI runs on every change: all but those in tests/runner/nightly.ts
   TIER     one part of all: quick, slow, e2e
   soak     the long runs; with a feature, only its long runs
   FEATURE  ${featureNames().join(", ")}

@@ -15,10 +15,6 @@ export function secondsOf(file: string): number {
   return recorded[file] ?? GUESSED_SECONDS[tierOf(file)];
 }
 
-export function isRecorded(file: string): boolean {
-  return Object.hasOwn(recorded, file);
-}
-
 /** Keeps the durations of the other files that still exist. */
 export function recordDurations(measured: ReadonlyMap<string, number>): void {
   const entries = [...new Map([...Object.entries(recorded), ...measured])]

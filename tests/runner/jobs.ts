@@ -97,7 +97,7 @@ export function jobsOf({ checks, runs }: Selection, options: JobOptions): readon
   ];
 }
 
-export function totalSeconds(files: readonly string[]): number {
+function totalSeconds(files: readonly string[]): number {
   return files.reduce((sum, file) => sum + secondsOf(file), 0);
 }
 

@@ -3,7 +3,7 @@
 
 import type { Job } from "./jobs.ts";
 import type { Outcome } from "./pool.ts";
-import { type Counts, countsIn, errorsIn, failedTests } from "./test_output.ts";
+import { type Counts, countsIn, errorsIn, failedFiles } from "./test_output.ts";
 
 /** After this long without output, the running jobs are listed. */
 const SILENCE_MS_MAX = 30_000;
@@ -76,7 +76,7 @@ export class Report {
     clearTimeout(this.#timer);
     this.#printSlowest();
     for (const job of this.#failed) {
-      const files = failedFiles(job, this.#ended.get(job)!);
+      const files = failedFiles(job.files, this.#ended.get(job)!.output);
       console.log(
         `failed: ${job.name}${files.length > 0 ? `; again: ./flotilla test ${files.join(" ")}` : ""}`,
       );
@@ -125,15 +125,4 @@ function formatCounts({ passed, failed, skipped }: Counts): string {
 
 function formatSeconds(seconds: number): string {
   return `${Math.round(seconds)} s`;
-}
-
-/** The files with a failed test; all files where the output names none. */
-function failedFiles({ files }: Job, { output }: Outcome): readonly string[] {
-  const failed = failedTests(output);
-  const found = files.filter((file) => {
-    const text = Deno.readTextFileSync(file);
-    // A test registered by a helper is reported under the helper's file.
-    return failed.some((test) => test.file === file || text.includes(test.name));
-  });
-  return found.length > 0 ? found : files;
 }

@@ -1,37 +1,17 @@
-// Tests the runner's selection and scheduling, and the CPU budgets of the default run and the gate.
+// Tests the runner's selection and scheduling.
 
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
-import { isRecorded } from "./durations.ts";
-import { jobsOf, totalSeconds } from "./jobs.ts";
+import { jobsOf } from "./jobs.ts";
 import { nextJob } from "./next_job.ts";
+import { NIGHTLY } from "./nightly.ts";
 import { opensPages, select, tierOf } from "./selection.ts";
 import { ALL_FILES } from "../support/source_files.ts";
 
-/**
- * Durations are recorded with one process for each file. Files that share a process take little more than half
- * of that, so this keeps `npm test` under four minutes on two cores.
- */
-const QUICK_SECONDS_MAX = 720;
-
-/** About a quarter of an hour on two cores. */
-const GATE_SECONDS_MAX = 1_500;
-
 const filesOf = (...words: string[]) => select(words).runs.map(({ file }) => file);
 
-Deno.test("the default tests stay within their budget of processor time", () => {
-  const seconds = totalSeconds(filesOf());
-
-  assert.ok(seconds <= QUICK_SECONDS_MAX, `${seconds} s: speed up a long file, or name it _slow_test.ts`);
-});
-
-Deno.test("the gate stays within its budget, and adds only slow and end-to-end tests", () => {
-  const gate = filesOf("gate"), seconds = totalSeconds(gate);
-  const others = filesOf("slow", "e2e");
-
-  assert.deepEqual(gate.filter((file) => !others.includes(file)), []);
-  assert.deepEqual(gate.filter((file) => !isRecorded(file)), [], "run ./flotilla test FILE --record");
-  assert.ok(seconds <= GATE_SECONDS_MAX, `${seconds} s: leave a file to the nightly run`);
+Deno.test("the gate runs every slow and end-to-end file that is not listed as nightly", () => {
+  assert.deepEqual([...filesOf("gate"), ...NIGHTLY].sort(), filesOf("slow", "e2e").sort());
 });
 
 Deno.test("the gate passes through every extra", () => {

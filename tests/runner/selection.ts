@@ -1,7 +1,7 @@
 // Maps command-line arguments to checks and test files. A file's name determines its tier.
 
 import { existsSync, readdirSync } from "node:fs";
-import { GATE } from "./gate.ts";
+import { NIGHTLY } from "./nightly.ts";
 
 /**
  * - `quick`: runs in the test's own process and needs no other program, or is a smoke test
@@ -124,7 +124,9 @@ const FEATURE_ALIASES = new Map([
 
 function filesOf(word: string, files: readonly string[]): readonly string[] {
   if (word === "all") return files;
-  if (word === "gate") return GATE;
+  if (word === "gate") {
+    return files.filter((file) => ["slow", "e2e"].includes(tierOf(file)) && !NIGHTLY.includes(file));
+  }
   if (["quick", "slow", "e2e"].includes(word)) return files.filter((file) => tierOf(file) === word);
   if (Object.hasOwn(GROUPS, word)) {
     return files.filter((file) => Object.keys(GROUPS).find((group) => GROUPS[group]!(file)) === word);

@@ -6,12 +6,6 @@ export interface Counts {
   readonly skipped: number;
 }
 
-export interface FailedTest {
-  readonly name: string;
-  /** The file that registered it: a helper's, where tests are registered by one. */
-  readonly file: string;
-}
-
 /**
  * `deno test` ends with "ok | 12 passed | 0 failed | 3 ignored (2s)". A run that broke off before counts as
  * one failure.
@@ -27,15 +21,19 @@ export function countsIn(output: string, success: boolean): Counts {
   };
 }
 
-/** The tests listed as failed. Empty where the run broke off, or where an error belongs to no test. */
-export function failedTests(output: string): readonly FailedTest[] {
+/** Those of a process's `files` that had a failure. Where the output does not tell, all of them. */
+export function failedFiles(files: readonly string[], output: string): readonly string[] {
   const list = output.slice(output.lastIndexOf("\n FAILURES \n") + 1);
-  const failed = [...list.matchAll(/^(.+) => \.\/(\S+?):\d+:\d+$/gm)].map(([, name, file]) => ({
-    name: name!,
-    file: file!,
-  }));
   const isWhole = [...output.matchAll(CLOSING)].length > 0 && !list.includes("(uncaught error)");
-  return isWhole ? failed : [];
+  // For example: a follower votes once => ./tests/paper/vote_test.ts:12:6
+  const owners = [...list.matchAll(/^(?<name>.+) => \.\/(?<place>\S+?):\d+:\d+$/gm)].map(({ groups }) => {
+    const { name, place } = groups!;
+    if (files.includes(place!)) return [place!];
+    // A test that a helper registers is reported under the helper's file. Its name may be built at run time.
+    return files.filter((file) => Deno.readTextFileSync(file).includes(JSON.stringify(name)));
+  });
+  const isKnown = isWhole && owners.length > 0 && owners.every((found) => found.length > 0);
+  return isKnown ? files.filter((file) => owners.flat().includes(file)) : files;
 }
 
 /** Each failed test's name with the start of its error: CI systems often show only the end of a long log. */

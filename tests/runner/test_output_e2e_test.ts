@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { withBench } from "../support/tools.ts";
-import { errorsIn } from "./test_output.ts";
+import { errorsIn, failedFiles } from "./test_output.ts";
 
 const TESTS = `
 Deno.test("passes", () => {});
@@ -27,3 +27,14 @@ Deno.test("the summary names an uncaught error and the test during which it happ
       ['an uncaught error during "leaves a promise"', "error: (in promise) Error: dangling"],
     ]);
   }));
+
+Deno.test("the command to run a job again has every file that failed, also with a generated test name", () => {
+  const own = "tests/runner/watch_test.ts";
+  const files = [own, "tests/player/undo_test.ts"];
+  const againAfter = (...failures) =>
+    failedFiles(files, `\n FAILURES \n\n${failures.join("\n")}\n\nFAILED | 1 passed | 2 failed (1s)`);
+  const ownFailure = `any name => ./${own}:1:1`;
+
+  assert.deepEqual(againAfter(ownFailure), [own]);
+  assert.deepEqual(againAfter(ownFailure, "built at run time => ./tests/support/in_process.ts:1:1"), files);
+});
