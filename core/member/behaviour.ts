@@ -6,13 +6,14 @@
 //   2   The member is unchanged, but its hosts act as etcd 3.5.30 does outside Raft: on starts with an empty disk,
 //       membership checks, a leader with a slow disk, reads before the first leader, and a missed removal.
 //   3   The member is the same on all hosts, and has the fixes below.
+//   4   Watches pack their responses as clients need them, and outlast a compaction. Reads follow a new leader.
 //
 // CONTRIBUTING.md shows how to add one.
 
 import { FROZEN_BEHAVIOURS, type FrozenBehaviour } from "./frozen_behaviours.ts";
 
 /** The newest behaviour. */
-export const BEHAVIOUR = 3;
+export const BEHAVIOUR = 4;
 
 /** Each fix, with the first behaviour that has it. */
 const FIXES = {
@@ -49,6 +50,17 @@ const FIXES = {
   sizeFollowsLog: 3,
   /** A watch gets no progress report until the store has reached its start revision. */
   withholdsEarlyProgress: 3,
+  /**
+   * The limit of a watch's response counts all its bytes, and only a single revision may exceed it. Its header
+   * names the revision up to which the watch is complete, and not the store's.
+   */
+  packsWatchResponses: 4,
+  /** A watch skips the history of other keys through the key index. */
+  seeksWatchedKeys: 4,
+  /** A compaction leaves its history to the watches that were up to date, and does not wait for them. */
+  keepsWatchedHistory: 4,
+  /** A round of reads starts again as soon as the term changes, and not only after an election timeout. */
+  restartsReadsInNewTerm: 4,
 } as const;
 
 export type Fix = keyof typeof FIXES;

@@ -90,11 +90,6 @@ export interface HostOptions {
    * and the simulator have no port to keep closed.
    */
   readonly holdsEarlyReads: boolean;
-  /**
-   * Whether a watch skips the history of other keys through the key index. It gets the same responses in fewer
-   * steps. A saved run counts those steps, so only a host that saves none may do so.
-   */
-  readonly seeksWatchedKeys?: boolean;
   /** Whether the member makes `trace` outputs. They cost time, and a server often has no reader for them. */
   readonly trace: boolean;
   /** Whether trace events carry the facts that explain them. Only the page shows those. */
@@ -104,6 +99,8 @@ export interface HostOptions {
 export interface MemberOptions extends HostOptions {
   /** `BEHAVIOUR`, except in the replay of an old run. */
   readonly behaviour: MemberBehaviour;
+  /** Gives an older behaviour the fix of this name. It has no effect from behaviour 4 on. */
+  readonly seeksWatchedKeys?: boolean;
   readonly id: MemberId;
   readonly clusterId: ClusterId;
   readonly name: string;

@@ -9,8 +9,9 @@
 //   #/run?v=12&j=…                                              a recording: `j` holds its whole file, deflated
 //   #/run?v=13&j=…                                              the same, for a run that opens before its end
 //   #/run?v=14&…                                                a run or a moment with behaviour 3
+//   #/run?v=15&…                                                the same with behaviour 4
 //
-// The file in a recording's link has a version of its own, which is 14 for behaviour 3.
+// The file in a recording's link has a version of its own, which from 14 on is that of its behaviour.
 
 import * as v from "valibot";
 import { utf8 } from "#core/base/bytes.ts";

@@ -4,9 +4,11 @@
 import { copied, describeState, type LiveOf, mapOf, plain, type SavedOf, setOf } from "../../base/state.ts";
 import { equalBytes, toHex } from "../../base/bytes.ts";
 import type { LogIndex, MemberId, Revision } from "../../base/ids.ts";
+import { predates } from "../../member/behaviour.ts";
 import type { KvStore } from "../../member/kv/kv_store.ts";
 import type { KvEvent, LeaseId } from "../../member/kv/requests.ts";
 import type { WatchResult } from "../../member/io.ts";
+import { behaviourOf } from "../sim/sim_settings.ts";
 import type { SimObserver, Simulator } from "../sim/simulator.ts";
 import type { SessionListener, Watching } from "../sim/watch_lease_clients.ts";
 import { Violation } from "../violation.ts";
@@ -79,7 +81,8 @@ export class WatchLeaseChecker implements SimObserver, SessionListener {
 
   onResult(watching: Readonly<Watching>, { events, revision }: WatchResult): void {
     this.#learn(this.#sim!.member(watching.member!).member!.machine.kv);
-    const upTo = events.at(-1)?.kv.modRevision ?? revision;
+    const isHeaderTrue = !predates({ behaviour: behaviourOf(this.#sim!.plan) }, "packsWatchResponses");
+    const upTo = isHeaderTrue ? revision : events.at(-1)?.kv.modRevision ?? revision;
     this.#state.toldCount += 1;
     if (events.length > 0 && events[0]!.kv.modRevision < watching.next) {
       fail(

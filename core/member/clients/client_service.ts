@@ -4,7 +4,7 @@
 
 import type { Credentials } from "../auth/requests.ts";
 import { ETCD_ERRORS, type EtcdError, isEtcdError } from "../../base/etcd_error.ts";
-import type { MemberId, Term } from "../../base/ids.ts";
+import type { MemberId, Revision, Term } from "../../base/ids.ts";
 import type { ReadState } from "../raft/ready.ts";
 import type { PeerRequest, PeerResponse } from "../wire/peer_request_codec.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
@@ -340,9 +340,10 @@ export class ClientService implements ConsensusListener {
    * Call this between proposing and advancing, so that the read round shares its messages with the proposals.
    */
   requestReads(): void {
-    const round = this.#reads.startRound();
+    const { raft } = this.#consensus;
+    const round = this.#reads.startRound(predates(this.#options, "restartsReadsInNewTerm") ? 0 : raft.term);
     if (round === null) return;
-    const outcome = this.#consensus.raft.requestRead(roundContext(this.#startTag, round));
+    const outcome = raft.requestRead(roundContext(this.#startTag, round));
     if (outcome.kind === "dropped") this.#reads.postponeRound();
   }
 
@@ -370,8 +371,8 @@ export class ClientService implements ConsensusListener {
    * Watches are served once a step, and one step may delete a key and then compact that deletion away. A
    * watch that keeps up must still get the event, as in etcd, which notifies such watches at each write.
    */
-  beforeCompaction(): void {
-    this.#watches.serve(this.#consensus.machine.kv);
+  beforeCompaction(revision: Revision): void {
+    this.#watches.beforeCompaction(this.#consensus.machine.kv, revision);
   }
 
   get needsHistory(): boolean {
@@ -531,6 +532,8 @@ function watchOptionsOf(options: MemberOptions): WatchServerOptions {
     progressTicks: Math.max(1, Math.ceil(watchProgressMs / timing.tickMs)),
     fragmentBytes: maxRequestBytes + RESPONSE_OVERHEAD_BYTES,
     withholdsEarlyProgress: !predates(options, "withholdsEarlyProgress"),
-    seeksWatchedKeys: options.seeksWatchedKeys ?? false,
+    packsWatchResponses: !predates(options, "packsWatchResponses"),
+    seeksWatchedKeys: !predates(options, "seeksWatchedKeys") || options.seeksWatchedKeys === true,
+    keepsWatchedHistory: !predates(options, "keepsWatchedHistory"),
   };
 }

@@ -3,11 +3,25 @@
 //
 //   waiting ──startRound──▶ asking ──onConfirmed(index)──▶ ready ──takeServable when applied >= index──▶ served
 
-import { describeState, listOf, type LiveOf, orNull, plain, type SavedOf, setOf } from "../../base/state.ts";
+import {
+  describeState,
+  listOf,
+  type LiveOf,
+  omitIfDefault,
+  orNull,
+  plain,
+  type SavedOf,
+  setOf,
+} from "../../base/state.ts";
 import { fromUtf8, utf8 } from "../../base/bytes.ts";
-import type { LogIndex } from "../../base/ids.ts";
+import type { LogIndex, Term } from "../../base/ids.ts";
 
-const ROUND = describeState({ round: plain(0), requestIds: setOf<number>(), ticks: plain(0) });
+const ROUND = describeState({
+  round: plain(0),
+  requestIds: setOf<number>(),
+  ticks: plain(0),
+  term: omitIfDefault(plain<Term>(0)),
+});
 /** The reads of a confirmed round. They may be served once `index` is applied. */
 const BATCH = describeState({ index: plain<LogIndex>(0), requestIds: setOf<number>() });
 // Each read is in one of the first three until it is served or removed. Sets keep them in order of arrival.
@@ -43,10 +57,14 @@ export class ReadQueue {
     for (const { requestIds } of this.#state.ready) requestIds.delete(requestId);
   }
 
-  /** The number of the round to start now; null while one is running or no read waits. */
-  startRound(): number | null {
+  /**
+   * The number of the round to start now; null while one is running or no read waits. A round of an earlier term
+   * starts again, because no leader will confirm it.
+   */
+  startRound(term: Term): number | null {
+    if (this.#state.asking && this.#state.asking.term !== term) this.postponeRound();
     if (this.#state.asking || this.#state.waiting.size === 0) return null;
-    this.#state.asking = { round: this.#state.nextRound++, requestIds: this.#state.waiting, ticks: 0 };
+    this.#state.asking = { round: this.#state.nextRound++, requestIds: this.#state.waiting, ticks: 0, term };
     this.#state.waiting = new Set();
     return this.#state.asking.round;
   }

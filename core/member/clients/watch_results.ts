@@ -3,11 +3,11 @@
 import type { KvStore } from "../kv/kv_store.ts";
 import { StoredEvents, type WatchEvent } from "../kv/stored_events.ts";
 import type { WatchId } from "../kv/watch_hub.ts";
+import { RESPONSE_OVERHEAD_BYTES } from "../kv/watch_reading.ts";
 import type { WatchResult } from "../io.ts";
 
 /** Size of a protobuf event without its keys and values, at most. */
 const EVENT_OVERHEAD_BYTES = 64;
-const RESPONSE_OVERHEAD_BYTES = 64;
 const storedEvents = new WeakMap<WatchResult, StoredEvents>();
 
 /** A response with these events. */
@@ -29,7 +29,7 @@ export function storedEventsOf(response: WatchResult): StoredEvents | null {
 }
 
 type ResultFields =
-  & Partial<Omit<WatchResult, "kind" | "revision">>
+  & Partial<Omit<WatchResult, "kind">>
   & { readonly watchId: WatchId; readonly store: KvStore };
 
 export function result({ store, ...fields }: ResultFields): WatchResult {

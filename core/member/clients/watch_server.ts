@@ -2,10 +2,10 @@
 // member serves its own store, so a watch at a follower costs the leader nothing.
 //
 // A slow client costs a few responses, of which the server encodes one at a time. A stream with too many in
-// flight gets no more events: they stay in the store's history, and the watch reads them from there later. If a
-// compaction removes them first, the watch is cancelled with the compact revision, as in etcd. Responses to the
-// client's own messages cannot wait in the history. Their number has its own limit, and a stream that exceeds it
-// is ended.
+// flight gets no more events: they stay in the store's history, and the watch reads them from there later. If it
+// lags too far when a compaction removes them, it is cancelled with the compact revision, as in etcd. Responses to
+// the client's own messages cannot wait in the history. Their number has its own limit, and a stream that exceeds
+// it is ended.
 
 import {
   copied,
@@ -23,15 +23,12 @@ import type { Revision } from "../../base/ids.ts";
 import { Pace } from "../../base/steps.ts";
 import type { Changes } from "../kv/changes.ts";
 import type { KvStore } from "../kv/kv_store.ts";
-import { StoredEvents, type WatchEvent } from "../kv/stored_events.ts";
-import { WatchHub, type WatchHubState, type WatchId } from "../kv/watch_hub.ts";
+import { StoredEvents } from "../kv/stored_events.ts";
+import { WatchHub, type WatchHubState, type WatchId, type WatchResponse } from "../kv/watch_hub.ts";
 import type { WatchCreate, WatchMessage, WatchResult } from "../io.ts";
 import { fragmentsOf, result, withEvents } from "./watch_results.ts";
 
-/**
- * Unacknowledged responses at which a stream gets no more events. A response with events holds little more
- * than 1 MiB.
- */
+/** Unacknowledged responses at which a stream gets no more events. Each holds 1 MiB, or a single revision. */
 export const UNACKED_EVENTS_MAX = 16;
 /** Unacknowledged responses of any kind at which a stream is ended. */
 export const UNACKED_COUNT_MAX = 65_536;
@@ -49,10 +46,11 @@ export interface WatchServerOptions {
   readonly progressTicks: number;
   /** Responses of a watch that allows fragments are split at this size. */
   readonly fragmentBytes: number;
-  /** False only in old runs; see behaviour.ts. */
+  /** These are false only in old runs; see behaviour.ts. */
   readonly withholdsEarlyProgress: boolean;
-  /** See `HostOptions`. */
+  readonly packsWatchResponses: boolean;
   readonly seeksWatchedKeys: boolean;
+  readonly keepsWatchedHistory: boolean;
 }
 
 const STREAM = describeState({
@@ -167,6 +165,12 @@ export class WatchServer {
     this.#hub.onChanges(revision, changes);
   }
 
+  /** Call this before the store is compacted at `revision`. */
+  beforeCompaction(store: KvStore, revision: Revision): void {
+    this.serve(store);
+    if (this.#options.keepsWatchedHistory) this.#hub.keepHistory(store, revision);
+  }
+
   onCompacted(revision: Revision): void {
     this.#hub.onCompacted(revision);
   }
@@ -194,6 +198,7 @@ export class WatchServer {
 
   /** Whether a compaction would remove events from watches that keep up. */
   get needsHistory(): boolean {
+    if (this.#options.keepsWatchedHistory) return false;
     return this.#waitingStreams().some((requestId) => this.#hub.keepsUp(requestId));
   }
 
@@ -204,13 +209,11 @@ export class WatchServer {
     );
   }
 
-  /**
-   * Sends the events that clients have room for, as many as fit into one step. Call it at the end of a step,
-   * and before history is compacted.
-   */
+  /** Sends the events that clients have room for, as many as fit into one step. Call it at the end of a step. */
   serve(store: KvStore): void {
     if (this.#hub.isBehind) this.#serveEvents(store);
     else this.#state.lastServed = 0;
+    this.#hub.releaseHistory(store);
     if (this.#progressRequested.size === 0) return;
     for (const requestId of [...this.#progressRequested].sort((a, b) => a - b)) {
       this.#answerProgressRequests(requestId, store);
@@ -230,21 +233,19 @@ export class WatchServer {
 
   #sendPendingEvents(requestId: number, store: KvStore, pace: Pace): void {
     const stream = this.#state.streams.get(requestId);
-    const step = { pace, seeksWatchedKeys: this.#options.seeksWatchedKeys };
+    const { seeksWatchedKeys, packsWatchResponses, keepsWatchedHistory } = this.#options;
+    const step = { pace, seeksWatchedKeys, packsWatchResponses };
     while (stream && stream.unackedCount < UNACKED_EVENTS_MAX) {
       const response = this.#hub.take(store, requestId, step);
       if (response === null) return;
-      const { watchId, events, compactRevision } = response;
+      const { watchId, compactRevision } = response;
       if (compactRevision !== null) {
         removeWatch(stream, watchId);
         // etcd sets no revision here, because the watch is not complete up to any revision.
-        this.#send(requestId, {
-          ...result({ watchId, store, cancelled: true, compactRevision }),
-          revision: 0,
-        });
-      } else this.#sendEvents(requestId, stream, watchId, { events, store });
+        this.#send(requestId, result({ watchId, store, revision: 0, cancelled: true, compactRevision }));
+      } else this.#sendEvents(requestId, stream, response, store);
     }
-    if (stream) this.#hub.onFull(requestId);
+    if (stream && !keepsWatchedHistory) this.#hub.onFull(requestId);
   }
 
   /**
@@ -282,8 +283,8 @@ export class WatchServer {
   #sendEvents(
     requestId: number,
     stream: Stream,
-    watchId: WatchId,
-    { events, store }: { events: readonly WatchEvent[] | StoredEvents; store: KvStore },
+    { watchId, revision, events }: WatchResponse,
+    store: KvStore,
   ): void {
     if (stream.idle.has(watchId)) stream.idle.set(watchId, false);
     const parts = events instanceof StoredEvents
@@ -292,7 +293,7 @@ export class WatchServer {
       ? fragmentsOf(events, this.#options.fragmentBytes)
       : [events];
     parts.forEach((part, i) => {
-      const response = result({ watchId, store, fragment: i < parts.length - 1 });
+      const response = result({ watchId, store, revision, fragment: i < parts.length - 1 });
       this.#send(requestId, withEvents(response, part));
     });
   }

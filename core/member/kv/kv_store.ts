@@ -223,6 +223,16 @@ export class KvStore {
     return this.#databaseBytes(this.#store.tables.log.heldBytes);
   }
 
+  /** Grows with each change, by the size of its record. Only differences have a meaning. */
+  get writtenBytes(): number {
+    return this.#store.tables.log.addedBytes;
+  }
+
+  /** The revision in which the newest `sizeBytes` of the history begin; 0 if it is smaller. */
+  revisionBefore(sizeBytes: number): Revision {
+    return this.#store.tables.log.revisionBefore(sizeBytes);
+  }
+
   #databaseBytes(recordBytes: number): number {
     const bytes = recordBytes + this.#store.tables.leases.size * LEASE_DATABASE_BYTES;
     return EMPTY_DATABASE_BYTES + Math.ceil(bytes / PAGE_FILL_BYTES) * PAGE_BYTES;

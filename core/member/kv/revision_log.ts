@@ -96,6 +96,17 @@ export class RevisionLog {
     return this.#heldBytes;
   }
 
+  /** Bytes of all records that were ever added. A compaction takes nothing off. */
+  get addedBytes(): number {
+    return this.#addedBytes;
+  }
+
+  /** The revision in which the newest `sizeBytes` of records begin, or a slightly older one; 0 if there are fewer. */
+  revisionBefore(sizeBytes: number): Revision {
+    let leftBytes = sizeBytes;
+    return this.#pages.findLast((page) => (leftBytes -= page.sizeBytes) < 0)?.revisionAt(0) ?? 0;
+  }
+
   /**
    * Adds a new version of a key.
    * @param older the key's newest version until now, 0 for none.

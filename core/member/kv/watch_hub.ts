@@ -1,7 +1,8 @@
 // The watches on a store (etcd's mvcc/watchable_store.go and watcher.go). The hub stores no events, because
 // the store's history has them all. Each watcher is a cursor into that history and moves on when its client
-// can take more, so a slow client costs a few words of memory. If compaction removes history that a cursor
-// has not passed, the watch ends, and its client gets the compact revision.
+// can take more, so a slow client costs a few words of memory. A compaction leaves a copy of the history to
+// the watches that were up to date (kept_history.ts). Any other watch whose cursor it passes ends, and its client
+// gets the compact revision.
 //
 // A watch stream is one client connection with any number of watches. Watch ids are unique within a stream.
 
@@ -11,6 +12,7 @@ import type { Revision } from "../../base/ids.ts";
 import { Pace } from "../../base/steps.ts";
 import type { Changes } from "./changes.ts";
 import { type KeySpan, keySpanOf, type KeyText } from "./key_text.ts";
+import { KeptHistory, type KeptHistoryState, LAG_BYTES_MAX } from "./kept_history.ts";
 import type { KvStore } from "./kv_store.ts";
 import { firstIndex } from "./record_page.ts";
 import { SpanIndex } from "./span_index.ts";
@@ -72,7 +74,7 @@ export interface WatchCreated {
 export interface WatchResponse {
   readonly kind: "watch";
   readonly watchId: WatchId;
-  /** The store's revision when the response was made. */
+  /** The watch has got all its events up to this revision. Clients resume after it. */
   readonly revision: Revision;
   /** Whole revisions, oldest first. Empty in a progress report, and when the watch ends. */
   readonly events: readonly WatchEvent[] | StoredEvents;
@@ -97,7 +99,7 @@ interface Watcher extends WatchFilter {
    */
   reading?: WatchReading;
   /**
-   * Its client does not keep up, or it began in the past: a compaction does not wait for it. It is up to date
+   * Its client does not keep up, or it began in the past: a compaction does not spare it. It is up to date
    * again when it has read all of the history.
    */
   isLate?: true;
@@ -130,6 +132,8 @@ export interface WatchHubState {
     readonly watchers: readonly Readonly<Watcher>[];
     readonly behind: readonly WatchId[];
   }[];
+  /** Left out while there is none. */
+  readonly kept?: KeptHistoryState;
 }
 
 export class WatchHub {
@@ -140,6 +144,7 @@ export class WatchHub {
   readonly #behind = new Set<WatchStreamId>();
   /** The newest revision that was reported to the hub. It must get every one. */
   #notifiedRevision: Revision;
+  #kept = new KeptHistory();
 
   /** @param revision the store's. */
   constructor(revision: Revision) {
@@ -148,6 +153,7 @@ export class WatchHub {
 
   static restore(state: WatchHubState): WatchHub {
     const hub = new WatchHub(state.heardRevision);
+    hub.#kept = new KeptHistory(state.kept);
     for (const { id, nextWatchId, watchers, behind } of state.streams) {
       const stream: Stream = { watchers: new Map(), behind: new Set(), isLate: false, nextWatchId };
       hub.#streams.set(id, stream);
@@ -165,7 +171,8 @@ export class WatchHub {
       watchers: [...stream.watchers.values()].map(copyOf),
       behind: [...stream.behind].map((watcher) => watcher.watchId),
     }));
-    return { heardRevision: this.#notifiedRevision, streams };
+    const kept = this.#kept.capture();
+    return { heardRevision: this.#notifiedRevision, streams, ...(kept.length > 0 && { kept }) };
   }
 
   openStream(id: WatchStreamId): void {
@@ -256,19 +263,52 @@ export class WatchHub {
         if (from <= store.revision) this.#wake(watcher, from);
       }
     }
+    this.#kept.clear();
     this.onCompacted(store.compactRevision);
   }
 
+  /** Call this before the store is compacted, so that the watches that were up to date lose nothing. */
+  keepHistory(store: KvStore, revision: Revision): void {
+    if (revision <= store.compactRevision || revision > store.revision) return;
+    const watchers = [...this.#sparedUpTo(revision)];
+    if (watchers.length === 0) return;
+    const oldest = store.revisionBefore(LAG_BYTES_MAX);
+    for (const watcher of watchers) if (watcher.cursor < oldest) stopSparing(watcher, store);
+    if (watchers.some(maySpare)) this.#kept.keep(store, revision);
+  }
+
+  /** Call this after each step. It frees the compacted history that was read, or was kept for too long. */
+  releaseHistory(store: KvStore): void {
+    for (let revision; (revision = this.#kept.oldestRevision) !== null; this.#kept.dropOldest()) {
+      for (const watcher of this.#sparedUpTo(revision)) {
+        if (!this.#kept.isOldestOverdue(store)) return;
+        stopSparing(watcher, store);
+      }
+    }
+  }
+
+  /** The watchers that are not late, and have yet to read this revision or an earlier one. */
+  *#sparedUpTo(revision: Revision): Generator<Watcher> {
+    for (const streamId of this.#behind) {
+      for (const watcher of this.#stream(streamId).behind) {
+        if (maySpare(watcher) && watcher.cursor <= revision) yield watcher;
+      }
+    }
+  }
+
+  /** The copy that a watcher reads in place of the store, if any. */
+  #keptFor(watcher: Watcher): KvStore | null {
+    return maySpare(watcher) ? this.#kept.storeWith(watcher.cursor) : null;
+  }
+
   /**
-   * Call this when history up to `revision` was compacted. A watcher that has not read it has lost events.
-   * This includes a cursor at that very revision, since compaction removes deletions there.
+   * Call this when history up to `revision` was compacted. A watcher that has not read it has lost events,
+   * unless it was kept. This includes a cursor at that very revision, since compaction removes deletions there.
    */
   onCompacted(revision: Revision): void {
     for (const streamId of this.#behind) {
       for (const watcher of this.#stream(streamId).behind) {
-        if (watcher.cursor > revision) continue;
-        watcher.cursor = OVERTAKEN;
-        delete watcher.reading;
+        if (watcher.cursor <= revision && this.#keptFor(watcher) === null) overtake(watcher);
       }
     }
   }
@@ -287,7 +327,7 @@ export class WatchHub {
       : [...streams.filter((id) => id > last), ...streams.filter((id) => id <= last)];
   }
 
-  /** Call this when the client of a stream has no room for the events that it has to read. */
+  /** For members that keep no history: the client of a stream has no room for the events that it has to read. */
   onFull(streamId: WatchStreamId): void {
     const stream = this.#stream(streamId);
     if (stream.isLate) return;
@@ -321,15 +361,16 @@ export class WatchHub {
   take(
     store: KvStore,
     streamId: WatchStreamId,
-    step: WatchStep = { pace: new Pace(Infinity), seeksWatchedKeys: true },
+    step: WatchStep = { pace: new Pace(Infinity), seeksWatchedKeys: true, packsWatchResponses: true },
   ): WatchResponse | null {
     const { behind } = this.#stream(streamId);
     for (const watcher of behind) {
-      if (watcher.cursor < store.compactRevision) {
+      const history = this.#keptFor(watcher) ?? store;
+      if (watcher.cursor < history.compactRevision) {
         this.#leave(watcher);
         return responseTo(watcher, store, { compactRevision: store.compactRevision });
       }
-      const { response, isOver } = readOn(watcher, store, step);
+      const { response, isOver } = readOn(watcher, history, step);
       if (!isOver) {
         behind.delete(watcher);
         if (watcher.cursor <= store.revision) behind.add(watcher);
@@ -395,6 +436,20 @@ export class WatchHub {
   }
 }
 
+function maySpare({ isLate, cursor }: Watcher): boolean {
+  return !isLate && cursor !== OVERTAKEN;
+}
+
+function overtake(watcher: Watcher): void {
+  watcher.cursor = OVERTAKEN;
+  delete watcher.reading;
+}
+
+function stopSparing(watcher: Watcher, store: KvStore): void {
+  watcher.isLate = true;
+  if (watcher.cursor <= store.compactRevision) overtake(watcher);
+}
+
 function isEarly({ progressFrom = 0 }: Watcher, store: KvStore): boolean {
   return store.revision < progressFrom;
 }
@@ -433,13 +488,15 @@ function readOn(
   const isMany = changes.length > SMALL_EVENTS_MAX || wireBytes > SMALL_BYTES_MAX;
   const work = changes.length * EVENT_WORK + Math.floor(wireBytes / BYTES_PER_WORK);
   step.pace.spend(isMany ? Math.floor(work / STORED_WORK) : work);
-  return { response: responseTo(watcher, store, { events: store.eventsOf(reading, isMany) }), isOver: false };
+  const events = store.eventsOf(reading, isMany);
+  const revision = step.packsWatchResponses ? cursor - 1 : store.revision;
+  return { response: responseTo(watcher, store, { events, revision }), isOver: false };
 }
 
 function responseTo(
   { watchId }: Watcher,
   { revision }: KvStore,
-  content: Partial<Pick<WatchResponse, "events" | "compactRevision">>,
+  content: Partial<Pick<WatchResponse, "revision" | "events" | "compactRevision">>,
 ): WatchResponse {
   return { kind: "watch", watchId, revision, events: [], compactRevision: null, ...content };
 }

@@ -13,8 +13,14 @@ import type { KvTables } from "./tables.ts";
 
 /** Most revisions in one response. (mvcc: watchBatchMaxRevs) */
 export const RESPONSE_REVISIONS_MAX = 1000;
-/** A response is full once its keys and values have this many bytes. A single revision is never split. */
+/**
+ * Largest response as protobuf, unless it holds a single revision, which is never split. gRPC clients refuse
+ * more than 4 MiB by default.
+ */
 export const RESPONSE_BYTES_MAX = 1_048_576;
+/** Size of a response without its events, at most. */
+export const RESPONSE_OVERHEAD_BYTES = 64;
+const EVENTS_BYTES_MAX = RESPONSE_BYTES_MAX - RESPONSE_OVERHEAD_BYTES;
 
 /** Finding a change's previous version costs as much as visiting this many more changes. */
 const PREVIOUS_WORK = 2;
@@ -38,18 +44,21 @@ export interface WatchReading extends FoundEvents {
   readonly previous: ChangeNumber[];
   wireBytes: number;
   readonly parts: { readonly start: number; wireBytes: number }[];
-  /** Size of the keys and values found. */
+  /** Size of the keys and values found. Only members without `packsWatchResponses` count it. */
   sizeBytes: number;
   /** Number of revisions with events, and the last of them. */
   revisionCount: number;
   revision: Revision;
+  /** What was found before that revision, which may still turn out not to fit. Left out if nothing was. */
+  earlier?: { readonly eventCount: number; readonly wireBytes: number };
 }
 
 /** How one step reads. */
 export interface WatchStep {
   readonly pace: Pace;
-  /** See `HostOptions.seeksWatchedKeys`. */
+  /** Both are false only in old runs; see behaviour.ts. */
   readonly seeksWatchedKeys: boolean;
+  readonly packsWatchResponses: boolean;
 }
 
 type Change = readonly [ChangeNumber, KvRecord];
@@ -76,12 +85,13 @@ export function readOn(
   tables: KvTables,
   watch: WatchFilter,
   reading: WatchReading,
-  { pace, seeksWatchedKeys }: WatchStep,
+  step: WatchStep,
 ): Revision | null {
+  const { pace, seeksWatchedKeys, packsWatchResponses } = step;
   const { log, compactRevision, revision: newest } = tables;
   const changes = versionsOfKey(tables, watch, reading.next) ??
     (seeksWatchedKeys
-      ? seekChanges(tables, { span: watch.span, reading, pace })
+      ? seekChanges(tables, { span: watch.span, reading, step })
       : changesFrom(tables, reading.next));
   for (const [number, record] of changes) {
     reading.next = number;
@@ -89,10 +99,9 @@ export function readOn(
     pace.spend(1);
     const { modRevision } = record;
     const isNext = modRevision !== reading.revision;
-    if (isNext && isFull(reading)) return modRevision;
+    if (isNext && isFull(reading, step)) return modRevision;
     if (!wants(watch, record)) continue;
-    if (isNext) reading.revisionCount += 1;
-    reading.revision = modRevision;
+    if (isNext) beginRevision(reading, modRevision, step);
     let previous: KvRecord | null = null;
     if (watch.prevKv) {
       const before = modRevision - 1 < compactRevision ? 0 : log.versionBeforeRevision(number, modRevision);
@@ -102,13 +111,37 @@ export function readOn(
     }
     addSize(reading, eventSize(record, previous), watch.fragmentBytes);
     reading.changes.push(number);
-    reading.sizeBytes += record.key.length + record.valueBytes;
+    if (!packsWatchResponses) reading.sizeBytes += record.key.length + record.valueBytes;
+    else if (reading.earlier !== undefined && reading.wireBytes > EVENTS_BYTES_MAX) {
+      dropLastRevision(reading, reading.earlier);
+      return modRevision;
+    }
   }
   return newest + 1;
 }
 
-function isFull({ revisionCount, sizeBytes }: WatchReading): boolean {
-  return revisionCount >= RESPONSE_REVISIONS_MAX || sizeBytes >= RESPONSE_BYTES_MAX;
+function isFull({ revisionCount, sizeBytes, wireBytes }: WatchReading, step: WatchStep): boolean {
+  if (revisionCount >= RESPONSE_REVISIONS_MAX) return true;
+  return step.packsWatchResponses ? wireBytes >= EVENTS_BYTES_MAX : sizeBytes >= RESPONSE_BYTES_MAX;
+}
+
+function beginRevision(reading: WatchReading, revision: Revision, step: WatchStep): void {
+  const { changes, wireBytes } = reading;
+  if (step.packsWatchResponses && changes.length > 0) {
+    reading.earlier = { eventCount: changes.length, wireBytes };
+  }
+  reading.revisionCount += 1;
+  reading.revision = revision;
+}
+
+/** Leaves the last revision for the next response. */
+function dropLastRevision(reading: WatchReading, earlier: NonNullable<WatchReading["earlier"]>): void {
+  const { changes, previous, parts } = reading;
+  changes.splice(earlier.eventCount);
+  previous.splice(earlier.eventCount);
+  while (parts.at(-1)!.start >= earlier.eventCount) reading.wireBytes -= parts.pop()!.wireBytes;
+  parts.at(-1)!.wireBytes -= reading.wireBytes - earlier.wireBytes;
+  reading.wireBytes = earlier.wireBytes;
 }
 
 function addSize(reading: WatchReading, eventBytes: number, fragmentBytes = Infinity): void {
@@ -148,7 +181,11 @@ const GAP_CHANGES = 16;
 /** The changes from `reading.next` on: all that are in the span, and few others. */
 function* seekChanges(
   tables: KvTables,
-  { span, reading, pace }: { readonly span: KeySpan; readonly reading: WatchReading; readonly pace: Pace },
+  { span, reading, step }: {
+    readonly span: KeySpan;
+    readonly reading: WatchReading;
+    readonly step: WatchStep;
+  },
 ): Generator<Change> {
   const from = yield* changesUntilGap(tables, span, reading.next);
   if (from === null) return;
@@ -157,13 +194,13 @@ function* seekChanges(
     if (numbers === null) return yield* changesFrom(tables, from);
     for (const number of numbers) {
       // A full response ends at the next revision, whichever keys that changes.
-      if (isFull(reading)) break;
+      if (isFull(reading, step)) break;
       yield [number, tables.log.record(number)];
     }
-    if (isFull(reading)) yield* changesFrom(tables, reading.next + 1);
+    if (isFull(reading, step)) yield* changesFrom(tables, reading.next + 1);
   } finally {
     // Counted last, or a long lookup would end each step before its result is used.
-    pace.spend(work);
+    step.pace.spend(work);
   }
 }
 

@@ -84,7 +84,7 @@ export function applyEntry(
   }
   const { request } = command;
   if (request.kind === "compact") {
-    listener.beforeCompaction();
+    listener.beforeCompaction(request.revision);
     if (listener.needsHistory) return "later";
   }
   if (isRecent) proposals.addSeen(command.id);

@@ -1,7 +1,7 @@
 // What consensus reports to the half of the member that serves clients.
 
 import type { EtcdError } from "../../base/etcd_error.ts";
-import type { LogIndex, Term } from "../../base/ids.ts";
+import type { LogIndex, Revision, Term } from "../../base/ids.ts";
 import type { Changes } from "../kv/changes.ts";
 import type { ReadState } from "../raft/ready.ts";
 import type { LogRequest } from "../wire/request_codec.ts";
@@ -20,9 +20,9 @@ export interface AppliedCommand {
 
 /** Called in the order of the log. */
 export interface ConsensusListener {
-  /** The next entry may remove history from the store: read what is still needed. */
-  beforeCompaction(): void;
-  /** Whether that takes more steps, for which the compaction waits. */
+  /** The next entry may remove the history up to `revision`: read or keep what is still needed. */
+  beforeCompaction(revision: Revision): void;
+  /** Whether reading it takes more steps, for which the compaction waits. Only in old runs. */
   readonly needsHistory: boolean;
   onApplied(applied: AppliedCommand): void;
   onMembershipApplied(entryId: string, answer: ClientResult | EtcdError): void;

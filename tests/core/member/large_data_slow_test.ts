@@ -157,8 +157,8 @@ Deno.test("a large range read takes many steps, and returns the data as of its a
 });
 
 /** A member with `KEY_COUNT` keys, all of them on one lease. */
-function memberWithKeys(): ManualMember {
-  const member = ManualMember.alone();
+function memberWithKeys(options = {}): ManualMember {
+  const member = ManualMember.alone(options);
   member.result({ kind: "leaseGrant", id: LEASE, ttl: 6_000 }, "leaseGrant");
   for (let from = 0; from < KEY_COUNT; from += 1_000) {
     member.sendTogether(
@@ -220,8 +220,8 @@ for (
   });
 }
 
-Deno.test("a compaction waits for up-to-date watches to read a large deletion, but not for slow ones", () => {
-  const member = memberWithKeys();
+Deno.test("in behaviour 3, a compaction waits for up-to-date watches to read a large deletion", () => {
+  const member = memberWithKeys({ behaviour: 3 });
   const { revision } = member.instance.machine.kv;
   const streams = [0, 2].map((startRevision) => {
     const stream = member.send({ kind: "watch", requireLeader: false });

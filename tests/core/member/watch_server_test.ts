@@ -1,91 +1,13 @@
 // Watches for the clients of one member: etcd's semantics, and the treatment of clients that do not read.
 
 import assert from "node:assert/strict";
-import { fromUtf8, utf8 } from "#core/base/bytes.ts";
+import { utf8 } from "#core/base/bytes.ts";
 import { ETCD_ERRORS } from "#core/base/etcd_error.ts";
-import { deleteRangeRequest, FROM_KEY_END, putRequest, txnRequest } from "#core/member/kv/requests.ts";
+import { deleteRangeRequest, FROM_KEY_END, txnRequest } from "#core/member/kv/requests.ts";
 import { message } from "#core/member/raft/message.ts";
-import type { WatchCreate, WatchResult } from "#core/member/io.ts";
-import type { MemberOptions } from "#core/member/options.ts";
 import { UNACKED_COUNT_MAX, UNACKED_EVENTS_MAX } from "#core/member/clients/watch_server.ts";
 import { B, ManualMember, memberOptions } from "./manual_member.ts";
-
-const put = (key: string, value = "v") => putRequest({ key: utf8(key), value: utf8(value) });
-
-class Watcher {
-  readonly member: ManualMember;
-  readonly stream: number;
-  /** Reads every response at once, as a fast client does. */
-  reads = true;
-
-  constructor(fields: Partial<MemberOptions> = {}, requireLeader = false) {
-    this.member = ManualMember.alone(fields);
-    this.stream = this.member.send({ kind: "watch", requireLeader });
-  }
-
-  create(key: string, fields: Partial<WatchCreate> = {}): void {
-    const create: WatchCreate = {
-      key: utf8(key),
-      rangeEnd: new Uint8Array(0),
-      startRevision: 0,
-      watchId: 0,
-      prevKv: false,
-      noPut: false,
-      noDelete: false,
-      progressNotify: false,
-      fragment: false,
-      ...fields,
-    };
-    this.member.handle({
-      kind: "streamMessage",
-      requestId: this.stream,
-      message: { kind: "create", create },
-    });
-  }
-
-  cancel(watchId: number): void {
-    this.member.handle({
-      kind: "streamMessage",
-      requestId: this.stream,
-      message: { kind: "cancel", watchId },
-    });
-  }
-
-  askProgress(): void {
-    this.member.handle({ kind: "streamMessage", requestId: this.stream, message: { kind: "progress" } });
-  }
-
-  take(count: number): void {
-    this.member.handle({ kind: "responsesAcked", requestId: this.stream, count });
-  }
-
-  /** The stream's responses since the last call. */
-  results(): WatchResult[] {
-    const responses = this.member.drainResponsesTo(this.stream);
-    if (this.reads) this.take(responses.length);
-    return responses.map(({ response, last }) => {
-      assert(response.kind === "ok" && response.result.kind === "watch" && !last, JSON.stringify(response));
-      assert.equal(response.header.revision, response.result.revision);
-      return response.result;
-    });
-  }
-
-  /** As `results`, in short: "0 created", "0: 2 put a=v", … */
-  texts(): string[] {
-    return this.results().map((result) => {
-      const words = [`${result.watchId}`];
-      if (result.created) words.push("created");
-      if (result.cancelled) words.push("cancelled");
-      if (result.cancelReason) words.push(result.cancelReason);
-      if (result.compactRevision > 0) words.push(`compacted ${result.compactRevision}`);
-      if (result.fragment) words.push("fragment");
-      const events = result.events.map(({ kind, kv, prevKv }) =>
-        `${kv.modRevision} ${kind} ${fromUtf8(kv.key)}` + (prevKv ? ` was ${fromUtf8(prevKv.value)}` : "")
-      );
-      return words.join(" ") + (events.length > 0 ? `: ${events.join(", ")}` : "");
-    });
-  }
-}
+import { put, Watcher } from "./watcher.ts";
 
 Deno.test("the watches of one stream receive the events of their own keys only, from the next revision on", () => {
   const watcher = new Watcher();
@@ -182,8 +104,8 @@ Deno.test("a client that does not read receives a limited number of events, and 
   assert.equal(rest.length, 1, "the backlog arrives in one response");
 });
 
-Deno.test("a slow client whose history was compacted meanwhile gets a cancellation, and its other watches continue", () => {
-  const watcher = new Watcher();
+Deno.test("in behaviour 3, a compaction cancels a slow client's watch, and its other watches continue", () => {
+  const watcher = new Watcher({ behaviour: 3 });
   watcher.reads = false;
   watcher.create("a");
   watcher.create("b");
@@ -215,8 +137,8 @@ Deno.test("a client that keeps up receives all events that a compaction in the s
   assert.deepEqual(watcher.texts(), ["0: 4 put a, 5 put a"]);
 });
 
-Deno.test("a slow client's watch is cancelled even if the compaction has removed just one deletion that it lacks", () => {
-  const watcher = new Watcher();
+Deno.test("in behaviour 3, it does so even if it has removed just one deletion that the watch lacks", () => {
+  const watcher = new Watcher({ behaviour: 3 });
   watcher.reads = false;
   watcher.create("a");
   // Together with the response to its creation, these fill the limit of unread events.

@@ -28,7 +28,7 @@ Deno.test("watches that seek their keys get the released responses, in the relea
   assert.deepEqual(RELEASED.atOnce.map((_, at) => hashOfWatches(at + 1, take)), RELEASED.atOnce);
 });
 
-Deno.test("where runs are saved, watches also take the released steps", () => {
+Deno.test("in older behaviours, watches also take the released steps", () => {
   const take: Take = (hub, store, stream) =>
     hub.take(store, stream, { pace: new Pace(300), seeksWatchedKeys: false });
 

@@ -199,7 +199,10 @@ Deno.test("a long history is sent in responses of limited size, and the watches 
     sizes.push([next.watchId, eventsIn(next).length]);
   }
 
-  assert.deepEqual(sizes, [[0, 1000], [1, 1000], [2, 2], [0, 1000], [1, 1000], [2, 2], [0, 500], [1, 500]]);
+  assert.deepEqual(sizes, [[0, 1000], [1, 1000], [2, 1], [0, 1000], [1, 1000], [2, 1], [0, 500], [1, 500], [
+    2,
+    1,
+  ], [2, 1]]);
 });
 
 Deno.test("a response that has reached its size limit takes no further revision", () => {

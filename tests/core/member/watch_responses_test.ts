@@ -1,0 +1,205 @@
+// How a member packs a watch's events into responses, and what a compaction leaves to a watch that is behind.
+
+import assert from "node:assert/strict";
+import { fromUtf8, utf8 } from "#core/base/bytes.ts";
+import { Prng } from "#core/base/prng.ts";
+import { storedEventsOf } from "#core/member/clients/watch_results.ts";
+import { UNACKED_EVENTS_MAX } from "#core/member/clients/watch_server.ts";
+import type { WatchResult } from "#core/member/io.ts";
+import { LAG_BYTES_MAX } from "#core/member/kv/kept_history.ts";
+import { deleteRangeRequest, putRequest, txnRequest } from "#core/member/kv/requests.ts";
+import { RESPONSE_BYTES_MAX } from "#core/member/kv/watch_reading.ts";
+import { keyValueToWire } from "#core/member/wire/kv_messages.ts";
+import { WatchResponseSchema } from "#core/member/wire/gen/rpc_pb.ts";
+import { create, toBinary } from "@bufbuild/protobuf";
+import { put, Watcher } from "./watcher.ts";
+
+const MIB = 1024 * 1024;
+const remove = (key: string, end = "") => deleteRangeRequest({ key: utf8(key), rangeEnd: utf8(end) });
+const putBytes = (key: string, length: number) =>
+  putRequest({ key: utf8(key), value: new Uint8Array(length) });
+const revisionOf = ({ member }: Watcher) => member.instance.machine.kv.revision;
+const keptCountOf = ({ member }: Watcher) => member.instance.capture().service.watches.hub.kept?.length ?? 0;
+
+function compact(watcher: Watcher): void {
+  const response = watcher.member.askInSteps({
+    kind: "compact",
+    revision: revisionOf(watcher),
+    physical: false,
+  });
+  assert.equal(response.kind, "ok");
+}
+
+/** The size of these events in a response, by protobuf's library. */
+function wireBytesOf(events: WatchResult["events"]): number {
+  const wire = events.map(({ kind, kv, prevKv }) => ({
+    type: kind === "put" ? 0 : 1,
+    kv: keyValueToWire(kv),
+    ...(prevKv && { prevKv: keyValueToWire(prevKv) }),
+  }));
+  return toBinary(WatchResponseSchema, create(WatchResponseSchema, { events: wire })).length;
+}
+
+/** Writes large and small values, and keeps the events that they cause, without asking a watch. */
+class Writer {
+  readonly events: { revision: number; key: string; isDeletion: boolean; previous?: number }[] = [];
+  readonly #revisions = new Map<string, number>();
+
+  constructor(readonly watcher: Watcher, readonly prng: Prng) {}
+
+  write(): void {
+    const { prng, watcher } = this, group = prng.pick(["a", "b", "c"]);
+    const isDeletion = prng.below(5) === 0;
+    const keys = isDeletion
+      ? [...this.#revisions.keys()].filter((key) => key.startsWith(group)).sort()
+      : [...new Set([prng.below(8), prng.below(8)])].map((at) => group + at);
+    const success = keys.map((key) => putBytes(key, prng.pick([0, 100, 90_000, 230_000])));
+    watcher.member.askInSteps(isDeletion ? remove(group, `${group}z`) : txnRequest({ success }));
+    const revision = revisionOf(watcher);
+    for (const key of keys) {
+      this.events.push({ revision, key, isDeletion, previous: this.#revisions.get(key) });
+      if (isDeletion) this.#revisions.delete(key);
+      else this.#revisions.set(key, revision);
+    }
+  }
+}
+
+for (const seed of [1, 2, 3, 4]) {
+  Deno.test(`headers and sizes keep the rules, for a slow client among compactions (seed ${seed})`, () => {
+    const prng = new Prng(seed), watcher = new Watcher({ maxRequestBytes: 480_000 });
+    const writer = new Writer(watcher, prng);
+    const watches = Array.from({ length: 6 }, (_, at) => ({
+      watchId: at + 1,
+      end: prng.pick(["a3", "b", "z"]),
+      prevKv: at < 4,
+      fragment: at % 2 === 0,
+      noPut: at === 2,
+      noDelete: at === 5,
+      progressNotify: true,
+    }));
+    for (const { end, ...fields } of watches) watcher.create("a", { rangeEnd: utf8(end), ...fields });
+    const results: WatchResult[] = [];
+    for (let round = 0; round < 100; round++) {
+      writer.write();
+      if (prng.below(10) === 0 && revisionOf(watcher) > watcher.member.instance.machine.kv.compactRevision) {
+        compact(watcher);
+      }
+      if (prng.below(10) === 0) watcher.askProgress();
+      if (prng.below(10) === 0) watcher.member.swapForCopy();
+      if (prng.below(25) === 0) results.push(...watcher.results());
+    }
+    results.push(...watcher.allResults());
+
+    for (const { watchId, end, prevKv, noPut, noDelete } of watches) {
+      const due = writer.events
+        .filter(({ key, isDeletion }) => key < end && !(isDeletion ? noDelete : noPut))
+        .map(({ revision, key, previous }) => [revision, key, prevKv ? previous : undefined]);
+      let events: WatchResult["events"] = [];
+      for (const result of results.filter((one) => [watchId, -1].includes(one.watchId) && !one.created)) {
+        assert(!result.cancelled);
+        assert.equal(
+          storedEventsOf(result)?.sizeBytes ?? wireBytesOf(result.events),
+          wireBytesOf(result.events),
+        );
+        events = [...events, ...result.events];
+        if (result.fragment) continue;
+        const covered = due.splice(0, due.findLastIndex(([revision]) => revision <= result.revision) + 1);
+        const got = events.map(({ kv, prevKv }) => [kv.modRevision, fromUtf8(kv.key), prevKv?.modRevision]);
+        assert.deepEqual(got, covered, "a header covers exactly the events so far");
+        assert(wireBytesOf(events) <= RESPONSE_BYTES_MAX || got[0][0] === got.at(-1)[0], "too large");
+        events = [];
+      }
+      assert.deepEqual(due, []);
+    }
+    assert.equal(keptCountOf(watcher), 0);
+  });
+}
+
+for (const [behaviour, expected] of [[3, [[12, 13]]], [4, [[3, 12], [9, 13]]]] as const) {
+  Deno.test(`in behaviour ${behaviour}, two deletions with large previous values take ${expected.length} response(s)`, () => {
+    const watcher = new Watcher({ behaviour });
+    for (let at = 0; at < 9; at++) watcher.member.ask(putBytes(`b${at}`, 100_000));
+    watcher.member.ask(txnRequest({ success: [0, 1, 2].map((at) => putBytes(`a${at}`, 100_000)) }));
+    watcher.member.sendTogether([remove("a", "b"), remove("b", "c")]);
+
+    watcher.create("a", { rangeEnd: utf8("c"), prevKv: true, startRevision: 12 });
+
+    assert.deepEqual(
+      watcher.allResults().slice(1).map(({ events, revision }) => [events.length, revision]),
+      expected,
+    );
+  });
+}
+
+Deno.test("a compaction spares 100 up-to-date watches of one stream, and does not wait for their client", () => {
+  const watcher = new Watcher();
+  watcher.member.ask(put("k", "old"));
+  for (let at = 0; at < 100; at++) watcher.create("k", { prevKv: true });
+  watcher.results();
+
+  const [, compaction] = watcher.member.sendTogether([
+    remove("k"),
+    { kind: "compact", revision: 3, physical: false },
+  ]);
+
+  assert.equal(watcher.member.responsesTo(compaction).length, 1);
+  assert.equal(watcher.member.responsesTo(watcher.stream).length, UNACKED_EVENTS_MAX);
+  const previous = watcher.allResults().map(({ events }) => fromUtf8(events[0].prevKv.value));
+  assert.deepEqual(previous, Array(100).fill("old"));
+});
+
+/** A stream that is full, with a deletion of "k" still to come. */
+function stuckWatcher(): Watcher {
+  const watcher = new Watcher();
+  watcher.create("k");
+  for (let at = 1; at < UNACKED_EVENTS_MAX; at++) watcher.member.ask(put("k"));
+  watcher.member.ask(remove("k"));
+  return watcher;
+}
+
+function writeOthers({ member }: Watcher, sizeBytes: number): void {
+  for (let at = 0; at < sizeBytes / MIB; at++) member.askInSteps(putBytes("other", MIB));
+}
+
+const lastOf = (watcher: Watcher) => watcher.allResults().at(-1)!;
+
+Deno.test("a watch that began in the past is not spared, nor does a new one read what is kept for others", () => {
+  const watcher = stuckWatcher();
+  watcher.create("k", { watchId: 7, startRevision: 2 });
+  compact(watcher);
+  watcher.create("k", { watchId: 8, startRevision: 2 });
+
+  const cancelled = watcher.allResults().filter(({ cancelled }) => cancelled);
+
+  assert.deepEqual(cancelled.map(({ watchId }) => watchId), [7, 8]);
+});
+
+Deno.test("a watch within its budget is spared", () => {
+  const watcher = stuckWatcher();
+  writeOthers(watcher, LAG_BYTES_MAX - MIB);
+  compact(watcher);
+
+  assert.equal(lastOf(watcher).events[0].kind, "delete");
+});
+
+Deno.test("a watch that lags by more than its budget is cancelled, and no history is kept for it", () => {
+  const watcher = stuckWatcher();
+  writeOthers(watcher, LAG_BYTES_MAX + 2 * MIB);
+  compact(watcher);
+
+  assert.equal(keptCountOf(watcher), 0);
+  assert.equal(lastOf(watcher).compactRevision, revisionOf(watcher));
+});
+
+Deno.test("kept history is freed once the budget is written again, or when its stream ends", () => {
+  const [watcher, gone] = [stuckWatcher(), stuckWatcher()];
+  [watcher, gone].forEach(compact);
+  const compacted = revisionOf(watcher);
+  assert.deepEqual([watcher, gone].map(keptCountOf), [1, 1]);
+
+  writeOthers(watcher, LAG_BYTES_MAX);
+  gone.member.handle({ kind: "cancel", requestId: gone.stream });
+
+  assert.deepEqual([watcher, gone].map(keptCountOf), [0, 0]);
+  assert.equal(lastOf(watcher).compactRevision, compacted);
+});
