@@ -18,17 +18,19 @@ import { smallFields } from "../../member/wire/large_message.ts";
 import { call, type CallMethod, type CallReply } from "../../member/wire/rpc.ts";
 import { headerOf, type MemberAnswer, resultOf } from "./answers.ts";
 import type { MemberCall } from "./member_port.ts";
+import { WatchIds } from "./watch_ids.ts";
 
 export const WATCH: CallMethod<MemberCall> = call(
   Watch.method.watch,
   ({ member, requireLeader }: MemberCall, reply) => {
+    const ids = new WatchIds();
     const requestId = member.request({ kind: "watch", requireLeader }, (response) => {
       if (isEtcdError(response)) reply.end(response);
-      else sendResponse(reply, response);
+      else sendResponse(reply, response, ids);
     });
     return {
       take: (message) => {
-        const decoded = messageOf(message);
+        const decoded = messageOf(message, ids);
         if (decoded) member.streamMessage(requestId, decoded);
       },
       // A client that sends no more messages still gets events. The stream ends when the client cancels it.
@@ -39,8 +41,8 @@ export const WATCH: CallMethod<MemberCall> = call(
   },
 );
 
-/** Null for a message of a newer client. etcd does not answer it. */
-function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
+/** Null for a message of a newer client, or about an unknown watch. etcd does not answer those. */
+function messageOf({ requestUnion }: WatchRequest, ids: WatchIds): WatchMessage | null {
   switch (requestUnion.case) {
     case "createRequest": {
       const { key, rangeEnd, startRevision, filters, watchId, prevKv, progressNotify, fragment } =
@@ -51,7 +53,7 @@ function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
           key,
           rangeEnd,
           startRevision: saturate(startRevision),
-          watchId: saturate(watchId),
+          watchId: ids.toCreate(watchId),
           prevKv,
           progressNotify,
           fragment,
@@ -60,8 +62,10 @@ function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
         },
       };
     }
-    case "cancelRequest":
-      return { kind: "cancel", watchId: saturate(requestUnion.value.watchId) };
+    case "cancelRequest": {
+      const watchId = ids.find(requestUnion.value.watchId);
+      return watchId === null ? null : { kind: "cancel", watchId };
+    }
     case "progressRequest":
       return { kind: "progress" };
     case undefined:
@@ -72,10 +76,11 @@ function messageOf({ requestUnion }: WatchRequest): WatchMessage | null {
 function sendResponse(
   reply: CallReply<MessageInitShape<typeof WatchResponseSchema>>,
   answer: MemberAnswer,
+  ids: WatchIds,
 ): void {
   const result = resultOf(answer, "watch");
   const stored = storedEventsOf(result);
-  const fields = fieldsOf(answer, result);
+  const fields = fieldsOf(answer, result, ids);
   const whole = {
     ...fields,
     get events() {
@@ -88,11 +93,11 @@ function sendResponse(
 }
 
 /** All fields but the events. */
-function fieldsOf(answer: MemberAnswer, result: WatchResult) {
-  const { watchId, created, cancelled, cancelReason, compactRevision, fragment } = result;
+function fieldsOf(answer: MemberAnswer, result: WatchResult, ids: WatchIds) {
+  const { created, cancelled, cancelReason, compactRevision, fragment } = result;
   return {
     header: headerOf(answer),
-    watchId: BigInt(watchId),
+    watchId: ids.ofResponse(result),
     created,
     canceled: cancelled,
     cancelReason,

@@ -3,6 +3,7 @@
 
 import type { JsonValue } from "@bufbuild/protobuf";
 import assert from "node:assert/strict";
+import { WatchIds } from "#core/etcd/api/watch_ids.ts";
 import { fromUtf8, utf8 } from "#core/base/bytes.ts";
 import type { AuthRequest, Credentials } from "#core/member/auth/requests.ts";
 import { ETCD_ERRORS, type EtcdError } from "#core/base/etcd_error.ts";
@@ -172,6 +173,40 @@ Deno.test("a watch stream reads and writes etcd's JSON", () => {
   ]);
   watch.halfClose();
   assert.equal(watch.end, undefined, "the watch stays open after the client half-closes");
+});
+
+Deno.test("a watch keeps any 64-bit ID, and neighbouring ones stay apart", () => {
+  const host = new TestHost();
+  const ids = [2n ** 63n - 1n, 2n ** 63n - 2n, -(2n ** 63n), 2n ** 53n + 1n, 2n ** 52n + 1n, 2n ** 52n].map(
+    String,
+  );
+  const watch = host.call("/etcdserverpb.Watch/Watch");
+  const create = (watch_id: string) => watch.send({ create_request: { key: base64("k"), watch_id } });
+  const cancel = (watch_id: string) => watch.send({ cancel_request: { watch_id } });
+  const receivedIds = () => watch.received().map(({ watch_id }) => watch_id);
+
+  ids.forEach(create);
+  assert.deepEqual(receivedIds(), ids);
+  create(ids[0]!);
+  assert.match(watch.received()[0]!.cancel_reason as string, /duplicate watch ID/);
+  for (const id of [ids[1]!, ids[1]!, String(2n ** 63n - 3n)]) cancel(id);
+  assert.deepEqual(receivedIds(), [ids[1]]);
+  host.ask(putRequest({ key: utf8("k") }));
+  assert.deepEqual(receivedIds(), ids.toSpliced(1, 1));
+  create(ids[1]!);
+  assert.deepEqual(receivedIds(), [ids[1]]);
+});
+
+Deno.test("a large watch ID that is cancelled and chosen again at once keeps its alias, which ends with it", () => {
+  const ids = new WatchIds(), id = 2n ** 60n;
+  const watchId = ids.toCreate(id);
+  ids.ofResponse({ watchId, created: true });
+
+  assert.equal(ids.toCreate(id), watchId);
+  const responses = [{ cancelled: true }, { created: true }, {}, { cancelled: true }];
+
+  assert.deepEqual(responses.map((fields) => ids.ofResponse({ watchId, ...fields })), [id, id, id, id]);
+  assert.equal(ids.find(id), null);
 });
 
 Deno.test("a streaming call has its client's permissions until it ends", () => {
