@@ -2,7 +2,7 @@
 // messages, keeps the deadline, and sends responses only as fast as the client reads them.
 
 import { gunzipSync } from "node:zlib";
-import { type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
+import { ETCD_ERRORS, type EtcdError, type GrpcCode, otherError } from "#core/base/etcd_error.ts";
 import { messagePieces } from "#core/member/wire/large_message.ts";
 import type { CallSink, OpenCall, WireResponse } from "#core/member/wire/rpc.ts";
 import { guarded } from "../net/request_failure.ts";
@@ -21,10 +21,8 @@ import {
   refuse,
   timeoutMs,
 } from "./grpc_wire.ts";
+import { isRead, isSerializable } from "./reads.ts";
 import type { StreamListener } from "../http2/server_connection.ts";
-
-/** The calls whose response may be much larger than their request. */
-const READ_PATHS = ["/etcdserverpb.KV/Range", "/etcdserverpb.KV/Txn"];
 
 export interface StreamMethod {
   /** Whether the client may send any number of messages, or exactly one. */
@@ -41,6 +39,8 @@ export class GrpcStream implements StreamListener {
   #call: OpenCall | null = null;
   readonly #received = new FrameReader();
   #messageCount = 0;
+  /** The message of a call that takes only one. */
+  #request: Uint8Array | null = null;
   #answering = false;
   /** A large response is sent in pieces, and others wait for it. */
   readonly #queue = new SerialQueue();
@@ -91,8 +91,13 @@ export class GrpcStream implements StreamListener {
       return this.#abort("internal", "grpc: request ended before its message did");
     }
     const { stream, headers } = this.#parts;
-    if (!READ_PATHS.includes(headers.get(":path")!)) return this.#call!.halfClose();
-    stream.admitRead(() => this.#call!.halfClose());
+    const path = headers.get(":path")!;
+    if (!isRead(path)) return this.#call!.halfClose();
+    stream.admitRead({
+      isSerializable: () => this.#request !== null && isSerializable(path, this.#request),
+      begin: () => this.#call!.halfClose(),
+      timeOut: () => this.#abort(ETCD_ERRORS.timeout.code, ETCD_ERRORS.timeout.message),
+    });
   }
 
   onAborted(): void {
@@ -109,6 +114,7 @@ export class GrpcStream implements StreamListener {
     if (!this.#takesMany && this.#messageCount > 1) {
       return this.#abort("internal", "grpc: more than one message in a unary request");
     }
+    if (!this.#takesMany) this.#request = message;
     const malformed = this.#call!.receive(message);
     if (malformed) {
       this.#abort("internal", `grpc: error unmarshalling request: ${malformed.why}`);
@@ -179,6 +185,7 @@ export class GrpcStream implements StreamListener {
     if (this.#isOver) return;
     this.#finish(error === null ? "ok" : error.code);
     const { stream } = this.#parts;
+    if (error?.message === ETCD_ERRORS.timeout.message) stream.timeOutWaitingReads();
     if (error !== null && !this.#answering) return refuse(stream, error.code, error.message);
     this.#beginAnswer();
     this.#queue.add(() => stream.sendTrailers(error === null ? ANSWER_TRAILERS : errorTrailers(error)));

@@ -55,6 +55,8 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
   /** Bytes received since the last WINDOW_UPDATE for the connection. */
   #unacknowledgedBytes = 0;
   #sendWindow = INITIAL_WINDOW_BYTES;
+  /** The streams that wait for that window. They take turns, so a large response holds up no other. */
+  readonly #turns = new Set<Http2Stream>();
   #initialStreamWindow = INITIAL_WINDOW_BYTES;
   /** Set when the peer lowers the HPACK table size: the next header block must announce a table size of 0. */
   #mustAnnounceTableSize = false;
@@ -112,9 +114,14 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
     return granted;
   }
 
+  awaitTurn(stream: Http2Stream): void {
+    this.#turns.add(stream);
+  }
+
   addUnsent(_bytes: number): void {}
 
   forget(streamId: number): void {
+    if (this.#turns.size > 0) this.#turns.delete(this.streams.get(streamId)!);
     this.streams.delete(streamId);
   }
 
@@ -305,9 +312,11 @@ export abstract class Http2Connection<Stream extends Http2Stream> implements Str
     if (this.#sendWindow > WINDOW_BYTES_MAX) {
       throw new ConnectionFault(CODE.flowControlError, "window too large");
     }
-    for (const stream of this.streams.values()) {
+    // A stream with more to send joins the end again, where this loop finds it.
+    for (const stream of this.#turns) {
       if (this.#sendWindow === 0) break;
-      stream.pump();
+      this.#turns.delete(stream);
+      stream.pump(PAYLOAD_BYTES_MAX);
     }
   }
 

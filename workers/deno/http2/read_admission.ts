@@ -1,19 +1,37 @@
 // Lets the reads of one connection begin only as fast as its client takes their responses. A request is small and
-// its response may be large, so thousands of them at once would exceed the limit of unsent data.
+// its response may be large, so thousands of them at once would exceed the limit of unsent data. That goes for
+// reads that wait for a quorum too, since its return answers them all together. Serializable reads need no
+// quorum, so they have a lane of their own for when the common one is full.
 
 import type net from "node:net";
 import { afterIo } from "../turns.ts";
 
-/** Each holds about 256 KiB of its response at most, which makes half of that limit. */
-const RUNNING_COUNT_MAX = 512;
+/** Each read holds about 256 KiB of its response at most, so both lanes together fill 5/8 of that limit. */
+const COMMON_COUNT_MAX = 512;
+const SERIALIZABLE_COUNT_MAX = 128;
 /** No read begins while the socket holds more. */
 const BUFFERED_BYTES_MAX = 4 * 1024 * 1024;
 
+export interface Read {
+  /** Asked only if the read would have to wait. */
+  isSerializable(): boolean;
+  begin(): void;
+  /** Called in place of `begin`. */
+  timeOut(): void;
+}
+
+/** Streams by their ID. */
+interface Lane {
+  readonly countMax: number;
+  readonly running: Set<number>;
+  /** Oldest first. */
+  readonly waiting: Map<number, Read>;
+}
+
 export class ReadAdmission {
   readonly #socket: net.Socket;
-  /** By stream ID, oldest first. */
-  readonly #waiting = new Map<number, () => void>();
-  #runningCount = 0;
+  readonly #common = newLane(COMMON_COUNT_MAX);
+  readonly #serializable = newLane(SERIALIZABLE_COUNT_MAX);
   #isScheduled = false;
 
   constructor(socket: net.Socket) {
@@ -21,38 +39,66 @@ export class ReadAdmission {
     socket.on("drain", () => this.#admitSoon());
   }
 
-  enter(streamId: number, begin: () => void): void {
-    if (this.#waiting.size === 0 && this.#hasRoom) this.#admit(begin);
-    else this.#waiting.set(streamId, begin);
+  enter(streamId: number, read: Read): void {
+    const lane = this.#isOpen(this.#common) || !read.isSerializable() ? this.#common : this.#serializable;
+    if (this.#isOpen(lane)) admit(lane, streamId, read);
+    else lane.waiting.set(streamId, read);
   }
 
   /** Call this once for each stream that has entered, when it is over. */
   leave(streamId: number): void {
-    if (!this.#waiting.delete(streamId)) this.#runningCount -= 1;
+    if (!remove(this.#common, streamId)) remove(this.#serializable, streamId);
     this.#admitSoon();
   }
 
-  get #hasRoom(): boolean {
-    return this.#runningCount < RUNNING_COUNT_MAX && this.#socket.writableLength <= BUFFERED_BYTES_MAX;
+  /**
+   * Call this when a request has timed out for want of a quorum. Those that wait behind it would only do so in
+   * turn, each after a whole timeout. In etcd, too, all waiting reads fail together. (linearizableReadLoop)
+   */
+  timeOutWaiting(): void {
+    const reads = [...this.#common.waiting.values()];
+    this.#common.waiting.clear();
+    for (const read of reads) read.timeOut();
   }
 
-  #admit(begin: () => void): void {
-    this.#runningCount += 1;
-    begin();
+  #isOpen(lane: Lane): boolean {
+    return lane.waiting.size === 0 && this.#hasRoom(lane);
+  }
+
+  #hasRoom({ running, countMax }: Lane): boolean {
+    return running.size < countMax && this.#socket.writableLength <= BUFFERED_BYTES_MAX;
   }
 
   /** Waits until the responses of this turn have reached the socket, where they are counted. */
   #admitSoon(): void {
-    if (this.#waiting.size === 0 || this.#isScheduled) return;
+    if (this.#isScheduled || this.#common.waiting.size + this.#serializable.waiting.size === 0) return;
     this.#isScheduled = true;
     afterIo(() => {
       this.#isScheduled = false;
-      // A read that a proxy answers from its cache leaves at once.
-      for (const [streamId, begin] of this.#waiting.entries().take(RUNNING_COUNT_MAX)) {
-        if (!this.#hasRoom) return;
-        this.#waiting.delete(streamId);
-        this.#admit(begin);
-      }
+      this.#admitWaiting(this.#serializable);
+      this.#admitWaiting(this.#common);
     });
   }
+
+  #admitWaiting(lane: Lane): void {
+    // A read that a proxy answers from its cache leaves at once.
+    for (const [streamId, read] of lane.waiting.entries().take(lane.countMax)) {
+      if (!this.#hasRoom(lane)) return;
+      lane.waiting.delete(streamId);
+      admit(lane, streamId, read);
+    }
+  }
+}
+
+function newLane(countMax: number): Lane {
+  return { countMax, running: new Set(), waiting: new Map() };
+}
+
+function admit(lane: Lane, streamId: number, read: Read): void {
+  lane.running.add(streamId);
+  read.begin();
+}
+
+function remove({ running, waiting }: Lane, streamId: number): boolean {
+  return running.delete(streamId) || waiting.delete(streamId);
 }

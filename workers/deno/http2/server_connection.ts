@@ -8,7 +8,7 @@ import { afterIo, yieldIfBusy } from "../turns.ts";
 import { FRAMES_PER_CLOCK_CHECK, Http2Connection, TURN_MS_MAX } from "./connection.ts";
 import { CODE, ConnectionFault, FLAG, frame, numberFrame, PREFACE, SETTING, TYPE } from "./frames.ts";
 import { type PingTimes, pingWhenIdle } from "./idle_ping.ts";
-import { ReadAdmission } from "./read_admission.ts";
+import { type Read, ReadAdmission } from "./read_admission.ts";
 import { Http2Stream } from "./stream.ts";
 
 /** Receives the events of a stream. */
@@ -203,10 +203,15 @@ export class ServerStream extends Http2Stream {
     this.#connection = connection;
   }
 
-  /** Calls `begin` once the connection has room for a large response. */
-  admitRead(begin: () => void): void {
+  /** Begins the read once the connection has room for a large response. */
+  admitRead(read: Read): void {
     this.#isRead = true;
-    this.#connection.reads.enter(this.id, () => this.#guard(begin));
+    this.#connection.reads.enter(this.id, { ...read, begin: () => this.#guard(read.begin) });
+  }
+
+  /** Call this if the request has timed out for want of a quorum. */
+  timeOutWaitingReads(): void {
+    if (this.#isRead) this.#connection.reads.timeOutWaiting();
   }
 
   /** Sends a header block from `hpackEncode`. With `endStream` it is the whole response. */

@@ -31,6 +31,8 @@ export interface StreamCarrier {
    * connection's window.
    */
   claim(wanted: number, streamWindow: number): number;
+  /** The stream has more to send, and gets its turn when the connection's window allows it. */
+  awaitTurn(stream: Http2Stream): void;
   /** Adds to the bytes that wait for the other side; a negative number subtracts. */
   addUnsent(bytes: number): void;
   forget(streamId: number): void;
@@ -102,10 +104,15 @@ export abstract class Http2Stream {
     this.pump();
   }
 
-  pump(): void {
-    for (let next; (next = this.#pending?.peek());) {
-      const rest = this.#sendPart(next.bytes);
-      if (rest === next.bytes) return;
+  /** Sends what the windows allow, but no further frame after `turnBytes`. */
+  pump(turnBytes = Infinity): void {
+    for (let next, leftBytes = turnBytes; (next = this.#pending?.peek());) {
+      const rest = leftBytes > 0 ? this.#sendPart(next.bytes) : next.bytes;
+      if (rest === next.bytes) {
+        if (this.#sendWindow > 0) this.#connection.awaitTurn(this);
+        return;
+      }
+      leftBytes -= next.bytes.length - (rest?.length ?? 0);
       if (rest !== null) next.bytes = rest;
       else this.#pending!.shift()!.onSent?.();
     }

@@ -1,0 +1,30 @@
+// The calls whose response may be much larger than their request. A connection admits only so many of them at a
+// time (http2/read_admission.ts), in a member as in a proxy.
+
+import { fromBinary } from "@bufbuild/protobuf";
+import { KV, RangeRequestSchema, TxnRequestSchema } from "#core/member/wire/gen/rpc_pb.ts";
+import { pathOf } from "#core/member/wire/rpc.ts";
+
+const RANGE_PATH = pathOf(KV.method.range);
+const TXN_PATH = pathOf(KV.method.txn);
+/** A longer request is not decoded here, because that would hold up other work. */
+const DECODED_BYTES_MAX = 64 * 1024;
+
+export function isRead(path: string): boolean {
+  return path === RANGE_PATH || path === TXN_PATH;
+}
+
+/** Whether a member answers this read without a quorum. (isTxnSerializable in etcdserver/v3_server.go) */
+export function isSerializable(path: string, request: Uint8Array): boolean {
+  if (request.length > DECODED_BYTES_MAX) return false;
+  try {
+    if (path === RANGE_PATH) return fromBinary(RangeRequestSchema, request).serializable;
+    const { success, failure } = fromBinary(TxnRequestSchema, request);
+    return [...success, ...failure].every(({ request }) =>
+      request.case === "requestRange" && request.value.serializable
+    );
+  } catch {
+    // Its method refuses it.
+    return false;
+  }
+}
